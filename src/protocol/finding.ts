@@ -353,6 +353,8 @@ export interface FindingFigures {
     crowded?: string[];
     /** No node meets its constraints, which Docker's message omits, because it names each node's first obstacle only. */
     isRuledOut?: true;
+    /** Every node that lacks resources has also reached the limit of replicas per node. */
+    isAtLimit?: true;
     /** The task has the spec from before an unfinished update, which may be paused. */
     isOutdated?: true;
     isPaused?: true;
@@ -518,6 +520,8 @@ export interface FindingFigures {
     isRemoved?: true;
     signal: string;
     graceSeconds: number;
+    /** How many more of the same service or host still run after their signal. */
+    others?: number;
   };
   'update-drops-requests': Record<never, never>;
 }

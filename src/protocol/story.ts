@@ -124,11 +124,11 @@ export type StoryPhase =
   /** A watched swarm does not show when the node failed, so `seconds` is null. */
   | { is: 'down'; node: string; hasLeft: boolean; isCutOff: boolean; seconds: number | null; tasks: string[] }
   /**
-   * `isDelayed`: the new tasks wait for the restart delay. `awaitsStop`: after a drain, they wait only for the old ones to stop.
+   * `isDelayed`: the new tasks wait for the restart delay. `awaitsStop`: after a drain or in an update, they wait only for the old ones to stop.
    * `rejoined`: a host that gets a task, and whose old entry had one of those that are replaced.
    */
   | { is: 'rescheduling'; placements: Placement[]; isDelayed: boolean; awaitsStop?: true; rejoined?: string }
-  | { is: 'draining'; node: string; tasks: string[] }
+  | { is: 'draining'; node: string; tasks: string[]; delayed?: string[] }
   | { is: 'quorum-lost'; nodes: string[]; quorum: QuorumFigures }
   | { is: 'stepping-down'; leader: string }
   | { is: 'no-leader'; quorum: QuorumFigures; locked?: string[] }

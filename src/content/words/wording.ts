@@ -16,10 +16,10 @@ export interface CaptionText {
 
 export const say = (lead: string, ...rest: string[]): CaptionText => ({ lead, rest: rest.filter(Boolean).join(' ') });
 
-/** Lists up to four items, and counts the others. */
-export function listOf(items: readonly string[]): string {
-  const others = items.length - 3;
-  const shown = others > 1 ? [...items.slice(0, 3), plural(others, { one: '# more', other: '# more' })] : items;
+/** Lists up to four items, and counts the others. `sizes` says how many things each item stands for. */
+export function listOf(items: readonly string[], sizes: readonly number[] = []): string {
+  const others = items.slice(3).reduce((sum, _, index) => sum + (sizes[index + 3] ?? 1), 0);
+  const shown = items.length > 4 ? [...items.slice(0, 3), plural(others, { one: '# more', other: '# more' })] : items;
   return new Intl.ListFormat(i18n.locale === 'en' ? 'en-GB' : i18n.locale).format(shown);
 }
 

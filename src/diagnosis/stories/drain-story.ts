@@ -54,11 +54,18 @@ function read(
       ? null
       : rescheduling(tasks, stopping.length > 0 ? 'stopped' : 'rescheduled', trigger.id, situation);
     if (starting) return starting;
+    // The leader restarts no task while it still delays its start.
+    const delayed = stopping.filter(({ desiredState }) => desiredState === 'ready');
     if (isPlacing || stopping.length > 0)
       return {
         step: isPlacing || stopping.length === 0 ? 'drained' : 'stopped',
         cause: trigger.id,
-        phase: { is: 'draining', node, tasks: stopping.map(nameOf) },
+        phase: {
+          is: 'draining',
+          node,
+          tasks: stopping.filter((task) => !delayed.includes(task)).map(nameOf),
+          ...(delayed.length > 0 && { delayed: delayed.map(nameOf) }),
+        },
         pacing: scheduling(`draining ${trigger.id}`, 3500, isPlacing ? 0.06 : 3, !isPlacing),
       };
   }

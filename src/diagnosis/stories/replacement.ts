@@ -78,11 +78,15 @@ export function rescheduling(tasks: Replacement, step: StoryStep, key: number, s
   // A health check can take minutes, during which a task that is stuck matters more.
   const checking = healthWait(starting, step, key, situation);
   if (checking) return obstacle ? null : checking;
-  const isDrained = (task: TaskView): boolean => {
+  // Neither a drain nor the updater applies the restart delay.
+  const skipsDelay = (task: TaskView): boolean => {
     const record = situation.recordOf(task);
-    return situation.nodeWithId((record && predecessorOf(record)?.nodeId) ?? '')?.availability === 'drain';
+    return (
+      record?.isOfUpdate ||
+      situation.nodeWithId((record && predecessorOf(record)?.nodeId) ?? '')?.availability === 'drain'
+    );
   };
-  const delayed = starting.filter((task) => !isDrained(task));
+  const delayed = starting.filter((task) => !skipsDelay(task));
   const wait =
     isDelayed(starting) && !isDelayed(delayed)
       ? { isDelayed: false, awaitsStop: true as const }

@@ -198,11 +198,23 @@ function read(
   // A change that was not committed has started nothing.
   if (!running && situation.now - stateSet.at > SEEN_WITHIN) return null;
   const wait = starting.some((task) => awaitsUnplaced(task, situation)) && { awaitsUnplaced: true as const };
+  // The tasks of a lost node are replaced meanwhile, but not by the rollback.
+  const isUntouched = (task: TaskView): boolean =>
+    !situation.isWatched &&
+    !isAdded(task) &&
+    !situation.recordOf(task)?.slot.some(({ isOfUpdate, created }) => isOfUpdate && isAfter(created, update));
   if (isRollback)
     return {
       step: isManualRollback ? 'slots' : 'rolled-back',
       cause: stateSet.id,
-      phase: { is: 'rolling-back', service, error, ...end, done: done - added, ...wait },
+      phase: {
+        is: 'rolling-back',
+        service,
+        error,
+        ...end,
+        done: Math.max(0, done - added - started.filter(isUntouched).length),
+        ...wait,
+      },
       pacing: scheduling(`rolling-back ${update.id}`, 5000, 5, true),
     };
   const underWay = sorted(pending, starting);

@@ -169,7 +169,7 @@ export const rules: readonly Rule[] = [
     kinds: ['container.', 'image.'],
     rule: t`A container is a process on one host. The managers learn its state only if it belongs to a task.`,
     ...moby('daemon/start.go'),
-    simplified: t`Containers run small stand-in programs that use no CPU or memory.`,
+    simplified: t`Containers run small stand-in programs, whose use of CPU and memory is not real.`,
     plain: t`A container is an isolated process on one node.`,
   },
   {
@@ -177,7 +177,7 @@ export const rules: readonly Rule[] = [
     rule: t`A task's state only moves forward. The agent reports each state to the dispatcher.`,
     source: 'swarmkit design/task_model.md',
     url: 'https://github.com/moby/swarmkit/blob/master/design/task_model.md',
-    simplified: t`Containers run small stand-in programs that use no CPU or memory.`,
+    simplified: t`Containers run small stand-in programs, whose use of CPU and memory is not real.`,
     plain: t`A task is one container of a service. It never moves or restarts: Swarm can only replace it with a new task.`,
   },
   {

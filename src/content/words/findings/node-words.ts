@@ -185,7 +185,7 @@ export const nodeWords: WordsTable<Code> = {
     symptom: t`${node} is drained.`,
     cause:
       tasks > 0
-        ? plural(tasks, { one: 'One of its tasks has yet to stop.', other: '# of its tasks have yet to stop.' })
+        ? plural(tasks, { one: 'One of its tasks has not ended yet.', other: '# of its tasks have not ended yet.' })
         : t`A drained node stays in the swarm, but gets no tasks.`,
     command: NODE_LS,
     remedy: t`To use it again, run docker node update --availability active ${node}.`,

@@ -403,6 +403,7 @@ function refusals(
     isGlobal,
     isConstrained,
     isRuledOut,
+    isAtLimit,
     filters: reported,
     requirements,
     unavailable,
@@ -466,6 +467,8 @@ function refusals(
       filters.includes('constraints') && constraints && t`Required: ${constraints}.`,
       filters.includes('resources') && resources && t`Reserved per task: ${resources}.`,
     ),
-    remedy: sentences(...filters.map((filter) => remedies[filter])) || t`Add a node, or make one available.`,
+    remedy:
+      sentences(...filters.map((filter) => remedies[filter]), isAtLimit && remedies['max-replicas']) ||
+      t`Add a node, or make one available.`,
   };
 }

@@ -1,5 +1,5 @@
 /** The words for refused and hanging commands, and for the ways in which Swarm differs from `docker run` and `docker compose`. */
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import type { Finding, FindingCode, Obstacle, Refusal } from '../../../protocol/finding.ts';
 import { shortContainerName } from '../docker-terms.ts';
 import { duration, listOf } from '../wording.ts';
@@ -96,13 +96,20 @@ export const surpriseWords: WordsTable<Code> = {
     command: servicePs(service),
     remedy: t`Push the image to a registry under a new tag, and give the service that tag with docker service update --image.`,
   }),
-  'stop-waiting': ({ figures: { container: name, node, isTask, isRemoved, signal, graceSeconds } }) => {
+  'stop-waiting': ({ figures: { container: name, node, isTask, isRemoved, signal, graceSeconds, others = 0 } }) => {
     const [container, grace] = [shortContainerName(name), duration(graceSeconds)];
     return {
       symptom: isRemoved
         ? t`The removed task ${container} on ${node} has not exited on ${signal}.`
         : t`${container} on ${node} has not exited on ${signal}.`,
-      cause: t`Docker waits for up to ${grace}, the grace period, and then kills it.`,
+      cause: sentences(
+        t`Docker waits for up to ${grace}, the grace period, and then kills it.`,
+        others > 0 &&
+          plural(others, {
+            one: 'One more container has not exited either.',
+            other: '# more containers have not exited either.',
+          }),
+      ),
       command: 'docker ps',
       host: node,
       remedy: sentences(

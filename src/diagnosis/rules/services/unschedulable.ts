@@ -73,6 +73,7 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
       unavailable: unavailable.map(({ node, is }) => ({ node, is })),
       ...(crowded.length > 0 && { crowded: [...new Set(crowded.map(({ node }) => node))] }),
       ...(!filters.includes('constraints') && meetsNoConstraint(unfit, situation) && { isRuledOut: true }),
+      ...(!filters.includes('max-replicas') && isAtLimitEverywhere(unfit) && { isAtLimit: true }),
       ...(service.isConstrained && { isConstrained: true }),
       ...(isOutdated && { isOutdated }),
       ...(outdated > 0 && { outdated }),
@@ -174,6 +175,12 @@ function awaitsUnknownNode(
   return (detail?.refused ?? []).some(
     ([name, filter, , also]) => filter === 'ready' && also.length === 0 && unknown.has(name),
   );
+}
+
+/** Looks at the nodes that lack resources, because Docker's message names each node's first obstacle only. */
+function isAtLimitEverywhere(unfit: TaskRecord['unfit'] | undefined): boolean {
+  const short = (unfit?.detail?.refused ?? []).filter(([, filter]) => filter === 'resources');
+  return short.length > 0 && short.every(([, , , also]) => also.some(([other]) => other === 'max-replicas'));
 }
 
 const constraintsOf = (unfit: TaskRecord['unfit'] | undefined): string[] =>

@@ -15,6 +15,7 @@ export const stopWaiting: Rule<'stop-waiting'> = {
     // The snapshot lacks the services of a second swarm.
     const isElsewhere = (machine: MachineView): boolean => situation.strays.includes(machine);
     const oldest = new Map<string, Report<'stop-waiting'>>();
+    const counts = new Map<string, number>();
     for (const machine of withAilingContainers)
       for (const { name, taskId, stopping } of machine.containers) {
         if (!stopping || !machine.power || now - stopping.since < NOTICEABLE || now > stopping.killAt) continue;
@@ -23,6 +24,7 @@ export const stopWaiting: Rule<'stop-waiting'> = {
         const subject = service ? serviceSubject(service) : machineSubject(machine);
         // The tasks of a removed service share a note too. A task's container is named SERVICE.SLOT.TASK.
         const group = taskId ? `service ${name.split('.')[0]}` : `machine ${machine.name}`;
+        counts.set(group, (counts.get(group) ?? 0) + 1);
         if ((oldest.get(group)?.since?.at ?? Number.POSITIVE_INFINITY) <= stopping.since) continue;
         oldest.set(group, {
           severity: 'note',
@@ -39,6 +41,9 @@ export const stopWaiting: Rule<'stop-waiting'> = {
           },
         });
       }
-    return [...oldest.values()];
+    return [...oldest].map(([group, report]) => {
+      const others = (counts.get(group) ?? 1) - 1;
+      return others > 0 ? { ...report, figures: { ...report.figures, others } } : report;
+    });
   },
 };

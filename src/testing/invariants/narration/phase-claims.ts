@@ -183,10 +183,15 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
   rescheduling: ({ placements }, { truth }) => placementClaims(placements, truth),
   scheduled: ({ placements }, { truth }) => placementClaims(placements, truth),
   'restart-delay': ({ placement }, { truth }) => placementClaims([placement], truth),
-  draining: ({ node, tasks }, { truth }) => ({
+  draining: ({ node, tasks, delayed = [] }, { truth }) => ({
+    'the start of those tasks is delayed': delayed.every((task) =>
+      truth.tasksNamed(task, node).some(({ desiredState }) => desiredState === TaskState.ready),
+    ),
     'it is drained': truth.nodesOn(node).some(({ spec }) => spec.availability === 'drain'),
     'those tasks have yet to stop there': tasks.every((task) =>
-      truth.tasksNamed(task, node).some(({ status }) => status.state <= TaskState.running),
+      truth
+        .tasksNamed(task, node)
+        .some(({ status, desiredState }) => status.state <= TaskState.running && desiredState !== TaskState.ready),
     ),
   }),
   'quorum-lost': ({ quorum }, { truth }) => ({

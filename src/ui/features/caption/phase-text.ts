@@ -151,10 +151,11 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       return say(t`The scheduler places ${placements}.`, wait, node ? t`${node} has joined again as a new node.` : '');
     }
     case 'draining': {
-      const [node, tasks] = [phase.node, taskList(phase.tasks)];
+      const [node, tasks, delayed] = [phase.node, taskList(phase.tasks), taskList(phase.delayed ?? [])];
       return say(
         t`${node} is drained.`,
-        tasks ? t`The leader stops ${tasks} there.` : t`The leader replaces its tasks.`,
+        tasks ? t`The leader stops ${tasks} there.` : delayed ? '' : t`The leader replaces its tasks.`,
+        delayed && t`Waiting to start there: ${delayed}. Such a task may stay until its wait is over.`,
       );
     }
     case 'quorum-lost': {
@@ -363,6 +364,7 @@ function taskList(tasks: readonly string[], isFirst = false): string {
           ? service
           : t`a task of ${service}`,
     ),
+    [...counts].map(([name, count]) => (isNumbered(name) ? 1 : count)),
   );
 }
 

@@ -2,6 +2,12 @@
 import { docker, reboot, testSentences, WEB } from '../../../fixtures/ui/sentence-cases.ts';
 
 const DATABASE = 'service create -d --name db -e POSTGRES_PASSWORD=x --mount src=pg,dst=/var/lib/postgresql/data';
+const ROLLED_BACK_TYPO = [
+  docker('service update -d --constraint-add node.hostname==nod4 web'),
+  'wait 10',
+  docker('service rollback -d web'),
+  'wait 3',
+];
 const UPDATE = docker('service update -d --image nginx:1.27 web');
 const LONG_JOB = docker('service create -d --name j --mode replicated-job --replicas 5 alpine sleep 60');
 
@@ -2344,5 +2350,58 @@ testSentences([
     ],
     says: /db was deployed/,
     never: /new volume/,
+  },
+  {
+    name: 'a list of tasks ends with a global service',
+    moves: [
+      `node1: printf 'services:\\n  api: {image: nginx, deploy: {replicas: 4}}\\n  logs: {image: nginx, deploy: {mode: global}}\\n' > s.yml; docker stack deploy -d -c s.yml s`,
+      'wait 2',
+    ],
+    says: /s_api\.3 and 6 more have started/,
+  },
+  {
+    name: 'a task of a rollback replaces a drained one',
+    moves: [
+      docker('service update -d --constraint-add node.hostname==node4 web'),
+      'wait 8',
+      docker('node update --availability drain node4'),
+      'wait 20',
+      docker('service rollback -d web'),
+      'wait 3',
+      docker('service rollback -d web'),
+      'wait 40',
+    ],
+    says: /tasks of web stay Pending/,
+    never: /wait for the restart delay/,
+  },
+  {
+    name: 'a drain meets a task that waits to start',
+    moves: [...ROLLED_BACK_TYPO, docker('node update --availability drain node2'), 'wait 30'],
+    says: /Waiting to start there: web\.4\..*One of its tasks has not ended yet/s,
+    never: /stops web\.4/,
+  },
+  {
+    name: 'a lost node during a rollback',
+    moves: [...ROLLED_BACK_TYPO, '!power-off node5', 'wait 25'],
+    says: /web is being rolled back/,
+    never: /replaced so far: 1/,
+  },
+  {
+    name: 'a reservation hides the limit per node',
+    moves: [
+      docker('service create -d --name big --replicas 7 --replicas-max-per-node 1 --reserve-cpu 1.5 nginx'),
+      'wait 10',
+    ],
+    says: /Reserve less.*Raise --replicas-max-per-node/,
+  },
+  {
+    name: 'several removed tasks ignore their signal',
+    moves: [
+      docker('service create -d --name slow --replicas 5 --stop-grace-period 60s alpine sleep 9999'),
+      'wait 10',
+      docker('service rm slow'),
+      'wait 10',
+    ],
+    says: /has not exited on SIGTERM\..*4 more containers have not exited either/,
   },
 ]);
