@@ -44,8 +44,12 @@ describe('sentences', () => {
     ],
     // A manager that has just restarted has heard from nobody, but still needs a majority.
     [
-      'node2 is a candidate in term 3. It needs 2 of 3 votes.',
+      'node2 is a candidate in term 3. Its election timer ran out. It needs 2 of 3 votes.',
       event('raft.election.started', { term: 3, silentFor: 0, members: 3 }, on('node2')),
+    ],
+    [
+      'node2 is a candidate in term 3. The leader has asked it to take over. It needs 2 of 3 votes.',
+      event('raft.election.started', { term: 3, silentFor: 0, members: 3, isHandover: true }, on('node2')),
     ],
     [
       'node4 refused to vote for node2. The request is for term 8, but the voter is already in term 10.',

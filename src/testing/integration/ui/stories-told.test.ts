@@ -501,25 +501,22 @@ test('the list agrees with the caption at the moment of an election', async () =
   expect(symptoms).toContain('node2 has won the election, and is taking over.');
 });
 
-test.each([1, 2, 3, 4])(
-  'with pre-vote, the election after a cut cable is no handover (seed %i)',
-  async (seed) => {
-    const reader = await CaptionReader.of(lessonScenario('', { managers: 3, seed, preVote: true }), '!cable-cut node1');
-    const { world } = reader.player;
-    await reader.play('wait 1');
-    const timeouts = world
-      .snapshot()
-      .machines.flatMap(({ raft }) =>
-        raft?.role === 'follower' ? raft.electionTimerStarted + raft.electionTimeout : [],
-      );
-    await reader.play(
-      `wait ${((Math.min(...timeouts) - world.now) / 1e6 - 0.001).toFixed(4)}`,
-      ...Array(30).fill('wait 0.0005'),
+test.each([1, 2, 3, 4])('with pre-vote, the election after a cut cable is no handover (seed %i)', async (seed) => {
+  const reader = await CaptionReader.of(lessonScenario('', { managers: 3, seed, preVote: true }), '!cable-cut node1');
+  const { world } = reader.player;
+  await reader.play('wait 1');
+  const timeouts = world
+    .snapshot()
+    .machines.flatMap(({ raft }) =>
+      raft?.role === 'follower' ? raft.electionTimerStarted + raft.electionTimeout : [],
     );
-    expect(reader.transcript).toMatch(/timed out/);
-    expect(reader.transcript).not.toMatch(/asked node\d to take over/);
-  },
-);
+  await reader.play(
+    `wait ${((Math.min(...timeouts) - world.now) / 1e6 - 0.001).toFixed(4)}`,
+    ...Array(30).fill('wait 0.0005'),
+  );
+  expect(reader.transcript).toMatch(/timed out/);
+  expect(reader.transcript).not.toMatch(/asked node\d to take over/);
+});
 
 test('a demoted leader hands over, and no timer is said to run out', async () => {
   const reader = await play();
