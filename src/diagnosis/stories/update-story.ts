@@ -218,7 +218,7 @@ function read(
       pacing: scheduling(`rolling-back ${update.id}`, 5000, 5, true),
     };
   const underWay = sorted(pending, starting);
-  const reached = Math.min(total, done + doneBefore(record, update, situation));
+  const reached = Math.min(total, Math.max(done, upToDate()) + doneBefore(record, update, situation));
   // A global service also wants an old task until that has been told to stop.
   if (reached >= Math.max(total, row.desired) && !renewed.some((task) => isReplacing(task, found)))
     return {

@@ -2404,4 +2404,16 @@ testSentences([
     ],
     says: /has not exited on SIGTERM\..*4 more containers have not exited either/,
   },
+  {
+    name: 'the newer of two updated tasks is surplus',
+    start: 'blog',
+    moves: [
+      docker('node update --label-add storage=fast node3'),
+      '!power-off node2',
+      docker('service update -d --image student/blog-app:v2 blogstack_app'),
+      'wait 42',
+    ],
+    says: /Updating blogstack_app: 1 of 1 done/,
+    never: /are replaced\.[\s\S]*0 of 1 done/,
+  },
 ]);
