@@ -33,11 +33,11 @@ test('one click on "Kill the leader" reaches a recap in 10 to 35 s, and a comman
     expect.arrayContaining(
       [
         /^node1 is powered off\. It was the leader/,
-        /^Skipping to the end of a \d+ s wait: the other managers expect/,
+        /^Skipping to the end of the \d+ s wait: the other managers expect/,
         /timed out and started an election/,
         new RegExp(`^${leader} is the new leader\\. It has the 2 votes it needs`),
         /marks every node that is not Down as Unknown/,
-        /^Skipping to the end of a \d+ s wait: the leader waits before it gives up on node1\. 4 tasks are running, but the managers still count 6/,
+        /^Skipping to the end of the \d+ s wait: the leader waits before it gives up on node1\. 4 tasks are running, but the managers still count 6/,
         /^node1 is marked Down/,
         /^The scheduler places web\.\d on node\d and web\.\d on node\d/,
         /was elected leader after \d+ s\. node1 was marked Down after \d+ s.* \d+ of \d+ client requests failed\.$/,

@@ -120,9 +120,21 @@ export type StoryPhase =
       running: number;
       counted: number;
       hasStaleCount?: true;
+      /** The host has joined again, as another node. */
+      isOldEntry?: true;
     }
   /** A watched swarm does not show when the node failed, so `seconds` is null. */
-  | { is: 'down'; node: string; hasLeft: boolean; isCutOff: boolean; seconds: number | null; tasks: string[] }
+  | {
+      is: 'down';
+      node: string;
+      hasLeft: boolean;
+      isCutOff: boolean;
+      seconds: number | null;
+      tasks: string[];
+      isOldEntry?: true;
+      /** Seconds have passed, and no replacement has a node yet. */
+      isHeldUp?: true;
+    }
   /**
    * `isDelayed`: the new tasks wait for the restart delay. `awaitsStop`: after a drain or in an update, they wait only for the old ones to stop.
    * `rejoined`: a host that gets a task, and whose old entry had one of those that are replaced.
@@ -153,7 +165,8 @@ export type StoryPhase =
   | { is: 'verifying'; tasks: string[] }
   | { is: 'job'; service: string; completed: number; running: number; total: number }
   | { is: 'storing' | 'stored'; services: ServiceChange[] }
-  | { is: 'created'; tasks: string[] }
+  /** `staysNew`: the allocator has not got to one of the tasks, or has nothing to give it. */
+  | { is: 'created'; tasks: string[]; staysNew?: true }
   | { is: 'scheduled'; placements: Placement[] }
   /** `tasks` have yet to stop, of `total` that are removed. */
   | { is: 'stopping'; tasks: string[]; total: number }

@@ -25,6 +25,10 @@ export interface AbsentNode {
 export const hasDeparted = (outage: NodeOutage | null): outage is 'left' | 'state-lost' =>
   outage === 'left' || outage === 'state-lost';
 
+/** Returns true if the node's host has joined the swarm again, under another id. */
+export const hasNewEntry = ({ id, machine }: AbsentNode, nodeWithId: (id: string) => NodeView | undefined): boolean =>
+  Boolean(machine?.nodeId && machine.nodeId !== id && nodeWithId(machine.nodeId));
+
 export function absentNodes(
   snapshot: Snapshot,
   reach: Reachability,

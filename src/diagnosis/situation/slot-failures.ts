@@ -44,6 +44,7 @@ export function slotFailures(
     // No event reports a start that one leader wrote and only its successor committed.
     if (current.state === 'running' && later.slice(1).some(({ id, running }) => id === current.id && !running))
       continue;
+    if (hasPassedRejections(slot, current, tasks)) continue;
     const isRepeating = failure.streak >= (failure.lifetime <= SHORT_LIFE || failure.kind === 'unhealthy' ? 2 : 3);
     const needed = timeToRecover(failure, isRepeating);
     // Once a replacement has been evicted, a single failure is no longer what keeps the slot empty.
@@ -61,6 +62,17 @@ export function slotFailures(
       Number(b.isRepeating) - Number(a.isRepeating) ||
       a.failure.streakSince.at - b.failure.streakSince.at ||
       a.current.slot - b.current.slot,
+  );
+}
+
+/** A task that is Ready has its image and its container, which is all that the Rejected ones before it lacked. */
+function hasPassedRejections(slot: readonly TaskRecord[], { state }: TaskView, tasks: TaskIndex): boolean {
+  if (state !== 'ready' && state !== 'starting') return false;
+  const states = slot.flatMap(({ id, failure }) => (failure && tasks.get(id)?.state) || []);
+  return (
+    states.length > 0 &&
+    states.every((one) => one === 'rejected') &&
+    slot.every(({ failure }) => !failure || failure.kind === 'rejected')
   );
 }
 

@@ -29,13 +29,13 @@ export const leaderStories: Teller = (situation, found) => {
   const leader = old?.leader ?? '';
   const wait = won ? null : waiting(trigger, trigger.at, situation);
   const stepDown: Moving | null =
-    wait?.phase.is === 'timers'
+    wait?.phase.is === 'timers' && !history.raft.campaigns.some((campaign) => isAfter(campaign, trigger))
       ? {
           ...wait,
           step: first,
           phase: old?.hasFailed ? { is: 'leader-stopped', leader } : { is: 'stepped-down', leader, by: null },
         }
-      : wait;
+      : wait && { ...wait, step: 'election' };
   const recap: Ended | null =
     won && won.leader === reach.leader && (!won.forced || reach.total === 1)
       ? {

@@ -6,10 +6,11 @@ import type { Micros } from '../../protocol/events.ts';
 import type { StoryStep } from '../../protocol/story.ts';
 import { type EventRef, isAfter, latest, SECOND, toSeconds } from '../history/event-ref.ts';
 import type { Leadership } from '../history/raft-history.ts';
+import type { TaskRecord } from '../history/task-record.ts';
 import { hasBadLink } from '../rules/network/link-degraded.ts';
 import { silencingClock } from '../rules/nodes/clock-wrong.ts';
 import { CLUSTER, type Found } from '../rules/rule.ts';
-import { type AbsentNode, hasDeparted } from '../situation/absent-nodes.ts';
+import { type AbsentNode, hasDeparted, hasNewEntry } from '../situation/absent-nodes.ts';
 import type { Situation } from '../situation/situation.ts';
 import { electionOf, isLatestElection, nextTimeout, REGISTRATION, takingOver, voting, waiting } from './election.ts';
 import { type Replacement, replacementOf, rescheduling, staysStuck } from './replacement.ts';
@@ -29,6 +30,8 @@ import {
 
 /** The leader has stored a decision within this time. */
 const COMMIT = 0.01 * SECOND;
+/** A leader that can commit has replaced the tasks of a Down node within this time. */
+const ASSIGNED_WITHIN = 3 * SECOND;
 /** Nodes that fall silent together are marked Down within this time, because each has its own heartbeat. */
 const DEADLINES_APART = 8 * SECOND;
 
@@ -231,6 +234,7 @@ function heartbeats({ nodes }: Loss, action: EventRef, hasElection: boolean, sit
       is: 'heartbeats',
       node: first.name,
       hasLeft: first.outage === 'left',
+      ...(hasNewEntry(first, situation.nodeWithId) && { isOldEntry: true }),
       seconds,
       running: counted - dead.length,
       counted,
@@ -245,6 +249,9 @@ function heartbeats({ nodes }: Loss, action: EventRef, hasElection: boolean, sit
   };
 }
 
+const hasPlacedSuccessor = (record: TaskRecord): boolean =>
+  record.slot.slice(record.slot.indexOf(record) + 1).some(({ nodeId }) => nodeId !== null);
+
 function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Situation): Moving | Ended | null {
   const { nodes, trigger, leaderLost, won } = loss;
   const { now, reach } = situation;
@@ -255,6 +262,7 @@ function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
     const hosts = nodes.filter(({ id }) => replaced.some(({ nodeId }) => nodeId === id));
     const last = hosts.find((node) => node.down === down) ?? hosts.at(-1) ?? nodes[0];
     const names = replaced.filter(({ nodeId }) => nodeId === last.id).map((record) => nameOfRecord(record, situation));
+    const isHeldUp = now - down.at > ASSIGNED_WITHIN && !replaced.some(hasPlacedSuccessor);
     return {
       step: 'down',
       cause: down.id,
@@ -265,6 +273,8 @@ function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
         hasLeft: last.outage === 'left',
         isCutOff: last.outage === 'partition' || beganWithCable(last, situation) || last.wasCutOff === true,
         tasks: names,
+        ...(hasNewEntry(last, situation.nodeWithId) && { isOldEntry: true }),
+        ...(isHeldUp && { isHeldUp }),
       },
       pacing: scheduling(`down ${down.id}`, 3000, 0.055),
     };

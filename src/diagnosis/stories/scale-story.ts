@@ -28,6 +28,9 @@ const RECONCILED_WITHIN = SECOND;
 /** A change that has not reached the store by then was not committed. */
 const STORED_WITHIN = 10 * SECOND;
 
+/** A task is usually New for a few milliseconds. */
+const ALLOCATED_WITHIN = SECOND / 2;
+
 const STUCK_AT: Partial<Record<FindingCode, StoryStep>> = { unallocated: 'created', unschedulable: 'scheduled' };
 
 interface Scaling {
@@ -140,11 +143,17 @@ function starting(rollout: Rollout, situation: Situation, found: Found): Moving 
   const [unplaced] = sorted(pending);
   const createdAt = (task: TaskView): number => situation.recordOf(task)?.created?.at ?? 0;
   const isFellow = (task: TaskView): boolean => createdAt(task) >= createdAt(unplaced ?? task) - SECOND;
+  const staysNew = (task: TaskView): boolean =>
+    task.state === 'new' && situation.now - createdAt(task) > ALLOCATED_WITHIN;
   if (unplaced)
     return {
       step: 'created',
       cause: unplaced.lastEvent,
-      phase: { is: 'created', tasks: sorted(pending, [...starting, ...started].filter(isFellow)).map(nameOf) },
+      phase: {
+        is: 'created',
+        tasks: sorted(pending, [...starting, ...started].filter(isFellow)).map(nameOf),
+        ...(pending.some(staysNew) && { staysNew: true }),
+      },
       pacing: scheduling(`created ${trigger.id}`, 2400, 0.05),
     };
   const [placed] = sorted(starting);

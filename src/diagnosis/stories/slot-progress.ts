@@ -4,6 +4,7 @@ import type { Placement, TaskProblem } from '../../protocol/story.ts';
 import { type EventRef, earliest, isAfter, latest, SECOND } from '../history/event-ref.ts';
 import type { TaskRecord } from '../history/task-record.ts';
 import { type Entry, type Found, isUnheard } from '../rules/rule.ts';
+import { lackOfNode } from '../rules/services/unallocated.ts';
 import type { Situation } from '../situation/situation.ts';
 import { SETTLES_WITHIN } from '../situation/slot-failures.ts';
 import { byName, hasEnded, isWanted, placementOf } from '../situation/task-index.ts';
@@ -113,8 +114,8 @@ function obstacleTo(
     return found.get(serviceId, 'not-restarted', 'service-finished') ?? failing();
   if (task?.state === 'pending' && task.err) return found.get(serviceId, 'unschedulable') ?? failing();
   const unallocated = found.get(serviceId, 'unallocated');
-  const state = unallocated?.figures.isOfNode ? 'preparing' : 'new';
-  return (task?.state === state ? unallocated : undefined) ?? failing();
+  const lacksAddress = task && (task.state === 'new' ? !unallocated?.figures.isOfNode : lackOfNode(task, situation));
+  return (lacksAddress ? unallocated : undefined) ?? failing();
 
   function failing(): Entry | undefined {
     const service = situation.serviceWithId(serviceId);

@@ -1,14 +1,15 @@
 /** A host has left the swarm or lost its identity, and its node is still listed. A manager's node still counts for the quorum. */
-import { hasDeparted } from '../../situation/absent-nodes.ts';
+import { hasDeparted, hasNewEntry } from '../../situation/absent-nodes.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
 
 export const nodeLeft: Rule<'node-left'> = {
   needs: 'simulator',
   find: ({ absent, nodeWithId, snapshot }) =>
-    absent.flatMap(({ id, name, role, node, machine, outage, since }) => {
+    absent.flatMap((lost) => {
+      const { id, name, role, node, machine, outage, since } = lost;
       if (!hasDeparted(outage)) return [];
       const isDown = node?.state === 'down';
-      const hasRejoined = Boolean(machine?.nodeId && machine.nodeId !== id && nodeWithId(machine.nodeId));
+      const hasRejoined = hasNewEntry(lost, nodeWithId);
       const twin = snapshot.nodes.find((other) => other.machine === name && other.id !== id);
       const isUnwanted = role === 'manager' || (outage === 'state-lost' && !hasRejoined);
       return {

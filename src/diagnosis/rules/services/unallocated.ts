@@ -35,20 +35,9 @@ export const unallocated = serviceRule<'unallocated'>('api', (service, situation
 
 /** An agent waits for its node's address, and then rejects the task. From then on, the rejections tell of it. */
 function ofNodes(service: ServiceView, situation: Situation): Omit<Report<'unallocated'>, 'subject'> | null {
-  const { history, snapshot, now } = situation;
-  const waitOf = ({ nodeId }: TaskView): NodeRecord['unallocated'] | undefined =>
-    history.nodes.nodes.get(nodeId ?? '')?.unallocated;
-  const isStuck = (task: TaskView): boolean => {
-    const wait = task.state === 'preparing' ? waitOf(task) : null;
-    if (wait?.reason.code !== 'subnet-full' || now - wait.at < STUCK_AFTER) return false;
-    const { network } = wait.reason;
-    return (service.networks ?? []).some(({ id }) =>
-      snapshot.networks?.some((one) => one.id === id && one.name === network),
-    );
-  };
-  const stuck = situation.tasks.waiting(service.id).filter(isStuck);
+  const stuck = situation.tasks.waiting(service.id).filter((task) => lackOfNode(task, situation));
   const [task] = stuck;
-  const wait = task && waitOf(task);
+  const wait = task && lackOfNode(task, situation);
   if (!task || !wait || situation.failuresOf(service).some(({ failure }) => failure.kind === 'rejected')) return null;
   return {
     severity: 'problem',
@@ -56,4 +45,15 @@ function ofNodes(service: ServiceView, situation: Situation): Omit<Report<'unall
     event: wait.id,
     figures: { task: nameOf(task), taskId: task.id, count: stuck.length, reason: wait.reason, isOfNode: true },
   };
+}
+
+/** Returns the allocator's report if the task has been Preparing for seconds on a node without an address on one of its networks. */
+export function lackOfNode({ state, nodeId, serviceId }: TaskView, situation: Situation): NodeRecord['unallocated'] {
+  const { history, snapshot, now } = situation;
+  const wait = state === 'preparing' ? history.nodes.nodes.get(nodeId ?? '')?.unallocated : null;
+  if (wait?.reason.code !== 'subnet-full' || now - wait.at < STUCK_AFTER) return null;
+  const { network } = wait.reason;
+  const isOwn = ({ id }: { id: string }): boolean =>
+    Boolean(snapshot.networks?.some((one) => one.id === id && one.name === network));
+  return situation.serviceWithId(serviceId ?? '')?.networks?.some(isOwn) ? wait : null;
 }

@@ -72,6 +72,15 @@ function updateClaims(
 const areUp = (hosts: readonly string[], truth: TrueState): boolean =>
   hosts.every((host) => truth.isUp(truth.machine(host)));
 
+/** A host that has left and joined again is listed twice, so its name alone would point to the wrong entry. */
+function entryClaims(host: string, hasLeft: boolean, isOldEntry: true | undefined, truth: TrueState): Claims {
+  const entries = truth.nodesOn(host);
+  const isListed = entries.some(({ id }) => truth.machineOf(id) !== undefined);
+  return {
+    'an old entry is called that': isOldEntry === true || !hasLeft || !isListed || entries.length < 2,
+  };
+}
+
 const awaitsElection = (truth: TrueState): Claims => ({ 'a majority has no leader': truth.hasQuorum && !truth.leader });
 
 const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
@@ -85,7 +94,7 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
       'that is the leader': leader === (truth.leader?.name ?? null),
     };
   },
-  'stepped-down': ({ leader, by }, { truth, trace }, { startedAt }) => ({
+  'stepped-down': ({ leader, by }, { truth, trace }, { startedAt, trigger }) => ({
     ...awaitsElection(truth),
     'it has stepped down': trace.has(
       startedAt,
@@ -97,6 +106,8 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
       'raft.election.started',
       ({ data }) => !by && data.isHandover === true,
     ),
+    'no election has begun since':
+      by !== null || !trace.has(startedAt, 'raft.election.started', ({ id }) => id > trigger),
     'that manager had raised the term':
       !by || trace.has(0, 'raft.election.started', ({ machine, data }) => machine === by.node && data.term === by.term),
   }),
@@ -137,7 +148,7 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
     'it leads': truth.leader?.name === leader,
     'it has just been elected': trace.has(truth.now - 10 * SECOND, 'raft.leader', ({ machine }) => machine === leader),
   }),
-  heartbeats: ({ node, hasLeft, running, counted }, observation) => {
+  heartbeats: ({ node, hasLeft, running, counted, isOldEntry }, observation) => {
     const { truth } = observation;
     const tasks = truth.tasks.filter(
       (task) =>
@@ -150,11 +161,12 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
       'a leader is at work': truth.leader !== undefined,
       'the node is not Down yet': truth.nodesOn(node).some(({ status }) => status.state !== 'down'),
       'it has left': !hasLeft || isOutage(node, 'left', observation),
+      ...entryClaims(node, hasLeft, isOldEntry, truth),
       'the managers count that many tasks': counted === tasks.length,
       'that many run': running === tasks.filter(truth.isAlive).length,
     };
   },
-  down: ({ node, seconds, tasks }, { truth, trace }, { startedAt }) => {
+  down: ({ node, seconds, tasks, hasLeft, isOldEntry, isHeldUp }, { truth, trace }, { startedAt }) => {
     const marks = trace.since(startedAt, 'node.state', ({ data }) => data.hostname === node && data.state === 'down');
     const inputs = [
       ...trace.since(startedAt, 'input.fault'),
@@ -177,6 +189,14 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
           truth.nodesOn(node).some(({ id }) => id === idIn(event, 'node')) &&
           !truth.tasksNamed(`${event.data.service}.${event.data.slot}`).some(isWanted),
       ),
+      ...entryClaims(node, hasLeft, isOldEntry, truth),
+      'no replacement has a node':
+        !isHeldUp ||
+        tasks.every((task) =>
+          truth
+            .tasksNamed(task)
+            .every((one) => !isWanted(one) || !one.nodeId || truth.node(one.nodeId)?.status.state === 'down'),
+        ),
       'that came so long after its failure': seconds === null || isWait(seconds),
     };
   },
@@ -255,7 +275,17 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
   stored: ({ services }, { truth }) => ({
     'the store has it': services.every((change: ServiceChange) => storesChange(change, truth)),
   }),
-  created: ({ tasks }, { truth }) => ({
+  created: ({ tasks, staysNew }, { truth, trace }) => ({
+    'a task is New if it says so':
+      !staysNew || tasks.some((task) => truth.tasksNamed(task).some(({ status }) => status.state === TaskState.new)),
+    'they are not all New for long if it says Pending':
+      staysNew === true ||
+      tasks
+        .flatMap((task) => truth.tasksNamed(task).filter(isWanted))
+        .some(
+          ({ id, status }) =>
+            status.state !== TaskState.new || truth.now - (trace.ofTask(id, 'task.created')?.at ?? 0) < SECOND,
+        ),
     'those tasks exist': tasks.every((task) => truth.tasksNamed(task).some(isWanted)),
     'one has no node yet': tasks.some((task) =>
       truth.tasksNamed(task).some(({ status }) => status.state <= TaskState.pending),

@@ -340,6 +340,13 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
       trace.ofTask(taskId, 'task.state', ({ data }) => data.err === error && data.hostname === node) !== undefined,
     'its container never started': !trace.ofTask(taskId, 'container.started'),
     'its slot runs no task': truth.tasksNamed(task).some((one) => isWanted(one) && !truth.runs(one)),
+    'no later task has found its image':
+      !error.includes('No such image') ||
+      truth
+        .tasksNamed(task)
+        .some(
+          (one) => one.status.state === TaskState.failed || (isWanted(one) && one.status.state !== TaskState.ready),
+        ),
   }),
   'task-failed': ({ figures }, observation) => ({
     ...exitClaims(figures, observation),

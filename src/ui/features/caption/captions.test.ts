@@ -92,7 +92,7 @@ test('a wait is called skipped only if it is', () => {
   const phase = { is: 'heartbeats', node: 'node1', seconds: 20, running: 4, counted: 6 };
   const belief = '4 tasks are running, but the managers still count 6.';
   expect(read(describePhase(phase, true))).toBe(
-    `Skipping to the end of a 20 s wait: the leader waits before it gives up on node1. ${belief}`,
+    `Skipping to the end of the 20 s wait: the leader waits before it gives up on node1. ${belief}`,
   );
   expect(read(describePhase(phase, false))).toBe(`The leader waits before it gives up on node1. ${belief}`);
 });

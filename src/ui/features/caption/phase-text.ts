@@ -51,7 +51,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
         );
       return say(
         skips && phase.seconds >= SKIPPED_FROM
-          ? t`Skipping to the end of a ${wait} wait: the other managers expect a heartbeat.`
+          ? t`Skipping to the end of the ${wait} wait: the other managers expect a heartbeat.`
           : t`The other managers expect a heartbeat from the leader.`,
         t`${node}’s election timer will run out first.`,
       );
@@ -90,7 +90,7 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
           ? t`${behind} was refused a vote in term ${term}, because its Raft log is behind.`
           : t`No candidate has ${needed} votes in term ${term}.`,
         skips && phase.seconds >= SKIPPED_FROM
-          ? t`Skipping to the end of a ${wait} wait: the next random timeout starts a new election.`
+          ? t`Skipping to the end of the ${wait} wait: the next random timeout starts a new election.`
           : t`The next random timeout starts a new election.`,
       );
     }
@@ -116,12 +116,13 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       );
     }
     case 'heartbeats': {
-      const { node, seconds, running, counted } = phase;
+      const { seconds, running, counted } = phase;
+      const node = phase.isOldEntry ? oldEntryOf(phase.node) : phase.node;
       const wait = duration(seconds ?? 0);
       const isSkipped = skips && seconds !== null && seconds >= SKIPPED_FROM;
       return say(
         isSkipped
-          ? t`Skipping to the end of a ${wait} wait: the leader waits before it gives up on ${node}.`
+          ? t`Skipping to the end of the ${wait} wait: the leader waits before it gives up on ${node}.`
           : skips && seconds === null
             ? t`Skipping ahead: the leader waits before it gives up on ${node}.`
             : t`The leader waits before it gives up on ${node}.`,
@@ -132,16 +133,12 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       );
     }
     case 'down': {
-      const [node, time, tasks] = [phase.node, duration(phase.seconds ?? 0), taskList(phase.tasks)];
+      const tasks = taskList(phase.tasks);
       return say(
-        phase.seconds === null
-          ? t`${node} is marked Down.`
-          : phase.hasLeft
-            ? t`${node} is marked Down, ${time} after it left.`
-            : phase.isCutOff
-              ? t`${node} is marked Down, ${time} after it was cut off.`
-              : t`${node} is marked Down, ${time} after it failed.`,
-        t`To get back to the desired count, the leader replaces ${tasks}.`,
+        markedDownText(phase),
+        phase.isHeldUp
+          ? t`No node has been assigned yet to replace ${tasks}. A majority of the managers has to store each step.`
+          : t`To get back to the desired count, the leader replaces ${tasks}.`,
       );
     }
     case 'rescheduling': {
@@ -290,10 +287,12 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       const tasks = taskList(phase.tasks);
       return say(
         t`The orchestrator creates ${tasks}.`,
-        plural(phase.tasks.length, {
-          one: 'The task is Pending until the scheduler has assigned it.',
-          other: 'The tasks are Pending until the scheduler has assigned them.',
-        }),
+        phase.staysNew
+          ? t`A task is New until the leader has allocated what it needs on its networks, and then Pending.`
+          : plural(phase.tasks.length, {
+              one: 'The task is Pending until the scheduler has assigned it.',
+              other: 'The tasks are Pending until the scheduler has assigned them.',
+            }),
       );
     }
     case 'scheduled': {
@@ -350,6 +349,18 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       );
     }
   }
+}
+
+const oldEntryOf = (node: string): string => t`the old entry of ${node}`;
+
+function markedDownText({ node, seconds, hasLeft, isCutOff, isOldEntry }: Phase<'down'>): string {
+  if (isOldEntry) return t`The old entry of ${node} is marked Down.`;
+  if (seconds === null) return t`${node} is marked Down.`;
+  const time = duration(seconds);
+  if (hasLeft) return t`${node} is marked Down, ${time} after it left.`;
+  return isCutOff
+    ? t`${node} is marked Down, ${time} after it was cut off.`
+    : t`${node} is marked Down, ${time} after it failed.`;
 }
 
 /** The tasks of a global service have no numbers, so they are counted. `isFirst`: the list begins its sentence. */

@@ -1818,4 +1818,31 @@ testSentences([
     says: /cannot finish while an old entry of node5 remains/,
     never: /node5 is Down/,
   },
+  {
+    name: 'old entry: the leader waits for it',
+    moves: [docker('swarm leave', 4), join('worker', 4), 'wait 5'],
+    says: /gives up on the old entry of node4/,
+    never: /gives up on node4/,
+  },
+  {
+    name: 'old entry: it is marked Down',
+    moves: [docker('swarm leave', 4), join('worker', 4), '!disk-slow node2 400', '!disk-slow node3 400', 'wait 40'],
+    says: /An old entry of node4 remains/,
+    never: /node4 is marked Down, \d+ s after it left/,
+  },
+  {
+    name: 'a replacement is slow to commit',
+    moves: ['!power-off node4', 'wait 13', '!disk-slow node2 5000', '!disk-slow node3 5000', 'wait 15'],
+    says: /No node has been assigned yet to replace web\.5\. A majority/,
+  },
+  {
+    name: 'a step-down is not told again between failed elections',
+    moves: [
+      ...[2, 3, 1].map((node) => `!disk-slow node${node} 9000`),
+      'wait 1',
+      docker('service scale -d web=7'),
+      'wait 28',
+    ],
+    says: /^A majority of the managers is up, but has no leader/,
+  },
 ]);

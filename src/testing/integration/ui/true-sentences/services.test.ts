@@ -2416,4 +2416,33 @@ testSentences([
     says: /Updating blogstack_app: 1 of 1 done/,
     never: /are replaced\.[\s\S]*0 of 1 done/,
   },
+  {
+    name: 'the next attempt has found the node with the image',
+    moves: [
+      docker('pull nginx', 4),
+      docker('tag nginx myapp:1', 4),
+      docker('service create -d --name app myapp:1'),
+      'wait 14',
+    ],
+    says: /^app has 0 of 1 tasks running/,
+  },
+  {
+    name: 'a full subnet leaves tasks New and others Preparing',
+    moves: [
+      docker('network create -d overlay --subnet 10.9.0.0/29 tiny'),
+      docker('service create -d --name a --network tiny --replicas 6 nginx'),
+      'wait 10',
+    ],
+    says: /^2 tasks of a stay New/,
+    never: /pulls the image/,
+  },
+  {
+    name: 'a task without an address is not called Pending',
+    moves: [
+      docker('network create -d overlay --subnet 10.9.0.0/30 tiny'),
+      docker('service create -d --name a --network tiny nginx'),
+      'wait 2',
+    ],
+    says: /^The orchestrator creates a\.1\. A task is New until/,
+  },
 ]);
