@@ -318,8 +318,14 @@ export function subnetTaken({ tables }: Pick<CommittedHistory, 'tables'>, { id, 
 export function portTaken({ tables }: CommittedHistory, serviceId: string): boolean {
   const wanted = tables.service.get(serviceId)?.spec.endpoint?.ports ?? [];
   const mesh = wanted.filter(({ publishMode }) => publishMode === 'ingress');
-  const automatic = mesh.filter(({ publishedPort }) => publishedPort === 0).map(({ protocol }) => protocol);
-  if (mesh.some(({ publishedPort, protocol }) => publishedPort >= 30_000 && automatic.includes(protocol))) return true;
+  const held = tables.service.get(serviceId)?.endpoint?.ports ?? [];
+  // An automatic port keeps the number that its target had before, even one that was asked for.
+  const mayTake = ({ publishedPort, protocol, targetPort }: (typeof mesh)[number], number: number): boolean =>
+    publishedPort === 0 &&
+    (number >= 30_000 ||
+      held.some((one) => one.publishedPort === number && one.protocol === protocol && one.targetPort === targetPort));
+  if (mesh.some((asked) => mesh.some((one) => one.protocol === asked.protocol && mayTake(one, asked.publishedPort))))
+    return true;
   for (const other of tables.service.values()) {
     if (other.id === serviceId) continue;
     const taken = other.endpoint?.ports.some(
