@@ -44,7 +44,7 @@ export function slotFailures(
     // No event reports a start that one leader wrote and only its successor committed.
     if (current.state === 'running' && later.slice(1).some(({ id, running }) => id === current.id && !running))
       continue;
-    if (hasPassedRejections(slot, current, tasks)) continue;
+    if (hasPassedRejection(record, current, tasks)) continue;
     const isRepeating = failure.streak >= (failure.lifetime <= SHORT_LIFE || failure.kind === 'unhealthy' ? 2 : 3);
     const needed = timeToRecover(failure, isRepeating);
     // Once a replacement has been evicted, a single failure is no longer what keeps the slot empty.
@@ -65,15 +65,17 @@ export function slotFailures(
   );
 }
 
-/** A task that is Ready has its image and its container, which is all that the Rejected ones before it lacked. */
-function hasPassedRejections(slot: readonly TaskRecord[], { state }: TaskView, tasks: TaskIndex): boolean {
-  if (state !== 'ready' && state !== 'starting') return false;
-  const states = slot.flatMap(({ id, failure }) => (failure && tasks.get(id)?.state) || []);
-  return (
-    states.length > 0 &&
-    states.every((one) => one === 'rejected') &&
-    slot.every(({ failure }) => !failure || failure.kind === 'rejected')
-  );
+/**
+ * A task that is Ready has its image and its container, which is all that a Rejected one lacked. That proves nothing if another of
+ * the streak got as far, and then failed to start.
+ */
+function hasPassedRejection({ slot, failure }: TaskRecord, { state }: TaskView, tasks: TaskIndex): boolean {
+  if (failure?.kind !== 'rejected' || (state !== 'ready' && state !== 'starting')) return false;
+  const failedToStart = (one: TaskRecord): boolean =>
+    one.failure?.kind === 'rejected' &&
+    one.failure.streakSince === failure.streakSince &&
+    tasks.get(one.id)?.state === 'failed';
+  return !slot.some(failedToStart);
 }
 
 /** The latest failure, unless it is a rejection in the middle of a crash loop: tasks that land on different nodes can fail in turns. */
