@@ -240,6 +240,9 @@ const single = {
   },
 };
 
+/** A single character beyond Latin-1 makes the browser keep a whole script at two bytes per character. */
+const minify = { compress: true, mangle: true, codegen: { removeWhitespace: true, asciiOnly: true } };
+
 const folder = {
   plugins: underTest
     ? translate()
@@ -259,7 +262,7 @@ const folder = {
   worker: {
     format: 'es' as const,
     plugins: workerPlugins,
-    rolldownOptions: { output: { codeSplitting: { groups: workerChunks() } } },
+    rolldownOptions: { output: { minify, codeSplitting: { groups: workerChunks() } } },
   },
   build: {
     outDir: language ? `dist/${language}` : 'dist',
@@ -269,7 +272,7 @@ const folder = {
     modulePreload: { polyfill: false },
     rolldownOptions: {
       input: { index: 'index.html', boot: 'src/ui/app/boot.ts' },
-      output: { codeSplitting: { groups: [{ name: initialChunkOf, tags: ['$initial'] }] } },
+      output: { minify, codeSplitting: { groups: [{ name: initialChunkOf, tags: ['$initial'] }] } },
     },
   },
 };
