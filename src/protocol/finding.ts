@@ -240,6 +240,8 @@ export interface FindingFigures {
   'node-idle': Record<never, never>;
   /** `hasLeft`: the host has left, or lost its identity. */
   'rotation-blocked': { hasLeft: boolean };
+  /** The other managers that the leader lists as Unreachable. */
+  'demotion-blocked': { unreachable: string[] };
   /** `hasStoppedManager`: its manager has failed on a write, and fails again whenever it is restarted. */
   'disk-full': { isManager: boolean; hasStoppedManager: boolean };
   'disk-slow': { syncMs: number };
@@ -360,6 +362,8 @@ export interface FindingFigures {
     isPaused?: true;
     /** If `task` has the current spec: how many of the others do not. */
     outdated?: number;
+    /** Further tasks that the scheduler has refused, too recently to count as stuck. */
+    recent?: number;
     /** The task that it replaces holds its port or place, and is stopped only after it has started. */
     isBehindOld?: true;
     /** Another service that publishes one of its host-mode ports. */

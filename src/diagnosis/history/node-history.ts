@@ -10,6 +10,8 @@ export interface Departure extends EventRef {
   how: 'left' | 'state-lost';
   /** The host has entered a swarm since, so no power cut can have undone it. */
   isFinal?: true;
+  /** The fault that had stopped its daemon before its state was lost. */
+  stopped?: EventRef | null;
 }
 
 export interface MachineRecord {
@@ -67,6 +69,8 @@ export interface NodeRecord {
   /** Like `givenUp`, it precedes the commit. */
   drainAsked: EventRef | null;
   drained: EventRef | null;
+  /** When its desired role last changed. */
+  roleAsked: EventRef | null;
   paused: EventRef | null;
   activated: EventRef | null;
   removed: EventRef | null;
@@ -229,6 +233,7 @@ export class NodeHistory {
         this.#node(event).removed = ref;
         return;
       case 'node.updated':
+        if (event.data.role) this.#node(event).roleAsked = ref;
         if (event.data.availability?.to === 'drain') this.#node(event).drainAsked = ref;
         if (event.data.availability?.to === 'pause') this.#node(event).paused = ref;
         return;
@@ -295,6 +300,7 @@ export class NodeHistory {
         changed: null,
         drainAsked: null,
         drained: null,
+        roleAsked: null,
         paused: null,
         activated: null,
         removed: null,
@@ -367,8 +373,9 @@ function repair(machine: MachineRecord, ref: EventRef, condition?: Condition): v
 }
 
 function lose(machine: MachineRecord, part: 'everything' | 'identity' | 'raft', ref: EventRef): void {
+  const { power, daemon } = machine.conditions;
   if (part === 'raft') machine.logLost = ref;
-  else depart(machine, { ...ref, how: 'state-lost' });
+  else depart(machine, { ...ref, how: 'state-lost', stopped: earliest([power, daemon]) });
 }
 
 function loseDeleted(machine: MachineRecord, ref: EventRef): void {

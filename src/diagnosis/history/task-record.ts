@@ -72,6 +72,8 @@ export const STABLE_AFTER = 10 * SECOND;
 export const SHORT_LIFE = 15 * SECOND;
 /** A task that has run for longer than this has ended its slot's streak of failures. */
 const LONGEST_IN_STREAK = 300 * SECOND;
+/** So has one that has run for this long, if the one before it failed much sooner. */
+const OUTLIVES_STREAK = 60 * SECOND;
 
 /**
  * `specChanged` is the service's latest new template. Tasks of different templates share no streak, and scaling a slot away ends it.
@@ -95,7 +97,7 @@ export function failureOf(
     ((isRejected && !hasStartedSince) || !previous.isNeverStarted) &&
     previous.kind !== 'killed' &&
     details.kind !== 'killed' &&
-    lifetime <= LONGEST_IN_STREAK;
+    lifetime <= Math.min(LONGEST_IN_STREAK, Math.max(OUTLIVES_STREAK, 3 * previous.lifetime));
   // Two exits far apart are no loop, so a much quicker third one has nothing to do with the first.
   const isNewLoop =
     continues &&

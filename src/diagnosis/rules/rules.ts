@@ -16,6 +16,7 @@ import { serverErrors } from './network/server-errors.ts';
 import { subnetOverlap } from './network/subnet-overlap.ts';
 import { vxlanBlocked } from './network/vxlan-blocked.ts';
 import { clockWrong } from './nodes/clock-wrong.ts';
+import { demotionBlocked } from './nodes/demotion-blocked.ts';
 import { diskFull } from './nodes/disk-full.ts';
 import { diskSlow } from './nodes/disk-slow.ts';
 import { joinPending } from './nodes/join-pending.ts';
@@ -85,6 +86,7 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'node-drained': nodeDrained,
   'node-paused': nodePaused,
   'rotation-blocked': rotationBlocked,
+  'demotion-blocked': demotionBlocked,
   'no-leader': noLeader,
   'idle-timeout': idleTimeout,
   unschedulable: unschedulable,

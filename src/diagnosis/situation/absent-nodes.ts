@@ -18,6 +18,8 @@ export interface AbsentNode {
   outage: NodeOutage | null;
   /** The command or fault that began the outage. */
   since: EventRef | null;
+  /** It had stopped reporting before it lost its state. */
+  silentSince?: EventRef | null | undefined;
   /** A partition had cut it off before it failed. */
   wasCutOff?: boolean;
 }
@@ -77,7 +79,7 @@ function outageSince(
   { links, quorum, nodes }: Snapshot,
   reach: Reachability,
   history: History,
-): Pick<AbsentNode, 'outage' | 'since' | 'wasCutOff'> | null {
+): Pick<AbsentNode, 'outage' | 'since' | 'silentSince' | 'wasCutOff'> | null {
   if (machine?.known === 'node') return null;
   const isSame = machine !== undefined && machine.nodeId === id;
   const isLocked = machine?.swarm === 'locked' || machine?.startsLocked === true;
@@ -103,7 +105,11 @@ function outageSince(
     const entered = joined(id) ?? history.raft.founded;
     const own = entered && earlier.find((one) => one.isFinal && isAfter(one, entered));
     const departure = own ?? earlier.at(-1) ?? record?.departures[0];
-    return { outage: departure?.how ?? 'left', since: departure ? refOf(departure) : null };
+    return {
+      outage: departure?.how ?? 'left',
+      since: departure ? refOf(departure) : null,
+      silentSince: departure?.stopped,
+    };
   }
   if (!outage) return { outage: isLocked ? 'locked' : 'error', since: record?.failed ?? null };
   const isCut = outage === 'partition' || (reach.hasQuorum && links?.length);

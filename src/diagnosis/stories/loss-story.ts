@@ -54,7 +54,7 @@ export const lossStories: Teller = (situation, found) => {
     // Such a node is marked Down and returns every few seconds.
     if (!node.outage && silencingClock(node.name, situation, found)) return [];
     const down = node.node?.state === 'down' ? (situation.history.nodes.nodes.get(node.id)?.down ?? null) : null;
-    const began = node.outage ? node.since : down;
+    const began = node.outage ? (node.silentSince ?? node.since) : down;
     // A node that was Down already changes nothing by failing in another way.
     const isNews = node.node?.state !== 'down' || (down !== null && !isAfter(began, down));
     return isTold(began, situation) && isNews && !found.get(node.id, 'node-rejoining') ? { ...node, began, down } : [];

@@ -21,6 +21,7 @@ type Code =
   | 'node-idle'
   | 'manager-stopped'
   | 'rotation-blocked'
+  | 'demotion-blocked'
   | 'disk-full'
   | 'disk-slow'
   | 'clock-wrong';
@@ -236,6 +237,18 @@ export const nodeWords: WordsTable<Code> = {
           remedy: t`The rotation stops waiting for that node once it has returned, or its entry has been removed.`,
         }),
   }),
+  'demotion-blocked': ({ subject: { name: node }, figures: { unreachable } }) => {
+    const others = listOf(unreachable);
+    return {
+      symptom: t`The demotion of ${node} has not taken effect.`,
+      cause: sentences(
+        t`The leader removes a manager only if a majority of the remaining ones is reachable.`,
+        plural(unreachable.length, { one: `${others} is Unreachable.`, other: `${others} are Unreachable.` }),
+      ),
+      command: 'docker node ls',
+      remedy: t`Bring back or demote the Unreachable managers. The leader keeps trying.`,
+    };
+  },
   'disk-full': ({ subject: { name: node }, figures: { isManager, hasStoppedManager } }) => ({
     symptom: t`The disk of ${node} is full.`,
     cause: sentences(

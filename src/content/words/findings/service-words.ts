@@ -68,7 +68,7 @@ export const serviceWords: WordsTable<Code> = {
     };
   },
   unschedulable: ({ subject: { name: service }, figures }, cause) => {
-    const { count, error, outdated = 0 } = figures;
+    const { count, error, outdated = 0, recent = 0 } = figures;
     const task = taskName(figures.task, null);
     const reasons = updateObstacle(service, figures) ?? refusals(figures, cause);
     return {
@@ -89,6 +89,8 @@ export const serviceWords: WordsTable<Code> = {
             one: 'One of them is older than the latest change of the spec.',
             other: '# of them are older than the latest change of the spec.',
           }),
+        recent > 0 &&
+          plural(recent, { one: 'One more task is Pending for now.', other: '# more tasks are Pending for now.' }),
       ),
       command: servicePs(service),
       remedy: reasons.remedy,
@@ -372,11 +374,11 @@ function replacementText(node: string, limit: FindingFigures['tasks-missing']['l
 
 function updateObstacle(
   service: string,
-  { isOutdated, isPaused, isBehindOld }: FindingFigures['unschedulable'],
+  { count, isOutdated, isPaused, isBehindOld }: FindingFigures['unschedulable'],
 ): { cause: string; remedy: string } | null {
   if (isOutdated)
     return {
-      cause: t`Pending tasks still have the previous spec.`,
+      cause: plural(count, { one: 'It still has the previous spec.', other: 'They still have the previous spec.' }),
       remedy: isPaused
         ? t`First get the paused update going again.`
         : t`Wait until the update or the rollback reaches them.`,

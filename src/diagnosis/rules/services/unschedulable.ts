@@ -41,6 +41,7 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
   const update = service.updateStatus?.state ?? 'completed';
   const isOutdated = !isCurrent(task) && !update.endsWith('completed');
   const outdated = isCurrent(task) ? stuck.filter((one) => !isCurrent(one)).length : 0;
+  const recent = waiting.filter(({ state, err }) => state === 'pending' && err).length - stuck.length;
   const unfit = situation.recordOf(task)?.unfit;
   if (awaitsUnknownNode(unfit?.detail, situation)) return null;
   const unavailableBut = (ignored: readonly SchedulerFilter[]): Unavailable[] =>
@@ -77,6 +78,7 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
       ...(service.isConstrained && { isConstrained: true }),
       ...(isOutdated && { isOutdated }),
       ...(outdated > 0 && { outdated }),
+      ...(recent > 0 && { recent }),
       ...(isOutdated && update.endsWith('paused') && { isPaused: true }),
       ...(stuck.every((one) => waitsForOwnPlace(one, service, filters, situation)) && { isBehindOld: true }),
       ...(rival && { portRival: rival.name }),

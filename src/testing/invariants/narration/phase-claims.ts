@@ -81,6 +81,23 @@ function entryClaims(host: string, hasLeft: boolean, isOldEntry: true | undefine
   };
 }
 
+/** Returns true if the story begins with the power cut of a leader that had not stepped down. */
+function stoppedLeading({ nodes, startedAt }: StoryView, { trace }: Observation): boolean {
+  const won = trace.last('raft.leader', ({ at }) => at < startedAt);
+  if (!won || !nodes.includes(won.machine ?? '')) return false;
+  const ends = [
+    'raft.stepped-down',
+    'manager.stopped',
+    'manager.failed',
+    'daemon.stopped',
+    'machine.power-off',
+  ] as const;
+  const [end] = ends
+    .flatMap((kind) => trace.since(won.at, kind, ({ machine, id }) => machine === won.machine && id > won.id))
+    .sort((a, b) => a.id - b.id);
+  return end?.kind === 'machine.power-off' && end.at === startedAt;
+}
+
 const awaitsElection = (truth: TrueState): Claims => ({ 'a majority has no leader': truth.hasQuorum && !truth.leader });
 
 const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
@@ -90,6 +107,7 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
     return {
       'they have that outage': having.length >= (isAlike ? nodes.length : 1),
       'one was the leader': role !== 'leader' || hasLedBefore(story, observation),
+      'the loss of the leader is told as that': role === 'leader' || !stoppedLeading(story, observation),
       'the managers are counted rightly': truth.isQuorum(quorum),
       'that is the leader': leader === (truth.leader?.name ?? null),
     };

@@ -68,7 +68,7 @@ function exitClaims({ taskId, node, exitCode, reason }: ExitFigures, { truth, tr
 }
 
 /** Counts the tasks of a slot whose containers have exited since a time, or that were reported as failed. */
-function endsOfSlot({ subject, since }: Finding, taskId: string, { trace }: Observation): number {
+function endsOfSlot({ subject, since }: Finding, taskId: string, { trace }: Observation): string[] {
   const slotOf = (id: string): string => {
     const created = trace.ofTask(id, 'task.created');
     return `${created && idIn(created, 'service')} ${created && (created.data.slot || idIn(created, 'node'))}`;
@@ -78,7 +78,14 @@ function endsOfSlot({ subject, since }: Finding, taskId: string, { trace }: Obse
     ...trace.since(since, 'task.state', ({ data }) => data.state === 'failed' || data.state === 'rejected'),
   ];
   const slot = slotOf(taskId);
-  return new Set(ends.map((event) => idIn(event, 'task') ?? '').filter((id) => slotOf(id) === slot)).size;
+  return [...new Set(ends.map((event) => idIn(event, 'task') ?? '').filter((id) => slotOf(id) === slot))];
+}
+
+/** Returns true if the last of these tasks ran for minutes, and all the others only for seconds. */
+function isLoneExit(last: string, tasks: readonly string[], { trace }: Observation): boolean {
+  const lifetime = (id: string): number =>
+    (trace.ofTask(id, 'container.exited')?.at ?? 0) - (trace.ofTask(id, 'container.started')?.at ?? 0);
+  return lifetime(last) > 90 * SECOND && tasks.every((id) => id === last || lifetime(id) < 15 * SECOND);
 }
 
 const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
@@ -127,6 +134,11 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
         Boolean(cluster?.rootRotation) && description?.tls?.issuer.publicKey !== cluster?.rootRotation?.to.publicKey,
     };
   },
+  'demotion-blocked': ({ subject: { id, name }, figures: { unreachable } }, { truth }) => ({
+    'it is to become a worker': truth.node(id)?.spec.desiredRole === 'worker',
+    'it is still a member': truth.members.some(({ host }) => host === name),
+    'the reachable ones among the rest are no majority': unreachable.length >= (truth.members.length - 1) / 2,
+  }),
   'join-pending': ({ subject: { name }, since, figures }, { truth, trace }) => {
     const { localState, identity } = truth.machine(name)?.swarm.state ?? {};
     const join = trace.last('swarm.join', ({ machine }) => machine === name);
@@ -304,7 +316,7 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
       'new tasks are starting': (waitsFor !== 'start' && waitsFor !== 'health') || isStarting,
     };
   },
-  unschedulable: ({ subject, figures: { taskId, task: name, count, error, unavailable } }, { truth }) => {
+  unschedulable: ({ subject, figures: { taskId, task: name, count, recent = 0, error, unavailable } }, { truth }) => {
     const pending = truth.tasks.filter(
       (task) =>
         task.serviceId === subject.id &&
@@ -316,7 +328,7 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
       'the task is Pending with that error': pending.some(
         (task) => task.id === taskId && truth.nameOf(task) === name && task.status.err === error,
       ),
-      'that many tasks are Pending': count <= pending.length,
+      'that many tasks are Pending': count + recent === pending.length,
       'those nodes are unavailable': unavailable.every(({ node, is }) =>
         truth.nodesOn(node).some(({ spec, status }) => spec.availability === is || status.state === is),
       ),
@@ -354,11 +366,12 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
   }),
   'crash-loop': (finding, observation) => {
     const { figures } = finding;
+    const ended = endsOfSlot(finding, figures.taskId, observation);
     return {
       ...exitClaims(figures, observation),
       'its slot still wants a task': observation.truth.tasksNamed(figures.task).some(isWanted),
-      'that many tasks have ended since':
-        figures.count >= 2 && figures.count <= endsOfSlot(finding, figures.taskId, observation),
+      'that many tasks have ended since': figures.count >= 2 && figures.count <= ended.length,
+      'its last exit continues the earlier ones': !isLoneExit(figures.taskId, ended, observation),
     };
   },
   unhealthy: ({ figures: { taskId, stopped } }, { truth, trace }) => ({

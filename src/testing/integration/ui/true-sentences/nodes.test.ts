@@ -1845,4 +1845,20 @@ testSentences([
     ],
     says: /^A majority of the managers is up, but has no leader/,
   },
+  {
+    name: 'lost disk: it was the leader',
+    moves: ['!disk-lost node1 everything', 'wait 60'],
+    says: /^node2 was elected leader after \d+ s\. node1 was marked Down/,
+    never: /so the quorum holds/,
+  },
+  {
+    name: 'lost disk: its host was off already',
+    moves: ['!power-off node4', 'wait 8', '!disk-lost node4 everything', 'wait 20'],
+    says: /^node4 was marked Down after 14 s/,
+  },
+  {
+    name: 'a demotion would cost the quorum',
+    moves: ['!disk-full node2', 'wait 5', docker('node demote node1'), 'wait 40'],
+    says: /The demotion of node1 has not taken effect\..*node2 is Unreachable/,
+  },
 ]);

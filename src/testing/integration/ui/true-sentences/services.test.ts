@@ -439,7 +439,7 @@ testSentences([
       docker('service update -d --reserve-memory 100M g'),
       'wait 130',
     ],
-    says: /still have the previous spec/,
+    says: /still ha(s|ve) the previous spec/,
     never: /Reserve less/,
   },
   {
@@ -934,7 +934,7 @@ testSentences([
       docker('service rollback -d web'),
       'wait 10',
     ],
-    says: /still have the previous spec/,
+    says: /still ha(s|ve) the previous spec/,
     never: /--update-parallelism/,
   },
   {
@@ -2444,5 +2444,30 @@ testSentences([
       'wait 2',
     ],
     says: /^The orchestrator creates a\.1\. A task is New until/,
+  },
+  {
+    name: 'one exit long after a crash loop',
+    start: 'voting-app',
+    moves: [
+      docker('service scale -d redis=0'),
+      'wait 40',
+      docker('service scale -d redis=1'),
+      'wait 100',
+      docker('service update -d --force db'),
+      'wait 40',
+    ],
+    says: /^(?![\s\S]*keeps exiting)[\s\S]*db/,
+  },
+  {
+    name: 'Pending tasks of two specs',
+    moves: [
+      docker('service create -d --name h --replicas 6 -p mode=host,published=8080,target=80 nginx'),
+      'wait 20',
+      '!power-off node4',
+      'wait 40',
+      docker('service update -d --update-order start-first --image nginx:1.27 h'),
+      'wait 25',
+    ],
+    says: /2 tasks of h stay Pending.*They still have the previous spec.*One more task is Pending for now/,
   },
 ]);
