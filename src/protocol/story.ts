@@ -180,6 +180,8 @@ export type StoryPhase =
       total: number;
       changes: SpecChanges;
       isDelayed: boolean;
+      /** No task is being replaced, although there is no update delay. The others may need no replacement. */
+      isIdle?: true;
       /** Why the scheduler finds no node for a new task. */
       unplaced?: string;
       /** A new task waits for the end of an old one that never had a node. */

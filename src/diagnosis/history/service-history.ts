@@ -7,7 +7,15 @@ import { imageMeantIn } from '../similar-image.ts';
 import { append, type EventRef, isAfter, latest, objectId, refOf } from './event-ref.ts';
 import type { NodeHistory } from './node-history.ts';
 import type { Proposals } from './proposals.ts';
-import { type Displacement, type Failure, failureOf, isOfSpec, quietEndOf, type TaskRecord } from './task-record.ts';
+import {
+  type Displacement,
+  type Failure,
+  failureOf,
+  isOfSpec,
+  JUST_BEFORE,
+  quietEndOf,
+  type TaskRecord,
+} from './task-record.ts';
 
 export interface ServiceRecord {
   id: string;
@@ -90,6 +98,8 @@ export class ServiceHistory {
   /** By node: the latest stop of a task that had not failed, and is no longer in its slot's history. */
   readonly forgottenStops = new Map<string, EventRef | null>();
   readonly #removed = new Set<string>();
+  /** The latest exit of a container that the leader, a command or a fault had asked for. */
+  #lastStop: { at: Micros; serviceId: string } | null = null;
   /** Unwanted tasks that newer ones have pushed out of their slot before they ended, or that only another swarm has. Their events would count as the newest task's. */
   readonly #outlived = new Set<string>();
   readonly #nodes: NodeHistory;
@@ -253,6 +263,7 @@ export class ServiceHistory {
     const task = this.tasks.get(id) ?? this.#addTask(service, id, name.split('.').at(-2) ?? '');
     task.node = event.machine ?? null;
     task.exited ??= refOf(event);
+    if (task.stopped || isRequested) this.#lastStop = { at: event.at, serviceId };
     const machine = this.#nodes.machines.get(task.node ?? '');
     if (task.stopped || task.failure || machine?.hasDeparted || machine?.conditions.daemon) return;
     const kind = failedCheck !== undefined || task.wasUnhealthy ? 'unhealthy' : isRequested ? 'killed' : 'exited';
@@ -275,7 +286,9 @@ export class ServiceHistory {
   }
 
   #fail(service: ServiceRecord, task: TaskRecord, ref: EventRef, details: Parameters<typeof failureOf>[2]): void {
-    task.failure = failureOf(task, ref, details, service.specChanged);
+    const stop = this.#lastStop;
+    const followsStop = stop !== null && stop.serviceId !== service.id && ref.at - stop.at < JUST_BEFORE;
+    task.failure = failureOf(task, ref, details, service.specChanged, followsStop);
     service.troubled.add(task.slot);
     const { update, specChanged } = service;
     if (!update || !isAfter(task.created, update)) return;

@@ -74,16 +74,20 @@ export const SHORT_LIFE = 15 * SECOND;
 const LONGEST_IN_STREAK = 300 * SECOND;
 /** So has one that has run for this long, if the one before it failed much sooner. */
 const OUTLIVES_STREAK = 60 * SECOND;
+/** A task that exits this soon after another one may have depended on it. */
+export const JUST_BEFORE = 5 * SECOND;
 
 /**
  * `specChanged` is the service's latest new template. Tasks of different templates share no streak, and scaling a slot away ends it.
- * So does the first task that starts after all were rejected.
+ * So does the first task that starts after all were rejected, and one that was stable until a task of another service was stopped,
+ * which `followsStop` says.
  */
 export function failureOf(
   task: TaskRecord,
   ref: EventRef,
   details: Pick<Failure, 'kind' | 'exitCode' | 'error' | 'log' | 'checkOutput' | 'wasDiskFull'>,
   specChanged: EventRef | null,
+  followsStop: boolean,
 ): Failure {
   const lifetime = ref.at - (task.running ?? task.created ?? ref).at;
 
@@ -97,6 +101,7 @@ export function failureOf(
     ((isRejected && !hasStartedSince) || !previous.isNeverStarted) &&
     previous.kind !== 'killed' &&
     details.kind !== 'killed' &&
+    !(followsStop && details.kind === 'exited' && lifetime > 2 * SHORT_LIFE) &&
     lifetime <= Math.min(LONGEST_IN_STREAK, Math.max(OUTLIVES_STREAK, 3 * previous.lifetime));
   // Two exits far apart are no loop, so a much quicker third one has nothing to do with the first.
   const isNewLoop =

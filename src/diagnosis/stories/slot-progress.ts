@@ -53,7 +53,11 @@ export function slotProgress(
     const obstacle = isOvertaken(successors) ? undefined : obstacleTo(record, task, situation, found);
     progress.wasStuck ||= successors.some((one) => one.unfit || hasAwaitedItsNode(one, situation));
     if (obstacle) progress.obstacle ??= obstacle;
-    else if (isHandedOver(successors, task) || (replaced.has(record) && isSpare(record, situation)))
+    else if (
+      isHandedOver(successors, task) ||
+      hasNewSpec(successors, situation) ||
+      (replaced.has(record) && isSpare(record, situation))
+    )
       progress.isInterrupted = true;
     else if (replaced.has(record) || !task) progress.unfilled++;
     else if (
@@ -92,6 +96,13 @@ function isOvertaken(tasks: readonly TaskRecord[]): boolean {
   return tasks.some(
     ({ running, failure, stopped }) => running && (failure ? failure.lifetime >= SETTLES_WITHIN : stopped),
   );
+}
+
+/** The slot got its task only from a later update or rollback. */
+function hasNewSpec(tasks: readonly TaskRecord[], { history }: Situation): boolean {
+  const [first, last] = [tasks[0], tasks.at(-1)];
+  const change = history.services.services.get(first?.serviceId ?? '')?.specChanged;
+  return isAfter(change, first?.created ?? change) && isAfter(last?.created, change);
 }
 
 /** Another story tells how a failed task is replaced. Only if it failed at once does the slot count again when a later task runs. */

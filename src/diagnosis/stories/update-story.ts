@@ -254,12 +254,16 @@ function read(
   const tasks = sorted(underWay, overlapping)
     .filter((task) => !isAdded(task) && !isRestart(task))
     .map(nameOf);
-  const isDelayed =
-    row.hasUpdateDelay === true &&
-    tasks.length === 0 &&
-    renewed.length === done &&
-    lastStart !== null &&
-    situation.now - record.lastEvent.at >= DELAY_FROM;
+  const isBetweenSlots = tasks.length === 0 && renewed.length === done && lastStart !== null;
+  const quiet = situation.now - record.lastEvent.at;
+  const isDelayed = row.hasUpdateDelay === true && isBetweenSlots && quiet >= DELAY_FROM;
+  const isIdle =
+    !row.hasUpdateDelay &&
+    isBetweenSlots &&
+    quiet >= UPDATES_WITHIN &&
+    !update.failure &&
+    !situation.isWatched &&
+    situation.tasks.waiting(row.id).length === 0;
   const unplaced =
     renewed.some(({ unfit, running }) => unfit && !running) && found.get(row.id, 'unschedulable')?.figures.error;
   // A small update shows every slot. A large one shows the first few and then runs on like any other wait.
@@ -275,6 +279,7 @@ function read(
       total,
       changes,
       isDelayed,
+      ...(isIdle && { isIdle }),
       ...(unplaced && { unplaced }),
       ...wait,
       error,

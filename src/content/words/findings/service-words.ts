@@ -374,14 +374,16 @@ function replacementText(node: string, limit: FindingFigures['tasks-missing']['l
 
 function updateObstacle(
   service: string,
-  { count, isOutdated, isPaused, isBehindOld }: FindingFigures['unschedulable'],
+  { count, recent, isOutdated, isPaused, isBehindOld }: FindingFigures['unschedulable'],
 ): { cause: string; remedy: string } | null {
   if (isOutdated)
     return {
       cause: plural(count, { one: 'It still has the previous spec.', other: 'They still have the previous spec.' }),
       remedy: isPaused
         ? t`First get the paused update going again.`
-        : t`Wait until the update or the rollback reaches them.`,
+        : recent
+          ? t`The update or the rollback goes on only once its own new tasks have found a node.`
+          : t`Wait until the update or the rollback reaches them.`,
     };
   if (!isBehindOld) return null;
   return {

@@ -5,12 +5,11 @@ import type { Micros } from '../../../protocol/events.ts';
 import type { Unreached } from '../../../protocol/finding.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { SECOND } from '../../history/event-ref.ts';
-import type { Failure } from '../../history/task-record.ts';
+import { type Failure, JUST_BEFORE } from '../../history/task-record.ts';
 import type { Situation } from '../../situation/situation.ts';
 import { GOSSIP, RECENT } from '../network/failure-causes.ts';
 import type { Entry, Found } from '../rule.ts';
 
-const JUST_BEFORE = 5 * SECOND;
 /** A few attempts of a crash loop fit into this time. */
 const USED_WITHIN = 45 * SECOND;
 

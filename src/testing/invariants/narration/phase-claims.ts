@@ -327,6 +327,7 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
   }),
   updating: (phase, { truth }) => ({
     ...updateClaims(phase.service, 'updating', truth, phase),
+    'no task of it is starting': !phase.isIdle || !truth.tasksOf(truth.serviceNamed(phase.service)).some(isStarting),
     'it has an update delay': !phase.isDelayed || Boolean(truth.serviceNamed(phase.service)?.spec.update?.delay),
   }),
   monitoring: ({ service }, { truth }) => {

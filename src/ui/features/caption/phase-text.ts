@@ -323,6 +323,11 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
     case 'updating': {
       const { service, done, total, unplaced: error } = phase;
       const tasks = taskList(phase.tasks);
+      if (phase.isIdle)
+        return say(
+          t`The update of ${service} has not completed yet.`,
+          t`No task is being replaced at the moment. An update leaves tasks alone that already suit the new spec.`,
+        );
       return say(
         t`Updating ${service}: ${done} of ${total} done.`,
         settingsText(phase.changes),

@@ -2469,5 +2469,36 @@ testSentences([
       'wait 25',
     ],
     says: /2 tasks of h stay Pending.*They still have the previous spec.*One more task is Pending for now/,
+    never: /Wait until the update/,
+  },
+  {
+    name: 'exits that follow restarts of a database',
+    start: 'voting-app',
+    moves: [1, 2, 3].flatMap(() => [docker('service update -d --force db'), 'wait 45']),
+    says: /^(?![\s\S]*keeps exiting)[\s\S]*db/,
+  },
+  {
+    name: 'nothing is left to update',
+    moves: [
+      docker('service update -d --constraint-add node.role==wroker web'),
+      'wait 10',
+      docker('service update -d --constraint-rm node.role==wroker web'),
+      'wait 3',
+    ],
+    says: /^The update of web has not completed yet\. No task is being replaced/,
+  },
+  {
+    name: 'a rollback refills the slot of a lost node',
+    moves: [
+      docker(
+        'service update -d --restart-max-attempts 2 --restart-delay 20s --entrypoint false --update-failure-action continue --update-parallelism 0 web',
+      ),
+      'wait 15',
+      '!power-off node2',
+      'wait 80',
+      docker('service rollback -d web'),
+      'wait 5',
+    ],
+    says: /^web was rolled back/,
   },
 ]);
