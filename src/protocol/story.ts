@@ -211,6 +211,8 @@ export type StoryOutcome =
       down: { nodes: string[]; seconds: number | null; left: boolean } | null;
       /** The old containers that still run on nodes that are cut off or frozen. */
       stillRunning: number;
+      /** The hosts of those nodes that have joined again, as other nodes. */
+      rejoined?: string[];
       /** The leader that had to step down because a manager returned with a higher term. */
       unseated: string | null;
       moved: Placement[];

@@ -288,6 +288,7 @@ function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
   )
     return null;
   const machines = nodes.flatMap(({ machine, outage }) => (machine && !hasDeparted(outage) ? machine : []));
+  const rejoined = nodes.filter((node) => hasNewEntry(node, situation.nodeWithId)).map(({ name }) => name);
   return {
     ended: latest([down, tasks.lastStart]) ?? down,
     stuck: obstacle && { at: 'rescheduled', finding: obstacle },
@@ -308,6 +309,7 @@ function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
         left: nodes.every(({ outage }) => outage === 'left'),
       },
       stillRunning: situation.oldContainers(machines),
+      ...(rejoined.length > 0 && { rejoined }),
       unseated: null,
       moved: placementsOf(sorted(tasks.started)),
       ...(tasks.lastStart && isAfter(down, tasks.lastStart) && { hasMovedEarlier: true }),

@@ -148,7 +148,7 @@ function describeElection({ leader, rounds, seconds, followsStepDown }: Election
 }
 
 function describeLoss(
-  { moved, hasMovedEarlier, globalTasks, jobTasks = 0, stillRunning, hadTasks }: Outcome<'nodes'>,
+  { moved, hasMovedEarlier, globalTasks, jobTasks = 0, stillRunning, hadTasks, rejoined = [] }: Outcome<'nodes'>,
   down: NonNullable<Outcome<'nodes'>['down']>,
   time: string,
 ): string[] {
@@ -168,6 +168,7 @@ function describeLoss(
           });
   return [
     marked,
+    ...rejoined.map((node) => t`${node} has joined again as a new node.`),
     stillRunning > 0 ? stillRunningText(stillRunning) : '',
     moved.length === 0
       ? ''

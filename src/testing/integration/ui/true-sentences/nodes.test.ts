@@ -1861,4 +1861,9 @@ testSentences([
     moves: ['!disk-full node2', 'wait 5', docker('node demote node1'), 'wait 40'],
     says: /The demotion of node1 has not taken effect\..*node2 is Unreachable/,
   },
+  {
+    name: 'old entry: the recap tells it from the new one',
+    moves: [docker('swarm leave', 4), join('worker', 4), 'wait 25'],
+    says: /^node4 left, and was marked Down after \d+ s\. node4 has joined again as a new node\. After/,
+  },
 ]);
