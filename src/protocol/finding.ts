@@ -309,6 +309,8 @@ export interface FindingFigures {
     via?: string;
     /** The caller dialled the service's name, and not a host. */
     isByName?: true;
+    /** In place of `isByName`, if the service does not publish the port that was dialled. */
+    isUnpublished?: true;
     /** The target waits for a request between services, which the cause makes fail. */
     isPassedOn?: true;
     /** Tasks run, but all were started before the port was published. */
@@ -323,6 +325,8 @@ export interface FindingFigures {
     counted: number;
     desired: number;
     waitsFor: 'leader' | 'node' | 'start' | 'health' | null;
+    /** The new tasks wait for the restart delay. */
+    isDelayed?: true;
     /** A failed node with one of the missing tasks, which the leader has not marked Down. */
     awaited?: string;
     /** Tasks run that the managers have never heard of, because their store is older than the last leader's. */

@@ -156,7 +156,8 @@ export type StoryPhase =
       isPartial?: true;
     }
   | { is: 'rejoined'; node: ReturnedNode }
-  | { is: 'recovering'; tasks: string[] }
+  /** `isHeld`: the leader does not let one of the tasks start yet. With `isDelayed`, that is for the restart delay. */
+  | { is: 'recovering'; tasks: string[]; isHeld?: true; isDelayed?: true }
   | { is: 'task-failed'; task: string; node: string; exitCode: number | null }
   | { is: 'restart-delay'; placement: Placement; isDelayed: boolean }
   /** The containers of these new tasks run, and none has passed its health check yet. With `hasPassed` all have, and the leader has yet to learn of it. */

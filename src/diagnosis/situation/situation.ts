@@ -7,7 +7,7 @@ import type { ContainerView, MachineView, NodeView, ServiceView, Snapshot, TaskV
 import { isAfter } from '../history/event-ref.ts';
 import type { History } from '../history/history.ts';
 import type { ServiceRecord } from '../history/service-history.ts';
-import type { TaskRecord } from '../history/task-record.ts';
+import { predecessorOf, type TaskRecord } from '../history/task-record.ts';
 import { type AbsentNode, absentNodes, hasDeparted, lostMembers } from './absent-nodes.ts';
 import { type DeadTask, deadTasks } from './dead-tasks.ts';
 import { type ReturnedMachine, returnedMachines } from './returned-nodes.ts';
@@ -121,6 +121,13 @@ export class Situation {
 
   /** Returns true if the task's container runs, and the task waits for its first health check to pass. */
   readonly awaitsCheck = (task: TaskView): boolean => this.#healthOfStarting(task) === 'starting';
+
+  /** Returns true if the task is held for the restart delay, which neither a drain nor the updater applies. */
+  readonly awaitsDelay = (task: TaskView): boolean => {
+    const record = this.recordOf(task);
+    const isDrained = this.nodeWithId((record && predecessorOf(record)?.nodeId) ?? '')?.availability === 'drain';
+    return task.desiredState === 'ready' && !record?.isOfUpdate && !isDrained;
+  };
 
   /** Returns true if its first health check has passed, which the leader does not know yet. */
   readonly hasPassedCheck = (task: TaskView): boolean => this.#healthOfStarting(task) === 'healthy';

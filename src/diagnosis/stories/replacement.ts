@@ -3,7 +3,7 @@ import type { Micros } from '../../protocol/events.ts';
 import type { TaskView } from '../../protocol/snapshot.ts';
 import type { StoryStep } from '../../protocol/story.ts';
 import { type EventRef, isAfter, SECOND } from '../history/event-ref.ts';
-import { predecessorOf, type TaskRecord } from '../history/task-record.ts';
+import type { TaskRecord } from '../history/task-record.ts';
 import type { Found } from '../rules/rule.ts';
 import type { Situation } from '../situation/situation.ts';
 import { isJob } from '../situation/slot-failures.ts';
@@ -46,9 +46,15 @@ export function replacementOf(
     .filter((record) => !isBeingUpdated(record, since));
   const isReplicated = ({ serviceId }: TaskRecord): boolean =>
     situation.serviceWithId(serviceId)?.mode === 'replicated';
-  const replaced = [...new Map(own.filter(isReplicated).map((record) => [record.slot, record])).values()].sort(
-    (a, b) => a.serviceId.localeCompare(b.serviceId) || a.slotNumber - b.slotNumber,
-  );
+  const hasSlot = ({ slot }: TaskRecord): boolean => !slot.at(-1)?.stopped?.isRemoved;
+  const replaced = [
+    ...new Map(
+      own
+        .filter(isReplicated)
+        .filter(hasSlot)
+        .map((record) => [record.slot, record]),
+    ).values(),
+  ].sort((a, b) => a.serviceId.localeCompare(b.serviceId) || a.slotNumber - b.slotNumber);
   const count = (mode: string): number =>
     own.filter(({ serviceId }) => situation.serviceWithId(serviceId)?.mode === mode).length;
   return {
@@ -78,19 +84,8 @@ export function rescheduling(tasks: Replacement, step: StoryStep, key: number, s
   // A health check can take minutes, during which a task that is stuck matters more.
   const checking = healthWait(starting, step, key, situation);
   if (checking) return obstacle ? null : checking;
-  // Neither a drain nor the updater applies the restart delay.
-  const skipsDelay = (task: TaskView): boolean => {
-    const record = situation.recordOf(task);
-    return (
-      record?.isOfUpdate ||
-      situation.nodeWithId((record && predecessorOf(record)?.nodeId) ?? '')?.availability === 'drain'
-    );
-  };
-  const delayed = starting.filter((task) => !skipsDelay(task));
-  const wait =
-    isDelayed(starting) && !isDelayed(delayed)
-      ? { isDelayed: false, awaitsStop: true as const }
-      : { isDelayed: isDelayed(delayed) };
+  const awaitsDelay = starting.some(situation.awaitsDelay);
+  const wait = { isDelayed: awaitsDelay, ...(isDelayed(starting) && !awaitsDelay && { awaitsStop: true as const }) };
   const rejoined = starting.find(({ machine, nodeId }) =>
     tasks.replaced.some((old) => old.node === machine && old.nodeId !== nodeId),
   )?.machine;

@@ -17,7 +17,7 @@ import type { Situation } from '../situation/situation.ts';
 import { isWanted } from '../situation/task-index.ts';
 import { electionOf, isLatestElection, REGISTRATION, takingOver, voting, waiting } from './election.ts';
 import { replacementOf } from './replacement.ts';
-import { problemOf, sorted } from './slot-progress.ts';
+import { isDelayed, problemOf, sorted } from './slot-progress.ts';
 import {
   type Ended,
   EXPLANATION,
@@ -204,7 +204,12 @@ function settling(
     return {
       step: steps.at(-1) ?? 'rejoins',
       cause: first.lastEvent,
-      phase: { is: 'recovering', tasks: starting.map(nameOf) },
+      phase: {
+        is: 'recovering',
+        tasks: starting.map(nameOf),
+        ...(isDelayed(starting) && { isHeld: true }),
+        ...(starting.some(situation.awaitsDelay) && { isDelayed: true }),
+      },
       pacing: scheduling(`recovering ${action.id}`, 3000, 1, true),
     };
   const isLeader = won && election && !won.ended && won.leader === reach.leader;

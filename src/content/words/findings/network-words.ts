@@ -255,10 +255,12 @@ function refusalText(refusal: ContainerRefusal): string {
 
 function failureRemedy(
   service: string,
-  { reason, detail, refusal, isUnlearned, isByName }: FindingFigures['requests-failing'],
+  { reason, detail, refusal, isUnlearned, isByName, isUnpublished }: FindingFigures['requests-failing'],
 ): string {
   if (refusal?.is === 'other-port' && isByName)
     return t`A published port does not apply to a call by service name. Call the port on which the program listens, and check that the image is the right one.`;
+  if (refusal?.is === 'other-port' && isUnpublished)
+    return t`Call the port on which the program listens, and check that the image is the right one.`;
   if (refusal?.is === 'other-port')
     return t`Check that the target port is the one on which the program listens, and that the image is the right one.`;
   if (refusal)
@@ -314,6 +316,7 @@ function failureCause(
       outageText(node, outage),
       t`It takes no part in the gossip that tells the nodes where the tasks are.`,
     );
+  if (cause.code === 'node-left' && cause.figures.isOff) return outageText(node, 'power');
   if (outage) return outageText(node, outage);
   if (cause.code === 'link-degraded' && detail && ['server-silent', 'no-reply'].includes(detail.code))
     return sentences(

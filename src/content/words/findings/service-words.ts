@@ -329,6 +329,7 @@ const pinRemedy = (service: string, from: string, isConstrained = false): string
   sentences(
     isConstrained && t`First remove any constraint that rules out ${from}.`,
     t`Once ${from} is Ready and Active, keep the service with its data: docker service update --constraint-add node.hostname==${from} ${service}. Or use storage that all nodes share.`,
+    t`Nothing that it has written on another node moves with it.`,
   );
 
 /** Returns an empty string if no task of the update is known to have failed. */
@@ -344,7 +345,7 @@ export function newTaskFailure({ error: message, end }: { error: string; end?: Q
   return end === 'unhealthy' ? t`A new task failed its health check.` : t`A new task ended with code 0.`;
 }
 
-function shortageCause({ waitsFor, limit, awaited }: FindingFigures['tasks-missing']): string {
+function shortageCause({ waitsFor, limit, awaited, isDelayed }: FindingFigures['tasks-missing']): string {
   switch (waitsFor) {
     case 'leader':
       return t`Without a working leader, no task is started or replaced.`;
@@ -353,7 +354,7 @@ function shortageCause({ waitsFor, limit, awaited }: FindingFigures['tasks-missi
     case 'health':
       return t`The new containers run, but their tasks stay Starting until their health check passes.`;
     case 'start':
-      return t`New tasks have been created, and do not run yet.`;
+      return isDelayed ? t`New tasks wait for the restart delay.` : t`New tasks have been created, and do not run yet.`;
     case null:
       return '';
   }

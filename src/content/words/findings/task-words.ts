@@ -98,7 +98,8 @@ export const taskWords: WordsTable<
             ? t`${task} was stopped as unhealthy.`
             : t`${task} fails its health check.`,
       cause: sentences(
-        others > 0 && plural(others, { one: 'One more task has failed it.', other: '# more tasks have failed it.' }),
+        others > 0 &&
+          plural(others, { one: 'One more task has failed the check.', other: '# more tasks have failed the check.' }),
         output && t`The check says: “${output}”`,
         stopped > 0
           ? t`Swarm replaces an unhealthy task, and sends no requests to a new one until it is healthy.`

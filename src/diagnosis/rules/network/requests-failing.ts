@@ -86,7 +86,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
           ...(run.refusal &&
             service &&
             isNamed(service, target.host) &&
-            isPublished(service, target.port) && { isByName: true as const }),
+            (isPublished(service, target.port) ? { isByName: true as const } : { isUnpublished: true as const })),
           ...(!service && removedAt > 0 && { isRemoved: true as const }),
           ...(isPassedOn && { isPassedOn }),
           ...(!from && otherHost(run, situation)),

@@ -72,6 +72,7 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
       ...(lostOn.length > 1 && { lostOn }),
       ...(paused > 0 && { paused }),
       ...(isStopping && { isStopping }),
+      ...(waitsFor === 'start' && !isStopping && waiting.every(situation.awaitsDelay) && { isDelayed: true }),
       ...(!situation.reach.hasQuorum && isOutdated(service, situation) && { isOutdated: true }),
       ...(situation.withStaleCount.has(id) && { hasStaleCount: true }),
       ...(accounted > 0 && { hasOtherReason: true }),

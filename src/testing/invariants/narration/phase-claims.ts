@@ -264,7 +264,10 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
     ...returnedClaims([node], observation),
     'it is Ready': observation.truth.nodesOn(node.name).some(({ status }) => status.state === 'ready'),
   }),
-  recovering: ({ tasks }, { truth }) => ({
+  recovering: ({ tasks, isHeld }, { truth }) => ({
+    'each may start, unless it says otherwise':
+      isHeld === true ||
+      tasks.every((task) => truth.tasksNamed(task).some(({ desiredState }) => desiredState === TaskState.running)),
     'those tasks are starting': tasks.every((task) => truth.tasksNamed(task).some(isStarting)),
   }),
   'task-failed': ({ node, exitCode }, { trace }, { trigger }) => {

@@ -238,7 +238,12 @@ export function describePhase(phase: StoryPhase, skips: boolean): CaptionText {
       );
     case 'recovering': {
       const tasks = taskList(phase.tasks);
-      return say(t`The swarm starts its missing tasks.`, t`Starting: ${tasks}.`);
+      if (!phase.isHeld) return say(t`The swarm starts its missing tasks.`, t`Starting: ${tasks}.`);
+      return say(
+        t`The swarm has created new tasks.`,
+        t`Waiting to start: ${tasks}.`,
+        phase.isDelayed ? startText(true, skips) : '',
+      );
     }
     case 'task-failed':
       return say(

@@ -177,7 +177,9 @@ function describeLoss(
         : t`After ${time}, new tasks were running: ${placements}.`,
     globalTasks > 0 ? t`Tasks of global services are not replaced elsewhere.` : '',
     jobTasks > 0 ? t`Tasks of jobs are not replaced elsewhere.` : '',
-    moved.length + globalTasks + jobTasks + stillRunning === 0 && !hadTasks ? t`No task was left to reschedule.` : '',
+    moved.length + globalTasks + jobTasks + stillRunning === 0 && !hadTasks
+      ? t`No task was left there to reschedule.`
+      : '',
   ];
 }
 

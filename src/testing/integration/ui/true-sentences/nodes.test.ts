@@ -119,7 +119,7 @@ testSentences([
     name: "the leader's fast clock marks working managers Down",
     moves: ['!clock-rate node1 10', 'wait 30'],
     says: /is marked Down/,
-    never: /have stopped|one failure fewer|still runs? there.*left to reschedule/,
+    never: /have stopped|one failure fewer|still runs? there.*left there to reschedule/,
   },
   {
     name: 'a health check fails because the database is gone',
@@ -137,7 +137,7 @@ testSentences([
     name: `a clock runs at a wrong rate: ${fault}`,
     moves: [`!clock-rate ${fault}`, 'wait 60'],
     says: /^The clock of node\d runs at/,
-    never: /managers cannot see|left to reschedule|does not rebalance/,
+    never: /managers cannot see|left there to reschedule|does not rebalance/,
   })),
   {
     name: 'a clock is wrong without harm',
@@ -1865,5 +1865,28 @@ testSentences([
     name: 'old entry: the recap tells it from the new one',
     moves: [docker('swarm leave', 4), join('worker', 4), 'wait 25'],
     says: /^node4 left, and was marked Down after \d+ s\. node4 has joined again as a new node\. After/,
+  },
+  {
+    name: 'a task waits for its restart delay',
+    moves: [docker('service update -d --restart-delay 120s web'), 'wait 40', '!daemon-restart node4', 'wait 10'],
+    says: /Waiting to start: web\.5\. New tasks wait for the restart delay\.\n[\s\S]*wait for the restart delay/,
+    never: /Starting: web\.5/,
+  },
+  {
+    name: 'tasks wait while their drained node fails',
+    moves: [
+      docker('service update -d --constraint-add node.hostname==node4 web'),
+      'wait 40',
+      docker('node update --availability drain node4'),
+      'wait 10',
+      '!power-off node4',
+      'wait 18',
+    ],
+    says: /No task was left there to reschedule/,
+  },
+  {
+    name: 'requests to a host whose disk is lost',
+    moves: ['!disk-lost node3 everything', 'wait 6'],
+    says: /Client requests to web on port 80 fail\. node3 is powered off/,
   },
 ]);

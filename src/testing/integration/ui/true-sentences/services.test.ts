@@ -84,7 +84,7 @@ testSentences([
       'wait 30',
     ],
     says: /node4 is marked Down/,
-    never: /left to reschedule/,
+    never: /left there to reschedule/,
   },
   {
     name: 'an update that changes the port is stuck',
@@ -602,7 +602,7 @@ testSentences([
       'wait 20',
     ],
     says: /Tasks of jobs are not replaced/,
-    never: /left to reschedule/,
+    never: /left there to reschedule/,
   },
   {
     name: 'a start-first update counts a slot once',
@@ -1647,7 +1647,7 @@ testSentences([
       ),
       'wait 10',
     ],
-    says: /fails its health check\. 2 more tasks have failed it/,
+    says: /fails its health check\. 2 more tasks have failed the check/,
   },
   {
     name: 'an update starts each new task first',
@@ -2500,5 +2500,17 @@ testSentences([
       'wait 5',
     ],
     says: /^web was rolled back/,
+  },
+  {
+    name: 'a call by name goes to the wrong port',
+    moves: [
+      docker('network create -d overlay n'),
+      docker('service create -d --name cache --network n redis'),
+      docker(
+        'service create -d --name cli --network n redis sh -c "while true; do redis-cli -h cache -p 6380 ping; sleep 2; done"',
+      ),
+      'wait 25',
+    ],
+    says: /listens on port 6379\. Call the port on which the program listens/,
   },
 ]);
