@@ -417,6 +417,8 @@ export interface FindingFigures {
       others?: number;
       nearly?: number;
       regained?: string[];
+      /** A host to which its last request has failed. */
+      stillFailing?: string;
       lacks?: string;
       isJob?: true;
       isGlobal?: true;

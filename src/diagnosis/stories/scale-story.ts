@@ -217,7 +217,9 @@ function ending(rollout: Rollout, situation: Situation, found: Found): Moving | 
     return task.slot === 0 && isAfter(latest([down, activated]), action);
   };
   if (started.some(isLate)) return null;
-  const ended = latest([action, lastStart, ...removed.map((record) => endOf(record, situation))]) ?? action;
+  const lateStarts = group.flatMap(({ record, change }) => startsOfEmptySlots(change, record));
+  const ended =
+    latest([action, lastStart, ...lateStarts, ...removed.map((record) => endOf(record, situation))]) ?? action;
   if (!lastStart || services[0]?.from !== null) return { ended, outcome };
   // A new service may run a program that exits at once.
   const toldAt = lastStart.at + SETTLES_WITHIN;
@@ -230,6 +232,15 @@ function ending(rollout: Rollout, situation: Situation, found: Found): Moving | 
     phase: { is: 'verifying', tasks: sorted(started.filter(isYoung)).map(nameOf) },
     pacing: { ...scheduling(`verifying ${trigger.id}`, 2200, 3), until: toldAt },
   };
+}
+
+/** A service has its new size only once the slots that it keeps, and that had no running task at the change, have one. */
+function startsOfEmptySlots(change: EventRef, { slots }: ServiceRecord): (EventRef | null)[] {
+  return [...slots.values()].flatMap((slot) => {
+    const task = slot.findLast(({ created }) => isAfter(change, created ?? change));
+    const isLate = task && !task.isOfUpdate && !slot.at(-1)?.stopped && isAfter(task.running, change);
+    return isLate ? task.running : [];
+  });
 }
 
 /** A node that was away reports the end of a task only after its return. */

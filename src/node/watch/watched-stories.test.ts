@@ -110,7 +110,7 @@ describe('a node that is marked Down', () => {
     putTask('c', 2, 'n3', 'preparing');
     captionAfter(1);
     putTask('c', 2, 'n3', 'rejected', 'shutdown', 'No such image');
-    putTask('d', 2, 'n3', 'ready', 'ready');
+    putTask('d', 2, 'n3', 'preparing', 'ready');
     expect(captionAfter(1)).toContain('No such image');
   });
 
@@ -212,7 +212,7 @@ describe('a task that ends by itself', () => {
   it('could not be started if it is rejected, however often', () => {
     const reject = (id: string, next: string) => {
       putTask(id, 1, 'n1', 'rejected', 'shutdown', 'No such image');
-      putTask(next, 1, 'n1', 'ready', 'ready');
+      putTask(next, 1, 'n1', 'preparing', 'ready');
       return captionAfter(6);
     };
     expect(reject('a', 'c')).toMatch(/^web\.1 cannot be started\..* Last error: No such image\./);

@@ -165,9 +165,9 @@ export const restoreQuality = (): string =>
   t`Restore the links. If tc has changed them, undo that where it was run: sudo tc qdisc del dev eth0 root.`;
 
 export function firewallText(node: string, port: string, from?: readonly string[]): string {
-  if (!from) return t`A firewall on ${node} drops port ${port}.`;
+  if (!from) return t`A firewall on ${node} blocks port ${port}.`;
   const senders = listOf(from);
-  return t`A firewall on ${node} drops port ${port} from ${senders}.`;
+  return t`A firewall on ${node} blocks port ${port} from ${senders}.`;
 }
 
 export function openPort(node: string, port: string, by?: BlockedBy): string {

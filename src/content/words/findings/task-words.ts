@@ -147,6 +147,10 @@ export const taskWords: WordsTable<
 const othersEnded = (others = 0): string =>
   others > 0 ? plural(others, { one: 'One more task has ended too.', other: '# more tasks have ended too.' }) : '';
 
+/** The errors of common resolvers and servers for a name that DNS does not know. */
+const UNKNOWN_NAME =
+  /host not found|name not found|no such host|could not translate host name|name or service not known|ENOTFOUND/i;
+
 const mayStayUp = (service: string): string => t`It reaches ${service} again, so it may stay up now.`;
 
 function healthRemedy({ unreached: target, isReached, output }: FindingFigures['unhealthy']): string {
@@ -205,7 +209,9 @@ function exitExplanation({ reason, log, node, error: message }: ExitFigures): Ex
           : error
             ? t`Last error: ${error}.`
             : t`Its log is empty, or its log driver keeps none.`,
-        remedy: t`Read the whole log, then correct the command, the environment or the image with docker service update.`,
+        remedy: UNKNOWN_NAME.test(log)
+          ? t`Check that a service has that name and a running task, and that both are on the same overlay network.`
+          : t`Read the whole log, then correct the command, the environment or the image with docker service update.`,
       };
     }
   }
@@ -214,7 +220,9 @@ function exitExplanation({ reason, log, node, error: message }: ExitFigures): Ex
 /** A failed request need not be the reason for the exit, so it is stated beside the log. */
 function loopExplanation(figures: FindingFigures['crash-loop']): Explanation {
   const { cause, remedy } = exitExplanation(figures);
-  const { unreached: target, isReached, regained = [], reason, lacks } = figures;
+  const { unreached: target, isReached, regained = [], reason, lacks, stillFailing } = figures;
+  const prospect = (reached: string): string =>
+    stillFailing ? t`Its last request to ${stillFailing} failed too.` : mayStayUp(reached);
   if (lacks && (!target || isReached) && reason.is === 'error')
     return {
       cause: sentences(cause, t`${lacks}, which it uses, has no running task.`),
@@ -228,13 +236,13 @@ function loopExplanation(figures: FindingFigures['crash-loop']): Explanation {
         regained.length > 1
           ? t`Tasks of ${service}, which it uses, had just ended.`
           : t`A task of ${service}, which it uses, had just ended.`,
-        mayStayUp(service),
+        prospect(service),
       ),
       remedy: '',
     };
   if (!target || reason.is !== 'error') return { cause, remedy };
   return {
-    cause: sentences(cause, t`Its request to ${target} had just failed.`, isReached && mayStayUp(target)),
+    cause: sentences(cause, t`Its request to ${target} had just failed.`, isReached && prospect(target)),
     remedy: isReached
       ? ''
       : t`First find out why it cannot reach ${target}, and whether the other services that it uses run. If it still exits after that, read its whole log.`,

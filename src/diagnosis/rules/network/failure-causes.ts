@@ -104,6 +104,12 @@ function causeOf(
   // The tasks of a removed service answer on its port for a few seconds more.
   if (refusal?.is === 'other-port' && mapping && refusal.port !== port && refusal.port !== mapping.target && !update)
     return undefined;
+  // A rule with the target REJECT refuses a connection as a closed port does.
+  const rejecting = found
+    .withCode('port-blocked')
+    .find(({ subject, figures }) => figures.carries === 'published' && figures.port === port && subject.name === via);
+  if (rejecting && run.reason === 'connection refused' && !refusal && !detail && run.at >= rejecting.since.at)
+    return rejecting;
   if (isRefusedByProgram(run)) return null;
   const idOf = (node: string): string | undefined => situation.machineNamed(node)?.nodeId ?? undefined;
   switch (detail?.code) {

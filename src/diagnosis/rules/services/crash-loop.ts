@@ -2,7 +2,7 @@
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { exitFigures, isJob } from '../../situation/slot-failures.ts';
 import { serviceRule } from '../rule.ts';
-import { exitCauses, lackedBy, regainedBy, unreachedBy } from './exit-causes.ts';
+import { exitCauses, lackedBy, regainedBy, stillFailingFor, unreachedBy } from './exit-causes.ts';
 
 export const crashLoop = serviceRule<'crash-loop'>('api', (service, situation, found) => {
   const loops = situation
@@ -35,6 +35,7 @@ export const crashLoop = serviceRule<'crash-loop'>('api', (service, situation, f
       ...(nearly > 0 && !isJob(service) && { nearly }),
       ...(situation.runs(current) && regainedBy(service, failure.at, situation)),
       ...lackedBy(service, situation),
+      ...stillFailingFor(service, situation),
       ...unreachedBy(service, failure.at, situation),
       ...(isJob(service) && { isJob: true }),
       ...(service.mode === 'global' && { isGlobal: true }),

@@ -88,6 +88,15 @@ export function lackedBy(service: ServiceView, situation: Situation): { lacks?: 
   return {};
 }
 
+/** Returns the figure that names a host to which the service's last request has failed. */
+export function stillFailingFor(service: ServiceView, situation: Situation): { stillFailing?: string } {
+  const since = Math.max(situation.now - USED_WITHIN, situation.historyOf(service)?.specChanged?.at ?? 0);
+  const call = failedCalls(service, situation.now, situation, since).find(
+    ({ host, run, lastSuccessAt }) => !isOwnName(host, service) && run.at >= since && lastSuccessAt <= run.at,
+  );
+  return call ? { stillFailing: call.host } : {};
+}
+
 const hasJustEnded = (serviceId: string, at: Micros, { history }: Situation): boolean =>
   [...(history.services.services.get(serviceId)?.slots.values() ?? [])].some((slot) =>
     slot.some(({ exited }) => exited && exited.at <= at && at - exited.at < JUST_BEFORE),

@@ -19,7 +19,7 @@ testSentences([
   {
     name: "a manager fails while another's firewall drops Raft",
     moves: ['!port-close node3 2377/tcp', 'wait 10', '!power-off node2', 'wait 45'],
-    says: /no quorum.*A firewall on node3 drops port 2377/,
+    says: /no quorum.*A firewall on node3 blocks port 2377/,
     never: /quorum holds|still waits for/,
   },
   {
@@ -84,7 +84,7 @@ testSentences([
     name: 'a firewall drops gossip',
     start: 'microservices',
     moves: ['!port-close node2 7946/udp', '!port-close node2 7946/tcp', 'wait 40'],
-    says: /^A firewall on node2 drops port 7946.*as a result/,
+    says: /^A firewall on node2 blocks port 7946.*as a result/,
     never: /Check that a service has that name/,
   },
   {
@@ -401,7 +401,7 @@ testSentences([
       '!port-close node5 7946/tcp',
       'wait 3',
     ],
-    says: /A firewall on node5 drops port 7946/,
+    says: /A firewall on node5 blocks port 7946/,
     never: /Gossip is blocked on node5/,
   },
   {
@@ -453,7 +453,7 @@ testSentences([
       docker('service update -d --image embair/swarm-demo:customers-v2 demo_customers'),
       'wait 10',
     ],
-    says: /^(?!.*customers:8080 fail\. Gossip is blocked).*drops port 7946/s,
+    says: /^(?!.*customers:8080 fail\. Gossip is blocked).*blocks port 7946/s,
   },
   {
     name: 'another service takes the port of one with a wrong target',
@@ -474,7 +474,7 @@ testSentences([
       '!port-close node1 7777/udp',
       'wait 3',
     ],
-    says: /drops port 7777\/udp\. That port carries overlay traffic/,
+    says: /blocks port 7777\/udp\. That port carries overlay traffic/,
     never: /4789/,
   },
   {
@@ -531,12 +531,12 @@ testSentences([
   {
     name: 'the leader drops Raft from the other managers only',
     moves: [dropFrom('node1', 102, 'tcp', 2377), dropFrom('node1', 103, 'tcp', 2377), 'wait 3'],
-    says: /A firewall on node1 drops port 2377\/tcp from node2 and node3/,
+    says: /A firewall on node1 blocks port 2377\/tcp from node2 and node3/,
   },
   {
     name: 'a manager fails while a rule keeps the other two apart',
     moves: [dropFrom('node1', 103, 'tcp', 2377), '!power-off node2', 'wait 45'],
-    says: /no quorum.*A firewall on node1 drops port 2377 from node3/,
+    says: /no quorum.*A firewall on node1 blocks port 2377 from node3/,
     never: /quorum holds|still waits for/,
   },
   {
@@ -547,18 +547,18 @@ testSentences([
       ),
       'wait 30',
     ],
-    says: /A firewall on node2 drops/,
+    says: /A firewall on node2 blocks/,
     never: /no quorum|quorum is lost/,
   },
   {
     name: 'a rule drops VXLAN from one node',
     moves: [dropFrom('node4', 105, 'udp', 4789), 'wait 5'],
-    says: /A firewall on node4 drops port 4789\/udp from node5\..*no such packet from node5 reaches node4/,
+    says: /A firewall on node4 blocks port 4789\/udp from node5\..*no such packet from node5 reaches node4/,
   },
   {
     name: 'a rule for one worker does not explain the silence of another',
     moves: [dropFrom('node1', 105, 'tcp', 2377), 'node4: sudo iptables -P INPUT DROP', 'wait 1'],
-    says: /A firewall on node1 drops port 2377\/tcp from node5/,
+    says: /A firewall on node1 blocks port 2377\/tcp from node5/,
     never: /hear from node4\. A firewall on node1/,
   },
   {
@@ -585,7 +585,7 @@ testSentences([
       ...[1, 2, 3].map((n) => dropFrom(`node${n}`, 105, 'tcp', 2377)),
       'wait 40',
     ],
-    says: /node5 is marked Down\. A firewall on node1 drops port 2377 from node5/,
+    says: /node5 is marked Down\. A firewall on node1 blocks port 2377 from node5/,
   },
   {
     name: 'a host with a lossy link is removed',
@@ -597,7 +597,7 @@ testSentences([
     name: 'the links to a node are restored while the only manager drops its port',
     start: 'blog',
     moves: ['!port-close node1 2377/tcp', '!link-cut node3 node1', 'wait 30', '!link-mend node3 node1', 'wait 30'],
-    says: /node3 is marked Down\. A firewall on node1 drops port 2377/,
+    says: /node3 is marked Down\. A firewall on node1 blocks port 2377/,
   },
   {
     name: 'one manager drops a worker, whose link then loses everything',
@@ -721,5 +721,11 @@ testSentences([
     name: 'a node is Down, and its task is not replaced yet',
     moves: ['wait 0.2', '!link-quality node1 node2 loss=0.9', '!link-quality node1 node3 delayMs=8000', 'wait 40'],
     says: /web has 5 of 6 tasks running\. Old tasks on nodes that do not answer are not counted/,
+  },
+  {
+    name: 'a firewall rejects a published port',
+    moves: ['node5: sudo iptables -I DOCKER-USER -p tcp --dport 80 -j REJECT', 'wait 30'],
+    says: /^A firewall on node5 blocks port 80\/tcp\..*Requests to web have failed as a result/,
+    never: /cause is unknown/,
   },
 ]);

@@ -2513,4 +2513,36 @@ testSentences([
     ],
     says: /listens on port 6379\. Call the port on which the program listens/,
   },
+  {
+    name: 'a service shrinks before its tasks run',
+    moves: [
+      docker('service create -d --name shop --replicas 4 --health-cmd true --health-interval 20s nginx'),
+      'wait 3',
+      docker('service scale -d shop=2'),
+      'wait 21',
+    ],
+    says: /^shop was scaled from 4 to 2 replicas in 1[789] s/,
+  },
+  {
+    name: 'one of two dependencies is back',
+    start: 'voting-app',
+    moves: [
+      docker('service update -d --network-rm backend worker'),
+      'wait 70',
+      docker('service scale -d redis=0'),
+      'wait 30',
+      docker('service scale -d redis=1'),
+      'wait 10',
+    ],
+    says: /keeps exiting.*Its last request to db failed too/,
+  },
+  {
+    name: 'a proxy exits for an unknown name',
+    moves: [
+      `node1: echo 'server { location / { proxy_pass http://api; } }' | docker config create ng -`,
+      docker('service create -d --name proxy --config src=ng,target=/etc/nginx/conf.d/default.conf nginx'),
+      'wait 20',
+    ],
+    says: /host not found in upstream.*both are on the same overlay network/,
+  },
 ]);
