@@ -267,7 +267,9 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
   recovering: ({ tasks, isHeld }, { truth }) => ({
     'each may start, unless it says otherwise':
       isHeld === true ||
-      tasks.every((task) => truth.tasksNamed(task).some(({ desiredState }) => desiredState === TaskState.running)),
+      tasks.every((task) =>
+        truth.tasksNamed(task).some((one) => isWanted(one) && one.desiredState !== TaskState.ready),
+      ),
     'those tasks are starting': tasks.every((task) => truth.tasksNamed(task).some(isStarting)),
   }),
   'task-failed': ({ node, exitCode }, { trace }, { trigger }) => {
