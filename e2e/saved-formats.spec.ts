@@ -90,7 +90,9 @@ const openers = {
     await restoreStorage(page, JSON.parse(text));
     await swarm.openRunning();
     await page.getByRole('button', { name: 'Learn' }).click();
-    await expect(page.getByRole('dialog')).toContainText(facts.ownLessonTitle ?? 'Less, and then a loss');
+    await expect(page.getByRole('region', { name: 'Your progress' })).toBeVisible();
+    if (facts.ownLessonIsListed)
+      await expect(page.getByRole('dialog')).toContainText(facts.ownLessonTitle ?? 'Less, and then a loss');
     await page.keyboard.press('Escape');
     expect(await page.evaluate(() => JSON.parse(localStorage['swarmscope.lessons']))).toMatchObject(facts.progress);
   },

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { RunResult } from '../../protocol/worker-messages.ts';
 
-const FOLDERS = ['saved-v1', 'saved-v2'];
+const FOLDERS = ['saved-v1', 'saved-v2', 'saved-a6967708'];
 
 /** The state of the cluster as a user sees it. */
 export interface ClusterFacts {
@@ -40,6 +40,7 @@ export interface SavedSample extends SavedItem {
     /** Phrases in the lesson's first step. */
     lessonSays?: string[];
     ownLessonTitle?: string;
+    ownLessonIsListed?: boolean;
     progress?: unknown;
   };
 }
