@@ -6,10 +6,12 @@ import { join } from 'node:path';
 import tailwindcss from '@tailwindcss/vite';
 import react from '@vitejs/plugin-react';
 import { rolldown } from 'rolldown';
-import type { Plugin } from 'vite';
+import { normalizePath, type Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { languages } from './src/content/locales/catalog.ts';
 import { inLanguage } from './src/content/locales/plugin.ts';
+import { supportedV8Flags } from './src/testing/v8-flags.ts';
+import { englishMacros } from './src/tooling/english-macros.mjs';
 import { linkPreview, PREVIEW_FILE } from './src/tooling/site/link-preview.mjs';
 import { createNotices, NOTICES_FILE, STYLE_PACKAGES } from './src/tooling/site/notices.mjs';
 
@@ -97,22 +99,24 @@ const offline: Plugin = {
 
 /** `SWARMSCOPE_LANGUAGE=de`: the page in German, in a folder of its own below the English one. */
 const language = languages.find((name) => name === process.env.SWARMSCOPE_LANGUAGE);
-const translate = (): Plugin[] => [inLanguage(language ?? 'en', import.meta.dirname)];
+const translate = (): Plugin[] => [language ? inLanguage(language, import.meta.dirname) : englishMacros];
 
 /** Embeds the default scenario's first snapshot in the page, computed by this build's engine. */
 const firstWorld: Plugin = {
   name: 'first-world',
   apply: 'build',
-  async transform(_, id) {
-    if (!id.endsWith('src/ui/app/first-snapshot.ts')) return null;
-    const bundle = await rolldown({ input: 'src/worker/first-world.ts', plugins: translate(), logLevel: 'warn' });
-    const { output } = await bundle.generate({ format: 'esm', codeSplitting: false });
-    await bundle.close();
-    const { makeFirstWorld } = (await import(
-      `data:text/javascript;base64,${Buffer.from(output[0].code).toString('base64')}`
-    )) as typeof import('./src/worker/first-world.ts');
-    // JSON parses faster than an object literal.
-    return `export const firstSnapshot = JSON.parse(${JSON.stringify(JSON.stringify(await makeFirstWorld()))});`;
+  transform: {
+    filter: { id: /src\/ui\/app\/first-snapshot\.ts$/ },
+    async handler() {
+      const bundle = await rolldown({ input: 'src/worker/first-world.ts', plugins: translate(), logLevel: 'warn' });
+      const { output } = await bundle.generate({ format: 'esm', codeSplitting: false });
+      await bundle.close();
+      const { makeFirstWorld } = (await import(
+        `data:text/javascript;base64,${Buffer.from(output[0].code).toString('base64')}`
+      )) as typeof import('./src/worker/first-world.ts');
+      // JSON parses faster than an object literal.
+      return `export const firstSnapshot = JSON.parse(${JSON.stringify(JSON.stringify(await makeFirstWorld()))});`;
+    },
   },
 };
 
@@ -122,29 +126,28 @@ interface ModuleGraph {
 
 /** Returns a source file and everything that it imports statically. */
 function importsOf(file: string, graph: ModuleGraph): Set<string> {
-  const found = new Set([join(import.meta.dirname, file)]);
+  const found = new Set([normalizePath(join(import.meta.dirname, file))]);
   for (const one of found) for (const needed of graph.getModuleInfo(one)?.importedIds ?? []) found.add(needed);
   return found;
 }
 
-/** Groups the code for the first paint into two chunks instead of thirty: the imports of `boot.ts`, which runs at once, and the rest. */
-function initialChunkOf(id: string, graph: ModuleGraph): string | null {
-  return importsOf('src/ui/app/boot.ts', graph).has(id) ? 'first' : 'page';
+/** A chunk of a source file and its static imports. */
+function chunkOf(name: string, file: string) {
+  let members: Set<string> | undefined;
+  return {
+    debugName: name,
+    name(id: string, graph: ModuleGraph): string | null {
+      members ??= importsOf(file, graph);
+      return members.has(id) ? name : null;
+    },
+  };
 }
 
+/** Groups the code for the first paint into two chunks instead of thirty: the imports of `boot.ts`, which runs at once, and the rest. */
+const initialChunks = [chunkOf('first', 'src/ui/app/boot.ts'), { name: 'page', tags: ['$initial'] }];
+
 /** Makes one chunk each of the engine and the shell. A worker cannot preload, so it would find their parts only one after the other. */
-function workerChunks() {
-  const chunk = (name: string, file: string) => {
-    let members: Set<string> | undefined;
-    return {
-      name(id: string, graph: ModuleGraph): string | null {
-        members ??= importsOf(file, graph);
-        return members.has(id) ? name : null;
-      },
-    };
-  };
-  return [chunk('engine', 'src/worker/worker-session.ts'), chunk('commands', 'src/worker/commands.ts')];
-}
+const workerChunks = [chunkOf('engine', 'src/worker/worker-session.ts'), chunkOf('commands', 'src/worker/commands.ts')];
 
 /** React Aria ships its own texts in over thirty languages, and skips those that are undefined. The page needs two. */
 const ariaLocales: Plugin = {
@@ -262,7 +265,7 @@ const folder = {
   worker: {
     format: 'es' as const,
     plugins: workerPlugins,
-    rolldownOptions: { output: { minify, codeSplitting: { groups: workerChunks() } } },
+    rolldownOptions: { output: { minify, codeSplitting: { groups: workerChunks } } },
   },
   build: {
     outDir: language ? `dist/${language}` : 'dist',
@@ -270,9 +273,10 @@ const folder = {
     // Fonts stay files: inlined they would block the first paint.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
+    reportCompressedSize: false,
     rolldownOptions: {
       input: { index: 'index.html', boot: 'src/ui/app/boot.ts' },
-      output: { minify, codeSplitting: { groups: [{ name: initialChunkOf, tags: ['$initial'] }] } },
+      output: { minify, codeSplitting: { groups: initialChunks } },
     },
   },
 };
@@ -310,12 +314,14 @@ export default defineConfig({
     testTimeout: 120_000,
     hookTimeout: 120_000,
     // Most of the time goes into simulations. Functions are optimised later than in `src/testing/runner/simulate.ts`: a mutant is soon thrown away.
-    execArgv: [
-      '--max-inlined-bytecode-size-cumulative=250',
-      '--interrupt-budget=250000',
-      '--no-turbo-loop-peeling',
-      '--min-semi-space-size=64',
-      '--max-semi-space-size=64',
-    ],
+    execArgv: underTest
+      ? supportedV8Flags([
+          '--max-inlined-bytecode-size-cumulative=250',
+          '--interrupt-budget=250000',
+          '--no-turbo-loop-peeling',
+          '--min-semi-space-size=64',
+          '--max-semi-space-size=64',
+        ])
+      : [],
   },
 });

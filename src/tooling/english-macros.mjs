@@ -1,4 +1,4 @@
-// A Rolldown plugin for programs that Node.js runs: Lingui's macros become plain English functions.
+// A Rolldown plugin for all that is built in English: Lingui's macros become plain English functions.
 import { fileURLToPath } from 'node:url';
 
 const english = fileURLToPath(new URL('../content/locales/english.ts', import.meta.url));
@@ -6,5 +6,5 @@ const english = fileURLToPath(new URL('../content/locales/english.ts', import.me
 /** @type {import('rolldown').Plugin} */
 export const englishMacros = {
   name: 'english-macros',
-  resolveId: { filter: { id: /^@lingui\/core\/macro$/ }, handler: () => english },
+  resolveId: { filter: { id: /^@lingui\/(core|react)\/macro$/ }, order: 'pre', handler: () => english },
 };

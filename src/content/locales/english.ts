@@ -1,6 +1,6 @@
 /**
- * Stands in for `@lingui/core/macro` in programs that Node.js runs without Vite (serve, watch, benchmarks, browser test code).
- * They are always in English, so the text in the source is the result.
+ * Stands in for Lingui's macros in the English page and in the programs that Node.js runs. The text in the source is the result, so they
+ * need no Babel, which would take most of their build's time.
  */
 
 export function t(parts: TemplateStringsArray | { message: string }, ...values: unknown[]): string {
@@ -8,11 +8,18 @@ export function t(parts: TemplateStringsArray | { message: string }, ...values: 
   return parts.reduce((text, part, index) => `${text}${values[index - 1] ?? ''}${part}`);
 }
 
+const numbers = new Intl.NumberFormat('en');
+
 export function plural(count: number, forms: { other: string } & Record<string | number, string>): string {
   const form = forms[count] ?? (count === 1 ? forms.one : undefined) ?? forms.other;
-  return form.replaceAll('#', count.toLocaleString('en'));
+  // The form already contains its values, whose own number signs (`entry #5`, `/#top`) must stay.
+  return form.replace(/(?<![\w/])#(?![\w/])/g, numbers.format(count));
 }
 
 export function select(value: string, choices: { other: string } & Record<string, string>): string {
   return choices[value] ?? choices.other;
+}
+
+export function Trans<Children>({ children }: { children: Children }): Children {
+  return children;
 }

@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { plural, select, t } from '@lingui/core/macro';
 import { generateMessageId } from '@lingui/message-utils/generateMessageId';
 import { expect, test } from 'vitest';
 import { compileMessages } from './compile.ts';
 import * as english from './english.ts';
 import { htmlTexts } from './html-texts.ts';
+import { i18n } from './i18n.ts';
 import { HTML_TEXT } from './plugin.ts';
 
 const source = "import { t } from '@lingui/core/macro';\nexport const text = (node: string) => t`Kill ${node}`;";
@@ -28,13 +28,17 @@ test('a malformed translation fails the build', async () => {
   await expect(compileMessages(source, '/src/ui/a.ts', broken)).rejects.toThrow();
 });
 
-test.each([0, 1, 2, 1500])('the stand-in for Node.js programs agrees with Lingui for a count of %i', (count) => {
+test.each([0, 1, 2, 1500])('the English stand-in agrees with Lingui for a count of %i', (count) => {
   const role = count === 1 ? 'manager' : 'worker';
   expect(english.t`${role} runs ${english.plural(count, { 0: 'nothing', one: '# task', other: '# tasks' })}.`).toBe(
-    t`${role} runs ${plural(count, { 0: 'nothing', one: '# task', other: '# tasks' })}.`,
+    i18n._('{role} runs {count, plural, =0 {nothing} one {# task} other {# tasks}}.', { role, count }),
   );
   expect(english.select(role, { manager: 'votes', other: 'does not vote' })).toBe(
-    select(role, { manager: 'votes', other: 'does not vote' }),
+    i18n._('{role, select, manager {votes} other {does not vote}}', { role }),
+  );
+  const reason = 'entry #5 of node1/#/top';
+  expect(english.plural(count, { other: `# failed (${reason})` })).toBe(
+    i18n._('{count, plural, other {# failed ({reason})}}', { count, reason }),
   );
 });
 

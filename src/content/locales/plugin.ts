@@ -1,10 +1,10 @@
-/** The Vite plugin that builds the page in one language. Compiled files are cached, because Babel takes longer than the rest of the build. */
+/** The Vite plugin that builds a translation of the page. Compiled files are cached, because Babel takes longer than the rest of the build. */
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { generateMessageId } from '@lingui/message-utils/generateMessageId';
 import type { Plugin } from 'vite';
-import { type Language, readTranslations, type Translations } from './catalog.ts';
+import { type Language, readTranslations } from './catalog.ts';
 
 /** The title, description and no-script notice of `index.html`; `html-texts.ts` lists them for extraction. */
 export const HTML_TEXT = /(?<=<title>|name="description"\s+content="|<noscript>)[^<"]+/g;
@@ -12,8 +12,8 @@ export const HTML_TEXT = /(?<=<title>|name="description"\s+content="|<noscript>)
 const digest = (text: string): string => createHash('sha256').update(text).digest('hex');
 
 /** `root` is the project's folder. */
-export function inLanguage(language: Language | 'en', root: string): Plugin {
-  const translations: Translations = language === 'en' ? new Map() : readTranslations(root, language);
+export function inLanguage(language: Language, root: string): Plugin {
+  const translations = readTranslations(root, language);
   const compiler = ['package-lock.json', 'src/content/locales/compile.ts'].map((file) =>
     readFileSync(join(root, file)),
   );
@@ -39,7 +39,6 @@ export function inLanguage(language: Language | 'en', root: string): Plugin {
     load: {
       filter: { id: /\/(lessons\/course|talks\/\w+)\/en\/[\w-]+\.md\?raw$/ },
       handler(id) {
-        if (language === 'en') return null;
         const file = id.replace(/\/en\/([\w-]+\.md)\?raw$/, `/${language}/$1`);
         return `export default ${JSON.stringify(readFileSync(file, 'utf8'))};`;
       },

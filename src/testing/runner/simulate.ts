@@ -27,18 +27,22 @@ import {
   type SimulationResult,
 } from '../simulation/simulation.ts';
 import { describeStep } from '../simulation/step.ts';
+import { supportedV8Flags } from '../v8-flags.ts';
 import { canBeOpened, linkOf, sessionOf } from './session-export.ts';
 import { shrink } from './shrink.ts';
 
-// All of the engine runs, but no part for long, and V8 spent half of the CPU time optimising heavily inlined functions.
-// Less inlining is faster overall.
-setFlagsFromString('--max-inlined-bytecode-size-cumulative=250');
-setFlagsFromString('--interrupt-budget=120000');
-setFlagsFromString('--no-turbo-loop-peeling');
-// Nearly all objects die with their seed and should stay in the young generation, which `package.json` enlarges. The
-// bytecode of rare probes is needed again a few seeds later.
-setFlagsFromString('--no-allocation-site-pretenuring');
-setFlagsFromString('--no-flush-bytecode');
+const V8_FLAGS = [
+  // All of the engine runs, but no part for long, and V8 spent half of the CPU time optimising heavily inlined functions.
+  // Less inlining is faster overall.
+  '--max-inlined-bytecode-size-cumulative=250',
+  '--interrupt-budget=120000',
+  '--no-turbo-loop-peeling',
+  // Nearly all objects die with their seed and should stay in the young generation, which `package.json` enlarges. The
+  // bytecode of rare probes is needed again a few seeds later.
+  '--no-allocation-site-pretenuring',
+  '--no-flush-bytecode',
+];
+for (const flag of supportedV8Flags(V8_FLAGS)) setFlagsFromString(flag);
 
 const USAGE = `usage: npm run simulate -- [--seeds N] [--from SEED] [--minutes M] [--managers K] [--workers W]
                            [--profile ${PROFILES.join('|')}] [--out DIR] [--whole]
