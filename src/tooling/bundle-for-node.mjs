@@ -1,4 +1,4 @@
-// Bundles the commands and the library with their dependencies, so that the package has no runtime dependencies.
+// Bundles the commands and the library with their dependencies, so that the package has no runtime dependencies. They share their chunks.
 import { execFileSync } from 'node:child_process';
 import { chmodSync, copyFileSync, cpSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
@@ -23,33 +23,36 @@ const TYPED_FOLDERS = ['node', 'protocol', 'scripting'];
 export async function bundleForNode(folder) {
   rmSync(folder, { recursive: true, force: true });
   const notices = createNotices();
-  for (const [name, input] of Object.entries(ENTRIES)) {
-    const bundle = await rolldown({
-      input: join(root, input),
-      platform: 'node',
-      plugins: [englishMacros, notices.collect],
-      // Optional native add-ons of `ws`, which works without them.
-      external: [/^node:/, 'bufferutil', 'utf-8-validate'],
-      logLevel: 'warn',
-    });
-    await bundle.write({
-      file: join(folder, `${name}.mjs`),
-      format: 'esm',
-      codeSplitting: false,
-      minify: true,
-      sourcemap: true,
-      // A stack trace needs only the names and lines. The sources would triple the package's size.
-      sourcemapExcludeSources: true,
-      // The same paths wherever the package and its dependencies were built.
-      sourcemapPathTransform: (source) =>
-        `../${relative(root, resolve(folder, source))
-          .replaceAll(sep, '/')
-          .replace(/^.*?node_modules\//, 'node_modules/')}`,
-    });
-    await bundle.close();
-  }
+  const bundle = await rolldown({
+    cwd: root,
+    input: ENTRIES,
+    preserveEntrySignatures: 'allow-extension',
+    platform: 'node',
+    plugins: [englishMacros, notices.collect],
+    // Optional native add-ons of `ws`, which works without them.
+    external: [/^node:/, 'bufferutil', 'utf-8-validate'],
+    logLevel: 'warn',
+    checks: { ineffectiveDynamicImport: false },
+  });
+  await bundle.write({
+    dir: folder,
+    entryFileNames: '[name].mjs',
+    chunkFileNames: 'shared-[name].mjs',
+    format: 'esm',
+    minify: true,
+    sourcemap: true,
+    // A stack trace needs only the names and lines. The sources would triple the package's size.
+    sourcemapExcludeSources: true,
+    // The same paths wherever the package and its dependencies were built.
+    sourcemapPathTransform: (source) =>
+      `../${relative(root, resolve(folder, source))
+        .replaceAll(sep, '/')
+        .replace(/^.*?node_modules\//, 'node_modules/')}`,
+  });
+  await bundle.close();
   writeFileSync(join(folder, NOTICES_FILE), notices.text());
-  copyFileSync(join(root, 'src/tooling/swarmscope.mjs'), join(folder, 'swarmscope.mjs'));
+  for (const name of ['swarmscope.mjs', 'node-version.mjs'])
+    copyFileSync(join(root, 'src/tooling', name), join(folder, name));
   chmodSync(join(folder, 'swarmscope.mjs'), 0o755);
   // `grade` reads the lessons that an assignment only names.
   cpSync(join(root, 'src/content/lessons/course/en'), join(folder, 'course'), { recursive: true });

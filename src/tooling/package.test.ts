@@ -34,6 +34,11 @@ const node = (args: string[], env = {}) =>
     env: { ...process.env, ...env },
   });
 
+const bundledSources = () =>
+  readdirSync(join(installed, 'dist-command'))
+    .filter((file) => file.endsWith('.map'))
+    .flatMap((file) => JSON.parse(readFileSync(join(installed, 'dist-command', file), 'utf8')).sources);
+
 beforeAll(async () => {
   await bundleForNode(join(installed, 'dist-command'));
   copyFileSync(join(root, 'package.json'), join(installed, 'package.json'));
@@ -132,13 +137,17 @@ test('the example is shipped, is shown in the manual, and passes as a test', () 
 
 test('the notices have the licence of every package in the commands', () => {
   const folder = join(installed, 'dist-command');
-  const sources = readdirSync(folder)
-    .filter((file) => file.endsWith('.map'))
-    .flatMap((file) => JSON.parse(readFileSync(join(folder, file), 'utf8')).sources);
+  const sources = bundledSources();
   const names = new Set(sources.flatMap((source) => /.*node_modules\/((@[^/]+\/)?[^/]+)/.exec(source)?.[1] ?? []));
   const notices = readFileSync(join(folder, 'third-party-notices.txt'), 'utf8');
   expect(names).toContain('hono');
   expect([...names].filter((name) => !notices.includes(`=\n${name} `))).toEqual([]);
+});
+
+test('the commands and the library share one copy of each module', () => {
+  const sources = bundledSources();
+  expect(sources).toContain('../src/engine/cluster.ts');
+  expect(sources.length).toBe(new Set(sources).size);
 });
 
 test('every file that the README links to is packed', () => {
@@ -150,11 +159,7 @@ test('every file that the README links to is packed', () => {
 test('a stack trace names the source files, and the maps hold no path of the build', () => {
   writeFileSync(join(project, 'fails.mjs'), "await (await import('swarmscope')).createSwarm({ sead: 1 });");
   expect(node(['--enable-source-maps', 'fails.mjs']).stderr).toMatch(/swarmscope.src.scripting.options\.ts:\d+/);
-  const folder = join(installed, 'dist-command');
-  for (const name of readdirSync(folder).filter((file) => file.endsWith('.map'))) {
-    const { sources } = JSON.parse(readFileSync(join(folder, name), 'utf8')) as { sources: string[] };
-    expect(sources.filter((source) => !/^\.\.\/(src\/|node_modules\/|package\.json$)/.test(source))).toEqual([]);
-  }
+  expect(bundledSources().filter((source) => !/^\.\.\/(src\/|node_modules\/|package\.json$)/.test(source))).toEqual([]);
 });
 
 test('the library has types', () => {
@@ -194,7 +199,8 @@ test('the library has types', () => {
 test('`prepare` builds only when the package is installed for another project', () => {
   const tooling = join(project, 'clone', 'src', 'tooling');
   mkdirSync(tooling, { recursive: true });
-  for (const name of ['prepare.mjs', 'ensure.mjs']) copyFileSync(join(import.meta.dirname, name), join(tooling, name));
+  for (const name of ['prepare.mjs', 'ensure.mjs', 'node-version.mjs'])
+    copyFileSync(join(import.meta.dirname, name), join(tooling, name));
   writeFileSync(join(tooling, 'pack.mjs'), "console.log('built');");
   const prepareFor = (prefix: string) => node([join(tooling, 'prepare.mjs')], { npm_config_local_prefix: prefix });
   expect(prepareFor(join(project, 'clone'))).toMatchObject({ status: 0, stdout: '' });

@@ -1,7 +1,10 @@
 #!/usr/bin/env node
-// The entry point of `npx swarmscope`. The package contains the built page and one bundle per command
+// The entry point of `npx swarmscope`. The package contains the built page and one file per command
 // (`bundle-for-node.mjs`).
 import { fileURLToPath } from 'node:url';
+import { ensureNodeVersion } from './node-version.mjs';
+
+ensureNodeVersion();
 
 const sources = {
   page: 'src/node/serve/page-main.ts',

@@ -1,11 +1,11 @@
 # The image of `swarmscope watch`, which examples/watch.yml runs.
 # Built from the project's root: docker build -t swarmscope -f src/node/watch/Dockerfile .
-ARG NODE_IMAGE=node:20-bookworm-slim
+ARG NODE_IMAGE=node:24-bookworm-slim
 
 FROM $NODE_IMAGE AS build
 WORKDIR /swarmscope
 COPY package.json package-lock.json ./
-COPY src/tooling/ensure.mjs src/tooling/prepare.mjs src/tooling/
+COPY src/tooling/ensure.mjs src/tooling/node-version.mjs src/tooling/prepare.mjs src/tooling/
 RUN node src/tooling/ensure.mjs
 COPY . .
 RUN node src/tooling/pack.mjs
