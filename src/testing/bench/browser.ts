@@ -103,7 +103,7 @@ export async function serveBuiltPage(flags: readonly string[] = []): Promise<Ser
 }
 
 /** Opens the page and waits for its first complete paint. */
-async function openPage(chrome: Browser, address: string): Promise<Page> {
+export async function openPage(chrome: Browser, address: string): Promise<Page> {
   const page = await chrome.newPage({ viewport: VIEWPORT });
   await page.goto(address);
   await page.waitForFunction(() => window.swarmscope !== undefined);

@@ -20,6 +20,7 @@ import { reopening } from './reopening.ts';
 import { requests } from './requests.ts';
 import { seeking } from './seeking.ts';
 import { snapshots } from './snapshots.ts';
+import { start } from './start.ts';
 import { tabMemory } from './tab-memory.ts';
 import { virtualTime } from './virtual-time.ts';
 import { watching } from './watching/watching.ts';
@@ -39,6 +40,7 @@ const sections: readonly Section[] = [
   commandsSection,
   failureTest,
   grading,
+  start,
   firstScreen,
   browser,
   tabMemory,

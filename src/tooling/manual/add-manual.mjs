@@ -1,4 +1,4 @@
-// Puts the manual beside the page, as `docs/`: in a build, and in the development server.
+// Puts the manual beside the page, as `docs/`: in a build, and in the servers of `npm start` and `npm run dev`.
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, extname, join } from 'node:path';
@@ -30,32 +30,35 @@ export function addManual(folder, site) {
 }
 
 /**
- * Serves the manual from the development server. It is rendered at the first request, and again after `docs` has changed.
+ * Serves the manual beside each language. It is rendered at the first request, and by the development server again after `docs` has changed.
  * @returns {import('vite').Plugin}
  */
 export function serveManual() {
   /** @type {Promise<Site> | null} */
   let site = null;
+  /** @type {import('vite').Connect.NextHandleFunction} */
+  const handle = (request, response, next) => {
+    const [, folder, slash, path] = /^((?:\/[a-z]{2})?\/docs)(?:(\/)([^?]*))?(?:\?|$)/.exec(request.url ?? '') ?? [];
+    if (!folder) return next();
+    if (!slash) return void response.writeHead(302, { Location: `${folder}/` }).end();
+    const name = path || 'index.html';
+    site ??= import('./render-manual.mjs').then(({ renderManual }) => renderManual());
+    site.then((files) => {
+      if (!files.has(name)) return void response.writeHead(404).end();
+      response
+        .writeHead(200, { 'Content-Type': TYPES[extname(name)] ?? 'application/octet-stream' })
+        .end(files.get(name));
+    }, next);
+  };
   return {
     name: 'manual',
     configureServer({ middlewares, watcher }) {
       watcher.on('all', (_, path) => {
         if (/[\\/](docs|manual)[\\/]/.test(path)) site = null;
       });
-      middlewares.use((request, response, next) => {
-        const [, slash, path] = /^\/docs(?:(\/)([^?]*))?(?:\?|$)/.exec(request.url ?? '') ?? [];
-        if (request.url === '/docs') return void response.writeHead(302, { Location: '/docs/' }).end();
-        if (!slash) return next();
-        const name = path || 'index.html';
-        site ??= import('./render-manual.mjs').then(({ renderManual }) => renderManual());
-        site.then((files) => {
-          if (!files.has(name)) return void response.writeHead(404).end();
-          response
-            .writeHead(200, { 'Content-Type': TYPES[extname(name)] ?? 'application/octet-stream' })
-            .end(files.get(name));
-        }, next);
-      });
+      middlewares.use(handle);
     },
+    configurePreviewServer: ({ middlewares }) => void middlewares.use(handle),
   };
 }
 
