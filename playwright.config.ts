@@ -15,8 +15,7 @@ export default defineConfig({
   snapshotPathTemplate: '{testDir}/screenshots/{arg}{ext}',
   expect: {
     timeout: 20_000,
-    // The images were taken on Linux; other systems smooth text differently.
-    toHaveScreenshot: { maxDiffPixelRatio: process.platform === 'linux' ? 0.005 : 0.04 },
+    toHaveScreenshot: { maxDiffPixelRatio: 0.005 },
   },
   retries: 0,
   forbidOnly: true,

@@ -35,7 +35,7 @@ const line = (swarm: SwarmPage, what: string) =>
     .filter({ has: swarm.page.getByRole('rowheader', { name: what, exact: true }) })
     .getByRole('cell');
 
-test('3 vs. 4 managers: in the same partition, three keep a leader and four do not @long', async ({ swarm }) => {
+test('3 vs. 4 managers: in the same partition, three keep a leader and four do not', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await find(swarm, '3 vs. 4 managers');

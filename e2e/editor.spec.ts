@@ -272,12 +272,12 @@ const unsaved = (page: Page) => page.getByRole('complementary', { name: 'Unsaved
 
 const endings: Record<string, (swarm: SwarmPage) => Promise<unknown>> = {
   'its node is killed': (swarm) => swarm.page.getByRole('button', { name: 'Kill node2', exact: true }).click(),
-  'its node is removed @long': (swarm) => swarm.run('node1', 'docker-machine rm -y node2'),
+  'its node is removed': (swarm) => swarm.run('node1', 'docker-machine rm -y node2'),
   'another scenario is chosen': async (swarm) => {
     await swarm.scenarioButton.click();
     await swarm.page.getByRole('list', { name: 'Scenarios' }).getByRole('button').last().click();
   },
-  'its program is interrupted @long': async (swarm) => {
+  'its program is interrupted': async (swarm) => {
     await swarm.hostButton.click();
     await swarm.terminal('node2').press('Control+c');
   },

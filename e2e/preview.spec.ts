@@ -6,7 +6,7 @@ import { test } from './support/swarm-page.ts';
 const banner = (page: Page) => page.getByRole('region', { name: 'Preview' });
 const previewed = (page: Page, look: 'comes' | 'goes') => page.locator(`#stage [data-look=${look}]`);
 
-test('Alt-P shows which tasks would stop and start, and Escape removes the preview @long', async ({ swarm }) => {
+test('Alt-P shows which tasks would stop and start, and Escape removes the preview', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const before = await swarm.snapshot();

@@ -2,6 +2,8 @@
 import { expect } from '@playwright/test';
 import { test } from './support/swarm-page.ts';
 
+test.skip(process.platform !== 'linux', 'needs Linux, whose fonts and text rendering the images show');
+
 async function advanceTo(swarm, seconds) {
   await swarm.advance(seconds - (await swarm.snapshot()).now / 1e6);
 }

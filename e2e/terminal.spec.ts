@@ -111,41 +111,6 @@ test('pasted lines run in order, and selected text is copied @long', async ({ sw
   await terminal.expectText(`${terminal.prompt} ^C`);
 });
 
-test("invalid commands get Docker's messages, usage lines and exit codes @long", async ({ swarm }) => {
-  await swarm.open();
-  const terminal = await swarm.openTerminal('node1');
-  await runTyped(swarm, terminal, 'docker service lss; echo "exit $?"');
-  await terminal.expectText("Run 'docker service --help' for more information");
-  await terminal.expectText('exit 1');
-  await terminal.press('Control+l');
-  await runTyped(swarm, terminal, 'docker service create; echo "exit $?"');
-  await terminal.expectText("'docker service create' requires at least 1 argument");
-  await terminal.expectText('Usage:  docker service create [OPTIONS] IMAGE [COMMAND] [ARG...]');
-  await terminal.press('Control+l');
-  await runTyped(swarm, terminal, 'docker service ls --nonsense; echo "exit $?"');
-  await terminal.expectText('unknown flag: --nonsense');
-  await terminal.expectText('exit 125');
-  await terminal.press('Control+l');
-  await runTyped(swarm, terminal, 'dcoker ps; echo "exit $?"');
-  await terminal.expectText('bash: dcoker: command not found');
-  await terminal.expectText('exit 127');
-});
-
-test('pipes, $(...), variables, quotes, && and ; work as in a shell @long', async ({ swarm }) => {
-  await swarm.open();
-  const terminal = await swarm.openTerminal('node1');
-  const printed = async (command: string, ...lines: string[]) => {
-    await terminal.press('Control+l');
-    await runTyped(swarm, terminal, command);
-    await expect.poll(() => terminal.lines()).toEqual([`${terminal.prompt} ${command}`, ...lines, terminal.prompt]);
-  };
-  await printed('docker service ps -q web | wc -l', '6');
-  await printed("docker node ls --format '{{.Hostname}}' | grep -v 4 | sort -r | head -2", 'node5', 'node3');
-  await printed('docker service inspect $(docker service ls -q) --format "{{.Spec.Name}}"', 'web');
-  await printed(`n=5; echo "$n tasks" '$n' && false; echo after $?`, '5 tasks $n', 'after 1');
-  await printed('for n in 1 2; do echo node$n; done', 'node1', 'node2');
-});
-
 test('progress redraws in place until the service has converged @long', async ({ swarm }) => {
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');

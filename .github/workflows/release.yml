@@ -11,17 +11,20 @@ jobs:
   test:
     uses: ./.github/workflows/test.yml
 
+  long:
+    uses: ./.github/workflows/long.yml
+
   release:
-    needs: test
+    needs: [test, long]
     runs-on: ubuntu-latest
     permissions:
       contents: write
       packages: write
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-node@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
         with:
-          node-version: 20
+          node-version: 24
       - name: Compare the tag with the version
         run: |
           version=$(node -p "require('./package.json').version")

@@ -1,25 +1,33 @@
 // `npm test`: installs what is missing, finds a Chromium, and runs types, lint, the unit tests and the browser tests in Chromium,
-// Firefox and WebKit, except the tests tagged as long. With `--long` (`npm run test:long`) it runs exactly those tests.
+// Firefox and WebKit, except the tests tagged as long. With `--long` (`npm run test:long`) it runs exactly those tests,
+// or the shards of them that are named after it.
 // The last line is `N passed, N failed` over all steps.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { ensurePackages, root } from './ensure.mjs';
+import { SHARDS } from './testing/shards.mjs';
 
 const isLong = process.argv.includes('--long');
+const named = isLong ? process.argv.slice(2).filter((arg) => arg !== '--long') : [];
+if (!named.every((name) => Object.hasOwn(SHARDS, name))) {
+  console.error(`usage: npm run test:long -- [SHARD...]\n\nThe shards are: ${Object.keys(SHARDS).join(', ')}`);
+  process.exit(2);
+}
+const shards = named.length > 0 ? named : Object.keys(SHARDS);
+const needsBrowser = shards.some((name) => SHARDS[name].runner === 'browser');
 
 ensurePackages();
 const { findChromium } = await import('./chromium.mjs');
-const chromium = await findChromium();
+const chromium = needsBrowser ? await findChromium() : null;
 const reports = join(root, 'node_modules', '.cache', `swarmscope-reports${isLong ? '-long' : ''}`);
-rmSync(reports, { recursive: true, force: true });
 mkdirSync(reports, { recursive: true });
 
 let passed = 0;
 /** The names of failed steps and tests. They are repeated at the end of the output. */
 const failures = [];
-/** Browsers that are not installed. */
+/** The tests and browsers that cannot run on this machine, with the reasons. */
 const skipped = [];
 
 /** Runs a script in Node.js and returns whether it succeeded. Buffered output is printed in one piece when the script ends. */
@@ -47,11 +55,13 @@ async function check(title, command) {
 
 /** Runs a test runner and adds its JSON report to the totals. A missing report counts as one failure. */
 async function runSuite(title, command, { env, report, summarize }) {
+  rmSync(report, { force: true });
   const ok = await run(title, command, { env });
   if (!existsSync(report)) return void failures.push(`${title}: no report`);
   const summary = summarize(JSON.parse(readFileSync(report, 'utf8')));
   passed += summary.passed;
   failures.push(...summary.failed);
+  skipped.push(...summary.skipped);
   if (!ok && summary.failed.length === 0) failures.push(title);
 }
 
@@ -64,7 +74,7 @@ async function checkSource() {
   await check('image names', ['src/tooling/run.mjs', 'src/testing/lint/check-image-names.ts']);
 }
 
-const build = () => check('build', ['src/tooling/build.mjs', '--logLevel', 'warn']);
+const build = () => check('build', ['src/tooling/build.mjs', '--if-changed', '--logLevel', 'warn']);
 
 function failedUnitTests({ name, status, assertionResults }) {
   const file = relative(root, name);
@@ -73,34 +83,42 @@ function failedUnitTests({ name, status, assertionResults }) {
   return tests.map(({ fullName }) => `${file}: ${fullName}`);
 }
 
-function runUnitTests() {
-  const report = join(reports, 'unit.json');
+function skippedUnitTests({ name, assertionResults }) {
+  return assertionResults.flatMap(({ meta }) => (meta?.skipped ? `${relative(root, name)}: ${meta.skipped}` : []));
+}
+
+function runUnitTests(title, args = []) {
+  const report = join(reports, `${title}.json`);
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
   const command = ['node_modules/vitest/vitest.mjs', 'run', `--tagsFilter=${isLong ? 'long' : '!long'}`, ...reporters];
-  return runSuite('unit tests, transcripts, simulations', command, {
+  return runSuite(title, [...command, ...args], {
     report,
     summarize: ({ numPassedTests, testResults }) => ({
       passed: numPassedTests,
       failed: testResults.flatMap(failedUnitTests),
+      skipped: testResults.flatMap(skippedUnitTests),
     }),
   });
 }
 
 /** Playwright's report is a tree of files and groups. */
-function failedBrowserTests({ file, specs, suites = [] }) {
-  const names = specs.filter(({ ok }) => !ok).map(({ title }) => `${file}: ${title}`);
-  return [...names, ...suites.flatMap(failedBrowserTests)];
+const specsOf = ({ specs = [], suites = [] }) => [...specs, ...suites.flatMap(specsOf)];
+
+function skipReasons({ file, tests }) {
+  const skips = tests.flatMap(({ annotations }) => annotations).filter(({ type }) => type === 'skip');
+  return skips.map(({ description }) => `${file}: ${description}`);
 }
 
-function runBrowserTests() {
-  const report = join(reports, 'browser.json');
+function runBrowserTests(title, args = []) {
+  const report = join(reports, `${title}.json`);
   const command = ['node_modules/@playwright/test/cli.js', 'test', isLong ? '--grep' : '--grep-invert', '@long'];
-  return runSuite('browser tests', command, {
+  return runSuite(title, [...command, ...args], {
     env: { SWARMSCOPE_CHROMIUM: chromium, PLAYWRIGHT_JSON_OUTPUT_NAME: report },
     report,
     summarize: ({ stats, suites }) => ({
       passed: stats.expected + stats.flaky,
-      failed: suites.flatMap(failedBrowserTests),
+      failed: specsOf({ suites }).flatMap(({ ok, file, title }) => (ok ? [] : `${file}: ${title}`)),
+      skipped: specsOf({ suites }).flatMap(skipReasons),
     }),
   });
 }
@@ -110,20 +128,27 @@ function runOtherBrowsers() {
   return runSuite('Firefox and WebKit', ['src/tooling/run.mjs', 'src/testing/browsers/main.ts'], {
     env: { SWARMSCOPE_REPORT: report },
     report,
-    summarize: (result) => {
-      skipped.push(...result.skipped);
-      return { passed: result.passed.length, failed: result.failed };
-    },
+    summarize: (result) => ({ ...result, passed: result.passed.length }),
   });
 }
 
-// The build and the source checks mostly use one core each, so they run side by side.
-await Promise.all(isLong ? [build()] : [build(), checkSource()]);
-await runUnitTests();
-await runBrowserTests();
-if (!isLong) await runOtherBrowsers();
+if (isLong) {
+  if (needsBrowser) await build();
+  for (const name of shards) {
+    const { runner, args } = SHARDS[name];
+    // Playwright empties its output folder, which would delete the evidence of an earlier shard's failure.
+    if (runner === 'browser') await runBrowserTests(name, [...args, `--output=test-results/${name}`]);
+    else await runUnitTests(name, args);
+  }
+} else {
+  // The build and the source checks mostly use one core each, so they run side by side.
+  await Promise.all([build(), checkSource()]);
+  await runUnitTests('unit tests');
+  await runBrowserTests('browser tests');
+  await runOtherBrowsers();
+}
 
-for (const name of skipped) console.log(`skipped: ${name}`);
+for (const name of new Set(skipped)) console.log(`skipped: ${name}`);
 for (const name of failures) console.log(`failed: ${name}`);
 console.log(`\n${passed} passed, ${failures.length} failed`);
 process.exit(failures.length === 0 ? 0 : 1);

@@ -3,6 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { hasProgram, skipUnless } from '../../testing/requirements.ts';
 import { decodeTar, encodeTar } from './tar.ts';
 
 const archive = {
@@ -17,7 +18,8 @@ const archive = {
 describe('archives', () => {
   test('survive a round trip', () => expect(decodeTar(encodeTar(archive))).toEqual(archive));
 
-  test("are read by the system's tar, and read what it has written", () => {
+  test("are read by the system's tar, and read what it has written", (context) => {
+    skipUnless(context, hasProgram('tar', /GNU tar/), 'needs GNU tar');
     const folder = mkdtempSync(join(tmpdir(), 'tar-'));
     try {
       writeFileSync(join(folder, 'a.tar'), encodeTar(archive));

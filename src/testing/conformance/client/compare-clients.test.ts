@@ -4,9 +4,10 @@
  */
 
 import { readdirSync, readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { createCluster, restoreCluster } from '../../../images/clusters.ts';
+import { skipUnless } from '../../requirements.ts';
 import { type Difference, playScenario, type ScenarioResult } from './compare-clients.ts';
 import { commandsOf } from './help-text.ts';
 import { missingForClient, RealClient } from './real-client.ts';
@@ -46,8 +47,7 @@ function isAsKnown(scenario: Scenario, result: ScenarioResult): boolean {
 
 const missing = missingForClient();
 
-test(missing === null ? 'a docker client is here' : `NOT COMPARED: ${missing}`, () => {
-  if (missing !== null) console.warn(`The both-ways tests cannot compare anything: ${missing}.`);
+test('the scenarios have at least 400 command lines', () => {
   expect(lineCount(scenarios)).toBeGreaterThanOrEqual(400);
 });
 
@@ -58,11 +58,15 @@ async function playWithRetries(scenario: Scenario): Promise<ScenarioResult> {
   return result;
 }
 
-test.runIf(missing === null)('both clients agree on the first scenario', async () => {
+const needClient = (context) => skipUnless(context, missing === null, missing);
+
+test('both clients agree on the first scenario', async (context) => {
+  needClient(context);
   expect(surprises(scenarios[0]!, await playWithRetries(scenarios[0]!))).toEqual({ unexpected: [], solved: [] });
 });
 
-describe.runIf(missing === null)('the real client and ours', { tags: ['long'] }, () => {
+describe('the real client and ours', { tags: ['long'] }, () => {
+  beforeEach(needClient);
   const results: ScenarioResult[] = [];
 
   describe.concurrent('print the same output and make the same changes', () => {

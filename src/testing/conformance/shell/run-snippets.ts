@@ -28,11 +28,6 @@ export function parseSnippets(text: string): Snippet[] {
     });
 }
 
-/** Returns true if bash is installed. */
-export function hasBash(): boolean {
-  return spawnSync('bash', ['--version']).status === 0;
-}
-
 /** Runs a snippet in bash. In the output, its folder is replaced with the home path of our hosts. */
 export function runInBash(source: string): Answer {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'snippet-')));

@@ -1,10 +1,11 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { quoteForReading } from '../../../lib/text/quoting.ts';
 import { ShellFixture } from '../../fixtures/shell/shell-fixture.ts';
+import { hasProgram, skipUnless } from '../../requirements.ts';
 import { knownGap } from './known-gaps.ts';
-import { type Answer, hasBash, parseSnippets, runInBash, type Snippet } from './run-snippets.ts';
+import { type Answer, parseSnippets, runInBash, type Snippet } from './run-snippets.ts';
 
 /** Answers are keyed by snippet source. `RECORD_SNIPPETS=all` or `=new` records them again, and needs bash. */
 const answersPath = fileURLToPath(new URL('./answers.json', import.meta.url));
@@ -50,7 +51,11 @@ describe('our shell matches bash', () => {
 // This machine's tools may differ from the recorded ones, so only bash's own features are run again.
 const ownTopics = ['loops', 'functions', 'case', 'conditions', 'arithmetic', 'quoting', 'expansion', 'heredocs'];
 
-describe.runIf(hasBash())('the recorded answers are those of bash', () => {
+describe('the recorded answers are those of bash', () => {
+  // The snippets also call GNU's tools.
+  const hasBash = process.platform === 'linux' && hasProgram('bash', /^GNU bash, version ([4-9]|\d\d)\./);
+  beforeEach((context) => skipUnless(context, hasBash, 'needs Linux with bash 4 or newer'));
+
   test.each(snippets.filter(({ topic }) => ownTopics.includes(topic)))('$source', ({ source }) => {
     expect(runInBash(source)).toEqual(answers[source]);
   });

@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { archiveOfText, tarText } from '../../../lib/tar-text.ts';
+import { hasProgram, skipUnless } from '../../requirements.ts';
 
 const archive = {
   entries: [
@@ -14,7 +15,8 @@ const archive = {
 
 it('survives a round trip', () => expect(archiveOfText(tarText(archive))).toEqual(archive));
 
-it("can be read by the system's tar when encoded as UTF-8", () => {
+it("can be read by the system's tar when encoded as UTF-8", (context) => {
+  skipUnless(context, hasProgram('tar', /GNU tar/), 'needs GNU tar');
   const listed = spawnSync('tar', ['-tf', '-'], { input: tarText(archive), encoding: 'utf8' });
   expect(listed.stderr).toBe('');
   expect(listed.stdout.split('\n').filter((line) => line !== '')).toHaveLength(5);

@@ -1,0 +1,66 @@
+/** A checkout works on other machines: with their Node.js, their line endings, and the README's commands as printed. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { parse } from 'yaml';
+import { hasProgram, skipUnless } from '../testing/requirements.ts';
+import { SHARDS } from './testing/shards.mjs';
+
+const read = (file) => readFileSync(file, 'utf8');
+const manifest = JSON.parse(read('package.json'));
+const workflow = (name) => parse(read(`.github/workflows/${name}.yml`));
+
+function ensureOn(version) {
+  const pretend = `data:text/javascript,Object.defineProperty(process.versions, 'node', { value: '${version}' })`;
+  return spawnSync(process.execPath, ['--import', pretend, 'src/tooling/ensure.mjs'], { encoding: 'utf8' });
+}
+
+test.each(['18.20.8', '20.18.3', '21.7.3', '22.12.0'])('Node.js %s is told which version is needed', (version) => {
+  expect(ensureOn(version)).toMatchObject({ status: 2, stderr: expect.stringMatching(`20\\.19.*${version}`) });
+});
+
+test('the oldest version of each range in package.json is accepted', () => {
+  const versions = manifest.engines.node.match(/[\d.]+/g);
+  expect(versions.map((version) => ensureOn(version).status)).toEqual([0, 0, 0]);
+});
+
+test("the workflows test the oldest and the newest Node.js, and the watcher's image has the newest", () => {
+  const [oldest, newest] = workflow('test').jobs.test.strategy.matrix.node;
+  expect(manifest.engines.node).toMatch(new RegExp(`^\\^${oldest}\\..*>=${newest}\\.`));
+  expect(read('src/node/watch/Dockerfile')).toContain(`NODE_IMAGE=node:${newest}-`);
+});
+
+test('a release and a weekly workflow run every shard of the long tests', () => {
+  const { on, jobs } = workflow('long');
+  expect(jobs.long.strategy.matrix.shard).toEqual(Object.keys(SHARDS));
+  expect(on.schedule).toHaveLength(1);
+  expect(workflow('release').jobs).toMatchObject({
+    long: { uses: './.github/workflows/long.yml' },
+    release: { needs: expect.arrayContaining(['long']) },
+  });
+});
+
+test('git keeps the line endings with core.autocrlf=true', (context) => {
+  skipUnless(context, hasProgram('git'), 'needs git');
+  const cwd = mkdtempSync(join(tmpdir(), 'swarmscope-'));
+  onTestFinished(() => rmSync(cwd, { recursive: true }));
+  const git = (...args) => execFileSync('git', ['-c', 'core.autocrlf=true', ...args], { cwd, stdio: 'pipe' });
+  cpSync('.gitattributes', join(cwd, '.gitattributes'));
+  writeFileSync(join(cwd, 'a.ts'), 'one\ntwo\n');
+  git('init');
+  git('add', '.');
+  git('checkout-index', '--prefix=copy/', 'a.ts');
+  expect(read(join(cwd, 'copy/a.ts'))).toBe('one\ntwo\n');
+});
+
+test("the README's commands are npm start, npm test, and a check that runs as printed", () => {
+  const commands = read('README.md').match(/(?<=^|`)np[mx] [^`#\n]*[^`#\s]/gm);
+  const [check, ...others] = commands.filter((command) => !['npm start', 'npm test'].includes(command));
+  expect({ check, others }).toEqual({ check: expect.stringMatching(/^npm run -s check /), others: [] });
+  expect(spawnSync(check, { shell: true, encoding: 'utf8' })).toMatchObject({
+    status: 0,
+    stdout: expect.stringMatching(/survive/),
+  });
+});
