@@ -62,7 +62,7 @@ describe('a session with scorm-again', () => {
     const commit = vi.spyOn(api, 'LMSCommit').mockReturnValueOnce('false');
     expect(() => session.report(partial)).toThrow(new PlatformError('LMSCommit: false'));
     session.report(partial);
-    expect(commit).toHaveBeenCalledTimes(2);
+    expect(commit).toHaveBeenCalledTimes(3);
     expect(() => session.report({ ...partial, percent: 101 })).toThrow(/^LMSSetValue\(cmi.core.score.raw\): 40\d \w/);
     commit.mockImplementation(() => {
       throw new Error('offline');

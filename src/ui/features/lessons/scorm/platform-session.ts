@@ -1,5 +1,7 @@
 /** One visit of a student, in the terms of the platform's data model. Source: SCORM 1.2 Run-Time Environment, 3.4. */
+
 import type { Platform } from './platform-api.ts';
+import { EXIT, PlatformWriter, SCORE, STATUS, SUSPEND_DATA, type Values } from './platform-writer.ts';
 
 export interface Report {
   suspendData: string;
@@ -30,22 +32,25 @@ export class PlatformSession {
   readonly isRecorded: boolean;
   readonly #platform: Platform;
   readonly #masteryScore: number | null;
-  readonly #hadScore: boolean;
+  readonly #writer: PlatformWriter;
   readonly #elapsedMs: () => number;
   /** The last report that the platform has confirmed. */
   #committed: Report | null = null;
   /** The last report, confirmed or not. */
   #latest: Report | null = null;
   #hasEnded = false;
+  #keepsScore = false;
 
   constructor(platform: Platform, elapsedMs: () => number) {
     this.#platform = platform;
     this.#elapsedMs = elapsedMs;
     platform.initialize();
     this.studentName = platform.get('cmi.core.student_name').trim() || platform.get('cmi.core.student_id').trim();
-    this.suspendData = platform.get('cmi.suspend_data');
-    this.wasFinished = FINAL_STATUSES.includes(platform.get('cmi.core.lesson_status'));
-    this.#hadScore = platform.get('cmi.core.score.raw') !== '';
+    const status = platform.get(STATUS);
+    this.suspendData = platform.get(SUSPEND_DATA);
+    this.wasFinished = FINAL_STATUSES.includes(status);
+    const stored = { [SUSPEND_DATA]: this.suspendData, [STATUS]: status, [SCORE]: platform.get(SCORE) };
+    this.#writer = new PlatformWriter(platform, stored);
     this.isRecorded = !['browse', 'review'].includes(platform.getOptional('cmi.core.lesson_mode'));
     const mastery = Number.parseFloat(platform.getOptional('cmi.student_data.mastery_score'));
     this.#masteryScore = Number.isNaN(mastery) ? null : mastery;
@@ -56,8 +61,8 @@ export class PlatformSession {
     if (!this.isRecorded || this.#hasEnded) return;
     if (this.#latest === this.#committed && JSON.stringify(report) === JSON.stringify(this.#committed)) return;
     this.#latest = report;
-    this.#write(report);
-    this.#platform.commit();
+    this.#setTime();
+    this.#writer.commit(this.#valuesOf(report));
     this.#committed = report;
   }
 
@@ -65,31 +70,46 @@ export class PlatformSession {
   finish(): void {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
+    if (!this.isRecorded) return this.#platform.finish();
+    const isFinished = this.#latest?.isFinished ?? this.wasFinished;
     try {
-      if (this.#latest) this.#write(this.#latest);
-      else if (this.isRecorded) this.#writeVisit(this.wasFinished);
+      this.#setTime();
+      this.#writer.stage(this.#latest ? this.#valuesOf(this.#latest) : exitOf(isFinished));
     } finally {
-      this.#platform.finish();
+      // At LMSFinish, a platform compares any score with the mastery score, and would fail a student who only takes a break.
+      if (!isFinished && this.#masteryScore !== null && this.#hasScore()) this.#platform.commit();
+      else this.#platform.finish();
     }
   }
 
-  #write({ suspendData, percent, isFinished }: Report): void {
+  #valuesOf({ suspendData, percent, isFinished }: Report): Values {
     const mastery = this.#masteryScore;
-    this.#platform.set('cmi.suspend_data', suspendData);
-    // When a student leaves, a platform compares any score with the mastery score, and would fail one who only takes a break.
-    if (isFinished || mastery === null) {
-      this.#platform.set('cmi.core.score.min', '0');
-      this.#platform.set('cmi.core.score.max', '100');
-      this.#platform.set('cmi.core.score.raw', String(percent));
-    } else if (this.#hadScore) this.#platform.set('cmi.core.score.raw', '');
     const final = mastery === null ? 'completed' : percent >= mastery ? 'passed' : 'failed';
-    this.#platform.set('cmi.core.lesson_status', isFinished ? final : 'incomplete');
-    this.#writeVisit(isFinished);
+    const isWithheld = !isFinished && mastery !== null && this.#clearScore();
+    return {
+      [SUSPEND_DATA]: suspendData,
+      ...(!isWithheld && { 'cmi.core.score.min': '0', 'cmi.core.score.max': '100', [SCORE]: String(percent) }),
+      [STATUS]: isFinished ? final : 'incomplete',
+      ...exitOf(isFinished),
+    };
   }
 
-  /** Every commit has these values, because a browser may close without a chance to finish. */
-  #writeVisit(isFinished: boolean): void {
-    this.#platform.set('cmi.core.exit', isFinished ? '' : 'suspend');
+  #hasScore(): boolean {
+    return this.#platform.get(SCORE) !== '';
+  }
+
+  /** Removes the score of work that the student has replaced. Returns false if the platform makes it 0 instead, as Moodle does. */
+  #clearScore(): boolean {
+    if (this.#keepsScore) return false;
+    if (this.#hasScore()) this.#platform.set(SCORE, '');
+    this.#keepsScore = this.#hasScore();
+    return !this.#keepsScore;
+  }
+
+  /** Every commit has the time and the exit, because a browser may close without a chance to finish. */
+  #setTime(): void {
     this.#platform.set('cmi.core.session_time', timespan(this.#elapsedMs()));
   }
 }
+
+const exitOf = (isFinished: boolean): Values => ({ [EXIT]: isFinished ? '' : 'suspend' });

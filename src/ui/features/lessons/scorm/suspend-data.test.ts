@@ -68,6 +68,10 @@ describe('suspend data', () => {
     expect(unpackWork(small, 'F7017acd422e9zcyn3QlJQn7OB')).toEqual(some);
   });
 
+  it('reads the text that an interrupted retry leaves, with a blank at its end', () => {
+    expect(unpackWork(small, `${packWork(small, some)} `)).toEqual(some);
+  });
+
   it('fits the largest assignment with the highest digit in every step', () => {
     const worst = finishedWith(largest, () => ({ answer: everyChoice, hints: 40, shown: true, solved: true }));
     const text = packWork(largest, worst);
