@@ -6,7 +6,7 @@ import { courseLessons } from '../src/testing/lessons/course-files.ts';
 import { LessonColumn } from './support/lesson-column.ts';
 import { test } from './support/swarm-page.ts';
 
-async function takeStep(column: LessonColumn, step: Step): Promise<void> {
+async function takeStep(column: LessonColumn, step: Step, isScored: boolean): Promise<void> {
   const advanceWhile = (selector: string): Promise<void> =>
     column.advanceUntil(async () => (await column.region.locator(selector).count()) === 0);
   await expect(column.step).toHaveText(step.title);
@@ -23,6 +23,7 @@ async function takeStep(column: LessonColumn, step: Step): Promise<void> {
   } else if (step.goals) {
     for (const _ of step.clues ?? []) await column.button('Hint').press('Enter');
     await column.button('Show me').press('Enter');
+    if (isScored && step.kind === 'challenge') await column.button('Give up the points').press('Enter');
   }
   await column.advanceUntilDone();
   await column.next.press('Enter');
@@ -35,7 +36,8 @@ for (const [index, lesson] of lessons.entries()) {
     test.slow();
     const column = new LessonColumn(swarm);
     await column.open(lesson.id);
-    for (const step of lesson.steps) await test.step(step.title, () => takeStep(column, step));
+    for (const step of lesson.steps)
+      await test.step(step.title, () => takeStep(column, step, lesson.pass !== undefined));
     // Show me earns no points, so a test is passed only if its questions are enough.
     const work = lesson.steps.map(({ predict }) => (predict ? { answer: rightAnswers(predict) } : {}));
     const { isPassed } = scoreOf(lesson, Object.fromEntries(work.entries()));

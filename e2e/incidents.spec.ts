@@ -44,7 +44,7 @@ test('an incident hides its fault until the learner names the cause, and a wrong
 test('the hints of an incident end with its cause and solution, for no points @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.openRunning('?lesson=incident-8-scaled-to-zero');
-  for (const name of ['Hint', 'Hint', 'Show me']) await buttonOf(page, name).click();
+  for (const name of ['Hint', 'Hint', 'Show me', 'Give up the points']) await buttonOf(page, name).click();
   await expect(lessonOf(page)).toContainText('A service is scaled to zero');
   await page.evaluate(() => window.swarmscope.time.speed(50));
   for (const name of ['Hint', 'Show me', 'Next', 'Finish']) await buttonOf(page, name).click();

@@ -58,6 +58,7 @@ test('a test is failed, survives being opened again, and is passed on a retry', 
     await lesson.next.click();
     await lesson.button('Hint').click();
     await lesson.button('Show me').click();
+    await lesson.button('Give up the points').click();
     await lesson.advanceUntilDone();
   });
 

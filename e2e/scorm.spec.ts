@@ -98,7 +98,7 @@ class Activity {
   }
 
   async solve(): Promise<void> {
-    await expect(this.lesson.getByRole('button', { name: /^(Hint|Show me)/ })).toBeEnabled();
+    await expect(this.lesson.getByRole('button', { name: /^(Hint|Show me)/ }).last()).toBeEnabled();
     await this.frame.evaluate(() => window.swarmscope.run('node1', 'docker service scale -d web=3'));
     const isSolved = async (): Promise<boolean> => {
       await this.frame.evaluate(() => window.swarmscope.time.advance(2));
@@ -200,6 +200,7 @@ test('two students share a browser, and the pass mark decides once they have fin
   await bob.press('Next');
   await bob.lesson.getByRole('button', { name: /^Hint/ }).click();
   await bob.press('Show me');
+  await bob.press('Give up the points');
   await bob.press('Next');
   await bob.answer(0);
   await bob.leave();

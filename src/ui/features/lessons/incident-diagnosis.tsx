@@ -8,12 +8,11 @@ import { isIncident } from '../../../content/lessons/incidents/incident.ts';
 import { wrongGuessCost } from '../../../content/lessons/incidents/points.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
-import { onFirstClick } from './first-click.ts';
-import { hintLabel, nameCause, showCause } from './incident-state.ts';
+import { HelpButtons } from './help-buttons.tsx';
+import { nameCause, showCause } from './incident-state.ts';
 import { useIncident } from './incident-store.ts';
-import { showNextClue } from './lesson-record.ts';
 import { nextStep } from './lesson-state.ts';
-import { stepOf, useLesson, visitOf } from './lesson-store.ts';
+import { useLesson } from './lesson-store.ts';
 import { InlineText } from './lesson-text.tsx';
 
 async function continueIf(isNamed: Promise<boolean>): Promise<void> {
@@ -23,23 +22,17 @@ async function continueIf(isNamed: Promise<boolean>): Promise<void> {
 export function DiagnosisFooter({ className }: { className: string }): JSX.Element | null {
   const lesson = useLesson((state) => state.lesson);
   const isBusy = useLesson((state) => state.busy !== null);
-  const hasClue = useLesson((state) => visitOf(state).cluesShown < (stepOf(state)?.clues?.length ?? 0));
-  const hint = useLesson(hintLabel);
   const [isChoosing, setChoosing] = useState(false);
   if (!lesson || !isIncident(lesson)) return null;
   return (
     <div
       data-busy={isBusy || undefined}
-      className={`flex flex-none items-center gap-2 py-2.5 phone:py-1.5 ${className}`}
+      className={`flex flex-none flex-wrap items-center gap-1.5 py-2.5 phone:py-1.5 ${className}`}
     >
-      <Button
-        disabled={isBusy}
-        tooltip={hasClue ? undefined : t`Show the cause, for no points`}
-        onClick={hasClue ? showNextClue : onFirstClick(() => continueIf(showCause(lesson)))}
-        className="min-w-18"
-      >
-        {hasClue ? hint : t`Show me`}
-      </Button>
+      <HelpButtons
+        isBusy={isBusy}
+        solution={{ tooltip: t`Show the cause, for no points`, show: () => continueIf(showCause(lesson)) }}
+      />
       <Button variant="primary" disabled={isBusy} onClick={() => setChoosing(true)} className="ml-auto">
         {t`Name the cause`}
       </Button>

@@ -20,6 +20,7 @@ import { beginIncident, beginLesson, enterStep } from './lesson-state.ts';
 import { padding } from './lesson-step.tsx';
 import { useLesson } from './lesson-store.ts';
 import { ReviewButton, ReviewScope } from './review/review-button.tsx';
+import { singlePress } from './single-press.ts';
 import { HelpUsed, TestScore } from './test-score.tsx';
 
 export function LessonEnd({ lesson }: { lesson: Lesson }): JSX.Element {
@@ -28,7 +29,7 @@ export function LessonEnd({ lesson }: { lesson: Lesson }): JSX.Element {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
   return (
-    <div className={`space-y-3 overflow-y-auto py-3 text-large ${padding}`}>
+    <div {...singlePress} className={`space-y-3 overflow-y-auto py-3 text-large ${padding}`}>
       <h3 ref={heading} tabIndex={-1} className="text-narrator font-bold outline-none">
         {endTitle(lesson, work, Boolean(homework))}
       </h3>

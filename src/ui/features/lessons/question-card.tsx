@@ -1,4 +1,5 @@
 /** A question with its answers, and the feedback on a choice. Lessons and the review share them. */
+
 import { t } from '@lingui/core/macro';
 import { CircleCheck, CircleX, Square, SquareCheck } from 'lucide-react';
 import { type JSX, useId, useState } from 'react';
@@ -7,6 +8,7 @@ import { readInline } from '../../../content/lessons/markdown/read-inline.ts';
 import { isRight } from '../../../content/lessons/score.ts';
 import { Button } from '../../components/button.tsx';
 import { InlineText, LessonText } from './lesson-text.tsx';
+import { singlePress } from './single-press.ts';
 
 export interface QuestionCardProps {
   label: string;
@@ -30,6 +32,7 @@ export function QuestionCard({ label, predict, order, answer, phase, onAnswer }:
   };
   return (
     <fieldset
+      {...singlePress}
       aria-labelledby={question}
       className="min-w-0 space-y-1.5 rounded-card border border-line bg-stage px-3 pt-2 pb-2.5"
     >

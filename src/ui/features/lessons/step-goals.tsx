@@ -1,4 +1,5 @@
 /** The goals of the step that is shown, with the controls for waiting and for starting over. */
+
 import { plural, t } from '@lingui/core/macro';
 import { Circle, CircleCheck, CircleDashed, CircleX, FastForward, RotateCcw } from 'lucide-react';
 import { type JSX, useId } from 'react';
@@ -9,6 +10,7 @@ import { skipTime } from './lesson-moves.ts';
 import { beginStepAgain } from './lesson-state.ts';
 import { stepOf, useLesson, visitOf } from './lesson-store.ts';
 import { InlineText } from './lesson-text.tsx';
+import { singlePress } from './single-press.ts';
 import { Proof } from './step-proof.tsx';
 
 export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
@@ -91,6 +93,7 @@ export function GoalControls({ isCompact = false }: { isCompact?: boolean }): JS
         variant="quiet"
         size="small"
         icon={RotateCcw}
+        {...singlePress}
         aria-label={t`Restart the step`}
         onClick={() => void beginStepAgain()}
       />

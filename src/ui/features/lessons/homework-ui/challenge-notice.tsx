@@ -1,4 +1,5 @@
 /** Says that a graded challenge is being replayed, or why it does not count yet. */
+
 import { t } from '@lingui/core/macro';
 import { RotateCcw } from 'lucide-react';
 import type { JSX } from 'react';
@@ -8,6 +9,7 @@ import { type ChallengeNotice as Notice, useChallenge } from '../homework/graded
 import { beginStepAgain } from '../lesson-state.ts';
 import { stepOf, useLesson } from '../lesson-store.ts';
 import { InlineText } from '../lesson-text.tsx';
+import { singlePress } from '../single-press.ts';
 
 export function ChallengeNotice({ className }: { className: string }): JSX.Element {
   const isCurrent = useLesson((state) => state.stepIndex === state.reached);
@@ -23,6 +25,7 @@ export function ChallengeNotice({ className }: { className: string }): JSX.Eleme
           <Button
             size="small"
             icon={RotateCcw}
+            {...singlePress}
             onClick={() => void beginStepAgain()}
           >{t`Restart the challenge`}</Button>
         </div>

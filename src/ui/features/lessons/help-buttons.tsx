@@ -1,0 +1,76 @@
+/** Hint and Show me. Hint keeps its place and the focus after the last hint, and Show me asks before it costs points. */
+import { t } from '@lingui/core/macro';
+import { type JSX, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { isIncident } from '../../../content/lessons/incidents/incident.ts';
+import { Button } from '../../components/button.tsx';
+import { Dialog } from '../../components/dialog.tsx';
+import { openChallenge } from './homework/graded-challenge.ts';
+import { hintLabel } from './incident-state.ts';
+import { showNextClue } from './lesson-record.ts';
+import { type LessonState, stepOf, useLesson, visitOf, workOf } from './lesson-store.ts';
+import { singlePress } from './single-press.ts';
+
+interface HelpButtonsProps {
+  isBusy: boolean;
+  /** What Show me does. Null if the step has no solution. */
+  solution: { tooltip: string; show(): Promise<void> } | null;
+}
+
+function hasPointsAtStake(state: LessonState): boolean {
+  const { lesson, assigned, wasSolutionShown } = state;
+  if (assigned) return openChallenge(state) !== null;
+  if (lesson && isIncident(lesson)) return !wasSolutionShown;
+  return lesson?.pass !== undefined && stepOf(state)?.kind === 'challenge' && !workOf(state).shown;
+}
+
+export function HelpButtons({ isBusy, solution }: HelpButtonsProps): JSX.Element {
+  const { cluesShown, hasRunSolution } = useLesson(visitOf);
+  const clues = useLesson((state) => stepOf(state)?.clues?.length ?? 0);
+  const hint = useLesson(hintLabel);
+  const isCostly = useLesson(hasPointsAtStake);
+  const [isAsking, setAsking] = useState(false);
+  const showMe = useRef<HTMLButtonElement>(null);
+  const hasClue = cluesShown < clues;
+  const close = (): void => {
+    flushSync(() => setAsking(false));
+    showMe.current?.focus();
+  };
+  const show = (): void => {
+    setAsking(false);
+    void solution?.show();
+  };
+  return (
+    <div {...singlePress} className="contents">
+      {clues > 0 && (
+        <Button
+          disabled={isBusy}
+          aria-disabled={!hasClue}
+          onClick={hasClue ? showNextClue : undefined}
+          className="aria-disabled:cursor-default aria-disabled:opacity-45"
+        >
+          {hint}
+        </Button>
+      )}
+      {solution && !hasClue && (
+        <Button
+          ref={showMe}
+          disabled={isBusy || hasRunSolution}
+          tooltip={solution.tooltip}
+          onClick={isCostly ? () => setAsking(true) : show}
+        >
+          {t`Show me`}
+        </Button>
+      )}
+      {isAsking && (
+        <Dialog title={t`Show the solution?`} onClose={close} width="w-[420px]">
+          <p>{t`You then earn no points for solving this. It cannot be taken back.`}</p>
+          <div className="mt-4 flex flex-wrap justify-end gap-2">
+            <Button variant="danger" disabled={isBusy} onClick={show}>{t`Give up the points`}</Button>
+            <Button variant="primary" data-begin-here onClick={close}>{t`Keep trying`}</Button>
+          </div>
+        </Dialog>
+      )}
+    </div>
+  );
+}

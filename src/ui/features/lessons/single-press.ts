@@ -1,0 +1,16 @@
+/**
+ * Props that make an element, and the buttons in it, ignore the rest of a double click and a held Enter. Those would press a
+ * button twice, or press the one that has taken its place.
+ */
+import type { DOMAttributes } from 'react';
+
+export const singlePress: Pick<DOMAttributes<Element>, 'onClickCapture' | 'onKeyDownCapture'> = {
+  onClickCapture(event) {
+    if (event.detail <= 1) return;
+    event.preventDefault();
+    event.stopPropagation();
+  },
+  onKeyDownCapture(event) {
+    if (event.repeat && event.key === 'Enter') event.preventDefault();
+  },
+};
