@@ -134,6 +134,10 @@ export type PageCall =
   | { call: 'try'; check: object }
   /** Plays a lesson's actions on a copy of the shown simulation, to see whether all these checks then hold. */
   | { call: 'rehearse'; actions: string[]; checks: object[] }
+  /** Lists the files of the disks that have changed. */
+  | { call: 'list-files' }
+  /** Writes such files back without overwriting any. With `inPlace`, they keep their paths where that is safe. */
+  | { call: 'return-files'; files: SavedFile[]; inPlace: boolean }
   /** Builds the cluster of a graded challenge, a `Challenge` of `content/classroom`. The running cluster does not change. */
   | { call: 'prepare-challenge'; challenge: object; seed: number }
   /** Records the shown run of a graded challenge. */
@@ -205,6 +209,9 @@ export type PageCallResult =
   | { call: 'failure-test'; report: FailureReport | null }
   | { call: 'try'; verdict: Verdict }
   | { call: 'rehearse'; completes: boolean }
+  | { call: 'list-files'; files: SavedFile[] }
+  /** `moved` has the `host:path` of each file that got another path. */
+  | { call: 'return-files'; moved: string[] }
   /** `file` is a session file. */
   | { call: 'prepare-challenge'; file: string }
   /** The recording is null if the shown moment does not descend from the start of a challenge. */

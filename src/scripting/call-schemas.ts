@@ -222,6 +222,11 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   'make-fit': { task: text, machine: text },
   'failure-test': {},
   try: { check: v.looseObject({}) },
+  'list-files': {},
+  'return-files': {
+    files: v.array(v.object({ host: v.string(), path: v.pipe(v.string(), v.startsWith('/')), text: v.string() })),
+    inPlace: v.boolean(),
+  },
   rehearse: { actions: v.array(text), checks: v.array(v.looseObject({})) },
   'prepare-challenge': { challenge: v.looseObject({}), seed: v.pipe(v.number(), v.safeInteger()) },
   'record-challenge': { hints: v.number(), metAt: v.optional(v.number()) },

@@ -10,6 +10,7 @@ const SELF_SUFFICIENT: ReadonlySet<PageCall['call']> = new Set([
   'fault',
   'keep',
   'kept',
+  'list-files',
   'load-start',
   'load-stop',
   'look',

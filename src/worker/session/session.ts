@@ -26,6 +26,7 @@ import { startAmbientClients } from '../history/ambient-clients.ts';
 import { TimeTravel } from '../history/time-travel.ts';
 import type { SavedShells } from '../persistence/autosave/autosave-entry.ts';
 import { LazyAutosave } from '../persistence/autosave/lazy-autosave.ts';
+import { listSavedFiles } from '../persistence/saved-files.ts';
 import { CallError, type SessionPlatform } from '../platform.ts';
 import { Breakpoints } from '../playback/breakpoints.ts';
 import { LoadedWorld, type WorldListener } from '../playback/loaded-world.ts';
@@ -352,6 +353,13 @@ export class Session {
         return { call: 'try', verdict: await this.#try(call.check) };
       case 'rehearse':
         return { call: 'rehearse', completes: await this.#rehearse(call.actions, call.checks) };
+      case 'list-files':
+        return { call: 'list-files', files: listSavedFiles(this.#loaded.files) };
+      case 'return-files':
+        return this.#exclusive(async () => {
+          const { returnFiles } = await requiredCode(() => import('../lessons/return-files.ts'));
+          return { call: 'return-files', moved: await returnFiles(this.#loaded, call.files, call.inPlace) };
+        });
       case 'prepare-challenge':
       case 'record-challenge':
       case 'replay-challenge': {
