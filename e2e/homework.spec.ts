@@ -58,13 +58,9 @@ function assignmentFile(own: Record<string, string>, ...others: string[]): strin
   return `---\nassignment: week-1\ntitle: Week 1\nlessons: [${lessons}]\n---\n\n${blocks.join('\n')}`;
 }
 
-/** Opens an assignment that the page's own host serves. */
 async function open(swarm: SwarmPage, file: string): Promise<HomeworkPage> {
-  const { page } = swarm;
-  await page.route('**/week-1.md', (route) => route.fulfill({ body: file, contentType: 'text/markdown' }));
-  const address = new URL('week-1.md', test.info().project.use.baseURL).href;
-  await swarm.openRunning(`./?lesson=${encodeURIComponent(address)}`);
   const homework = new HomeworkPage(swarm);
+  await homework.open(file);
   await expect(homework.dialog).toContainText('Week 1');
   return homework;
 }
@@ -139,7 +135,7 @@ test('a test has one attempt, and Show me keeps the recording from before it @lo
   const unfinished = (await resultOf(homework)).items.quiz!;
   expect(Object.keys(unfinished.recordings[1]!)).toEqual(['link', 'seal']);
   await homework.take('Quiz');
-  for (const name of ['Hint', 'Show me']) await lesson.button(name).click();
+  for (const name of ['Hint', 'Show me', 'Give up the points']) await lesson.button(name).click();
   await expect(lesson.region).toContainText('This challenge has earned 0 of 3 points.');
   await homework.show();
   const shown = (await resultOf(homework)).items.quiz!;
@@ -271,7 +267,7 @@ test('two tabs and two students share a browser, and a changed assignment keeps 
   await expect(first.dialog).toContainText('Points: 2 of 2 (100%)');
 
   await first.name.fill('Grace Hopper');
-  await expect(first.dialog.getByRole('alert')).toContainText('Recorded under another name');
+  await expect(first.dialog.getByRole('alert')).toContainText('The work below belongs to Ada Lovelace.');
   await first.button('Another student').click();
   await expect(second.lesson.region).toBeHidden();
   await first.enterName('Grace Hopper');

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect, type Locator } from '@playwright/test';
 import { LessonColumn } from './lesson-column.ts';
-import type { SwarmPage } from './swarm-page.ts';
+import { type SwarmPage, test } from './swarm-page.ts';
 
 export class HomeworkPage {
   readonly dialog: Locator;
@@ -25,6 +25,15 @@ export class HomeworkPage {
   /** The row of an item, with its state and points. */
   item(title: string): Locator {
     return this.dialog.getByRole('listitem').filter({ hasText: title });
+  }
+
+  /** Opens an assignment that the page's own host serves. */
+  async open(file: string): Promise<void> {
+    await this.#swarm.page.route('**/week-1.md', (route) =>
+      route.fulfill({ body: file, contentType: 'text/markdown' }),
+    );
+    const address = new URL('week-1.md', test.info().project.use.baseURL).href;
+    await this.#swarm.openRunning(`./?lesson=${encodeURIComponent(address)}`);
   }
 
   /** Opens a stored assignment from the Learn dialog. */

@@ -1,5 +1,7 @@
 /** Autosave as the page sees it: summaries of the entries, and the view state that is saved with them. */
+
 import type { Micros } from './events.ts';
+import { fieldsOf } from './untrusted.ts';
 
 /** A named point in time. */
 export interface SavedBookmark {
@@ -16,13 +18,15 @@ export interface SavedFile {
   text: string;
 }
 
-/** The page's view state. The worker stores it, and only the page interprets it. */
+/** The page's view state. The worker stores it, and the page interprets it. */
 export interface SavedView {
   lens?: string;
   marks?: readonly SavedBookmark[];
   lesson?: string;
   attempt?: number | undefined;
   step?: number;
+  /** The id of the student whose assignment the cluster was made for. */
+  student?: string | null;
   [more: string]: unknown;
 }
 
@@ -43,6 +47,14 @@ export interface AutosaveSummary {
   elsewhere: boolean;
   /** Why the last attempt to open it failed, or null. It can always be tried again. */
   aside: string | null;
+  /** The id of the student whom it belongs to, if any. */
+  student: string | null;
+}
+
+/** Earlier releases named the student only while an item of their assignment was running. */
+export function studentOf(view: SavedView | undefined): string | null {
+  const { isSettingUp, assigned, student = isSettingUp ? null : fieldsOf(assigned).student } = fieldsOf(view);
+  return typeof student === 'string' ? student : null;
 }
 
 /** False only for a cluster that its scenario makes again. */

@@ -2,7 +2,7 @@
 import type { Micros } from './events.ts';
 
 export interface ChallengeRecording {
-  /** The whole run, in the format of a shared link. The student's inputs are those after the first `reseed`. */
+  /** The run, in the format of a shared link. The student's inputs follow `reseed`; any before it are ignored. */
   link: string;
   /** The time at which the student's page saw the goals met. The replay looks there too. */
   metAt?: Micros;

@@ -2,6 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { sha256 } from '../../lib/sha256.ts';
+import { suggestSpellings } from '../../lib/spelling-suggestions.ts';
 import { incidentWithId } from '../lessons/incidents/incident.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { readLessonFile } from '../lessons/lesson-formats.ts';
@@ -34,6 +35,14 @@ export function lessonOfItem({ id, source }: AssignmentItem, courseSource: Cours
 
 /** Returns the form in which names are compared: without case, extra blanks or differences in encoding. */
 export const nameKey = (name: string): string => name.normalize('NFKC').trim().replace(/\s+/g, ' ').toLowerCase();
+
+/** Returns true if two names can be one person's: they differ by a typo, by the order of their words, or by further words. */
+export function areSimilarNames(a: string, b: string): boolean {
+  const wordsOf = (name: string): string[] => nameKey(name).split(/[ ,]+/);
+  const contains = (long: string, short: string): boolean =>
+    wordsOf(short).every((word) => wordsOf(long).includes(word));
+  return contains(a, b) || contains(b, a) || suggestSpellings(nameKey(a), [nameKey(b)]).length > 0;
+}
 
 /** Returns the seed of a student's clusters. Saved results depend on this formula. */
 export function studentSeed(assignmentId: string, name: string): number {

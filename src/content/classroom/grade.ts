@@ -5,7 +5,7 @@ import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challen
 import { isIncident, STEPS } from '../lessons/incidents/incident.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { challengePoints, isRight, POINTS, percentOf } from '../lessons/score.ts';
-import { layoutOf } from '../lessons/work.ts';
+import { isSameLayout, layoutOf } from '../lessons/work.ts';
 import { type Challenge, challengeOf, gradedSteps } from './challenge.ts';
 import type { ItemResult, Result } from './result.ts';
 
@@ -102,7 +102,7 @@ const storedResult = ({ id }: GradedItem, { items }: Pick<Result, 'items'>): Ite
 function resultOf(item: GradedItem, result: Pick<Result, 'items'>): ItemResult {
   const layout = layoutOf(item.lesson);
   const stored = storedResult(item, result);
-  return stored?.layout === layout ? stored : { layout, work: {}, recordings: {} };
+  return stored && isSameLayout(stored.layout, layout) ? stored : { layout, work: {}, recordings: {} };
 }
 
 function itemGrade(item: GradedItem, result: Pick<Result, 'items'>, challenges: ChallengeGrade[]): ItemGrade {

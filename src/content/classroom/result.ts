@@ -3,13 +3,15 @@ import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import type { ChallengeRecording } from '../../protocol/challenge.ts';
 import type { Work } from '../lessons/score.ts';
-import { workSchema } from '../lessons/work.ts';
+import { forFile, workSchema } from '../lessons/work.ts';
 
 export interface Result {
   assignment: { id: string; title: string };
   /** Random, and the same in every file that one browser writes for this student and assignment. */
   id: string;
   name: string;
+  /** The names under which the student worked before they corrected theirs. */
+  formerNames?: readonly string[];
   /** When the file was written, by the student's clock, in ISO 8601. */
   date: string;
   /** The score that the student's page showed. It is never used for the grade. */
@@ -19,7 +21,7 @@ export interface Result {
 }
 
 export interface ItemResult {
-  /** The `layoutOf` the lesson that the student had. */
+  /** The `layoutOf` the lesson that the student had. In a file, it lacks the right answers. */
   layout: string;
   work: Work;
   /** In an incident: the causes that the student named, in order. */
@@ -51,6 +53,7 @@ const fields = v.object({
   assignment: v.object({ id: text, title: text }),
   id: text,
   name: v.pipe(v.string(), v.trim(), v.nonEmpty(), v.maxLength(MAX_NAME)),
+  formerNames: v.exactOptional(v.array(text)),
   date: v.pipe(
     v.string(),
     v.isoTimestamp(),
@@ -61,7 +64,7 @@ const fields = v.object({
 });
 
 export function writeResult(result: Result): string {
-  return `${JSON.stringify({ swarmscopeResult: FORMAT, ...result }, null, 2)}\n`;
+  return `${JSON.stringify({ swarmscopeResult: FORMAT, ...result, items: forFile(result.items) }, null, 2)}\n`;
 }
 
 /** Throws `BadResult`. */

@@ -94,3 +94,20 @@ test.each([
     'Saved (UTC)': '2026-03-04 05:06',
   });
 });
+
+test.each(['Ada Lovelcae', 'Ada', 'Lovelace, Ada'])('correcting the name “%s” is not copying', async (first) => {
+  const corrected = file('Ada Lovelace', { by: first, id: first, formerNames: [first] });
+  const { rows } = await roster(file(first), corrected);
+  expect(rows).toHaveLength(2);
+  expect(rows.flatMap((row) => row.remarks).filter(({ level }) => level === 'warning')).toEqual([]);
+  expect(remarks({ rows })).toContainEqual(['Ada Lovelace', `The name was changed from ${first}.`]);
+  expect(remarks({ rows })).toContainEqual([first, 'Also handed in as Ada Lovelace.']);
+});
+
+test('a former name does not excuse the work of somebody else', async () => {
+  const taken = file('Grace', { by: 'Ada', id: 'Ada', formerNames: ['Ada'] });
+  expect(remarks(await roster(file('Ada'), taken))).toEqual([
+    ['Ada', 'Same run as Grace.'],
+    ['Grace', 'Same run as Ada.', 'Recorded under another name.', 'The name was changed from Ada.'],
+  ]);
+});

@@ -1,7 +1,14 @@
 /** Grades the files of a class, and notes what a teacher should check. The page and `swarmscope grade` share this. */
 import { t } from '@lingui/core/macro';
 import type { ChallengeReplay } from '../../protocol/challenge.ts';
-import { type Assignment, type CourseSource, lessonOfItem, nameKey, studentSeed } from './assignment.ts';
+import {
+  type Assignment,
+  areSimilarNames,
+  type CourseSource,
+  lessonOfItem,
+  nameKey,
+  studentSeed,
+} from './assignment.ts';
 import { type Grade, type GradedItem, gradeResult, type ReplayChallenge } from './grade.ts';
 import { BadResult, type Result, readResult } from './result.ts';
 
@@ -84,6 +91,8 @@ const compareNames = new Intl.Collator(undefined, { numeric: true }).compare;
 interface Student {
   graded: GradedResult;
   key: string;
+  /** The key of the name, and those of its earlier spellings. */
+  spellings: readonly string[];
   replays: ChallengeReplay[];
   /** Two students have none of these in common unless one has copied. */
   marks: ReadonlySet<string>;
@@ -93,29 +102,40 @@ function studentOf(graded: GradedResult): Student {
   const { result, grade } = graded;
   const replays = grade.items.flatMap(({ challenges }) => challenges.flatMap(({ replay }) => replay ?? []));
   const marks = [`id ${result.id}`, ...replays.flatMap(({ hash, seed }) => [`hash ${hash}`, `seed ${seed}`])];
-  return { graded, key: nameKey(result.name), replays, marks: new Set(marks) };
+  const { name, formerNames = [] } = result;
+  const spellings = [name, ...formerNames.filter((former) => areSimilarNames(former, name))].map(nameKey);
+  return { graded, key: nameKey(name), spellings, replays, marks: new Set(marks) };
 }
 
 function remarksOn(own: Student, all: readonly Student[], assignmentId: string): Remark[] {
   const { result, grade } = own.graded;
   const { replays } = own;
   const marks = [...own.marks];
-  const seed = studentSeed(assignmentId, result.name);
+  const seeds = own.spellings.map((name) => studentSeed(assignmentId, name));
+  const formerNames = result.formerNames?.join(', ');
   const others = all.filter((other) => other !== own);
   const isNamesake = (other: Student): boolean => other.key === own.key;
   const sharesRun = (other: Student): boolean => marks.some((mark) => other.marks.has(mark));
-  const partners = others
-    .filter((other) => !isNamesake(other) && sharesRun(other))
-    .map(({ graded }) => graded.result.name);
+  // Both files keep their rows, because two students can have similar names.
+  const isRespelled = (other: Student): boolean =>
+    other.graded.result.id === result.id && other.spellings.some((name) => own.spellings.includes(name));
+  const nameOf = ({ graded }: Student): string => graded.result.name;
+  const partners = others.filter((other) => !isNamesake(other) && !isRespelled(other) && sharesRun(other)).map(nameOf);
+  const laterNames = others
+    .filter((other) => isRespelled(other) && other.spellings.includes(own.key))
+    .map(nameOf)
+    .join(', ');
   const challenges = grade.items.flatMap((item) => item.challenges);
   const warnings = [
     result.percent > grade.percent && t`The file claims ${result.percent}\u00a0%.`,
     partners.length > 0 && t`Same run as ${partners.join(', ')}.`,
-    replays.some((replay) => replay.seed !== seed) && t`Recorded under another name.`,
+    replays.some((replay) => !seeds.includes(replay.seed)) && t`Recorded under another name.`,
     replays.some(({ match, hints }) => match === 'altered' || hints === null) && t`A recording has been changed.`,
     ...[...grade.items, ...challenges].map(({ failure }) => failure),
   ];
   const notes = [
+    formerNames && t`The name was changed from ${formerNames}.`,
+    laterNames && t`Also handed in as ${laterNames}.`,
     others.some(isNamesake) && t`Another result has the same name.`,
     replays.some(({ match }) => match === 'adapted') &&
       t`Made with another version of Swarmscope or of a lesson, so the replay is approximate.`,

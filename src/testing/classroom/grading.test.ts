@@ -5,7 +5,7 @@ import { challengeOf } from '../../content/classroom/challenge.ts';
 import { gradeResult, statedGrade } from '../../content/classroom/grade.ts';
 import { readResult, writeResult } from '../../content/classroom/result.ts';
 import { moveOf } from '../../content/lessons/move.ts';
-import { layoutOf } from '../../content/lessons/work.ts';
+import { forFile, layoutOf } from '../../content/lessons/work.ts';
 import { decodeLink } from '../../worker/sharing/decode-link.ts';
 import { encodeLink } from '../../worker/sharing/encode-link.ts';
 import { Student } from './student.ts';
@@ -121,6 +121,11 @@ describe('an honest result', () => {
     expect((await student.snapshot()).services).toMatchObject([{ running: 2 }]);
   });
 
+  test('reveals neither what the lesson has broken nor the solutions of earlier steps', async () => {
+    const { inputs, outcome } = await decodeLink(solved.link);
+    expect([inputs[0].kind, outcome.summary]).toEqual(['reseed', undefined]);
+  });
+
   test('differs from that of a student who typed the same', async () => {
     const other = await student.replay(await record(student, [SCALE], { seed: 2 }));
     expect(other).toMatchObject({ isSolved: true, seed: 2 });
@@ -234,7 +239,7 @@ describe('a result file', () => {
 
   test('opens as it was written', () => {
     const result = { ...head, ...resultOf(solved) };
-    expect(readResult(writeResult(result))).toEqual(result);
+    expect(readResult(writeResult(result))).toEqual({ ...result, items: forFile(result.items) });
   });
 
   test.each([

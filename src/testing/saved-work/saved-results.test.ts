@@ -21,8 +21,8 @@ test.each([
   const replay = async (challenge, recording) =>
     (await call({ call: 'replay-challenge', challenge, recording })).replay;
   const graded = [];
-  for (const file of ['student-01.json', 'student-02.json'])
-    graded.push(await gradeFile(scheme, file, sample(`results/${file}`), replay));
+  for (const file of ['results/student-01.json', 'results/student-02.json', '../saved-homework/corrected-name.json'])
+    graded.push(await gradeFile(scheme, file, sample(file), replay));
   const rows = rosterOf(scheme, graded).rows.map(({ result, grade, remarks }) => ({
     name: result.name,
     points: grade.items.map(({ points }) => points),
@@ -31,5 +31,6 @@ test.each([
   expect(rows).toEqual([
     { name: 'Student 01', points: [4, 8, 4], warnings: [] },
     { name: 'Student 02', points: [0, 0, 0], warnings: [] },
+    { name: 'Student 03', points: [4, 8, 4], warnings: [] },
   ]);
 });

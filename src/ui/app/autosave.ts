@@ -6,6 +6,7 @@
 import type { SavedView } from '../../protocol/autosave.ts';
 import { exportBookmarks, useBookmarks } from '../actions/bookmarks.ts';
 import { savedClusterKey } from '../features/sharing/autosave/clusters-to-restore.ts';
+import { useClusterOwner } from '../state/cluster-owner.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { useGuide } from '../state/guide.ts';
 import { useOpening } from '../state/opening.ts';
@@ -41,6 +42,7 @@ export async function startAutosave(): Promise<void> {
     if (state.view !== before.view || state.sessionNumber !== before.sessionNumber) sendView();
   });
   useBookmarks.subscribe(sendView);
+  useClusterOwner.subscribe(sendView);
   const [{ useLesson }, { useObstacle }, { useIncident }] = await Promise.all([
     import('../features/lessons/lesson-store.ts'),
     import('../features/lessons/obstacle-store.ts'),
@@ -67,7 +69,8 @@ export async function startAutosave(): Promise<void> {
 let currentLesson: () => SavedView = () => ({});
 
 function currentView(): SavedView {
-  return { lens: useCluster.getState().view, marks: exportBookmarks(), ...currentLesson() };
+  const { student } = useClusterOwner.getState();
+  return { lens: useCluster.getState().view, marks: exportBookmarks(), student, ...currentLesson() };
 }
 
 /** Resumes the lesson that was in progress, at its step. */

@@ -24,7 +24,10 @@ export async function recordChallenge(
   metAt?: Micros,
 ): Promise<ChallengeRecording | null> {
   const { branches: _branches, branch: _branch, ...session } = saveSession(start, travel);
-  if (takeoverIn(session.inputs) < 0 || !travel.branch.recording.complete) return null;
-  const link = await encodeLink({ ...session, files });
+  const takeover = takeoverIn(session.inputs);
+  if (takeover < 0 || !travel.branch.recording.complete) return null;
+  // The replay builds its own start. The earlier inputs and the summary would give away solutions and an incident's cause.
+  const { summary: _summary, ...outcome } = session.outcome!;
+  const link = await encodeLink({ ...session, inputs: session.inputs.slice(takeover), outcome, files });
   return { link, ...(metAt !== undefined && { metAt }), seal: sealOf(session.hash, hints) };
 }

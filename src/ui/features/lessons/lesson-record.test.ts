@@ -1,5 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Lesson } from '../../../content/lessons/lesson.ts';
+import { forFile } from '../../../content/lessons/work.ts';
 import { mergeProgress, readProgressFile, writeProgressFile } from './course-map/progress-file.ts';
 import { lessonToResume, lessonWithId, shownOrder } from './lesson-lookup.ts';
 import { answerWith, noteCompletion, noteSolutionShown, showNextClue } from './lesson-record.ts';
@@ -122,7 +123,7 @@ describe('results', () => {
   it('travel in a progress file, and merging keeps the best score and the later attempt', () => {
     take(0, showNextClue);
     const school = readProgressFile(Buffer.from(writeProgressFile(state().progress)));
-    expect(school).toEqual(state().progress);
+    expect(school).toEqual({ ...state().progress, results: forFile(state().progress.results!) });
     useLesson.setState({ ...notStarted, progress: readProgress(null) });
     take(1);
     take(1);

@@ -7,6 +7,7 @@ import { type Move, moveOf, withRoles } from '../../../content/lessons/move.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { openSession } from '../../actions/share-link.ts';
 import { setPlaying } from '../../actions/time-control.ts';
+import { useClusterOwner } from '../../state/cluster-owner.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { useDock } from '../../state/dock.ts';
@@ -24,6 +25,7 @@ import {
   resumeChallenge,
 } from './homework/graded-challenge.ts';
 import { hideFault, isDiagnosing } from './incident-state.ts';
+import { forgetFiles, keepingFiles, noteGivenFiles, returnFiles } from './learner-files.ts';
 import { interruptHosts, latestSnapshot, performAll, runSetup } from './lesson-moves.ts';
 import { noteCompletion, noteSolutionShown } from './lesson-record.ts';
 import {
@@ -59,7 +61,15 @@ function startJob(): () => boolean {
 }
 
 /** Loads the lesson's cluster and starts a step, after playing the solutions of those before it. */
-export async function beginLesson(lesson: Lesson, firstStep = 0, assigned: AssignedItem | null = null): Promise<void> {
+export function beginLesson(lesson: Lesson, firstStep = 0, assigned: AssignedItem | null = null): Promise<void> {
+  const begin = (): Promise<void> => setUpLesson(lesson, firstStep, assigned);
+  const isRepeated = get().lesson?.id === lesson.id && get().assigned?.student === assigned?.student;
+  if (isRepeated) return keepingFiles(begin, true);
+  forgetFiles();
+  return begin();
+}
+
+async function setUpLesson(lesson: Lesson, firstStep: number, assigned: AssignedItem | null): Promise<void> {
   void recordUnsolved();
   stopWatching();
   clearScene();
@@ -74,15 +84,19 @@ async function beginInNewCluster(lesson: Lesson, index: number): Promise<void> {
   const isWanted = startJob();
   const starts = await buildCluster(lesson, index, isWanted);
   if (!isWanted()) return;
+  if (starts) noteGivenFiles();
   set({ busy: null });
-  if (starts) showStep(index);
+  if (starts) await showStep(index);
 }
 
 /**
  * Builds the cluster anew, as the furthest step expects it, and begins that step again. The learner's answers, hints and
- * score stay. Returns false if something else has started meanwhile.
+ * score stay, and so do their files.
  */
-export async function restoreCluster(reason: RestoreReason): Promise<boolean> {
+export const restoreCluster = (): Promise<void> => keepingFiles(() => rebuildStep('asked'));
+
+/** Returns false if something else has started meanwhile. */
+async function rebuildStep(reason: RestoreReason): Promise<boolean> {
   const { lesson, reached } = get();
   if (!lesson) return false;
   void recordUnsolved();
@@ -99,12 +113,13 @@ export async function restoreCluster(reason: RestoreReason): Promise<boolean> {
     set({ busy: null });
     return false;
   }
+  noteGivenFiles();
   // The buttons of the earlier steps must name the hosts that had the roles in this cluster.
   for (const [index, start] of starts.entries()) if (get().visits[index]) updateVisit(index, { start });
   startVisit(reached);
   set({ busy: null });
   useObstacle.setState({ restored: reason });
-  showStep(reached);
+  void showStep(reached);
   return playOpening();
 }
 
@@ -189,6 +204,7 @@ export function beginIncident(level?: number, number = Math.floor(Math.random() 
 /** Leaves the lesson and keeps the cluster. */
 export function leaveLesson(): void {
   void recordUnsolved();
+  void returnFiles();
   endLesson();
 }
 
@@ -197,6 +213,7 @@ export function endLesson(): void {
   startJob();
   stopWatching();
   clearScene();
+  forgetFiles();
   void revealWithheld();
   set(notStarted);
   useGuide.setState({ lesson: null });
@@ -207,15 +224,21 @@ export function endLesson(): void {
 export function enterStep(index: number): void {
   const { lesson, reached, visits } = get();
   const isRepair = lesson !== null && isIncident(lesson) && index === STEPS.repair;
-  if (!lesson || index < reached || visits[index] || isRepair || !challengeAt(get(), index)) return showStep(index);
+  if (!lesson || index < reached || visits[index]) return void showStep(index);
+  if (!isRepair && challengeAt(get(), index)) void keepingFiles(() => enterChallenge(lesson, index));
+  else if (lesson.steps[index]?.run) void keepingFiles(() => showStep(index));
+  else void showStep(index);
+}
+
+function enterChallenge(lesson: Lesson, index: number): Promise<void> {
   stopWatching();
   setPlaying(false);
   set({ stepIndex: index, reached: index, watched: notStarted.watched, busy: 'beginning' });
-  void beginInNewCluster(lesson, index);
+  return beginInNewCluster(lesson, index);
 }
 
 /** Shows a step. One that was opened before keeps its answer and its goals, and does not repeat its own actions. */
-function showStep(index: number): void {
+async function showStep(index: number): Promise<void> {
   const { lesson, reached, visits, progress, assigned } = get();
   const step = lesson?.steps[index];
   const { snapshot } = useCluster.getState();
@@ -227,7 +250,7 @@ function showStep(index: number): void {
   if (!isNew) return;
   if (!isIncident(lesson) && !assigned)
     saveProgress({ steps: { ...progress.steps, [lesson.id]: index }, last: lesson.id });
-  void playOpening();
+  await playOpening();
 }
 
 function startVisit(index: number): void {
@@ -290,12 +313,14 @@ export function nextStep(): void {
  * Returns the cluster to the start of the step. The failed attempt stays behind on its own branch. If the step cannot be
  * solved from there either, the cluster is restored. A graded challenge is prepared again.
  */
-export async function beginStepAgain(): Promise<void> {
+export const beginStepAgain = (): Promise<void> => keepingFiles(rewindStep);
+
+async function rewindStep(): Promise<void> {
   const isWanted = startJob();
   const { lesson, stepIndex } = get();
   const step = stepOf(get());
   if (!lesson || !step) return;
-  if (challengeAt(get(), stepIndex)) return void (await restoreCluster('asked'));
+  if (challengeAt(get(), stepIndex)) return void (await rebuildStep('asked'));
   const beganAfter = visitOf(get()).start?.eventCount ?? 0;
   stopWatchingGoals();
   set({ busy: 'running' });
@@ -311,14 +336,16 @@ export async function beginStepAgain(): Promise<void> {
   // A step without actions fails every rehearsal, which then says nothing about the cluster.
   const isStuck = !isIncident(lesson) && (moves.length > 0 || hasDrifted()) && !(await wouldComplete(moves));
   if (!isWanted()) return;
-  if (isStuck) return void (await restoreCluster('restart'));
+  if (isStuck) return void (await rebuildStep('restart'));
   set({ busy: null });
   if (step.run) await playOpening();
   else holdTime();
 }
 
 /** Plays the step's solution, as the learner would. If it would not work from here, the cluster is restored first. */
-export async function showSolution(): Promise<void> {
+export const showSolution = (): Promise<void> => keepingFiles(playSolution);
+
+async function playSolution(): Promise<void> {
   const { lesson, busy } = get();
   const step = stepOf(get());
   if (!lesson || !step || busy || visitOf(get()).hasRunSolution) return;
@@ -328,7 +355,7 @@ export async function showSolution(): Promise<void> {
   if (!isWanted()) return;
   noteSolutionShown();
   const works = isIncident(lesson) || (await wouldComplete(solutionOf(step)));
-  if (!isWanted() || !(works || (await restoreCluster('solution')))) return;
+  if (!isWanted() || !(works || (await rebuildStep('solution')))) return;
   updateVisit(get().stepIndex, { hasRunSolution: true });
   setPlaying(true);
   await playMoves(solutionOf(step), 'showing');
@@ -341,6 +368,7 @@ useLesson.subscribe(() => holdForSetup(get().busy === 'beginning'));
 // A lesson ends when another cluster is loaded. Its own cluster must not show an incident's fault for a single frame.
 useCluster.subscribe(({ sessionNumber }, before) => {
   if (sessionNumber === before.sessionNumber || !get().lesson) return;
-  if (get().busy === 'beginning') hideFault();
-  else endLesson();
+  if (get().busy !== 'beginning') return endLesson();
+  hideFault();
+  useClusterOwner.setState({ student: get().assigned?.student ?? null });
 });

@@ -14,6 +14,7 @@ import { AssignedRules } from './homework-ui/assigned-parts.tsx';
 import { ChallengeNotice } from './homework-ui/challenge-notice.tsx';
 import { DiagnosisFooter } from './incident-diagnosis.tsx';
 import { isDiagnosing } from './incident-state.ts';
+import { KeptFilesNotice } from './kept-files-notice.tsx';
 import { awaitsAnswer, useLesson, visitOf, workOf } from './lesson-store.ts';
 import { InlineText } from './lesson-text.tsx';
 import { AnswerFeedback } from './question-card.tsx';
@@ -66,6 +67,7 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
           <Goals goals={goals} />
         </div>
       )}
+      <KeptFilesNotice className={padding} />
       {isAssigned && <ChallengeNotice className={padding} />}
       {isDiagnosis ? <DiagnosisFooter className={padding} /> : <StepFooter step={step} className={padding} />}
     </>

@@ -1,4 +1,5 @@
 /** Says what is in the way of the step and offers to restore the cluster. Afterwards it says that this was done, and why. */
+
 import { t } from '@lingui/core/macro';
 import { History, TriangleAlert } from 'lucide-react';
 import type { JSX } from 'react';
@@ -8,6 +9,7 @@ import { restoreCluster } from './lesson-state.ts';
 import { useLesson, visitOf } from './lesson-store.ts';
 import { type RestoreReason, useObstacle } from './obstacle-store.ts';
 import { hidesRemedies } from './remedy-rule.ts';
+import { singlePress } from './single-press.ts';
 
 export function ObstacleNotice({ className }: { className: string }): JSX.Element {
   const obstacle = useObstacle((state) => state.obstacle);
@@ -50,8 +52,9 @@ function Warning({ obstacle: { isCertain, symptoms, remedy } }: { obstacle: Obst
       <Button
         size="small"
         icon={History}
-        tooltip={t`Rebuilds the cluster and its files as this step expects them. Your answers are kept.`}
-        onClick={() => void restoreCluster('asked')}
+        {...singlePress}
+        tooltip={t`Rebuilds the cluster as this step expects it. Your answers and files are kept.`}
+        onClick={() => void restoreCluster()}
       >
         {t`Restore the cluster`}
       </Button>

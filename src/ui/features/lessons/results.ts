@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import type { AskedQuestion } from '../../../content/lessons/answer-order.ts';
 import type { Lesson } from '../../../content/lessons/lesson.ts';
 import { addWork, type Work } from '../../../content/lessons/score.ts';
-import { layoutOf, workSchema } from '../../../content/lessons/work.ts';
+import { isSameLayout, layoutOf, workSchema } from '../../../content/lessons/work.ts';
 
 export interface LessonResult {
   /** The latest attempt, counted from 0. */
@@ -45,7 +45,7 @@ export function attemptToTake(result: LessonResult | undefined): number {
 
 /** Returns the saved work of this attempt, if there is any. */
 export function savedWork(result: LessonResult | undefined, lesson: Lesson, attempt: number): Work {
-  return result?.attempt === attempt && result.layout === layoutOf(lesson) ? result.work : {};
+  return result?.attempt === attempt && isSameLayout(result.layout, layoutOf(lesson)) ? result.work : {};
 }
 
 /** Keeps the best score, the higher counts of help, and the later attempt. */
@@ -53,7 +53,7 @@ export function mergeResults(own: Results, other: Results): Results {
   const merged = new Map(Object.entries(own));
   for (const [id, theirs] of Object.entries(other)) {
     const ours = merged.get(id) ?? theirs;
-    const isSameAttempt = ours.attempt === theirs.attempt && ours.layout === theirs.layout;
+    const isSameAttempt = ours.attempt === theirs.attempt && isSameLayout(ours.layout, theirs.layout);
     const [first, second] = theirs.finished && !ours.finished ? [theirs, ours] : [ours, theirs];
     const later = theirs.attempt > ours.attempt ? theirs : ours;
     merged.set(id, {

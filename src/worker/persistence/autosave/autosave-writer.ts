@@ -2,7 +2,7 @@
  * Writes this tab's autosave entry. Only the tab that holds an entry's Web Lock writes it, and the browser releases the
  * lock however the tab ends. Each cluster that is loaded in the tab gets an entry of its own.
  */
-import { type AutosaveSummary, hasWork } from '../../../protocol/autosave.ts';
+import { type AutosaveSummary, hasWork, studentOf } from '../../../protocol/autosave.ts';
 import type { ReplayReport } from '../../../protocol/replay.ts';
 import { countUserInputs } from '../../history/ambient-clients.ts';
 import type { RecordedInput } from '../../history/recording.ts';
@@ -253,6 +253,7 @@ function summaryOf(head: AutosaveHead, elsewhere: boolean): AutosaveSummary {
     savedAt: Number(savedAt),
     elsewhere,
     aside: aside ?? null,
+    student: studentOf(view),
   };
 }
 

@@ -63,3 +63,9 @@ describe('merging progress', () => {
     expect(mergeProgress(unfinished, unfinished).points).toBe(40);
   });
 });
+
+it('a progress file does not say which answers are right', () => {
+  const fileWith = (layout: string): string =>
+    writeProgressFile({ ...school, results: { quiz: { attempt: 0, work: {}, layout, hints: 0, solutions: 0 } } });
+  expect(fileWith('1/3,challenge')).toBe(fileWith('0+2/3,challenge'));
+});

@@ -1,6 +1,8 @@
 /** The file that carries a learner's progress to another browser or to a teacher. */
+
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
+import { forFile } from '../../../../content/lessons/work.ts';
 import { decodeTextOrNull } from '../../../../lib/decode-text.ts';
 import type { Progress } from '../progress.ts';
 import { isSameQuestion, mergeResults, missedSchema, resultSchema } from '../results.ts';
@@ -22,7 +24,8 @@ const fields = v.object({
 });
 
 export function writeProgressFile(progress: Progress): string {
-  return `${JSON.stringify({ swarmscopeProgress: FORMAT, ...progress }, null, 2)}\n`;
+  const results = progress.results && forFile(progress.results);
+  return `${JSON.stringify({ swarmscopeProgress: FORMAT, ...progress, results }, null, 2)}\n`;
 }
 
 /** Throws `BadProgressFile`. Unlike stored progress, a file is accepted whole or not at all. */

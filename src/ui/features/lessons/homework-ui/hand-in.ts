@@ -3,7 +3,7 @@ import { slugOf } from '../../../../content/classroom/assignment-file.ts';
 import { writeResult } from '../../../../content/classroom/result.ts';
 import { downloadText } from '../../../components/download.ts';
 import { judge, recordingsStored, recordUnsolved } from '../homework/graded-challenge.ts';
-import { isSettled, readableItems, resultIn, standingOf } from '../homework/homework-items.ts';
+import { isSettled, itemsToHandIn, readableItems, resultIn, standingOf } from '../homework/homework-items.ts';
 import { type Homework, homeworkOf, useHomework } from '../homework/homework-store.ts';
 import { assignedItem } from './take-item.ts';
 
@@ -26,12 +26,21 @@ export async function handIn({ assignment: { id: assignmentId }, ...given }: Hom
   );
   const homework = latest();
   if (!homework) return null;
-  const { assignment, id, name, items } = homework;
+  const { assignment, id, name, formerNames } = homework;
+  const items = itemsToHandIn(homework);
   const { title } = assignment;
   const { percent } = standingOf(homework).grade;
   const date = new Date().toISOString();
   const file = `${slugOf(title)}-${slugOf(name)}.result.json`;
-  const result = { assignment: { id: assignmentId, title }, id, name, date, percent, items };
+  const result = {
+    assignment: { id: assignmentId, title },
+    id,
+    name,
+    ...(formerNames.length > 0 && { formerNames }),
+    date,
+    percent,
+    items,
+  };
   downloadText(file, writeResult(result), 'application/json');
   return { file, failure };
 }

@@ -1,4 +1,5 @@
 /** An assignment as the student sees it: their name, the items, the score, and handing in. */
+
 import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
 import { type JSX, useState } from 'react';
@@ -10,6 +11,7 @@ import { closeDialog } from '../../../state/dialog.ts';
 import { itemsOf, type Standing, standingOf } from '../homework/homework-items.ts';
 import { type Homework, homeworkOf, useHomework } from '../homework/homework-store.ts';
 import { useVisit } from '../scorm/platform-visit.ts';
+import { singlePress } from '../single-press.ts';
 import { type HandedIn, handIn } from './hand-in.ts';
 import { originText, pointsText } from './homework-texts.ts';
 import { ItemList } from './item-list.tsx';
@@ -24,9 +26,10 @@ export default function HomeworkDialog(): JSX.Element | null {
   const { assignment, id, name, isOnPlatform } = homework;
   const standing = standingOf(homework);
   const items = itemsOf(assignment);
+  const isRenaming = name !== '' && draft !== null && draft.trim() !== name;
   return (
     <Dialog title={assignment.title} onClose={closeDialog} width="w-[680px] wrap-anywhere">
-      <div className="-mt-2 space-y-3">
+      <div {...singlePress} className="-mt-2 space-y-3">
         <p className="text-t2">
           {originText(homework)}{' '}
           {assignment.items.some(({ source }) => source !== undefined) &&
@@ -44,15 +47,12 @@ export default function HomeworkDialog(): JSX.Element | null {
             {items.message}
           </p>
         ) : (
-          <ItemList homework={homework} items={standing.items} />
+          <fieldset disabled={isRenaming} className="min-w-0">
+            <ItemList homework={homework} items={standing.items} />
+          </fieldset>
         )}
         <p className="text-small text-t2">{t`Each item has one attempt: your first answer counts, and Hint and Show me cannot be taken back. Opening an item replaces the current cluster.`}</p>
-        <Summary
-          key={`result ${id}`}
-          homework={homework}
-          standing={standing}
-          isRenaming={name !== '' && draft !== null && draft.trim() !== name}
-        />
+        <Summary key={`result ${id}`} homework={homework} standing={standing} isRenaming={isRenaming} />
       </div>
     </Dialog>
   );

@@ -1,11 +1,14 @@
 /** The student's assignments, in the Learn dialog. */
+
 import { t } from '@lingui/core/macro';
 import { Trash2 } from 'lucide-react';
 import { type JSX, useId, useState } from 'react';
 import { Button } from '../../../components/button.tsx';
+import { deleteClustersOf } from '../../../state/cluster-owner.ts';
 import { standingOf } from '../homework/homework-items.ts';
 import { type Homework, removeHomework, useHomework } from '../homework/homework-store.ts';
 import { showHomework } from '../homework/open-assignment.ts';
+import { singlePress } from '../single-press.ts';
 import { originText, pointsText } from './homework-texts.ts';
 
 export function HomeworkSection(): JSX.Element | null {
@@ -15,7 +18,7 @@ export function HomeworkSection(): JSX.Element | null {
   return (
     <section aria-labelledby={titleId} className="mb-3">
       <h3 id={titleId} className="mb-1 font-[650]">{t`Your assignments`}</h3>
-      <ul className="divide-y divide-line rounded-card border border-line bg-stage">
+      <ul {...singlePress} className="divide-y divide-line rounded-card border border-line bg-stage">
         {all.map((homework) => (
           <Row key={homework.assignment.id} homework={homework} />
         ))}
@@ -32,6 +35,10 @@ function Row({ homework }: { homework: Homework }): JSX.Element {
   const [done, total] = [items.filter(({ state }) => state === 'done').length, assignment.items.length];
   const names = [name, ...others.map((other) => other.name)].filter(Boolean).join(', ');
   const facts = [name, t`Finished: ${done} of ${total}`, pointsText(grade), originText(homework)];
+  const deleteWork = (): void => {
+    removeHomework(assignment.id);
+    void deleteClustersOf([homework, ...others].map(({ id }) => id));
+  };
   return (
     <li className="flex flex-wrap items-center gap-x-2 gap-y-1 px-3 py-1.5 wrap-anywhere">
       <p className="min-w-0 flex-1 basis-56">
@@ -50,7 +57,7 @@ function Row({ homework }: { homework: Homework }): JSX.Element {
       {isRemoving && (
         <div role="alert" className="flex w-full flex-wrap items-center gap-2">
           <p className="flex-1 basis-56">{t`This deletes the work of ${names} on this assignment for good.`}</p>
-          <Button variant="danger" onClick={() => removeHomework(assignment.id)}>{t`Delete the work`}</Button>
+          <Button variant="danger" onClick={deleteWork}>{t`Delete the work`}</Button>
           <Button onClick={() => setRemoving(false)}>{t`Cancel`}</Button>
         </div>
       )}

@@ -1,13 +1,15 @@
 /** Asks for the student's name, and lets several students share a browser. */
+
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useId, useRef } from 'react';
-import { nameKey } from '../../../../content/classroom/assignment.ts';
+import { areSimilarNames, nameKey } from '../../../../content/classroom/assignment.ts';
 import { MAX_NAME } from '../../../../content/classroom/result.ts';
 import { Button } from '../../../components/button.tsx';
+import { putClusterAway } from '../../../state/cluster-owner.ts';
 import { field } from '../editor-fields.tsx';
-import { recordUnsolved } from '../homework/graded-challenge.ts';
-import { changeStudent, type Homework, switchStudent } from '../homework/homework-store.ts';
-import { useLesson } from '../lesson-store.ts';
+import { recordingsStored, recordUnsolved } from '../homework/graded-challenge.ts';
+import { type Homework, hasBegun, nameStudent, studentNamed, switchStudent } from '../homework/homework-store.ts';
+import { endLesson } from '../lesson-state.ts';
 
 interface StudentFormProps {
   homework: Homework;
@@ -17,28 +19,39 @@ interface StudentFormProps {
 }
 
 export function StudentForm({ homework, draft, setDraft }: StudentFormProps): JSX.Element {
-  const { assignment, id, name, items, others } = homework;
+  const { assignment, id, name, others } = homework;
   const input = useRef<HTMLInputElement>(null);
+  const question = useRef<HTMLParagraphElement>(null);
   // The button that has changed the student or the name is gone.
   useEffect(() => {
     if (document.activeElement === document.body) input.current?.focus();
   });
-  const isRunning = useLesson(({ assigned }) => assigned?.assignment === assignment.id);
   const fieldId = useId();
   const entered = (draft ?? name).trim();
   const isChanged = entered !== '' && entered !== name;
-  const hasBegun = isRunning || Object.keys(items).length > 0;
-  const isRenaming = isChanged && hasBegun && nameKey(entered) !== nameKey(name);
-  const changeTo = async (student?: string): Promise<void> => {
+  const isOtherName = isChanged && nameKey(entered) !== nameKey(name);
+  const earlier = isOtherName ? studentNamed(others, entered) : undefined;
+  const leavesWork = isOtherName && hasBegun(homework);
+  const canCorrect = leavesWork && !(earlier && hasBegun(earlier));
+  const mayBeTypo = canCorrect && areSimilarNames(name, entered);
+  const changeTo = async (next?: string): Promise<void> => {
     await recordUnsolved();
+    await recordingsStored();
     setDraft(null);
-    switchStudent(assignment.id, student);
+    switchStudent(assignment.id, next);
+    if (name === '') return;
+    endLesson();
+    await putClusterAway();
   };
-  const save = (): void => {
+  const rename = (): void => {
     setDraft(null);
-    const earlier = others.find((other) => nameKey(other.name) === nameKey(entered));
-    if (earlier && !hasBegun) switchStudent(assignment.id, earlier.id);
-    else changeStudent(assignment.id, id, () => ({ name: entered }));
+    nameStudent(assignment.id, id, entered);
+  };
+  // Enter never gives one student's work to another name, and leaves the choice open if that may be a correction.
+  const save = (): void => {
+    if (mayBeTypo) question.current?.focus();
+    else if (leavesWork || earlier) void changeTo(entered);
+    else rename();
   };
   return (
     <form
@@ -62,8 +75,8 @@ export function StudentForm({ homework, draft, setDraft }: StudentFormProps): JS
             className={`${field} phone:min-h-11`}
           />
         </div>
-        {(name === '' || isChanged) && (
-          <Button type="submit" variant={isRenaming ? 'default' : 'primary'} disabled={!isChanged}>
+        {(name === '' || isChanged) && !leavesWork && (
+          <Button type="submit" variant="primary" disabled={!isChanged}>
             {name === '' ? t`Save the name` : t`Change the name`}
           </Button>
         )}
@@ -79,15 +92,20 @@ export function StudentForm({ homework, draft, setDraft }: StudentFormProps): JS
       {draft?.length === MAX_NAME && (
         <p role="alert" className="text-small text-danger">{t`A name ends after ${MAX_NAME} characters.`}</p>
       )}
-      {isRenaming && (
-        <p role="alert" className="rounded-control bg-danger-soft px-2.5 py-1.5 text-small">
-          {t`This work was begun as ${name}. If you change the name, your teacher will see “Recorded under another name” for the challenges so far. If you are someone else, choose Another student.`}
-        </p>
+      {leavesWork && (
+        <div className="flex flex-wrap gap-2 rounded-control bg-accent-soft p-2.5">
+          <p ref={question} role="alert" tabIndex={-1} className="w-full text-small">
+            {t`The work below belongs to ${name}. It is kept for them if you are someone else.`}{' '}
+            {canCorrect && t`If you correct your own name, your teacher sees both names.`}
+          </p>
+          <Button onClick={() => void changeTo(entered)}>{t`I am someone else`}</Button>
+          {canCorrect && <Button onClick={rename}>{t`Correct my name`}</Button>}
+        </div>
       )}
       {others.length > 0 && (
         <div className="flex flex-wrap gap-2">
           {others.map(({ id: other, name }) => (
-            <Button key={other} size="small" className="max-w-full" onClick={() => void changeTo(other)}>
+            <Button key={other} size="small" className="max-w-full" onClick={() => void changeTo(name)}>
               <span className="truncate">{t`Continue as ${name}`}</span>
             </Button>
           ))}

@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import type { GradedItem } from '../../../../content/classroom/grade.ts';
 import type { Lesson } from '../../../../content/lessons/lesson.ts';
-import { layoutOf } from '../../../../content/lessons/work.ts';
+import { isSameLayout, layoutOf } from '../../../../content/lessons/work.ts';
 import { changeSettings } from '../../../state/settings.ts';
 import { type ItemStanding, readableItems } from '../homework/homework-items.ts';
 import { type Homework, homeworkOf, useHomework } from '../homework/homework-store.ts';
@@ -25,7 +25,7 @@ function lessonOf(assigned: AssignedItem): Lesson | undefined {
   const homework = homeworkOf(useHomework.getState(), assigned.assignment);
   if (homework?.id !== assigned.student) return undefined;
   const lesson = readableItems(homework.assignment).find(({ id }) => id === assigned.item)?.lesson;
-  return lesson && layoutOf(lesson) === assigned.layout ? lesson : undefined;
+  return lesson && isSameLayout(layoutOf(lesson), assigned.layout) ? lesson : undefined;
 }
 
 const savedItem = v.object({ assignment: v.string(), student: v.string(), item: v.string(), layout: v.string() });

@@ -1,8 +1,10 @@
 /** Connects the running lesson to the assignment that it is an item of. The assignment holds its answers and help. */
+
 import type { ItemResult } from '../../../../content/classroom/result.ts';
 import { isIncident, STEPS } from '../../../../content/lessons/incidents/incident.ts';
 import type { Lesson } from '../../../../content/lessons/lesson.ts';
 import { addWork, type StepWork } from '../../../../content/lessons/score.ts';
+import { isSameLayout } from '../../../../content/lessons/work.ts';
 import { type AssignedItem, notStarted, useLesson } from '../lesson-store.ts';
 import { isDiagnosed, reachedIn } from './homework-items.ts';
 import type { StudentWork } from './homework-storage.ts';
@@ -16,7 +18,9 @@ export function useRunningHomework(): Homework | undefined {
 
 function resultOfStudent(student: StudentWork | undefined, { item, layout }: AssignedItem): ItemResult {
   const stored = student?.items[item];
-  return stored?.layout === layout ? stored : { layout, work: {}, recordings: {} };
+  return stored?.layout !== undefined && isSameLayout(stored.layout, layout)
+    ? stored
+    : { layout, work: {}, recordings: {} };
 }
 
 export function resultOf(assigned: AssignedItem): ItemResult {

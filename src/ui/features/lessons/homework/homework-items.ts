@@ -8,7 +8,7 @@ import { schemeOf } from '../../../../content/classroom/roster.ts';
 import { isIncident, STEPS, withoutPointRules } from '../../../../content/lessons/incidents/incident.ts';
 import type { Lesson } from '../../../../content/lessons/lesson.ts';
 import { BadLesson } from '../../../../content/lessons/markdown/mistake.ts';
-import { layoutOf } from '../../../../content/lessons/work.ts';
+import { isSameLayout, layoutOf } from '../../../../content/lessons/work.ts';
 import { lessonSources } from '../course.ts';
 import type { StudentWork } from './homework-storage.ts';
 import type { Homework } from './homework-store.ts';
@@ -39,7 +39,15 @@ export function readableItems(assignment: Assignment): readonly GradedItem[] {
 
 /** Returns nothing if the student has not opened the item, or only when it had other steps or answers. */
 export function resultIn({ items }: Pick<StudentWork, 'items'>, { id, lesson }: GradedItem): ItemResult | undefined {
-  return items[id]?.layout === layoutOf(lesson) ? items[id] : undefined;
+  return Object.hasOwn(items, id) && isSameLayout(items[id]!.layout, layoutOf(lesson)) ? items[id] : undefined;
+}
+
+/** Work that no longer counts here gets a layout that fits no lesson, because a file cannot show that the right answers have changed. */
+export function itemsToHandIn({ assignment, items }: Homework): StudentWork['items'] {
+  const outdated = readableItems(assignment).filter(
+    (item) => Object.hasOwn(items, item.id) && !resultIn({ items }, item),
+  );
+  return { ...items, ...Object.fromEntries(outdated.map(({ id }) => [id, { ...items[id]!, layout: 'outdated' }])) };
 }
 
 /** Returns true if the points of a graded step are decided, so that its recording must stay as it is. */

@@ -14,7 +14,7 @@ export interface Received {
 }
 
 /** One student's work on an assignment. `id` is that of their result files, and `name` is empty until it is entered. */
-export interface StudentWork extends Pick<Result, 'id' | 'name' | 'items'> {
+export interface StudentWork extends Required<Pick<Result, 'id' | 'name' | 'formerNames' | 'items'>> {
   /** The furthest step of each item. One past the last means that the item is finished. */
   reached: Readonly<Record<string, number>>;
 }
@@ -43,6 +43,7 @@ const studentsSchema = v.pipe(
     v.object({
       id: v.string(),
       name: v.string(),
+      formerNames: v.fallback(v.array(v.string()), []),
       items: v.pipe(
         v.record(v.string(), v.fallback(v.nullable(itemResultSchema), null)),
         v.transform((items) =>

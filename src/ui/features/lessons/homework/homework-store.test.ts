@@ -1,9 +1,19 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import type { Assignment } from '../../../../content/classroom/assignment.ts';
 import type { ItemResult } from '../../../../content/classroom/result.ts';
-import { standingOf } from './homework-items.ts';
+import { askForPersistentStorage } from '../../../state/persistent-storage.ts';
+import { itemsToHandIn, standingOf } from './homework-items.ts';
 import { readStudents } from './homework-storage.ts';
-import { changeStudent, receiveAssignment, restoreHomework, switchStudent, useHomework } from './homework-store.ts';
+import {
+  changeStudent,
+  nameStudent,
+  receiveAssignment,
+  restoreHomework,
+  switchStudent,
+  useHomework,
+} from './homework-store.ts';
+
+vi.mock('../../../state/persistent-storage.ts');
 
 const question =
   '## Q\n```predict\nquestion: Q\nanswers: [{ say: A, right: true, feedback: F }, { say: B, feedback: F }]\n```\n';
@@ -60,8 +70,40 @@ it('work that could not be stored joins that of another tab once there is room',
   expect(readStudents('week')[1]).toMatchObject({ name: 'Ada', items: { own: {}, other: {} } });
 });
 
+it('work that a changed right answer has voided is handed in as outdated', () => {
+  restoreHomework(assignment, 'Ada', { own: { ...itemWith({}), layout: '1/2,challenge,,0/2' } });
+  expect(itemsToHandIn(current()).own!.layout).toBe('outdated');
+});
+
 it('a damaged item does not take the others with it', () => {
   stored.set(WORK, JSON.stringify([{ id: 'a', name: 'Ada', items: { own: itemWith({}), bad: 7 }, reached: 'x' }]));
   receiveAssignment(assignment, null);
   expect([current().name, Object.keys(current().items)]).toEqual(['Ada', ['own']]);
+});
+
+it('asks for persistent storage once a student has entered their name', () => {
+  vi.mocked(askForPersistentStorage).mockClear();
+  receiveAssignment(assignment, 'link');
+  expect(askForPersistentStorage).not.toHaveBeenCalled();
+  changeStudent('week', current().id, () => ({ name: 'Ada' }));
+  expect(askForPersistentStorage).toHaveBeenCalled();
+});
+
+it('a corrected name keeps the work, and replaces a namesake who has none', () => {
+  const typo = { id: 'a', name: 'Aad', items: { own: itemWith({}) }, reached: {} };
+  stored.set(WORK, JSON.stringify([typo, { id: 'b', name: 'Ada', items: {} }]));
+  receiveAssignment(assignment, 'link');
+  nameStudent('week', 'a', 'Ada');
+  expect(readStudents('week')).toEqual([{ ...typo, name: 'Ada', formerNames: ['Aad'] }]);
+  switchStudent('week', 'Grace');
+  expect(readStudents('week')[0]).toEqual({ id: current().id, name: 'Grace', items: {}, reached: {}, formerNames: [] });
+  switchStudent('week', 'ADA');
+  expect(current()).toMatchObject({ id: 'a', formerNames: ['Aad'], others: [{ name: 'Grace' }] });
+});
+
+it('a name that replaces another before any work shares no id with it', () => {
+  stored.set(WORK, JSON.stringify([{ id: 'a', name: 'Ada', items: {} }]));
+  receiveAssignment(assignment, 'link');
+  nameStudent('week', 'a', 'Grace');
+  expect(current()).toMatchObject({ id: expect.not.stringMatching(/^a$/), name: 'Grace', formerNames: [], others: [] });
 });

@@ -2,9 +2,12 @@
  * The assignments that this browser has received, and the students' work on them. Every change starts from what is
  * stored and is stored at once, so that two tabs do not overwrite each other.
  */
+
 import { create } from 'zustand';
 import { type Assignment, nameKey } from '../../../../content/classroom/assignment.ts';
 import type { Result } from '../../../../content/classroom/result.ts';
+import { setAbsentStudents } from '../../../state/cluster-owner.ts';
+import { askForPersistentStorage } from '../../../state/persistent-storage.ts';
 import {
   onChangeInOtherTab,
   type Received,
@@ -46,13 +49,13 @@ export function homeworkOf({ homework }: HomeworkState, assignmentId: string | n
 
 const known = (assignmentId: string): Homework | undefined => homeworkOf(useHomework.getState(), assignmentId);
 
-function newStudent(): StudentWork {
+function newStudent(name = ''): StudentWork {
   const id = [...crypto.getRandomValues(new Uint32Array(3))].map((part) => part.toString(36)).join('');
-  return { id, name: '', items: {}, reached: {} };
+  return { id, name, formerNames: [], items: {}, reached: {} };
 }
 
-function studentsOf({ id, name, items, reached, others }: Homework): StudentWork[] {
-  return [{ id, name, items, reached }, ...others];
+function studentsOf({ id, name, formerNames, items, reached, others }: Homework): StudentWork[] {
+  return [{ id, name, formerNames, items, reached }, ...others];
 }
 
 function withStudents([current = newStudent(), ...others]: readonly StudentWork[]): StudentWork &
@@ -89,6 +92,7 @@ function changeStudents(assignmentId: string, change: (students: StudentWork[]) 
   if (!homework) return;
   const changed = { ...homework, ...withStudents(change(latestStudents(homework))) };
   if (homework.isOnPlatform) return put(changed);
+  if (changed.name !== '') void askForPersistentStorage();
   // The work comes first, because the assignment can be opened again.
   const work = !writeStudents(assignmentId, studentsOf(changed));
   put({ ...changed, unsaved: { work, assignment: homework.unsaved.assignment && !writeReceived(homework) } });
@@ -103,7 +107,7 @@ export function receiveAssignment(assignment: Assignment, origin: string | null)
 
 /** Takes over the work that a learning platform has kept. The name is then fixed, and no file has to be handed in. */
 export function restoreHomework(assignment: Assignment, name: string, items: Result['items']): void {
-  const student = { id: `platform ${nameKey(name)}`, name, items, reached: {} };
+  const student = { id: `platform ${nameKey(name)}`, name, formerNames: [], items, reached: {} };
   put({ assignment, origin: null, ...student, others: [], isOnPlatform: true, unsaved: allSaved });
 }
 
@@ -117,12 +121,34 @@ export function changeStudent(
   );
 }
 
-/** Puts the current work aside, and continues that of an earlier student or begins afresh. */
-export function switchStudent(assignmentId: string, studentId?: string): void {
-  changeStudents(assignmentId, (students) => [
-    students.find(({ id }) => id === studentId) ?? newStudent(),
-    ...students.filter(({ id, name }) => id !== studentId && name !== ''),
-  ]);
+export const hasBegun = ({ items }: StudentWork): boolean => Object.keys(items).length > 0;
+
+export function studentNamed(students: readonly StudentWork[], name: string): StudentWork | undefined {
+  return students.find((student) => nameKey(student.name) === nameKey(name));
+}
+
+/** Enters or corrects a student's name. They keep their work, and replace a namesake who has none. */
+export function nameStudent(assignmentId: string, studentId: string, name: string): void {
+  const isOtherName = (other: string): boolean => nameKey(other) !== nameKey(name);
+  const named = (student: StudentWork): StudentWork => {
+    const formerNames = [...student.formerNames, student.name].filter(isOtherName);
+    // Two results with one id look like a copy, and somebody else may have handed in an empty one.
+    return hasBegun(student) || formerNames.length === 0 ? { ...student, name, formerNames } : newStudent(name);
+  };
+  changeStudents(assignmentId, (students) =>
+    students
+      .filter((student) => student.id === studentId || hasBegun(student) || isOtherName(student.name))
+      .map((student) => (student.id === studentId ? named(student) : student)),
+  );
+}
+
+/** Puts the current work aside, and continues that of the earlier student with this name or begins afresh. */
+export function switchStudent(assignmentId: string, name = ''): void {
+  changeStudents(assignmentId, (students) => {
+    // An earlier release allowed namesakes, who take turns.
+    const next = studentNamed(students.toReversed(), name) ?? newStudent(name);
+    return [next, ...students.filter((student) => student !== next && student.name !== '')];
+  });
 }
 
 /** Deletes an assignment with the work of all its students. */
@@ -132,6 +158,13 @@ export function removeHomework(assignmentId: string): void {
     homework: homework.filter(({ assignment }) => assignment.id !== assignmentId),
   }));
 }
+
+function reportAbsent({ homework }: HomeworkState): void {
+  setAbsentStudents(homework.flatMap(({ others }) => others.map(({ id }) => id)));
+}
+
+reportAbsent(useHomework.getState());
+useHomework.subscribe(reportAbsent);
 
 onChangeInOtherTab((id, part) => {
   const homework = known(id);

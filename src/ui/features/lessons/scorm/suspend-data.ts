@@ -16,7 +16,7 @@ import { causes } from '../../../../content/lessons/incidents/causes.ts';
 import { isIncident } from '../../../../content/lessons/incidents/incident.ts';
 import type { Lesson } from '../../../../content/lessons/lesson.ts';
 import type { StepWork } from '../../../../content/lessons/score.ts';
-import { layoutOf } from '../../../../content/lessons/work.ts';
+import { layoutOf, withoutHashes } from '../../../../content/lessons/work.ts';
 import { sha256 } from '../../../../lib/sha256.ts';
 import type { StudentWork } from '../homework/homework-storage.ts';
 
@@ -103,7 +103,7 @@ const shortHash = (text: string): string => sha256(text).slice(0, 6);
 function fingerprintOf({ id, items }: MarkingScheme): string {
   const layouts = items.map(({ id, lesson }) => [
     id,
-    layoutOf(lesson),
+    withoutHashes(layoutOf(lesson)),
     gradedSteps(lesson),
     isIncident(lesson) && CAUSES,
   ]);

@@ -48,3 +48,11 @@ test('an edit is warned of if it affects earlier work', () => {
     expect.stringContaining('do not get “Incident 18”'),
   ]);
 });
+
+test('another right answer regrades earlier results, and reordered answers void them', () => {
+  const asking = (answers: string) => [own(`${text}\n\`\`\`predict\nquestion: Q\nanswers: [${answers}]\n\`\`\`\n`)];
+  const before = asking('{ say: A, right: true, feedback: F }, { say: B }');
+  const warning = (answers: string): string => editWarnings(before, asking(answers)).join();
+  expect(warning('{ say: A }, { say: B, right: true, feedback: F }')).toContain('graded by the new ones');
+  expect(warning('{ say: B, right: true, feedback: F }, { say: A }')).toContain('will not count');
+});

@@ -8,7 +8,7 @@ import { incidentWithId } from '../../../../content/lessons/incidents/incident.t
 import type { Lesson } from '../../../../content/lessons/lesson.ts';
 import { fileOf } from '../../../../content/lessons/lesson-formats.ts';
 import { BadLesson } from '../../../../content/lessons/markdown/mistake.ts';
-import { layoutOf } from '../../../../content/lessons/work.ts';
+import { isSameLayout, layoutOf, withoutRightAnswers } from '../../../../content/lessons/work.ts';
 import { lessonSources } from '../course.ts';
 import { draftProblem, tidied } from '../user-lessons.ts';
 
@@ -88,8 +88,10 @@ function itemWarning(before: AssignmentItem | undefined, after: AssignmentItem):
   const { title, lesson } = factsOf(after);
   if (!before) return t`Students with the earlier link or file do not get “${title}”, and earn no points for it.`;
   const earlier = factsOf(before).lesson;
-  if (!lesson || !earlier || layoutOf(lesson) !== layoutOf(earlier))
+  if (!lesson || !earlier || !isSameLayout(layoutOf(lesson), withoutRightAnswers(layoutOf(earlier))))
     return t`“${title}” now has other steps or answers, so work on the earlier version will not count.`;
+  if (!isSameLayout(layoutOf(lesson), layoutOf(earlier)))
+    return t`“${title}” now has other right answers. Results are graded by the new ones, and students who open the new version begin it anew.`;
   return gradedSteps(lesson).length > 0
     ? t`Challenges are replayed against the new version of “${title}”. If its cluster or goals changed, earlier work may fail.`
     : null;

@@ -6,6 +6,7 @@
 
 import { create } from 'zustand';
 import type { EditorAnswer, EditorDocument, EditorQuestion } from '../../../../protocol/editor.ts';
+import { useClusterOwner } from '../../../state/cluster-owner.ts';
 import { showTab, useDock } from '../../../state/dock.ts';
 import { requestTerminalFocus } from '../../../state/terminal-sessions.ts';
 import { call, onEditor, send } from '../../../state/worker-client.ts';
@@ -19,10 +20,12 @@ export interface EditedText {
 export interface RescuedText extends Pick<EditorDocument, 'program' | 'host' | 'name' | 'text'> {
   /** Unique on this page, whereas each cluster numbers its documents anew. */
   key: number;
+  /** The student whose cluster it comes from. */
+  student: string | null;
 }
 
 interface OpenEditors {
-  documents: EditorDocument[];
+  documents: (EditorDocument & Pick<RescuedText, 'student'>)[];
   /** The text of each document with unsaved changes, by id. */
   modified: ReadonlyMap<number, EditedText>;
   rescued: readonly RescuedText[];
@@ -40,7 +43,8 @@ export function startEditors(): void {
   onEditor((message) => {
     const { documents } = useEditors.getState();
     if (message.type !== 'editor-open') return rescueAndForget(message.editor);
-    useEditors.setState({ documents: [...documents, message.document] });
+    const { student } = useClusterOwner.getState();
+    useEditors.setState({ documents: [...documents, { ...message.document, student }] });
     showTab('editor');
   });
   addEventListener('beforeunload', (event) => {
@@ -60,8 +64,8 @@ function rescueAndForget(editor: number): void {
   const document = documents.find(({ id }) => id === editor);
   const text = modified.get(editor)?.toString();
   if (document && text) {
-    const { program, host, name } = document;
-    useEditors.setState({ rescued: [...rescued, { key: ++lastRescued, program, host, name, text }] });
+    const { program, host, name, student } = document;
+    useEditors.setState({ rescued: [...rescued, { key: ++lastRescued, program, host, name, text, student }] });
   }
   const hadFocus = document !== undefined && window.document.activeElement?.closest('[data-editor]');
   forget(editor);

@@ -7,13 +7,17 @@ import { copyText } from '../../../components/copy-text.ts';
 import { downloadText } from '../../../components/download.ts';
 import { noticeCard } from '../../../components/notice-card.ts';
 import { useCapability } from '../../../state/capabilities.ts';
+import { isAbsent, useClusterOwner } from '../../../state/cluster-owner.ts';
 import { showTerminal } from '../../../state/dock.ts';
 import { send } from '../../../state/worker-client.ts';
 import { useTerminalHost } from '../terminal-host.ts';
 import { discardRescued, type RescuedText, useEditors } from './open-editors.ts';
 
 export default function RescuedTexts(): JSX.Element[] {
-  return useEditors((state) => state.rescued).map((rescued) => <Notice key={rescued.key} rescued={rescued} />);
+  const owner = useClusterOwner();
+  return useEditors((state) => state.rescued)
+    .filter(({ student }) => !isAbsent(student, owner))
+    .map((rescued) => <Notice key={rescued.key} rescued={rescued} />);
 }
 
 function Notice({ rescued }: { rescued: RescuedText }): JSX.Element {

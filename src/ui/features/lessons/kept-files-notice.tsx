@@ -1,0 +1,29 @@
+/** Says where the learner finds the files that the lesson has replaced. */
+import { plural, t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import { useKeptFiles } from './learner-files.ts';
+
+const MOST_LISTED = 3;
+
+export function KeptFilesNotice({ className }: { className: string }): JSX.Element {
+  const { moved, failure } = useKeptFiles();
+  const { length: count } = moved;
+  return (
+    <div aria-live="polite" className={`flex-none text-small wrap-anywhere ${className}`}>
+      {count > 0 && (
+        <p className="mt-1.5 rounded-control bg-accent-soft px-2.5 py-1.5">
+          {plural(count, { one: 'Your earlier file is kept as:', other: 'Your # earlier files are kept as:' })}{' '}
+          <code className="block font-mono whitespace-pre-line">
+            {moved.slice(0, MOST_LISTED).join('\n')}
+            {count > MOST_LISTED && ' …'}
+          </code>
+        </p>
+      )}
+      {failure !== null && (
+        <p className="mt-1.5 rounded-control bg-danger-soft px-2.5 py-1.5">
+          {t`Your files could not be carried over: ${failure}. Look for them under Autosaved clusters.`}
+        </p>
+      )}
+    </div>
+  );
+}

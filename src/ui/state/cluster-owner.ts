@@ -1,0 +1,77 @@
+/**
+ * Keeps apart the students who share a browser. The cluster of an assignment belongs to the student who takes it, also after
+ * its lesson has ended. While somebody else is at work, it is neither shown nor listed, and nothing of it is deleted.
+ */
+import { create } from 'zustand';
+import { defaultScenario } from '../../content/scenarios/scenarios.ts';
+import { studentOf } from '../../protocol/autosave.ts';
+import { useCluster } from './cluster-store.ts';
+import { useOpening } from './opening.ts';
+import { readSetting, writeSetting } from './settings.ts';
+import { call, hasOwnWorker, loadScenario } from './worker-client.ts';
+
+/** The list is stored, because it is needed before the assignments have loaded. */
+const setting = 'swarmscope.absent-students';
+
+interface ClusterOwner {
+  /** The id of the student whose cluster is shown, if it is a student's. */
+  student: string | null;
+  /** The ids of the students whose work has been put aside. */
+  absent: readonly string[];
+  /** The ids of the students whose work this tab has deleted. It may still hold their unsaved texts. */
+  deleted: readonly string[];
+}
+
+export const useClusterOwner = create<ClusterOwner>()(() => ({
+  student: null,
+  absent: readSetting(setting)?.split(' ') ?? [],
+  deleted: [],
+}));
+
+export function isAbsent(student: string | null, { absent, deleted } = useClusterOwner.getState()): boolean {
+  return student !== null && [...absent, ...deleted].includes(student);
+}
+
+export function setAbsentStudents(absent: readonly string[]): void {
+  if (absent.join() === useClusterOwner.getState().absent.join()) return;
+  writeSetting(setting, absent.join(' '));
+  useClusterOwner.setState({ absent });
+}
+
+let replacing: Promise<void> | null = null;
+
+/** Replaces the cluster, and with it the terminals, their history, the files and the editors. */
+export function putClusterAway(): Promise<void> {
+  replacing ??= loadScenario(defaultScenario, { clients: true }).finally(() => {
+    replacing = null;
+  });
+  return replacing;
+}
+
+/** Deletes the autosaves of students whose assignment is deleted, which would otherwise be listed for everybody. */
+export async function deleteClustersOf(students: readonly string[]): Promise<void> {
+  useClusterOwner.setState(({ deleted }) => ({ deleted: [...deleted, ...students] }));
+  await replacing;
+  if (!hasOwnWorker()) return;
+  const { list } = await call<'kept'>({ call: 'kept', ask: 'list' });
+  for (const { id, elsewhere } of list.filter(({ student }) => student !== null && students.includes(student)))
+    if (!elsewhere) await call<'kept'>({ call: 'kept', ask: { drop: id } });
+}
+
+useCluster.subscribe(({ sessionNumber }, before) => {
+  if (sessionNumber !== before.sessionNumber) useClusterOwner.setState({ student: null });
+});
+
+useOpening.subscribe(({ autosaveNotice: notice }, before) => {
+  if (notice !== before.autosaveNotice && notice?.is === 'here')
+    useClusterOwner.setState({ student: studentOf(notice.view) });
+});
+
+// Another tab has changed the student, or this one has restored an earlier student's cluster.
+useClusterOwner.subscribe(({ student }) => {
+  if (isAbsent(student)) void putClusterAway();
+});
+
+globalThis.addEventListener?.('storage', ({ key, newValue }) => {
+  if (key === setting) useClusterOwner.setState({ absent: newValue?.split(' ') ?? [] });
+});
