@@ -1,8 +1,9 @@
 /** The points of a test: what a step is worth, and the result on the closing screen. */
-import { i18n } from '@lingui/core';
+
 import { plural, t } from '@lingui/core/macro';
 import { CircleCheck, CircleMinus, CircleX } from 'lucide-react';
 import type { JSX } from 'react';
+import { i18n } from '#i18n';
 import type { Lesson, Step } from '../../../content/lessons/lesson.ts';
 import { helpIn, POINTS, pointsOf, scoreOf, worthOf } from '../../../content/lessons/score.ts';
 import { useLesson } from './lesson-store.ts';

@@ -1,7 +1,8 @@
 /** Downloads the roster for a spreadsheet, with the delimiter that the teacher's spreadsheet expects. */
-import { i18n } from '@lingui/core';
+
 import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
+import { i18n } from '#i18n';
 import { slugOf } from '../../../../content/classroom/assignment-file.ts';
 import type { MarkingScheme, Roster } from '../../../../content/classroom/roster.ts';
 import { rosterCsv } from '../../../../content/classroom/roster-table.ts';

@@ -1,7 +1,8 @@
 /** The words in which the class results describe a grade. */
-import { i18n } from '@lingui/core';
+
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
+import { i18n } from '#i18n';
 import type { ChallengeGrade } from '../../../../content/classroom/grade.ts';
 import type { Text } from '../../../../content/lessons/blocks.ts';
 import { blocksOf, type Step } from '../../../../content/lessons/lesson.ts';

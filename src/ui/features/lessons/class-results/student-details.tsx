@@ -1,8 +1,9 @@
 /** One student's work, item by item: the answers, the goals and the commands. */
-import { i18n } from '@lingui/core';
+
 import { t } from '@lingui/core/macro';
 import { Check, Play, X } from 'lucide-react';
 import type { JSX, ReactNode } from 'react';
+import { i18n } from '#i18n';
 import type { QuestionGrade } from '../../../../content/classroom/grade.ts';
 import type { GradedResult, MarkingScheme } from '../../../../content/classroom/roster.ts';
 import { type CauseId, causes } from '../../../../content/lessons/incidents/causes.ts';

@@ -1,8 +1,9 @@
 /** The parts that the lesson's panel adds while the lesson is an item of an assignment. */
-import { i18n } from '@lingui/core';
+
 import { t } from '@lingui/core/macro';
 import { ClipboardList } from 'lucide-react';
 import type { JSX } from 'react';
+import { i18n } from '#i18n';
 import { isIncident, STEPS } from '../../../../content/lessons/incidents/incident.ts';
 import { POINTS } from '../../../../content/lessons/score.ts';
 import { Button } from '../../../components/button.tsx';

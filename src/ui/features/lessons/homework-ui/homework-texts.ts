@@ -1,6 +1,7 @@
 /** Sentences that the dialog, the list of assignments and the lesson's panel share. */
-import { i18n } from '@lingui/core';
+
 import { t } from '@lingui/core/macro';
+import { i18n } from '#i18n';
 import type { Homework } from '../homework/homework-store.ts';
 
 export function pointsText(grade: { points: number; total: number }): string {
