@@ -1,7 +1,9 @@
 /** Importing a stack from files, a folder and an address, and changing what the import assumes. */
-import { mkdirSync, writeFileSync } from 'node:fs';
+
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect } from '@playwright/test';
+import { PRIVATE_PROJECT } from '../src/testing/fixtures/private-project.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 
 const STACK = `services:\n  web:\n    image: nginx:1.26\n    deploy:\n      replicas: \${COUNT}\n`;
@@ -10,6 +12,15 @@ async function openImport(swarm: SwarmPage): Promise<void> {
   await swarm.open();
   await swarm.scenarioButton.click();
   await swarm.page.getByRole('button', { name: 'Import your stack' }).click();
+}
+
+async function chooseFolder(swarm: SwarmPage, folder: string, files: Record<string, string>): Promise<void> {
+  for (const [path, text] of Object.entries(files)) {
+    mkdirSync(dirname(join(folder, path)), { recursive: true });
+    writeFileSync(join(folder, path), text);
+  }
+  await openImport(swarm);
+  await swarm.page.locator('input[webkitdirectory]').setInputFiles(folder);
 }
 
 const deployed = (swarm: SwarmPage, service: string, replicas: number): Promise<number> =>
@@ -28,13 +39,7 @@ test('a folder is read with its .env and without clutter, and one of its stacks 
     'node_modules/a/index.js': '',
     'logo.png': '\0',
   };
-  const folder = info.outputPath('shop');
-  for (const [path, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), text);
-  }
-  await openImport(swarm);
-  await page.locator('input[webkitdirectory]').setInputFiles(folder);
+  await chooseFolder(swarm, info.outputPath('shop'), files);
   await expect(page.getByRole('dialog')).toContainText(
     'Read 3 files from shop. Skipped: logo.png (not text); node_modules.',
   );
@@ -96,4 +101,35 @@ test('an address that fails names its cause @long', async ({ swarm }) => {
   }
   // The browser logs each failed request.
   expect(swarm.errors.splice(0).filter((text) => !/Failed to load resource|down\.yml/.test(text))).toEqual([]);
+});
+
+test('the private values of a folder leave the page only on request @long', async ({ swarm }, info) => {
+  test.slow();
+  const { page } = swarm;
+  const download = async (name: string, role: 'button' | 'menuitem' = 'button'): Promise<string> => {
+    const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole(role, { name }).click()]);
+    return readFileSync(await file.path(), 'utf8');
+  };
+  const stack = PRIVATE_PROJECT['stack.yml']!.replace('LICENCE:', 'API_KEY: $API_KEY');
+  await chooseFolder(swarm, info.outputPath('shop'), { ...PRIVATE_PROJECT, 'stack.yml': stack });
+  await expect(page.getByRole('dialog')).toContainText(/Possible credentials.*terraform\.tfvars.*RETIRED/);
+  await page.getByRole('textbox', { name: 'API_KEY' }).fill('PRIVATE-chosen');
+  await page.getByRole('button', { name: /^Import/ }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  for (const service of ['web', 'api', 'db']) await deployed(swarm, `shop_${service}`, 1);
+
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await expect(page.getByRole('dialog')).toContainText(/Variables with placeholders.*DB_PASSWORD/);
+  for (const name of ['Download as a file', 'Events as JSON', 'Script for real Docker hosts', 'Terminal as asciicast'])
+    expect(await download(name), name).not.toMatch(/PRIVATE(?! KEY)|UNUSED/);
+  const link = page.getByRole('textbox', { name: 'Link to this moment' });
+  const address = await link.inputValue();
+  await page.getByRole('checkbox', { name: 'Replace private values' }).uncheck();
+  await expect(link).not.toHaveValue(address);
+  expect(await download('Download as a file')).toMatch(/^(?!.*UNUSED).*PRIVATE-db/);
+  await page.keyboard.press('Escape');
+
+  await page.getByRole('button', { name: 'Failure test' }).click();
+  await page.getByRole('button', { name: 'Export', exact: true }).click({ timeout: 120_000 });
+  expect(await download('JUnit XML', 'menuitem')).toContain('The variable API_KEY is &quot;***&quot;');
 });

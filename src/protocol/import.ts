@@ -16,7 +16,43 @@ export interface ImportRequest {
   choices?: Readonly<Record<string, string>>;
   /** No setting of the stack files is overridden, except by a choice. */
   asWritten?: boolean;
+  /** Keeps only the files and variables that the stack uses, as for a dropped folder. */
+  onlyUsed?: boolean;
+  /** Present if an import is repeated: its `LeftOut.texts`, or nothing. All of `files` then stay, under the same paths. */
+  spareFiles?: Readonly<Record<string, string>>;
 }
+
+/** What an import did not keep. It is never saved. */
+export interface LeftOut {
+  unused: string[];
+  /** Files of a bind-mounted folder that `.gitignore` names. */
+  ignored: string[];
+  /** Files of a bind-mounted folder that look like credentials. */
+  credentials: string[];
+  /** Those of both kinds that have a placeholder in their place, because a server reads them. */
+  placeholders: string[];
+  /** The unused variables of `.env`. */
+  variables: string[];
+  /** The contents by path, in case an edit or a choice needs them. */
+  texts: Readonly<Record<string, string>>;
+}
+
+/** A part of an imported cluster, and what becomes of it when it is shared with placeholders. */
+export interface SharedItem {
+  kind: 'variable' | 'secret' | 'file';
+  name: string;
+  is: 'kept' | 'replaced' | 'left-out';
+}
+
+/** A `report` names the variable in place of its value. An `export` and the `recording` of a crash get placeholders. */
+export type MaskedAs = 'report' | 'export' | 'recording';
+
+/** The name of every scenario that copies a real swarm. */
+export const COPIED_SWARM = 'taken-home';
+
+/** Only such a scenario holds values from outside the simulator. */
+export const isImported = ({ name, imported }: { name: string; imported?: ImportedStack }): boolean =>
+  imported !== undefined || name === COPIED_SWARM;
 
 /**
  * | Kind | `name` | `value` |

@@ -8,7 +8,7 @@ import type { EventId, Micros, TraceEvent } from './events.ts';
 import type { FailureReport, FailureTestProgress } from './failure-test.ts';
 import type { Fault, FaultResult } from './faults.ts';
 import type { Fit } from './fit.ts';
-import type { Deployment, DeployRequest, ImportRequest } from './import.ts';
+import type { Deployment, DeployRequest, ImportRequest, LeftOut, MaskedAs, SharedItem } from './import.ts';
 import type { Inventory } from './inventory.ts';
 import type { CallResult, ConnectCall, LoadOrder } from './network-call.ts';
 import type { OutageSpan } from './outage-span.ts';
@@ -153,7 +153,9 @@ export type PageCall =
   /** Deploys a stack onto the running cluster, and supplies what it lacks. */
   | ({ call: 'deploy' } & DeployRequest)
   /** Encodes the shown time as a link and a file, with the view (`lens`) and the bookmarks up to then. */
-  | { call: 'share'; lens: string; marks?: readonly SavedBookmark[] }
+  | { call: 'share'; lens: string; marks?: readonly SavedBookmark[]; privateValues?: boolean }
+  /** Takes the private values of an import out of the texts of a JSON value. */
+  | { call: 'mask'; value: unknown; as: MaskedAs }
   /** Opens saved work. `otherwise` is loaded if that fails and no cluster is loaded yet. */
   | { call: 'open'; moment: SessionSource; otherwise?: Start; clients?: boolean }
   /** Turns autosave on, with the page's view state. */
@@ -223,7 +225,8 @@ export type PageCallResult =
   | { call: 'edited-files'; files: Record<string, string> }
   | { call: 'deploy'; deployment: Deployment }
   /** `link` is the part of the URL that follows `#s=`, and `file` is the same session as JSON. */
-  | { call: 'share'; link: string; file: string; at: Micros; inputs: number; hash: string }
+  | { call: 'share'; link: string; file: string; at: Micros; inputs: number; hash: string; contents?: SharedItem[] }
+  | { call: 'mask'; value: unknown }
   /** `failure` is why it could not be opened, or null on success. */
   | {
       call: 'open';
@@ -374,6 +377,7 @@ export interface ImportPlan {
   command?: string;
   /** Everything that was left out, changed or made up. */
   notes: string[];
+  leftOut?: LeftOut;
   /** If the files hold several stacks: each as a value for `ImportRequest.stackFiles`, the likeliest first. */
   candidates?: string[][];
 }

@@ -136,6 +136,8 @@ const importRequest = {
   seed: v.optional(whole(Number.MIN_SAFE_INTEGER)),
   choices: v.optional(texts),
   asWritten: v.optional(flag),
+  onlyUsed: v.optional(flag),
+  spareFiles: v.optional(texts),
 };
 
 const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
@@ -244,7 +246,8 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
     env: v.optional(variables),
     choices: v.optional(texts),
   },
-  share: { lens: text, marks: v.optional(marks) },
+  share: { lens: text, marks: v.optional(marks), privateValues: v.optional(flag) },
+  mask: { value: v.nonOptional(v.unknown()), as: v.picklist(['report', 'export', 'recording']) },
   'edited-files': {},
   inventory: {},
   open: {

@@ -1,4 +1,5 @@
 /** The scripting interface that `window.swarmscope` and the library for Node.js share. Times are virtual seconds. */
+
 import { retrying } from '../lib/retry.ts';
 import type { ApiMethod, ApiResponse } from '../protocol/api.ts';
 import type { Micros } from '../protocol/events.ts';
@@ -9,6 +10,7 @@ import type { Deployment, DeployOptions, ImportRequest } from '../protocol/impor
 import type { Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
 import type { AdvanceResult, LookTarget, PageCall, PageCallResult, RunResult } from '../protocol/worker-messages.ts';
+import { maskedReport } from './masked-report.ts';
 import { checkOptions, checkSeconds } from './options.ts';
 
 export interface RunOptions {
@@ -139,7 +141,7 @@ export function createScripting(port: ScriptingPort): Scripting {
       checkOptions('failureTest', options, []);
       const { report } = await call<'failure-test'>({ call: 'failure-test' });
       if (!report) throw new Error('The failure test was cancelled.');
-      return report;
+      return maskedReport(call, report);
     },
   };
 }

@@ -1,7 +1,9 @@
 /** A script's `deploy(...)` and `importSwarm(...)`. */
+
 import { quoted } from '../protocol/fault-checks.ts';
 import type { Deployment, DeployOptions, ImportRequest } from '../protocol/import.ts';
 import { checkCall } from './call-schemas.ts';
+import { maskedReport } from './masked-report.ts';
 import { checkOptions, isRecord } from './options.ts';
 import type { ImportResult, ScriptingPort } from './scripting.ts';
 
@@ -23,18 +25,32 @@ export async function deploy(
   const request = { call: 'deploy', paths, ...options } as const;
   check('deploy', request);
   const local = readLocal?.(paths, options?.env ?? {});
-  return (await call<'deploy'>({ ...request, ...(local && { local }) })).deployment;
+  const { deployment } = await call<'deploy'>({ ...request, ...(local && { local }) });
+  return { ...deployment, notes: await maskedReport(call, deployment.notes) };
 }
 
 export async function importSwarm({ call, load }: ScriptingPort, given: string | ImportRequest): Promise<ImportResult> {
   const wanted = typeof given === 'string' ? { text: given } : given;
   if (!isRecord(wanted)) throw new TypeError('importSwarm takes the pasted text as a string, or an import request.');
-  checkOptions('importSwarm', wanted, ['text', 'files', 'stackFiles', 'name', 'nodes', 'seed', 'choices', 'asWritten']);
+  checkOptions('importSwarm', wanted, [
+    'text',
+    'files',
+    'stackFiles',
+    'name',
+    'nodes',
+    'seed',
+    'choices',
+    'asWritten',
+    'onlyUsed',
+  ]);
   const request = { ...wanted, call: 'read-import' } as const;
   check('importSwarm', request);
   const { start, command, notes } = (await call<'read-import'>(request)).plan;
   await load(start);
   if (command) await call<'run'>({ call: 'run', host: start.hosts[0]!.name, command });
   const { imported } = start;
-  return { notes, ...(imported && { name: imported.name, assumptions: imported.assumptions }) };
+  return {
+    notes: await maskedReport(call, notes),
+    ...(imported && { name: imported.name, assumptions: imported.assumptions }),
+  };
 }

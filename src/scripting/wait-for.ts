@@ -1,7 +1,9 @@
 /** A script's `waitFor(...)`: advances virtual time until a condition holds, or says what is wrong. */
+
 import { wordsOf } from '../content/words/findings/finding-words.ts';
 import { quoted } from '../protocol/fault-checks.ts';
 import type { Snapshot } from '../protocol/snapshot.ts';
+import { maskedReport } from './masked-report.ts';
 import { checkOptions, checkSeconds } from './options.ts';
 import type { Condition, ScriptingPort, WaitOptions } from './scripting.ts';
 
@@ -15,10 +17,12 @@ export async function waitFor(call: ScriptingPort['call'], given: Condition, opt
   checkSeconds('waitFor: within', options?.within);
   const within = options?.within ?? DEFAULT_SECONDS;
   const look = async (): Promise<Snapshot> => (await call<'snapshot'>({ call: 'snapshot' })).snapshot;
+  const timeout = async (): Promise<Error> =>
+    new Error(await maskedReport(call, timeoutText(given, within, await look())));
   const condition = given === 'converged' ? isConverged : given;
   if (typeof condition === 'string') {
     const { isMet } = await call<'wait-for'>({ call: 'wait-for', condition, seconds: within });
-    if (!isMet) throw timeout(given, within, await look());
+    if (!isMet) throw await timeout();
     return look();
   }
   if (typeof condition !== 'function')
@@ -28,7 +32,7 @@ export async function waitFor(call: ScriptingPort['call'], given: Condition, opt
   while (!(await condition(snapshot))) {
     // A predicate that runs commands takes time of its own.
     const left = deadline - (await call<'moment'>({ call: 'moment' })).now;
-    if (left <= 0) throw timeout(given, within, await look());
+    if (left <= 0) throw await timeout();
     await call<'advance'>({ call: 'advance', seconds: Math.min(STEP_MICROS, left) / 1e6 });
     snapshot = await look();
   }
@@ -55,7 +59,7 @@ function runningTasks({ machines, tasks }: Snapshot): Map<string | null, number>
   return counts;
 }
 
-function timeout(condition: Condition, within: number, snapshot: Snapshot): Error {
+function timeoutText(condition: Condition, within: number, snapshot: Snapshot): string {
   const { findings = [], services } = snapshot;
   const awaited = typeof condition === 'string' ? quoted(condition) : String(condition).replace(/\s+/g, ' ');
   const running = runningTasks(snapshot);
@@ -66,12 +70,10 @@ function timeout(condition: Condition, within: number, snapshot: Snapshot): Erro
       const { symptom, cause, remedy } = wordsOf(finding, findings);
       return `- ${[symptom, cause, remedy].filter(Boolean).join(' ')}`;
     });
-  return new Error(
-    [
-      `Waited ${within} virtual seconds for ${awaited.slice(0, 300)}`,
-      `Services: ${counts.join(', ') || 'none'}`,
-      ...(troubles.length > 0 ? troubles.slice(0, MAX_FINDINGS) : ['The diagnosis finds no problem.']),
-      ...(troubles.length > MAX_FINDINGS ? [`- ${troubles.length - MAX_FINDINGS} more in snapshot().findings`] : []),
-    ].join('\n'),
-  );
+  return [
+    `Waited ${within} virtual seconds for ${awaited.slice(0, 300)}`,
+    `Services: ${counts.join(', ') || 'none'}`,
+    ...(troubles.length > 0 ? troubles.slice(0, MAX_FINDINGS) : ['The diagnosis finds no problem.']),
+    ...(troubles.length > MAX_FINDINGS ? [`- ${troubles.length - MAX_FINDINGS} more in snapshot().findings`] : []),
+  ].join('\n');
 }

@@ -10,5 +10,6 @@ export function requestOf({ imported, files = {} }: Start): ImportRequest {
     ...imported.request,
     files: Object.fromEntries(Object.entries(files).filter(([path]) => own.has(path))),
     stackFiles: imported.stackFiles,
+    spareFiles: {},
   };
 }

@@ -3,7 +3,9 @@
  * `docker network inspect` (or the Engine API's lists). Hosts keep their roles, labels, availability, architecture and size, and
  * services keep their specs. Ids and addresses are new. `notes` names the differences.
  */
+
 import { plural, t } from '@lingui/core/macro';
+import { COPIED_SWARM } from '../../protocol/import.ts';
 import type { Start } from '../../protocol/start.ts';
 import { type Fields, fieldsOf, flag, idOf, inner, time, word } from '../../protocol/untrusted.ts';
 import { constraintRewriter, hostnameOf, importedHosts, isLost } from './imported-hosts.ts';
@@ -66,7 +68,7 @@ export function scenarioFromDocker(objects: DockerObjects, seed = 1): FromDocker
     ok: true,
     notes,
     start: {
-      name: 'taken-home',
+      name: COPIED_SWARM,
       title: plural(nodeCount, { one: 'Imported swarm, # node', other: 'Imported swarm, # nodes' }),
       seed,
       profile: 'docker',

@@ -12,8 +12,24 @@ const JSON_FORMAT = 1;
 /** The result ends with a line break. */
 export function formatReport(report: FailureReport, format: ReportFormat): string {
   if (format === 'json') return `${JSON.stringify({ format: JSON_FORMAT, ...report }, null, 2)}\n`;
-  const text = format === 'junit' ? junit(report) : plainText(report);
-  // XML allows no control characters, and a terminal would obey them. A log is searched with ordinary spaces.
+  return printable(format === 'junit' ? junit(report) : plainText(report));
+}
+
+/** The JUnit report for input that could not be tested. */
+export function junitError(message: string): string {
+  const suite = attributes({ name: 'swarmscope', tests: 1, failures: 0, errors: 1 });
+  return printable(`<?xml version="1.0" encoding="UTF-8"?>
+<testsuites${suite}>
+  <testsuite${suite}>
+    <testcase name="input" classname="swarmscope">
+      <error${attributes({ message: message.split('\n')[0]!, type: 'input' })}>${escapeHtml(message)}</error>
+    </testcase>
+  </testsuite>
+</testsuites>`);
+}
+
+/** XML allows no control characters, and a terminal would obey them. A log is searched with ordinary spaces. */
+function printable(text: string): string {
   return `${text.replace(/(?![\n\t])[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '\ufffd').replaceAll('\u00a0', ' ')}\n`;
 }
 

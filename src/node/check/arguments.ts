@@ -25,6 +25,7 @@ Deploys a stack on a simulated swarm, and tests whether it survives failures. No
   --help, --version
 
 Variables come from the environment, then from .env beside the first file. The report does not show their values.
+A stack may have 200 services and 1000 variables, in files of up to 500 kB.
 The exit status is 0 if all experiments pass, 1 if one fails, 2 for input that cannot be read, and 3 for an
 error of Swarmscope itself.
 
@@ -54,6 +55,10 @@ export function readArguments(args: string[]): CheckOptions {
     ...(values.seed !== undefined && { seed: seedOf(values.seed) }),
   };
 }
+
+/** Answers also if other arguments are invalid. */
+export const asksForJunit = (args: string[]): boolean =>
+  parseArgs({ args, options: OPTIONS, strict: false }).values.format === 'junit';
 
 const invalid = (message: string): InputError => new InputError(`${message}\n\n${USAGE}`);
 

@@ -39,3 +39,26 @@ test.each([['--nodes', '3'], ['--format', 'xml'], ['--seed', 'x'], ['--fast']])(
 test('overrides nothing in a file that Docker refuses', async () => {
   await expect(check('services:\n  web: { image: nginx, networks: [edge] }\n')).rejects.toThrow('undefined network');
 });
+
+test.each([400, 33_000])('masks a token of %i characters in a log line', { timeout: 60_000 }, async (length) => {
+  writeFileSync(join(folder, '.env'), `TOKEN=${'PRIVATE'.padEnd(length, 'x7')}\n`);
+  const report = await check('services:\n  a: { image: alpine, command: [sh, -c, "echo bad $TOKEN; exit 1"] }\n');
+  expect(report.experiments[0].failures[0].cause).toContain('“bad ${TOKEN}”');
+});
+
+const lines = (count: number, line: (index: number) => string): string =>
+  Array.from({ length: count }, (_, index) => `${line(index)}\n`).join('');
+const invalid = 'services:\n  web:\n    prots: 80\n';
+
+test.each([
+  ['shop.yml: larger than 500 kB', invalid + '#'.repeat(600_000), ''],
+  ['.env: larger than 500 kB', invalid, '#'.repeat(600_000)],
+  ['more than 200 services', invalid + lines(200, (i) => `  s${i}: {}`), ''],
+  ['more than 1000 variables', invalid + lines(1001, (i) => `x-${i}: $V${i}`), ''],
+  ['.env has more than 5000 variables', invalid, lines(5001, (i) => `V${i}=1`)],
+  ['expand to more than', invalid, `V0=ab\n${lines(23, (i) => `V${i + 1}=$V${i}$V${i}`)}`],
+  ['expand to more than', invalid + lines(600, (i) => `x-${i}: $V`), `V=${'a'.repeat(20_000)}`],
+])('refuses with "%s"', { timeout: 60_000 }, async (message, text, dotEnv) => {
+  writeFileSync(join(folder, '.env'), dotEnv);
+  await expect(check(text)).rejects.toThrow(message);
+});

@@ -3,15 +3,12 @@ import { scenarioOfSize } from '../../content/scenarios/scenarios.ts';
 import type { FailureReport, FailureTestProgress } from '../../protocol/failure-test.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
 import type { ImportPlan } from '../../protocol/worker-messages.ts';
+import { maskedReport } from '../../scripting/masked-report.ts';
 import { commonFolder, keyOfGiven } from '../../worker/import/project-files.ts';
 import { notesOnAssumptions } from '../../worker/import/scenario-for-stack.ts';
 import { openLocalSession } from '../library/local-session.ts';
-import { type Environment, InputError, readLocalStack } from '../library/read-stack-files.ts';
+import { type Environment, InputError, readStackFiles } from '../library/read-stack-files.ts';
 import type { CheckOptions } from './arguments.ts';
-import { masker } from './mask-values.ts';
-
-/** The fields of a report whose values are fixed words. */
-const UNMASKED = ['kind', 'is', 'finding'];
 
 /** Throws an `InputError` if the files cannot be read or deployed. Its message and the report hold no private value. */
 export async function checkStack(
@@ -19,27 +16,28 @@ export async function checkStack(
   environment: Environment,
   onProgress?: (progress: FailureTestProgress) => void,
 ): Promise<FailureReport> {
-  const { request, privateValues, stackText } = readLocalStack(paths, environment);
+  const request = readStackFiles(paths, environment);
   if (settings.nodes && request.text !== undefined)
     throw new InputError("--nodes cannot be combined with docker's output, which describes the swarm");
-  const mask = masker(privateValues, [stackText, ...paths].join('\n'));
   const typed = typedPaths(request);
   const session = await openLocalSession(scenarioOfSize(1, 0), onProgress);
   const { plan } = await session
     .call<'read-import'>({ call: 'read-import', ...request, ...settings, asWritten: true })
     .catch(({ message }: Error) => {
       const located = message.replace(/^(.+?)(?=:\d+: )/, typed);
-      throw new InputError(mask(request.files ? located : `${paths.join(', ')}: ${message}`));
+      throw new InputError(request.files ? located : `${paths.join(', ')}: ${message}`);
     });
-  checkChoices(settings.choices, plan, mask);
   await session.load(plan.start);
+  const mask = <Value>(value: Value): Promise<Value> => maskedReport(session.call, value);
+  const mistake = unknownChoice(settings.choices, plan);
+  if (mistake !== null) throw new InputError(await mask(mistake));
   if (plan.command) {
     const { result } = await session.call<'run'>({
       call: 'run',
       host: plan.start.hosts[0]!.name,
       command: plan.command,
     });
-    if (result.exit !== 0) throw new InputError(mask(result.screen));
+    if (result.exit !== 0) throw new InputError(await mask(result.screen));
   }
   const { report } = await session.call<'failure-test'>({ call: 'failure-test' });
   if (!report) throw new Error('The failure test was cancelled.');
@@ -47,11 +45,9 @@ export async function checkStack(
   const repeated = notesOnAssumptions(plan.start.imported?.assumptions ?? []);
   const notes = plan.notes.filter((note) => !repeated.includes(note));
   const whole = { ...report, assumptions: [...new Set([...report.assumptions, ...notes])] };
-  return JSON.parse(JSON.stringify(whole), (key, value: unknown) => {
-    if (typeof value !== 'string') return value;
-    if (key === 'file') return typed(value);
-    return UNMASKED.includes(key) ? value : mask(value);
-  }) as FailureReport;
+  return JSON.parse(JSON.stringify(await mask(whole)), (key, value: unknown) =>
+    key === 'file' ? typed(String(value)) : value,
+  ) as FailureReport;
 }
 
 /** The import moves the files into the hosts' home directory. The result leads from there back to the user's disk. */
@@ -62,10 +58,10 @@ function typedPaths({ files = {} }: ImportRequest): (key: string) => string {
 }
 
 /** A mistyped id would otherwise give a report about another stack than the user has in mind. */
-function checkChoices(choices: CheckOptions['choices'], { start }: ImportPlan, mask: (text: string) => string): void {
+function unknownChoice(choices: CheckOptions['choices'], { start }: ImportPlan): string | null {
   const ids = start.imported?.assumptions.map(({ id }) => id) ?? [];
   const unknown = Object.keys(choices).find((id) => !ids.includes(id));
-  if (unknown === undefined) return;
+  if (unknown === undefined) return null;
   const known = ids.length > 0 ? `; these are made:\n  ${ids.join('\n  ')}` : '';
-  throw new InputError(mask(`--assume: there is no assumption ${unknown}${known}`));
+  return `--assume: there is no assumption ${unknown}${known}`;
 }

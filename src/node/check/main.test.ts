@@ -44,3 +44,11 @@ test.each([
 ])('exits with 2 for %j %j', async (text, options, message) => {
   expect(await check(text, ...options)).toEqual({ status: 2, stdout: '', stderr: expect.stringMatching(message) });
 });
+
+test.each([
+  [`${web}    prots: [80]\n`, [], /errors="1".*<error message="[^"]*shop\.yml:4: [^"]*prots/s],
+  [web, ['--fast'], /<error message="[^"]*--fast/],
+])('names the cause of status 2 in JUnit for %j %j', async (text, options, cause) => {
+  const result = await check(text, '--format=junit', ...options);
+  expect(result).toMatchObject({ status: 2, stdout: expect.stringMatching(cause) });
+});

@@ -1,27 +1,20 @@
 /** Reads stack files or a folder from the local disk, with `.env` and the files that the stack names. */
-import { accessSync, constants, readdirSync, readFileSync, statSync } from 'node:fs';
+
+import { accessSync, closeSync, constants, openSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, posix, resolve, sep } from 'node:path';
-import { parseDotEnv } from '../../cli/compose/project/dot-env.ts';
+import { dotEnvProblem, parseDotEnv, writeDotEnv } from '../../cli/compose/project/dot-env.ts';
+import { namedPaths, namedVariables } from '../../cli/compose/stack-references.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
+import { MAX_STACK_FILE } from '../../worker/import/project.ts';
+import { MAX_TOTAL } from '../../worker/import/project-files.ts';
 import { DOT_ENV_EXAMPLES, EXAMPLE_SUFFIXES } from '../../worker/import/supply-variables.ts';
-import { type NamedPath, namedPaths, namedVariables } from './stack-references.ts';
 
 /** The user's input cannot be read. The message is for the user. */
 export class InputError extends Error {}
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-export interface LocalStack {
-  request: ImportRequest;
-  /** The stack files' text. */
-  stackText: string;
-  /** The values of variables and the lines of secret files, each with the name to show in its place. */
-  privateValues: Map<string, string>;
-}
-
-/** For a file that the user names, which may be docker's output for a large swarm. */
-const MAX_GIVEN_BYTES = 20_000_000;
 /** For the files that a stack names. Docker takes no larger secret. */
 const MAX_FILE_BYTES = 500_000;
 const MAX_FILES = 200;
@@ -49,21 +42,21 @@ const PROBLEMS: Readonly<Record<string, string>> = {
  * is missing, unreadable, binary or too large, and the import then lists its placeholder as an assumption.
  */
 export function readStackFiles(paths: string | readonly string[], environment: Environment = {}): ImportRequest {
-  return readLocalStack(paths, environment).request;
-}
-
-/** As `readStackFiles`, for callers that must keep private values out of their output. */
-export function readLocalStack(paths: string | readonly string[], environment: Environment): LocalStack {
   const given = [paths].flat().map((path) => posix.normalize(path.replaceAll(sep, '/')));
   if (given.length === 0) throw new InputError('No stack file was given.');
   const folder = given.find(isFolder);
   const files = new Map<string, string>();
   const output: string[] = [];
+  let total = 0;
   for (const path of given.filter((one) => one !== folder)) {
     if (isFolder(path)) throw new InputError(`${path}: only one folder can be read`);
-    const text = readGiven(path);
-    if (isYaml(path) || STACK.test(text)) files.set(path, text);
-    else output.push(text);
+    // Any other file may be docker's output for a large swarm.
+    const text = readGiven(path, isYaml(path) ? MAX_STACK_FILE : MAX_TOTAL);
+    total += text.length;
+    if (total > MAX_TOTAL) throw new InputError(`${path}: the files are larger than ${sizeText(MAX_TOTAL)} in all`);
+    if (!isYaml(path) && !STACK.test(text)) output.push(text);
+    else if (text.length > MAX_STACK_FILE) throw tooLarge(path, MAX_STACK_FILE);
+    else files.set(path, text);
   }
   if (folder !== undefined) {
     if (files.size > 0) throw new InputError(`${folder}: give either a folder or stack files`);
@@ -71,29 +64,17 @@ export function readLocalStack(paths: string | readonly string[], environment: E
   }
   const stackFiles = [...files.keys()];
   const text = output.length > 0 ? { text: output.join('\n') } : {};
-  const privateValues = new Map<string, string>();
-  const stackText = [...files.values()].join('\n');
-  if (stackFiles.length === 0) return { request: text, stackText, privateValues };
+  if (stackFiles.length === 0) return text;
   // Docker resolves the paths of all files from the folder of the first. A folder's files may be separate stacks.
   const homeOf = (path: string): string => posix.dirname(folder === undefined ? stackFiles[0]! : path);
   for (const home of new Set(stackFiles.map(homeOf))) {
     const stacks = stackFiles.filter((path) => homeOf(path) === home).map((path) => files.get(path)!);
     const dotEnvs = [home, folder ?? home].map((one) => posix.join(one, '.env'));
     const variables = addDotEnv(files, dotEnvs.find(isFile) ?? dotEnvs[0]!, stacks, environment);
-    const named = addNamedFiles(files, home, stacks, variables);
-    for (const [name, value] of variables) privateValues.set(value, `\${${name}}`);
-    for (const { is, path } of named)
-      for (const [value, name] of privateValuesIn(is, files.get(path) ?? '')) privateValues.set(value, name);
+    addNamedFiles(files, home, stacks, variables);
   }
   const origin = folder === undefined ? { stackFiles } : { name: basename(resolve(folder)) };
-  return { request: { ...text, files: Object.fromEntries(files), ...origin }, stackText, privateValues };
-}
-
-function privateValuesIn(is: NamedPath['is'], text: string): [string, string][] {
-  const lines = text.split('\n').map((line) => line.trim());
-  if (is === 'secret') return lines.map((line) => [line, '***']);
-  const variables = is === 'env_file' ? lines.flatMap((line) => [...line.matchAll(/^([^#=]+)=(.*)/g)]) : [];
-  return variables.map(([, name, value]) => [value!, `\${${name}}`]);
+  return { ...text, files: Object.fromEntries(files), ...origin };
 }
 
 const isYaml = (path: string): boolean => /\.ya?ml$/i.test(path);
@@ -105,20 +86,24 @@ function stacksIn(folder: string): [string, string][] {
     const stacks = level
       .filter(isYaml)
       .slice(0, MAX_FILES)
-      .map((path): [string, string] => [path, readNamed(path) ?? ''])
+      .map((path): [string, string] => [
+        path,
+        isFile(path) && /compose|stack/i.test(basename(path))
+          ? readGiven(path, MAX_STACK_FILE)
+          : (readNamed(path) ?? ''),
+      ])
       .filter(([, text]) => STACK.test(text));
     if (stacks.length > 0) return stacks;
   }
   throw new InputError(`${folder}: no stack file was found in this folder`);
 }
 
-/** Returns the paths that the stacks name. */
 function addNamedFiles(
   files: Map<string, string>,
   home: string,
   stacks: string[],
   variables: ReadonlyMap<string, string>,
-): NamedPath[] {
+): void {
   const named = stacks
     .flatMap((stack) => namedPaths(stack, (name) => (name === 'PWD' ? '.' : variables.get(name))))
     // Other paths are on the swarm's hosts, or outside the project.
@@ -140,7 +125,6 @@ function addNamedFiles(
     room -= text.length;
     files.set(path, text);
   }
-  return named;
 }
 
 /** Returns the variables. As in Compose, the environment wins over `.env`. */
@@ -151,23 +135,20 @@ function addDotEnv(
   environment: Environment,
 ): Map<string, string> {
   const exists = isFile(path);
-  const text = exists ? readGiven(path) : '';
+  const text = exists ? readGiven(path, MAX_FILE_BYTES) : '';
   const lookup = (name: string): string | undefined =>
     Object.hasOwn(environment, name) ? environment[name] : undefined;
   const read = parseDotEnv(text, lookup, () => {});
   if (!read.ok) {
-    // The parser's message quotes the line, which may hold a password.
-    const line = /^line (\d+)/.exec(read.message)?.[1];
-    throw new InputError(`${path}${line ? `:${line}` : ''}: expected NAME=VALUE, with closed quotes and set variables`);
+    const { line, reason } = dotEnvProblem(read.message);
+    throw new InputError(`${path}:${line}: ${reason}`);
   }
   const variables = read.value;
   for (const name of stacks.flatMap(namedVariables)) {
     const value = lookup(name);
     if (value !== undefined) variables.set(name, value);
   }
-  const escaped = (value: string): string => value.replace(/["\\$]/g, '\\$&').replaceAll('\n', '\\n');
-  const lines = [...variables].map(([name, value]) => `${name}="${escaped(value)}"\n`);
-  if (exists || lines.length > 0) files.set(path, lines.join(''));
+  if (exists || variables.size > 0) files.set(path, writeDotEnv(variables));
   return variables;
 }
 
@@ -195,12 +176,30 @@ function* levelsOf(top: string): Generator<string[]> {
 const isFile = (path: string): boolean => ifReadable(() => statSync(path).isFile()) ?? false;
 const isFolder = (path: string): boolean => ifReadable(() => statSync(path).isDirectory()) ?? false;
 
-function readGiven(path: string): string {
+const sizeText = (bytes: number): string => (bytes < 1e6 ? `${bytes / 1e3} kB` : `${bytes / 1e6} MB`);
+const tooLarge = (path: string, limit: number): InputError => new InputError(`${path}: larger than ${sizeText(limit)}`);
+
+/** A pipe does not tell its size beforehand. */
+function readUpTo(path: string, limit: number): Uint8Array {
+  const bytes = new Uint8Array(limit + 1);
+  const descriptor = openSync(path, 'r');
+  try {
+    for (let length = 0; length <= limit; ) {
+      const count = readSync(descriptor, bytes.subarray(length));
+      if (count === 0) return bytes.subarray(0, length);
+      length += count;
+    }
+    throw tooLarge(path, limit);
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+function readGiven(path: string, limit: number): string {
   const stats = attempt(path, () => statSync(path));
   // A pipe is welcome, as in `check <(docker service inspect web)`. A device may never end.
   if (stats.isCharacterDevice() || stats.isBlockDevice()) throw new InputError(`${path}: not a file`);
-  if (stats.size > MAX_GIVEN_BYTES) throw new InputError(`${path}: larger than ${MAX_GIVEN_BYTES / 1e6} MB`);
-  const text = decode(attempt(path, () => readFileSync(path)));
+  const text = decode(attempt(path, () => readUpTo(path, limit)));
   if (text === null) throw new InputError(`${path}: not a text file`);
   return text;
 }

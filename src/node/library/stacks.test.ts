@@ -185,3 +185,18 @@ test('files takes any path', async () => {
   await expect(createSwarm({ files: { a: '', 'a/b': '' } })).rejects.toThrow('lies below the file');
   await expect(createSwarm({ files: { a: '', './a': '' } })).rejects.toThrow('the same file');
 });
+
+test('reports and errors hold no private value', { timeout: 120_000 }, async () => {
+  const files = {
+    'a.yml': 'services:\n  a: { image: alpine, command: [sh, -c, "echo bad $TOKEN; exit 1"] }\n',
+    'b.yml': 'services:\n  b: { image: nginx, deploy: { replicas: "$TOKEN" } }\n',
+  };
+  const swarm = await createSwarm({ start: '1+0', files });
+  const env = { TOKEN: `PRIVATE${'0123456789'.repeat(50)}` };
+  await expect(swarm.deploy('b.yml', { env })).rejects.toThrow(/^b\.yml:2: .*\$\{TOKEN\}/);
+  await swarm.deploy('a.yml', { env });
+  await expect(swarm.waitFor(() => false)).rejects.toThrow('“bad ${TOKEN}”');
+  expect(JSON.stringify(await swarm.failureTest())).toContain('“bad ${TOKEN}”');
+  const broken = { ...files, '.env': 'TOKEN="PRIVATE' };
+  await expect(swarm.importSwarm({ files: broken })).rejects.toThrow(/^\.env:1: (?!.*PRIVATE)/);
+});

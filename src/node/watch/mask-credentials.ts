@@ -3,12 +3,11 @@
  * labels of services and containers, in join tokens, config contents and log lines. An update sends the whole service
  * back, so its masked values are restored from a fresh read.
  */
+import { SECRET_NAME } from '../../lib/credential-names.ts';
 
 /** Stands for a hidden value. */
 export const MASK = '••••••';
 
-const SECRET_NAME =
-  /pass(w(or)?d|phrase)?\b|pass_|passw|secret|token|credential|(api|private|access)[-_]?key|auth\b|_pwd\b|^pwd_|[-_]key$|dsn$/i;
 /** `postgres://user:word@host`. */
 const SECRET_IN_ADDRESS = /(:\/\/[^\s:/@]*:)[^\s@]+(@)/g;
 /** Matches `password=word` and `"password": "word"`. Groups: name, separator, quotation mark, value. */

@@ -242,6 +242,9 @@ class WatchPage {
     switch (call.call) {
       case 'snapshot':
         return { call: 'snapshot', snapshot: this.#snapshot() };
+      // Credentials are masked before they reach the page.
+      case 'mask':
+        return { call: 'mask', value: call.value };
       case 'moment': {
         const { now, eventCount } = this.#snapshot();
         return { call: 'moment', now, eventCount };

@@ -1,5 +1,6 @@
 /** Link sharing: creates a link to the moment that is shown, and opens sessions from the URL, a link or a file. */
 
+import type { SharedItem } from '../../protocol/import.ts';
 import type { AutosaveOutcome, SessionSource } from '../../protocol/worker-messages.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { closeDialog, openDialog, useDialog } from '../state/dialog.ts';
@@ -115,10 +116,19 @@ export interface Shared {
   file: string;
   at: number;
   hash: string;
+  /** Present for an imported stack or swarm. */
+  contents?: SharedItem[];
 }
 
-export async function shareMoment(): Promise<Shared> {
+/** The private values of an import are replaced with placeholders, unless they are asked for. */
+export async function shareMoment(options?: { privateValues?: boolean }): Promise<Shared> {
   const { view } = useCluster.getState();
-  const { link, file, at, hash } = await call<'share'>({ call: 'share', lens: view, marks: exportBookmarks() });
-  return { address: urlWithSession(link, location.href), file, at, hash };
+  const privateValues = options?.privateValues === true;
+  const { link, file, at, hash, contents } = await call<'share'>({
+    call: 'share',
+    lens: view,
+    marks: exportBookmarks(),
+    privateValues,
+  });
+  return { address: urlWithSession(link, location.href), file, at, hash, ...(contents && { contents }) };
 }

@@ -1,8 +1,12 @@
 /** Reports an internal error of the simulation, and offers the session that reproduces it. */
+
 import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
+import { useState } from 'react';
+import { masked } from '../actions/masked.ts';
 import { Button } from '../components/button.tsx';
 import { Dialog } from '../components/dialog.tsx';
+import { downloadText } from '../components/download.ts';
 import { ScrollRegion } from '../components/scroll-region.tsx';
 import { timeText } from '../narration/time-text.ts';
 import { type Crash, useCluster } from '../state/cluster-store.ts';
@@ -10,6 +14,11 @@ import { loadScenario } from '../state/worker-client.ts';
 
 export default function CrashDialog({ crash }: { crash: Crash }) {
   const start = useCluster((state) => state.start);
+  const [reason, setReason] = useState('');
+  const download = async (): Promise<void> => {
+    const session: unknown = await masked(JSON.parse(crash.session), 'recording');
+    downloadText(`swarmscope-seed-${crash.seed}.json`, JSON.stringify(session), 'application/json');
+  };
   return (
     <Dialog title={t`The simulation has stopped`} width="w-[720px]">
       <p className="text-t2">
@@ -29,14 +38,14 @@ export default function CrashDialog({ crash }: { crash: Crash }) {
       </ScrollRegion>
       <div className="mt-4 flex gap-3">
         {crash.session && (
-          <a
-            href={`data:application/json;charset=utf-8,${encodeURIComponent(crash.session)}`}
-            download={`swarmscope-seed-${crash.seed}.json`}
-            className="inline-flex h-9 items-center gap-2 rounded-control bg-inverse px-4 font-semibold text-on-inverse focus-visible:outline-offset-2"
+          <Button
+            size="large"
+            variant="primary"
+            icon={Download}
+            onClick={() => download().catch((error: Error) => setReason(error.message))}
           >
-            <Download size={18} strokeWidth={1.75} aria-hidden="true" />
             {t`Download the session`}
-          </a>
+          </Button>
         )}
         {start && (
           <Button
@@ -45,6 +54,7 @@ export default function CrashDialog({ crash }: { crash: Crash }) {
           >{t`Restart the scenario`}</Button>
         )}
       </div>
+      {reason && <p role="alert" className="mt-2">{t`The export failed. ${reason}`}</p>}
     </Dialog>
   );
 }

@@ -21,7 +21,7 @@ export interface Swarmscope extends Scripting {
   /** Shows the newest moment of a branch. */
   branch(id: number): Promise<void>;
   /** Returns the moment that is shown in shareable form. `hash` covers every event so far. */
-  share(): Promise<Shared>;
+  share(options?: { privateValues?: boolean }): Promise<Shared>;
   /** Loads another cluster: a scenario name, `MACHINESxTASKS`, or a scenario object. */
   load(start: string | Start): Promise<void>;
   /** Resolves after the first complete paint. */

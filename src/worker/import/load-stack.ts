@@ -1,4 +1,5 @@
 /** Loads a project's stack as `docker stack deploy` will, with the variables and files that it lacks. */
+
 import { t } from '@lingui/core/macro';
 import { convertService } from '../../cli/compose/convert-service.ts';
 import { loadStackFiles } from '../../cli/compose/load.ts';
@@ -14,6 +15,7 @@ import type { ServiceSpec } from '../../protocol/engine-api.ts';
 import type { Assumption, ImportRequest } from '../../protocol/import.ts';
 import { resolvePath } from '../../shell/os/paths.ts';
 import { CallError } from '../platform.ts';
+import { checkedEnvFile } from './limits.ts';
 import { findOverrides } from './overrides/find-overrides.ts';
 import { type SuppliedOverrides, supplyOverrides } from './overrides/override-file.ts';
 import type { Project } from './project.ts';
@@ -26,6 +28,8 @@ import { type SuppliedVariables, supplyVariables, type VariableSources } from '.
 export interface LoadedStack {
   name: string;
   stack: StackFile;
+  /** Without the overrides. */
+  written: StackFile;
   /** Without their secrets and configs, which have no ids yet. */
   specs: ServiceSpec[];
   variables: SuppliedVariables;
@@ -75,7 +79,7 @@ function loadWith(project: Project, sources: readonly SourceFile[], from: Source
     loadOrRefuse(project, [...sources, ...more], {
       workingDirectory: folder,
       lookup: (name) => from.shell(name) ?? variables.values.get(name),
-      readFile: (path) => parsed(files.get(keyOf(path)) ?? ''),
+      readFile: (path) => parsed(checkedEnvFile(keyOf(path), files.get(keyOf(path)) ?? '')),
       // The trial deployment prints the warnings.
       warn: () => {},
     });
@@ -91,7 +95,7 @@ function loadWith(project: Project, sources: readonly SourceFile[], from: Source
     project.source,
     keys.reduce((longest, key) => Math.max(longest, key.length), 0),
   );
-  return { name, stack, specs: specsOf(project, name, stack), variables, suppliedFiles, overrides };
+  return { name, stack, written, specs: specsOf(project, name, stack), variables, suppliedFiles, overrides };
 }
 
 /** It has the name of the first stack file, which is blamed if a chosen value is refused. */

@@ -7,7 +7,7 @@ import { CallError } from '../platform.ts';
 /** Saved work holds no longer file. */
 export const MAX_FILE = 1_000_000;
 const MAX_FILES = 2000;
-const MAX_TOTAL = 10_000_000;
+export const MAX_TOTAL = 10_000_000;
 
 /** Texts by their keys in `Start.files`. */
 export type Files = ReadonlyMap<string, string>;

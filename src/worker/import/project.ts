@@ -9,7 +9,7 @@ import { findStacks } from './find-stacks.ts';
 import { commonFolder, type Files, keyOfGiven, readGivenFiles } from './project-files.ts';
 import { stackName } from './stack-name.ts';
 
-const MAX_STACK_FILE = 500_000;
+export const MAX_STACK_FILE = 500_000;
 
 export interface Project {
   files: Files;
@@ -22,6 +22,8 @@ export interface Project {
   /** Present if the stack file was cut out of pasted text: the number of lines before it. */
   offset?: number;
   candidates: string[][];
+  /** Present if an import is repeated: the files that it has kept, with the user's edits. */
+  settled?: Files;
 }
 
 /** Returns null if the request is only text without a Compose file. */
@@ -43,8 +45,8 @@ export function readProject(request: ImportRequest): Project | null {
   });
 }
 
-function fromFiles(given: Files, { stackFiles: chosen = [], name }: ImportRequest): Omit<Project, 'swarm'> {
-  const top = commonFolder(given);
+function fromFiles(given: Files, { stackFiles: chosen = [], name, spareFiles }: ImportRequest): Omit<Project, 'swarm'> {
+  const top = spareFiles ? '' : commonFolder(given);
   const files = new Map([...given].map(([key, text]) => [key.slice(top.length), text]));
   const candidates = findStacks(files);
   // A path may be as the request has it, or as `candidates` has it.
@@ -57,7 +59,20 @@ function fromFiles(given: Files, { stackFiles: chosen = [], name }: ImportReques
   // The folder's name does not tell its stacks apart.
   const isOneOfMany = name !== undefined && !isYaml(name) && new Set(candidates.map(([base]) => base)).size > 1;
   const source = isOneOfMany ? `${name}/${stackFiles[0]}` : (name ?? `${top}${stackFiles[0]}`);
-  return { files, stackFiles, source, candidates };
+  return {
+    files,
+    stackFiles,
+    source,
+    candidates,
+    ...(spareFiles && { files: withSpares(files, spareFiles), settled: files }),
+  };
+}
+
+/** The unused variables of `.env` come first, so that an edit wins. */
+function withSpares(files: Files, spares: Readonly<Record<string, string>>): Files {
+  const all = new Map(readGivenFiles(spares));
+  for (const [key, text] of files) all.set(key, /(^|\/)\.env$/.test(key) ? (all.get(key) ?? '') + text : text);
+  return all;
 }
 
 function checked(project: Project): Project {

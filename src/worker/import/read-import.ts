@@ -2,6 +2,7 @@
  * Turns pasted text or chosen files into a scenario and tries it on a separate cluster, so that the running one is
  * replaced only by something that works, and every difference can be named beforehand.
  */
+
 import { t } from '@lingui/core/macro';
 import { problemsInCopy } from '../../content/import/problems-in-copy.ts';
 import { readDockerOutput } from '../../content/import/read-docker-output.ts';
@@ -10,6 +11,7 @@ import { hostsNamed } from '../../content/scenarios/scenarios.ts';
 import { ASSUMPTION_KINDS, type ImportRequest } from '../../protocol/import.ts';
 import { MAX_HOSTS, type Start } from '../../protocol/start.ts';
 import type { ImportPlan } from '../../protocol/worker-messages.ts';
+import { maskingRefusals } from '../masking/masks.ts';
 import { CallError, type SessionPlatform } from '../platform.ts';
 import type { World } from '../simulation/world.ts';
 import { WorldDriver } from '../simulation/world-driver.ts';
@@ -44,8 +46,17 @@ export async function readImport(request: ImportRequest, platform: Platform): Pr
 /** As `readImport`, for callers that go on with the trial's cluster. */
 export async function tryImport(request: ImportRequest, platform: Platform): Promise<ImportTrial> {
   checkChoices(request);
-  const notes: string[] = [];
   const project = readProject(request);
+  const material = {
+    files: [...(project?.files ?? [])],
+    stackFiles: project?.stackFiles ?? [],
+    choices: request.choices,
+  };
+  return maskingRefusals(material, () => tryProject(project, request, platform));
+}
+
+async function tryProject(project: Project | null, request: ImportRequest, platform: Platform): Promise<ImportTrial> {
+  const notes: string[] = [];
   const description = project ? project.swarm : (request.text ?? '');
   const isDescribed = !project || (description !== '' && !request.nodes);
   const base = isDescribed ? describedSwarm(description, notes) : plainSwarm(request);
@@ -55,14 +66,18 @@ export async function tryImport(request: ImportRequest, platform: Platform): Pro
   const world = platform.createWorld(start);
   const runner = new CommandRunner(new WorldDriver(world, { turn: () => platform.turn() }), start.hosts, start.files);
   if (!stack) return { plan: { start, notes: [...notes, ...problemsIn(world)] }, world, runner };
-  const { command } = stack;
+  const { command, leftOut } = stack;
   const { exit, screen } = await runner.run(start.hosts[0]!.name, command, COLUMNS, DEPLOY_SECONDS);
   const messages = screen.filter((line) => !WORDS_OF_PROGRESS.test(line));
   if (exit !== 0) throw refusedDeployment(project, start.imported!.name, messages.at(-1) ?? '');
   await runner.driver.advance(world.now + SETTLING_TIME);
   notes.push(...stack.notes, ...messages, ...problemsIn(world));
   const { candidates } = project;
-  return { plan: { start, command, notes, ...(candidates.length > 1 && { candidates }) }, world, runner };
+  return {
+    plan: { start, command, notes, ...(leftOut && { leftOut }), ...(candidates.length > 1 && { candidates }) },
+    world,
+    runner,
+  };
 }
 
 /** A choice for an assumption that is no longer made does no harm, because one choice can make another unnecessary. */

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { placeholders } from '../../content/import/imported-objects.ts';
 import { quoted } from '../../content/scenarios/recreate/swarm-commands.ts';
-import type { Assumption, ImportRequest } from '../../protocol/import.ts';
+import type { Assumption, ImportRequest, LeftOut } from '../../protocol/import.ts';
 import type { Start } from '../../protocol/start.ts';
 import { loginEnvironment } from '../../shell/shell.ts';
 import { supplyHosts } from './hosts/supply-hosts.ts';
@@ -12,11 +12,13 @@ import type { Project } from './project.ts';
 import { hasRoom } from './project-files.ts';
 import { wholeName } from './stack-name.ts';
 import { supplyExternals } from './supply-files.ts';
+import { usedFiles } from './used-files.ts';
 
 export interface StackScenario {
   start: Start;
   command: string;
   notes: string[];
+  leftOut?: LeftOut;
 }
 
 export function scenarioForStack(
@@ -31,7 +33,9 @@ export function scenarioForStack(
   const { name, variables, suppliedFiles, overrides } = loaded;
   const externals = supplyExternals(loaded.stack, swarm.requests ?? [], choices);
   const requests = [...(swarm.requests ?? []), ...externals.requests];
-  const files = new Map([...project.files, ...suppliedFiles.map((file) => [file.name, file.value] as const)]);
+  const used = request.onlyUsed || project.settled ? usedFiles(project, loaded, swarm.hosts) : null;
+  const own = used?.files ?? project.files;
+  const files = new Map([...own, ...suppliedFiles.map((file) => [file.name, file.value] as const)]);
   const addFile = (wanted: string, text: string): string => {
     let key = wanted;
     while (files.has(key) || !hasRoom(files, key)) key = `_${key}`;
@@ -60,7 +64,7 @@ export function scenarioForStack(
       ...externals.assumptions,
       ...hosts.assumptions,
     ],
-    ownFiles: [...project.files.keys()],
+    ownFiles: [...own.keys()],
     request: {
       name: project.source,
       ...(project.swarm !== '' && { text: project.swarm }),
@@ -74,7 +78,7 @@ export function scenarioForStack(
     ...(project.offset === undefined ? [] : notesOnAssumptions(imported.assumptions)),
     ...notesOnFiles(project, loaded),
   ];
-  return { start: { ...hosts.start, imported }, command, notes };
+  return { start: { ...hosts.start, imported }, command, notes, ...(used && { leftOut: used.leftOut }) };
 }
 
 function noteOnOverrides(file: string, overrides: readonly Assumption[]): string {

@@ -1,12 +1,14 @@
 /** Gives the variables of stack files their values: the user's choice, `.env`, an example of it, or a guess. */
+
 import { t } from '@lingui/core/macro';
-import { parseDotEnv } from '../../cli/compose/project/dot-env.ts';
+import { dotEnvProblem, parseDotEnv } from '../../cli/compose/project/dot-env.ts';
 import { type Lookup, substitute } from '../../cli/compose/substitute.ts';
 import { goText, isMapping, type Mapping, type Value } from '../../cli/compose/value.ts';
 import type { Assumption } from '../../protocol/import.ts';
 import { CallError } from '../platform.ts';
 import { PASSWORD, wordOf } from './guess-by-name.ts';
 import { guessVariable, isFreeText, type Surroundings } from './guess-variable.ts';
+import { checkedEnvFile, checkStackSize, checkVariables } from './limits.ts';
 import type { Project } from './project.ts';
 import { folderOf, keyOf } from './project-files.ts';
 import { type VariableUse, variableUses } from './variable-uses.ts';
@@ -28,6 +30,10 @@ export interface SuppliedVariables {
   assumptions: Assumption[];
   /** The `.env` file, if a value came from it. */
   dotEnv: string | null;
+  /** The names that the stack files use. */
+  used: ReadonlySet<string>;
+  /** All variables of `.env` and of its example, by file. */
+  files: ReadonlyMap<string, ReadonlyMap<string, string>>;
 }
 
 export interface VariableSources {
@@ -48,11 +54,14 @@ export function supplyVariables(
   const values = new Map<string, string>();
   const known: Lookup = (name) =>
     shell(name) ?? choices[`variable:${name}`] ?? values.get(name) ?? (own.get(name) || example.get(name));
+  checkStackSize(project, configs, known);
   const stack = surroundings(configs, known);
   const assumptions: Assumption[] = [];
   let readsDotEnv = false;
   const all = variableUses(configs, known);
-  for (const name of new Set(all.map((use) => use.name))) {
+  const used = new Set(all.map((use) => use.name));
+  checkVariables(project.stackFiles.join(' + '), used.size);
+  for (const name of used) {
     const uses = all.filter((use) => use.name === name);
     if (shell(name) !== undefined || RESERVED.test(name)) continue;
     const choice = choices[`variable:${name}`];
@@ -70,7 +79,10 @@ export function supplyVariables(
     const services = [...new Set(uses.filter(({ section }) => section === 'services').map(({ owner }) => owner))];
     assumptions.push({ id: `variable:${name}`, kind: 'variable', name, value, services });
   }
-  return { values, assumptions, dotEnv: readsDotEnv ? dotEnv : null };
+  const files = new Map<string, Map<string, string>>();
+  if (dotEnv !== null) files.set(dotEnv, own);
+  if (example.size > 0) files.set(nearest(project, DOT_ENV_EXAMPLES)!, example);
+  return { values, assumptions, dotEnv: readsDotEnv ? dotEnv : null, used, files };
 }
 
 /** A database does not start without its password. */
@@ -107,9 +119,9 @@ const parse = (text: string, shell: Lookup) =>
   parseDotEnv(text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n'), shell, () => {});
 
 function readDotEnv({ files }: Project, key: string, shell: Lookup): Map<string, string> {
-  const variables = parse(files.get(key)!, shell);
+  const variables = parse(checkedEnvFile(key, files.get(key)!), shell);
   if (variables.ok) return variables.value;
-  const [, line = '1', reason = ''] = /^(?:line (\d+): )?(.*)$/s.exec(variables.message)!;
+  const { line, reason } = dotEnvProblem(variables.message);
   throw new CallError(t`${key}:${line}: The variables cannot be read: ${reason}`);
 }
 

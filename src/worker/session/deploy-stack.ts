@@ -2,7 +2,9 @@
  * Deploys a script's stack onto the loaded cluster. Host names, hardware and drivers are fixed when a cluster forms, so a
  * cluster that nothing has touched is formed again with them. Any other gets what can be added while it runs.
  */
+
 import { t } from '@lingui/core/macro';
+import { writeDotEnv } from '../../cli/compose/project/dot-env.ts';
 import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type { Node } from '../../protocol/engine-api.ts';
 import { isWithin } from '../../protocol/host-files.ts';
@@ -18,6 +20,7 @@ import { type Project, readProject } from '../import/project.ts';
 import { folderOf, keyOf, keyOfGiven } from '../import/project-files.ts';
 import { refusedDeployment, WORDS_OF_PROGRESS } from '../import/read-import.ts';
 import { type StackScenario, scenarioForStack } from '../import/scenario-for-stack.ts';
+import { maskingRefusals } from '../masking/masks.ts';
 import { CallError } from '../platform.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 import type { CommandRunner } from '../terminals/command-runner.ts';
@@ -41,7 +44,13 @@ export async function deployStack(
   const disk = runner.host(host)!.files;
   const project = request.local ? localProject(request) : projectOnHost(request.paths, disk, host);
   const base = isUntouched ? loaded.start : { ...loaded.start, hosts: hostsOf(before), ...sizeOf(before) };
-  const stack = plan(base, project, request);
+  const material = {
+    files: [...project.files],
+    stackFiles: project.stackFiles,
+    env: request.env,
+    choices: request.choices,
+  };
+  const stack = await maskingRefusals(material, async () => plan(base, project, request));
   const { name, assumptions } = stack.start.imported!;
   const files = { ...loaded.start.files, ...stack.start.files };
   const notes = [...stack.notes];
@@ -61,7 +70,7 @@ export async function deployStack(
       among.find((one) => one.id === id);
     applied = assumptions.flatMap(({ id }) => find(supplied, id) ?? find(earlier, id) ?? []);
   }
-  notes.push(...(await runDeployment(runner, host, stack, project)));
+  notes.push(...(await maskingRefusals(material, () => runDeployment(runner, host, stack, project))));
   // The failure test covers earlier stacks too, so it lists their assumptions as well.
   const all = new Map([...earlier, ...applied].map((assumption) => [assumption.id, assumption]));
   loaded.start = { ...loaded.start, files, imported: { ...stack.start.imported!, assumptions: [...all.values()] } };
@@ -100,9 +109,8 @@ function projectOnHost(paths: readonly string[], disk: FileSystem, host: string)
 function plan(base: Start, project: Project, { name, env = {}, choices = {}, local }: DeployRequest): StackScenario {
   const dotEnv = keyOf(`${folderOf(project.stackFiles[0]!)}/.env`);
   const files = new Map(project.files);
-  const escaped = (value: string): string => value.replace(/["\\$]/g, '\\$&').replaceAll('\n', '\\n');
-  const lines = Object.entries(env).map(([key, value]) => `${key}="${escaped(value)}"\n`);
-  if (lines.length > 0) files.set(dotEnv, `${files.get(dotEnv) ?? ''}\n${lines.join('')}`);
+  const lines = writeDotEnv(Object.entries(env));
+  if (lines.length > 0) files.set(dotEnv, `${files.get(dotEnv) ?? ''}\n${lines}`);
   const source = name ?? project.source;
   const stack = scenarioForStack(base, { ...project, files, source }, { choices, asWritten: true }, false);
   const { imported } = stack.start;

@@ -33,7 +33,7 @@ import { LoadedWorld, type WorldListener } from '../playback/loaded-world.ts';
 import { Pacer } from '../playback/pacer.ts';
 import { PageView } from '../playback/page-view.ts';
 import { Playback, type PlaybackHost } from '../playback/playback.ts';
-import { share } from '../sharing/share.ts';
+import { mask, share } from '../sharing/share.ts';
 import type { World } from '../simulation/world.ts';
 import type { TypedCommand } from '../terminals/command-runner.ts';
 import { ClusterFormer } from './cluster-former.ts';
@@ -178,7 +178,7 @@ export class Session {
   }
 
   #receive(page: PageView, message: Exclude<PageMessage, { type: 'open-stop' }>): void {
-    if (this.#crashed && !(message.type === 'call' && ['load', 'open'].includes(message.call.call))) {
+    if (this.#crashed && !(message.type === 'call' && ['load', 'open', 'mask'].includes(message.call.call))) {
       if (message.type === 'call') fail(page, message.id, t`the simulation has stopped`);
       return;
     }
@@ -381,6 +381,8 @@ export class Session {
         return { call: 'deploy', deployment: await this.#deploy(call) };
       case 'share':
         return share(this.#loaded, call);
+      case 'mask':
+        return { call: 'mask', value: await mask(this.#loaded, call) };
       case 'open':
         this.#failureTest.stop();
         this.#replays.cancelOpening();

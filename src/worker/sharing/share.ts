@@ -1,5 +1,8 @@
 /** Turns the current session into a share link and a session file. `session/session-opener.ts` opens them again. */
+
 import { t } from '@lingui/core/macro';
+import { requiredCode } from '../../lib/required-code.ts';
+import { isImported } from '../../protocol/import.ts';
 import type { PageCall, PageCallResult } from '../../protocol/worker-messages.ts';
 import { withBookmarks } from '../persistence/saved-bookmarks.ts';
 import { saveSession } from '../persistence/saved-branches.ts';
@@ -10,20 +13,24 @@ import { encodeLink } from './encode-link.ts';
 
 type ShareCall = Extract<PageCall, { call: 'share' }>;
 
+const loadMasking = () => requiredCode(() => import('./with-placeholders.ts'));
+
 /** Shares the shown time and the history that led to it. Throws `CallError` if the recording has overflowed. */
 export async function share(
   { travel, start, files }: LoadedWorld,
-  { lens, marks = [] }: ShareCall,
+  { lens, marks = [], privateValues = false }: ShareCall,
 ): Promise<Extract<PageCallResult, { call: 'share' }>> {
   const { recording } = travel.branch;
   if (!recording.complete) throw new CallError(t`this cluster's history is too long to share`);
   const saved = saveSession(start, travel);
   const { at, hash, inputs } = saved;
-  const session: SavedSession = {
+  const whole: SavedSession = {
     ...withBookmarks(saved, marks, travel.branch.id),
     lens,
     ...(Object.keys(files).length > 0 && { files }),
   };
+  const safe = isImported(start) ? (await loadMasking()).withPlaceholders(whole) : null;
+  const session = safe && !privateValues ? safe.masked : whole;
   return {
     call: 'share',
     link: await encodeLink(session),
@@ -31,5 +38,10 @@ export async function share(
     at,
     inputs: inputs.length,
     hash,
+    ...(safe && { contents: safe.contents }),
   };
+}
+
+export async function mask(loaded: LoadedWorld, call: Extract<PageCall, { call: 'mask' }>): Promise<unknown> {
+  return isImported(loaded.start) ? (await loadMasking()).maskForExport(loaded, call) : call.value;
 }

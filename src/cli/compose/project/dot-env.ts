@@ -10,6 +10,10 @@ import { substituteVariables } from './variables.ts';
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', '"': '"', '\\': '\\', $: '$$' };
 
+/** References can double the text with every line. */
+export const MAX_EXPANDED = 2_000_000;
+const TOO_LONG = `its references expand to more than ${MAX_EXPANDED} characters`;
+
 /** Parses the variables. A bare name takes its value from `lookup`, which also takes precedence in references. */
 export function parseDotEnv(
   text: string,
@@ -17,7 +21,12 @@ export function parseDotEnv(
   warn: (message: string) => void,
 ): ParseResult<Map<string, string>> {
   const variables = new Map<string, string>();
-  const known: Lookup = (name) => lookup(name) ?? variables.get(name);
+  let expanded = 0;
+  const known: Lookup = (name) => {
+    const value = lookup(name) ?? variables.get(name);
+    expanded += value?.length ?? 0;
+    return expanded > MAX_EXPANDED ? '' : value;
+  };
   let rest = text.replaceAll('\r\n', '\n');
   const line = (): number => text.split('\n').length - rest.split('\n').length + 1;
   for (;;) {
@@ -43,13 +52,32 @@ export function parseDotEnv(
     }
     const plain = quoted ? written.replace(/\\([nrt"\\$])/g, (_, letter: string) => ESCAPES[letter]!) : written;
     const value = substituteVariables(plain, known, warn);
+    if (expanded > MAX_EXPANDED) return unparsable(`line ${line()}: ${TOO_LONG}`);
     if (!value.ok) return value;
     variables.set(name, value.value);
   }
 }
 
+/** Restates a message of `parseDotEnv` without the text that it quotes, which may hold a password. */
+export function dotEnvProblem(message: string): { line: string; reason: string } {
+  const [, line = '1', reason] = /^(?:line (\d+): )?(.*)$/s.exec(message)!;
+  return { line, reason: reason === TOO_LONG ? reason : 'expected NAME=VALUE, with closed quotes and set variables' };
+}
+
+/** It quotes only where it must, because `env_file` takes quotes as part of the value. */
+export function writeDotEnv(variables: Iterable<readonly [name: string, value: string]>): string {
+  const escaped = (value: string): string =>
+    value
+      .replace(/["\\$]/g, '\\$&')
+      .replaceAll('\n', '\\n')
+      .replaceAll('\r', '\\r');
+  return [...variables]
+    .map(([name, value]) => `${name}=${/[\s"'\\$#]/.test(value) ? `"${escaped(value)}"` : value}\n`)
+    .join('');
+}
+
 function firstLine(text: string): string {
-  return text.split('\n')[0]!;
+  return text.split('\n', 1)[0]!;
 }
 
 function invalidName(text: string): string {

@@ -1,12 +1,15 @@
 /** Imports a stack from text, files, a folder or an address, or a real swarm from what docker prints about it. */
+
 import { plural, t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { Files, FolderOpen, Link } from 'lucide-react';
 import { type FormEvent, type JSX, useEffect, useId, useRef } from 'react';
+import type { LeftOut } from '../../../protocol/import.ts';
 import type { ImportPlan } from '../../../protocol/worker-messages.ts';
 import { Button } from '../../components/button.tsx';
 import type { ChosenFile } from '../../components/chosen-files.ts';
 import { FileButton } from '../../components/file-button.tsx';
+import { NameList, type NameRow } from '../../components/name-list.tsx';
 import { openDialog } from '../../state/dialog.ts';
 import { AssumptionList, fieldLook } from './assumption-list.tsx';
 import { Differences } from './differences.tsx';
@@ -177,7 +180,7 @@ function SourceSummary({ source: { files, name, host, stacks, skipped = [] } }: 
   );
 }
 
-function Review({ plan: { start, notes } }: { plan: ImportPlan }): JSX.Element {
+function Review({ plan: { start, notes, leftOut } }: { plan: ImportPlan }): JSX.Element {
   const choices = useImport((state) => state.choices);
   const { name, stackFiles = [], assumptions = [] } = start.imported ?? {};
   const from = stackFiles.join(' + ');
@@ -196,7 +199,25 @@ function Review({ plan: { start, notes } }: { plan: ImportPlan }): JSX.Element {
         choices={choices}
         onChange={(changed) => useImport.setState({ choices: changed })}
       />
+      {leftOut && <LeftOutList leftOut={leftOut} />}
       {notes.length > 0 && <Differences notes={notes} className="border-t border-line pt-2" />}
     </>
+  );
+}
+
+function LeftOutList({ leftOut }: { leftOut: LeftOut }): JSX.Element | null {
+  const rows: NameRow[] = [
+    [t`Possible credentials`, leftOut.credentials],
+    [t`Named in .gitignore`, leftOut.ignored],
+    [t`Replaced by a placeholder`, leftOut.placeholders],
+    [t`Unused variables`, leftOut.variables],
+    [t`Unused files`, leftOut.unused],
+  ];
+  if (rows.every(([, names]) => names.length === 0)) return null;
+  return (
+    <div className="border-t border-line py-2">
+      <p className="text-small font-semibold">{t`Left out, and neither saved nor shared:`}</p>
+      <NameList name={t`Left out`} rows={rows} />
+    </div>
   );
 }

@@ -86,7 +86,7 @@ function request(): ImportRequest {
   const stackFiles = stack === null ? undefined : source?.stacks[stack];
   return {
     choices,
-    ...(source && { files: source.files }),
+    ...(source && { files: source.files, onlyUsed: true }),
     ...(source?.name && { name: source.name }),
     ...(stackFiles ? { stackFiles } : { text }),
   };

@@ -16,6 +16,8 @@ interface LastImport {
   host: string | undefined;
   /** The user has not reviewed all of this, so a notice offers it. */
   isUnseen: boolean;
+  /** What the import left out. It is only in memory, for an edit or a choice that needs it. */
+  spareFiles: Readonly<Record<string, string>>;
 }
 
 export const useLastImport = create<LastImport>()(() => ({
@@ -23,6 +25,7 @@ export const useLastImport = create<LastImport>()(() => ({
   notes: [],
   host: undefined,
   isUnseen: false,
+  spareFiles: {},
 }));
 
 export const readPlan = async (request: ImportRequest): Promise<ImportPlan> =>
@@ -32,12 +35,14 @@ export const readPlan = async (request: ImportRequest): Promise<ImportPlan> =>
 export async function readPlanAgain(start: Start, choices: ImportRequest['choices'] = {}): Promise<ImportPlan> {
   const { files } = await call<'edited-files'>({ call: 'edited-files' });
   const request = requestOf({ ...start, files: { ...start.files, ...files } });
-  return readPlan({ ...request, choices: { ...request.choices, ...choices } });
+  const last = useLastImport.getState();
+  const spareFiles = last.sessionNumber === useCluster.getState().sessionNumber ? last.spareFiles : {};
+  return readPlan({ ...request, spareFiles, choices: { ...request.choices, ...choices } });
 }
 
 /** `seenNotes` is null if the user has reviewed nothing. */
 export async function openPlan(
-  { start, command, notes }: ImportPlan,
+  { start, command, notes, leftOut }: ImportPlan,
   seenNotes: readonly string[] | null,
   host?: string,
 ): Promise<void> {
@@ -46,5 +51,5 @@ export async function openPlan(
   const { sessionNumber, setView } = useCluster.getState();
   if (start.imported) setView('application');
   const isUnseen = !seenNotes || notes.some((note) => !seenNotes.includes(note));
-  useLastImport.setState({ sessionNumber, notes, host, isUnseen });
+  useLastImport.setState({ sessionNumber, notes, host, isUnseen, spareFiles: leftOut?.texts ?? {} });
 }

@@ -31,7 +31,7 @@ export async function readFiles(chosen: readonly ChosenFile[]): Promise<ReadFile
     const folders = path.split('/').slice(0, -1);
     const folder = folders.find((part) => SKIPPED_FOLDERS.includes(part));
     if (folder) skip('folder', folder);
-    else if (isDotEnv(path)) texts.push([path, await readDotEnv(path, file)]);
+    else if (isEssential(path)) texts.push([path, await readEssential(path, file)]);
     else if (file && file.size > MAX_FILE_BYTES) skip('large', path);
     else if (texts.length >= MAX_FILES || total + (file?.size ?? 0) > MAX_TOTAL_BYTES) skip('limit', path);
     else {
@@ -52,13 +52,13 @@ export async function readFiles(chosen: readonly ChosenFile[]): Promise<ReadFile
   };
 }
 
-const isDotEnv = (path: string): boolean => /(^|\/)\.env$/.test(path);
+const isEssential = (path: string): boolean => /(^|\/)\.(env|gitignore)$/.test(path);
 
 /** Stack files and variables come first, and then the files nearest to the top, so that a limit cuts off the least needed. */
 const rankOf = (path: string): number => (/\.(ya?ml|env)$/i.test(path) ? 0 : 1000) + path.split('/').length;
 
-/** Without its `.env` a stack would silently run with other values, so that file is read or the import fails. */
-async function readDotEnv(path: string, file: Blob | null): Promise<string> {
+/** Without `.env` a stack would run with other values, and without `.gitignore` keep private files, so the import fails. */
+async function readEssential(path: string, file: Blob | null): Promise<string> {
   if (file && file.size > MAX_FILE_BYTES) throw new Error(t`${path} is larger than 500 kB.`);
   const bytes = await bytesOf(file);
   if (!bytes) throw new Error(t`${path} cannot be read.`);

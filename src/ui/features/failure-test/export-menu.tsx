@@ -1,8 +1,11 @@
 /** Saves the report as a file, in the formats of `swarmscope check`. */
+
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { formatReport } from '../../../content/words/report-formats.ts';
 import type { FailureReport } from '../../../protocol/failure-test.ts';
+import { reportingErrors } from '../../actions/failure-test.ts';
+import { masked } from '../../actions/masked.ts';
 import { downloadText } from '../../components/download.ts';
 import { Menu, type MenuItem } from '../../components/menu.tsx';
 
@@ -18,7 +21,10 @@ function formatsOf(report: FailureReport): MenuItem[] {
   const name = report.name.replace(/[^\p{L}\p{N}._]+/gu, '-');
   const item = (label: string, format: Parameters<typeof formatReport>[1], ending: string, type: string): MenuItem => ({
     label,
-    onAction: () => downloadText(`${name}-failure-test.${ending}`, formatReport(report, format), type),
+    onAction: () =>
+      void reportingErrors(async () =>
+        downloadText(`${name}-failure-test.${ending}`, formatReport(await masked(report, 'report'), format), type),
+      ),
   });
   return [
     item(t`Text`, 'text', 'txt', 'text/plain'),

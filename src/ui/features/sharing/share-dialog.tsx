@@ -20,6 +20,7 @@ import { readCast } from './asciicast/read-cast.ts';
 import { Exports } from './exports/exports.tsx';
 import { useRemainingClusterText } from './remaining-cluster.ts';
 import { RescuedFiles } from './rescued-files.tsx';
+import { SharedContents } from './shared-contents.tsx';
 
 export default function ShareDialog() {
   const isWithheld = useCluster((state) => state.withheld !== null);
@@ -45,10 +46,19 @@ function IncidentDialog({ id }: { id: string }) {
 function MomentDialog() {
   const failure = useOpening((state) => state.sessionFailure);
   const whichCluster = useRemainingClusterText();
-  const [shared, setShared] = useState<Shared | string | null>(null);
+  const [safe, setSafe] = useState<Shared | string | null>(null);
+  const [withValues, setWithValues] = useState<Shared | string | null>(null);
+  const [hasPlaceholders, setHasPlaceholders] = useState(true);
   useEffect(() => {
-    shareMoment().then(setShared, (error: Error) => setShared(error.message));
+    shareMoment().then(setSafe, (error: Error) => setSafe(error.message));
   }, []);
+  const choose = (placeholders: boolean): void => {
+    setHasPlaceholders(placeholders);
+    if (withValues === null)
+      shareMoment({ privateValues: true }).then(setWithValues, (error: Error) => setWithValues(error.message));
+  };
+  const shared = hasPlaceholders ? safe : (withValues ?? safe);
+  const contents = typeof safe === 'string' ? undefined : safe?.contents;
   const close = () => {
     closeDialog();
     useOpening.setState({ sessionFailure: '' });
@@ -72,9 +82,12 @@ function MomentDialog() {
         </p>
       )}
       {failure && <RescuedFiles />}
+      {!failure && contents && (
+        <SharedContents contents={contents} hasPlaceholders={hasPlaceholders} onChange={choose} />
+      )}
       {!failure && typeof shared === 'string' && <p role="alert">{t`This cluster cannot be shared: ${shared}.`}</p>}
       {!failure && shared !== null && typeof shared !== 'string' && <Moment shared={shared} />}
-      {!failure && <Exports />}
+      {!failure && <Exports hasPlaceholders={hasPlaceholders} />}
       <OpenFile onOpened={close} />
     </Dialog>
   );

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { Mount, ServiceSpec } from '../../../protocol/engine-api.ts';
 import { isWithin } from '../../../protocol/host-files.ts';
 import type { Assumption } from '../../../protocol/import.ts';
-import type { Start } from '../../../protocol/start.ts';
+import type { Start, StartHost } from '../../../protocol/start.ts';
 import { createHostFiles, MemoryFiles } from '../../../shell/os/memory-files.ts';
 import { parentOf, resolvePath } from '../../../shell/os/paths.ts';
 import { HOME } from '../../../shell/shell.ts';
@@ -78,7 +78,10 @@ export function supplyBinds(start: Start, { specs, choices }: HostNeeds): { star
   return { start: { ...start, provisions: { paths, ...(sharedPaths.length > 0 && { sharedPaths }) } }, assumptions };
 }
 
-function usesBySource(specs: readonly ServiceSpec[], { hosts }: Start): Map<string, Use[]> {
+export function usesBySource(
+  specs: readonly ServiceSpec[],
+  { hosts }: { hosts: readonly StartHost[] },
+): Map<string, Use[]> {
   const uses = new Map<string, Use[]>();
   for (const spec of specs)
     for (const mount of spec.TaskTemplate.ContainerSpec?.Mounts ?? []) {
@@ -122,13 +125,13 @@ function madeUp(source: string, uses: readonly Use[], holdsOthers: boolean): Rec
 const namedFiles = ({ environment }: Reader['service'], variable: RegExp): string[] =>
   [...(environment ?? [])].flatMap(([name, value]) => (variable.test(name) && value ? [value] : []));
 
-function contentFor(readers: readonly Reader[]): string {
+export function contentFor(readers: readonly Reader[]): string {
   const isSecret = readers.some(({ service, target }) => namedFiles(service, /_FILE$/).includes(target));
   if (readers.some(({ target }) => /\.html?$/.test(target))) return '<p>placeholder</p>\n';
   return placeholderContent(isSecret ? 'secret' : 'config', readers);
 }
 
-function readerOf({ spec, mount }: Use): Reader {
+export function readerOf({ spec, mount }: Use): Reader {
   const { Image = '', Command = null, Args = null, Env, Healthcheck } = spec.TaskTemplate.ContainerSpec ?? {};
   const environment = new Map(Env?.map((entry) => [entry.split('=')[0]!, entry.replace(/^[^=]*=?/, '')]));
   return {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { handoutPage } from '../exports/handout.ts';
-import { castText } from './record-cast.ts';
+import { castText, maskedOutput } from './record-cast.ts';
 
 test('a cast has a header and output whose timestamps never decrease', () => {
   const written = [
@@ -24,4 +24,10 @@ test('a handout contains no script, whatever a caption says', () => {
   expect(page).not.toContain('<script');
   expect(page).not.toContain('"onerror');
   expect(page).toContain("default-src 'none'");
+});
+
+test('masks a value that was typed key by key, and keeps the timing of other lines', async () => {
+  const written = [...'ls\nsesame\n'].map((text, at) => ({ at, text }));
+  const masked = await maskedOutput(written, async (lines) => lines.map((line) => line.replace('sesame', '*')));
+  expect(masked).toEqual([...written.slice(0, 3), { at: 9, text: '*\n' }]);
 });

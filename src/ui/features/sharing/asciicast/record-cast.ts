@@ -13,6 +13,8 @@ interface Written {
   text: string;
 }
 
+type MaskTexts = (texts: string[]) => Promise<string[]>;
+
 /** The limit per terminal; the oldest output is dropped. */
 const MAX_CHARACTERS = 2_000_000;
 
@@ -40,8 +42,21 @@ export function castHosts(): string[] {
 }
 
 /** Returns the asciicast of a host's terminal. */
-export function castOf(host: string, columns: number, rows: number): string {
-  return castText(casts.get(host)?.written ?? [], host, columns, rows);
+export async function castOf(host: string, columns: number, rows: number, mask: MaskTexts): Promise<string> {
+  return castText(await maskedOutput(casts.get(host)?.written ?? [], mask), host, columns, rows);
+}
+
+/** A typed value arrives key by key, so whole lines are masked. A line that changes appears at once. */
+export async function maskedOutput(written: readonly Written[], mask: MaskTexts): Promise<Written[]> {
+  const lines: Written[][] = [];
+  for (const [index, part] of written.entries())
+    if (index === 0 || written[index - 1]!.text.endsWith('\n')) lines.push([part]);
+    else lines.at(-1)!.push(part);
+  const texts = lines.map((parts) => parts.map(({ text }) => text).join(''));
+  const masked = await mask(texts);
+  return lines.flatMap((parts, index) =>
+    masked[index] === texts[index] ? parts : { at: parts.at(-1)!.at, text: masked[index]! },
+  );
 }
 
 export function castText(written: readonly Written[], host: string, columns: number, rows: number): string {

@@ -67,6 +67,7 @@ export default function SavedClusterList({ onOpened }: { onOpened: () => void })
           </li>
         ))}
       </ul>
+      <p className="mt-1 text-small text-t2">{t`A download is a backup with all private values. To pass a cluster on, open it and use Share.`}</p>
       {shown.length < all.length && (
         <Button className="mt-2" onClick={() => setShowsAll(true)}>{t`Show older clusters`}</Button>
       )}

@@ -11,6 +11,7 @@ import {
   renameBookmark,
   useBookmarks,
 } from '../../../actions/bookmarks.ts';
+import { masked } from '../../../actions/masked.ts';
 import { Button } from '../../../components/button.tsx';
 import { downloadBlob, downloadText } from '../../../components/download.ts';
 import { timeText } from '../../../narration/time-text.ts';
@@ -30,7 +31,12 @@ const MAX_EVENTS = 50_000;
 /** Wraps an export as a click handler that reports its progress, and `done` or the error. */
 type Run = (done: string, work: () => Promise<void> | void) => () => void;
 
-export function Exports() {
+type Mask = <Value>(value: Value) => Promise<Value>;
+
+const unmasked: Mask = async (value) => value;
+
+export function Exports({ hasPlaceholders }: { hasPlaceholders: boolean }) {
+  const mask: Mask = hasPlaceholders ? (value) => masked(value, 'export') : unmasked;
   const [status, setStatus] = useState({ text: '', isBusy: false });
   const [host, setHost] = useState(() => castHosts()[0] ?? '');
   const name = fileName();
@@ -49,7 +55,8 @@ export function Exports() {
     await startRecording(name);
     closeDialog();
   };
-  const saveCast = () => downloadText(`${name}-${host}.cast`, terminalCast(host), 'application/x-asciicast');
+  const saveCast = async () =>
+    downloadText(`${name}-${host}.cast`, await terminalCast(host, mask), 'application/x-asciicast');
   return (
     <section aria-labelledby="exports" className="mt-5 border-t border-line pt-4">
       <h3 id="exports" className="mb-2 font-[650]">
@@ -73,14 +80,14 @@ export function Exports() {
         <Button
           icon={FileJson}
           onClick={run(t`Events saved.`, async () =>
-            downloadText(`${name}-events.json`, await eventLog(), 'application/json'),
+            downloadText(`${name}-events.json`, await eventLog(mask), 'application/json'),
           )}
         >
           {t`Events as JSON`}
         </Button>
         <Button
           icon={FileCode}
-          onClick={run(t`Script saved.`, async () => downloadText(`${name}.sh`, await realSwarmScript()))}
+          onClick={run(t`Script saved.`, async () => downloadText(`${name}.sh`, await realSwarmScript(mask)))}
         >
           {t`Script for real Docker hosts`}
         </Button>
@@ -111,13 +118,13 @@ export function Exports() {
   );
 }
 
-function terminalCast(host: string): string {
+function terminalCast(host: string, mask: Mask): Promise<string> {
   const { columns, rows } = terminalSize(host);
-  return castOf(host, columns, rows);
+  return castOf(host, columns, rows, mask);
 }
 
 async function playTerminal(host: string): Promise<void> {
-  const cast = readCast(terminalCast(host));
+  const cast = readCast(await terminalCast(host, unmasked));
   const { playCast } = await import('../asciicast/cast-player.tsx');
   if (cast) playCast(cast);
 }
@@ -177,9 +184,9 @@ function fileName(): string {
 }
 
 /** Returns the events that the worker still has, up to the moment shown. */
-async function eventLog(): Promise<string> {
+async function eventLog(mask: Mask): Promise<string> {
   const { start, snapshot } = useCluster.getState();
-  const events = await fetchEvents({ limit: MAX_EVENTS });
+  const events = await mask(await fetchEvents({ limit: MAX_EVENTS }));
   const lines = events.map((event) => JSON.stringify(event)).join(',\n');
   return `{"world": ${JSON.stringify(start?.title)}, "seed": ${snapshot?.seed}, "times": "microseconds of virtual time", "events": [\n${lines}\n]}\n`;
 }

@@ -1,8 +1,8 @@
 /** Finds what a stack file refers to outside itself: paths on the user's disk, and variables. */
-import { parseMountSpec } from '../../cli/compose/mount-spec.ts';
-import { readYaml } from '../../cli/compose/read-yaml.ts';
-import { type Lookup, substitute } from '../../cli/compose/substitute.ts';
-import { isMapping, type Mapping, type Value } from '../../cli/compose/value.ts';
+import { parseMountSpec } from './mount-spec.ts';
+import { readYaml } from './read-yaml.ts';
+import { type Lookup, substitute } from './substitute.ts';
+import { isMapping, type Mapping, type Value } from './value.ts';
 
 export interface NamedPath {
   is: 'env_file' | 'secret' | 'config' | 'bind';
@@ -32,14 +32,17 @@ export function namedPaths(text: string, lookup: Lookup): NamedPath[] {
   ];
 }
 
+/** A name occurs once for each of its uses. */
+export const substitutedVariables = (text: string): string[] =>
+  [...text.matchAll(/\$(?:\$|\{?([A-Za-z_]\w*))/g)].flatMap(([, name]) => name ?? []);
+
 /** The variables that are substituted, and those that `environment` passes on by name alone. */
 export function namedVariables(text: string): string[] {
-  const substituted = [...text.matchAll(/\$(?:\$|\{?([A-Za-z_]\w*))/g)].flatMap(([, name]) => name ?? []);
   const passed = valuesOf(parse(text), 'services', 'environment').flatMap((entry) => {
     if (isMapping(entry)) return [...entry.keys()].filter((name) => entry.get(name) === null);
     return typeof entry === 'string' ? [entry] : [];
   });
-  return [...substituted, ...passed.filter((name) => /^\w+$/.test(name))];
+  return [...substitutedVariables(text), ...passed.filter((name) => /^\w+$/.test(name))];
 }
 
 function parse(text: string): Mapping {

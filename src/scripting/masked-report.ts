@@ -1,0 +1,6 @@
+/** Keeps the values of an imported stack's variables and secrets out of what a script is likely to print. */
+import type { ScriptingPort } from './scripting.ts';
+
+export async function maskedReport<Value>(call: ScriptingPort['call'], value: Value): Promise<Value> {
+  return (await call<'mask'>({ call: 'mask', value, as: 'report' })).value as Value;
+}

@@ -1,0 +1,9 @@
+/** Has the worker take the private values of an import out of what the page exports. */
+import { isImported, type MaskedAs } from '../../protocol/import.ts';
+import { useCluster } from '../state/cluster-store.ts';
+import { call } from '../state/worker-client.ts';
+
+export async function masked<Value>(value: Value, as: MaskedAs): Promise<Value> {
+  const { start } = useCluster.getState();
+  return start && isImported(start) ? ((await call<'mask'>({ call: 'mask', value, as })).value as Value) : value;
+}

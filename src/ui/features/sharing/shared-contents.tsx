@@ -1,0 +1,46 @@
+/** Lists what a shared import contains, and lets the user choose between placeholders and their own values. */
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import type { SharedItem } from '../../../protocol/import.ts';
+import { NameList, type NameRow } from '../../components/name-list.tsx';
+
+interface Props {
+  contents: readonly SharedItem[];
+  hasPlaceholders: boolean;
+  onChange(hasPlaceholders: boolean): void;
+}
+
+export function SharedContents({ contents, hasPlaceholders, onChange }: Props): JSX.Element {
+  const named = (state: SharedItem['is'], only?: SharedItem['kind']): string[] =>
+    contents
+      .filter(({ kind, is }) => kind === (only ?? kind) && (hasPlaceholders ? is : 'kept') === state)
+      .map(({ name }) => name);
+  const rows: NameRow[] = [
+    [t`Variables, unchanged`, named('kept', 'variable')],
+    [t`Secrets, unchanged`, named('kept', 'secret')],
+    [t`Files, unchanged`, named('kept', 'file')],
+    [t`Variables with placeholders`, named('replaced', 'variable')],
+    [t`Secrets with placeholders`, named('replaced', 'secret')],
+    [t`Files with placeholders`, named('replaced', 'file')],
+    [t`Left out`, named('left-out')],
+  ];
+  return (
+    <div className="mb-3 rounded-card border border-line2 p-3">
+      <label className="flex items-center gap-2 font-[650] phone:min-h-11">
+        <input
+          type="checkbox"
+          checked={hasPlaceholders}
+          onChange={({ target }) => onChange(target.checked)}
+          className="size-4 flex-none accent-(--t1)"
+        />
+        {t`Replace private values with placeholders`}
+      </label>
+      <p aria-live="polite" className={`mb-2 text-small ${hasPlaceholders ? 'text-t2' : 'font-semibold text-danger'}`}>
+        {hasPlaceholders
+          ? t`Check what stays unchanged. Images and videos show whatever is on the screen.`
+          : t`Anyone who gets the link, the file or an export can read your passwords and keys.`}
+      </p>
+      <NameList name={t`What is shared`} rows={rows} />
+    </div>
+  );
+}

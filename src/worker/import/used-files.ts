@@ -1,0 +1,116 @@
+/** Reduces a project's folder to the files and variables that its stack uses, so that saved work holds nothing else. */
+import { writeDotEnv } from '../../cli/compose/project/dot-env.ts';
+import { isCredentialFile } from '../../lib/credential-names.ts';
+import { isWithin } from '../../protocol/host-files.ts';
+import type { LeftOut } from '../../protocol/import.ts';
+import type { StartHost } from '../../protocol/start.ts';
+import { nameOf, resolvePath } from '../../shell/os/paths.ts';
+import { HOME } from '../../shell/shell.ts';
+import { gitIgnores } from './git-ignore.ts';
+import { contentFor, readerOf, usesBySource } from './hosts/supply-binds.ts';
+import type { LoadedStack } from './load-stack.ts';
+import { type Reader, serverConfiguration } from './placeholder-content.ts';
+import type { Project } from './project.ts';
+import { type Files, folderOf, keyOf } from './project-files.ts';
+import { EXAMPLE_SUFFIXES } from './supply-variables.ts';
+
+const CONFIGURATION = /\.(conf|cfg|toml|ya?ml|template|sh)$/;
+
+export function usedFiles(
+  project: Project,
+  loaded: LoadedStack,
+  hosts: readonly StartHost[],
+): { files: Files; leftOut: LeftOut } {
+  const { settled = new Map<string, string>() } = project;
+  const mounts = [...usesBySource(loaded.specs, { hosts })]
+    // A monitoring agent mounts `/` for the host's files, and not for the project's.
+    .filter(([source]) => source !== '/' && !HOME.startsWith(`${source}/`));
+  const { whole, envFiles } = namedFiles(
+    project,
+    loaded,
+    mounts.map(([source]) => source),
+  );
+  const isIgnored = gitIgnores(project.files);
+  const files = new Map<string, string>();
+  const spare = new Map<string, string>();
+  const withheld = new Map<string, Reader[]>();
+  const names: Omit<LeftOut, 'texts'> = { unused: [], ignored: [], credentials: [], placeholders: [], variables: [] };
+  for (const [key, text] of project.files) {
+    const path = resolvePath(HOME, key);
+    const readers = mounts
+      .filter(([source]) => isWithin(path, source))
+      .flatMap(([source, uses]) =>
+        uses.map(readerOf).map(({ service, target }) => ({ service, target: target + path.slice(source.length) })),
+      );
+    const variables = loaded.variables.files.get(key);
+    if (whole.has(key)) files.set(key, text);
+    // A comment often holds the previous password.
+    else if (envFiles.has(key)) files.set(key, settled.has(key) ? text : text.replace(/^[ \t\ufeff]*#.*\r?\n?/gm, ''));
+    else if (variables) {
+      const own = settled.get(key) ?? '';
+      const written = new Set(own.match(/(?<=^[ \t]*(export +)?)[\w.-]+(?= *[=:])/gm));
+      const rest = [...variables].filter(([name]) => !written.has(name));
+      const unused = rest.filter(([name]) => !loaded.variables.used.has(name));
+      files.set(key, writeDotEnv(rest.filter(([name]) => loaded.variables.used.has(name))) + own);
+      if (nameOf(key) !== '.env') continue;
+      spare.set(key, writeDotEnv(unused));
+      names.variables.push(...unused.map(([name]) => name));
+    } else {
+      const reason =
+        readers.length === 0 ? 'unused' : isCredentialFile(key, text) ? 'credentials' : isIgnored(key) && 'ignored';
+      if (!reason || settled.has(key)) files.set(key, text);
+      else {
+        names[reason].push(key);
+        spare.set(key, text);
+        if (reason !== 'unused') withheld.set(key, readers);
+      }
+    }
+  }
+  const settings = [
+    JSON.stringify(loaded.specs),
+    ...[...files].flatMap(([key, text]) => (CONFIGURATION.test(key) ? text : [])),
+  ];
+  const mentioned = new Set(settings.flatMap((text) => text.match(/[\w.@+-]+/g) ?? []));
+  for (const [key, readers] of withheld) {
+    const text = placeholderFor(key, spare.get(key)!, readers, mentioned);
+    if (text === null) continue;
+    files.set(key, text);
+    names.placeholders.push(key);
+  }
+  return { files, leftOut: { ...names, texts: Object.fromEntries(spare) } };
+}
+
+function namedFiles(
+  { stackFiles }: Project,
+  { written, suppliedFiles }: LoadedStack,
+  sources: readonly string[],
+): Record<'whole' | 'envFiles', Set<string>> {
+  const keysOf = (paths: readonly string[]): string[] =>
+    paths.map((path) => keyOf(resolvePath(folderOf(stackFiles[0]!), path)));
+  const objects = [...written.secrets.values(), ...written.configs.values()].map(({ file }) => file);
+  const examples = suppliedFiles.flatMap(({ name }) => EXAMPLE_SUFFIXES.map((suffix) => name + suffix));
+  return {
+    whole: new Set([...stackFiles, ...keysOf([...objects, ...sources]), ...examples]),
+    envFiles: new Set(keysOf([...written.services.values()].flatMap((service) => service.env_file ?? []))),
+  };
+}
+
+/** Returns null unless a server may need the file to start. */
+function placeholderFor(
+  key: string,
+  text: string,
+  readers: readonly Reader[],
+  mentioned: ReadonlySet<string>,
+): string | null {
+  const labels = text.match(/(?<=^-----BEGIN )[A-Z ]+(?=-----)/gm);
+  const isNeeded =
+    mentioned.has(nameOf(key)) ||
+    // HAProxy loads a whole folder of certificates.
+    (labels !== null && /\.(pem|crt|key)$/.test(key)) ||
+    readers.some((reader) => serverConfiguration(reader) !== null);
+  if (!isNeeded) return null;
+  return (
+    labels?.map((label) => `-----BEGIN ${label}-----\nplaceholder\n-----END ${label}-----\n`).join('') ??
+    contentFor(readers)
+  );
+}

@@ -1,0 +1,51 @@
+import { expect, test } from 'vitest';
+import { placeholdersFor, reportMask } from './masks.ts';
+import { findPrivateValues } from './private-values.ts';
+import { replaceValues } from './replace-values.ts';
+
+const STACK = 'services:\n  auth: { image: acme/auth }\n  db:\n    image: postgres\n    ';
+
+function shared(path: string, text: string): string {
+  const files = Object.entries({ 's.yml': STACK, [path]: path === 's.yml' ? STACK + text : text });
+  const mask = replaceValues(placeholdersFor(findPrivateValues({ files, stackFiles: ['s.yml'] })));
+  return mask(text).replace(/placeholder\d+/g, '*');
+}
+
+test.each([
+  ['.env', 'A=«k3j-x9»\nB=«me@example.com»\nDB_PW=«sesame»'],
+  ['.env', 'A=amqp://app:«p@ss/w0rd»@db:5672/x'],
+  ['.env', 'A=https://maps.example.com/v1?key=«abc-def»&v=2'],
+  ['.env', 'A=https://hooks.example.com/T0/«QwErTyUiOpAsDfGhJkLzXcVb»'],
+  ['.env', 'A=Server=db;Uid=app;Pwd=«s3same»;'],
+  ['.env', 'DSN=app:«s3same»@tcp(db:3306)/x'],
+  ['.env', 'KEY=«a/b+c»\nB=http://db/«a%2Fb%2Bc»'],
+  ['.env', 'A=production\nB=shop.example.com\nC=db:1,db:2\nD=512m\nTLS_KEY=/tls/a.key\nPASSWORD=postgres'],
+  ['s.yml', 'command: [redis-server, --requirepass, «sesame»]'],
+  ['s.yml', 'healthcheck: { test: mysqladmin ping -p«sesame» }'],
+  ['s.yml', 'healthcheck: { test: redis-cli -a $UNSET ping }'],
+  ['s.yml', 'environment: ["TOKEN=${T:-«fall-back»}"] # was password=«old-one»'],
+  ['s.yml', 'environment: { PIN: «123456», STRIPE: «sk_live_abcdefghijklmnop» }'],
+  ['s.yml', 'environment: [TOKEN_SERVICE=auth:8080, A=http://auth:8080/verify]'],
+  ['s.yml', 'labels: [traefik.http.routers.auth.rule=Host(`a.b`), a.basicauth.users=me:$$apr1$$«salt»$$«digest»]'],
+  ['s.yml', '\nvolumes: { v: { driver_opts: { o: "username=me,password=«s3same»,vers=3" } } }'],
+  ['a.conf', 'include a;\nserver auth:30001;\nproxy_set_header Authorization "Bearer «abc.def-1»";'],
+  ['a.sql', "CREATE USER app PASSWORD '«s3same»';"],
+  ['a.json', '{"apiKey": "«s3same»", "keys": ["token", "name"]}'],
+  ['a.xml', '<password>«s3same»</password>'],
+])('%s: %s', (path, text) => {
+  expect(shared(path, text.replace(/[«»]/g, ''))).toBe(text.replace(/«.*?»/g, '*'));
+});
+
+const TOKEN = 'Zq8abcdefghijklmnopqrstuvwxyz0123456789';
+const LONG = '.'.repeat(295);
+
+test.each([
+  [TOKEN.toLowerCase(), '${TOKEN}'],
+  [`${TOKEN.slice(9)} is wrong`, '${TOKEN} is wrong'],
+  [`${TOKEN.slice(0, 6)}…`, '${TOKEN}…'],
+  [`“${LONG}${TOKEN.slice(0, 5)}”`, `“${LONG}\${TOKEN}”`],
+  ['auth has a workshop for shop', 'auth has a workshop for ${NAME}'],
+])('a report masks case %#', (text, shown) => {
+  const env = { TOKEN, NAME: 'shop', OWNER: 'auth' };
+  expect(reportMask(findPrivateValues({ files: [['s.yml', STACK]], stackFiles: ['s.yml'], env }))(text)).toBe(shown);
+});

@@ -1,0 +1,76 @@
+/** Takes the files that an imported stack does not use out of saved work. Earlier releases kept the whole folder. */
+
+import { requestOf } from '../../content/import/request-of.ts';
+import type { ImportRequest } from '../../protocol/import.ts';
+import type { Start } from '../../protocol/start.ts';
+import { fieldsOf } from '../../protocol/untrusted.ts';
+import { nameOf } from '../../shell/os/paths.ts';
+import { loginEnvironment } from '../../shell/shell.ts';
+import { findStacks } from '../import/find-stacks.ts';
+import { loadStack } from '../import/load-stack.ts';
+import { readProject } from '../import/project.ts';
+import type { Files } from '../import/project-files.ts';
+import { usedFiles } from '../import/used-files.ts';
+import type { SavedSession } from '../persistence/saved-session.ts';
+import { CallError } from '../platform.ts';
+import { editedFiles } from '../terminals/edited-files.ts';
+
+export type Work = Pick<SavedSession, 'start' | 'inputs' | 'files' | 'branches'>;
+
+/** The copies on the hosts and in bind mounts go too. A copy that the user has edited is their work, and stays. */
+export function withoutUnusedFiles<Saved extends Work>(work: Saved): Saved {
+  const used = usedIn(work);
+  if (!used) return work;
+  const own = Object.entries(requestOf(work.start).files!);
+  // A bind mount or an archive has another folder before the name.
+  const idOf = (path: string, text: string): string => `${nameOf(`/${path}`)}/${text}`;
+  const changes = new Map(own.map(([key, text]) => [idOf(key, text), used.get(key)]));
+  for (const [key, text] of own) if (used.get(key) === text) changes.delete(idOf(key, text));
+  return JSON.parse(JSON.stringify(work), (key, value: unknown) => {
+    if (key === 'ownFiles' && Array.isArray(value)) return [...used.keys()];
+    if (Array.isArray(value)) return value.filter((item) => item !== undefined);
+    const { path = key, text = value } = fieldsOf(value);
+    if (typeof path !== 'string' || typeof text !== 'string' || !changes.has(idOf(path, text))) return value;
+    const changed = changes.get(idOf(path, text));
+    return changed === undefined || value === text ? changed : { ...fieldsOf(value), text: changed };
+  }) as Saved;
+}
+
+/**
+ * Includes what the edited stack needs, and the further stacks that were deployed. Returns null if the stack cannot be
+ * loaded from the scenario alone. All its files are then masked and listed.
+ */
+function usedIn({ start, inputs, files: disks = {} }: Work): Files | null {
+  const request = requestOf(start);
+  const first = usedBy(request, start);
+  if (!first) return null;
+  const files = { ...request.files, ...editedFiles(request.files!, disks) };
+  const deployed = inputs
+    .flatMap((input) =>
+      input.kind === 'request' && input.request.path === '/services/create'
+        ? String(fieldsOf(input.request.body).Name)
+        : [],
+    )
+    .filter((name) => !name.startsWith(`${start.imported!.name}_`));
+  const others = (deployed.length > 0 ? findStacks(new Map(Object.entries(files))) : [])
+    .map((stackFiles) => usedBy({ ...request, files, stackFiles }, start))
+    .filter((stack) => stack?.services.every((service) => deployed.some((name) => name.endsWith(`_${service}`))));
+  return new Map(
+    [...others, usedBy({ ...request, files }, start), first].flatMap((stack) => [...(stack?.files ?? [])]),
+  );
+}
+
+/** Returns null if Docker would refuse the stack. */
+function usedBy(request: ImportRequest, start: Start): { files: Files; services: string[] } | null {
+  const shell = loginEnvironment(start.hosts[0]!.name);
+  try {
+    const project = readProject(request);
+    if (!project) return null;
+    const loaded = loadStack(project, (name) => shell.get(name), request);
+    const { files } = usedFiles({ ...project, settled: new Map() }, loaded, start.hosts);
+    return { files, services: [...loaded.stack.services.keys()] };
+  } catch (error) {
+    if (error instanceof CallError) return null;
+    throw error;
+  }
+}
