@@ -104,7 +104,6 @@ test('an address that fails names its cause @long', async ({ swarm }) => {
 });
 
 test('the private values of a folder leave the page only on request @long', async ({ swarm }, info) => {
-  test.slow();
   const { page } = swarm;
   const download = async (name: string, role: 'button' | 'menuitem' = 'button'): Promise<string> => {
     const [file] = await Promise.all([page.waitForEvent('download'), page.getByRole(role, { name }).click()]);
@@ -118,7 +117,7 @@ test('the private values of a folder leave the page only on request @long', asyn
   await expect(page.getByRole('dialog')).toBeHidden();
   for (const service of ['web', 'api', 'db']) await deployed(swarm, `shop_${service}`, 1);
 
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await page.getByRole('button', { name: 'Share this moment' }).click();
   await expect(page.getByRole('dialog')).toContainText(/Variables with placeholders.*DB_PASSWORD/);
   for (const name of ['Download as a file', 'Events as JSON', 'Script for real Docker hosts', 'Terminal as asciicast'])
     expect(await download(name), name).not.toMatch(/PRIVATE(?! KEY)|UNUSED/);
@@ -130,6 +129,6 @@ test('the private values of a folder leave the page only on request @long', asyn
   await page.keyboard.press('Escape');
 
   await page.getByRole('button', { name: 'Failure test' }).click();
-  await page.getByRole('button', { name: 'Export', exact: true }).click({ timeout: 120_000 });
+  await page.getByRole('button', { name: 'Export', exact: true }).click();
   expect(await download('JUnit XML', 'menuitem')).toContain('The variable API_KEY is &quot;***&quot;');
 });

@@ -12,7 +12,7 @@ export interface NamedPath {
 
 /** An invalid file names nothing. The import reports it in Docker's words. */
 export function namedPaths(text: string, lookup: Lookup): NamedPath[] {
-  const stack = parse(text);
+  const stack = outlineOf(text);
   const filled = (value: Value | undefined): string[] => {
     const result = typeof value === 'string' ? substitute(value, lookup) : null;
     return result?.ok ? [result.value] : [];
@@ -38,20 +38,26 @@ export const substitutedVariables = (text: string): string[] =>
 
 /** The variables that are substituted, and those that `environment` passes on by name alone. */
 export function namedVariables(text: string): string[] {
-  const passed = valuesOf(parse(text), 'services', 'environment').flatMap((entry) => {
+  const passed = valuesOf(outlineOf(text), 'services', 'environment').flatMap((entry) => {
     if (isMapping(entry)) return [...entry.keys()].filter((name) => entry.get(name) === null);
     return typeof entry === 'string' ? [entry] : [];
   });
   return [...substitutedVariables(text), ...passed.filter((name) => /^\w+$/.test(name))];
 }
 
-function parse(text: string): Mapping {
-  const yaml = readYaml(text);
-  return yaml.ok && isMapping(yaml.value) ? yaml.value : new Map();
+let latest: { text: string; outline: Mapping } | undefined;
+
+/** Empty for an invalid file. Several readers ask in a row and a large file takes a second, so they share the result. */
+export function outlineOf(text: string): ReadonlyMap<string, Value> {
+  if (latest?.text !== text) {
+    const yaml = readYaml(text);
+    latest = { text, outline: yaml.ok && isMapping(yaml.value) ? yaml.value : new Map() };
+  }
+  return latest.outline;
 }
 
 /** The values of `SECTION.*.KEY`, with lists flattened. */
-function valuesOf(stack: Mapping, section: string, key: string): (Value | undefined)[] {
+function valuesOf(stack: ReadonlyMap<string, Value>, section: string, key: string): (Value | undefined)[] {
   const entries = stack.get(section);
   return isMapping(entries) ? [...entries.values()].filter(isMapping).flatMap((entry) => entry.get(key)) : [];
 }

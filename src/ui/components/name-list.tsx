@@ -6,7 +6,7 @@ export type NameRow = readonly [label: string, names: readonly string[]];
 
 export function NameList({ name, rows }: { name: string; rows: readonly NameRow[] }): JSX.Element {
   return (
-    <ScrollRegion name={name} className="max-h-44 overflow-y-auto">
+    <ScrollRegion name={name} className="max-h-44 overflow-y-auto phone:max-h-80">
       <dl className="grid grid-cols-[auto_1fr] gap-x-3 gap-y-0.5 text-small phone:grid-cols-1">
         {rows
           .filter(([, names]) => names.length > 0)

@@ -1,6 +1,6 @@
 /** Finds the stacks among a folder's files, by name and content. */
 import { isYaml } from '../../cli/compose/check-text.ts';
-import { readYaml } from '../../cli/compose/read-yaml.ts';
+import { outlineOf } from '../../cli/compose/stack-references.ts';
 import { isMapping, type Mapping } from '../../cli/compose/value.ts';
 import { nameOf } from '../../shell/os/paths.ts';
 import { type Files, folderOf } from './project-files.ts';
@@ -31,8 +31,7 @@ export function findStacks(files: Files): string[][] {
 }
 
 function servicesOf(text: string): Mapping {
-  const yaml = readYaml(text);
-  const services = yaml.ok && isMapping(yaml.value) ? yaml.value.get('services') : null;
+  const services = outlineOf(text).get('services');
   return isMapping(services) ? services : new Map();
 }
 

@@ -10,7 +10,7 @@ const HARMLESS =
   /^(.{0,3}|\d{4}|true|false|null|none|node\d+|(# |-- )?placeholder(\d*|-password)|root|admin|user|test|password|secret|default|example|basic|bearer)$/is;
 
 /** The fields of reports, events and recordings whose values are fixed words. */
-const FIXED_WORDS = ['kind', 'is', 'finding', 'method'];
+const FIXED_WORDS = ['kind', 'is', 'finding', 'method', 'profile', 'lens', 'origin', 'for', 'availability'];
 
 /** The ways in which JSON, YAML, `.env`, a shell and a URL spell a value. */
 function spellings(value: string): string[] {
@@ -67,7 +67,7 @@ export function maskJson<Value>(value: Value, mask: Mask): Value {
   // Every host has a copy of each file.
   const done = new Map<string, string>();
   return JSON.parse(JSON.stringify(value), (key, part: unknown) => {
-    if (typeof part !== 'string' || FIXED_WORDS.includes(key)) return part;
+    if (typeof part !== 'string' || (FIXED_WORDS.includes(key) && /^([a-z.-]+|[A-Z]+)$/.test(part))) return part;
     if (/^(Data|X-Registry-(Auth|Config))$/i.test(key)) return mask(encoded(part));
     if (!done.has(part)) done.set(part, mask(part.replace(/(?<=Basic )[\w+/]+=*/g, encoded)));
     return done.get(part);

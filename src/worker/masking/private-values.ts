@@ -3,8 +3,7 @@
  * held, the files and the requests, so it also covers the work of earlier releases and everything done since the import.
  */
 import { parseDotEnv } from '../../cli/compose/project/dot-env.ts';
-import { readYaml } from '../../cli/compose/read-yaml.ts';
-import { namedPaths } from '../../cli/compose/stack-references.ts';
+import { namedPaths, outlineOf } from '../../cli/compose/stack-references.ts';
 import { decodeBase64Text } from '../../lib/base64.ts';
 import { isCredentialPath, isEnvFile } from '../../lib/credential-names.ts';
 import type { Assumption } from '../../protocol/import.ts';
@@ -57,6 +56,9 @@ export interface PrivateValues {
 const FREE_TEXT = /^(env(ironment)?|labels|command|cmd|args|entrypoint|test|options|driver_?opts|password|x-.*)$/i;
 const EXPORTED = /^export (\w+)=((?:'[^']*'|\\'|[^\s'])*)$/gm;
 
+/** Stands for a variable without a value. It is too short to be replaced. */
+const UNSET = 'x';
+
 type Variable = [name: string, value: string];
 
 const wrapped = (values: readonly string[]): Holder['credentials'] => values.map((value) => ({ value }));
@@ -81,7 +83,7 @@ export function findPrivateValues(material: Material): PrivateValues {
 
   const scan = new Scan([...names, ...files.map(([path]) => resolvePath(HOME, path))]);
   const published = [...scan.structure, ...stacks.map(([, text]) => text)].join('\n');
-  const trees = stacks.map(([, text]) => readYaml(text)).map((yaml) => (yaml.ok ? yaml.value : null));
+  const trees = stacks.map(([, text]) => outlineOf(text));
   scan.tree(trees, filling(new Map()));
   const writtenStructure = [...scan.structure].join('\n');
   scan.tree(trees, filling(values));
@@ -100,9 +102,7 @@ export function findPrivateValues(material: Material): PrivateValues {
     else if (!isExports(path)) scan.text(text);
   }
 
-  const services = new Set(
-    trees.flatMap((tree) => entriesOf(new Map(entriesOf(tree)).get('services')).map(([key]) => key)),
-  );
+  const services = new Set(trees.flatMap((tree) => entriesOf(tree.get('services')).map(([key]) => key)));
   // The stand-ins infer their calls from values such as `kafka:9092,kafka2:9092`.
   const isKnown = (value: string): boolean =>
     occursIn(published, value) || value.split(/[\s,;:=@/()]+/).some((word) => services.has(word));
@@ -171,8 +171,8 @@ const filling =
     text.replace(
       /\$(?:\$|(\w+)|\{(\w+)(?::?-([^}]*)|:?\?[^}]*)?\})/g,
       (whole, bare?: string, braced?: string, fallback?: string) => {
-        const value = values.get(bare ?? braced ?? '') || fallback || 'x';
-        return whole === '$$' ? '$' : value.length > 1000 && value !== fallback ? 'x' : value;
+        const value = values.get(bare ?? braced ?? '') || fallback || UNSET;
+        return whole === '$$' ? '$' : value.length > 1000 && value !== fallback ? UNSET : value;
       },
     );
 
@@ -219,7 +219,7 @@ class Scan {
 
   setting(name: string, value: string, isVariable = false): void {
     const credentials = wrapped(credentialsOfSetting(name, value));
-    if (value === 'x' || (credentials.length === 0 && !isCredentialName(name))) return;
+    if (value === '' || value === UNSET || (credentials.length === 0 && !isCredentialName(name))) return;
     this.holders.push({ kind: isVariable ? 'variable' : 'text', name, value, credentials });
   }
 

@@ -24,6 +24,7 @@ test.each([true, false])('a shared stack has no private value, and runs (only us
       { kind: 'variable', name: 'DB_PASSWORD', is: 'replaced' },
       { kind: 'variable', name: 'TAG', is: 'kept' },
       { kind: 'secret', name: 'stack_token', is: 'replaced' },
+      { kind: 'file', name: 'tls/site.key', is: 'replaced' },
       { kind: 'file', name: 'conf/default.conf', is: 'kept' },
       ...(onlyUsed ? [] : [{ kind: 'file', name: 'terraform.tfvars', is: 'left-out' }]),
     ]),
@@ -62,11 +63,16 @@ secrets: { key: { external: true } }
 });
 
 test('replaces the credentials of a pasted swarm', async () => {
-  const { swarm, port } = await openStack('services:\n  a: { image: nginx, environment: [TOKEN=PRIVATE-1] }', {
-    nodes,
-  });
+  const { swarm, port } = await openStack(
+    'services:\n  a: { image: nginx, environment: [TOKEN=PRIVATE-1, PASS=docker] }',
+    {
+      nodes,
+    },
+  );
   await swarm.importSwarm((await swarm.run('node1', 'docker service inspect pasted_a')).stdout);
-  expect(leaksIn((await port.call<'share'>(share)).file)).toEqual([]);
+  const { file } = await port.call<'share'>(share);
+  expect(leaksIn(file)).toEqual([]);
+  expect((await port.call<'open'>({ call: 'open', moment: { file } })).replay?.match).toBe('exact');
 });
 
 test('keeps the files that came into use after the import, and masks values from the others', async () => {

@@ -9,6 +9,9 @@ import { listSavedFiles } from '../persistence/saved-files.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 import { type Work, withoutUnusedFiles } from './unused-files.ts';
 
+/** The import or an earlier sharing has replaced it already. */
+const ONLY_PLACEHOLDERS = /^((-----[A-Z ]+-----|placeholder(\d*|-password))\s*)+$/;
+
 /** The event hash covers no values, so the result replays as the original does. */
 export function withPlaceholders<Saved extends Work>(original: Saved): { masked: Saved; contents: SharedItem[] } {
   const work = withoutUnusedFiles(original);
@@ -29,6 +32,7 @@ export function withPlaceholders<Saved extends Work>(original: Saved): { masked:
   for (const input of inputsOf(masked))
     if (input.kind === 'report' && input.report.is === 'ended') input.report = maskJson(input.report, maskOutput);
 
+  const isUnchanged = (text: string): boolean => mask(text) === text && !ONLY_PLACEHOLDERS.test(text);
   const items = new Map<string, SharedItem>();
   const list = (kind: SharedItem['kind'], name: string, is: SharedItem['is']): void => {
     if (items.get(`${kind} ${name}`)?.is !== 'replaced') items.set(`${kind} ${name}`, { kind, name, is });
@@ -36,9 +40,9 @@ export function withPlaceholders<Saved extends Work>(original: Saved): { masked:
   for (const { kind, name } of holders) if (kind !== 'text') list(kind, name, 'left-out');
   for (const [path] of whole.files) list('file', path, 'left-out');
   for (const { kind, name, value } of found.holders)
-    if (kind !== 'text') list(kind, name, mask(value) === value ? 'kept' : 'replaced');
+    if (kind !== 'text') list(kind, name, isUnchanged(value) ? 'kept' : 'replaced');
   for (const [path, text] of material.files) {
-    const isKept = mask(text) === text && work.start.files?.[path] === original.start.files?.[path];
+    const isKept = isUnchanged(text) && work.start.files?.[path] === original.start.files?.[path];
     list('file', path, isKept ? 'kept' : 'replaced');
   }
   return { masked, contents: [...items.values()] };
