@@ -1,6 +1,6 @@
 /** A checkout works on other machines: with their Node.js, their line endings, and the README's commands as printed. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -63,4 +63,9 @@ test("the README's commands are npm start, npm test, and a check that runs as pr
     status: 0,
     stdout: expect.stringMatching(/survive/),
   });
+});
+
+test('no page of the manual lets npx fetch a package named swarmscope', () => {
+  const pages = readdirSync('docs').filter((name) => name.endsWith('.md'));
+  expect(pages.filter((name) => read(`docs/${name}`).includes('npx swarmscope'))).toEqual([]);
 });

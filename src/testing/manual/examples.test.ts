@@ -74,7 +74,7 @@ test('every command line names a script of package.json, or a command with flags
 
   const usageOf = (command) =>
     /USAGE = `.*?`;/s.exec(read(`src/node/${command}/${command === 'grade' ? 'main' : 'arguments'}.ts`))[0];
-  const lines = [...text.matchAll(/npx swarmscope ([a-z]+)([^`#\n]*)/g)];
+  const lines = [...text.matchAll(/npx --no-install swarmscope ([a-z]+)([^`#\n]*)/g)];
   expect(lines.length).toBeGreaterThan(10);
   for (const [line, command, rest] of lines)
     for (const flag of rest.match(/(?<= )--?[\w-]+/g) ?? [])

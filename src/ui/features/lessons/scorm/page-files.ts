@@ -11,7 +11,7 @@ const fileList = v.pipe(v.string(), v.parseJson(), v.array(v.string()));
 /** Returns the reason why this page cannot supply its files, or null if it can. */
 export function whyNoPageFiles(): string | null {
   if (!import.meta.env.PROD)
-    return t`The development server has no built files to put into a package. Run “npm run build” and “npx vite preview”, and export from that page.`;
+    return t`The development server has no built files to put into a package. Run “npm start”, and export from that page.`;
   if (import.meta.env.SWARMSCOPE_SINGLE)
     return t`The single file lacks the separate files that a package needs. Export from Swarmscope on a website.`;
   if (servedSession() !== null) return t`This page belongs to a served cluster. Export from Swarmscope on a website.`;
