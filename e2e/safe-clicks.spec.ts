@@ -148,3 +148,82 @@ test('the next student finds nothing of the previous one, who loses nothing @lon
   await page.keyboard.press('Escape');
   await expect(unsaved).toBeHidden();
 });
+
+test('work on an item survives a visit to another version of it @long', async ({ swarm }) => {
+  const homework = await beginHomework(swarm);
+  await homework.solve('node1', 'docker service scale -d web=3');
+  await homework.open(LESSON.replace('## Scale', '## Intro\n\nHello\n\n## Scale'));
+  await homework.take('Scaling');
+  await homework.open(LESSON);
+  await expect(homework.dialog).toContainText('Points: 3 of 3');
+  const { items } = JSON.parse((await homework.handIn()).text);
+  expect(Object.values(items)).toMatchObject([{ layout: 'challenge', recordings: { 0: {} } }]);
+});
+
+test('continuing brings back the files of that student alone @long', async ({ swarm }) => {
+  const homework = await beginHomework(swarm);
+  const stored = (): Promise<string> => swarm.page.evaluate(() => JSON.stringify(localStorage));
+  await swarm.run('node1', 'echo own > own.yml; echo mine > stack.yml; echo gone > gone.yml');
+  await homework.lesson.button('Leave the lesson').click();
+  await homework.openFromLearn('Scaling');
+  await homework.take('Scaling');
+  await expect(homework.lesson.region).toContainText('node1:~/my-files/stack.yml');
+  await swarm.run('node1', 'rm gone.yml');
+  await homework.show();
+  await homework.enterName('Grace Hopper');
+  await expect(homework.button('Continue as Ada Lovelcae')).toBeVisible();
+  await homework.take('Scaling');
+  await expectFiles(swarm, '*.yml', ['given']);
+  await homework.show();
+  await homework.button('Continue as Ada Lovelcae').click();
+  await expect(homework.name).toHaveValue('Ada Lovelcae');
+  await homework.take('Scaling');
+  await expectFiles(swarm, '*.yml my-files/*', ['own', 'given', 'mine']);
+
+  await swarm.run('node1', 'echo late > late.yml');
+  await expect.poll(stored).toContain('late.yml');
+  await homework.open(LESSON);
+  await homework.take('Scaling');
+  await expectFiles(swarm, '*.yml', ['late', 'own', 'given']);
+  await homework.lesson.button('Leave the lesson').click();
+  for (const name of ['Learn', 'Remove Scaling', 'Delete the work'])
+    await swarm.page.getByRole('button', { name, exact: true }).click();
+  await expect.poll(stored).not.toContain('own.yml');
+});
+
+test('a reload in the middle of a restart keeps the files @long', async ({ swarm }) => {
+  const { page } = swarm;
+  const { lesson } = await beginHomework(swarm);
+  await swarm.run('node1', 'echo own > own.yml');
+  await page.evaluate(() => {
+    Worker.prototype.postMessage = new Proxy(Worker.prototype.postMessage, {
+      apply(post, worker, message) {
+        if (!JSON.stringify(message).includes('return-files')) Reflect.apply(post, worker, message);
+      },
+    });
+  });
+  const autosave = (): Promise<string | null> => page.evaluate(() => sessionStorage.getItem('swarmscope.kept'));
+  const before = await autosave();
+  await lesson.button('Restart the step').click();
+  await expect.poll(autosave).not.toBe(before);
+  await page.reload();
+  await expect(lesson.button('Hint')).toBeEnabled();
+  await expectFiles(swarm, 'own.yml', ['own']);
+});
+
+test('a lesson of the course gets its files back, and another lesson does not @long', async ({ swarm }) => {
+  const lesson = new LessonColumn(swarm);
+  await lesson.open('log-replication');
+  await swarm.run('node1', 'echo own > own.yml');
+  await lesson.button('Leave the lesson').click();
+  await swarm.run('node1', 'echo later > later.yml');
+  await swarm.page.getByRole('banner').getByRole('button', { name: 'Learn' }).click();
+  await swarm.page.getByRole('button', { name: /^Continue|^Start/ }).click();
+  await new HomeworkPage(swarm).ready();
+  await expectFiles(swarm, '*.yml', ['later', 'own']);
+  await lesson.openOwn(LESSON);
+  await expect(lesson.button('Hint')).toBeEnabled();
+  await expectFiles(swarm, '*.yml', ['given']);
+  await lesson.open('log-replication');
+  await expectFiles(swarm, '*.yml', ['later', 'own']);
+});

@@ -25,7 +25,7 @@ import {
   resumeChallenge,
 } from './homework/graded-challenge.ts';
 import { hideFault, isDiagnosing } from './incident-state.ts';
-import { forgetFiles, keepingFiles, noteGivenFiles, returnFiles } from './learner-files.ts';
+import { closeFiles, copyFiles, keepingFiles, noteGivenFiles, openFiles, returnFiles } from './learner-files.ts';
 import { interruptHosts, latestSnapshot, performAll, runSetup } from './lesson-moves.ts';
 import { noteCompletion, noteSolutionShown } from './lesson-record.ts';
 import {
@@ -62,11 +62,8 @@ function startJob(): () => boolean {
 
 /** Loads the lesson's cluster and starts a step, after playing the solutions of those before it. */
 export function beginLesson(lesson: Lesson, firstStep = 0, assigned: AssignedItem | null = null): Promise<void> {
-  const begin = (): Promise<void> => setUpLesson(lesson, firstStep, assigned);
-  const isRepeated = get().lesson?.id === lesson.id && get().assigned?.student === assigned?.student;
-  if (isRepeated) return keepingFiles(begin, true);
-  forgetFiles();
-  return begin();
+  openFiles({ lesson: lesson.id, student: assigned?.student ?? null }, firstStep, 'new');
+  return keepingFiles(() => setUpLesson(lesson, firstStep, assigned));
 }
 
 async function setUpLesson(lesson: Lesson, firstStep: number, assigned: AssignedItem | null): Promise<void> {
@@ -183,7 +180,10 @@ export function resumeLesson(
   stopWatching();
   const { length } = lesson.steps;
   const index = saved === length ? length : Math.max(0, Math.min(Math.trunc(saved), length - 1));
+  openFiles({ lesson: lesson.id, student: assigned?.student ?? null }, index, 'restored');
   set({ ...notStarted, lesson, assigned, stepIndex: index, reached: index });
+  // The cluster may have been saved while it was waiting for them.
+  void returnFiles();
   hideFault();
   useGuide.setState({ lesson: lesson.id });
   useDock.getState().set({ sheet: 'lesson', sheetUp: true });
@@ -204,6 +204,7 @@ export function beginIncident(level?: number, number = Math.floor(Math.random() 
 /** Leaves the lesson and keeps the cluster. */
 export function leaveLesson(): void {
   void recordUnsolved();
+  void copyFiles();
   void returnFiles();
   endLesson();
 }
@@ -213,7 +214,6 @@ export function endLesson(): void {
   startJob();
   stopWatching();
   clearScene();
-  forgetFiles();
   void revealWithheld();
   set(notStarted);
   useGuide.setState({ lesson: null });
@@ -367,8 +367,12 @@ useLesson.subscribe(() => holdForSetup(get().busy === 'beginning'));
 
 // A lesson ends when another cluster is loaded. Its own cluster must not show an incident's fault for a single frame.
 useCluster.subscribe(({ sessionNumber }, before) => {
-  if (sessionNumber === before.sessionNumber || !get().lesson) return;
-  if (get().busy !== 'beginning') return endLesson();
+  if (sessionNumber === before.sessionNumber) return;
+  if (get().busy !== 'beginning') {
+    closeFiles();
+    if (get().lesson) endLesson();
+    return;
+  }
   hideFault();
   useClusterOwner.setState({ student: get().assigned?.student ?? null });
 });

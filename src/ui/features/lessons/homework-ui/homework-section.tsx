@@ -9,6 +9,7 @@ import { standingOf } from '../homework/homework-items.ts';
 import { type Homework, removeHomework, useHomework } from '../homework/homework-store.ts';
 import { showHomework } from '../homework/open-assignment.ts';
 import { singlePress } from '../single-press.ts';
+import { deleteFilesOf } from '../stored-files.ts';
 import { originText, pointsText } from './homework-texts.ts';
 
 export function HomeworkSection(): JSX.Element | null {
@@ -37,7 +38,9 @@ function Row({ homework }: { homework: Homework }): JSX.Element {
   const facts = [name, t`Finished: ${done} of ${total}`, pointsText(grade), originText(homework)];
   const deleteWork = (): void => {
     removeHomework(assignment.id);
-    void deleteClustersOf([homework, ...others].map(({ id }) => id));
+    const students = [homework, ...others].map(({ id }) => id);
+    deleteFilesOf(students);
+    void deleteClustersOf(students);
   };
   return (
     <li className="flex flex-wrap items-center gap-x-2 gap-y-1 px-3 py-1.5 wrap-anywhere">

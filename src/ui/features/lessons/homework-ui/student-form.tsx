@@ -9,6 +9,7 @@ import { putClusterAway } from '../../../state/cluster-owner.ts';
 import { field } from '../editor-fields.tsx';
 import { recordingsStored, recordUnsolved } from '../homework/graded-challenge.ts';
 import { type Homework, hasBegun, nameStudent, studentNamed, switchStudent } from '../homework/homework-store.ts';
+import { copyFiles } from '../learner-files.ts';
 import { endLesson } from '../lesson-state.ts';
 
 interface StudentFormProps {
@@ -37,6 +38,7 @@ export function StudentForm({ homework, draft, setDraft }: StudentFormProps): JS
   const changeTo = async (next?: string): Promise<void> => {
     await recordUnsolved();
     await recordingsStored();
+    await copyFiles();
     setDraft(null);
     switchStudent(assignment.id, next);
     if (name === '') return;

@@ -4,10 +4,8 @@ import type { ItemResult } from '../../../../content/classroom/result.ts';
 import { isIncident, STEPS } from '../../../../content/lessons/incidents/incident.ts';
 import type { Lesson } from '../../../../content/lessons/lesson.ts';
 import { addWork, type StepWork } from '../../../../content/lessons/score.ts';
-import { isSameLayout } from '../../../../content/lessons/work.ts';
 import { type AssignedItem, notStarted, useLesson } from '../lesson-store.ts';
-import { isDiagnosed, reachedIn } from './homework-items.ts';
-import type { StudentWork } from './homework-storage.ts';
+import { isDiagnosed, versionOf } from './homework-items.ts';
 import { changeStudent, type Homework, homeworkOf, useHomework } from './homework-store.ts';
 
 /** Returns the assignment of the running lesson, if it has one. */
@@ -16,30 +14,28 @@ export function useRunningHomework(): Homework | undefined {
   return useHomework((state) => homeworkOf(state, id));
 }
 
-function resultOfStudent(student: StudentWork | undefined, { item, layout }: AssignedItem): ItemResult {
-  const stored = student?.items[item];
-  return stored?.layout !== undefined && isSameLayout(stored.layout, layout)
-    ? stored
-    : { layout, work: {}, recordings: {} };
-}
+const emptyResult = (layout: string): ItemResult => ({ layout, work: {}, recordings: {} });
 
 export function resultOf(assigned: AssignedItem): ItemResult {
   const homework = homeworkOf(useHomework.getState(), assigned.assignment);
   const student = homework && [homework, ...homework.others].find(({ id }) => id === assigned.student);
-  return resultOfStudent(student, assigned);
+  const { item, layout } = assigned;
+  return (student && versionOf(student, item, layout).found?.result) ?? emptyResult(layout);
 }
 
-/** Stores a change of an item's result. It replaces work on an earlier version of the item. */
+/** Stores a change of an item's result. Work on another version of the item is put aside. */
 export function changeResult(
   assigned: AssignedItem,
   change: (result: ItemResult) => Partial<ItemResult>,
   step = 0,
 ): void {
-  const { item } = assigned;
+  const { item, layout } = assigned;
   changeStudent(assigned.assignment, assigned.student, (student) => {
-    const result = resultOfStudent(student, assigned);
-    const reached = Math.max(step, result === student.items[item] ? reachedIn(student, item) : 0);
+    const { found, others } = versionOf(student, item, layout);
+    const result = found?.result ?? emptyResult(layout);
+    const reached = Math.max(step, found?.reached ?? 0);
     return {
+      otherVersions: others,
       items: { ...student.items, [item]: { ...result, ...change(result) } },
       reached: { ...student.reached, [item]: reached },
     };

@@ -10,7 +10,7 @@ import type { Lesson } from '../../../../content/lessons/lesson.ts';
 import { BadLesson } from '../../../../content/lessons/markdown/mistake.ts';
 import { isSameLayout, layoutOf } from '../../../../content/lessons/work.ts';
 import { lessonSources } from '../course.ts';
-import type { StudentWork } from './homework-storage.ts';
+import type { ItemVersion, StudentWork } from './homework-storage.ts';
 import type { Homework } from './homework-store.ts';
 
 const read = new WeakMap<Assignment, readonly GradedItem[] | BadLesson>();
@@ -37,17 +37,35 @@ export function readableItems(assignment: Assignment): readonly GradedItem[] {
   return items instanceof BadLesson ? [] : items;
 }
 
+/** Returns the student's work on one version of an item, and what `otherVersions` must hold when that goes into `items`. */
+export function versionOf(
+  student: StudentWork,
+  item: string,
+  layout: string,
+): { found: ItemVersion | undefined; others: ItemVersion[] } {
+  const { items, reached, otherVersions = [] } = student;
+  const step = Object.hasOwn(reached, item) ? reached[item]! : 0;
+  const all = Object.hasOwn(items, item)
+    ? [{ item, result: items[item]!, reached: step }, ...otherVersions]
+    : otherVersions;
+  const found = all.find((version) => version.item === item && isSameLayout(version.result.layout, layout));
+  return { found, others: all.filter((version) => version !== found) };
+}
+
 /** Returns nothing if the student has not opened the item, or only when it had other steps or answers. */
-export function resultIn({ items }: Pick<StudentWork, 'items'>, { id, lesson }: GradedItem): ItemResult | undefined {
-  return Object.hasOwn(items, id) && isSameLayout(items[id]!.layout, layoutOf(lesson)) ? items[id] : undefined;
+export function resultIn(student: StudentWork, { id, lesson }: GradedItem): ItemResult | undefined {
+  return versionOf(student, id, layoutOf(lesson)).found?.result;
 }
 
 /** Work that no longer counts here gets a layout that fits no lesson, because a file cannot show that the right answers have changed. */
-export function itemsToHandIn({ assignment, items }: Homework): StudentWork['items'] {
-  const outdated = readableItems(assignment).filter(
-    (item) => Object.hasOwn(items, item.id) && !resultIn({ items }, item),
-  );
-  return { ...items, ...Object.fromEntries(outdated.map(({ id }) => [id, { ...items[id]!, layout: 'outdated' }])) };
+export function itemsToHandIn(homework: Homework): StudentWork['items'] {
+  const { assignment, items } = homework;
+  const begun = readableItems(assignment).filter(({ id }) => Object.hasOwn(items, id));
+  const results = begun.map((item) => [
+    item.id,
+    resultIn(homework, item) ?? { ...items[item.id]!, layout: 'outdated' },
+  ]);
+  return { ...items, ...Object.fromEntries(results) };
 }
 
 /** Returns true if the points of a graded step are decided, so that its recording must stay as it is. */
@@ -78,15 +96,16 @@ export interface Standing {
 
 export function standingOf(homework: Homework): Standing {
   const readable = readableItems(homework.assignment);
-  const grade = statedGrade(readable, homework);
+  const grade = statedGrade(readable, { items: itemsToHandIn(homework) });
   const items = readable.map((item, index) => itemStanding(homework, item, grade.items[index]!));
   return { items, grade, isComplete: items.length > 0 && items.every(({ state }) => state === 'done') };
 }
 
 function itemStanding(student: StudentWork, item: GradedItem, grade: ItemGrade): ItemStanding {
-  const result = resultIn(student, item);
-  if (!result) return { ...item, grade, step: 0, state: grade.failure ? 'changed' : 'new' };
+  const { found } = versionOf(student, item.id, layoutOf(item.lesson));
+  if (!found) return { ...item, grade, step: 0, state: grade.failure ? 'changed' : 'new' };
   const { lesson } = item;
+  const { result, reached } = found;
   const { work } = result;
   const { length } = lesson.steps;
   const diagnosed = isDiagnosed(lesson, result);
@@ -96,12 +115,9 @@ function itemStanding(student: StudentWork, item: GradedItem, grade: ItemGrade):
   ];
   // A learning platform keeps only the work, which shows how far the student has come at least.
   const passed = [...lesson.steps.keys()].map((step) => (work[step]?.solved ? step + 1 : work[step] ? step : 0));
-  const furthest = Math.max(reachedIn(student, item.id), diagnosed ? STEPS.repair : 0, ...passed);
+  const furthest = Math.max(reached, diagnosed ? STEPS.repair : 0, ...passed);
   const mustDiagnose = isIncident(lesson) && !diagnosed && !work[STEPS.repair]?.solved;
   const step = mustDiagnose ? STEPS.diagnosis : Math.min(furthest, length, ...open);
   const isDone = open.length === 0 && (grade.total > 0 || step === length);
   return { ...item, grade, step, state: isDone ? 'done' : 'started' };
 }
-
-export const reachedIn = ({ reached }: StudentWork, id: string): number =>
-  Object.hasOwn(reached, id) ? reached[id]! : 0;

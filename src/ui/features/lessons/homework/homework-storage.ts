@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import type { Assignment } from '../../../../content/classroom/assignment.ts';
-import { itemResultSchema, type Result } from '../../../../content/classroom/result.ts';
+import { type ItemResult, itemResultSchema, type Result } from '../../../../content/classroom/result.ts';
 import { readSetting } from '../../../state/settings.ts';
 
 export interface Received {
@@ -13,16 +13,25 @@ export interface Received {
   origin: string | null;
 }
 
+export interface ItemVersion {
+  item: string;
+  result: ItemResult;
+  reached: number;
+}
+
 /** One student's work on an assignment. `id` is that of their result files, and `name` is empty until it is entered. */
 export interface StudentWork extends Required<Pick<Result, 'id' | 'name' | 'formerNames' | 'items'>> {
   /** The furthest step of each item. One past the last means that the item is finished. */
   reached: Readonly<Record<string, number>>;
+  /** The work on other versions of the items than those in `items`. */
+  otherVersions?: readonly ItemVersion[] | undefined;
 }
 
 const ASSIGNMENT = 'swarmscope.homework.assignment.';
 const WORK = 'swarmscope.homework.work.';
 
 const json = v.pipe(v.string(), v.parseJson());
+const step = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
 const receivedSchema = v.pipe(
   json,
@@ -50,7 +59,11 @@ const studentsSchema = v.pipe(
           Object.fromEntries(Object.entries(items).flatMap(([id, item]) => (item ? [[id, item] as const] : []))),
         ),
       ),
-      reached: v.fallback(v.record(v.string(), v.pipe(v.number(), v.safeInteger(), v.minValue(0))), {}),
+      reached: v.fallback(v.record(v.string(), step), {}),
+      otherVersions: v.fallback(
+        v.optional(v.array(v.object({ item: v.string(), result: itemResultSchema, reached: step }))),
+        undefined,
+      ),
     }),
   ),
 );

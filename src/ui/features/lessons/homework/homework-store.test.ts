@@ -75,6 +75,14 @@ it('work that a changed right answer has voided is handed in as outdated', () =>
   expect(itemsToHandIn(current()).own!.layout).toBe('outdated');
 });
 
+it('work on other versions stays with its student', () => {
+  const otherVersions = [{ item: 'own', result: itemWith({}), reached: 1 }];
+  stored.set(WORK, JSON.stringify([{ id: 'a', name: 'Ada', items: {}, otherVersions }]));
+  receiveAssignment(assignment, 'link');
+  switchStudent('week', 'Grace');
+  expect(readStudents('week').map((student) => student.otherVersions)).toEqual([undefined, otherVersions]);
+});
+
 it('a damaged item does not take the others with it', () => {
   stored.set(WORK, JSON.stringify([{ id: 'a', name: 'Ada', items: { own: itemWith({}), bad: 7 }, reached: 'x' }]));
   receiveAssignment(assignment, null);

@@ -54,13 +54,14 @@ function newStudent(name = ''): StudentWork {
   return { id, name, formerNames: [], items: {}, reached: {} };
 }
 
-function studentsOf({ id, name, formerNames, items, reached, others }: Homework): StudentWork[] {
-  return [{ id, name, formerNames, items, reached }, ...others];
+function studentsOf({ id, name, formerNames, items, reached, otherVersions, others }: Homework): StudentWork[] {
+  return [{ id, name, formerNames, items, reached, otherVersions }, ...others];
 }
 
 function withStudents([current = newStudent(), ...others]: readonly StudentWork[]): StudentWork &
   Pick<Homework, 'others'> {
-  return { ...current, others };
+  // The field is named, so that it replaces that of the previous student.
+  return { ...current, otherVersions: current.otherVersions, others };
 }
 
 function stored(id: string): Homework | null {

@@ -14,6 +14,7 @@ const assignment = readAssignment(String(sample('assignment.md')), () => undefin
 test.each([
   ['without hashes and former names', `[${sample('results/student-01.json')}]`, []],
   ['with them', String(sample('../saved-homework/stored-work.json')), ['Studnet 03']],
+  ['after a visit to another version', String(sample('../saved-homework/other-versions.json')), ['Studnet 03']],
 ])('stored homework %s keeps its score', (_name, stored, formerNames) => {
   vi.stubGlobal('localStorage', { getItem: () => stored, setItem: vi.fn() });
   onTestFinished(() => void vi.unstubAllGlobals());
