@@ -10,7 +10,7 @@ export function describeAssumption({ kind, name, value }: Assumption): string {
     case 'variable':
       return value === '' ? t`The variable ${name} is empty.` : t`The variable ${name} is "${value}".`;
     case 'file':
-      return t`The file ${name} was not among your files, so its content is assumed.`;
+      return t`The file ${name} is missing, too large or not readable as text, so its content is assumed.`;
     case 'external':
       return describeExternal(name, value);
     case 'bind':

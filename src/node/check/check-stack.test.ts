@@ -62,3 +62,12 @@ test.each([
   writeFileSync(join(folder, '.env'), dotEnv);
   await expect(check(text)).rejects.toThrow(message);
 });
+
+test.each(['    env_file: big\n', 'secrets: { a: { file: big } }\n', 'configs: { a: { file: big } }\n'])(
+  'refuses an oversized file in %s',
+  async (lines) => {
+    writeFileSync(join(folder, '.env'), '');
+    writeFileSync(join(folder, 'big'), '#'.repeat(1_100_000));
+    await expect(check(invalid + lines)).rejects.toThrow('big: larger than');
+  },
+);

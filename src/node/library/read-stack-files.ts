@@ -4,7 +4,7 @@ import { accessSync, closeSync, constants, openSync, readdirSync, readFileSync, 
 import { homedir } from 'node:os';
 import { basename, posix, resolve, sep } from 'node:path';
 import { dotEnvProblem, parseDotEnv, writeDotEnv } from '../../cli/compose/project/dot-env.ts';
-import { namedPaths, namedVariables } from '../../cli/compose/stack-references.ts';
+import { type NamedPath, namedPaths, namedVariables } from '../../cli/compose/stack-references.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
 import { MAX_STACK_FILE } from '../../worker/import/project.ts';
 import { MAX_TOTAL } from '../../worker/import/project-files.ts';
@@ -15,8 +15,15 @@ export class InputError extends Error {}
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** For the files that a stack names. Docker takes no larger secret. */
+/** For the files that a stack names. */
 const MAX_FILE_BYTES = 500_000;
+/** A stack would run with other values without its `env_file`, and Docker takes no larger secret or config. */
+const REFUSED_ABOVE: Readonly<Record<NamedPath['is'], number>> = {
+  env_file: MAX_FILE_BYTES,
+  secret: 512_000,
+  config: 1_024_000,
+  bind: Infinity,
+};
 const MAX_FILES = 200;
 const MAX_TOTAL_BYTES = 2_000_000;
 /** For the search of one folder. */
@@ -38,8 +45,8 @@ const PROBLEMS: Readonly<Record<string, string>> = {
  * without `services` that is not named `*.yml` becomes `text`, since it may be docker's output. The variables of
  * `environment` that the files name are written into `.env`, where they replace its own.
  *
- * Throws an `InputError` if a given file or `.env` cannot be read. A file that only the stack names is left out if it
- * is missing, unreadable, binary or too large, and the import then lists its placeholder as an assumption.
+ * Throws an `InputError` if a given file or `.env` cannot be read, or a file exceeds `REFUSED_ABOVE`. Any other file is
+ * left out if it is missing, unreadable, binary or too large, and the import then lists its placeholder as an assumption.
  */
 export function readStackFiles(paths: string | readonly string[], environment: Environment = {}): ImportRequest {
   const given = [paths].flat().map((path) => posix.normalize(path.replaceAll(sep, '/')));
@@ -109,6 +116,9 @@ function addNamedFiles(
     // Other paths are on the swarm's hosts, or outside the project.
     .filter(({ path }) => path !== '' && !/^([/~]|[a-z]:)/i.test(path))
     .map(({ is, path }) => ({ is, path: posix.join(home, path) }));
+  for (const { is, path } of named)
+    if (isFile(path) && attempt(path, () => statSync(path)).size > REFUSED_ABOVE[is])
+      throw tooLarge(path, REFUSED_ABOVE[is]);
   const mounted = new Set(named.filter(({ is, path }) => is === 'bind' && isFolder(path)).map(({ path }) => path));
   const configuration = [...mounted].flatMap((path) =>
     [...levelsOf(path)].flat().filter((one) => CONFIGURATION.test(one)),

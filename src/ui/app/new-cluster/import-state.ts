@@ -119,6 +119,11 @@ export const importFiles = (chosen: Promise<readonly ChosenFile[]>): Promise<voi
     const read = await readFiles(await chosen);
     signal.throwIfAborted();
     set({ source: { ...read, stacks: [] }, stack: null });
+    // The importer would blame the empty text field, or take another file for the stack.
+    const hasStack =
+      get().text.trim() !== '' || Object.values(read.files).some((text) => /\bservices["']?\s*:/.test(text));
+    if (!hasStack && read.skipped.length > 0)
+      return set({ ...unplanned, failure: t`No stack file is among the files that could be read.` });
     const plan = await review(signal);
     const stacks = plan.candidates ?? [];
     set({ plan, source: { ...read, stacks }, stack: stacks.length > 0 ? 0 : null });
