@@ -118,7 +118,8 @@ test('the private values of a folder leave the page only on request @long', asyn
   for (const service of ['web', 'api', 'db']) await deployed(swarm, `shop_${service}`, 1);
 
   await page.getByRole('button', { name: 'Share this moment' }).click();
-  await expect(page.getByRole('dialog')).toContainText(/Variables with placeholders.*DB_PASSWORD/);
+  await expect(page.getByRole('dialog')).toContainText(/Variables, replaced.*DB_PASSWORD/);
+  await expect(page.getByRole('dialog')).toContainText(/In the link.*stack\.yml.*Not in the link.*settings\.ini/);
   for (const name of ['Download as a file', 'Events as JSON', 'Script for real Docker hosts', 'Terminal as asciicast'])
     expect(await download(name), name).not.toMatch(/PRIVATE(?! KEY)|UNUSED/);
   const link = page.getByRole('textbox', { name: 'Link to this moment' });
@@ -131,4 +132,11 @@ test('the private values of a folder leave the page only on request @long', asyn
   await page.getByRole('button', { name: 'Failure test' }).click();
   await page.getByRole('button', { name: 'Export', exact: true }).click();
   expect(await download('JUnit XML', 'menuitem')).toContain('The variable API_KEY is &quot;***&quot;');
+});
+
+test('an oversized stack file is the only complaint @long', async ({ swarm }, info) => {
+  await chooseFolder(swarm, info.outputPath('shop'), { 'big.yml': STACK + '#'.repeat(600_000), '.env': 'COUNT=1\n' });
+  const dialog = swarm.page.getByRole('dialog');
+  await expect(dialog).toContainText('Skipped: big.yml (over 500 kB)');
+  await expect(dialog.getByRole('alert')).toHaveText('No stack file is among the files that could be read.');
 });

@@ -41,7 +41,7 @@ export interface LeftOut {
 export interface SharedItem {
   kind: 'variable' | 'secret' | 'file';
   name: string;
-  is: 'kept' | 'replaced' | 'left-out';
+  is: 'kept' | 'partly-replaced' | 'replaced' | 'left-out';
 }
 
 /** A `report` names the variable in place of its value. An `export` and the `recording` of a crash get placeholders. */

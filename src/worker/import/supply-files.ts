@@ -116,7 +116,7 @@ export function supplyExternals(
 
 const namesOf = (readers: readonly { name: string }[]): string[] => [...new Set(readers.map(({ name }) => name))];
 
-function readersOf({ services }: StackFile, kind: 'secret' | 'config', key: string): NamedReader[] {
+export function readersOf({ services }: StackFile, kind: 'secret' | 'config', key: string): NamedReader[] {
   return [...services].flatMap(([name, service]) =>
     (service[`${kind}s`] ?? [])
       .filter(({ source }) => source === key)

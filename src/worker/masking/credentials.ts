@@ -9,8 +9,12 @@ const PATH = /^[.~]{0,2}\/([a-z\d_./-]*|[\w./-]*\.\w{2,4})$/;
 /** A variable or a template that a program fills in. */
 const REFERENCE = /^\$([({]|[A-Z_]+$|[a-z_]+$)|^\{\{/;
 const ADDRESS = /^[a-z][\w+:]{0,30}:\/\//i;
-/** A word, a quantity, a version, a host name or an address with a port. */
-const SETTING = /^([A-Z]?[a-z]{1,14}|[A-Z]{1,14}|\d{1,6}[a-zA-Z]{0,3}|[a-z\d-]+(\.[a-z\d-]+)+|[\w.-]*:\d{1,5})$/;
+/** A quantity, a version, a host name, an address with a port, or a word that is plainly no password. */
+const SETTING =
+  /^((\d{1,6}[a-zA-Z]{0,3}|(\d+[hms])+)|[a-z\d-]+(\.[a-z\d-]+)+|[\w.-]*:\d{1,5}|production|staging|development|localhost)$/;
+const WORD = /^([A-Z]?[a-z]{1,14}|[A-Z]{1,14})$/;
+/** With `ABOUT`, the variables in which a modelled image may expect a certain word. */
+const TAKES_WORD = /^(TRAEFIK|REGISTRY|NGINX)_|(^|_)(DB|DATABASE|ENV|LEVEL)$/;
 /** The simulated servers read these, so they must stay valid. */
 const CONFIGURATION =
   /^[ \t]*((server|http|events|upstream \S+) *\{|(frontend|backend|listen|requirepass) |#!\/)|entryPoints|routers[.:]/m;
@@ -18,21 +22,35 @@ const CONFIGURATION =
 const VALUE = String.raw`(?:"([^"\n]+)"|'([^'\n]+)'|([^\s"'=>-][^\s"',;&]*))`;
 /** It consumes only the name, because the value may hold further assignments. */
 const ASSIGNED = new RegExp(
-  String.raw`(?<![\w.-])([\w.-]{1,80})["']?[ \t]*(?:=>|=|:(?!\d{2,5}\b)|(?<=['"]),)[ \t]*(?=${VALUE})`,
+  String.raw`(?<![\w.-])([\w.-]{1,80})["']?[ \t]*(?:=|:(?!\d{2,5}\b))[ \t]*(?=${VALUE})`,
   'g',
 );
 const OPTION = new RegExp(String.raw`(?<![\w-])(--[\w.-]{1,80}) +(?=${VALUE})`, 'g');
+/** A proxy's directive that sets a header, parameter or variable. */
+const DIRECTIVE = new RegExp(
+  String.raw`(?:[_-](?:header|param)|\bset(?:env)?)[ \t]+["'$]?([\w-]{1,80})["']?[ \t]+(?!["']?(?:Bearer|Basic)\b)(?=${VALUE})`,
+  'g',
+);
 const ANNOUNCED = new RegExp(
-  String.raw`()(?:\b(?:requirepass|masterauth|insecure-password|stats auth \w+:|Bearer(?= )|Basic(?= \S{12})|(?:password|identified by)(?= ['"])) *|\bredis-cli\b.{0,80}? -a +|\b(?:mysql|mariadb).{0,80}? -p)(?=${VALUE})`,
+  String.raw`()\b(?:requirepass|masterauth|auth-pass \S+|insecure-password|stats auth \w+:|Bearer(?= )|Basic(?= \S{12})|(?:password|identified by)(?= ['"])) *(?=${VALUE})`,
   'gi',
 );
+/** The programs that take a password after a flag whose name does not say so. */
+const FLAGS: readonly RegExp[] = [
+  ['(?:redis|valkey)-cli', '-a +'],
+  [String.raw`(?:mysql|mariadb)[\w-]*`, '-p'],
+  [String.raw`sshpass|mongo\w*|login|cqlsh|cypher-shell|rabbitmqadmin`, '-p *'],
+  [String.raw`sqlcmd|mosquitto_\w+`, '-P *'],
+  [String.raw`ldap\w+`, '-w *'],
+  ['curl|etcdctl', String.raw`(?:-[a-zA-Z]*[uU]|--(?:proxy-)?user)[ =]*["']?[^\s:]*:`],
+].map(([tool, flag]) => new RegExp(String.raw`()\b(?:${tool})(?= )(?:\\\n|[^\n;|]){0,300}? ${flag}(?=${VALUE})`, 'g'));
 
-/** Addresses, their queries, Go's connection strings and XML. */
+/** Addresses, their queries, Go's connection strings and Redis's access rules. */
 const FORMS = [
   /:\/\/[^\s:/@]{0,200}:(?!\d+\/)([^\s"@]{1,2000}(?:@[^\s"@:,]{1,200})*)@/g,
   /[?&](?:key|sig|signature|code)=([^\s"'&]+)/gi,
   /\w:([^\s:]{1,200})@tcp\(/g,
-  /<[\w-]{0,40}(?:password|secret|token)>([^<]+)<\//gi,
+  />(?<=(?:^[ \t]*user|--user|setuser) .{1,300}[ "']>)([^\s"']+)/gim,
   KNOWN_TOKENS,
 ];
 
@@ -42,7 +60,7 @@ export function isCredentialName(whole: string): boolean {
     .replace(/\.key$/, '_key')
     .split('.')
     .at(-1)!;
-  return (SECRET_NAME.test(name) || /(^|_)(PW|PIN|SALT|KEY)$|^[Pp]wd$/.test(name)) && !ABOUT.test(name);
+  return (SECRET_NAME.test(name) || /(^|_)(PIN|SALT|KEY)$|PW$|.PWD$|^[Pp]wd$/.test(name)) && !ABOUT.test(name);
 }
 
 const groups = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, part]) => part!);
@@ -73,9 +91,9 @@ export interface Credential {
 
 /** Finds credentials by their form, or by the words before them. */
 export function credentialsIn(text: string): Credential[] {
-  const named = [ASSIGNED, OPTION, ANNOUNCED].flatMap((pattern) =>
+  const named = [ASSIGNED, OPTION, DIRECTIVE, ANNOUNCED, ...FLAGS].flatMap((pattern) =>
     [...text.matchAll(pattern)]
-      .filter(([before, name]) => name === '' || (isCredentialName(name!) && !/[a-z]["'],/.test(before)))
+      .filter(([, name]) => name === '' || isCredentialName(name!))
       .map(([before, , double, single, bare]) => ({
         value: double ?? single ?? bare!,
         before: before + (double ? '"' : single ? "'" : ''),
@@ -98,12 +116,28 @@ export function credentialsOfSetting(name: string, value: string): string[] {
   return /dsn$/i.test(name) && valuesIn(value).length > 0 ? valuesIn(value) : credentialsOfSecret(value);
 }
 
-/** For a value that the user keeps outside the stack file. It is private unless it is plainly a setting. */
-export function credentialsOfVariable(name: string, value: string, isKnown: (value: string) => boolean): string[] {
+/** What the stack does with a variable. */
+export interface Usage {
+  /** `command` is a whole command or health check. An `argument` is part of one, or of a script, template or label. */
+  as: 'command' | 'argument' | 'value';
+  /** The stack files spell the value out, or it names a service. */
+  isKnown: boolean;
+  /** The value also has a meaning elsewhere in the cluster. */
+  isKeyword(): boolean;
+}
+
+/** For a value that the user keeps outside the stack file. It is private unless it is run, or is plainly a setting. */
+export function credentialsOfVariable(name: string, value: string, usage: Usage): string[] {
+  if (usage.as === 'command') return [...valuesIn(value), ...tokensIn(value)];
   const parts = credentialsOfSetting(name, value);
   if (isCredentialName(name) || ADDRESS.test(value)) return parts;
   const isSetting =
-    SETTING.test(value) || PATH.test(value) || /^--?[a-z].*[ =]|^--[a-z-]+$|\(`/i.test(value) || isKnown(value);
+    SETTING.test(value) ||
+    PATH.test(value) ||
+    /^--?[a-z].*[ =]|^--[a-z-]+$|\(`/i.test(value) ||
+    usage.isKnown ||
+    (usage.as === 'argument' && (WORD.test(value) || /^.* .*$|^[a-z_,-]+(=\w+)?$/.test(value))) ||
+    (WORD.test(value) && (ABOUT.test(name) || TAKES_WORD.test(name) || usage.isKeyword()));
   return [...parts, ...(isSetting ? tokensIn(value) : credentialsOfSecret(value))];
 }
 

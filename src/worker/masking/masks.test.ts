@@ -31,7 +31,14 @@ test.each([
   ['a.conf', 'include a;\nserver auth:30001;\nproxy_set_header Authorization "Bearer «abc.def-1»";'],
   ['a.sql', "CREATE USER app PASSWORD '«s3same»';"],
   ['a.json', '{"apiKey": "«s3same»", "keys": ["token", "name"]}'],
-  ['a.xml', '<password>«s3same»</password>'],
+  ['s.yml', 'command: sh -c "curl -fu bob:«s3same» db; sshpass -p «other» ssh -p 22022 db; mkdir -p cache"'],
+  ['s.yml', 'healthcheck: { test: [CMD, curl, --user, "bob:«s3same»", db] }'],
+  ['s.yml', 'command: sh -c "mongosh -u me -p «s3same»; docker run -u 1000:10000 -p 8080:80 a"'],
+  ['a.conf', 'proxy_set_header X-Api-Key «s3same»; proxy_pass backend; proxy_set_header X-Token $http_x_token;'],
+  ['a.conf', 'set $api_token "«s3same»"; fastcgi_param DB_PASSWORD «other1»; auth_basic Staff;'],
+  ['a.cfg', 'http-request set-header X-Auth-Token «s3same»'],
+  ['a.conf', 'user app on >«s3same» >«other1» ~* +@all\nsentinel auth-pass main «third3»'],
+  ['a.env', 'DBPW=«sunshine»\nMYSQL_ROOT=«geheim»\nKENNWORT=«Sesam»\nPOSTGRES_HOST_AUTH_METHOD=trust'],
 ])('%s: %s', (path, text) => {
   expect(shared(path, text.replace(/[«»]/g, ''))).toBe(text.replace(/«.*?»/g, '*'));
 });
@@ -48,4 +55,9 @@ test.each([
 ])('a report masks case %#', (text, shown) => {
   const env = { TOKEN, NAME: 'shop', OWNER: 'auth' };
   expect(reportMask(findPrivateValues({ files: [['s.yml', STACK]], stackFiles: ['s.yml'], env }))(text)).toBe(shown);
+});
+
+test.each(['k7$Zq64abc1', '*Zq64abc1'])('a report masks the password %s, which Docker takes for a name', (value) => {
+  const files = [['s.yml', `${STACK}environment:\n      DB_PASSWORD: ${value}\n`]] as const;
+  expect(reportMask(findPrivateValues({ files, stackFiles: ['s.yml'] }))("no 'Zq64abc1'")).toBe("no '***'");
 });

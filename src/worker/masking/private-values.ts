@@ -3,19 +3,21 @@
  * held, the files and the requests, so it also covers the work of earlier releases and everything done since the import.
  */
 import { parseDotEnv } from '../../cli/compose/project/dot-env.ts';
-import { namedPaths, outlineOf } from '../../cli/compose/stack-references.ts';
+import { namedPaths, outlineOf, substitutedVariables } from '../../cli/compose/stack-references.ts';
 import { decodeBase64Text } from '../../lib/base64.ts';
 import { isCredentialPath, isEnvFile } from '../../lib/credential-names.ts';
 import type { Assumption } from '../../protocol/import.ts';
 import { fieldsOf } from '../../protocol/untrusted.ts';
 import { parentOf, resolvePath } from '../../shell/os/paths.ts';
 import { HOME } from '../../shell/shell.ts';
+import { type VariableUse, variableUses } from '../import/variable-uses.ts';
 import {
   credentialsIn,
   credentialsOfSecret,
   credentialsOfSetting,
   credentialsOfVariable,
   isCredentialName,
+  type Usage,
 } from './credentials.ts';
 import { occursIn } from './replace-values.ts';
 
@@ -25,6 +27,10 @@ export interface Material {
   stackFiles: readonly string[];
   /** The names of the stack and its scenario. */
   names?: readonly string[];
+  /** Words that mean something to the cluster. A variable that equals one does so by chance. */
+  vocabulary?: string;
+  /** Texts that are known to be secrets. */
+  passwords?: readonly string[];
   env?: Readonly<Record<string, string>> | undefined;
   choices?: Readonly<Record<string, string>> | undefined;
   assumptions?: readonly Assumption[];
@@ -44,6 +50,8 @@ export interface Holder {
 
 export interface PrivateValues {
   holders: Holder[];
+  /** The paths of the files that are no stack file, env file or secret. */
+  plainFiles: Set<string>;
   /** The stack files' text, and the names of the files. */
   published: string;
   /** Names, images, ports and paths as the stack files spell them. */
@@ -91,6 +99,17 @@ export function findPrivateValues(material: Material): PrivateValues {
   for (const [name, value] of chosen('external:secret ')) scan.secret('secret', name, value);
   for (const [, value] of chosen('external:config ')) scan.text(value);
   for (const [name, value] of chosen('override:')) scan.setting(name, value);
+  for (const text of material.passwords ?? []) scan.secret('text', '', text);
+  const uses = variableUses(
+    trees.map((tree) => new Map(tree)),
+    () => undefined,
+  );
+  // Docker takes the rest of the password `k7$abc` for a variable, and `*abc` for an alias. Its messages name both.
+  for (const { name, key, before } of uses)
+    if (before !== '' && !values.get(name) && !/^([A-Z\d_]+|[a-z_]+)$/.test(name)) scan.setting(key, name);
+  for (const [index, [, text]] of stacks.entries())
+    if (trees[index]!.size === 0) scan.text(text.replaceAll(': *', ': '));
+  const plainFiles = new Set<string>();
   for (const [path, text] of files) {
     const role = roles.get(resolvePath(HOME, path));
     const holdsVariables = role === 'env_file' || (isEnvFile(path) && !isDotEnv(path));
@@ -99,28 +118,67 @@ export function findPrivateValues(material: Material): PrivateValues {
     else if (holdsVariables || isDotEnv(path) || isStack(path, text))
       scan.text(text.match(/(^|\s)#.*/g)?.join('\n') ?? '');
     else if (isCredentialPath(path)) scan.secret('text', path, text);
-    else if (!isExports(path)) scan.text(text);
+    else if (!isExports(path)) {
+      scan.text(text);
+      plainFiles.add(path);
+    }
   }
 
   const services = new Set(trees.flatMap((tree) => entriesOf(tree.get('services')).map(([key]) => key)));
   // The stand-ins infer their calls from values such as `kafka:9092,kafka2:9092`.
   const isKnown = (value: string): boolean =>
     occursIn(published, value) || value.split(/[\s,;:=@/()]+/).some((word) => services.has(word));
+  const scripts = files.flatMap(([path, text]) => (plainFiles.has(path) ? text : [])).join('\n');
+  const usedAs = usesByName(uses, values, [
+    ...substitutedVariables(scripts),
+    ...(published.match(/(?<=\$\$\{?)\w+/g) ?? []),
+  ]);
+  const keywords = `${material.vocabulary ?? ''}\n${scripts}`;
   const assumed = new Map(assumptions.map(({ id, value }) => [id, value]));
   const given = [...new Map(variables.map((one) => [one.join('='), one])).values()].flatMap(
     ([name, value]): Holder[] => {
       const isChosen = choices[`variable:${name}`] === value;
       if (value === '' || (!isChosen && assumed.get(`variable:${name}`) === value)) return [];
-      const credentials = wrapped(credentialsOfVariable(name, value, isKnown));
+      const usage: Usage = {
+        as: usedAs.get(name) ?? 'value',
+        isKnown: isKnown(value),
+        isKeyword: () => occursIn(keywords, value),
+      };
+      const credentials = wrapped(credentialsOfVariable(name, value, usage));
       return [{ kind: name === '' ? 'text' : 'variable', name, value, credentials, isUnpublished: !isChosen }];
     },
   );
+  // A command stays one when an env file also passes it on.
+  const scanned = scan.holders.filter(
+    ({ name, value }) => usedAs.get(name) !== 'command' || values.get(name) !== value,
+  );
   return {
-    holders: [...given, ...scan.holders],
+    holders: [...given, ...scanned],
+    plainFiles,
     published,
     writtenStructure,
     structure: [...scan.structure].join('\n'),
   };
+}
+
+/** `expanded` are the variables that a container's shell or template fills in. */
+function usesByName(
+  uses: readonly VariableUse[],
+  values: ReadonlyMap<string, string>,
+  expanded: readonly string[],
+): Map<string, Usage['as']> {
+  const usedAs = new Map<string, Usage['as']>(expanded.map((name) => [name, 'argument']));
+  const isRun = ({ field }: VariableUse): boolean => /^(command|entrypoint|healthcheck\.test)$/.test(field);
+  for (const use of uses)
+    if (isRun(use) || use.field.endsWith('labels') || usedAs.has(use.key)) usedAs.set(use.name, 'argument');
+  for (const { name, before, after, context } of uses.filter(isRun))
+    if (
+      before + after === '' &&
+      values.get(name)?.includes(' ') &&
+      (typeof context !== 'string' || /^(CMD(-SHELL)?|-c)$/.test(context))
+    )
+      usedAs.set(name, 'command');
+  return usedAs;
 }
 
 const isDotEnv = (path: string): boolean => /(^|\/)\.env$/.test(path);

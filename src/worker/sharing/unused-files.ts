@@ -7,8 +7,8 @@ import { fieldsOf } from '../../protocol/untrusted.ts';
 import { nameOf } from '../../shell/os/paths.ts';
 import { loginEnvironment } from '../../shell/shell.ts';
 import { findStacks } from '../import/find-stacks.ts';
-import { loadStack } from '../import/load-stack.ts';
-import { readProject } from '../import/project.ts';
+import { type LoadedStack, loadStack } from '../import/load-stack.ts';
+import { type Project, readProject } from '../import/project.ts';
 import type { Files } from '../import/project-files.ts';
 import { usedFiles } from '../import/used-files.ts';
 import type { SavedSession } from '../persistence/saved-session.ts';
@@ -60,15 +60,22 @@ function usedIn({ start, inputs, files: disks = {} }: Work): Files | null {
   );
 }
 
-/** Returns null if Docker would refuse the stack. */
 function usedBy(request: ImportRequest, start: Start): { files: Files; services: string[] } | null {
+  const found = loadedStack(start, request);
+  if (!found) return null;
+  const { files } = usedFiles({ ...found.project, settled: new Map() }, found.loaded, start.hosts);
+  return { files, services: [...found.loaded.stack.services.keys()] };
+}
+
+/** Returns null if there is no stack, or Docker would refuse it. */
+export function loadedStack(
+  start: Start,
+  request: ImportRequest = requestOf(start),
+): { project: Project; loaded: LoadedStack } | null {
   const shell = loginEnvironment(start.hosts[0]!.name);
   try {
     const project = readProject(request);
-    if (!project) return null;
-    const loaded = loadStack(project, (name) => shell.get(name), request);
-    const { files } = usedFiles({ ...project, settled: new Map() }, loaded, start.hosts);
-    return { files, services: [...loaded.stack.services.keys()] };
+    return project && { project, loaded: loadStack(project, (name) => shell.get(name), request) };
   } catch (error) {
     if (error instanceof CallError) return null;
     throw error;

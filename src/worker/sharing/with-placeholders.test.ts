@@ -91,3 +91,67 @@ test('keeps the files that came into use after the import, and masks values from
   const { value } = await port.call<'mask'>({ call: 'mask', value: null, as: 'recording' });
   expect(JSON.stringify(value)).toMatch(/^\{"version":1,.*B=placeholder/);
 });
+
+test('shares only the text that the simulation reads, and says which', async () => {
+  const files = {
+    's.yml': `services:
+  web: { image: nginx, ports: ["80:80"], volumes: ["./site:/usr/share/nginx/html", "./conf:/etc/nginx/conf.d"] }
+  api: { image: acme/api, command: python /app.py, volumes: ["./app.py:/app.py"], configs: [app] }
+  back: { image: acme/back }
+  job: { image: alpine, command: sh /job/start.sh, volumes: ["./job:/job"] }
+  db:
+    image: postgres:16
+    environment: [POSTGRES_PASSWORD_FILE=/pw]
+    volumes: ["./init:/docker-entrypoint-initdb.d", "./pw:/pw"]
+configs: { app: { file: app.yml } }
+`,
+    'site/index.html': '<p>Welcome</p>\n',
+    'site/a.js': "const password = process.env.DB_PASSWORD || 'PRIVATE-js';\n",
+    'conf/a.conf': 'server { root /usr/share/nginx/html; proxy_set_header X-Api-Key PRIVATE-header; }\n',
+    'app.py': "import os\npassword: str = 'PRIVATE-py'\n",
+    'app.yml': 'api_keys:\n  - PRIVATE-list\nback: http://back:7123/PRIVATE\n',
+    'job/start.sh': 'set -e\n. /job/more\n',
+    'job/more': 'grep -q ready /job/state.txt\nsleep 9999\n',
+    'job/state.txt': 'ready\n',
+    'job/deploy.sh': 'upload PRIVATE-script\n',
+    'init/1.sql': "CREATE TABLE u (p text PRIMARY KEY);\nINSERT INTO u VALUES ('a;PRIVATE'), ('it''s PRIVATE');\n",
+    pw: 'PRIVATE-file',
+  };
+  const { swarm, port } = await openStack('', { files, nodes, onlyUsed: true });
+  await swarm.waitFor('converged');
+  await swarm.run('node1', 'echo PRIVATE-edit >> site/a.js; sleep 20');
+  const { file, contents } = await port.call<'share'>(share);
+  expect(leaksIn(file)).toEqual([]);
+  const named = (state: string): string[] =>
+    contents!.flatMap(({ kind, name, is }) => (kind === 'file' && is === state ? name : []));
+  expect(named('partly-replaced')).toEqual(['conf/a.conf', 'init/1.sql']);
+  expect(named('replaced')).toEqual(['site/a.js', 'app.py', 'app.yml', 'job/deploy.sh', 'pw']);
+  const value = [`$ cat app.py\n${files['app.py']}`.replaceAll('\n', '\r\n'), `printf '${files['app.yml']}'`];
+  expect(leaksIn(JSON.stringify(await port.call<'mask'>({ call: 'mask', value, as: 'export' })))).toEqual([]);
+
+  expect((await port.call<'open'>({ call: 'open', moment: { file } })).replay?.match).toBe('exact');
+  expect((await swarm.run('node1', 'curl -s 127.0.0.1')).stdout).toContain('Welcome');
+  expect((await swarm.run('node1', 'docker exec $(docker ps -qf name=s_job) nc -z back 7123')).exit).toBe(0);
+});
+
+test('keeps the variables that the simulation runs', async () => {
+  const files = {
+    's.yml': `services:
+  q:
+    image: redis:7
+    command: redis-server --save \${SAVE} --maxmemory-policy \${POLICY}
+    healthcheck: { test: "\${HC}", interval: 2s }
+  web: { image: nginx, command: "\${TOKEN_CMD}", env_file: .env }
+  job: { image: alpine, command: sh -c '$$WAIT', env_file: .env }
+  api: { image: acme/api, command: "\${LICENCE}" }
+`,
+    '.env': `SAVE=60 1\nPOLICY=allkeys-lru\nHC=redis-cli ping | grep PONG\nTOKEN_CMD=nginx -g 'daemon off;'
+WAIT=sleep 9999\nQUEUE=networks\nLICENCE=PRIVATE-4x\nKENNWORT=PRIVATEWORD\n`,
+  };
+  const { swarm, port } = await openStack('', { files, nodes });
+  await swarm.waitFor('converged');
+  const { file, contents } = await port.call<'share'>(share);
+  expect(contents!.flatMap(({ name, is }) => (is === 'replaced' ? name : []))).toEqual(['LICENCE', 'KENNWORT']);
+  expect(leaksIn(file)).toEqual([]);
+  expect((await port.call<'open'>({ call: 'open', moment: { file } })).replay?.match).toBe('exact');
+});

@@ -7,16 +7,19 @@ import { findPrivateValues, type Material } from '../masking/private-values.ts';
 import { replaceInOutput, replaceValues } from '../masking/replace-values.ts';
 import { listSavedFiles } from '../persistence/saved-files.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
+import { configsIn, EMPTIED, fileContents, withContents } from './file-contents.ts';
 import { type Work, withoutUnusedFiles } from './unused-files.ts';
 
-/** The import or an earlier sharing has replaced it already. */
 const ONLY_PLACEHOLDERS = /^((-----[A-Z ]+-----|placeholder(\d*|-password))\s*)+$/;
 
 /** The event hash covers no values, so the result replays as the original does. */
 export function withPlaceholders<Saved extends Work>(original: Saved): { masked: Saved; contents: SharedItem[] } {
-  const work = withoutUnusedFiles(original);
+  const used = withoutUnusedFiles(original);
+  const before = materialOf(used);
+  const files = fileContents(used.start, before);
+  const work = withContents(used, files);
   const material = materialOf(work);
-  const found = findPrivateValues(material);
+  const found = findPrivateValues({ ...material, passwords: files.passwords });
   const whole = materialOf(original);
   const { holders } = findPrivateValues(whole);
   // A command may have taken a value from a file that is left out.
@@ -32,19 +35,26 @@ export function withPlaceholders<Saved extends Work>(original: Saved): { masked:
   for (const input of inputsOf(masked))
     if (input.kind === 'report' && input.report.is === 'ended') input.report = maskJson(input.report, maskOutput);
 
-  const isUnchanged = (text: string): boolean => mask(text) === text && !ONLY_PLACEHOLDERS.test(text);
+  const emptied = new Set([...files.replacements.values()].filter((text) => text.startsWith(EMPTIED)));
+  const stateOf = (text: string, shared: string = text): SharedItem['is'] => {
+    const result = mask(shared);
+    if (emptied.has(shared) || ONLY_PLACEHOLDERS.test(result)) return 'replaced';
+    return result === text ? 'kept' : 'partly-replaced';
+  };
   const items = new Map<string, SharedItem>();
   const list = (kind: SharedItem['kind'], name: string, is: SharedItem['is']): void => {
-    if (items.get(`${kind} ${name}`)?.is !== 'replaced') items.set(`${kind} ${name}`, { kind, name, is });
+    // A name may have several values, and a file several versions.
+    const other = items.get(`${kind} ${name}`)?.is ?? 'left-out';
+    items.set(`${kind} ${name}`, { kind, name, is: other === 'left-out' || other === is ? is : 'partly-replaced' });
   };
   for (const { kind, name } of holders) if (kind !== 'text') list(kind, name, 'left-out');
   for (const [path] of whole.files) list('file', path, 'left-out');
-  for (const { kind, name, value } of found.holders)
-    if (kind !== 'text') list(kind, name, isUnchanged(value) ? 'kept' : 'replaced');
-  for (const [path, text] of material.files) {
-    const isKept = isUnchanged(text) && work.start.files?.[path] === original.start.files?.[path];
-    list('file', path, isKept ? 'kept' : 'replaced');
-  }
+  for (const { kind, name, value } of found.holders) if (kind !== 'text') list(kind, name, stateOf(value));
+  for (const [path, text] of before.files) list('file', path, stateOf(text, files.replacements.get(text)));
+  // A config that was pasted or typed has no file.
+  const texts = new Set(before.files.map(([, text]) => text));
+  for (const { name, text } of configsIn(before.requests))
+    if (!texts.has(text)) list('file', name, stateOf(text, files.replacements.get(text)));
   return { masked, contents: [...items.values()] };
 }
 
@@ -54,9 +64,26 @@ export function maskForExport(
 ): unknown {
   const work = { start, files, inputs: travel.branches.flatMap(({ recording }) => recording.inputs) };
   if (call.as === 'recording') return withPlaceholders({ ...JSON.parse(travel.branch.recording.text), start }).masked;
-  const found = findPrivateValues(materialOf(work));
-  return maskJson(call.value, call.as === 'report' ? reportMask(found) : replaceInOutput(placeholdersFor(found)));
+  const material = materialOf(work);
+  if (call.as === 'report') return maskJson(call.value, reportMask(findPrivateValues(material)));
+  const { replacements, passwords } = fileContents(start, material);
+  const contents = new Map<string, string>();
+  const onScreen = (text: string): string => text.trim().replaceAll('\n', '\r\n');
+  for (const [text, shared] of replacements) {
+    // A file of one word may equal a name.
+    if (/^[a-z]*$/i.test(text.trim())) continue;
+    contents.set(onScreen(text), onScreen(shared)).set(text.trim(), shared.trim());
+  }
+  const maskContents = replaceValues(contents);
+  const maskValues = replaceInOutput(placeholdersFor(findPrivateValues({ ...material, passwords })));
+  return maskJson(call.value, (text) => maskValues(maskContents(text)));
 }
+
+/** The names, paths and fixed words of saved work, without the texts that hold the values of variables. */
+const vocabularyOf = (work: Work): string =>
+  JSON.stringify(work, (key, value: unknown) =>
+    typeof value === 'string' && (/[=\n]/.test(value) || /^(value$|variable:)/.test(key)) ? undefined : value,
+  );
 
 const inputsOf = ({ inputs, branches = [] }: Work): Work['inputs'] => [
   ...inputs,
@@ -73,6 +100,7 @@ function materialOf(work: Work): Material {
     files: [...versions].flatMap(([path, texts]) => [...texts].map((text) => [path, text] as const)),
     stackFiles: imported?.stackFiles ?? [],
     names: [title, imported?.name ?? ''],
+    vocabulary: vocabularyOf(work),
     choices: imported?.request.choices,
     assumptions: imported?.assumptions ?? [],
     requests: [

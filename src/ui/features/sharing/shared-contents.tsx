@@ -15,13 +15,18 @@ export function SharedContents({ contents, hasPlaceholders, onChange }: Props): 
     contents
       .filter(({ kind, is }) => kind === (only ?? kind) && (hasPlaceholders ? is : 'kept') === state)
       .map(({ name }) => name);
-  const rows: NameRow[] = [
-    [t`Variables, unchanged`, named('kept', 'variable')],
-    [t`Secrets, unchanged`, named('kept', 'secret')],
+  const included: NameRow[] = [
     [t`Files, unchanged`, named('kept', 'file')],
-    [t`Variables with placeholders`, named('replaced', 'variable')],
-    [t`Secrets with placeholders`, named('replaced', 'secret')],
-    [t`Files with placeholders`, named('replaced', 'file')],
+    [t`Files, partly replaced`, named('partly-replaced', 'file')],
+    [t`Variables, unchanged`, named('kept', 'variable')],
+    [t`Variables, partly replaced`, named('partly-replaced', 'variable')],
+    [t`Secrets, unchanged`, named('kept', 'secret')],
+    [t`Secrets, partly replaced`, named('partly-replaced', 'secret')],
+  ];
+  const withheld: NameRow[] = [
+    [t`Files, replaced`, named('replaced', 'file')],
+    [t`Variables, replaced`, named('replaced', 'variable')],
+    [t`Secrets, replaced`, named('replaced', 'secret')],
     [t`Left out`, named('left-out')],
   ];
   return (
@@ -37,10 +42,21 @@ export function SharedContents({ contents, hasPlaceholders, onChange }: Props): 
       </label>
       <p aria-live="polite" className={`mb-2 text-small ${hasPlaceholders ? 'text-t2' : 'font-semibold text-danger'}`}>
         {hasPlaceholders
-          ? t`Check what stays unchanged. Images and videos show whatever is on the screen.`
+          ? t`Check the text that is in the link: a password in it may have been missed. Images and videos show whatever is on the screen.`
           : t`Anyone who gets the link, the file or an export can read your passwords and keys.`}
       </p>
-      <NameList name={t`What is shared`} rows={rows} />
+      <Group name={t`In the link`} rows={included} />
+      <Group name={t`Not in the link`} rows={withheld} />
     </div>
+  );
+}
+
+function Group({ name, rows }: { name: string; rows: readonly NameRow[] }): JSX.Element | null {
+  if (rows.every(([, names]) => names.length === 0)) return null;
+  return (
+    <>
+      <h3 className="mt-2 text-small font-[650]">{name}</h3>
+      <NameList name={name} rows={rows} />
+    </>
   );
 }

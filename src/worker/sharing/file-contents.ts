@@ -1,0 +1,175 @@
+/** Replaces the content of the imported files that the simulation does not read. No pattern finds every credential in them. */
+import { addressesInFile } from '../../images/inference/mentions.ts';
+import { decodeBase64Text, encodeBase64, utf8Bytes } from '../../lib/base64.ts';
+import type { ContainerSpec, Mount, ServiceSpec } from '../../protocol/engine-api.ts';
+import { isWithin } from '../../protocol/host-files.ts';
+import type { Start } from '../../protocol/start.ts';
+import { fieldsOf } from '../../protocol/untrusted.ts';
+import { nameOf, resolvePath } from '../../shell/os/paths.ts';
+import { HOME } from '../../shell/shell.ts';
+import { readerOf, usesBySource } from '../import/hosts/supply-binds.ts';
+import type { Reader } from '../import/placeholder-content.ts';
+import { folderOf } from '../import/project-files.ts';
+import { readersOf } from '../import/supply-files.ts';
+import { findPrivateValues, type Material } from '../masking/private-values.ts';
+import { type MountedText, simulatedTexts, variablesNaming } from './simulated-files.ts';
+import { loadedStack, type Work } from './unused-files.ts';
+
+export const EMPTIED = '# placeholder\n';
+/** Keys, certificates and password hashes, which keep their form. */
+const KEY_MATERIAL = /^(-----BEGIN |[\w.@-]+:(\$(apr1|2[abxy]|[156])\$|\{SHA))/;
+
+export interface FileContents {
+  /** What stands in for a text. */
+  replacements: Map<string, string>;
+  /** The texts of the mounted files from which a server takes a password. */
+  passwords: string[];
+}
+
+export function fileContents(start: Start, material: Material): FileContents {
+  const { files, requests = [] } = material;
+  const { mounted, specs } = mountedTexts(start, material);
+  const commands = bodies(requests, /\/exec$/).map(({ Cmd }) => [Cmd].flat().join(' '));
+  const read = simulatedTexts(mounted, commands);
+  const built = JSON.stringify(bodies(requests, /^\/build/));
+  const { plainFiles } = findPrivateValues(material);
+  const imported = files.filter(([path]) => plainFiles.has(path) && Object.hasOwn(start.files ?? {}, path));
+  const configs = configsIn(start.requests).map(({ text }) => text);
+  const others = new Set(files.flatMap(([path, text]) => (plainFiles.has(path) ? [] : text)));
+  const wiringIn = wiringFinder(specs, mounted);
+  const replacements = new Map<string, string>();
+  for (const text of [...imported.map(([, text]) => text), ...configs]) {
+    const isNeeded =
+      read.has(text) || others.has(text) || KEY_MATERIAL.test(text) || built.includes(JSON.stringify(text));
+    if (!isNeeded && text.trim() !== '') replacements.set(text, EMPTIED + wiringIn(text));
+  }
+  const cells = new Map<string, number>();
+  for (const { text, target } of mounted)
+    if (read.has(text) && target.endsWith('.sql')) replacements.set(text, withoutRows(text, cells));
+  const passwords = mounted.filter((one) => variablesNaming(one).some((name) => name.includes('PASSWORD')));
+  return { replacements, passwords: passwords.map(({ text }) => text) };
+}
+
+/** Covers the copies on the hosts, in bind mounts and in configs. */
+export function withContents<Saved extends Work>(work: Saved, { replacements }: FileContents): Saved {
+  const names = new Set(Object.keys(work.start.files ?? {}).map((path) => nameOf(`/${path}`)));
+  const encoded = (base64: string): string => {
+    const text = replacements.get(decodeBase64Text(base64));
+    return text === undefined ? base64 : encodeBase64(utf8Bytes(text));
+  };
+  return JSON.parse(JSON.stringify(work), (key, value: unknown) => {
+    if (typeof value !== 'string') return value;
+    if (key === 'Data') return encoded(value);
+    // A file of one word may equal a name.
+    const isContent = value.includes('\n') || /^(text$|value$|file:|external:)|\//.test(key) || names.has(key);
+    return (isContent && replacements.get(value)) || value;
+  }) as Saved;
+}
+
+type Body = Readonly<Record<string, unknown>>;
+
+const bodies = (requests: NonNullable<Material['requests']>, pattern: RegExp): Body[] =>
+  requests.filter(({ path }) => pattern.test(path)).map(({ body }) => fieldsOf(body));
+
+export const configsIn = (requests: Material['requests'] = []): { name: string; text: string }[] =>
+  bodies(requests, /^\/configs\/create/).flatMap(({ Name, Data }) =>
+    typeof Data === 'string' ? { name: String(Name), text: decodeBase64Text(Data) } : [],
+  );
+
+function containerOf({ Image, Entrypoint, Cmd, Env, Healthcheck, HostConfig }: Body): ContainerSpec {
+  const { Binds, Mounts } = fieldsOf(HostConfig);
+  const binds = [Binds ?? []].flat().map((bind): Mount => {
+    const [Source = '', Target = ''] = String(bind).split(':');
+    return { Type: 'bind', Source, Target };
+  });
+  return {
+    Image,
+    Command: Entrypoint,
+    Args: Cmd,
+    Env,
+    Healthcheck,
+    Mounts: [binds, Mounts ?? []].flat(),
+  } as ContainerSpec;
+}
+
+/** The stack counts too, because it may not have been deployed yet. */
+function mountedTexts(
+  start: Start,
+  { files, stackFiles, requests = [] }: Material,
+): { mounted: MountedText[]; specs: ServiceSpec[] } {
+  const loaded = loadedStack(start)?.loaded;
+  const specs = [
+    ...(loaded?.specs ?? []),
+    ...bodies(requests, /^\/services\//),
+    ...bodies(requests, /^\/containers\/create/).map((body) => ({
+      TaskTemplate: { ContainerSpec: containerOf(body) },
+    })),
+  ].map((spec) => ({ Mode: {}, TaskTemplate: {}, ...spec }) as ServiceSpec);
+  const mounted: MountedText[] = [];
+  const mount = (source: string, readers: readonly Reader[]): void => {
+    for (const [key, text] of files) {
+      const path = resolvePath(HOME, key);
+      if (!isWithin(path, source)) continue;
+      for (const { service, target } of readers)
+        mounted.push({ service, target: target + path.slice(source.length), text });
+    }
+  };
+  for (const [source, uses] of usesBySource(specs, start)) mount(source, uses.map(readerOf));
+  for (const [key, { file }] of loaded?.stack.configs ?? [])
+    if (file) mount(resolvePath(folderOf(stackFiles[0]!), file), readersOf(loaded!.stack, 'config', key));
+  for (const { name, text } of configsIn(requests)) {
+    const declared = [...(loaded?.stack.configs ?? [])].filter(([, config]) => config.name === name);
+    const readers: Reader[] = declared.flatMap(([key]) => readersOf(loaded!.stack, 'config', key));
+    for (const spec of specs)
+      for (const { ConfigName, File } of spec.TaskTemplate.ContainerSpec?.Configs ?? [])
+        if (ConfigName === name) readers.push(readerOf({ spec, mount: { Target: File?.Name ?? '' } as Mount }));
+    mounted.push(...readers.map((reader) => ({ ...reader, text })));
+  }
+  return { mounted, specs };
+}
+
+/** A stand-in listens on the ports that mounted files name for it, so those stay. */
+function wiringFinder(specs: readonly ServiceSpec[], mounted: readonly MountedText[]): (text: string) => string {
+  const names = new Set(
+    specs.flatMap(({ Name, TaskTemplate }) => [
+      Name,
+      ...(TaskTemplate.Networks ?? []).flatMap(({ Aliases }) => Aliases ?? []),
+    ]),
+  );
+  const addresses = new Map<string, string[]>();
+  for (const { text, service } of mounted) {
+    if (addresses.has(text)) continue;
+    const env = [...(service.environment ?? [])].map((pair) => pair.join('='));
+    const own = addressesInFile(text, env).filter(({ host }) => names.has(host.replace(/^tasks\./, '')));
+    addresses.set(
+      text,
+      own.map(({ scheme, host, port }) => (port ? `${host}:${port}` : `${scheme}://${host}`)),
+    );
+  }
+  const numbersIn = (text: string): string[] => text.match(/(?<![\w.])\d{2,5}(?![\w.])/g) ?? [];
+  const ports = new Set(numbersIn(JSON.stringify([80, 443, specs, ...addresses.values()])));
+  return (text) => {
+    const kept = [...(addresses.get(text) ?? []), ...numbersIn(text).filter((number) => ports.has(number))];
+    return [...new Set(kept)].map((line) => `${line}\n`).join('');
+  };
+}
+
+/** Keeps the schema of an SQL script. Equal cells get the same number, so keys stay unique. */
+function withoutRows(script: string, cells: Map<string, number>): string {
+  const cell = (literal: string): string => {
+    if (!cells.has(literal)) cells.set(literal, cells.size + 1);
+    return `'text${cells.get(literal)}'`;
+  };
+  let isData = false;
+  return script
+    .replace(/(?<=\bFROM stdin;\r?\n)[\s\S]*?(?=^\\\.)/gim, '')
+    .replace(
+      /'(?:[^'\\]|\\[\s\S]|'')*'|"[^"]*"|--.*|\/\*[\s\S]*?\*\/|;|\b(?:VALUES?(?=\s*\()|(?<!ON )UPDATE\b)/gi,
+      (token) => {
+        if (/^[-/]/.test(token)) return ' ';
+        if (/^['"]/.test(token)) return isData && !/^"[a-z_]+"$/i.test(token) ? cell(token) : token;
+        isData = token !== ';';
+        return token;
+      },
+    );
+}
