@@ -81,7 +81,9 @@ export function findPrivateValues(material: Material): PrivateValues {
     );
   const files = [...material.files, ...chosen('file:')];
   const isStack = (path: string, text: string): boolean =>
-    stackFiles.includes(path) || (/\.ya?ml$/.test(path) && /^services:/m.test(text));
+    stackFiles.includes(path) ||
+    names.some((name) => path.replace(/^_+/, '') === `${name}-overrides.yml`) ||
+    (/\.ya?ml$/.test(path) && /^services:/m.test(text));
   const stacks = files.filter((file) => isStack(...file));
   const exported = files.filter(([path]) => isExports(path)).flatMap(([, text]) => exportsIn(text));
   const dotEnv = files.filter(([path]) => isDotEnv(path)).flatMap(([, text]) => dotEnvVariables(text));

@@ -1,4 +1,5 @@
 /** Replaces the content of the imported files that the simulation does not read. No pattern finds every credential in them. */
+import * as v from 'valibot';
 import { addressesInFile } from '../../images/inference/mentions.ts';
 import { decodeBase64Text, encodeBase64, utf8Bytes } from '../../lib/base64.ts';
 import type { ContainerSpec, Mount, ServiceSpec } from '../../protocol/engine-api.ts';
@@ -11,6 +12,7 @@ import { readerOf, usesBySource } from '../import/hosts/supply-binds.ts';
 import type { Reader } from '../import/placeholder-content.ts';
 import { folderOf } from '../import/project-files.ts';
 import { readersOf } from '../import/supply-files.ts';
+import { DOT_ENV_EXAMPLES } from '../import/supply-variables.ts';
 import { findPrivateValues, type Material } from '../masking/private-values.ts';
 import { type MountedText, simulatedTexts, variablesNaming } from './simulated-files.ts';
 import { loadedStack, type Work } from './unused-files.ts';
@@ -35,7 +37,11 @@ export function fileContents(start: Start, material: Material): FileContents {
   const { plainFiles } = findPrivateValues(material);
   const imported = files.filter(([path]) => plainFiles.has(path) && Object.hasOwn(start.files ?? {}, path));
   const configs = configsIn(start.requests).map(({ text }) => text);
-  const others = new Set(files.flatMap(([path, text]) => (plainFiles.has(path) ? [] : text)));
+  const others = new Set(
+    files.flatMap(([path, text]) =>
+      plainFiles.has(path) && !DOT_ENV_EXAMPLES.includes(nameOf(`/${path}`)) ? [] : text,
+    ),
+  );
   const wiringIn = wiringFinder(specs, mounted);
   const replacements = new Map<string, string>();
   for (const text of [...imported.map(([, text]) => text), ...configs]) {
@@ -92,6 +98,23 @@ function containerOf({ Image, Entrypoint, Cmd, Env, Healthcheck, HostConfig }: B
   } as ContainerSpec;
 }
 
+const words = v.nullish(v.array(v.string()));
+const objects = v.nullish(v.array(v.object({ Target: v.nullish(v.string()) })));
+/** A recording also holds the requests that Docker refused. */
+const wellFormed = v.object({
+  TaskTemplate: v.object({
+    Networks: objects,
+    ContainerSpec: v.object({
+      Image: v.string(),
+      Command: words,
+      Args: words,
+      Env: words,
+      Mounts: objects,
+      Configs: objects,
+    }),
+  }),
+});
+
 /** The stack counts too, because it may not have been deployed yet. */
 function mountedTexts(
   start: Start,
@@ -104,7 +127,9 @@ function mountedTexts(
     ...bodies(requests, /^\/containers\/create/).map((body) => ({
       TaskTemplate: { ContainerSpec: containerOf(body) },
     })),
-  ].map((spec) => ({ Mode: {}, TaskTemplate: {}, ...spec }) as ServiceSpec);
+  ]
+    .filter((spec): boolean => v.is(wellFormed, spec))
+    .map((spec) => ({ ...spec, Mode: fieldsOf(fieldsOf(spec).Mode) }) as ServiceSpec);
   const mounted: MountedText[] = [];
   const mount = (source: string, readers: readonly Reader[]): void => {
     for (const [key, text] of files) {

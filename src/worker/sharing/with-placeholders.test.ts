@@ -155,3 +155,19 @@ WAIT=sleep 9999\nQUEUE=networks\nLICENCE=PRIVATE-4x\nKENNWORT=PRIVATEWORD\n`,
   expect(leaksIn(file)).toEqual([]);
   expect((await port.call<'open'>({ call: 'open', moment: { file } })).replay?.match).toBe('exact');
 });
+
+test('keeps the files that deploy the stack again', async () => {
+  const files = {
+    's.yml': 'services:\n  a: { image: "nginx:$TAG", networks: [edge] }\n',
+    '.env.example': 'TAG=1.26\n',
+  };
+  const { port } = await openStack('', { files, nodes, onlyUsed: true });
+  expect((await port.call<'share'>(share)).contents!.filter(({ is }) => is !== 'kept')).toEqual([]);
+});
+
+test('shares a history with a malformed request', async () => {
+  const { port } = await openStack('services:\n  a: { image: nginx }\n', { nodes });
+  const request = { method: 'POST', path: '/services/create', body: { TaskTemplate: null } } as const;
+  await port.call<'request'>({ call: 'request', host: 'node1', request });
+  expect((await port.call<'share'>(share)).file).toContain('"TaskTemplate":null');
+});
