@@ -10,11 +10,12 @@ test('the intro is offered until a lesson has been opened @long', async ({ swarm
   const offer = page.getByRole('button', { name: /intro$/i });
   const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
   await swarm.open();
-  await swarm.open();
+  await swarm.open('./?start=first-swarm');
   await offer.click();
   await expect(lesson).toContainText('Swarm in ten minutes');
   await expect(offer).toBeHidden();
-  await swarm.open();
+  // A new address with a scenario wins over the autosave, which may or may not have the lesson yet.
+  await swarm.open('./?start=first-swarm&paused');
   await expect(swarm.scenarioButton).toBeVisible();
   await expect(offer).toBeHidden();
 });
