@@ -240,6 +240,8 @@ test('a goal that was met before a reload still counts @long', async ({ swarm })
   await homework.solve('node1', SCALE);
   await homework.finish();
   await expect(homework.dialog).toContainText('Points: 3 of 3');
+  // Only a claimed pass gets more time when a later release replays it.
+  expect((await resultOf(homework)).items.looking.recordings[0]).toHaveProperty('metAt');
 });
 
 test('commands that are typed while time runs are confirmed, with their output @long', async ({ swarm }) => {

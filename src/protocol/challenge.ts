@@ -30,6 +30,8 @@ export interface ChallengeReplay {
   commands: string[];
   /** The virtual time at which the student took over. */
   began: Micros;
+  /** The virtual time at which the recording was made. */
+  recordedAt: Micros;
   /** The replayed run as a session file, if it was asked for. */
   session?: string;
 }

@@ -102,6 +102,7 @@ export class Challenges {
         .slice(takeoverIn(saved.inputs))
         .flatMap((one) => (one.kind === 'typed' ? [one.command] : [])),
       began: played.began,
+      recordedAt: saved.at,
       ...(withSession && {
         session: JSON.stringify({ ...sessionOf(played.world, played.prepared, played.inputs), files: saved.files }),
       }),

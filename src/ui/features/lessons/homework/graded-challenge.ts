@@ -95,7 +95,8 @@ export async function judge(
 ): Promise<ChallengeReplay | string> {
   const request = { challenge: challengeOf(challenge.lesson, challenge.step), recording };
   const { replay } = await call<'replay-challenge'>({ call: 'replay-challenge', ...request });
-  if (typeof replay !== 'string' && replay.isSolved) keep(challenge, recording, true);
+  // A pass that only the replay has seen is claimed too, so that a later release looks for it as closely.
+  if (typeof replay !== 'string' && replay.isSolved) keep(challenge, { metAt: replay.recordedAt, ...recording }, true);
   return replay;
 }
 
