@@ -6,7 +6,7 @@ import { useClusterOwner } from '../../state/cluster-owner.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { call, isLoadingCluster } from '../../state/worker-client.ts';
 import { useLesson } from './lesson-store.ts';
-import { type FileOwner, isSameOwner, readFiles, writeFiles } from './stored-files.ts';
+import { type FileOwner, isSameOwner, latestFiles, readFiles, writeFiles } from './stored-files.ts';
 
 interface KeptFiles {
   /** The `host:path` of each file that could not return to its place. */
@@ -69,9 +69,16 @@ export async function copyFiles(): Promise<void> {
     if (!all || useClusterOwner.getState().deleted.some((id) => id === owner.student)) return before;
     const own = without(all, given);
     const files = held ? [...own, ...without(before, own)] : own;
-    // An idle tab must not overwrite what another has stored.
-    const hasChanged = files.length !== before.length || without(files, before).length > 0;
-    if (hasChanged || (files.length > 0 && step !== copy.storedStep)) writeFiles({ ...owner, step, files });
+    // Only this tab's changes are stored. A file that another tab has changed too is kept in both versions.
+    const added = without(files, before);
+    const changed = [...added, ...without(before, files)];
+    const hasMoved = step !== copy.storedStep;
+    if (changed.length > 0 || (files.length > 0 && hasMoved))
+      writeFiles({
+        ...owner,
+        step: hasMoved ? step : (readFiles(owner)?.step ?? step),
+        files: [...added, ...without(latestFiles(owner, before), changed)],
+      });
     copy.storedStep = step;
     return files;
   });
@@ -88,7 +95,7 @@ export function openFiles(owner: FileOwner, step: number, cluster: 'new' | 'rest
   const isRepeated = same !== null && useLesson.getState().lesson !== null;
   current = {
     owner,
-    files: same?.files ?? Promise.resolve(stored?.files ?? []),
+    files: same?.files.then((known) => latestFiles(owner, known)) ?? Promise.resolve(stored?.files ?? []),
     given: Promise.resolve([]),
     step,
     storedStep,

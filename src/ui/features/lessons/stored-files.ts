@@ -1,5 +1,6 @@
 /** Stores the files that each learner has written in each lesson. */
 import * as v from 'valibot';
+import type { SavedFile } from '../../../protocol/autosave.ts';
 import { readSetting, writeSetting } from '../../state/settings.ts';
 
 const SETTING = 'swarmscope.lesson-files';
@@ -28,6 +29,15 @@ const readAll = (): StoredFiles[] => v.parse(listSchema, readSetting(SETTING));
 export const readFiles = (owner: FileOwner): StoredFiles | undefined =>
   readAll().find((entry) => isSameOwner(entry, owner));
 
+/** The owners whose last change the storage has refused. */
+let unstored: FileOwner[] = [];
+
+/** Includes the changes of other tabs. Returns the files that this tab knows if the storage could not take them. */
+export function latestFiles(owner: FileOwner, known: SavedFile[]): SavedFile[] {
+  const files = readFiles(owner)?.files;
+  return files === null || unstored.some((one) => isSameOwner(one, owner)) ? known : (files ?? []);
+}
+
 export function writeFiles(changed: StoredFiles): void {
   const entries = [changed, ...readAll().filter((entry) => !isSameOwner(entry, changed))];
   let room = MAX_CHARACTERS;
@@ -39,7 +49,10 @@ export function writeFiles(changed: StoredFiles): void {
       room -= length;
       return entry;
     });
-  writeSetting(SETTING, JSON.stringify(fitted));
+  const text = JSON.stringify(fitted);
+  writeSetting(SETTING, text);
+  unstored = unstored.filter((one) => !isSameOwner(one, changed));
+  if (readSetting(SETTING) !== text) unstored.push(changed);
 }
 
 export function deleteFilesOf(students: readonly (string | null)[]): void {
