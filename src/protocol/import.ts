@@ -44,8 +44,11 @@ export interface SharedItem {
   is: 'kept' | 'partly-replaced' | 'replaced' | 'left-out';
 }
 
-/** A `report` names the variable in place of its value. An `export` and the `recording` of a crash get placeholders. */
-export type MaskedAs = 'report' | 'export' | 'recording';
+/**
+ * A `report` names the variable in place of its value. An `export` and the `recording` of a crash get placeholders.
+ * So do the lines of a `terminal`, which are also searched for credentials of their own.
+ */
+export type MaskedAs = 'report' | 'export' | 'terminal' | 'recording';
 
 /** The name of every scenario that copies a real swarm. */
 export const COPIED_SWARM = 'taken-home';

@@ -247,7 +247,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
     choices: v.optional(texts),
   },
   share: { lens: text, marks: v.optional(marks), privateValues: v.optional(flag) },
-  mask: { value: v.nonOptional(v.unknown()), as: v.picklist(['report', 'export', 'recording']) },
+  mask: { value: v.nonOptional(v.unknown()), as: v.picklist(['report', 'export', 'terminal', 'recording']) },
   'edited-files': {},
   inventory: {},
   open: {

@@ -42,7 +42,7 @@ const maxLooseQuotes = 20;
 const maxIndentation = 40;
 
 /** Go lets a quoted value continue at any indentation, and the `yaml` package does not. The indentation has no meaning. */
-function withIndentedQuotes(source: string): string {
+export function withIndentedQuotes(source: string): string {
   let text = source;
   for (let pass = 0; pass < maxLooseQuotes; pass++) {
     const quoted = firstLooseQuote(text);

@@ -31,6 +31,8 @@ const DIRECTIVE = new RegExp(
   String.raw`(?:[_-](?:header|param)|\bset(?:env)?)[ \t]+["'$]?([\w-]{1,80})["']?[ \t]+(?!["']?(?:Bearer|Basic)\b)(?=${VALUE})`,
   'g',
 );
+/** A constant in PHP. */
+const DEFINED = new RegExp(String.raw`\bdefine\s*\(\s*["'](\w{1,80})["']\s*,\s*(?=["'])(?=${VALUE})`, 'g');
 const ANNOUNCED = new RegExp(
   String.raw`()\b(?:requirepass|masterauth|auth-pass \S+|insecure-password|stats auth \w+:|Bearer(?= )|Basic(?= \S{12})|(?:password|identified by)(?= ['"])) *(?=${VALUE})`,
   'gi',
@@ -60,7 +62,9 @@ export function isCredentialName(whole: string): boolean {
     .replace(/\.key$/, '_key')
     .split('.')
     .at(-1)!;
-  return (SECRET_NAME.test(name) || /(^|_)(PIN|SALT|KEY)$|PW$|.PWD$|^[Pp]wd$/.test(name)) && !ABOUT.test(name);
+  return (
+    (SECRET_NAME.test(name) || /(^|_)(PIN|SALT|KEY|ERLANG_COOKIE)$|PW$|.PWD$|^[Pp]wd$/.test(name)) && !ABOUT.test(name)
+  );
 }
 
 const groups = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, part]) => part!);
@@ -91,7 +95,7 @@ export interface Credential {
 
 /** Finds credentials by their form, or by the words before them. */
 export function credentialsIn(text: string): Credential[] {
-  const named = [ASSIGNED, OPTION, DIRECTIVE, ANNOUNCED, ...FLAGS].flatMap((pattern) =>
+  const named = [ASSIGNED, OPTION, DIRECTIVE, DEFINED, ANNOUNCED, ...FLAGS].flatMap((pattern) =>
     [...text.matchAll(pattern)]
       .filter(([, name]) => name === '' || isCredentialName(name!))
       .map(([before, , double, single, bare]) => ({

@@ -52,6 +52,10 @@ export interface PrivateValues {
   holders: Holder[];
   /** The paths of the files that are no stack file, env file or secret. */
   plainFiles: Set<string>;
+  /** Each version of each stack file that can be parsed. */
+  stackTexts: string[];
+  /** Fills the variables into a value of a stack file. */
+  fill(text: string): string;
   /** The stack files' text, and the names of the files. */
   published: string;
   /** Names, images, ports and paths as the stack files spell them. */
@@ -157,6 +161,8 @@ export function findPrivateValues(material: Material): PrivateValues {
   return {
     holders: [...given, ...scanned],
     plainFiles,
+    stackTexts: stacks.flatMap(([, text], index) => (trees[index]!.size > 0 ? text : [])),
+    fill: filling(values),
     published,
     writtenStructure,
     structure: [...scan.structure].join('\n'),
@@ -262,7 +268,7 @@ class Scan {
     else {
       const text = fill(String(value));
       const pair = key === field ? /^([\w.-]+)=(.*)$/s.exec(text) : null;
-      this.setting(pair?.[1] ?? key, pair?.[2] ?? text, /^env/i.test(field));
+      this.setting(pair?.[1] ?? key, pair?.[2] ?? text, /^env/i.test(field) && (pair !== null || key !== field));
     }
   }
 
@@ -279,7 +285,7 @@ class Scan {
 
   setting(name: string, value: string, isVariable = false): void {
     const credentials = wrapped(credentialsOfSetting(name, value));
-    if (value === '' || value === UNSET || (credentials.length === 0 && !isCredentialName(name))) return;
+    if (value === '' || value === UNSET || (credentials.length === 0 && !isVariable && !isCredentialName(name))) return;
     this.holders.push({ kind: isVariable ? 'variable' : 'text', name, value, credentials });
   }
 

@@ -171,3 +171,40 @@ test('shares a history with a malformed request', async () => {
   await port.call<'request'>({ call: 'request', host: 'node1', request });
   expect((await port.call<'share'>(share)).file).toContain('"TaskTemplate":null');
 });
+
+test.each([
+  'API_TOKEN: |\n        PRIVATE1\n        PRIVATE2',
+  'API_TOKEN: >- # folded\r\n        PRIVATE1\r\n        PRIVATE2',
+  'API_TOKEN: "PRIVATE1\\\n        PRIVATE2"',
+  'API_TOKEN: "PRIVATE1\n  PRIVATE2"',
+  'API_TOKEN: &token "PRIVATE\\x31"',
+  'API_TOKEN: PRIVATE1${PART}PRIVATE2',
+  'URL: postgres://me:PRIVATE1${PART}PRIVATE2@db/${PART}',
+  "WORDPRESS_CONFIG_EXTRA: |\n        define( 'SMTP_PASSWORD', 'PRIVATE1' );\n        define('A', 1);",
+  'RABBITMQ_ERLANG_COOKIE: PRIVATE1',
+])('the stack file loses the value of %j, and deploys what the shared cluster runs', async (entry) => {
+  const stack = `services:\n  a:\n    image: nginx\n    environment:\n      ${entry}\n      MODE: fast\n`;
+  const { swarm, port } = await openStack('', { files: { 's.yml': stack, '.env': 'PART=12\n' }, nodes });
+  await swarm.waitFor('converged');
+  const { file } = await port.call<'share'>(share);
+  expect(leaksIn(file)).toEqual([]);
+  expect(leaksIn(JSON.stringify(await port.call<'mask'>({ call: 'mask', value: stack, as: 'export' })))).toEqual([]);
+  expect((await port.call<'open'>({ call: 'open', moment: { file } })).replay?.match).toBe('exact');
+  await swarm.run('node1', 'PART=12 docker stack deploy -c s.yml copy');
+  const inspect = 'docker service inspect -f "{{json .Spec.TaskTemplate.ContainerSpec.Env}}" s_a copy_a';
+  const [running, again] = (await swarm.run('node1', inspect)).stdout.split('\n');
+  expect(again).toBe(running);
+});
+
+test('lists the variables that the stack file spells out', async () => {
+  const { port } = await openStack('services:\n  a: { image: nginx, environment: [MODE=fast, PASSED] }\n', { nodes });
+  const { contents } = await port.call<'share'>(share);
+  expect(contents).toContainEqual({ kind: 'variable', name: 'MODE', is: 'kept' });
+  expect(contents!.filter(({ name }) => /^env/i.test(name))).toEqual([]);
+});
+
+test('replaces the credentials that only a terminal has seen', async () => {
+  const { port } = await openStack('services:\n  a: { image: nginx }\n', { nodes });
+  const value = ['$ \x1b[Jexport DB_PASSWORD=PRIVATE\r\n', '$ \x1b[Jcurl -u admin:PRIVATE2 node1\r\n', 'PRIVATE\r\n'];
+  expect(leaksIn(JSON.stringify(await port.call<'mask'>({ call: 'mask', value, as: 'terminal' })))).toEqual([]);
+});

@@ -2,9 +2,11 @@
 import type { SharedItem } from '../../protocol/import.ts';
 import type { PageCall } from '../../protocol/worker-messages.ts';
 import { keyOf } from '../import/project-files.ts';
+import { credentialsIn } from '../masking/credentials.ts';
 import { maskJson, placeholdersFor, reportMask } from '../masking/masks.ts';
-import { findPrivateValues, type Material } from '../masking/private-values.ts';
+import { findPrivateValues, type Holder, type Material } from '../masking/private-values.ts';
 import { replaceInOutput, replaceValues } from '../masking/replace-values.ts';
+import { rewrittenStacks } from '../masking/stack-scalars.ts';
 import { listSavedFiles } from '../persistence/saved-files.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 import { configsIn, EMPTIED, fileContents, withContents } from './file-contents.ts';
@@ -29,7 +31,8 @@ export function withPlaceholders<Saved extends Work>(original: Saved): { masked:
   );
   const placeholders = placeholdersFor(found);
   const mask = replaceValues(placeholders);
-  const masked = maskJson(work, mask);
+  const stacks = rewrittenStacks(found, mask);
+  const masked = maskJson(withContents(work, { ...files, replacements: stacks }), mask);
   // The client shortens the errors that it reports.
   const maskOutput = replaceInOutput(placeholders);
   for (const input of inputsOf(masked))
@@ -37,7 +40,7 @@ export function withPlaceholders<Saved extends Work>(original: Saved): { masked:
 
   const emptied = new Set([...files.replacements.values()].filter((text) => text.startsWith(EMPTIED)));
   const stateOf = (text: string, shared: string = text): SharedItem['is'] => {
-    const result = mask(shared);
+    const result = mask(stacks.get(shared) ?? shared);
     if (emptied.has(shared) || ONLY_PLACEHOLDERS.test(result)) return 'replaced';
     return result === text ? 'kept' : 'partly-replaced';
   };
@@ -67,16 +70,25 @@ export function maskForExport(
   const material = materialOf(work);
   if (call.as === 'report') return maskJson(call.value, reportMask(findPrivateValues(material)));
   const { replacements, passwords } = fileContents(start, material);
+  const found = findPrivateValues({ ...material, passwords });
+  if (call.as === 'terminal') found.holders.push(terminalHolder([call.value].flat().join('\n')));
+  const placeholders = placeholdersFor(found);
   const contents = new Map<string, string>();
   const onScreen = (text: string): string => text.trim().replaceAll('\n', '\r\n');
-  for (const [text, shared] of replacements) {
+  for (const [text, shared] of [...replacements, ...rewrittenStacks(found, replaceValues(placeholders))]) {
     // A file of one word may equal a name.
     if (/^[a-z]*$/i.test(text.trim())) continue;
     contents.set(onScreen(text), onScreen(shared)).set(text.trim(), shared.trim());
   }
   const maskContents = replaceValues(contents);
-  const maskValues = replaceInOutput(placeholdersFor(findPrivateValues({ ...material, passwords })));
+  const maskValues = replaceInOutput(placeholders);
   return maskJson(call.value, (text) => maskValues(maskContents(text)));
+}
+
+/** A command such as `export` leaves its credentials in no file or request. */
+function terminalHolder(output: string): Holder {
+  const text = output.replace(/\x1b\[[\d;]*m|\r(?=\n)/g, '').replace(/\x1b\[[?\d;]*[A-Za-z]|[\r\b]|\^C/g, '\n');
+  return { kind: 'text', name: '', value: text, credentials: credentialsIn(text).map(({ value }) => ({ value })) };
 }
 
 /** The names, paths and fixed words of saved work, without the texts that hold the values of variables. */

@@ -28,6 +28,24 @@ test('a handout contains no script, whatever a caption says', () => {
 
 test('masks a value that was typed key by key, and keeps the timing of other lines', async () => {
   const written = [...'ls\nsesame\n'].map((text, at) => ({ at, text }));
-  const masked = await maskedOutput(written, async (lines) => lines.map((line) => line.replace('sesame', '*')));
+  const masked = await maskedOutput(written, async (lines) => lines.map((line) => line.replace('sesame', '*')), 80);
   expect(masked).toEqual([...written.slice(0, 3), { at: 9, text: '*\n' }]);
+});
+
+test.each([
+  ['typed ahead', '-p s\r\x1b[J-p sesa\r\x1b[J-p sesame\x1b[K\r\n\x1b[1A\x1b[J$ -p sesame\r\n', '$ -p *\r\n'],
+  ['corrected', '$ -p sesx\x1b[1D\x1b[Jame\r\n', '$ -p *\r\n'],
+  ['wrapped', '$ login -p sesa \r\x1b[Kme\r\n', '$ login -p *\r\n'],
+  ['edited across rows', '$ login -p sexame\x1b[1A\x1b[11Csame\x1b[J\r\n', '$ login -p *\r\n'],
+  ['withdrawn', '$ sesame\x1b[6D\x1b[Jls\r\n', '$ ls\r\n'],
+])('leaves no part of a value that was %s', async (_, output, shown) => {
+  const written = [...output].map((text, at) => ({ at, text }));
+  const masked = await maskedOutput(written, async (lines) => lines.map((line) => line.replaceAll('sesame', '*')), 15);
+  expect(masked.map(({ text }) => text).join('')).toBe(shown);
+});
+
+test('the commands before a masked one keep their timing', async () => {
+  const written = ['ls\r\n\x1b[?2004la\r\n\x1b[?2004h$ ', 'sesame\r\n'].map((text, at) => ({ at, text }));
+  const masked = await maskedOutput(written, async (lines) => lines.map((line) => line.replace('sesame', '*')), 80);
+  expect(masked.filter(({ at }) => at > 0)).toEqual([{ at: 1, text: '\x1b[?2004h$ *\r\n' }]);
 });

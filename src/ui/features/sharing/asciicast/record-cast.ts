@@ -7,6 +7,7 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { terminalHistories } from '../../../state/terminal-sessions.ts';
 import { virtualNow } from '../../../state/virtual-now.ts';
 import { onTerminalOutput } from '../../../state/worker-client.ts';
+import { settledText } from './settled-text.ts';
 
 interface Written {
   at: number;
@@ -17,6 +18,8 @@ type MaskTexts = (texts: string[]) => Promise<string[]>;
 
 /** The limit per terminal; the oldest output is dropped. */
 const MAX_CHARACTERS = 2_000_000;
+/** The shell switches bracketed paste off before each command, and on after it. */
+const COMMAND_EDGE = /(?<=\n)(?=\x1b\[\?2004[hl])/;
 
 const casts = new Map<string, { written: Written[]; size: number }>();
 
@@ -43,19 +46,29 @@ export function castHosts(): string[] {
 
 /** Returns the asciicast of a host's terminal. */
 export async function castOf(host: string, columns: number, rows: number, mask: MaskTexts): Promise<string> {
-  return castText(await maskedOutput(casts.get(host)?.written ?? [], mask), host, columns, rows);
+  return castText(await maskedOutput(casts.get(host)?.written ?? [], mask, columns), host, columns, rows);
 }
 
-/** A typed value arrives key by key, so whole lines are masked. A line that changes appears at once. */
-export async function maskedOutput(written: readonly Written[], mask: MaskTexts): Promise<Written[]> {
+/**
+ * A typed value arrives key by key, so whole lines are masked. A line that changes appears at once and in its final form,
+ * because its redraws hold pieces of the value.
+ */
+export async function maskedOutput(written: readonly Written[], mask: MaskTexts, columns: number): Promise<Written[]> {
   const lines: Written[][] = [];
-  for (const [index, part] of written.entries())
-    if (index === 0 || written[index - 1]!.text.endsWith('\n')) lines.push([part]);
-    else lines.at(-1)!.push(part);
+  let tail = '\n';
+  for (const part of written.flatMap(({ at, text }) => text.split(COMMAND_EDGE).map((text) => ({ at, text })))) {
+    // Input that may still be redrawn erases the rest of the row before its line break.
+    if (tail.endsWith('\n') && tail !== '\x1b[K\r\n') lines.push([]);
+    lines.at(-1)!.push(part);
+    tail = (tail + part.text).slice(-5);
+  }
   const texts = lines.map((parts) => parts.map(({ text }) => text).join(''));
-  const masked = await mask(texts);
+  const settled = texts.map((text) => settledText(text, columns));
+  const [drafts, masked] = await Promise.all([mask(texts), mask(settled)]);
   return lines.flatMap((parts, index) =>
-    masked[index] === texts[index] ? parts : { at: parts.at(-1)!.at, text: masked[index]! },
+    drafts[index] === texts[index] && masked[index] === settled[index]
+      ? parts
+      : { at: parts.at(-1)!.at, text: masked[index]! },
   );
 }
 

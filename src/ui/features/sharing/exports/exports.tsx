@@ -31,12 +31,12 @@ const MAX_EVENTS = 50_000;
 /** Wraps an export as a click handler that reports its progress, and `done` or the error. */
 type Run = (done: string, work: () => Promise<void> | void) => () => void;
 
-type Mask = <Value>(value: Value) => Promise<Value>;
+type Mask = <Value>(value: Value, as?: 'export' | 'terminal') => Promise<Value>;
 
 const unmasked: Mask = async (value) => value;
 
 export function Exports({ hasPlaceholders }: { hasPlaceholders: boolean }) {
-  const mask: Mask = hasPlaceholders ? (value) => masked(value, 'export') : unmasked;
+  const mask: Mask = hasPlaceholders ? (value, as = 'export') => masked(value, as) : unmasked;
   const [status, setStatus] = useState({ text: '', isBusy: false });
   const [host, setHost] = useState(() => castHosts()[0] ?? '');
   const name = fileName();
@@ -120,7 +120,7 @@ export function Exports({ hasPlaceholders }: { hasPlaceholders: boolean }) {
 
 function terminalCast(host: string, mask: Mask): Promise<string> {
   const { columns, rows } = terminalSize(host);
-  return castOf(host, columns, rows, mask);
+  return castOf(host, columns, rows, (texts) => mask(texts, 'terminal'));
 }
 
 async function playTerminal(host: string): Promise<void> {
