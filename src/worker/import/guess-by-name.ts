@@ -1,5 +1,5 @@
 /** Makes up a value in an environment, a label or a command line, from the names around it. */
-import type { VariableUse } from './variable-uses.ts';
+import type { VariableUse } from '../../cli/compose/variable-uses.ts';
 
 export interface KnownService {
   name: string;

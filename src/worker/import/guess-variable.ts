@@ -1,7 +1,7 @@
 /** Makes up a variable's value from where it stands in the stack file. */
 import { isMapping, type Mapping } from '../../cli/compose/value.ts';
+import type { VariableUse } from '../../cli/compose/variable-uses.ts';
 import { guessByName, type KnownService, knownServerIn, usualPort, wordOf } from './guess-by-name.ts';
-import type { VariableUse } from './variable-uses.ts';
 
 export interface Surroundings {
   services: readonly KnownService[];

@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import { dotEnvProblem, parseDotEnv } from '../../cli/compose/project/dot-env.ts';
 import { type Lookup, substitute } from '../../cli/compose/substitute.ts';
 import { goText, isMapping, type Mapping, type Value } from '../../cli/compose/value.ts';
+import { type VariableUse, variableUses } from '../../cli/compose/variable-uses.ts';
 import type { Assumption } from '../../protocol/import.ts';
 import { CallError } from '../platform.ts';
 import { PASSWORD, wordOf } from './guess-by-name.ts';
@@ -11,7 +12,6 @@ import { guessVariable, isFreeText, type Surroundings } from './guess-variable.t
 import { checkedEnvFile, checkStackSize, checkVariables } from './limits.ts';
 import type { Project } from './project.ts';
 import { folderOf, keyOf } from './project-files.ts';
-import { type VariableUse, variableUses } from './variable-uses.ts';
 
 export const EXAMPLE_SUFFIXES = ['.example', '.sample', '.dist', '.template'];
 export const DOT_ENV_EXAMPLES = [

@@ -4,13 +4,13 @@
  */
 import { parseDotEnv } from '../../cli/compose/project/dot-env.ts';
 import { namedPaths, outlineOf, substitutedVariables } from '../../cli/compose/stack-references.ts';
+import { type VariableUse, variableUses } from '../../cli/compose/variable-uses.ts';
 import { decodeBase64Text } from '../../lib/base64.ts';
 import { isCredentialPath, isEnvFile } from '../../lib/credential-names.ts';
 import type { Assumption } from '../../protocol/import.ts';
 import { fieldsOf } from '../../protocol/untrusted.ts';
 import { parentOf, resolvePath } from '../../shell/os/paths.ts';
 import { HOME } from '../../shell/shell.ts';
-import { type VariableUse, variableUses } from '../import/variable-uses.ts';
 import {
   credentialsIn,
   credentialsOfSecret,

@@ -1,6 +1,6 @@
 /** Finds where the variables of stack files stand. */
-import { type Lookup, substitute } from '../../cli/compose/substitute.ts';
-import { isMapping, type Mapping, type Value } from '../../cli/compose/value.ts';
+import { type Lookup, substitute } from './substitute.ts';
+import { isMapping, type Mapping, type Value } from './value.ts';
 
 export interface VariableUse {
   name: string;
