@@ -354,6 +354,13 @@ export interface MessageView {
   note?: string;
   /** Replies: yes or no. */
   ok?: boolean;
+  /** Between a follower and the leader: the node for which the follower relays it. */
+  agent?: string;
+  /** Certificate requests and replies: it belongs to a join, and not to a renewal. */
+  isJoin?: true;
+  /** Assignments: the ids of the tasks that are new to the node, and of those that it must stop. */
+  newTasks?: readonly string[];
+  stoppedTasks?: readonly string[];
   /** Set once the message is known to be lost, with when and why it is dropped. */
   dropped?: { at: Micros; reason: string; reasonCode?: LinkFailure };
 }

@@ -1,6 +1,8 @@
 /** The rows of the messages in flight and of the links that have a fault. */
 import type { LinkView, MessageView } from '../../protocol/snapshot.ts';
 import type { Envelope, Hardware } from '../hardware/hardware.ts';
+import type { Assignments, CertificateRequest } from '../manager/messages.ts';
+import { TaskState } from '../store/objects.ts';
 
 export function messageViews(hardware: Hardware): MessageView[] {
   const views: MessageView[] = [];
@@ -20,8 +22,32 @@ export function messageView(envelope: Envelope): MessageView {
     arrives,
     kind: kind.startsWith('relay.') ? kind.slice('relay.'.length) : kind,
     ...label,
+    ...(OF_AGENTS.test(kind) && agentFields(envelope)),
     ...(dropped && { dropped }),
   };
+}
+
+const OF_AGENTS = /ca\.re(quest|ply)$|dispatcher\.(session|heartbeat|assignments)$/;
+
+function agentFields({ kind, payload }: Envelope): Partial<MessageView> {
+  const relayed = kind.startsWith('relay.') ? (payload as { to: string; payload: unknown }) : null;
+  const { origin, via, joinRequest, changes } = (relayed?.payload ?? payload) as Partial<
+    CertificateRequest & Assignments
+  >;
+  const agent = relayed?.to ?? (via && origin);
+  return { ...(agent && { agent }), ...(joinRequest && { isJoin: true }), ...(changes && assignedTasks(changes)) };
+}
+
+function assignedTasks(changes: Assignments['changes']): Pick<MessageView, 'newTasks' | 'stoppedTasks'> {
+  const newTasks: string[] = [];
+  const stoppedTasks: string[] = [];
+  for (const change of changes) {
+    if (!('task' in change) || change.task.status.state > TaskState.running) continue;
+    const { id, status, desiredState } = change.task;
+    if (desiredState >= TaskState.shutdown) stoppedTasks.push(id);
+    else if (status.state === TaskState.assigned) newTasks.push(id);
+  }
+  return { newTasks, stoppedTasks };
 }
 
 export function linkViews(hardware: Hardware): LinkView[] {

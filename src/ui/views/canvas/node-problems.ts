@@ -1,8 +1,9 @@
 /** Says why a node may not pass traffic, or may have tasks that the swarm has given up. */
 
 import { t } from '@lingui/core/macro';
+import type { Micros } from '../../../protocol/events.ts';
 import { outageOf, reachabilityOf } from '../../../protocol/reachability.ts';
-import type { LinkView, MachineView, Snapshot } from '../../../protocol/snapshot.ts';
+import type { LinkView, MachineView, NodeView, Snapshot } from '../../../protocol/snapshot.ts';
 import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
 import { hasLeft } from '../../state/actual-state.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
@@ -76,4 +77,13 @@ function cutPeers(links: Snapshot['links'], name: string): ReadonlySet<string> {
     }
   }
   return peers.get(name) ?? NO_PEERS;
+}
+
+/** Returns when the heartbeats were due that the leader has not received. */
+export function missedHeartbeats(
+  { heardAt, downAt, periods }: NonNullable<NodeView['silence']>,
+  now: Micros,
+): Micros[] {
+  const period = (downAt - heardAt) / periods;
+  return Array.from({ length: periods }, (_, index) => heardAt + period * (index + 1)).filter((at) => at <= now);
 }

@@ -11,6 +11,7 @@ import { useCapability } from '../../state/capabilities.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { nameLineOf, tileInset } from './card-layout.ts';
+import { ControlPlaneLabels, SessionLines } from './control-plane.tsx';
 import type { Density } from './density.ts';
 import { FlightLayer } from './flight-layer.ts';
 import type { Measure } from './geometry.ts';
@@ -52,6 +53,7 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
       data-density={density.name}
       data-pinned={density.isPinned}
       data-wrapped={layout.rows.length > 1 || undefined}
+      data-ranking={model.nodes.some(({ rank }) => rank) || undefined}
       className="overview"
       style={{ width, height, ...sizesOf(density) }}
       {...diagramHandlers}
@@ -63,6 +65,7 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
       ))}
       <svg aria-hidden="true" width={width} height={height} fill="none" className="overview-lines">
         <RaftArcs layout={layout} />
+        <SessionLines layout={layout} />
         {hasTraffic && <ClientLines layout={layout} />}
         {model.networks.map((network) => (
           <NetworkLine key={network.id} layout={layout} network={network} />
@@ -75,6 +78,7 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
       ))}
       {cards.map((card) => card.portLabel && <PortLabel key={card.node.name} card={card} mode="ingress" />)}
       {cards.map((card) => card.hostPortLabel && <PortLabel key={card.node.name} card={card} mode="host" />)}
+      <ControlPlaneLabels layout={layout} measure={measure} />
       {tray && <PendingTray tray={tray} />}
       <div ref={markers} aria-hidden="true" data-transient className="overview-flights" />
     </div>

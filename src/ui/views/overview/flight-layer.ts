@@ -4,6 +4,7 @@
  * stands in the middle of its arc, and a request shows its route with numbered steps.
  */
 
+import { serviceIdentity } from '../../look/identity.ts';
 import { type ClusterState, useCluster } from '../../state/cluster-store.ts';
 import { onTick } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
@@ -11,6 +12,7 @@ import { sharesWires } from './density.ts';
 import { type Flight, Flights, hasArrived, isStillUnderWay } from './flights.ts';
 import { asideFrom, type Box, lengthOf, type Measure, overlaps, type Point, pathOf, pointAlong } from './geometry.ts';
 import type { Layout } from './layout.ts';
+import { isOnSession } from './message-looks.ts';
 import { nameBoxes } from './network-names.ts';
 
 /** The elements of one flight, and what they show now. */
@@ -24,6 +26,8 @@ interface Drawing {
   /** Kept because `getAnimations()` would force a style recalculation. */
   animation: Animation | null;
   isRinged: boolean;
+  /** How far its label stands below its line. */
+  offset: number;
 }
 
 const LABEL_HEIGHT = 22;
@@ -124,6 +128,11 @@ export class FlightLayer {
     const { source, kind, label } = flight;
     const marker = this.#add('overview-flight', 'from' in source ? 'managers' : 'network');
     marker.dataset.flight = kind;
+    if (isOnSession(kind)) marker.dataset.drawing = kind;
+    if (flight.hueIndex !== undefined) {
+      const { fill, ink } = serviceIdentity(flight.hueIndex, useCluster.getState().theme);
+      marker.style.cssText = `--fill: ${fill}; --ink: ${ink}`;
+    }
     if ('from' in source) Object.assign(marker.dataset, { from: source.from, to: source.to });
     else Object.assign(marker.dataset, { from: source.entry ?? '', to: source.server?.container ?? '' });
     const hasTrail = 'origin' in source && label !== '';
@@ -132,17 +141,36 @@ export class FlightLayer {
       trail.setAttribute('class', flight.failed ? 'overview-trail failed' : 'overview-trail');
       this.#trails.append(trail);
     }
-    const drawing: Drawing = { marker, trail, extras: [], route: null, look: '', animation: null, isRinged: false };
+    const drawing: Drawing = {
+      marker,
+      trail,
+      extras: [],
+      route: null,
+      look: '',
+      animation: null,
+      isRinged: false,
+      offset: this.#offsetFor(flight),
+    };
     this.#drawings.set(flight, drawing);
     return drawing;
   }
 
-  #drawRoute({ route }: Flight, drawing: Drawing): void {
+  /** Assignments often leave the leader together, so a second one travels beside the line. */
+  #offsetFor({ kind }: Flight): number {
+    const isLineTaken = [...this.#drawings].some(([other, { offset }]) => other.kind === kind && offset === 0);
+    return kind === 'assignment' && isLineTaken ? (LABEL_HEIGHT + 4) * (this.#layout.density.isPinned ? 1 : -1) : 0;
+  }
+
+  #drawRoute({ route, source }: Flight, drawing: Drawing): void {
     drawing.route = route;
     drawing.look = '';
     drawing.trail?.setAttribute('d', pathOf(route.line));
     for (const extra of drawing.extras.splice(0)) extra.remove();
     drawing.isRinged = false;
+    if ('to' in source && source.newTasks)
+      for (const { tile, box } of this.#layout.cards.get(source.to)?.tiles ?? [])
+        if (tile.look === 'starting' && source.newTasks.some((id) => tile.ref === `task:${id}`))
+          drawing.extras.push(cover(this.#add('overview-awaited', 'managers'), box));
     if (!this.#reducedMotion || !drawing.trail) return;
     const steps = [
       route.line[0],
@@ -183,7 +211,7 @@ export class FlightLayer {
     const leftEdge = (y: number): number => (hasNameColumn && y < (rows[0]?.bottom ?? 0) ? left - 10 : 0);
     const inside = ({ x, y }: Point): Point => ({
       x: Math.max(leftEdge(y) + width / 2, Math.min(this.#layout.width - width / 2, x)),
-      y: width > 0 ? Math.min(this.#layout.height - LABEL_HEIGHT / 2, y) : y,
+      y: width > 0 ? Math.min(this.#layout.height - LABEL_HEIGHT / 2, y + drawing.offset) : y,
     });
     const glides = this.#isPlaying && !isThere && !isStillUnderWay(flight, virtualNow());
     let centre = inside(at);
@@ -213,10 +241,8 @@ export class FlightLayer {
   }
 
   /** Marks the task that got the request. */
-  #ring({ x, y, w, h }: Box, drawing: Drawing): void {
-    const ring = this.#add('overview-hit');
-    Object.assign(ring.style, { left: `${x}px`, top: `${y}px`, width: `${w}px`, height: `${h}px` });
-    drawing.extras.push(ring);
+  #ring(box: Box, drawing: Drawing): void {
+    drawing.extras.push(cover(this.#add('overview-hit'), box));
     drawing.isRinged = true;
   }
 
@@ -249,6 +275,11 @@ function glide(
     transform: translation(inside(pointAlong(route.line, distance))),
   }));
   return marker.animate(keyframes, { duration: (end - progress) * travelMs, fill: 'forwards' });
+}
+
+function cover(element: HTMLElement, { x, y, w, h }: Box): HTMLElement {
+  Object.assign(element.style, { left: `${x}px`, top: `${y}px`, width: `${w}px`, height: `${h}px` });
+  return element;
 }
 
 function moveTo(element: HTMLElement, point: Point): void {

@@ -109,3 +109,34 @@ describe('requests in the Overview', () => {
     expect(flightsOf([], [{ endedAt: now - 10e6 }]).list).toEqual([]);
   });
 });
+
+describe('a message that a follower relays', () => {
+  const leg = (kind, from, to, more = {}) => messageOf(kind, from, to, now - 200, now, more);
+  const newTasks = [cluster.tasks[0].id];
+
+  it('is drawn once, between the leader and the agent', () => {
+    const { list } = flightsOf([
+      leg('dispatcher.assignments', 'node2', 'node1', { newTasks, agent: 'node4' }),
+      leg('dispatcher.assignments', 'node1', 'node4', { newTasks }),
+      leg('dispatcher.heartbeat', 'node5', 'node1'),
+      leg('dispatcher.heartbeat', 'node1', 'node2', { agent: 'node5' }),
+    ]);
+    expect(list).toMatchObject([
+      { label: 'new web.1', source: { from: 'node2', to: 'node4' } },
+      { kind: 'node-heartbeat', source: { from: 'node5', to: 'node2' } },
+    ]);
+  });
+
+  it("is drawn if it is for the follower's own agent, and so has only one leg", () => {
+    const { list } = flightsOf([leg('dispatcher.assignments', 'node2', 'node1', { newTasks, agent: 'node1' })]);
+    expect(list).toMatchObject([{ source: { from: 'node2', to: 'node1' } }]);
+  });
+
+  it('does not arrive if its first leg is lost', () => {
+    const dropped = { at: now, reason: 'cut' };
+    const { list } = flightsOf([
+      leg('dispatcher.assignments', 'node2', 'node1', { newTasks, agent: 'node4', dropped }),
+    ]);
+    expect(list).toMatchObject([{ failed: true, source: { to: 'node4' } }]);
+  });
+});

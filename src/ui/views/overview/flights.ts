@@ -1,5 +1,5 @@
 /**
- * Chooses which Raft messages and requests to draw, and tracks how far each has come. A real message takes a fraction of a millisecond, so
+ * Chooses which messages and requests to draw, and tracks how far each has come. A real message takes a fraction of a millisecond, so
  * it is drawn more slowly than it travelled, but never ahead of where it really is. Of a stream, only a sample is drawn.
  */
 import { t } from '@lingui/core/macro';
@@ -9,11 +9,12 @@ import type { RequestView } from '../../../protocol/network-view.ts';
 import type { MessageView, Snapshot } from '../../../protocol/snapshot.ts';
 import { lengthOf } from './geometry.ts';
 import type { Layout } from './layout.ts';
-import { type RequestRoute, raftRoute, requestRoute } from './routes.ts';
+import { isOnSession, type MessageKind, type MessageLook, messageLook } from './message-looks.ts';
+import { type RequestRoute, raftRoute, requestRoute, sessionRoute } from './routes.ts';
 
-export type FlightKind = 'heartbeat' | 'entries' | 'vote' | 'request' | 'internal';
+export type FlightKind = MessageKind | 'request' | 'internal';
 
-export interface Flight {
+export interface Flight extends Pick<MessageLook, 'hueIndex'> {
   kind: FlightKind;
   source: MessageView | RequestView;
   route: RequestRoute;
@@ -34,14 +35,21 @@ export interface Flight {
 }
 
 /** Least time on screen. */
-const RAFT_TRAVEL_MS = { heartbeat: 800, entries: 500, vote: 800 } as const;
+const TRAVEL_MS: Record<MessageKind, number> = {
+  heartbeat: 800,
+  entries: 500,
+  vote: 800,
+  session: 1200,
+  'node-heartbeat': 1200,
+  assignment: 1600,
+};
 const REQUEST_PIXELS_PER_MS = 0.75;
 const REQUEST_TRAVEL_MS = { least: 600, most: 2000 } as const;
 const REST_MS = { answered: 800, typed: 2000, failed: 1100, dropped: 450 } as const;
 /** A dropped message ends in the middle of its arc, where a broken link has its cross. */
 const DROP_SHARE = 0.5;
-/** Requests in the air at once, by kind. */
-const MOST = { load: 5, internal: 4, typed: 6 } as const;
+/** Requests in the air at once, by kind, and messages of one kind from one node to another. */
+const MOST = { load: 5, internal: 4, typed: 6, onLane: 2 } as const;
 /** Nothing older than this can still be on screen. */
 const OLDEST_MS = REQUEST_TRAVEL_MS.most + REST_MS.typed;
 
@@ -67,7 +75,7 @@ export class Flights {
   setLayout(layout: Layout): void {
     this.#layout = layout;
     this.list = this.list.filter((flight) => {
-      const route = this.#routeOf(flight.source);
+      const route = this.#routeOf(flight);
       if (route) Object.assign(flight, { route, length: lengthOf(route.line) });
       return route !== null;
     });
@@ -81,11 +89,12 @@ export class Flights {
   }
 
   /** Starts flights for what is new in a snapshot. `rate` is the number of virtual seconds per second on screen. */
-  take({ messages, network, now }: Snapshot, rate: number): void {
+  take(snapshot: Snapshot, rate: number): void {
+    const { messages, network, now } = snapshot;
     const ageOf = (at: Micros): number => Math.max(0, now - at) / 1000 / rate;
     for (const message of messages) {
       if (this.#seenMessages.has(message.id)) this.#update(message);
-      else if (ageOf(message.arrives) < OLDEST_MS) this.#startMessage(message, ageOf(message.arrives), now);
+      else if (ageOf(message.arrives) < OLDEST_MS) this.#startMessage(message, ageOf(message.arrives), snapshot);
     }
     this.#seenMessages = new Set(messages.map(({ id }) => id));
     const requests = network?.requests ?? [];
@@ -99,39 +108,45 @@ export class Flights {
     this.list = this.list.filter((flight) => move(flight, elapsedMs, now, this.list));
   }
 
-  #routeOf(source: Flight['source']): RequestRoute | null {
+  #routeOf({ kind, source }: Pick<Flight, 'kind' | 'source'>): RequestRoute | null {
     if ('origin' in source) return requestRoute(this.#layout, source);
-    const line = raftRoute(this.#layout, source.from, source.to);
+    const line = (isOnSession(kind) ? sessionRoute : raftRoute)(this.#layout, source.from, source.to);
     return line && { line, labelledFor: Number.POSITIVE_INFINITY, target: null, entry: null };
   }
 
   /** A message may turn out to be lost only when it meets the cut. */
   #update(message: MessageView): void {
     const flight = message.dropped && this.list.find(({ source }) => 'from' in source && source.id === message.id);
-    if (flight && !flight.failed) Object.assign(flight, lost(flight.progress), { source: message });
+    if (flight && !flight.failed)
+      Object.assign(flight, lost(flight.progress), { source: { ...flight.source, dropped: message.dropped } });
   }
 
-  #startMessage(message: MessageView, ageMs: number, now: Micros): void {
-    const look = messageLook(message);
-    const route = look && this.#routeOf(message);
+  #startMessage(message: MessageView, ageMs: number, snapshot: Snapshot): void {
+    const look = messageLook(message, snapshot);
+    const route = look && this.#routeOf(look);
     if (!look || !route) return;
-    const onLane = (from: string, to: string) =>
-      this.list.filter(({ source }) => 'from' in source && source.from === from && source.to === to);
-    const travelMs = RAFT_TRAVEL_MS[look.kind];
-    if (look.kind !== 'vote' && onLane(message.from, message.to).some(({ kind }) => kind === look.kind)) return;
-    const isReply = message.kind.endsWith('reply');
+    const { now } = snapshot;
+    const { kind, label } = look;
+    const { from, to } = look.source;
+    const onLane = (start: string, end: string) =>
+      this.list.filter(
+        (one) => one.kind === kind && 'from' in one.source && one.source.from === start && one.source.to === end,
+      );
+    const peers = onLane(from, to);
+    if (kind !== 'vote' && (peers.length >= MOST.onLane || peers.some((one) => one.label === label))) return;
+    // A node that joins registers in answer to its certificate.
+    const isReply = message.kind.endsWith('reply') || kind === 'session';
     const flight: Flight = {
       ...look,
-      source: message,
       route,
       length: lengthOf(route.line),
       outcome: '',
       failed: false,
       progress: 0,
       end: 1,
-      travelMs,
+      travelMs: TRAVEL_MS[kind],
       restMs: 0,
-      after: (isReply && onLane(message.to, message.from).find(({ kind }) => kind === 'vote')) || null,
+      after: (isReply && onLane(to, from).at(-1)) || null,
       ...(message.dropped && lost(0)),
     };
     if (move(flight, ageMs, now, this.list)) this.list.push(flight);
@@ -142,7 +157,7 @@ export class Flights {
     const peers = this.list.filter(({ source }) => 'origin' in source && source.kind === kind);
     // One place stays free for a failure, which matters more than another success.
     if (peers.length >= MOST[kind] - (failure ? 0 : 1)) return;
-    const route = this.#routeOf(request);
+    const route = requestRoute(this.#layout, request);
     if (!route) return;
     const isLabelFree = kind === 'load' && !peers.some(({ label }) => label !== '');
     const isLabelled = kind === 'typed' || (isLabelFree && request.entry !== this.#lastLabelled);
@@ -192,28 +207,6 @@ function trueShare({ departs, arrives, dropped }: MessageView, now: Micros): num
 
 function lost(progress: number): Pick<Flight, 'failed' | 'end' | 'restMs'> {
   return { failed: true, end: Math.max(DROP_SHARE, progress), restMs: REST_MS.dropped };
-}
-
-/** Returns null for messages that the Overview leaves to the Raft view, such as acknowledgements. */
-function messageLook(message: MessageView): { kind: keyof typeof RAFT_TRAVEL_MS; label: string } | null {
-  const { kind, ok, note, term = 0 } = message;
-  switch (kind) {
-    case 'raft.heartbeat':
-      return { kind: 'heartbeat', label: '' };
-    case 'raft.append':
-      return note ? { kind: 'entries', label: '' } : null;
-    case 'raft.vote-request':
-      return { kind: 'vote', label: t`RequestVote, term ${term}` };
-    case 'raft.pre-vote-request':
-      return { kind: 'vote', label: 'PreVote' };
-    case 'raft.vote-reply':
-    case 'raft.pre-vote-reply':
-      return { kind: 'vote', label: ok ? t`Vote granted` : t`Vote refused` };
-    case 'raft.timeout-now':
-      return { kind: 'vote', label: 'TimeoutNow' };
-    default:
-      return null;
-  }
 }
 
 function answerText(status: number, task: string): string {

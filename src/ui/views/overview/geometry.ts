@@ -26,7 +26,9 @@ export function lengthOf(line: Polyline): number {
 /** Returns the point `travelled` pixels along a non-empty line, and whether the line runs to the left there. */
 export function pointAlong(line: Polyline, travelled: number): Point & { leftwards: boolean } {
   let left = Math.max(0, travelled);
-  let leftwards = false;
+  // A line that begins upright counts as running the way that it turns first.
+  const startX = line[0]!.x;
+  let leftwards = (line.find(({ x }) => x !== startX)?.x ?? startX) < startX;
   for (let index = 1; index < line.length; index++) {
     const [from, to] = [line[index - 1]!, line[index]!];
     const length = distance(from, to);

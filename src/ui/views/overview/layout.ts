@@ -1,6 +1,6 @@
 /**
  * Lays out the Overview: a pure function from the model and the available space to boxes. From top to bottom, each row of nodes has its
- * Raft band, cards, network lines, ports and client line. Fewer rows are preferred to larger type, and names to everything else:
+ * Raft band, session line, cards, network lines, ports and client line. Fewer rows are preferred to larger type, and names to everything else:
  * a small cluster scrolls rather than lose them.
  */
 import { t } from '@lingui/core/macro';
@@ -57,6 +57,7 @@ export interface Row {
   band: Box | null;
   /** Height of each network's line, by its id. */
   lines: ReadonlyMap<string, number>;
+  sessionLine: number;
   clientLine: number;
 }
 
@@ -101,6 +102,11 @@ export const CLIENT_TRUNK = 8;
 const AROUND_NAME = 18;
 const TRAY_HEIGHT = 28;
 const TRAY_MIN_WIDTH = 260;
+/** The session line's distance from the cards. It gets what the Raft group's title and arcs leave of the band. */
+const SESSION_LANE = { least: 5, most: 22 } as const;
+const RAFT_HEIGHT = 50;
+/** The upper edge of a tray above the leader, which clears the badge on its card. */
+const ABOVE_LEADER = TRAY_HEIGHT + 10;
 /** Pinned cards are at most this wide. */
 const PINNED_WIDTH = 320;
 
@@ -194,7 +200,12 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
   const titleRoom = hasOneManager ? cardWidth + gap / 2 : space.width - left;
   const raftTitle = titles.find((title) => titleWidthOf(title) <= titleRoom) ?? titles.at(-1) ?? '';
   const titleRight = left + (raftTitle ? titleWidthOf(raftTitle) : 0);
-  const trayHasOwnLine = model.pending.length > 0 && space.width - titleRight < TRAY_MIN_WIDTH;
+  // The leader creates the tasks. Those that must wait step aside, so as not to cover the Raft group for long.
+  const isTrayAtLeader =
+    spacing.band >= ABOVE_LEADER + density.label + 8 &&
+    model.nodes.some(({ name }) => name === model.leader) &&
+    !model.pending.some(({ unplaceable }) => unplaceable);
+  const trayHasOwnLine = model.pending.length > 0 && !isTrayAtLeader && space.width - titleRight < TRAY_MIN_WIDTH;
 
   // The name of the lowest line stands between the ports of two cards.
   const lowest = plan.hasNameColumn ? undefined : model.networks.at(-1);
@@ -224,6 +235,7 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
       bottom,
       band: managers > 0 ? { x: left - gap / 2, y, w: bandRight - left + gap / 2, h: bandHeight } : null,
       lines: new Map(model.networks.map(({ id }, index) => [id, Math.round(linesTop + (index + 0.5) * pitch)])),
+      sessionLine: top - Math.max(SESSION_LANE.least, Math.min(SESSION_LANE.most, bandHeight - RAFT_HEIGHT)),
       clientLine: bottom + spacing.clientLine,
     };
     rows.push(row);
@@ -259,12 +271,16 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
   const bandRight = band ? band.x + band.w : left;
   const trayLeft = trayHasOwnLine ? left : space.width - bandRight >= TRAY_MIN_WIDTH ? bandRight + gap : titleRight;
   const trayHeight = Math.min(TRAY_HEIGHT, spacing.band);
-  const tray = placeTray(
-    model.pending,
-    { x: trayLeft, y: start, w: space.width - 14 - trayLeft, h: trayHeight },
-    measure,
-  );
-  const legendInset = tray && !trayHasOwnLine ? Math.max(0, bandRight - tray.box.x) : 0;
+  const leader = isTrayAtLeader ? cards.get(model.leader!)?.box : undefined;
+  const tray = leader
+    ? placeTray(
+        model.pending,
+        { x: left, y: leader.y - ABOVE_LEADER, w: space.width - 14 - left, h: TRAY_HEIGHT },
+        measure,
+        leader.x,
+      )
+    : placeTray(model.pending, { x: trayLeft, y: start, w: space.width - 14 - trayLeft, h: trayHeight }, measure);
+  const legendInset = tray && !trayHasOwnLine && !leader ? Math.max(0, bandRight - tray.box.x) : 0;
   const legend = legendOf(model, bandRight - legendInset - titleRight, density, measure);
   const { hasNameColumn } = plan;
   return {
@@ -288,7 +304,7 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
 
 function legendOf({ raft, nodes }: OverviewModel, room: number, { label }: Density, measure: Measure): LegendEntry[] {
   const entries: LegendEntry[] = [];
-  if (raft?.showsHeartbeats) entries.push({ symbol: 'heartbeat', text: t`heartbeat` });
+  if (raft?.showsHeartbeats) entries.push({ symbol: 'heartbeat', text: t`Raft heartbeat` });
   if (nodes.some(({ hasTimer }) => hasTimer)) entries.push({ symbol: 'timer', text: t`election timer` });
   if (raft?.showsHeartbeats) entries.push({ symbol: 'entry', text: t`log entry` });
   let left = room;

@@ -3,7 +3,7 @@
  * stays equal from one heartbeat to the next and React has nothing to do.
  */
 import { t } from '@lingui/core/macro';
-import type { Micros } from '../../../protocol/events.ts';
+import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import { raftBlockOf } from '../../../protocol/reachability.ts';
 import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { isOutOfContact, isUnreachable } from '../../state/actual-state.ts';
@@ -15,6 +15,8 @@ import { isOffOverlay } from '../canvas/node-problems.ts';
 import { shortNames, withoutSharedPrefix } from '../canvas/short-names.ts';
 import { cutsOf, type OddLink } from '../canvas/tools/cuts.ts';
 import { isAlive, type NodeStatus, type Note, nodeStatus } from './node-status.ts';
+import { type Rank, ranksOf } from './ranking.ts';
+import { dispatcherOf, type Session, sessionOf } from './sessions.ts';
 import { containerTile, type ServiceLook, slotOf, type Tile, taskTile } from './tiles.ts';
 
 export interface NodeModel extends NodeStatus {
@@ -24,6 +26,9 @@ export interface NodeModel extends NodeStatus {
   address: string;
   /** It is a member of the Raft group, whether or not it is running. */
   isManager: boolean;
+  isInSwarm: boolean;
+  session: Session | null;
+  rank: Rank | null;
   power: boolean;
   /** Clients can reach it. */
   isReachable: boolean;
@@ -72,6 +77,8 @@ export interface OverviewModel {
   /** Top to bottom; ingress is last, next to the ports. */
   networks: NetworkModel[];
   raft: RaftModel | null;
+  /** The host to which the sessions lead. */
+  leader: string | null;
 }
 
 /** The rows that pass the filter. */
@@ -88,7 +95,10 @@ export function overviewModel(
   snapshot: Snapshot,
   shown: Shown,
   looks: ReadonlyMap<string, ServiceLook>,
+  events: readonly TraceEvent[] = [],
 ): OverviewModel {
+  const leader = dispatcherOf(snapshot);
+  const ranks = ranksOf(snapshot, events, looks);
   const tiles = tilesByMachine(snapshot, shown, looks);
   const hostNames = withoutSharedPrefix(shown.machines.map(({ name }) => name));
   const { letters, odd } = cutsOf(snapshot);
@@ -105,6 +115,9 @@ export function overviewModel(
         shortName: hostNames[index]!,
         address,
         isManager: snapshot.quorum ? members.has(name) : machine.role === 'manager',
+        isInSwarm: machine.swarm !== 'inactive' || (!power && nodeOfMachine(snapshot, name) !== undefined),
+        session: sessionOf(machine, status, leader, snapshot),
+        rank: ranks.get(name) ?? null,
         power,
         isReachable: isAlive(machine) && machine.cable,
         isConnected: !isOffOverlay(snapshot, machine),
@@ -114,7 +127,7 @@ export function overviewModel(
       };
     })
     .sort((a, b) => Number(b.isManager) - Number(a.isManager));
-  return { nodes, pending: tiles.get(null) ?? [], networks: networksOf(snapshot), raft: raftOf(snapshot) };
+  return { nodes, pending: tiles.get(null) ?? [], networks: networksOf(snapshot), raft: raftOf(snapshot), leader };
 }
 
 function tilesByMachine(

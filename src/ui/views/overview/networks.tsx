@@ -27,7 +27,14 @@ export function NetworkLine({ layout, network }: NetworkProps): JSX.Element {
   const cards = [...layout.cards.values()];
   const heights = layout.rows.map(({ lines }) => lines.get(id) ?? 0);
   const start = heights.length > 1 ? trunkOf(layout, id) : layout.left - 6;
-  const lines = heights.map((y) => `M${start} ${y}H${layout.right + 3}`).join('');
+  // A host that is in no swarm has no overlay network, so the line passes behind it.
+  const lines = cards
+    .map(({ node, box, row }, index) => {
+      const from = box.x === layout.left ? start : box.x - layout.density.gap;
+      const to = cards[index + 1]?.row === row ? box.x + box.w : layout.right;
+      return node.isInSwarm ? `M${from} ${row.lines.get(id)}H${to + 3}` : '';
+    })
+    .join('');
   const trunk = heights.length > 1 ? `M${start} ${heights[0]}V${heights.at(-1)}` : '';
   const wiresOf = (card: Card) =>
     card.tiles.flatMap((placed) => [wireOf(layout, card, placed, id)].filter((wire) => wire !== null));

@@ -166,7 +166,7 @@ function membershipNotes(machine: MachineView, node: NodeView | undefined, snaps
     });
   if (node.availability === 'pause')
     notes.push({ text: 'Pause', tone: 'accent', hint: t`It keeps its tasks, but gets no new ones.` });
-  if (!node.becomes && !node.manager && machine.role === 'manager' && node.role === 'manager') {
+  if (snapshot.quorum && !node.becomes && !node.manager && machine.role === 'manager' && node.role === 'manager') {
     const hint = t`It has a manager's certificate but no vote, so docker node ls shows no manager status for it.`;
     notes.push({ text: t`Not in the Raft group`, tone: 'plain', hint });
   }

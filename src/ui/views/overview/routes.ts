@@ -1,4 +1,4 @@
-/** Computes the lines of a layout: the wires of tasks, the arcs between managers, and the way that a request takes along them. */
+/** Computes the lines of a layout: the wires of tasks, the arcs between managers, the sessions, and the way that a request takes along them. */
 import type { RequestView } from '../../../protocol/network-view.ts';
 import { type PlacedTile, WIRE_PITCH } from './card-layout.ts';
 import { sharesWires } from './density.ts';
@@ -6,6 +6,8 @@ import { type Box, lengthOf, type Point, type Polyline, pointAlong } from './geo
 import { type Card, CLIENT_TRUNK, type Layout } from './layout.ts';
 
 const ARC_SEGMENTS = 28;
+/** A session leaves its card this far from the right edge, beside the badge. */
+const SESSION_INSET = 16;
 const TITLE_LINE_HEIGHT = 1.25;
 
 /** Returns the wire from a tile to a network's line, or null if its container is not on that network. */
@@ -59,11 +61,32 @@ export function raftRoute(layout: Layout, from: string, to: string): Polyline | 
   const { band } = a.row;
   const { label, isPinned } = layout.density;
   const widest = Math.max(a.box.w, band.w - a.box.w);
-  const rise = (band.h - label - (isPinned ? 5 : 12)) * Math.min(1, 0.25 + (0.75 * Math.abs(end.x - start.x)) / widest);
-  return Array.from({ length: ARC_SEGMENTS + 1 }, (_, index) => {
+  // The arcs stand on posts above the session line, unless the band is low.
+  const post = isPinned ? 0 : a.row.top - a.row.sessionLine + 3;
+  const rise =
+    (band.h - post - label - (isPinned ? 5 : 12)) * Math.min(1, 0.25 + (0.75 * Math.abs(end.x - start.x)) / widest);
+  const arc = Array.from({ length: ARC_SEGMENTS + 1 }, (_, index) => {
     const share = index / ARC_SEGMENTS;
-    return { x: start.x + (end.x - start.x) * share, y: start.y - 4 * rise * share * (1 - share) };
+    return { x: start.x + (end.x - start.x) * share, y: start.y - post - 4 * rise * share * (1 - share) };
   });
+  return post > 0 ? [start, ...arc, end] : arc;
+}
+
+/** Returns the way from a card up to the session line. */
+export function sessionStub({ box, row }: Card): Polyline {
+  const x = Math.round(box.x + box.w - SESSION_INSET);
+  return [
+    { x, y: box.y },
+    { x, y: row.sessionLine },
+  ];
+}
+
+/** Returns the way from one node to another along the session line; null unless they are two cards of the picture. */
+export function sessionRoute(layout: Layout, from: string, to: string): Polyline | null {
+  const [a, b] = [layout.cards.get(from), layout.cards.get(to)];
+  if (!a || !b || a === b) return null;
+  const trunk = a.row === b.row ? [] : [a, b].map(({ row }) => ({ x: layout.right + 11, y: row.sessionLine }));
+  return [...sessionStub(a), ...trunk, ...sessionStub(b).toReversed()];
 }
 
 export const CROSS_RADIUS = 4;

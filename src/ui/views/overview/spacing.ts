@@ -35,7 +35,7 @@ export function spacingOf(density: Density, rows: readonly CardPlan[][], content
 }
 
 function centred(density: Density, rows: number, { networks, hasPorts }: Content, spare: number): Spacing {
-  const extraBand = Math.floor(Math.min(spare * 0.15, density.band * 0.4));
+  const extraBand = Math.floor(Math.min(spare * 0.3, density.band * 0.5));
   const extraPitch = Math.floor(Math.min((spare * 0.3) / Math.max(1, networks), density.pitch * 0.6));
   const extraClient = Math.floor(Math.min(spare * 0.1, 16));
   const rest = spare - extraBand - extraPitch * networks - extraClient;

@@ -16,8 +16,13 @@ export interface Tray {
 
 const MORE_WIDTH = 36;
 
-/** Lines up the tasks at the right end of `room`. The title is shortened before a task is left out. */
-export function placeTray(pending: readonly Tile[], room: Box, measure: Measure): Tray | null {
+/** Lines up the tasks from `startX` on, or else at the right end of `room`. The title is shortened before a task is left out. */
+export function placeTray(
+  pending: readonly Tile[],
+  room: Box,
+  measure: Measure,
+  startX = Number.POSITIVE_INFINITY,
+): Tray | null {
   if (pending.length === 0) return null;
   const density = trayDensity;
   const widthOf = (title: string): number => measure(title, density.label, 600) + 16;
@@ -46,7 +51,7 @@ export function placeTray(pending: readonly Tile[], room: Box, measure: Measure)
     used += w + density.tileGap;
   }
   const w = Math.ceil(used + moreAfter(tiles.length));
-  const x = room.x + room.w - w;
+  const x = Math.min(startX, room.x + room.w - w);
   for (const { box } of tiles) box.x += x;
   return { box: { ...room, x, w }, title, tiles, more: pending.length - tiles.length, density };
 }

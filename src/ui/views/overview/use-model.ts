@@ -47,11 +47,11 @@ export function useOverviewModel(): ModelState {
 }
 
 function currentModel(looks: Map<string, ServiceLook>): ModelState {
-  const { snapshot } = useCluster.getState();
+  const { snapshot, events } = useCluster.getState();
   if (!snapshot) return null;
   const whole = withPreview(snapshot, usePreview.getState().preview);
   const shown = filterSnapshot(whole, useFilter.getState().text);
   if (shown.machines.length > LARGEST.nodes || shown.tasks.length > LARGEST.tasks) return 'too large';
   for (const [name, look] of serviceLooks(whole)) looks.set(name, look);
-  return overviewModel(whole, shown, looks);
+  return overviewModel(whole, shown, looks, events.list);
 }

@@ -8,6 +8,7 @@ import type { Micros } from '../../../protocol/events.ts';
 import type { NodeView, Snapshot } from '../../../protocol/snapshot.ts';
 import type { Heartbeat } from '../../state/activity.ts';
 import { isCountdownIdle } from '../../state/working-quorum.ts';
+import { missedHeartbeats } from '../canvas/node-problems.ts';
 
 /** In a cluster with more nodes than this, only those that miss heartbeats are shown, or else those that are Down. */
 const MOST = 7;
@@ -54,11 +55,6 @@ export function heartbeatRows(snapshot: Snapshot, beats: readonly Heartbeat[], f
       };
     })
     .slice(0, MOST);
-}
-
-function missedHeartbeats({ heardAt, downAt, periods }: NonNullable<NodeView['silence']>, now: Micros): Micros[] {
-  const period = (downAt - heardAt) / periods;
-  return Array.from({ length: periods }, (_, index) => heardAt + period * (index + 1)).filter((at) => at <= now);
 }
 
 /** Returns `Down`, the countdown to it, or nothing for a healthy node. */

@@ -1,6 +1,7 @@
 /** The services of a simulated or watched swarm, in groups. */
 import { type JSX, useState } from 'react';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
+import { useIsPhone } from '../../../state/breakpoints.ts';
 import { useFailingServices } from '../../canvas/failing-services.ts';
 import { groupServices } from './service-groups.ts';
 import { type RowForm, ServiceRow } from './service-row.tsx';
@@ -12,6 +13,7 @@ export function ServiceList({ services, form }: { services: readonly ServiceView
   const [underFocus, setUnderFocus] = useState<string[] | null>(null);
   const lifted = underPointer ?? underFocus ?? failing;
   const isCards = form === 'card';
+  const hasLargeSlots = !useIsPhone() && form !== 'detailed' && services.length === 1;
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the handlers only observe the buttons inside.
     <div
@@ -42,6 +44,7 @@ export function ServiceList({ services, form }: { services: readonly ServiceView
                 service={service}
                 label={label}
                 form={form}
+                hasLargeSlots={hasLargeSlots}
                 isFailing={failing.includes(service.id)}
               />
             ))}

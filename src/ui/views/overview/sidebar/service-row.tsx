@@ -13,6 +13,7 @@ import { wordsOf } from '../../canvas/short-names.ts';
 import { markStyle } from '../hue-mark.ts';
 import { shortImage } from '../tiles.ts';
 import { ROW_CHARACTERS } from './sidebar-width.ts';
+import { SlotStrip } from './slot-strip.tsx';
 import { useServiceStatus } from './use-service-status.ts';
 
 /** A `detailed` row always names the image and the ports, and takes the height that they need. */
@@ -24,6 +25,7 @@ interface Props {
   label: string;
   form: RowForm;
   isFailing: boolean;
+  hasLargeSlots: boolean;
 }
 
 /** About how many characters fit on the first line of a card. */
@@ -37,7 +39,13 @@ function imageLabel(image: string, room: number): string {
   return [short, short.split(':')[0]!].find((label) => label.length <= room) ?? '';
 }
 
-export const ServiceRow = memo(function ServiceRow({ service, label, form, isFailing }: Props): JSX.Element {
+export const ServiceRow = memo(function ServiceRow({
+  service,
+  label,
+  form,
+  isFailing,
+  hasLargeSlots,
+}: Props): JSX.Element {
   const isCompact = form !== 'card';
   const { id, name, image, desired, mode } = service;
   const ref: ObjectRef = `service:${id}`;
@@ -63,11 +71,11 @@ export const ServiceRow = memo(function ServiceRow({ service, label, form, isFai
         event.preventDefault();
         openMenu(ref, event.clientX, event.clientY);
       }}
-      className={`flex ${isSelected ? 'bg-raise' : ''} ${
+      className={`relative flex ${isSelected ? 'bg-raise' : ''} ${
         isCompact
           ? 'box-content min-h-7.5 items-center gap-0.5 pl-1.5 phone:min-h-13 phone:pr-1'
           : 'flex-none flex-col gap-1 rounded-card border border-node-edge px-2 pt-1 pb-2 phone:flex-row phone:items-center phone:gap-3 phone:py-1'
-      } ${isCompact || isSelected ? '' : 'bg-node'}`}
+      } ${isCompact || isSelected ? '' : 'bg-node'} ${isCompact && hasLargeSlots ? 'flex-wrap pb-1' : ''}`}
     >
       <Tooltip content={[summary, note, image].filter(Boolean).join(' · ')}>
         <button
@@ -75,7 +83,7 @@ export const ServiceRow = memo(function ServiceRow({ service, label, form, isFai
           data-ref={ref}
           aria-pressed={isSelected}
           onClick={() => select(ref)}
-          className="flex min-h-6 min-w-0 grow items-center gap-1.5 rounded-control text-left phone:min-h-11"
+          className={`flex min-w-0 grow items-center gap-1.5 rounded-control text-left phone:min-h-11 ${isCompact ? 'min-h-7.5 basis-0' : 'min-h-6'}`}
         >
           <Swatch hueIndex={service.hueIndex} />
           {isCompact ? (
@@ -128,6 +136,7 @@ export const ServiceRow = memo(function ServiceRow({ service, label, form, isFai
           />
         )}
       </div>
+      <SlotStrip service={service} isLarge={hasLargeSlots} />
     </li>
   );
 });

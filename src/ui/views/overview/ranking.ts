@@ -1,0 +1,83 @@
+/** What the scheduler has just found about each node, for as long as the tasks that it placed do not run yet. */
+import { plural, t } from '@lingui/core/macro';
+import { nodeStateText } from '../../../content/words/docker-terms.ts';
+import { filterName, rejectionText } from '../../../content/words/reasons.ts';
+import type { RankedNode, RejectedNode } from '../../../protocol/event-payloads.ts';
+import type { Micros, TraceEvent } from '../../../protocol/events.ts';
+import { MAX_FAILURES } from '../../../protocol/scheduler-limits.ts';
+import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
+import { type DecidingRule, type Decision, decidingRule } from '../../narration/decision-figures.ts';
+import { firstEventAt } from '../../state/event-log.ts';
+import { splitRef, taskWithId } from '../../state/rows.ts';
+import { hasEnded, isWantedDown } from '../canvas/map/scene/task-look.ts';
+import type { ServiceLook } from './tiles.ts';
+
+export interface Rank {
+  verdict: 'chosen' | 'eligible' | 'rejected';
+  /** Wordings of the reason, longest first. */
+  texts: string[];
+  /** The reason in full. */
+  description: string;
+  /** The number of tasks that the node was given. */
+  given: number;
+}
+
+/** A decision is shown for no longer, because the nodes change. It covers the default restart delay. */
+const SHOWN_FOR: Micros = 8_000_000;
+
+const isComing = (task: TaskView): boolean => task.state !== 'running' && !hasEnded(task.state) && !isWantedDown(task);
+
+/** Returns the ranks by host. Tasks of a service that were placed together count as one decision, with the figures from before it. */
+export function ranksOf(
+  snapshot: Snapshot,
+  events: readonly TraceEvent[],
+  looks: ReadonlyMap<string, ServiceLook>,
+): Map<string, Rank> {
+  const ranks = new Map<string, Rank>();
+  const recent = snapshot.tasks.some(isComing) ? recentDecisions(snapshot, events) : [];
+  const latest = recent.findLast(({ task }) => isComing(task));
+  if (!latest) return ranks;
+  const { serviceId, serviceName } = latest.task;
+  const service = looks.get(serviceName)?.label || serviceName;
+  const batch = recent.filter(({ task, event }) => task.serviceId === serviceId && event.at === latest.event.at);
+  const placements = batch.flatMap(({ event }) => (event.kind === 'scheduler.decision' ? [event.data] : []));
+  for (const placement of placements)
+    for (const ranked of placement.ranking ?? []) {
+      const [host] = ranked;
+      if (ranks.has(host)) continue;
+      const given = placements.filter(({ node }) => node === host).length;
+      const texts = rankTexts(ranked, decidingRule(placement), service);
+      ranks.set(host, { verdict: given > 0 ? 'chosen' : 'eligible', texts, description: texts[0]!, given });
+    }
+  // A host that has joined again is also rejected under its former entry.
+  for (const rejected of batch.flatMap(({ event }) => event.data.refused ?? []))
+    if (!ranks.has(rejected[0])) ranks.set(rejected[0], rejection(rejected));
+  return ranks;
+}
+
+function recentDecisions(snapshot: Snapshot, events: readonly TraceEvent[]): { event: Decision; task: TaskView }[] {
+  const { now, eventCount } = snapshot;
+  return events.slice(firstEventAt(events, now - SHOWN_FOR), firstEventAt(events, now + 1)).flatMap((event) => {
+    if ((event.kind !== 'scheduler.decision' && event.kind !== 'scheduler.unfit') || event.id > eventCount) return [];
+    const task = taskWithId(snapshot, event.objects.map(splitRef).find(({ kind }) => kind === 'task')?.id ?? null);
+    return task ? [{ event, task }] : [];
+  });
+}
+
+function rankTexts([, failures, count, total]: RankedNode, rule: DecidingRule, service: string): string[] {
+  if (failures >= MAX_FAILURES) return [t`${failures} failures`];
+  const own = [
+    plural(count, { one: `# task of ${service}`, other: `# tasks of ${service}` }),
+    `${count} × ${service}`,
+    String(count),
+  ];
+  if (rule === 'preference') return [t`Preferred group: ${count} × ${service}`, t`Preferred`];
+  return rule === 'allTasks' ? [t`${count} × ${service}, ${total} in total`, t`${total} in total`] : own;
+}
+
+function rejection([, filter, text, , [reason]]: RejectedNode): Rank {
+  const state =
+    reason?.code === 'availability' ? reason.availability : reason?.code === 'not-ready' ? reason.state : null;
+  const texts = [state ? nodeStateText(state) : filterName(filter)];
+  return { verdict: 'rejected', texts, description: reason ? rejectionText(reason) : text, given: 0 };
+}

@@ -1,0 +1,43 @@
+/** Each node's session with the leader's dispatcher. A follower may relay it, which the picture leaves out. */
+import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
+import { isOutOfContact } from '../../state/actual-state.ts';
+import { machineNamed, nodeWithId } from '../../state/rows.ts';
+import { workingQuorum } from '../../state/working-quorum.ts';
+import { missedHeartbeats } from '../canvas/node-problems.ts';
+import { isAlive, type NodeStatus } from './node-status.ts';
+
+export interface Session {
+  /** `seeking`: the node has yet to register with a leader. */
+  state: 'open' | 'seeking' | 'broken';
+  /** Present while the leader counts towards marking the node Down. */
+  missed?: { count: number; limit: number };
+}
+
+/** Returns the host whose dispatcher works, if there is one. */
+export function dispatcherOf(snapshot: Snapshot): string | null {
+  const leader = machineNamed(snapshot, workingQuorum(snapshot)?.leader ?? null);
+  return leader && isAlive(leader) && !snapshot.stale ? leader.name : null;
+}
+
+/** Returns null for a host outside this swarm, and where the managers do not tell. */
+export function sessionOf(
+  machine: MachineView,
+  { notes }: NodeStatus,
+  leader: string | null,
+  snapshot: Snapshot,
+): Session | null {
+  const node = nodeWithId(snapshot, machine.nodeId);
+  if (!node || !snapshot.quorum || snapshot.stale || machine.name === leader) return null;
+  const { silence, state } = node;
+  if (silence && notes.some(({ countdown }) => countdown === 'down'))
+    return {
+      state: 'broken',
+      missed: { count: missedHeartbeats(silence, snapshot.now).length, limit: silence.periods },
+    };
+  if (!isAlive(machine) || state === 'down') return { state: 'broken' };
+  if (leader === null) return { state: 'seeking' };
+  if (isOutOfContact(machine, snapshot)) return { state: 'broken' };
+  const relay = machineNamed(snapshot, machine.sessionWith);
+  const isOpen = machine.known === 'node' || (relay !== undefined && !isOutOfContact(relay, snapshot));
+  return { state: state === 'ready' && isOpen ? 'open' : 'seeking' };
+}
