@@ -53,7 +53,8 @@ test('a new task never slides out of the node that lost the old one @long', asyn
   const distances = await page.evaluateHandle(() => {
     const [seen, { animate }] = [[], Element.prototype];
     Element.prototype.animate = function (frames, timing) {
-      if (this.matches('.overview-tile')) seen.push(Math.abs(Number.parseFloat(frames.translate?.[0] ?? '0')));
+      if (this.matches('.overview-card > .overview-tile'))
+        seen.push(Math.abs(Number.parseFloat(frames.translate?.[0] ?? '0')));
       return animate.call(this, frames, timing);
     };
     return seen;
@@ -100,7 +101,7 @@ test('with reduced motion, a drain shows its stop order, and a Pending task each
   await swarm.run('node1', 'docker service create -d --name db --constraint node.labels.disk==ssd redis');
   await swarm.advance(1);
   await expect(drawn(swarm, 'ranking', '[data-verdict="rejected"]')).toHaveText([
-    ...Array(4).fill('Constraints'),
+    ...Array(4).fill('disk==ssd'),
     'Drain',
   ]);
 });

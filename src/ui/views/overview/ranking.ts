@@ -79,5 +79,7 @@ function rejection([, filter, text, , [reason]]: RejectedNode): Rank {
   const state =
     reason?.code === 'availability' ? reason.availability : reason?.code === 'not-ready' ? reason.state : null;
   const texts = [state ? nodeStateText(state) : filterName(filter)];
+  if (reason?.code === 'constraint')
+    texts.unshift(reason.key.replace(/^node\.(labels\.)?/, '') + reason.operator + reason.value);
   return { verdict: 'rejected', texts, description: reason ? rejectionText(reason) : text, given: 0 };
 }

@@ -151,6 +151,8 @@ function taskState(task: TaskView, container: ContainerView | undefined, context
   if (isWantedDown(task)) return { look: 'starting', states: [t`Stopping`] };
   if (task.state === 'ready' && task.desiredState === 'ready')
     return { look: 'starting', states: [t`Waiting to start`, t`Waiting`] };
+  // The node has yet to hear of it.
+  if (task.state === 'assigned' && !container) return { look: 'pending', states: [dockerState] };
   const trouble = container && problemOf(container);
   if (trouble) return trouble;
   // The agent cannot report while there is no leader, so a container may run before its task does.

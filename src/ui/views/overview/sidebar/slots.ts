@@ -28,6 +28,8 @@ export function slotsOf(snapshot: Snapshot, service: ServiceView): Map<number, S
 }
 
 function stateOf(task: TaskView, snapshot: Snapshot): SlotState {
+  // A task without a node has an error once the scheduler has found none.
+  if (task.nodeId === null) return task.err ? 'empty' : 'starting';
   const machine = machineNamed(snapshot, task.machine);
   if (
     !machine ||
