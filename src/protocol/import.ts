@@ -22,7 +22,7 @@ export interface ImportRequest {
   spareFiles?: Readonly<Record<string, string>>;
 }
 
-/** What an import did not keep. It is never saved. */
+/** The files and variables that an import did not keep. They are never saved. */
 export interface LeftOut {
   unused: string[];
   /** Files of a bind-mounted folder that `.gitignore` names. */

@@ -120,7 +120,7 @@ export function credentialsOfSetting(name: string, value: string): string[] {
   return /dsn$/i.test(name) && valuesIn(value).length > 0 ? valuesIn(value) : credentialsOfSecret(value);
 }
 
-/** What the stack does with a variable. */
+/** The stack's use of a variable. */
 export interface Usage {
   /** `command` is a whole command or health check. An `argument` is part of one, or of a script, template or label. */
   as: 'command' | 'argument' | 'value';

@@ -22,7 +22,7 @@ export const EMPTIED = '# placeholder\n';
 const KEY_MATERIAL = /^(-----BEGIN |[\w.@-]+:(\$(apr1|2[abxy]|[156])\$|\{SHA))/;
 
 export interface FileContents {
-  /** What stands in for a text. */
+  /** The replacement for a text. */
   replacements: Map<string, string>;
   /** The texts of the mounted files from which a server takes a password. */
   passwords: string[];

@@ -16,7 +16,7 @@ interface LastImport {
   host: string | undefined;
   /** The user has not reviewed all of this, so a notice offers it. */
   isUnseen: boolean;
-  /** What the import left out. It is only in memory, for an edit or a choice that needs it. */
+  /** The files that the import left out. They are only in memory, for an edit or a choice that needs them. */
   spareFiles: Readonly<Record<string, string>>;
 }
 

@@ -13,7 +13,7 @@ import { singlePress } from './single-press.ts';
 
 interface HelpButtonsProps {
   isBusy: boolean;
-  /** What Show me does. Null if the step has no solution. */
+  /** The action of Show me. Null if the step has no solution. */
   solution: { tooltip: string; show(): Promise<void> } | null;
 }
 

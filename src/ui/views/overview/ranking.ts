@@ -1,4 +1,4 @@
-/** What the scheduler has just found about each node, for as long as the tasks that it placed do not run yet. */
+/** The scheduler's latest verdict on each node, for as long as the tasks that it placed do not run yet. */
 import { plural, t } from '@lingui/core/macro';
 import { nodeStateText } from '../../../content/words/docker-terms.ts';
 import { filterName, rejectionText } from '../../../content/words/reasons.ts';

@@ -1,4 +1,4 @@
-/** What a browser has stored or exported keeps its points. The samples are never written again. */
+/** Stored and exported work keeps its points. The samples are never written again. */
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { readAssignment } from '../../../../content/classroom/assignment-file.ts';
