@@ -1,0 +1,9 @@
+/** The drawings that the user or a lesson's step has asked for. */
+import { create } from 'zustand';
+import type { AskedDrawings, Drawing } from '../../content/lessons/page-parts.ts';
+
+export const useDrawings = create<AskedDrawings>()(() => ({}));
+
+export const openDrawing = (name: Drawing, subject = ''): void => useDrawings.setState({ [name]: subject });
+
+export const closeDrawing = (name: Drawing): void => useDrawings.setState({ [name]: undefined });
