@@ -14,14 +14,17 @@ import {
   ZoomOut,
 } from 'lucide-react';
 import { type JSX, useEffect, useRef, useState } from 'react';
+import type { Drawing } from '../../../../content/lessons/page-parts.ts';
 import type { CheckView } from '../../../../protocol/snapshot.ts';
 import { lazyWithRetry } from '../../../components/lazy.tsx';
 import { Menu, type MenuItem, type MenuSection } from '../../../components/menu.tsx';
 import { AnchoredPopover } from '../../../components/popover.tsx';
 import { hasCapability } from '../../../state/capabilities.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
+import { closeDrawing, openDrawing, useDrawings } from '../../../state/drawings.ts';
 import { splitRef } from '../../../state/rows.ts';
 import { toggleTool, useTools } from '../../../state/tools.ts';
+import { labelKeys } from '../zones.ts';
 import { restoreLinks } from './cut-strip.tsx';
 
 const InvariantList = lazyWithRetry(() => import('./invariant-list.tsx'));
@@ -45,7 +48,11 @@ export default function ToolsMenu({ iconOnly = false }: { iconOnly?: boolean }):
         variant="quiet"
         placement="bottom end"
         className={broken > 0 ? 'text-danger!' : ''}
-        sections={() => [...toolSections(), { items: invariantItems(() => setShowsInvariants(true)) }]}
+        sections={() => [
+          ...toolSections(),
+          drawingSection(),
+          { items: invariantItems(() => setShowsInvariants(true)) },
+        ]}
         {...(iconOnly ? { icon, 'aria-label': t`Tools` } : { children: t`Tools`, ...(broken > 0 && { icon }) })}
       />
       {showsInvariants && button.current && (
@@ -79,6 +86,28 @@ function toolSections(): MenuSection[] {
       ]
     : [];
   return [{ items: hasCapability('faults') ? networkItems() : [] }, { items: [select, ...zoom] }];
+}
+
+function drawingSection(): MenuSection {
+  const { snapshot, view } = useCluster.getState();
+  if (!snapshot || view !== 'cluster') return { items: [] };
+  const asked = useDrawings.getState();
+  const item = (label: string, name: Drawing, subject = ''): MenuItem => ({
+    label,
+    checked: asked[name] === subject,
+    onAction: () => (asked[name] === subject ? closeDrawing(name) : openDrawing(name, subject)),
+  });
+  const zones = labelKeys(snapshot).map((key) => item(t`Frame the nodes by ${key}`, 'zone', key));
+  const noZones = { label: t`Frame the nodes by a label`, description: t`No node has a label yet`, disabled: true };
+  // The map has no room for certificates.
+  const hasCertificates = Boolean(snapshot.cluster) && !useTools.getState().move;
+  return {
+    selection: 'multiple',
+    items: [
+      ...(zones.length > 0 ? zones : [noZones]),
+      ...(hasCertificates ? [item(t`Show certificates`, 'certificate')] : []),
+    ],
+  };
 }
 
 function networkItems(): MenuItem[] {
