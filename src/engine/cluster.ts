@@ -155,6 +155,8 @@ export class Cluster {
     const cluster = Cluster.blank(start, library);
     yield* formCluster(cluster, start);
     cluster.state.formedAt = cluster.lastEventId;
+    // The page begins at rest, and does not draw how the scenario came about.
+    cluster.hardware.takePassed();
     return cluster;
   }
 

@@ -101,3 +101,11 @@ test('the quorum names the new leader while the old one is frozen', () => {
   world.advance(world.now + seconds(40));
   expect(world.snapshot().quorum?.leader).toMatch(/node[23]/);
 });
+
+test('routine messages do not push out an assignment before the page has seen it', () => {
+  const world = createCluster(scenarioNamed('first-swarm')!);
+  world.fault({ kind: 'power-off', machine: 'node5' });
+  world.advance(world.now + seconds(60));
+  const sent = new Set(world.takePassedMessages().flatMap(({ newTasks = [] }) => newTasks));
+  expect([...sent]).toEqual(world.snapshot().tasks.flatMap(({ successor }) => successor ?? []));
+});

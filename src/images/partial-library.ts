@@ -18,6 +18,7 @@ import { runsServer, runsStandIn } from './launch.ts';
 import { programNamed } from './program-registry.ts';
 import { programFor } from './programs.ts';
 import { definedFailures, definesFailures } from './servers/defined-failures.ts';
+import { dataIn } from './servers/stored-data.ts';
 
 export const imageLibrary: ImageLibrary = {
   repositories: knownRepositories(),
@@ -48,6 +49,7 @@ export const imageLibrary: ImageLibrary = {
   memoryNeed: (config, image, main) => memoryNeedOf(config, image, !main || runsServer(main)),
   runsStandIn,
   excusesCheck,
+  dataIn,
   inferWiring,
   exampleRequests,
 };

@@ -155,6 +155,8 @@ export interface ContainerView {
   isRerun?: true;
   /** The result of its health check. Absent if it has none. */
   health?: 'starting' | 'healthy' | 'unhealthy';
+  /** Its latest health checks, oldest first. Absent if it has no health check. */
+  probes?: readonly ProbeResult[];
   /** Present while its health checks fail: when the first of them ended, and the output of the latest. */
   failedCheck?: { since: Micros; output: string };
   /** Present from its stop signal until it exits. */
@@ -169,6 +171,16 @@ export interface ContainerView {
   compose?: { readonly service: string; readonly number: number };
 }
 
+/** `ignored`: it failed within the start period, and does not count. */
+export type ProbeResult = 'passed' | 'failed' | 'ignored';
+export const SHOWN_PROBES = 3;
+
+/** The user's data in a volume. A database that has no rows counts its tables. */
+export interface VolumeContents {
+  unit: 'row' | 'table' | 'key' | 'file';
+  count: number;
+}
+
 /** A volume. Its contents outlive containers and stay on its machine. */
 export interface VolumeView {
   name: string;
@@ -177,6 +189,8 @@ export interface VolumeView {
   createdAt: Micros;
   /** Nothing has been written to it. */
   empty: boolean;
+  /** Absent if it is empty. */
+  contents?: VolumeContents;
   /** Set if its options mount something. The files of `bind` and `nfs` outlive the volume, and all nodes share those of `nfs`. */
   mounts?: 'bind' | 'nfs' | 'tmpfs' | 'other';
   /** Set if all nodes see the same files: by NFS or another file server, a plugin, or a shared folder. */
@@ -361,6 +375,8 @@ export interface MessageView {
   /** Assignments: the ids of the tasks that are new to the node, and of those that it must stop. */
   newTasks?: readonly string[];
   stoppedTasks?: readonly string[];
+  /** Assignments: the names of the secrets that it brings. Absent: none. */
+  secrets?: readonly string[];
   /** Set once the message is known to be lost, with when and why it is dropped. */
   dropped?: { at: Micros; reason: string; reasonCode?: LinkFailure };
 }
@@ -426,8 +442,8 @@ export interface ClusterView {
   settings: ClusterSettings;
   /** Digest of the root certificate, as join tokens have it. */
   rootDigest: string;
-  /** During a root rotation, how many of the nodes still lack a certificate from the new root, and the ids of those among them that are Down. Null otherwise. */
-  rootRotation: { left: number; nodes: number; down: readonly string[] } | null;
+  /** During a root rotation, how many of the nodes still lack a certificate from the new root, their ids, and those of them that are Down. Null otherwise. */
+  rootRotation: { left: number; nodes: number; waiting?: readonly string[]; down: readonly string[] } | null;
   /** Address pools that networks are cut from, and the length of their masks. */
   addressPools: readonly string[];
   subnetSize: number;

@@ -168,6 +168,10 @@ export const PROGRAM_EVENTS: readonly string[] = ['runtime.timer'];
 const DROPPED_DISPLAY_TIME: Micros = seconds(1);
 /** The most delivered messages kept for the next snapshot. */
 const MAX_PASSED_MESSAGES = 100;
+/** These are kept apart, or the burst of Raft messages that each of them causes would push it out. */
+const RARE_MESSAGES = new Set(
+  ['ca.request', 'ca.reply', 'dispatcher.session', 'dispatcher.assignments'].flatMap((kind) => [kind, `relay.${kind}`]),
+);
 
 export function initialHardware(): HardwareState {
   return { machines: {}, links: new Map(), inFlight: new Map(), nextMessage: 1, lastArrival: new Map(), stalls: {} };
@@ -186,7 +190,7 @@ export class Hardware {
   /** Called as soon as a message is known to be lost. Real software would not learn this. */
   onDropped: (envelope: Envelope) => void = () => {};
   /** Recently delivered messages, for the snapshot. Not part of the state. */
-  private passed: Envelope[] = [];
+  private readonly passed: Record<'rare' | 'common', Envelope[]> = { rare: [], common: [] };
   /** Caches machine names by `ip:port`. Main addresses never change. */
   private readonly hosts = new Map<string, string>();
   private readonly byName = new Map<string, MachineHardware>();
@@ -216,9 +220,7 @@ export class Hardware {
 
   /** The newest messages that have arrived since the last call. */
   takePassed(): Envelope[] {
-    const { passed } = this;
-    this.passed = [];
-    return passed.slice(-MAX_PASSED_MESSAGES);
+    return Object.values(this.passed).flatMap((list) => list.splice(0).slice(-MAX_PASSED_MESSAGES));
   }
 
   /** Adds a machine, without power. Throws if the name is taken. */
@@ -550,8 +552,10 @@ export class Hardware {
     }
     if (!envelope.quiet) this.state.inFlight.delete(envelope.id);
     if (this.renewal.isDue(this.state.inFlight)) this.state.inFlight = new Map(this.state.inFlight);
-    if (from !== to && !envelope.quiet) this.passed.push(envelope);
-    if (this.passed.length > 2 * MAX_PASSED_MESSAGES) this.passed.splice(0, MAX_PASSED_MESSAGES);
+    if (from !== to && !envelope.quiet) {
+      const passed = RARE_MESSAGES.has(envelope.kind) ? this.passed.rare : this.passed.common;
+      if (passed.push(envelope) > 2 * MAX_PASSED_MESSAGES) passed.splice(0, MAX_PASSED_MESSAGES);
+    }
     // The operating system buffers messages for a frozen process. Packets between containers bypass it.
     if (this.kernel.isFrozen(to) && !envelope.kind.startsWith('packet.'))
       this.kernel.schedule(0, 'net.deliver', to, envelope);

@@ -2,8 +2,11 @@
  * Everything that the engine needs to know about images: which ones are published, and which programs play them.
  * `src/images` implements it. Its answers depend only on their arguments, so it is no part of a simulation's state.
  */
+
+import type { VolumeContents } from '../../protocol/snapshot.ts';
 import type { ExampleName, StartRequest } from '../../protocol/start.ts';
 import type { Container, ContainerConfig, Image, ProcessState } from './container.ts';
+import type { FileNode } from './container-files.ts';
 import type { Program } from './program.ts';
 import type { ImageReference } from './registry.ts';
 import type { ServiceFacts, Wiring } from './wiring.ts';
@@ -55,6 +58,8 @@ export interface ImageLibrary {
   runsStandIn(container: Container): boolean;
   /** Returns true if the health check that has just failed could only pass with the image's real software. */
   excusesCheck(container: Container): boolean;
+  /** Counts the user's data in the files of a volume. */
+  dataIn(files: readonly (readonly [path: string, file: FileNode])[]): VolumeContents;
   /** Infers the ports and calls of stand-ins. `before` is the last result. */
   inferWiring(services: readonly ServiceFacts[], before: Wiring): Wiring;
 

@@ -15,7 +15,12 @@ export function clusterView(store: Store): ClusterView | null {
     id,
     settings: settingsOf(spec),
     rootDigest: rootCa.digest,
-    rootRotation: rootRotation && { left: left.length, nodes: store.count('node'), down },
+    rootRotation: rootRotation && {
+      left: left.length,
+      nodes: store.count('node'),
+      waiting: left.map((node) => node.id),
+      down,
+    },
     addressPools: defaultAddressPool.length > 0 ? defaultAddressPool : DEFAULT_POOLS,
     subnetSize,
   };

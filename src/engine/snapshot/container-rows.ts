@@ -1,10 +1,9 @@
 /** The rows of a machine's containers and volumes. */
 
 import { keepList } from '../../lib/keep-rows.ts';
-import type { ContainerView, VolumeView } from '../../protocol/snapshot.ts';
+import { type ContainerView, type ProbeResult, SHOWN_PROBES, type VolumeView } from '../../protocol/snapshot.ts';
 import { behaviourView } from '../runtime/behaviour-view.ts';
 import type { Container } from '../runtime/container.ts';
-import type { TreePath } from '../runtime/container-files.ts';
 import { failedCheckOf } from '../runtime/exit-evidence.ts';
 import type { ImageLibrary } from '../runtime/image-library.ts';
 import type { Runtime } from '../runtime/runtime.ts';
@@ -55,6 +54,7 @@ function composeOf(labels: Readonly<Record<string, string>>): Pick<ContainerView
 
 /** Returns true if the row still matches the container. */
 function describes(view: ContainerView, container: Container, isStandIn: boolean): boolean {
+  const { health, probes, failedCheck } = healthOf(container);
   return (
     view.id === container.id &&
     view.state === container.state &&
@@ -63,8 +63,9 @@ function describes(view: ContainerView, container: Container, isStandIn: boolean
     view.exitCode === container.exitCode &&
     Boolean(view.standIn) === isStandIn &&
     (!isStandIn || view.standInPorts?.length === container.listening.length) &&
-    view.health === healthOf(container).health &&
-    view.failedCheck?.output === failedCheckOf(container)?.output &&
+    view.health === health &&
+    view.probes?.join() === probes?.join() &&
+    view.failedCheck?.output === failedCheck?.output &&
     view.stopping?.killAt === stoppingOf(container)?.killAt &&
     view.name === container.config.name
   );
@@ -75,33 +76,47 @@ const stoppingOf = ({ state, stopping, startedAt }: Container): ContainerView['s
   state === 'running' && stopping && stopping.since >= (startedAt ?? 0) ? stopping : undefined;
 
 /** Returns the container's health status, if it has a health check. */
-function healthOf(container: Container): Pick<ContainerView, 'health' | 'failedCheck'> {
+function healthOf(container: Container): Pick<ContainerView, 'health' | 'probes' | 'failedCheck'> {
   const { status } = container.health;
   if (status === 'none') return {};
   const failedCheck = failedCheckOf(container);
-  return { health: status, ...(failedCheck && { failedCheck }) };
+  return { health: status, probes: probesOf(container), ...(failedCheck && { failedCheck }) };
 }
 
-export function volumeViews({ state: { volumes, containers }, mounts, volumes: store }: Runtime): VolumeView[] {
+/** The log outlives a restart, so only the checks of this run are taken. */
+function probesOf({ health: { log = [], failingStreak }, config, startedAt }: Container): ProbeResult[] {
+  const start = startedAt ?? 0;
+  const shown = log.slice(-SHOWN_PROBES).filter(({ endedAt }) => endedAt > start);
+  return shown.map(({ exitCode, endedAt }, at) => {
+    if (exitCode === 0) return 'passed';
+    const isEarly = endedAt - start < (config.health?.startPeriod ?? 0);
+    return isEarly && at < shown.length - failingStreak ? 'ignored' : 'failed';
+  });
+}
+
+export function volumeViews({
+  state: { volumes, containers },
+  mounts,
+  volumes: store,
+  library,
+}: Runtime): VolumeView[] {
   const users = new Map<string, string[]>();
   for (const { id, config } of containers.values())
     for (const { type, source } of config.mounts)
       if (type === 'volume') users.set(source, [...(users.get(source) ?? []), id]);
   return [...volumes.values()].map((volume) => {
     const kind = volumeKind(volume);
+    const { tree, path: root } = mounts.filesOf(volume);
+    const files = Object.entries(tree).filter(([path]) => path.startsWith(`${root}/`));
     return {
       name: volume.name,
       anonymous: ANONYMOUS_VOLUME in volume.labels,
       createdAt: volume.createdAt,
-      empty: isEmpty(mounts.filesOf(volume)),
+      empty: files.length === 0,
+      ...(files.length > 0 && { contents: library.dataIn(files) }),
       containers: users.get(volume.name) ?? [],
       ...(kind !== 'plain' && { mounts: kind }),
       ...(store.isShared(volume) && { shared: true }),
     };
   });
-}
-
-function isEmpty({ tree, path: root }: TreePath): boolean {
-  for (const path in tree) if (path.startsWith(`${root}/`)) return false;
-  return true;
 }

@@ -38,16 +38,18 @@ function agentFields({ kind, payload }: Envelope): Partial<MessageView> {
   return { ...(agent && { agent }), ...(joinRequest && { isJoin: true }), ...(changes && assignedTasks(changes)) };
 }
 
-function assignedTasks(changes: Assignments['changes']): Pick<MessageView, 'newTasks' | 'stoppedTasks'> {
+function assignedTasks(changes: Assignments['changes']): Pick<MessageView, 'newTasks' | 'stoppedTasks' | 'secrets'> {
   const newTasks: string[] = [];
   const stoppedTasks: string[] = [];
+  const secrets: string[] = [];
   for (const change of changes) {
+    if ('secret' in change) secrets.push(change.secret.spec.annotations.name);
     if (!('task' in change) || change.task.status.state > TaskState.running) continue;
     const { id, status, desiredState } = change.task;
     if (desiredState >= TaskState.shutdown) stoppedTasks.push(id);
     else if (status.state === TaskState.assigned) newTasks.push(id);
   }
-  return { newTasks, stoppedTasks };
+  return { newTasks, stoppedTasks, ...(secrets.length > 0 && { secrets }) };
 }
 
 export function linkViews(hardware: Hardware): LinkView[] {

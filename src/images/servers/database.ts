@@ -20,6 +20,7 @@ import { type DatabaseImage, MYSQL, POSTGRES } from './database-images.ts';
 import { derived } from './derived-context.ts';
 import { endsOnSignal, jsonObject, variable } from './http-server.ts';
 import { runSql, SERVER_DATA, type ServerData, type Session } from './sql-server.ts';
+import { SQL_FILE } from './stored-data.ts';
 
 export interface DatabaseState {
   port: number;
@@ -37,7 +38,6 @@ export interface DatabaseState {
 const INITIALISE_TIME: Micros = milliseconds(1400);
 const START_TIME: Micros = milliseconds(250);
 const INIT_DIRECTORY = '/docker-entrypoint-initdb.d';
-const DATA_FILE = 'swarmscope.json';
 /** Scripts edit these files of PostgreSQL's data directory. */
 const CONFIG_FILES = ['postgresql.conf', 'pg_hba.conf'];
 const CONFIG_NOTE = `swarmscope: ${CONFIG_FILES.join(' and ')} are not read, so changes to them have no effect.`;
@@ -118,7 +118,7 @@ function open(context: ProgramContext, kind: DatabaseImage, argv: readonly strin
   const settings = settingsOf(argv);
   const port = Number(settings.port ?? variable(context, kind.portVariable) ?? kind.port);
   const directory = kind.dataDirectory(context, settings);
-  const file = `${directory}/${DATA_FILE}`;
+  const file = `${directory}/${SQL_FILE}`;
   const saved = readData(context, file, SERVER_DATA);
   if (saved === 'foreign') return foreignData(file);
   // An image outside the catalogue may have another entry point.

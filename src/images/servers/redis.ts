@@ -12,6 +12,7 @@ import { type FlowResult, type FlowTarget, textResponse } from '../../engine/run
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import { foreignData, noteOptions, readData, writeData } from './data-file.ts';
 import { imageParts } from './http-server.ts';
+import { REDIS_FILE } from './stored-data.ts';
 
 type Value = string | string[];
 
@@ -26,7 +27,7 @@ interface RedisState {
 const DEFAULTS = { port: '6379', appendonly: 'no', requirepass: '', maxmemory: '0', 'maxmemory-policy': 'noeviction' };
 const SENTINEL = { port: '26379', sentinel: '' };
 /** Simplified: `appendonly yes` writes this file too. */
-const dumpFile = ({ dir = '/data', dbfilename = 'dump.rdb' }: RedisState['settings']): string =>
+const dumpFile = ({ dir = '/data', dbfilename = REDIS_FILE }: RedisState['settings']): string =>
   `${dir.startsWith('/') ? dir : '/data'}/${dbfilename}`;
 const DUMP = v.object({ values: v.array(v.tuple([v.string(), v.union([v.string(), v.array(v.string())])])) });
 /** The settings that make it part of a group of servers. */
