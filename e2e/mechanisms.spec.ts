@@ -4,46 +4,39 @@ import { test } from './support/swarm-page.ts';
 
 test.use({ viewport: { width: 1366, height: 650 } });
 
-const drawn = (swarm, name, more = '') => swarm.stage.locator(`[data-drawing="${name}"]${more}`);
 const kill = (swarm, node) => swarm.page.evaluate((name) => window.swarmscope.fault('power-off', name), node);
-const openSessions = (swarm, leader) => drawn(swarm, 'session', `[data-state="open"][data-to="${leader}"]`);
-
-async function stepUntilDrawn(swarm, drawing, seconds = 0.25) {
-  for (let step = 0; step < 80 && (await drawing.count()) === 0; step++) await swarm.advance(seconds);
-  await expect(drawing.first()).toBeAttached();
-}
+const openSessions = (swarm, leader) => swarm.drawn('session', `[data-state="open"][data-to="${leader}"]`);
 
 test('a dead worker misses heartbeats, and the leader sends a new task to the node that ranks first', async ({
   swarm,
 }) => {
   await swarm.open('./?paused');
   await expect(openSessions(swarm, 'node1')).toHaveCount(4);
-  await expect(drawn(swarm, 'ranking')).toHaveCount(0);
-  await stepUntilDrawn(swarm, drawn(swarm, 'node-heartbeat', '[data-from="node5"][data-to="node1"]'), 0.5);
+  await expect(swarm.drawn('assignment')).toHaveCount(0);
+  await expect(swarm.drawn('ranking')).toHaveCount(0);
+  await swarm.stepUntilDrawn(swarm.drawn('node-heartbeat', '[data-from="node5"][data-to="node1"]'), 0.5);
 
   const { slot } = (await swarm.desiredTasks()).find(({ machine }) => machine === 'node5');
   await kill(swarm, 'node5');
   await swarm.advance(11.5);
-  await expect(drawn(swarm, 'session', '[data-state="broken"]')).toHaveAttribute('data-from', 'node5');
+  await expect(swarm.drawn('session', '[data-state="broken"]')).toHaveAttribute('data-from', 'node5');
   await expect(swarm.stage.getByRole('img', { name: 'node5 has missed 2 of 3 heartbeats' })).toBeVisible();
-  await expect(drawn(swarm, 'slot', '[data-state="empty"]')).toHaveText([String(slot)]);
+  await expect(swarm.drawn('slot', '[data-state="empty"]')).toHaveText([String(slot)]);
 
-  const assignment = drawn(swarm, 'assignment', '[data-flight]');
-  await stepUntilDrawn(swarm, assignment);
+  const assignment = swarm.drawn('assignment', '[data-flight]');
+  await swarm.stepUntilDrawn(assignment);
   const decidedAt = (await swarm.snapshot()).now / 1e6;
   const { machine } = (await swarm.snapshot()).tasks.find((task) => task.slot === slot && !task.successor);
-  await expect(drawn(swarm, 'assignment', `[data-from="node1"][data-to="${machine}"]`)).toContainText(
-    `new web.${slot}`,
-  );
-  const winner = drawn(swarm, 'ranking', '[data-verdict="chosen"]');
+  await expect(swarm.drawn('assignment', `[data-from="node1"][data-to="${machine}"]`)).toContainText(`new web.${slot}`);
+  const winner = swarm.drawn('ranking', '[data-verdict="chosen"]');
   await expect(winner).toHaveAttribute('data-of', machine);
-  await expect(drawn(swarm, 'ranking', '[data-of="node1"]')).toHaveText('2 tasks of web');
-  await expect(drawn(swarm, 'ranking', '[data-verdict="rejected"]')).toHaveText(['Down']);
-  await expect(drawn(swarm, 'slot', '[data-state="starting"]')).toHaveText([String(slot)]);
+  await expect(swarm.drawn('ranking', '[data-of="node1"]')).toHaveText('2 tasks of web');
+  await expect(swarm.drawn('ranking', '[data-verdict="rejected"]')).toHaveText(['Down']);
+  await expect(swarm.drawn('slot', '[data-state="starting"]')).toHaveText([String(slot)]);
 
   await swarm.advance(7);
-  await expect(drawn(swarm, 'slot', '[data-state="running"]')).toHaveCount(6);
-  await expect(drawn(swarm, 'ranking')).toHaveCount(0);
+  await expect(swarm.drawn('slot', '[data-state="running"]')).toHaveCount(6);
+  await expect(swarm.drawn('ranking')).toHaveCount(0);
   await swarm.page.evaluate((seconds) => window.swarmscope.time.look(seconds), decidedAt);
   await expect(winner).toHaveAttribute('data-of', machine);
 });
@@ -70,10 +63,10 @@ test('after an election the sessions find the new leader @long', async ({ swarm 
   await swarm.open();
   await kill(swarm, 'node1');
   await swarm.advance(1);
-  await expect(drawn(swarm, 'session', '[data-state="open"]')).toHaveCount(0);
+  await expect(swarm.drawn('session', '[data-state="open"]')).toHaveCount(0);
   await swarm.advanceUntil('there is a leader', ({ quorum }) => quorum.leader !== null);
   const leader = await swarm.leader();
-  await stepUntilDrawn(swarm, drawn(swarm, 'session', `[data-flight][data-to="${leader}"]`));
+  await swarm.stepUntilDrawn(swarm.drawn('session', `[data-flight][data-to="${leader}"]`));
   await swarm.advance(15);
   await expect(openSessions(swarm, leader)).toHaveCount(3);
 });
@@ -87,8 +80,8 @@ test('a join shows the token going in and the certificate coming back @long', as
   await swarm.advance(1);
   expect(await lineEnd()).toBeLessThan((await swarm.card('node2').boundingBox()).x);
   await swarm.run('node2', /docker swarm join --token.*?:2377/s.exec(screen)[0].replaceAll('\n', ''));
-  await expect(drawn(swarm, 'session', '[data-flight][data-from="node2"]')).toContainText('Join token');
-  await stepUntilDrawn(swarm, drawn(swarm, 'session', '[data-to="node2"]').filter({ hasText: 'Certificate' }));
+  await expect(swarm.drawn('session', '[data-flight][data-from="node2"]')).toContainText('Join token');
+  await swarm.stepUntilDrawn(swarm.drawn('session', '[data-to="node2"]').filter({ hasText: 'Certificate' }));
   await expect(openSessions(swarm, 'node1')).toHaveCount(1);
 });
 
@@ -96,11 +89,11 @@ test('with reduced motion, a drain shows its stop order, and a Pending task each
   await swarm.page.emulateMedia({ reducedMotion: 'reduce' });
   await swarm.open();
   await swarm.run('node1', 'docker node update --availability drain node5');
-  await stepUntilDrawn(swarm, drawn(swarm, 'assignment', '[data-to="node5"]'));
+  await swarm.stepUntilDrawn(swarm.drawn('assignment', '[data-to="node5"]'));
   await swarm.advance(15);
   await swarm.run('node1', 'docker service create -d --name db --constraint node.labels.disk==ssd redis');
   await swarm.advance(1);
-  await expect(drawn(swarm, 'ranking', '[data-verdict="rejected"]')).toHaveText([
+  await expect(swarm.drawn('ranking', '[data-verdict="rejected"]')).toHaveText([
     ...Array(4).fill('disk==ssd'),
     'Drain',
   ]);
@@ -111,5 +104,5 @@ test('an incident draws no sessions, and claims nothing about the Raft group @lo
   await expect(swarm.page.locator('[data-node="node1"] [data-look]').first()).toBeVisible();
   await expect(swarm.raftTitle).toHaveCount(0);
   await expect(swarm.stage).not.toContainText('Not in the Raft group', { timeout: 2000 });
-  await expect(drawn(swarm, 'session')).toHaveCount(0);
+  await expect(swarm.drawn('session')).toHaveCount(0);
 });

@@ -139,6 +139,16 @@ export class SwarmPage extends CanvasPage {
     throw new Error(`${what}: not within ${limitSeconds} virtual seconds`);
   }
 
+  /** The elements of a drawing. `more` continues the selector. */
+  drawn(name: string, more = ''): Locator {
+    return this.stage.locator(`[data-drawing="${name}"]${more}`);
+  }
+
+  async stepUntilDrawn(drawing: Locator, seconds = 0.25): Promise<void> {
+    for (let step = 0; step < 80 && (await drawing.count()) === 0; step++) await this.advance(seconds);
+    await expect(drawing.first()).toBeAttached();
+  }
+
   painted(): Promise<void> {
     return this.page.evaluate(() => window.swarmscope.painted());
   }

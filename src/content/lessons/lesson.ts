@@ -6,7 +6,7 @@ import type { Start } from '../../protocol/start.ts';
 import { type Block, plainText } from './blocks.ts';
 import type { Check } from './check.ts';
 import { type Move, moveOf } from './move.ts';
-import type { PagePart } from './page-parts.ts';
+import type { AskedDrawings, PagePart } from './page-parts.ts';
 
 export type LessonView = 'cluster' | 'application' | 'raft' | 'network' | 'orchestration';
 
@@ -75,6 +75,8 @@ export interface Step {
   time?: 'running' | 'paused' | 'steps';
   /** The names of the nodes, services, tasks and networks that stand out in the picture. */
   spotlight?: readonly string[];
+  /** The drawings that are opened, or stand out. */
+  draw?: AskedDrawings;
   /** Layers and controls that are shown although nothing else in the step needs them. */
   show?: readonly PagePart[];
   /** Layers and controls that are hidden, unless the step needs them. */

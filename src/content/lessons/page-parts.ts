@@ -22,24 +22,25 @@ const CONTROLS = [
 export const PAGE_PARTS = [...LAYERS, ...CONTROLS] as const;
 export type PagePart = (typeof PAGE_PARTS)[number];
 
-/** The drawings of mechanisms that a step can ask for. Elements name theirs in `data-drawing`. */
-export const DRAWINGS = [
-  'session',
-  'node-heartbeat',
-  'assignment',
-  'slot',
-  'ranking',
-  'leader',
-  'backends',
-  'probe',
-  'gossip',
-  'requests',
-  'volume',
-  'secret',
-  'certificate',
-  'zone',
-] as const;
-export type Drawing = (typeof DRAWINGS)[number];
+/** The drawings that a step can ask for, each with the layers that it needs. Elements name theirs in `data-drawing`. */
+export const DRAWING_LAYERS = {
+  session: ['managers'],
+  'node-heartbeat': ['managers'],
+  assignment: ['managers', 'tasks'],
+  slot: ['tasks'],
+  ranking: ['managers', 'tasks'],
+  leader: ['managers', 'tasks'],
+  backends: ['network', 'tasks'],
+  probe: ['tasks'],
+  gossip: ['network', 'tasks'],
+  requests: ['network'],
+  volume: ['tasks'],
+  secret: ['managers', 'tasks'],
+  certificate: ['managers'],
+  zone: [],
+} as const;
+export type Drawing = keyof typeof DRAWING_LAYERS;
+export const DRAWINGS = Object.keys(DRAWING_LAYERS) as Drawing[];
 
 /** Each drawing with its subject, such as a service or a label's key. An empty subject leaves the choice to the picture. */
 export type AskedDrawings = Partial<Record<Drawing, string>>;

@@ -68,3 +68,8 @@ describe('a step shows', () => {
 
   test('everything in an unknown language', () => expect(shown('Regardez les tâches.')).toEqual(PAGE_PARTS));
 });
+
+test('a drawing brings its layers along, and an unknown one is refused', () => {
+  expect(shown(PLAIN + block('step', 'draw: [backends web node2]'))).toEqual(['tasks', 'network']);
+  expect(() => shown(PLAIN + block('step', 'draw: [zones rack]'))).toThrow('“zones” is not a drawing');
+});

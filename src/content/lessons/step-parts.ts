@@ -7,7 +7,7 @@ import { type Check, leavesOf } from './check.ts';
 import { buttonsOf, type Lesson, type Step } from './lesson.ts';
 import { type Move, moveOf } from './move.ts';
 import { hasKnownLanguage, namedParts } from './named-parts.ts';
-import { LAYERS, PAGE_PARTS, type PagePart } from './page-parts.ts';
+import { DRAWING_LAYERS, DRAWINGS, LAYERS, PAGE_PARTS, type PagePart } from './page-parts.ts';
 
 /** A challenge may be solved in any way, so the learner can look at everything, and start a node that is off. */
 const CHALLENGE_PARTS: readonly PagePart[] = [...LAYERS, 'views', 'history', 'start'];
@@ -64,8 +64,9 @@ function neededParts(step: Step, networks: readonly string[]): PagePart[] {
 
 const when = (condition: boolean, ...parts: PagePart[]): PagePart[] => (condition ? parts : []);
 
-function settingParts({ panels = [], url, time }: Step): PagePart[] {
+function settingParts({ panels = [], url, time, draw = {} }: Step): PagePart[] {
   return [
+    ...DRAWINGS.flatMap((name) => (name in draw ? DRAWING_LAYERS[name] : [])),
     ...when(panels.includes('events') || panels.includes('timeline'), 'history'),
     ...when(panels.includes('terminal'), 'tasks', 'managers'),
     ...when(panels.includes('browser') || url !== undefined, 'tasks', 'network'),

@@ -7,3 +7,9 @@ export const useDrawings = create<AskedDrawings>()(() => ({}));
 export const openDrawing = (name: Drawing, subject = ''): void => useDrawings.setState({ [name]: subject });
 
 export const closeDrawing = (name: Drawing): void => useDrawings.setState({ [name]: undefined });
+
+export const toggleDrawing = (name: Drawing, subject = ''): void =>
+  useDrawings.getState()[name] === subject ? closeDrawing(name) : openDrawing(name, subject);
+
+/** Opens these drawings, and closes all others. */
+export const showDrawings = (asked: AskedDrawings = {}): void => useDrawings.setState(asked, true);

@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import { maxMachines, scenarioNamed } from '../../scenarios/scenarios.ts';
 import { type LessonView, PANELS } from '../lesson.ts';
 import { checkSchema, formatNumber, list, MAX_LESSON, MAX_STEPS, name, paragraph, text } from '../lesson-schema.ts';
-import { PAGE_PARTS } from '../page-parts.ts';
+import { type AskedDrawings, DRAWINGS, PAGE_PARTS } from '../page-parts.ts';
 
 const MAX_LIST = 40;
 const MAX_REPLICAS = 1000;
@@ -115,6 +115,21 @@ export const frontMatterSchema = v.strictObject({
 
 const pageParts = v.optional(list(v.picklist(PAGE_PARTS), PAGE_PARTS.length));
 
+/** A drawing's name, and then its subject if it takes one: `zone rack`. */
+const drawing = v.pipe(
+  name,
+  v.transform((entry) => entry.trim().split(/\s+/)),
+  v.check(
+    ([first]) => DRAWINGS.some((known) => known === first),
+    ({ input: [unknown = ''] }) => t`“${unknown}” is not a drawing. These are: ${DRAWINGS.join(', ')}.`,
+  ),
+);
+
+const drawings = v.pipe(
+  list(drawing, DRAWINGS.length),
+  v.transform((all): AskedDrawings => Object.fromEntries(all.map(([first, ...subject]) => [first, subject.join(' ')]))),
+);
+
 export const stepSettingsSchema = v.strictObject({
   kind: v.optional(v.picklist(['challenge', 'recap'])),
   view: v.optional(view),
@@ -123,6 +138,7 @@ export const stepSettingsSchema = v.strictObject({
   url: v.optional(name),
   time: v.optional(v.picklist(['running', 'paused', 'steps'])),
   spotlight: v.optional(list(name, MAX_LIST)),
+  draw: v.optional(drawings),
   show: pageParts,
   hide: pageParts,
 });

@@ -5,6 +5,7 @@ import { setStepByStep } from '../../actions/step-by-step.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { setStepLayout } from '../../state/dock.ts';
+import { showDrawings } from '../../state/drawings.ts';
 import { eventsAfter } from '../../state/event-log.ts';
 import { useSpotlight } from '../../state/spotlight.ts';
 import { useStories } from '../../state/stories.ts';
@@ -25,6 +26,7 @@ export function showScene(settings: StepSettings): void {
   if (cluster.view !== view || spotlight.length > 0) cluster.select(null);
   cluster.setView(view);
   useSpotlight.setState({ names: spotlight, pointed: null });
+  showDrawings(settings.draw);
   openStepPanels(settings);
   if (url !== null) useLesson.setState({ browserRequest: { url } });
 }
@@ -51,6 +53,7 @@ export function releaseTime(): void {
 /** Undoes what a step has set, when the lesson ends. */
 export function clearScene(): void {
   useSpotlight.setState({ names: [], pointed: null });
+  showDrawings();
   setStepLayout(null);
   setStepping(false);
   releaseTime();

@@ -16,6 +16,7 @@ export interface StepSettings {
   host: string | null;
   url: string | null;
   spotlight: readonly string[];
+  draw: Step['draw'];
 }
 
 /** `start` is the cluster at the step's start. */
@@ -35,6 +36,7 @@ export function settingsOf(lesson: Lesson, index: number, start: Snapshot): Step
     host: host === undefined ? null : resolve(host),
     url: step.url === undefined ? null : resolve(step.url),
     spotlight: (step.spotlight ?? []).map(resolve),
+    draw: step.draw,
   };
 }
 

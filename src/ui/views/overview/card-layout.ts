@@ -4,6 +4,7 @@ import { hueMark } from '../../look/identity.ts';
 import { wordsOf, wrapName } from '../canvas/short-names.ts';
 import { type Density, sharesWires } from './density.ts';
 import type { Box, Measure } from './geometry.ts';
+import { type Holdings, VOLUMES_NAMED } from './holdings.ts';
 import type { NodeModel } from './model.ts';
 import type { Tile } from './tiles.ts';
 
@@ -21,6 +22,7 @@ export interface PlacedTile extends FittedName {
   state: string;
   /** Empty if there is no room for it. */
   image: string;
+  hasProbeRoom?: boolean;
 }
 
 /** Where the power button has room for its word, seen from its icon. */
@@ -43,13 +45,23 @@ export interface MeterPlan {
   lines: number;
 }
 
+export interface VolumePlan {
+  /** The volume takes two lines. */
+  isLarge: boolean;
+  /** For each volume, the wording of its state that fits; empty if none does. */
+  states: string[];
+}
+
 export interface CardPlan {
   node: NodeModel;
   /** The node's name, or its short name if only that fits. */
   title: string;
   buttonLabel: ButtonLabel;
   isRoleBeside: boolean;
+  /** The header has room for a second button. */
+  hasButtonRoom: boolean;
   meters: MeterPlan;
+  volumes: VolumePlan;
   statusLines: number;
   /** The most tiles in one row. */
   columns: number;
@@ -80,6 +92,8 @@ const LONGEST_WORD_EM = { usual: 7.5, packed: 6 } as const;
 export const MARK_WIDTH = 6;
 /** The width of a tile's state icon, which takes the place of a missing button. */
 const ICON_WIDTH = 16;
+/** The width of the health checks' marks, with the space before them. */
+const PROBES_WIDTH = 60;
 
 /** Returns null if the node's name, its button or one of its tiles does not fit into `width`. */
 export function planCard(node: NodeModel, width: number, density: Density, measure: Measure): CardPlan | null {
@@ -89,7 +103,10 @@ export function planCard(node: NodeModel, width: number, density: Density, measu
   return grid && { node, ...header, ...grid };
 }
 
-type Header = Pick<CardPlan, 'title' | 'buttonLabel' | 'isRoleBeside' | 'meters' | 'statusLines'>;
+type Header = Pick<
+  CardPlan,
+  'title' | 'buttonLabel' | 'isRoleBeside' | 'hasButtonRoom' | 'meters' | 'volumes' | 'statusLines'
+>;
 
 function planHeader(node: NodeModel, inner: number, density: Density, measure: Measure): Header | null {
   const { nodeName, status, powerButton, hasLowHeader, squeezesNames } = density;
@@ -112,21 +129,39 @@ function planHeader(node: NodeModel, inner: number, density: Density, measure: M
       measure(t`Manager`, status, 400) + iconWidth,
     );
   const isRoleBeside = hasLowHeader === true && nameWidth + roleWidth + 4 + powerButton <= inner;
-  const hasWord = nameWidth + (isRoleBeside ? roleWidth : 0) + word('beside', status) + status + 30 <= inner;
+  const free = inner - nameWidth - (isRoleBeside ? roleWidth : 0);
+  const withWord = word('beside', status) + status + 30;
+  const hasWord = withWord <= free;
   const noteLines = node.notes.reduce(
     (sum, note) => sum + (note.icon ? 1 : lineCount(note.text, inner, status, measure)),
     0,
   );
   const roleLines = isRoleBeside ? 0 : lineCount(node.role, inner - roleIcon, status, measure);
   const meters = planMeters(node, inner, density, measure);
+  const volumes = planVolumes(node.holdings, inner, density, measure);
+  const { files, certificate } = node.holdings;
+  const volumeLines = volumes.isLarge ? 2 : volumes.states.length > VOLUMES_NAMED ? 1 : volumes.states.length;
+  const heldLines = volumeLines + files.length + Number(certificate !== null);
   return {
     title,
+    volumes,
     buttonLabel: hasWord ? 'beside' : fitsBelow ? 'below' : 'none',
     isRoleBeside,
+    hasButtonRoom: (hasWord ? withWord : powerButton + 4) + powerButton + 4 <= free,
     meters,
     // One line is reserved for notes, so that tiles do not jump when a countdown appears.
-    statusLines: roleLines + meters.lines + Math.max(hasLowHeader ? 0 : 1, noteLines),
+    statusLines: roleLines + meters.lines + Math.max(hasLowHeader ? 0 : 1, noteLines + heldLines),
   };
+}
+
+function planVolumes({ volumes }: Holdings, inner: number, density: Density, measure: Measure): VolumePlan {
+  const { status, statusLine, task, isList } = density;
+  const isLarge = volumes.length === 1 && (task === 'tile' || isList === true);
+  const states = volumes.map(({ name, states: all }) => {
+    const taken = isLarge ? 2 * statusLine + 2 : status + 9 + measure(name.replace(/^[^_]+_/, '…_'), status, 400);
+    return all.find((state) => measure(state, status, 600) <= inner - taken) ?? '';
+  });
+  return { isLarge, states };
 }
 
 /** A meter's padding on both sides, and the gap before it. */
@@ -299,7 +334,21 @@ export function placeTiles(plan: CardPlan, x: number, y: number, density: Densit
     const room = width - tileInset(density) - markWidthOf(tile);
     const hasLine = density.name === 'large' && !tile.states.includes(tile.image);
     const image = hasLine && measure(tile.image, density.taskState, 400) <= room - 3 ? tile.image : '';
-    return { tile, box, ...name, state: stateThatFits(tile, name, room, density, measure), image };
+    const isChip = density.task === 'chip';
+    const hasProbeRoom =
+      tile.probes &&
+      (isChip
+        ? measure(tile.label, density.taskName, 700) + PROBES_WIDTH + density.killButton <= room
+        : density.task === 'tile');
+    const forProbes = isChip && hasProbeRoom ? PROBES_WIDTH + (tile.canBeKilled ? 0 : density.killButton) : 0;
+    return {
+      tile,
+      box,
+      ...name,
+      state: stateThatFits(tile, name, room - forProbes, density, measure),
+      image,
+      hasProbeRoom,
+    };
   });
 }
 

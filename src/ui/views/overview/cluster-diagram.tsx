@@ -18,12 +18,15 @@ import type { Measure } from './geometry.ts';
 import type { Layout } from './layout.ts';
 import { ClientLines, NetworkLine, NetworkNames, PortLabel } from './networks.tsx';
 import { NodeCard } from './node-card.tsx';
+import { OpenLeader } from './open-leader.tsx';
 import { diagramHandlers } from './pointer.ts';
 import { RaftArcs, RaftBands } from './raft-group.tsx';
 import { TaskTile } from './task-tile.tsx';
 import { useTileMotion } from './tile-motion.ts';
 import type { Tray } from './tray.ts';
+import { ZoneFrames } from './zone-frames.tsx';
 import './overview.css';
+import './node-drawings.css';
 
 export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: Measure }): JSX.Element {
   const { model, density, width, height, tray } = layout;
@@ -53,12 +56,13 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
       data-density={density.name}
       data-pinned={density.isPinned}
       data-wrapped={layout.rows.length > 1 || undefined}
-      data-ranking={model.nodes.some(({ rank }) => rank) || undefined}
+      data-calmed={model.isCalmed || undefined}
       className="overview"
       style={{ width, height, ...sizesOf(density) }}
       {...diagramHandlers}
     >
       <RaftBands layout={layout} />
+      <ZoneFrames layout={layout} measure={measure} canKill={canKill} />
       {!model.raft && !hasLesson && hasShells && <NoSwarmHint layout={layout} />}
       {cards.map((card) => (
         <NodeCard key={card.node.name} card={card} density={density} canKill={canKill} />
@@ -78,6 +82,7 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
       ))}
       {cards.map((card) => card.portLabel && <PortLabel key={card.node.name} card={card} mode="ingress" />)}
       {cards.map((card) => card.hostPortLabel && <PortLabel key={card.node.name} card={card} mode="host" />)}
+      <OpenLeader layout={layout} measure={measure} />
       <ControlPlaneLabels layout={layout} measure={measure} />
       {tray && <PendingTray tray={tray} />}
       <div ref={markers} aria-hidden="true" data-transient className="overview-flights" />

@@ -59,7 +59,8 @@ export function ControlPlaneLabels({ layout, measure }: { layout: Layout; measur
         if (!style) return null;
         const fits = (text: string): boolean =>
           measure(text, density.label, 600) + BADGE_FRAME_EM * density.label <= box.w;
-        if (rank) return <RankBadge key={name} node={name} style={style} rank={rank} text={rank.texts.find(fits)} />;
+        if (rank && (rank.verdict === 'chosen' || !session?.missed))
+          return <RankBadge key={name} node={name} style={style} rank={rank} text={rank.texts.find(fits)} />;
         return (
           session?.missed && (
             <MissedHeartbeats
@@ -97,7 +98,7 @@ function SessionLegend({ layout, measure }: { layout: Layout; measure: Measure }
   const { rows, density, tray, cards, model } = layout;
   const text = t`heartbeats in, tasks out`;
   const last = [...cards.values()].findLast(({ row, node }) => row === rows[0] && node.session);
-  if (!last?.row.band || !model.leader || tray) return null;
+  if (!last?.row.band || !model.leader || tray || layout.openLeader) return null;
   const { band, sessionLine, top } = last.row;
   const left = band.x + band.w + density.gap;
   if (left + measure(text, density.label, 400) + 2 * density.label > last.box.x + last.box.w) return null;

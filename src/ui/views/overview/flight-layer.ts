@@ -8,6 +8,7 @@ import { serviceIdentity } from '../../look/identity.ts';
 import { type ClusterState, useCluster } from '../../state/cluster-store.ts';
 import { onTick } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
+import { Awaited } from './awaited.ts';
 import { sharesWires } from './density.ts';
 import { type Flight, Flights, hasArrived, isStillUnderWay } from './flights.ts';
 import { asideFrom, type Box, lengthOf, type Measure, overlaps, type Point, pathOf, pointAlong } from './geometry.ts';
@@ -31,6 +32,7 @@ interface Drawing {
 }
 
 const LABEL_HEIGHT = 22;
+const KEY_WIDTH = 18;
 const STEP_RADIUS = 9;
 
 export class FlightLayer {
@@ -39,6 +41,7 @@ export class FlightLayer {
   readonly #measure: Measure;
   readonly #reducedMotion: boolean;
   readonly #flights: Flights;
+  readonly #awaited: Awaited;
   readonly #drawings = new Map<Flight, Drawing>();
   readonly #stops: (() => void)[];
   #layout: Layout;
@@ -56,6 +59,7 @@ export class FlightLayer {
     this.#names = namesOnLines(layout, measure);
     this.#reducedMotion = reducedMotion;
     this.#flights = new Flights(layout);
+    this.#awaited = new Awaited(markers.parentElement!);
     this.#stops = [useCluster.subscribe((state, before) => this.#follow(state, before)), onTick(this.#tick)];
     const { snapshot } = useCluster.getState();
     if (snapshot) this.#flights.take(snapshot, 1);
@@ -66,13 +70,14 @@ export class FlightLayer {
     if (layout === this.#layout) return;
     this.#layout = layout;
     this.#names = namesOnLines(layout, this.#measure);
-    this.#flights.setLayout(layout);
+    this.#flights.setLayout(layout, virtualNow());
     this.#tick();
   }
 
   dispose(): void {
     for (const stop of this.#stops) stop();
     cancelAnimationFrame(this.#frame);
+    this.#awaited.update([]);
     this.#markers.replaceChildren();
     this.#trails.replaceChildren();
   }
@@ -84,6 +89,7 @@ export class FlightLayer {
     if (passed < 0 || sessionNumber !== before.sessionNumber || branch !== before.branch) this.#flights.clear();
     // While paused, time moves only in steps; the flights follow them as if they had played at normal speed.
     else if (!time.playing) this.#flights.advance(passed / 1000, snapshot.now);
+    if (before.time.playing && !time.playing) this.#flights.dropOvertaken(snapshot.now);
     if (snapshot !== before.snapshot) this.#flights.take(snapshot, time.playing ? Math.max(1, time.rate) : 1);
     this.#draw();
   }
@@ -104,8 +110,10 @@ export class FlightLayer {
 
   #draw(): void {
     const { list } = this.#flights;
+    const waits = ({ after, progress }: Flight): boolean => after !== null && progress === 0 && list.includes(after);
+    this.#awaited.update(list);
     for (const [flight, { marker, trail, extras }] of this.#drawings) {
-      if (list.includes(flight)) continue;
+      if (list.includes(flight) && !waits(flight)) continue;
       for (const element of [marker, trail, ...extras]) element?.remove();
       this.#drawings.delete(flight);
     }
@@ -114,7 +122,7 @@ export class FlightLayer {
     const isFutile = ({ source }: Flight): number =>
       Number('to' in source && !this.#layout.cards.get(source.to)?.node.isReachable);
     for (const flight of list.toSorted((a, b) => isFutile(a) - isFutile(b))) {
-      if (flight.after && flight.progress === 0 && list.includes(flight.after)) continue;
+      if (waits(flight)) continue;
       const drawing = this.#drawings.get(flight) ?? this.#create(flight);
       if (drawing.route !== flight.route) this.#drawRoute(flight, drawing);
       this.#drawMarker(flight, drawing, labels);
@@ -161,16 +169,12 @@ export class FlightLayer {
     return kind === 'assignment' && isLineTaken ? (LABEL_HEIGHT + 4) * (this.#layout.density.isPinned ? 1 : -1) : 0;
   }
 
-  #drawRoute({ route, source }: Flight, drawing: Drawing): void {
+  #drawRoute({ route }: Flight, drawing: Drawing): void {
     drawing.route = route;
     drawing.look = '';
     drawing.trail?.setAttribute('d', pathOf(route.line));
     for (const extra of drawing.extras.splice(0)) extra.remove();
     drawing.isRinged = false;
-    if ('to' in source && source.newTasks)
-      for (const { tile, box } of this.#layout.cards.get(source.to)?.tiles ?? [])
-        if (tile.look === 'starting' && source.newTasks.some((id) => tile.ref === `task:${id}`))
-          drawing.extras.push(cover(this.#add('overview-awaited', 'managers'), box));
     if (!this.#reducedMotion || !drawing.trail) return;
     const steps = [
       route.line[0],
@@ -206,6 +210,8 @@ export class FlightLayer {
     if (showsOutcome) text = failed ? `✕ ${outcome}`.trim() : outcome;
     // An even width keeps a centred text on whole pixels.
     let width = text.length > 1 ? 2 * Math.ceil(this.#measure(text, this.#layout.density.label, 700) / 2 + 9) : 0;
+    const hasKey = width > 0 && 'to' in source && source.secrets !== undefined;
+    if (hasKey) width += KEY_WIDTH;
     const { hasNameColumn, left, rows } = this.#layout;
     // On the network lines, a label keeps clear of their names.
     const leftEdge = (y: number): number => (hasNameColumn && y < (rows[0]?.bottom ?? 0) ? left - 10 : 0);
@@ -229,7 +235,10 @@ export class FlightLayer {
     const look = `${text} ${isThere} ${glides}`;
     if (look !== drawing.look) {
       drawing.look = look;
-      if (marker.textContent !== text) marker.textContent = text;
+      if (marker.textContent !== text) {
+        marker.textContent = text;
+        if (hasKey && width > 0) marker.insertAdjacentHTML('afterbegin', '<i data-drawing="secret"></i>');
+      }
       marker.style.width = width > 0 ? `${width}px` : '';
       marker.classList.toggle('failed', isThere && failed);
       marker.classList.toggle('cross', text === '✕');

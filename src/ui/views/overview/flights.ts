@@ -10,9 +10,10 @@ import type { MessageView, Snapshot } from '../../../protocol/snapshot.ts';
 import { lengthOf } from './geometry.ts';
 import type { Layout } from './layout.ts';
 import { isOnSession, type MessageKind, type MessageLook, messageLook } from './message-looks.ts';
-import { type RequestRoute, raftRoute, requestRoute, sessionRoute } from './routes.ts';
+import { COMPONENTS, type Passage } from './passage.ts';
+import { passageRoute, type RequestRoute, raftRoute, requestRoute, sessionRoute } from './routes.ts';
 
-export type FlightKind = MessageKind | 'request' | 'internal';
+export type FlightKind = MessageKind | 'passage' | 'request' | 'internal';
 
 export interface Flight extends Pick<MessageLook, 'hueIndex'> {
   kind: FlightKind;
@@ -32,6 +33,8 @@ export interface Flight extends Pick<MessageLook, 'hueIndex'> {
   restMs: number;
   /** A reply waits for the drawing of its question. */
   after: Flight | null;
+  /** For a passage, the leader's components at which it begins and ends. */
+  through?: [number, number];
 }
 
 /** Least time on screen. */
@@ -42,7 +45,11 @@ const TRAVEL_MS: Record<MessageKind, number> = {
   session: 1200,
   'node-heartbeat': 1200,
   assignment: 1600,
+  certificate: 400,
 };
+/** Certificates travel at one speed, so that they reach one node after another. */
+const CERTIFICATE_MS_PER_PIXEL = 1.5;
+const COMPONENT_MS = 600;
 const REQUEST_PIXELS_PER_MS = 0.75;
 const REQUEST_TRAVEL_MS = { least: 600, most: 2000 } as const;
 const REST_MS = { answered: 800, typed: 2000, failed: 1100, dropped: 450 } as const;
@@ -72,8 +79,10 @@ export class Flights {
   }
 
   /** Moves every flight onto its route in a new layout, and drops those whose ends have left the picture. */
-  setLayout(layout: Layout): void {
+  setLayout(layout: Layout, now: Micros = 0): void {
+    const before = this.#layout.model;
     this.#layout = layout;
+    if (before.isLeaderOpen) this.#startPassage(before.passage, now);
     this.list = this.list.filter((flight) => {
       const route = this.#routeOf(flight);
       if (route) Object.assign(flight, { route, length: lengthOf(route.line) });
@@ -103,14 +112,53 @@ export class Flights {
     this.#lastRequest = requests.at(-1)?.id ?? 0;
   }
 
+  /** Drops the messages that fast time has left far behind, so that a paused picture shows the present. */
+  dropOvertaken(now: Micros): void {
+    this.list = this.list.filter(({ source }) => 'origin' in source || now - source.arrives < OLDEST_MS * 1000);
+  }
+
   /** Lets `elapsedMs` pass on screen; `now` is the virtual time. */
   advance(elapsedMs: number, now: Micros): void {
     this.list = this.list.filter((flight) => move(flight, elapsedMs, now, this.list));
   }
 
-  #routeOf({ kind, source }: Pick<Flight, 'kind' | 'source'>): RequestRoute | null {
+  /** Draws the way that a task has come through the open leader since the last layout. Its assignment waits for that. */
+  #startPassage(before: Passage | null, now: Micros): void {
+    const { passage, leader } = this.#layout.model;
+    if (!passage?.since || !leader || now - passage.since > OLDEST_MS * 1000) return;
+    const { task, label, hueIndex, results, since } = passage;
+    const from = before?.task === task ? before.results.length : 0;
+    const to = Math.min(results.length, COMPONENTS - 1);
+    const source = {
+      id: 0,
+      kind: 'passage',
+      from: leader,
+      to: leader,
+      departs: since,
+      arrives: since,
+      newTasks: [task],
+    };
+    const look = { kind: 'passage', source, label, hueIndex, through: [from, to] } satisfies Partial<Flight>;
+    const route = from < to && this.#routeOf(look);
+    const earlier = this.list.filter(({ kind }) => kind === 'passage');
+    if (!route || earlier.length >= COMPONENTS) return;
+    const flight = {
+      ...look,
+      ...departure(route),
+      travelMs: (to - from) * COMPONENT_MS,
+      after: earlier.at(-1) ?? null,
+    };
+    for (const other of this.list)
+      if (other.kind === 'assignment' && 'to' in other.source && other.source.newTasks?.includes(task))
+        Object.assign(other, { after: flight, progress: 0 });
+    this.list.push(flight);
+  }
+
+  #routeOf({ kind, source, through }: Pick<Flight, 'kind' | 'source' | 'through'>): RequestRoute | null {
     if ('origin' in source) return requestRoute(this.#layout, source);
-    const line = (isOnSession(kind) ? sessionRoute : raftRoute)(this.#layout, source.from, source.to);
+    const line = through
+      ? passageRoute(this.#layout, ...through)
+      : (isOnSession(kind) ? sessionRoute : raftRoute)(this.#layout, source.from, source.to);
     return line && { line, labelledFor: Number.POSITIVE_INFINITY, target: null, entry: null };
   }
 
@@ -138,15 +186,12 @@ export class Flights {
     const isReply = message.kind.endsWith('reply') || kind === 'session';
     const flight: Flight = {
       ...look,
-      route,
-      length: lengthOf(route.line),
-      outcome: '',
-      failed: false,
-      progress: 0,
-      end: 1,
-      travelMs: TRAVEL_MS[kind],
-      restMs: 0,
-      after: (isReply && onLane(to, from).at(-1)) || null,
+      ...departure(route),
+      travelMs: TRAVEL_MS[kind] + (kind === 'certificate' ? lengthOf(route.line) * CERTIFICATE_MS_PER_PIXEL : 0),
+      after:
+        (isReply && onLane(to, from).at(-1)) ||
+        (kind === 'assignment' && this.list.findLast(({ through }) => through)) ||
+        null,
       ...(message.dropped && lost(0)),
     };
     if (move(flight, ageMs, now, this.list)) this.list.push(flight);
@@ -159,7 +204,7 @@ export class Flights {
     if (peers.length >= MOST[kind] - (failure ? 0 : 1)) return;
     const route = requestRoute(this.#layout, request);
     if (!route) return;
-    const isLabelFree = kind === 'load' && !peers.some(({ label }) => label !== '');
+    const isLabelFree = kind === 'load' && !this.#layout.model.isCalmed && !peers.some(({ label }) => label !== '');
     const isLabelled = kind === 'typed' || (isLabelFree && request.entry !== this.#lastLabelled);
     if (isLabelFree) this.#lastLabelled = isLabelled ? request.entry : null;
     const asked = origin.kind === 'container' || !title ? addressOf(target) : shortened(title);
@@ -184,6 +229,10 @@ export class Flights {
     };
     if (move(flight, ageMs, now, this.list)) this.list.push(flight);
   }
+}
+
+function departure(route: RequestRoute): Omit<Flight, 'kind' | 'source' | 'label' | 'travelMs' | 'after'> {
+  return { route, length: lengthOf(route.line), outcome: '', failed: false, progress: 0, end: 1, restMs: 0 };
 }
 
 /** Advances one flight. Returns false when it is over. */

@@ -4,21 +4,12 @@
  * a small cluster scrolls rather than lose them.
  */
 import { t } from '@lingui/core/macro';
-import {
-  type ButtonLabel,
-  type CardPlan,
-  gridHeightOf,
-  type MeterPlan,
-  type PlacedTile,
-  placeTiles,
-  planCard,
-  WIRE_PITCH,
-} from './card-layout.ts';
+import { type CardPlan, gridHeightOf, type PlacedTile, placeTiles, planCard, WIRE_PITCH } from './card-layout.ts';
 import { type Density, densities } from './density.ts';
 import type { Box, Measure, Point } from './geometry.ts';
 import type { NodeModel, OverviewModel } from './model.ts';
 import { placePorts } from './ports.ts';
-import { CLIENT_INSET, PINNED_CLIENT_INSET, spacingOf } from './spacing.ts';
+import { CLIENT_INSET, PINNED_CLIENT_INSET, spacingOf, ZONE_MARGIN } from './spacing.ts';
 import { placeTray, type Tray } from './tray.ts';
 
 export interface Space {
@@ -31,14 +22,11 @@ export interface Space {
   measure: Measure;
 }
 
-export interface Card {
+export interface Card
+  extends Pick<CardPlan, 'title' | 'buttonLabel' | 'isRoleBeside' | 'hasButtonRoom' | 'meters' | 'volumes'> {
   node: NodeModel;
   box: Box;
   row: Row;
-  title: string;
-  buttonLabel: ButtonLabel;
-  isRoleBeside: boolean;
-  meters: MeterPlan;
   tiles: PlacedTile[];
   /** The distance between the wires that run down beside stacked tiles; 0 if the tiles are not stacked. */
   wirePitch: number;
@@ -59,6 +47,8 @@ export interface Row {
   lines: ReadonlyMap<string, number>;
   sessionLine: number;
   clientLine: number;
+  /** The lower edge of the zones' frames, if there are any. */
+  end: number;
 }
 
 export interface LegendEntry {
@@ -85,6 +75,8 @@ export interface Layout {
   /** How much of the band's right end the tray covers. */
   legendInset: number;
   tray: Tray | null;
+  /** The leader's components, which take the place of the Raft band and the tray. */
+  openLeader: Box | null;
   /** Network names stand to the left of their lines, not on them. */
   hasNameColumn: boolean;
   /** Where the client line leaves the Clients box. */
@@ -102,9 +94,9 @@ export const CLIENT_TRUNK = 8;
 const AROUND_NAME = 18;
 const TRAY_HEIGHT = 28;
 const TRAY_MIN_WIDTH = 260;
-/** The session line's distance from the cards. It gets what the Raft group's title and arcs leave of the band. */
+/** The session line's distance from the cards. It shares with Raft's arcs what the title leaves of the band. */
 const SESSION_LANE = { least: 5, most: 22 } as const;
-const RAFT_HEIGHT = 50;
+const RAFT_TITLE = 30;
 /** The upper edge of a tray above the leader, which clears the badge on its card. */
 const ABOVE_LEADER = TRAY_HEIGHT + 10;
 /** Pinned cards are at most this wide. */
@@ -123,11 +115,12 @@ export function layoutOverview(model: OverviewModel, space: Space): Layout | nul
   const { roomy, compact, tightest, packed, cells } = densities(space.touch, space.height);
   const attempt = (choices: readonly Density[], mostRows: number, mustFit: boolean): Layout | null => {
     for (let rows = 1; rows <= Math.min(mostRows, Math.max(1, model.nodes.length)); rows++) {
-      for (const density of choices) {
+      for (const choice of choices) {
+        const density = withRoomFor(model, choice);
         const plan =
           (rows === 1 && !density.isPinned ? planRows(model, space, density, rows, true) : null) ??
           // Names on the lines save width, but only the densest cards are worth that.
-          (rows > 1 || density.isPinned || density === choices.at(-1)
+          (rows > 1 || density.isPinned || choice === choices.at(-1)
             ? planRows(model, space, density, rows, false)
             : null);
         const layout = plan && place(model, space, plan, 0);
@@ -152,6 +145,16 @@ export function layoutOverview(model: OverviewModel, space: Space): Layout | nul
     (mayScroll && tiles <= SCROLLS.tiles ? scrollingLeast() : null) ??
     attempt([cells], MOST_ROWS, true)
   );
+}
+
+const leaderHeight = ({ label }: Density): number => Math.ceil(2.5 * label) + 14;
+
+function withRoomFor({ zones, isLeaderOpen }: OverviewModel, density: Density): Density {
+  return {
+    ...density,
+    ...(zones.length > 0 && { gap: Math.max(density.gap, 4 * ZONE_MARGIN) }),
+    ...(isLeaderOpen && { band: Math.max(density.band, leaderHeight(density) + 16) }),
+  };
 }
 
 function planRows(
@@ -202,10 +205,11 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
   const titleRight = left + (raftTitle ? titleWidthOf(raftTitle) : 0);
   // The leader creates the tasks. Those that must wait step aside, so as not to cover the Raft group for long.
   const isTrayAtLeader =
-    spacing.band >= ABOVE_LEADER + density.label + 8 &&
-    model.nodes.some(({ name }) => name === model.leader) &&
-    !model.pending.some(({ unplaceable }) => unplaceable);
-  const trayHasOwnLine = model.pending.length > 0 && !isTrayAtLeader && space.width - titleRight < TRAY_MIN_WIDTH;
+    model.nodes.some(({ name }) => name === model.leader) && !model.pending.some(({ unplaceable }) => unplaceable);
+  const showsLeader = model.isLeaderOpen && model.nodes.some(({ name }) => name === model.leader);
+  const pending = showsLeader ? [] : model.pending;
+  const footer = model.zones.length > 0 ? density.powerButton + 8 : 0;
+  const trayHasOwnLine = pending.length > 0 && !isTrayAtLeader && space.width - titleRight < TRAY_MIN_WIDTH;
 
   // The name of the lowest line stands between the ports of two cards.
   const lowest = plan.hasNameColumn ? undefined : model.networks.at(-1);
@@ -216,7 +220,7 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
   const rows: Row[] = [];
   const cards = new Map<string, Card>();
   for (const plans of plan.rows) {
-    const managers = plans.filter(({ node }) => node.isManager).length;
+    const managers = plans.findLastIndex(({ node }) => node.isManager) + 1;
     const isFirst = rows.length === 0;
     const bandHeight = managers > 0 || isFirst ? spacing.band : 0;
     const top = y + bandHeight;
@@ -235,8 +239,10 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
       bottom,
       band: managers > 0 ? { x: left - gap / 2, y, w: bandRight - left + gap / 2, h: bandHeight } : null,
       lines: new Map(model.networks.map(({ id }, index) => [id, Math.round(linesTop + (index + 0.5) * pitch)])),
-      sessionLine: top - Math.max(SESSION_LANE.least, Math.min(SESSION_LANE.most, bandHeight - RAFT_HEIGHT)),
+      sessionLine:
+        top - Math.max(SESSION_LANE.least, Math.min(SESSION_LANE.most, Math.floor((bandHeight - RAFT_TITLE) / 2))),
       clientLine: bottom + spacing.clientLine,
+      end: bottom + spacing.clientLine + footer,
     };
     rows.push(row);
     for (const [index, card] of plans.entries()) {
@@ -248,23 +254,26 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
         title: card.title,
         buttonLabel: card.buttonLabel,
         isRoleBeside: card.isRoleBeside,
+        hasButtonRoom: card.hasButtonRoom,
         meters: card.meters,
+        volumes: card.volumes,
         tiles: placeTiles(card, x + padding, tilesTopOf(card), spaced, measure),
         wirePitch: card.wirePitch,
         ...placePorts(card.node, { x, y: bottom }, cardWidth, density, besidePorts),
       });
     }
-    y = row.clientLine + 12;
+    y = row.end + 12;
   }
 
   const last = rows.at(-1);
-  const needed = (last?.clientLine ?? y) + spacing.foot;
+  const needed = (last?.clientLine ?? y) + Math.max(spacing.foot, footer + 2);
   const height = spare > 0 ? space.height : needed;
   const clients = space.clients === 'left' ? { x: 0, y: height - CLIENT_INSET } : { x: CLIENT_TRUNK, y: height };
   // Pinned cards reach lower, and the line follows them as far as the box's rounded corner allows.
   if (last && density.isPinned && space.clients === 'left') clients.y = height - PINNED_CLIENT_INSET;
+  else if (last && footer > 0 && space.clients === 'left') clients.y = height - footer - 2;
   // Rounding leaves a few pixels, which would put a kink into the line.
-  if (last && hasPorts && space.clients === 'left' && clients.y - last.clientLine < 24)
+  if (last && hasPorts && footer === 0 && space.clients === 'left' && clients.y - last.clientLine < 24)
     last.clientLine = Math.max(last.clientLine, clients.y);
 
   const band = rows[0]?.band;
@@ -274,14 +283,15 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
   const leader = isTrayAtLeader ? cards.get(model.leader!)?.box : undefined;
   const tray = leader
     ? placeTray(
-        model.pending,
-        { x: left, y: leader.y - ABOVE_LEADER, w: space.width - 14 - left, h: TRAY_HEIGHT },
+        pending,
+        { x: left, y: leader.y - Math.min(ABOVE_LEADER, spacing.band), w: space.width - 14 - left, h: trayHeight },
         measure,
         leader.x,
       )
-    : placeTray(model.pending, { x: trayLeft, y: start, w: space.width - 14 - trayLeft, h: trayHeight }, measure);
+    : placeTray(pending, { x: trayLeft, y: start, w: space.width - 14 - trayLeft, h: trayHeight }, measure);
   const legendInset = tray && !trayHasOwnLine && !leader ? Math.max(0, bandRight - tray.box.x) : 0;
   const legend = legendOf(model, bandRight - legendInset - titleRight, density, measure);
+  const coversTitle = tray && leader && band && tray.box.y < band.y + density.label + 8;
   const { hasNameColumn } = plan;
   return {
     model,
@@ -293,13 +303,19 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
     right,
     rows,
     cards,
-    raftTitle,
-    legend,
+    raftTitle: coversTitle && tray.box.x < titleRight ? '' : raftTitle,
+    legend: coversTitle ? [] : legend,
     legendInset,
     tray,
+    openLeader: showsLeader ? placeLeader(cards.get(model.leader!)!, density, left, space.width - 14) : null,
     hasNameColumn,
     clients,
   };
+}
+
+function placeLeader({ box, row }: Card, density: Density, left: number, right: number): Box {
+  const [w, h] = [Math.min(right - left, 50 * density.label), leaderHeight(density)];
+  return { x: Math.min(box.x, right - w), y: Math.max(row.band?.y ?? 0, row.sessionLine - 14 - h), w, h };
 }
 
 function legendOf({ raft, nodes }: OverviewModel, room: number, { label }: Density, measure: Measure): LegendEntry[] {

@@ -1,12 +1,12 @@
 /** Decides which messages between nodes the Overview draws, and how. */
 import { t } from '@lingui/core/macro';
-import type { MessageView, Snapshot } from '../../../protocol/snapshot.ts';
+import type { MessageView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { serviceWithId, taskName, taskWithId } from '../../state/rows.ts';
 import { withoutStack } from '../canvas/short-names.ts';
 import { dispatcherOf } from './sessions.ts';
 
 /** These travel between the leader and a node's agent. Each is also the name of its drawing. */
-const SESSION_KINDS = ['session', 'node-heartbeat', 'assignment'] as const;
+const SESSION_KINDS = ['session', 'node-heartbeat', 'assignment', 'certificate'] as const;
 export type MessageKind = 'heartbeat' | 'entries' | 'vote' | (typeof SESSION_KINDS)[number];
 
 export const isOnSession = (kind: string): boolean => SESSION_KINDS.some((one) => one === kind);
@@ -55,11 +55,13 @@ function lookOf(message: MessageView, snapshot: Snapshot): Look | null {
     case 'raft.timeout-now':
       return { kind: 'vote', label: 'TimeoutNow' };
     case 'ca.request':
-      return isJoin ? { kind: 'session', label: t`Join token` } : null;
+      return isJoin ? { kind: 'session', label: t`Join token` } : { kind: 'certificate', label: t`Renew` };
     case 'ca.reply':
-      return isJoin ? { kind: 'session', label: ok ? t`Certificate` : t`Join refused` } : null;
+      if (isJoin) return { kind: 'session', label: ok ? t`Certificate` : t`Join refused` };
+      return ok ? { kind: 'certificate', label: t`Certificate` } : null;
     case 'dispatcher.session':
-      return { kind: 'session', label: t`Register` };
+      // Each step of a CA rotation makes all nodes register again, which would bury the certificates.
+      return snapshot.cluster?.rootRotation ? null : { kind: 'session', label: t`Register` };
     case 'dispatcher.heartbeat':
       return { kind: 'node-heartbeat', label: '' };
     case 'dispatcher.assignments':
@@ -69,13 +71,19 @@ function lookOf(message: MessageView, snapshot: Snapshot): Look | null {
   }
 }
 
+/** Returns a task's name without its stack's prefix. */
+export function taskLabel(task: TaskView, snapshot: Snapshot): string {
+  const service = serviceWithId(snapshot, task.serviceId);
+  return taskName(service ? { ...task, serviceName: withoutStack(service) } : task);
+}
+
 function assignmentLook({ newTasks = [], stoppedTasks = [] }: MessageView, snapshot: Snapshot): Look | null {
   const isNew = newTasks.length > 0;
   const ids = isNew ? newTasks : stoppedTasks;
   const first = taskWithId(snapshot, ids[0] ?? null);
   if (!first) return null;
   const service = serviceWithId(snapshot, first.serviceId);
-  const name = taskName(service ? { ...first, serviceName: withoutStack(service) } : first);
+  const name = taskLabel(first, snapshot);
   const task = ids.length > 1 ? `${name} +${ids.length - 1}` : name;
   return isNew
     ? { kind: 'assignment', label: t`new ${task}`, hueIndex: service?.hueIndex }

@@ -3,10 +3,12 @@
  * stays equal from one heartbeat to the next and React has nothing to do.
  */
 import { t } from '@lingui/core/macro';
+import type { AskedDrawings, Drawing } from '../../../content/lessons/page-parts.ts';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import { raftBlockOf } from '../../../protocol/reachability.ts';
 import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { isOutOfContact, isUnreachable } from '../../state/actual-state.ts';
+import { eventsUpTo, firstEventAt } from '../../state/event-log.ts';
 import { openHostPorts } from '../../state/host-ports.ts';
 import { machineNamed, nodeOfMachine, nodeWithId, serviceWithId, taskWithId } from '../../state/rows.ts';
 import { hasNoRunningManager, workingQuorum } from '../../state/working-quorum.ts';
@@ -14,7 +16,10 @@ import { GHOST_MICROS, hasEnded, isVisible, isWantedDown, replacementHost } from
 import { isOffOverlay } from '../canvas/node-problems.ts';
 import { shortNames, withoutSharedPrefix } from '../canvas/short-names.ts';
 import { cutsOf, type OddLink } from '../canvas/tools/cuts.ts';
+import { type Zone, zonesOf } from '../canvas/zones.ts';
+import { type Holdings, holdingsOf } from './holdings.ts';
 import { isAlive, type NodeStatus, type Note, nodeStatus } from './node-status.ts';
+import { type Passage, passageOf } from './passage.ts';
 import { type Rank, ranksOf } from './ranking.ts';
 import { dispatcherOf, type Session, sessionOf } from './sessions.ts';
 import { containerTile, type ServiceLook, slotOf, type Tile, taskTile } from './tiles.ts';
@@ -29,6 +34,7 @@ export interface NodeModel extends NodeStatus {
   isInSwarm: boolean;
   session: Session | null;
   rank: Rank | null;
+  holdings: Holdings;
   power: boolean;
   /** Clients can reach it. */
   isReachable: boolean;
@@ -70,7 +76,7 @@ export interface RaftModel {
 }
 
 export interface OverviewModel {
-  /** Managers first. */
+  /** Zone by zone, and managers first. */
   nodes: NodeModel[];
   /** Tasks without a node. */
   pending: Tile[];
@@ -79,7 +85,27 @@ export interface OverviewModel {
   raft: RaftModel | null;
   /** The host to which the sessions lead. */
   leader: string | null;
+  /** The leader shows its components, and this task in them. */
+  isLeaderOpen: boolean;
+  passage: Passage | null;
+  zones: Zone[];
+  /** A mechanism is prominent, so routine traffic fades. */
+  isCalmed: boolean;
 }
+
+/** An event leaves its mark for this long. It covers the default restart delay. */
+const RECENT: Micros = 8_000_000;
+const CALMING: readonly Drawing[] = [
+  'session',
+  'node-heartbeat',
+  'assignment',
+  'slot',
+  'ranking',
+  'leader',
+  'probe',
+  'volume',
+  'secret',
+];
 
 /** The rows that pass the filter. */
 export type Shown = Pick<Snapshot, 'machines' | 'tasks'>;
@@ -96,9 +122,20 @@ export function overviewModel(
   shown: Shown,
   looks: ReadonlyMap<string, ServiceLook>,
   events: readonly TraceEvent[] = [],
+  asked: AskedDrawings = {},
 ): OverviewModel {
+  const { now, eventCount } = snapshot;
+  const recent = eventsUpTo(
+    events.slice(firstEventAt(events, now - RECENT), firstEventAt(events, now + 1)),
+    eventCount,
+  );
+  const zones = asked.zone === undefined ? [] : zonesOf(snapshot, asked.zone);
+  const zoneOf = ({ name }: NodeModel): number => zones.findIndex(({ hosts }) => hosts.includes(name));
   const leader = dispatcherOf(snapshot);
-  const ranks = ranksOf(snapshot, events, looks);
+  const ranks =
+    asked.ranking === undefined
+      ? ranksOf(snapshot, recent, looks, false)
+      : ranksOf(snapshot, eventsUpTo(events, eventCount), looks, true);
   const tiles = tilesByMachine(snapshot, shown, looks);
   const hostNames = withoutSharedPrefix(shown.machines.map(({ name }) => name));
   const { letters, odd } = cutsOf(snapshot);
@@ -118,6 +155,7 @@ export function overviewModel(
         isInSwarm: machine.swarm !== 'inactive' || (!power && nodeOfMachine(snapshot, name) !== undefined),
         session: sessionOf(machine, status, leader, snapshot),
         rank: ranks.get(name) ?? null,
+        holdings: holdingsOf(machine, snapshot, recent, asked.certificate !== undefined),
         power,
         isReachable: isAlive(machine) && machine.cable,
         isConnected: !isOffOverlay(snapshot, machine),
@@ -126,8 +164,21 @@ export function overviewModel(
         ...portsOf(machine, snapshot),
       };
     })
-    .sort((a, b) => Number(b.isManager) - Number(a.isManager));
-  return { nodes, pending: tiles.get(null) ?? [], networks: networksOf(snapshot), raft: raftOf(snapshot), leader };
+    .sort((a, b) => zoneOf(a) - zoneOf(b) || Number(b.isManager) - Number(a.isManager));
+  const isLeaderOpen = asked.leader !== undefined;
+  return {
+    nodes,
+    pending: tiles.get(null) ?? [],
+    networks: networksOf(snapshot),
+    raft: raftOf(snapshot),
+    leader,
+    isLeaderOpen,
+    passage: isLeaderOpen && leader ? passageOf(snapshot, events) : null,
+    zones,
+    isCalmed:
+      nodes.some(({ rank, holdings }) => rank || holdings.certificate) ||
+      CALMING.some((name) => asked[name] !== undefined),
+  };
 }
 
 function tilesByMachine(

@@ -1,21 +1,22 @@
 /** One node: its name, power button, role, notes and tasks. */
 import { t } from '@lingui/core/macro';
-import { Crown, Database, FileCog, KeyRound, Laptop, Power, Tag } from 'lucide-react';
+import { Crown, Laptop, Power, Tag, ZoomIn, ZoomOut } from 'lucide-react';
 import type { CSSProperties, JSX } from 'react';
 import { toggleNodePower } from '../../actions/quick-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { Tooltip } from '../../components/tooltip.tsx';
+import { toggleDrawing, useDrawings } from '../../state/drawings.ts';
 import { type ButtonLabel, LABEL_BELOW, powerWord } from './card-layout.ts';
 import { CountdownText, ElectionRing } from './clocks.tsx';
 import type { Density } from './density.ts';
 import { useHighlight } from './highlight.ts';
+import { HoldingLines } from './holding-lines.tsx';
 import type { Card } from './layout.ts';
 import type { NodeModel } from './model.ts';
 import type { NodeTone, Note } from './node-status.ts';
 import { ReservedMeters } from './reserved-meters.tsx';
 import { TaskTile } from './task-tile.tsx';
 
-const noteIcons = { volume: Database, secret: KeyRound, config: FileCog, label: Tag } as const;
 const noteTones = {
   plain: 'text-t2',
   accent: 'font-semibold text-accent',
@@ -58,6 +59,7 @@ export function NodeCard({ card, density, canKill }: { card: Card; density: Dens
           {card.title}
         </button>
         {card.isRoleBeside && <RoleLine node={node} />}
+        {node.tone === 'leader' && card.hasButtonRoom && <LeaderButton size={height} />}
         {canKill && node.tone !== 'laptop' && (
           <Button
             data-action
@@ -79,6 +81,7 @@ export function NodeCard({ card, density, canKill }: { card: Card; density: Dens
       {node.notes.map((note) => (
         <NoteLine key={note.text} node={name} note={note} />
       ))}
+      <HoldingLines holdings={node.holdings} plan={card.volumes} />
       {card.tiles.map((placed) => (
         <TaskTile key={placed.tile.ref} placed={placed} origin={box} form={density.task} canKill={canKill} />
       ))}
@@ -100,34 +103,41 @@ function RoleLine({ node }: { node: NodeModel }): JSX.Element {
   );
 }
 
+function LeaderButton({ size }: { size: number }): JSX.Element {
+  const isOpen = useDrawings(({ leader }) => leader !== undefined);
+  return (
+    <Button
+      data-action
+      data-layer="managers"
+      variant="quiet"
+      icon={isOpen ? ZoomOut : ZoomIn}
+      aria-label={t`Look inside the leader`}
+      aria-expanded={isOpen}
+      className="mr-auto text-accent!"
+      style={{ width: size, height: size, minWidth: size, minHeight: size }}
+      onClick={() => toggleDrawing('leader')}
+    />
+  );
+}
+
 function NoteLine({ node, note }: { node: string; note: Note }): JSX.Element {
-  const Icon = note.icon && noteIcons[note.icon];
+  const Icon = note.icon && Tag;
+  const { labelKey } = note;
   return (
     <Tooltip content={note.hint}>
       <div
         data-layer={note.countdown === 'election' ? 'managers' : undefined}
         className={`overview-line ${noteTones[note.tone]}`}
+        // The Tools menu does the same by keyboard.
+        {...(labelKey && { 'data-action': true, onClick: () => toggleDrawing('zone', labelKey) })}
       >
         {Icon && <Icon aria-hidden="true" className="overview-icon" />}
         {note.countdown ? (
           <CountdownText node={node} countdown={note.countdown} />
-        ) : note.icon === 'volume' ? (
-          <VolumeName name={note.text} />
         ) : (
           <span className={Icon && 'truncate'}>{note.text}</span>
         )}
       </div>
     </Tooltip>
-  );
-}
-
-/** A stack's prefix is cut first, because the rest tells its volumes apart. */
-function VolumeName({ name }: { name: string }): JSX.Element {
-  const prefix = name.slice(0, Math.max(0, name.indexOf('_')));
-  return (
-    <span className="flex min-w-0">
-      {prefix && <span className="min-w-[1ch] shrink-[10000] truncate">{prefix}</span>}
-      <span className="truncate">{name.slice(prefix.length)}</span>
-    </span>
   );
 }

@@ -21,7 +21,9 @@ export interface Note {
   /** A longer explanation for the tooltip. */
   hint?: string;
   countdown?: Countdown;
-  icon?: 'volume' | 'secret' | 'config' | 'label';
+  icon?: 'label';
+  /** The key of the label that it names. */
+  labelKey?: string;
 }
 
 /** The reserved part of one resource. */
@@ -44,7 +46,6 @@ export interface NodeStatus {
 
 /** A follower's timer is spelled out once this share of the shortest timeout has passed: it has missed a heartbeat by then. */
 const OVERDUE_SHARE = 0.2;
-const VOLUMES_NAMED = 2;
 const LABEL_LINES = 2;
 
 export const isAlive = ({ power, daemon }: MachineView): boolean => power && daemon === 'running';
@@ -73,7 +74,6 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sna
       ...(role.tone === 'laptop' && !snapshot.quorum ? [laptopNote()] : []),
       ...(machine.power ? faultNotes(machine) : []),
       ...labelNotes(node),
-      ...storageNotes(machine),
     ],
     // A node that is Down gets no task, however much room it has.
     meters: node?.state === 'down' ? [] : metersOf(machine, snapshot),
@@ -238,28 +238,12 @@ function labelNotes(node: NodeView | undefined): Note[] {
   const note = (text: string, hint: string): Note => ({ text, tone: 'plain', icon: 'label', hint });
   const named = labels.length > LABEL_LINES ? labels.slice(0, LABEL_LINES - 1) : labels;
   const others = labels.slice(named.length);
-  const notes = named.map((label) => note(label, t`Node label ${label}. Constraints can select nodes by it.`));
+  const notes: Note[] = named.map((label) => ({
+    ...note(label, t`Node label ${label}. Constraints can select nodes by it. Click to frame the nodes by this label.`),
+    labelKey: label.split('=')[0],
+  }));
   if (others.length > 0)
     notes.push(note(plural(others.length, { one: '# more label', other: '# more labels' }), others.join(', ')));
-  return notes;
-}
-
-/** Names the volumes, because they stay behind when a task is replaced elsewhere. Anonymous volumes go with their containers. */
-function storageNotes({ volumes = [], secrets = [], configs = [] }: MachineView): Note[] {
-  const names = volumes.filter(({ anonymous }) => !anonymous).map(({ name }) => name);
-  const note = (icon: Note['icon'], text: string, hint: string): Note => ({ text, tone: 'plain', icon, hint });
-  const volumeHint = (name: string) =>
-    volumes.some((one) => one.name === name && one.shared)
-      ? t`Volume ${name}. Its files are on storage that all nodes share.`
-      : t`Volume ${name}. Its data stays on this node.`;
-  const notes =
-    names.length > VOLUMES_NAMED
-      ? [note('volume', plural(names.length, { one: '# volume', other: '# volumes' }), names.join(', '))]
-      : names.map((name) => note('volume', name, volumeHint(name)));
-  if (secrets.length > 0)
-    notes.push(note('secret', plural(secrets.length, { one: '# secret', other: '# secrets' }), secrets.join(', ')));
-  if (configs.length > 0)
-    notes.push(note('config', plural(configs.length, { one: '# config', other: '# configs' }), configs.join(', ')));
   return notes;
 }
 

@@ -15,14 +15,15 @@ const legendSymbols = {
 export function RaftBands({ layout }: { layout: Layout }): JSX.Element | null {
   const { model, rows, density, cards } = layout;
   const { raft } = model;
-  if (!raft) return null;
+  if (!raft || layout.openLeader) return null;
   return (
     <>
       {rows.map((row, index) => {
         const { band } = row;
         const last = [...cards.values()].findLast((card) => card.row === row && card.node.isManager);
         if (!band || !last) return null;
-        const depth = density.padding + density.powerButton + density.statusLine + 4;
+        // Zones put workers between the managers.
+        const depth = model.zones.length > 0 ? 0 : density.padding + density.powerButton + density.statusLine + 4;
         const width = last.box.x + last.box.w + density.gap / 2 - band.x;
         const tone = raft.hasQuorum ? 'bg-accent-soft' : 'bg-danger-soft';
         return (

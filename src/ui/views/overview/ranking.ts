@@ -3,11 +3,10 @@ import { plural, t } from '@lingui/core/macro';
 import { nodeStateText } from '../../../content/words/docker-terms.ts';
 import { filterName, rejectionText } from '../../../content/words/reasons.ts';
 import type { RankedNode, RejectedNode } from '../../../protocol/event-payloads.ts';
-import type { Micros, TraceEvent } from '../../../protocol/events.ts';
+import type { TraceEvent } from '../../../protocol/events.ts';
 import { MAX_FAILURES } from '../../../protocol/scheduler-limits.ts';
 import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { type DecidingRule, type Decision, decidingRule } from '../../narration/decision-figures.ts';
-import { firstEventAt } from '../../state/event-log.ts';
 import { splitRef, taskWithId } from '../../state/rows.ts';
 import { hasEnded, isWantedDown } from '../canvas/map/scene/task-look.ts';
 import type { ServiceLook } from './tiles.ts';
@@ -22,20 +21,21 @@ export interface Rank {
   given: number;
 }
 
-/** A decision is shown for no longer, because the nodes change. It covers the default restart delay. */
-const SHOWN_FOR: Micros = 8_000_000;
-
 const isComing = (task: TaskView): boolean => task.state !== 'running' && !hasEnded(task.state) && !isWantedDown(task);
 
-/** Returns the ranks by host. Tasks of a service that were placed together count as one decision, with the figures from before it. */
+/** A task that takes longer to start waits for its health check, which then is the thing to watch. */
+const isProbed = ({ state, since }: TaskView, { now }: Snapshot): boolean => state === 'starting' && now - since > 2e6;
+
+/** Returns the ranks by host. Tasks of a service that were placed together count as one decision, with the figures from before it. `isKept`: the decision stays after they run. */
 export function ranksOf(
   snapshot: Snapshot,
   events: readonly TraceEvent[],
   looks: ReadonlyMap<string, ServiceLook>,
+  isKept: boolean,
 ): Map<string, Rank> {
   const ranks = new Map<string, Rank>();
-  const recent = snapshot.tasks.some(isComing) ? recentDecisions(snapshot, events) : [];
-  const latest = recent.findLast(({ task }) => isComing(task));
+  const recent = isKept || snapshot.tasks.some(isComing) ? decisionsIn(snapshot, events) : [];
+  const latest = recent.findLast(({ task }) => isKept || (isComing(task) && !isProbed(task, snapshot)));
   if (!latest) return ranks;
   const { serviceId, serviceName } = latest.task;
   const service = looks.get(serviceName)?.label || serviceName;
@@ -46,7 +46,10 @@ export function ranksOf(
       const [host] = ranked;
       if (ranks.has(host)) continue;
       const given = placements.filter(({ node }) => node === host).length;
-      const texts = rankTexts(ranked, decidingRule(placement), service);
+      const rule = decidingRule(placement);
+      const texts = rankTexts(ranked, rule, service);
+      const figure = texts[2];
+      if (rule === 'tie' && given === placements.length && figure) texts.unshift(t`${figure}, wins the tie`);
       ranks.set(host, { verdict: given > 0 ? 'chosen' : 'eligible', texts, description: texts[0]!, given });
     }
   // A host that has joined again is also rejected under its former entry.
@@ -55,10 +58,9 @@ export function ranksOf(
   return ranks;
 }
 
-function recentDecisions(snapshot: Snapshot, events: readonly TraceEvent[]): { event: Decision; task: TaskView }[] {
-  const { now, eventCount } = snapshot;
-  return events.slice(firstEventAt(events, now - SHOWN_FOR), firstEventAt(events, now + 1)).flatMap((event) => {
-    if ((event.kind !== 'scheduler.decision' && event.kind !== 'scheduler.unfit') || event.id > eventCount) return [];
+function decisionsIn(snapshot: Snapshot, events: readonly TraceEvent[]): { event: Decision; task: TaskView }[] {
+  return events.flatMap((event) => {
+    if (event.kind !== 'scheduler.decision' && event.kind !== 'scheduler.unfit') return [];
     const task = taskWithId(snapshot, event.objects.map(splitRef).find(({ kind }) => kind === 'task')?.id ?? null);
     return task ? [{ event, task }] : [];
   });
@@ -69,6 +71,7 @@ function rankTexts([, failures, count, total]: RankedNode, rule: DecidingRule, s
   const own = [
     plural(count, { one: `# task of ${service}`, other: `# tasks of ${service}` }),
     `${count} × ${service}`,
+    plural(count, { one: '# task', other: '# tasks' }),
     String(count),
   ];
   if (rule === 'preference') return [t`Preferred group: ${count} × ${service}`, t`Preferred`];

@@ -4,6 +4,7 @@ import { type PlacedTile, WIRE_PITCH } from './card-layout.ts';
 import { sharesWires } from './density.ts';
 import { type Box, lengthOf, type Point, type Polyline, pointAlong } from './geometry.ts';
 import { type Card, CLIENT_TRUNK, type Layout } from './layout.ts';
+import { COMPONENTS } from './passage.ts';
 
 const ARC_SEGMENTS = 28;
 /** A session leaves its card this far from the right edge, beside the badge. */
@@ -51,7 +52,7 @@ export function trunkOf(layout: Layout, network: string): number {
 /** Returns the way from one manager to another, the same in both directions; null if one of them is not in the Raft band. */
 export function raftRoute(layout: Layout, from: string, to: string): Polyline | null {
   const [a, b] = [layout.cards.get(from), layout.cards.get(to)];
-  if (!a?.row.band || !b?.row.band || !a.node.isManager || !b.node.isManager) return null;
+  if (!a?.row.band || !b?.row.band || !a.node.isManager || !b.node.isManager || layout.openLeader) return null;
   const [start, end] = [a, b].map(({ box }) => ({ x: box.x + box.w / 2, y: box.y })) as [Point, Point];
   if (a.row !== b.row) {
     const x = layout.right + 7;
@@ -86,7 +87,16 @@ export function sessionRoute(layout: Layout, from: string, to: string): Polyline
   const [a, b] = [layout.cards.get(from), layout.cards.get(to)];
   if (!a || !b || a === b) return null;
   const trunk = a.row === b.row ? [] : [a, b].map(({ row }) => ({ x: layout.right + 11, y: row.sessionLine }));
-  return [...sessionStub(a), ...trunk, ...sessionStub(b).toReversed()];
+  const stubOf = (card: Card): Polyline => {
+    const dispatcher = card.node.name === layout.model.leader && passageRoute(layout, 0, COMPONENTS - 1)?.at(-1);
+    return dispatcher ? [dispatcher, { x: dispatcher.x, y: card.row.sessionLine }] : sessionStub(card);
+  };
+  return [...stubOf(a), ...trunk, ...stubOf(b).toReversed()];
+}
+
+/** Returns the way through the open leader, from one of its components to a later one. */
+export function passageRoute({ openLeader: box }: Layout, from: number, to: number): Polyline | null {
+  return box && [from, to].map((at) => ({ x: box.x + (box.w * (at + 0.5)) / COMPONENTS, y: box.y + box.h - 10 }));
 }
 
 export const CROSS_RADIUS = 4;

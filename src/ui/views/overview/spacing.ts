@@ -24,6 +24,8 @@ interface Content {
 /** The client line meets the Clients box this far above the picture's lower edge. */
 export const CLIENT_INSET = 22;
 export const PINNED_CLIENT_INSET = 11;
+/** From a zone's frame to its cards. */
+export const ZONE_MARGIN = 4;
 const MARGIN = 6;
 const PINNED_FOOT = 2;
 /** Pinned cards spend spare height on their lines and gaps up to these sizes. */

@@ -12,6 +12,7 @@ import type { Density } from './density.ts';
 import type { Point } from './geometry.ts';
 import { useTileHighlight } from './highlight.ts';
 import { markStyle } from './hue-mark.ts';
+import { Probes, probesText } from './probes.tsx';
 import type { Tile, TileLook } from './tiles.ts';
 
 /** Stand for the state where its word has no room. */
@@ -57,7 +58,8 @@ export function TaskTile({ placed, origin, form, canKill }: Props): JSX.Element 
       className="overview-tile overview-marked"
       style={{ ...style, ...markStyle(tile.hueIndex), '--fill': fill, '--edge': edge, '--ink': ink } as CSSProperties}
     >
-      <Tooltip content={[description, ...tile.facts].join(' · ')}>
+      {tile.probes && <Probes probes={tile.probes} hasRoom={placed.hasProbeRoom === true} />}
+      <Tooltip content={[description, ...tile.facts, ...(tile.probes ? [probesText(tile.probes)] : [])].join(' · ')}>
         <button
           type="button"
           aria-label={description}

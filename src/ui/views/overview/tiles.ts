@@ -55,6 +55,8 @@ export interface Tile {
   /** Ids of the overlay networks that its container is attached to. */
   networks: readonly string[];
   canBeKilled: boolean;
+  /** Its latest health checks, while it runs or if they have ended it. */
+  probes?: ContainerView['probes'];
 }
 
 type State = Pick<Tile, 'look' | 'states'>;
@@ -110,8 +112,12 @@ export function taskTile(task: TaskView, context: TaskContext): Tile {
     container: container?.id ?? null,
     networks: runs ? context.networksOf(container.id) : reportedNetworks(task, context),
     canBeKilled: runs,
+    probes: probesOf(container, runs),
   };
 }
+
+const probesOf = (container: ContainerView | undefined, runs: boolean): Tile['probes'] =>
+  runs || container?.probes?.at(-1) === 'failed' ? container?.probes : undefined;
 
 /** A watched swarm does not show its containers, so a running task's networks follow from its service. */
 function reportedNetworks(task: TaskView, { machine, service, nodeIsDown, ingress }: TaskContext): string[] {
@@ -209,6 +215,7 @@ export function containerTile(
     container: id,
     networks: runs ? networksOf(id) : [],
     canBeKilled: runs,
+    probes: probesOf(container, runs),
   };
 }
 

@@ -1,6 +1,7 @@
 /** Keeps the Overview's model up to date, and renders React again only when something that it shows has changed. */
 import { useEffect, useState } from 'react';
 import { useCluster } from '../../state/cluster-store.ts';
+import { useDrawings } from '../../state/drawings.ts';
 import { filterSnapshot, useFilter } from '../../state/filter.ts';
 import { usePreview } from '../../state/preview-state.ts';
 import { throttled } from '../../state/throttle.ts';
@@ -37,6 +38,7 @@ export function useOverviewModel(): ModelState {
         else update();
       }),
       usePreview.subscribe(update),
+      useDrawings.subscribe(update),
       useFilter.subscribe(update),
     ];
     return () => {
@@ -53,5 +55,5 @@ function currentModel(looks: Map<string, ServiceLook>): ModelState {
   const shown = filterSnapshot(whole, useFilter.getState().text);
   if (shown.machines.length > LARGEST.nodes || shown.tasks.length > LARGEST.tasks) return 'too large';
   for (const [name, look] of serviceLooks(whole)) looks.set(name, look);
-  return overviewModel(whole, shown, looks, events.list);
+  return overviewModel(whole, shown, looks, events.list, useDrawings.getState());
 }

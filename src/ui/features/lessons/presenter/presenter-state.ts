@@ -10,6 +10,7 @@ import { playNextCaption, showPreviousCaption } from '../../../actions/step-by-s
 import { setPlaying } from '../../../actions/time-control.ts';
 import { isPast, useCluster } from '../../../state/cluster-store.ts';
 import { closeDialog } from '../../../state/dialog.ts';
+import { showDrawings } from '../../../state/drawings.ts';
 import { useGuide } from '../../../state/guide.ts';
 import { useRaftPanel } from '../../../state/raft-panel.ts';
 import { parameterIn } from '../../../state/requested-session.ts';
@@ -99,6 +100,7 @@ function leaveTalk(): void {
   for (const stop of stopListening.splice(0)) stop();
   useGuide.setState({ stage: null });
   useSpotlight.setState({ names: [] });
+  showDrawings();
 }
 
 /** Opens what `?talk=ID` or `?scene=ID` names, unless the presenter was started from the page. */
@@ -221,6 +223,7 @@ function showView(scene: Scene, step: number): void {
   useCluster.getState().setView(view);
   useRaftPanel.setState({ raftPanel });
   useSpotlight.setState({ names: scene.steps[step]!.spotlight ?? [] });
+  showDrawings(scene.steps[step]!.draw);
 }
 
 /** A reload returns to the same stop of a talk that was opened by its link. */

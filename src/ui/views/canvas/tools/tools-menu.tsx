@@ -21,7 +21,7 @@ import { Menu, type MenuItem, type MenuSection } from '../../../components/menu.
 import { AnchoredPopover } from '../../../components/popover.tsx';
 import { hasCapability } from '../../../state/capabilities.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { closeDrawing, openDrawing, useDrawings } from '../../../state/drawings.ts';
+import { toggleDrawing, useDrawings } from '../../../state/drawings.ts';
 import { splitRef } from '../../../state/rows.ts';
 import { toggleTool, useTools } from '../../../state/tools.ts';
 import { labelKeys } from '../zones.ts';
@@ -95,17 +95,18 @@ function drawingSection(): MenuSection {
   const item = (label: string, name: Drawing, subject = ''): MenuItem => ({
     label,
     checked: asked[name] === subject,
-    onAction: () => (asked[name] === subject ? closeDrawing(name) : openDrawing(name, subject)),
+    onAction: () => toggleDrawing(name, subject),
   });
   const zones = labelKeys(snapshot).map((key) => item(t`Frame the nodes by ${key}`, 'zone', key));
   const noZones = { label: t`Frame the nodes by a label`, description: t`No node has a label yet`, disabled: true };
-  // The map has no room for certificates.
-  const hasCertificates = Boolean(snapshot.cluster) && !useTools.getState().move;
+  // The map has no room for these.
+  const hasCards = !useTools.getState().move;
   return {
     selection: 'multiple',
     items: [
       ...(zones.length > 0 ? zones : [noZones]),
-      ...(hasCertificates ? [item(t`Show certificates`, 'certificate')] : []),
+      ...(hasCards && snapshot.quorum ? [item(t`Look inside the leader`, 'leader')] : []),
+      ...(hasCards && snapshot.cluster ? [item(t`Show certificates`, 'certificate')] : []),
     ],
   };
 }

@@ -1,0 +1,147 @@
+/** Draws a node's volumes, secrets, configs and certificate, between its role and its tasks. */
+import { plural, t } from '@lingui/core/macro';
+import { Badge, BadgeCheck, Cloud, FileCog, KeyRound } from 'lucide-react';
+import type { JSX } from 'react';
+import { Tooltip } from '../../components/tooltip.tsx';
+import { serviceIdentity } from '../../look/identity.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import type { VolumePlan } from './card-layout.ts';
+import { type HeldFiles, type HeldVolume, type Holdings, VOLUMES_NAMED } from './holdings.ts';
+
+export function HoldingLines({ holdings, plan }: { holdings: Holdings; plan: VolumePlan }): JSX.Element {
+  const { volumes, files, certificate } = holdings;
+  return (
+    <>
+      {certificate && <Certificate state={certificate} />}
+      {volumes.length > VOLUMES_NAMED ? (
+        <div className="overview-line text-t2">
+          {volumes.map((volume) => (
+            <Volume key={volume.name} volume={volume} form="icon" state="" />
+          ))}
+          <span className="shrink-[10000] truncate">
+            {plural(volumes.length, { one: '# volume', other: '# volumes' })}
+          </span>
+        </div>
+      ) : (
+        volumes.map((volume, at) => (
+          <Volume key={volume.name} volume={volume} form={plan.isLarge ? 'large' : 'line'} state={plan.states[at]!} />
+        ))
+      )}
+      {files.map((held) => (
+        <Files key={`${held.kind} ${held.isGone}`} {...held} />
+      ))}
+    </>
+  );
+}
+
+interface VolumeProps {
+  volume: HeldVolume;
+  form: 'large' | 'line' | 'icon';
+  state: string;
+}
+
+function Volume({ volume, form, state }: VolumeProps): JSX.Element {
+  const { name, fill, isShared, isParted, hueIndex, states } = volume;
+  const theme = useCluster((world) => world.theme);
+  const colours = serviceIdentity(hueIndex, theme);
+  const where = isShared
+    ? t`Volume ${name}. Its files are on storage that all nodes share.`
+    : t`Volume ${name}. Its data stays on this node.`;
+  const label = `${where} (${states[0]})`;
+  // A stack's prefix is cut first, because the rest tells its volumes apart.
+  const prefix = name.slice(0, Math.max(0, name.indexOf('_')));
+  return (
+    <Tooltip content={label}>
+      <div
+        role="img"
+        aria-label={label}
+        data-drawing="volume"
+        data-fill={fill}
+        data-for={volume.createdFor}
+        data-size={form}
+        className="overview-line overview-volume"
+      >
+        {isShared ? (
+          <Cloud className="overview-icon" stroke={colours.edge} fill={fill === 'none' ? 'none' : colours.fill} />
+        ) : (
+          <Cylinder level={fill} fill={colours.fill} edge={colours.edge} />
+        )}
+        {form !== 'icon' && (
+          <div>
+            <span className="flex min-w-0">
+              {prefix && <span className="min-w-[1ch] shrink-[10000] truncate">{prefix}</span>}
+              <span className="truncate">{name.slice(prefix.length)}</span>
+            </span>
+            <span className={isParted ? 'font-semibold text-danger' : 'text-t2'}>{state}</span>
+          </div>
+        )}
+      </div>
+    </Tooltip>
+  );
+}
+
+/** The outline of a cylinder from the height `top` down, with its lid. */
+const cylinderFrom = (top: number): string =>
+  `M2 ${top}V19a10 3.5 0 0 0 20 0V${top}a10 3.5 0 0 0-20 0a10 3.5 0 0 0 20 0`;
+
+function Cylinder({ level, fill, edge }: { level: HeldVolume['fill']; fill: string; edge: string }): JSX.Element {
+  return (
+    <svg aria-hidden="true" viewBox="0 0 24 24" className="overview-icon" strokeWidth={1.4} stroke={edge}>
+      <path d={cylinderFrom(5)} fill="var(--stage)" strokeDasharray={level === 'none' ? '2.5 2' : undefined} />
+      {level !== 'none' && <path d={cylinderFrom(level === 'full' ? 5 : 15)} fill={fill} />}
+      {level === 'full' && (
+        <path
+          d={[5, 9.7, 14.4].map((y) => `M2 ${y}a10 3.5 0 0 0 20 0`).join('')}
+          fill="none"
+          stroke="#0009"
+          strokeWidth={1}
+        />
+      )}
+    </svg>
+  );
+}
+
+function Files({ kind, names, isGone }: HeldFiles): JSX.Element {
+  const Icon = kind === 'secret' ? KeyRound : FileCog;
+  const count =
+    kind === 'secret'
+      ? plural(names.length, { one: '# secret', other: '# secrets' })
+      : plural(names.length, { one: '# config', other: '# configs' });
+  const list = names.join(', ');
+  const label = isGone ? t`${count} deleted from this node: ${list}` : t`${count} for the tasks on this node: ${list}`;
+  return (
+    <Tooltip content={label}>
+      <div
+        role="img"
+        aria-label={label}
+        data-drawing={kind === 'secret' ? kind : undefined}
+        data-state={isGone ? 'gone' : 'held'}
+        className={`overview-line ${isGone ? 'text-t3 line-through' : ''}`}
+      >
+        <Icon className="overview-icon" strokeWidth={2.5} />
+        <span className="truncate">{names.length === 1 ? list : count}</span>
+      </div>
+    </Tooltip>
+  );
+}
+
+/** The old certificate stays in sight until the drawing of the new one has arrived. */
+function Certificate({ state }: { state: NonNullable<Holdings['certificate']> }): JSX.Element {
+  const texts = { old: t`Old CA`, new: t`New CA`, manager: t`Manager`, worker: t`Worker` };
+  const text = texts[state];
+  const label = t`Certificate: ${text}`;
+  const seal = (one: typeof state): JSX.Element => (
+    <span data-seal={one} className="overview-line overview-seal">
+      {one === 'old' ? <Badge className="overview-icon" /> : <BadgeCheck className="overview-icon" />}
+      <span className="truncate">{texts[one]}</span>
+    </span>
+  );
+  return (
+    <Tooltip content={label}>
+      <div role="img" aria-label={label} data-drawing="certificate" data-state={state} className="flex">
+        {seal(state)}
+        {state === 'new' && seal('old')}
+      </div>
+    </Tooltip>
+  );
+}
