@@ -295,7 +295,7 @@ interface Recording {
 }
 
 /** Reads the total duration of the main thread's tasks, in wall time or CPU time. */
-async function taskTime(page: Page, timeDomain: 'timeTicks' | 'threadTicks'): Promise<() => Promise<number>> {
+export async function taskTime(page: Page, timeDomain: 'timeTicks' | 'threadTicks'): Promise<() => Promise<number>> {
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable', { timeDomain });
   return async () => {

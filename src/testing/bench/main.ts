@@ -16,6 +16,7 @@ import { largeClusters, mixedClusters } from './large-clusters/large-clusters.ts
 import { type Measurement, reaches, report, reportRow, type Section } from './measurement.ts';
 import { placement } from './placement.ts';
 import { proposals } from './proposals.ts';
+import { release } from './release.ts';
 import { reopening } from './reopening.ts';
 import { requests } from './requests.ts';
 import { seeking } from './seeking.ts';
@@ -42,6 +43,7 @@ const sections: readonly Section[] = [
   grading,
   start,
   firstScreen,
+  release,
   browser,
   tabMemory,
   largeClusters,

@@ -4,6 +4,9 @@ import { existsSync, mkdtempSync, renameSync, rmSync, symlinkSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
+/** The latest release. */
+export const RELEASE = 'a6967708';
+
 /** Returns the folder of the built page, which is kept for later runs, or null if the history lacks the commit. */
 export function buildEarlierPage(root: string, commit: string): string | null {
   const packages = join(root, 'node_modules');

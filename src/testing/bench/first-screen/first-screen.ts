@@ -3,11 +3,10 @@ import type { Browser } from '@playwright/test';
 import { aimed, frames, projectRoot, withBuiltPage, workAlone } from '../browser.ts';
 import type { Measurement, Section } from '../measurement.ts';
 import { references, targets } from '../reference-figures.ts';
-import { buildEarlierPage } from './earlier-page.ts';
+import { buildEarlierPage, RELEASE } from './earlier-page.ts';
 import { type Line, type Packet, type SlowServer, serveSlowly } from './slow-server.ts';
 import { type Visit, visit } from './visit.ts';
 
-const EARLIER = '81a9ddcf';
 const LINE: Line = { bitsPerSecond: 10_000_000, roundTripMs: 20 };
 const SLOWDOWN = 4;
 const VISITS = 7;
@@ -17,7 +16,7 @@ export const firstScreen: Section = {
   title: `The first screen in Chromium (1366x650, no GPU; loading at 10 Mbit/s with the main thread slowed ${SLOWDOWN} times)`,
   run: () =>
     withBuiltPage(async (chrome, _, outDir) => {
-      const earlierDir = buildEarlierPage(projectRoot(), EARLIER);
+      const earlierDir = buildEarlierPage(projectRoot(), RELEASE);
       const today = await serveSlowly(outDir, LINE);
       const earlier = earlierDir === null ? null : await serveSlowly(earlierDir, LINE);
       try {
@@ -45,8 +44,8 @@ async function loading(chrome: Browser, today: SlowServer, earlier: SlowServer |
   const ratios = before.map(({ usable }, run) => now[run]!.usable / usable);
   return [
     ...loadingRows('', now, targets.usableKilobytes),
-    ...loadingRows(`${EARLIER}: `, before),
-    row(`time until usable, relative to ${EARLIER}`, 'times', ratios, { aim: targets.usableTimeRatio }),
+    ...loadingRows(`${RELEASE}: `, before),
+    row(`time until usable, relative to ${RELEASE}`, 'times', ratios, { aim: targets.usableTimeRatio }),
   ];
 }
 
@@ -71,10 +70,10 @@ async function playing(chrome: Browser, today: SlowServer, earlier: SlowServer |
   );
   const alone = await workAlone(chrome, today.address, 'with client traffic');
   if (!earlier) return [...now, alone];
-  const before = (await frames(chrome, earlier.address, EARLIER)).at(-1)!;
+  const before = (await frames(chrome, earlier.address, RELEASE)).at(-1)!;
   const ratios = before.values.map((value, run) => now.at(-1)!.values[run]! / value);
-  const relative = row(`main thread, relative to ${EARLIER}`, 'times', ratios);
-  return [...now, before, relative, alone, await workAlone(chrome, earlier.address, EARLIER)];
+  const relative = row(`main thread, relative to ${RELEASE}`, 'times', ratios);
+  return [...now, before, relative, alone, await workAlone(chrome, earlier.address, RELEASE)];
 }
 
 function kilobytes(packets: readonly Packet[]): number {

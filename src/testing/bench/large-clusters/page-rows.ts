@@ -140,7 +140,10 @@ async function closePages(chrome: Browser): Promise<void> {
 }
 
 /** Opens a size as the only page, with an empty cache. Automatic speed changes are off, so that time plays at speed 1. */
-async function visit({ chrome, address }: Bench, size: string): Promise<{ page: Page; firstPicture: number }> {
+export async function visit(
+  { chrome, address }: Omit<Bench, 'budget'>,
+  size: string,
+): Promise<{ page: Page; firstPicture: number }> {
   await closePages(chrome);
   const page = await chrome.newPage({ viewport: VIEWPORT, serviceWorkers: 'block' });
   page.setDefaultTimeout(0);
@@ -174,7 +177,7 @@ async function play(page: Page, seconds: number): Promise<number[]> {
 }
 
 /** Runs in the page. Returns the virtual seconds per second of each run. */
-async function advanceRates([runs, seconds]: readonly [number, number]): Promise<number[]> {
+export async function advanceRates([runs, seconds]: readonly [number, number]): Promise<number[]> {
   const { time } = window.swarmscope;
   await time.pause();
   const rates: number[] = [];

@@ -91,7 +91,8 @@ export class FlightLayer {
     else if (!time.playing) this.#flights.advance(passed / 1000, snapshot.now);
     if (before.time.playing && !time.playing) this.#flights.dropOvertaken(snapshot.now);
     if (snapshot !== before.snapshot) this.#flights.take(snapshot, time.playing ? Math.max(1, time.rate) : 1);
-    this.#draw();
+    // While time plays, the next tick draws. A frame of its own would cost as much again.
+    if (!time.playing || !before.time.playing) this.#draw();
   }
 
   /** Advances the flights by the time that has been played since the last call. */
