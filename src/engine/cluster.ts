@@ -15,6 +15,7 @@ import type { Inventory } from '../protocol/inventory.ts';
 import type { CallOrigin, HostNetworkInfo, LoadOrder, NetworkCall, WorldReply } from '../protocol/network-call.ts';
 import type { NodeRejection } from '../protocol/reasons.ts';
 import type { Decisions, DirectoryEntry } from '../protocol/replay.ts';
+import type { RequestHistory } from '../protocol/request-history.ts';
 import type { MessageView, Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
 import type { RequestCount } from '../protocol/story.ts';
@@ -266,6 +267,14 @@ export class Cluster {
   /** Counts the load generators' requests that ended between two events. Null if the first is too long ago. */
   requestsBetween(from: EventId, to: EventId): RequestCount | null {
     return requestsBetween(this.state.fabric.tally, from, to);
+  }
+
+  get requestHistory(): RequestHistory {
+    return this.state.fabric.history;
+  }
+
+  inspectFlow(id: number | null): void {
+    this.fabric.inspect(id);
   }
 
   /** Queue events run so far. */
@@ -568,6 +577,13 @@ export class Cluster {
       notify: (name, container, message) => this.acting(name).runtime.deliver(container, message),
       container: (name, id) => at(name).runtime.state.containers.get(id),
       hostProcess: (name, port, protocol) => hostProcess(at(name), port, protocol),
+      updatingReplicas: (id) => {
+        // This runs for every request, and `referenceManager` would visit every machine.
+        const leader = this.machines.find(({ swarm }) => swarm.manager?.isLeading)?.swarm.manager;
+        const { spec, updateStatus } = leader?.store.get('service', id) ?? {};
+        const isUpdating = updateStatus?.state === 'updating' || updateStatus?.state === 'rollback_started';
+        return isUpdating && spec?.mode.kind === 'replicated' ? spec.mode.replicas : 0;
+      },
       clientTargets: (current, port) => {
         const store = referenceManager(this.machines)?.store;
         const all = store ? clientTargets(store, current, port) : current;

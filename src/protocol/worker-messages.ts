@@ -14,6 +14,7 @@ import type { CallResult, ConnectCall, LoadOrder } from './network-call.ts';
 import type { OutageSpan } from './outage-span.ts';
 import type { Preview } from './preview.ts';
 import type { ReplayProgress, ReplayReport } from './replay.ts';
+import type { PastRequest, RequestHistory } from './request-history.ts';
 import type { Snapshot, SnapshotDelta } from './snapshot.ts';
 import type { Start } from './start.ts';
 import type { Verdict } from './verdict.ts';
@@ -48,8 +49,15 @@ export interface TimeState {
 
 /**
  * Where to seek. `before` is the last position before that event, and `command` the position before the last command.
+ * A `request` is replayed with its hops, so that it can be selected.
  */
-export type LookTarget = { at: Micros } | { event: EventId } | { before: EventId } | 'back' | 'command' | 'now';
+export type LookTarget =
+  | { at: Micros; request?: PastRequest }
+  | { event: EventId }
+  | { before: EventId }
+  | 'back'
+  | 'command'
+  | 'now';
 
 /** One line of history. An input in the past starts another branch. */
 export interface BranchView {
@@ -339,6 +347,8 @@ export type WorkerMessage =
   | { type: 'branches'; branches: BranchView[]; current: number; keep: EventId; events: TraceEvent[] }
   /** All outages of the branch that is shown, also those after the moment that is shown. A new `world` has none. */
   | { type: 'outages'; outages: readonly OutageSpan[] }
+  /** The groups follow the first `keep` of those that the page has. */
+  | ({ type: 'requests'; keep: number } & RequestHistory)
   /** A breakpoint has paused time at this event. */
   | { type: 'stopped'; condition: string; event: TraceEvent }
   /** Code that the worker needs could not be downloaded, or has now arrived. */

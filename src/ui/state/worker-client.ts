@@ -7,6 +7,7 @@
 import type { ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import type { Fault, FaultResult } from '../../protocol/faults.ts';
 import { type FirstWorld, unpackEvents } from '../../protocol/first-world.ts';
+import { NO_REQUESTS } from '../../protocol/request-history.ts';
 import type { Start } from '../../protocol/start.ts';
 import type {
   ComparisonMessage,
@@ -20,6 +21,7 @@ import { takeCommandEnds } from './command-ends.ts';
 import { EVENT_CAP } from './event-log.ts';
 import { useFailureTest } from './failure-test.ts';
 import { useOpening } from './opening.ts';
+import { useRequestHistory } from './request-history.ts';
 import { isHeldForSetup } from './setup-hold.ts';
 
 /** The part of a worker that the client uses. The server connection and test fakes implement it too. */
@@ -242,6 +244,7 @@ function receive(message: WorkerMessage): void {
       settle(message.id)?.reject(new Error(message.message));
       return;
     case 'world':
+      useRequestHistory.setState(NO_REQUESTS);
       if (isAwaited(message)) return store.beginTime(message.time);
       store.loadSession(message.snapshot, message.time, message.start);
       void fetchHistory(useCluster.getState().sessionNumber, message.snapshot.eventCount);
@@ -255,6 +258,12 @@ function receive(message: WorkerMessage): void {
       return;
     case 'outages':
       useCluster.setState({ outages: message.outages });
+      return;
+    case 'requests':
+      useRequestHistory.setState(({ groups }) => ({
+        interval: message.interval,
+        groups: groups.slice(0, message.keep).concat(message.groups),
+      }));
       return;
     case 'stopped':
       store.stoppedAt(message.condition, message.event);

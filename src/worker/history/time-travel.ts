@@ -6,7 +6,7 @@
 import { OutageLog } from '../../diagnosis/outage-log.ts';
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { Start } from '../../protocol/start.ts';
-import type { BranchView } from '../../protocol/worker-messages.ts';
+import type { BranchView, LookTarget } from '../../protocol/worker-messages.ts';
 import type { AdvanceOptions, World, WorldCheckpoint } from '../simulation/world.ts';
 import { Checkpoints, type StoredCheckpoint } from './checkpoints.ts';
 import { type Position, type RecordedInput, Replayer, SessionRecording } from './recording.ts';
@@ -24,7 +24,7 @@ export interface Branch {
 }
 
 /** Where to seek. `before` is the last position at which that event had not happened yet. */
-export type Target = { at: Micros } | { event: EventId } | { before: EventId };
+export type Target = Exclude<LookTarget, string>;
 
 /** Stop conditions for replaying the past. */
 export interface PlayOptions extends Pick<AdvanceOptions, 'stopOnHop' | 'stopOn'> {
@@ -120,6 +120,11 @@ export class TimeTravel {
   look(target: Target): void {
     const { world, checkpoints: history } = this.#current;
     if ('at' in target) {
+      if (target.request && target.at <= world.now) {
+        const replayer = this.#from(history.before(target.request.sentAt - 1), target.request.sentAt - 1);
+        replayer.world.inspectFlow?.(target.request.flow);
+        return replayer.playTo(target.at);
+      }
       if (target.at >= world.now) return this.lookNow();
       return this.#from(history.before(target.at), target.at).playTo(Math.max(target.at, history.first.at));
     }
@@ -155,6 +160,7 @@ export class TimeTravel {
     if (!past) return this.#current;
     const branch = this.#addBranch(this.#current, past.replayer);
     const { world, recording } = branch;
+    world.inspectFlow?.(null);
     world.abandonClients();
     recording.note(world, { kind: 'abandon' });
     // A new branch no longer repeats the decisions of a saved run.

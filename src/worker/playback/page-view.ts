@@ -3,9 +3,11 @@
  * A slow page gets fewer snapshots and never holds up another page.
  */
 import type { EventId, TraceEvent } from '../../protocol/events.ts';
-import { NO_OUTAGES, type OutageSpan } from '../../protocol/outage-span.ts';
+import { NO_OUTAGES } from '../../protocol/outage-span.ts';
+import { NO_REQUESTS } from '../../protocol/request-history.ts';
 import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
 import type { TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
+import type { Branch } from '../history/time-travel.ts';
 import type { World } from '../simulation/world.ts';
 import type { WorldDriver } from '../simulation/world-driver.ts';
 import { type Inputs, PageNetwork } from './page-network.ts';
@@ -35,6 +37,7 @@ export class PageView {
   /** The number of executed events and the wall time at the last publish. */
   #publishedAt = { executed: 0, wall: 0 };
   #outages = NO_OUTAGES;
+  #requests = NO_REQUESTS.groups;
   /** Not sent yet. */
   #events: TraceEvent[] = [];
   #passed: MessageView[] = [];
@@ -52,6 +55,7 @@ export class PageView {
     this.drawn = this.#sequence;
     this.#published = snapshot;
     this.#outages = NO_OUTAGES;
+    this.#requests = NO_REQUESTS.groups;
     this.#publishedAt = { executed, wall };
     this.#events = [];
     this.#passed = [];
@@ -75,10 +79,16 @@ export class PageView {
     if (this.#passed.length > MAX_PASSED) this.#passed.splice(0, this.#passed.length - MAX_PASSED);
   }
 
-  /** Sends the outages if they have changed. */
-  showOutages(outages: readonly OutageSpan[]): void {
+  /** Sends the changes to the branch's outages and requests. */
+  showHistory({ outages: { spans: outages }, world }: Branch): void {
     if (outages !== this.#outages) this.post({ type: 'outages', outages });
     this.#outages = outages;
+    const { interval, groups } = world.requestHistory ?? NO_REQUESTS;
+    let keep = 0;
+    while (keep < groups.length && groups[keep] === this.#requests[keep]) keep++;
+    if (keep === groups.length && keep === this.#requests.length) return;
+    this.post({ type: 'requests', interval, keep, groups: groups.slice(keep) });
+    this.#requests = [...groups];
   }
 
   /** Returns true if the page is ready for another snapshot and something may have changed. */

@@ -446,7 +446,7 @@ export class Playback {
     const snapshot = this.snapshot();
     page.begin(driver, inputs, snapshot, travel.shown.executed, this.#host.platform.wallNow());
     page.post({ type: 'world', snapshot, time: this.#timeState, start });
-    page.showOutages(travel.branch.outages.spans);
+    page.showHistory(travel.branch);
     if (travel.views().length > 1) page.post(branches(travel, 0));
     for (const [host, data] of terminals?.screens() ?? []) page.post({ type: 'terminal-output', host, data });
     for (const document of editors.documents()) page.post({ type: 'editor-open', document });
@@ -534,7 +534,7 @@ export class Playback {
     const snapshot = this.#checked(this.#explained(this.#snapshotOf(world)));
     const passed = world.takePassedMessages();
     for (const page of pages) page.notePassed(passed);
-    for (const page of waiting) page.showOutages(this.loaded.travel.branch.outages.spans);
+    for (const page of waiting) page.showHistory(this.loaded.travel.branch);
     for (const page of waiting) page.publish(snapshot, world.executed, wall, this.#timeState);
     this.#throttle.note(wall, platform.wallNow());
     this.#frame.clear();

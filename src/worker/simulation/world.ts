@@ -9,6 +9,7 @@ import type { Inventory } from '../../protocol/inventory.ts';
 import type { CallOrigin, HostNetworkInfo, LoadOrder, NetworkCall, WorldReply } from '../../protocol/network-call.ts';
 import type { NodeRejection } from '../../protocol/reasons.ts';
 import type { Decisions, DirectoryEntry } from '../../protocol/replay.ts';
+import type { RequestHistory } from '../../protocol/request-history.ts';
 import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { RequestCount } from '../../protocol/story.ts';
@@ -71,6 +72,10 @@ export interface World {
   readonly formedAt?: EventId;
   /** Counts the load generators' requests that ended between two events. Null if the first is too long ago. */
   requestsBetween?(from: EventId, to: EventId): RequestCount | null;
+  /** The load generators' requests so far. Its list is edited in place. */
+  readonly requestHistory?: RequestHistory;
+  /** Lists a coming request of a load generator among the snapshot's flows, without changing any event. Null undoes that. */
+  inspectFlow?(id: number | null): void;
   /** The random decisions so far. */
   decisions(): Decisions;
   /** Repeats the decisions of a saved run from now on; null ends that. */

@@ -48,7 +48,7 @@ import {
 } from './flow-state.ts';
 import { flowRefs, HopRecorder, noteDrop } from './hop-recorder.ts';
 import { refreshEntry } from './idle-timeout.ts';
-import { type ClientTargets, LoadGenerators } from './load-generators.ts';
+import { type ClientTargets, LoadGenerators, type Responder } from './load-generators.ts';
 import { EMPTY_HEADER, originMachine, pathFrom, startTransit } from './packets.ts';
 import { RequestTraces } from './request-traces.ts';
 import { type HopInfo, type RoutingContext, routeStep, type StepResult } from './routing.ts';
@@ -67,10 +67,12 @@ export interface FabricHost {
   machines(): readonly { readonly name: string; readonly address: string }[];
   /** Delivers a message to a container's processes. */
   notify(machine: string, container: string, message: ProcessMessage): void;
-  /** Returns the container's state, its listening ports and its start. */
-  container(machine: string, id: string): Pick<Container, 'state' | 'listening' | 'startedAt'> | undefined;
+  /** Returns the container's state, its listening ports, its start and its configuration. */
+  container(machine: string, id: string): Pick<Container, 'state' | 'listening' | 'startedAt' | 'config'> | undefined;
   /** Returns the host process that listens on a port, such as `dockerd`, or null. */
   hostProcess(machine: string, port: number, protocol: Transport): string | null;
+  /** Returns the desired replicas of a service while it is updated or rolled back, and otherwise 0. */
+  updatingReplicas(service: string): number;
   /** Returns the targets of the ambient load, given those it has now. */
   clientTargets: ClientTargets;
 }
@@ -81,6 +83,8 @@ export class Fabric implements FabricApi, RoutingContext {
   tracing = false;
   /** The traced flow that is being handled. */
   private handling: number | null = null;
+  /** See `inspect`. It is not part of the state. */
+  private inspected: { id: number; view?: FlowView } | null = null;
   readonly connections: ConnectionLog;
   readonly traces: RequestTraces;
   private readonly kernel: Kernel;
@@ -148,7 +152,7 @@ export class Fabric implements FabricApi, RoutingContext {
       title: payload.protocol === 'http' ? `${payload.method} ${payload.path}` : '',
       hold: request.hold ?? false,
       traced: request.traced,
-      recorded: request.traced || request.sampled === true,
+      recorded: request.traced || request.sampled === true || id === this.inspected?.id,
       within: this.handling,
       load: request.load ?? null,
       reply,
@@ -164,6 +168,7 @@ export class Fabric implements FabricApi, RoutingContext {
       legs: [],
       ipvs: null,
       server: null,
+      destinations: null,
       hops: [],
       steps: 0,
       dropped: null,
@@ -243,7 +248,13 @@ export class Fabric implements FabricApi, RoutingContext {
     const live: FlowView[] = [];
     for (const flow of this.state.flows.values())
       if (flow.traced) live.push({ ...viewOf(flow, ''), hops: [...flow.hops] });
-    return [...live, ...this.state.recent];
+    return live.concat(this.state.recent, this.inspected?.view ?? []);
+  }
+
+  /** Records the hops of an untraced flow that is yet to open, and lists it in `flows` once it ends. Null undoes that. */
+  inspect(id: number | null): void {
+    if (this.inspected?.view) this.hops.moves++;
+    this.inspected = id === null ? null : { id };
   }
 
   /** Counts changes to traced flows, so that snapshots can be cached. */
@@ -540,13 +551,26 @@ export class Fabric implements FabricApi, RoutingContext {
   }
 
   private finish(flow: Flow, result: FlowResult): void {
-    if (flow.load !== null) this.loadGenerators.ended(flow.load, result);
+    if (flow.load !== null) this.loadGenerators.ended(flow.load, result, this.responderOf(flow));
     if (flow.ends) this.log.logOutcome(flow, flow.ends, result, this.kernel.now);
     this.kernel.because(flow.event, () =>
       this.notifyClient(flow, (handler, { machine, token, container = '' }) =>
         handler.done(machine, token, result, container),
       ),
     );
+  }
+
+  private responderOf({ server, ends, destinations }: Flow): Responder {
+    const container = server && this.host.container(server.machine, server.container);
+    if (!container || ends?.to?.workload.kind !== 'service') return { service: '', image: '', shortage: null };
+    const service = ends.to.workload.id;
+    const desired = this.host.updatingReplicas(service);
+    const serving = desired > 0 && destinations ? destinations.reduce((sum, { weight }) => sum + weight, 0) : desired;
+    return {
+      service,
+      image: container.config.image.split('@', 1)[0]!,
+      shortage: serving < desired ? { serving, desired } : null,
+    };
   }
 
   private timedOut(id: number): void {
@@ -571,6 +595,10 @@ export class Fabric implements FabricApi, RoutingContext {
     const { recent } = this.state;
     flow.state = outcome.startsWith('answered') ? 'done' : 'failed';
     const view = { ...viewOf(flow, outcome), ...(status >= 500 && { serverError: status }) };
+    if (flow.id === this.inspected?.id) {
+      this.inspected.view = view;
+      this.hops.moves++;
+    }
     if (!flow.traced) {
       this.state.sample = view;
       return;

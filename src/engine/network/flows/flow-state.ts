@@ -12,10 +12,13 @@ import type {
   LoadFailure,
   PacketStage,
 } from '../../../protocol/network-view.ts';
+import { NO_REQUESTS } from '../../../protocol/request-history.ts';
 import type { AppRequest, AppResponse, FlowFailureReason, FlowTarget, Transport } from '../../runtime/sockets.ts';
 import type { LoadRequest, ReplyTo } from '../fabric-api.ts';
+import type { Destination } from '../node-state.ts';
 import type { ConnectionRecord, FlowEnds } from './connection-log.ts';
 import type { RecentRequests } from './recent-requests.ts';
+import type { RequestHistoryState } from './request-history.ts';
 import { initialTally, type RequestTally } from './request-tally.ts';
 import type { FlowTracing, RequestTrace } from './request-traces.ts';
 
@@ -154,6 +157,8 @@ export interface Flow {
     port: number;
     peer: { address: string; port: number };
   } | null;
+  /** The destinations that IPVS chose from. Only the history of requests reads them. */
+  destinations: readonly Destination[] | null;
   hops: Hop[];
   steps: number;
   dropped: { machine: string; room: PacketStage; reason: DropReason; detail: string; detailCode?: DropDetail } | null;
@@ -209,6 +214,7 @@ export interface FabricState {
   traces: RequestTrace[];
   requests: RecentRequests;
   tally: RequestTally;
+  history: RequestHistoryState;
 }
 
 export function initialFabric(): FabricState {
@@ -226,6 +232,7 @@ export function initialFabric(): FabricState {
     traces: [],
     requests: { count: 0, list: [] },
     tally: initialTally(),
+    history: { ...NO_REQUESTS, groups: [] },
   };
 }
 

@@ -5,10 +5,12 @@
  */
 import type { Micros } from '../../../protocol/events.ts';
 import type { LoadView } from '../../../protocol/network-view.ts';
+import { type RequestGroup, SLOW_ANSWER } from '../../../protocol/request-history.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { FlowResult } from '../../runtime/sockets.ts';
 import type { FlowRequest, LoadRequest } from '../fabric-api.ts';
 import type { FabricState, Load } from './flow-state.ts';
+import { addRequests } from './request-history.ts';
 import { countRequest } from './request-tally.ts';
 
 const SECOND: Micros = 1_000_000;
@@ -20,6 +22,8 @@ const SHORTEST_TICK: Micros = 1_000;
 const SAMPLE_INTERVAL: Micros = 4 * SECOND;
 
 export type ClientTargets = (current: LoadRequest['targets'], port?: number) => LoadRequest['targets'];
+
+export type Responder = Pick<RequestGroup, 'service' | 'image' | 'shortage'>;
 
 type Failed = Extract<FlowResult, { ok: false }> | { reason: 'server error'; dropped: null };
 
@@ -124,13 +128,17 @@ export class LoadGenerators {
     return true;
   }
 
-  ended(id: number, result: FlowResult): void {
+  ended(id: number, result: FlowResult, { service, image, shortage }: Responder): void {
     const load = this.state.loads.get(id);
     if (!load) return;
     this.rollSecond(load);
     load.inFlight--;
     const isSuccess = result.ok && result.response.status < 500;
     countRequest(this.state.tally, this.kernel.state.trace.lastId, isSuccess);
+    const sentAt = this.kernel.now - result.took;
+    const first = { flow: result.flow, sentAt, endedAt: this.kernel.now };
+    const outcome = !isSuccess ? 'failed' : result.took >= SLOW_ANSWER ? 'slow' : 'answered';
+    addRequests(this.state.history, { load: id, outcome, service, image, shortage, count: 1, first });
     if (isSuccess) {
       load.answered++;
       load.second.answered++;
@@ -142,7 +150,6 @@ export class LoadGenerators {
     }
     load.failed++;
     load.second.failed++;
-    const sentAt = this.kernel.now - result.took;
     const { from = sentAt, to = sentAt } = load.failedBetween ?? {};
     load.failedBetween = { from: Math.min(from, sentAt), to: Math.max(to, sentAt) };
     const failure: Failed = result.ok ? { reason: 'server error', dropped: null } : result;

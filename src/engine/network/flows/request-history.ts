@@ -1,0 +1,37 @@
+/**
+ * Counts every request of the load generators by the time at which it ended. The intervals double as the run grows, so
+ * memory is bounded and no request is forgotten. It only observes: no event, timer or random draw.
+ */
+import type { Micros } from '../../../protocol/events.ts';
+import { intervalOf, type RequestGroup } from '../../../protocol/request-history.ts';
+
+export const MAX_INTERVALS = 256;
+
+export interface RequestHistoryState {
+  interval: Micros;
+  /** A group is replaced, never edited, so `===` finds those that a page lacks. */
+  groups: RequestGroup[];
+}
+
+export function addRequests(history: RequestHistoryState, added: RequestGroup): void {
+  while (intervalOf(added, history.interval) >= MAX_INTERVALS) {
+    history.interval *= 2;
+    for (const group of history.groups.splice(0)) addRequests(history, group);
+  }
+  const { groups, interval } = history;
+  const current = intervalOf(added, interval);
+  for (let index = groups.length - 1; index >= 0 && intervalOf(groups[index]!, interval) === current; index--) {
+    const group = groups[index]!;
+    if (!areAlike(group, added)) continue;
+    groups[index] = { ...group, count: group.count + added.count };
+    return;
+  }
+  groups.push(added);
+}
+
+const areAlike = (a: RequestGroup, b: RequestGroup): boolean =>
+  a.load === b.load &&
+  a.outcome === b.outcome &&
+  a.service === b.service &&
+  a.image === b.image &&
+  !a.shortage === !b.shortage;

@@ -1,0 +1,38 @@
+/** The requests of the load generators over a whole branch. Like outages, they travel beside the snapshots. */
+import type { Micros } from './events.ts';
+
+/** An answer is slow from this duration on. One lost SYN already costs twice as much. */
+export const SLOW_ANSWER: Micros = 500_000;
+
+export type RequestOutcome = 'answered' | 'slow' | 'failed';
+
+/** Identifies a request well enough to replay it. */
+export interface PastRequest {
+  readonly flow: number;
+  readonly sentAt: Micros;
+  readonly endedAt: Micros;
+}
+
+/** The requests of one load generator that ended alike within one interval. */
+export interface RequestGroup {
+  readonly load: number;
+  readonly outcome: RequestOutcome;
+  /** The service id and the image of the task that responded. Empty if none did. */
+  readonly service: string;
+  readonly image: string;
+  /** Set if an update left the load balancer with fewer tasks than the service desires, as `stop-first` does. */
+  readonly shortage: { readonly serving: number; readonly desired: number } | null;
+  readonly count: number;
+  readonly first: PastRequest;
+}
+
+export interface RequestHistory {
+  /** Intervals begin at the multiples of this duration. */
+  readonly interval: Micros;
+  /** In the order in which their first requests ended. */
+  readonly groups: readonly RequestGroup[];
+}
+
+export const NO_REQUESTS: RequestHistory = { interval: 500_000, groups: [] };
+
+export const intervalOf = ({ first }: RequestGroup, interval: Micros): number => Math.floor(first.endedAt / interval);
