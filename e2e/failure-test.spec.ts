@@ -123,7 +123,7 @@ test('the caption does not give the result at a moment before the test @long', a
   await swarm.view('Application').click();
   await startTest(swarm);
   await expect(swarm.caption).toContainText('survives');
-  await swarm.page.getByRole('region', { name: 'Time' }).getByRole('slider').press('Home');
+  await swarm.page.getByRole('region', { name: 'Time' }).getByRole('slider', { name: 'Playhead' }).press('Home');
   await expect.poll(async () => (await swarm.snapshot()).services).toEqual([]);
   await expect(swarm.caption).not.toContainText('survives');
 });

@@ -141,7 +141,7 @@ test('the answer and the notes of a scene go while an earlier moment is shown @l
   await page.bringToFront();
   for (const index of [1, 2, 3, 4, 5]) await presenter.stepTo(talkOf('leader-isolated'), index);
   await expect(answer).toBeVisible();
-  await page.getByRole('region', { name: 'Time' }).getByRole('slider').press('Home');
+  await page.getByRole('region', { name: 'Time' }).getByRole('slider', { name: 'Playhead' }).press('Home');
   await expect(presenter.band).toContainText('Page Down returns to the scene.');
   await expect(answer).toBeHidden();
   await swarm.blur();

@@ -5,7 +5,7 @@ import { type SwarmPage, test, viewNames } from './support/swarm-page.ts';
 const timeline = ({ page }: SwarmPage) => page.getByRole('img', { name: /^Timeline of events/ });
 const time = ({ page }: SwarmPage) => page.getByRole('region', { name: 'Time' });
 
-test('each kind of event has its lane, heartbeats and requests too @long', async ({ swarm }) => {
+test('each kind of event has its lane, heartbeats too @long', async ({ swarm }) => {
   await swarm.open();
   await swarm.openTimeline();
   for (const lane of [

@@ -10,6 +10,7 @@ import { prefetchTime } from '../state/prefetch-time.ts';
 import { servedSession } from '../state/server-connection.ts';
 
 const loaders = {
+  requestStrip: () => import('../features/timeline/request-strip.tsx'),
   application: () => import('../views/application/application-view.tsx'),
   raft: () => import('../views/raft/raft-view.tsx'),
   network: () => import('../views/network/network-view.tsx'),

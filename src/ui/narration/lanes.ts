@@ -1,7 +1,7 @@
 /** Assigns each kind of event to a lane of the timeline and to a category of the event log. */
 import type { EventKind, EventLane } from '../../protocol/events.ts';
 
-/** A lane of the timeline. Heartbeats and traffic counts are not events, so their lanes are drawn from snapshots. */
+/** A lane of the timeline. Heartbeats are not events, so their lane is drawn from snapshots. */
 export type TimelineLane =
   | 'commands'
   | 'faults'

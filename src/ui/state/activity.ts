@@ -1,6 +1,5 @@
 /**
- * Records the background activity that produces no events: heartbeats, and the request counts of load generators. It
- * samples snapshots for the timeline's bottom lanes, so it has nothing from before it started.
+ * Records the heartbeats, which produce no events. It samples snapshots, so it has nothing from before it started.
  */
 import type { Micros } from '../../protocol/events.ts';
 import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
@@ -17,32 +16,22 @@ export interface Heartbeat {
   lost: string | null;
 }
 
-/** Requests counted so far. */
-export interface RequestCount {
-  at: Micros;
-  answered: number;
-  failed: number;
-}
-
 const MOST_BEATS = 12_000;
-const MOST_COUNTS = 6_000;
 const DROP = 2_000;
 
 export class Activity {
   readonly heartbeats: Heartbeat[] = [];
-  readonly counts: RequestCount[] = [];
   /** The heartbeats in flight, which may still be dropped. */
   readonly #open = new Map<number, Heartbeat>();
   #lastMessage = -1;
 
   clear(): void {
     this.heartbeats.length = 0;
-    this.counts.length = 0;
     this.#open.clear();
     this.#lastMessage = -1;
   }
 
-  take({ messages, network, now }: Pick<Snapshot, 'messages' | 'network' | 'now'>): void {
+  take({ messages }: Pick<Snapshot, 'messages'>): void {
     let last = this.#lastMessage;
     for (const message of messages) {
       const known = this.#open.get(message.id);
@@ -52,10 +41,7 @@ export class Activity {
       this.#note(message);
     }
     this.#lastMessage = last;
-    const loads = network?.loads ?? [];
-    if (loads.length > 0) this.#count(now, loads);
     if (this.heartbeats.length > MOST_BEATS) this.heartbeats.splice(0, DROP);
-    if (this.counts.length > MOST_COUNTS) this.counts.splice(0, DROP);
   }
 
   #note({ id, departs, from, to, kind, dropped }: MessageView): void {
@@ -65,15 +51,6 @@ export class Activity {
     this.#open.set(id, beat);
     const [oldest] = this.#open.keys();
     if (this.#open.size > 400 && oldest !== undefined) this.#open.delete(oldest);
-  }
-
-  #count(at: Micros, loads: readonly { answered: number; failed: number }[]): void {
-    const answered = loads.reduce((sum, load) => sum + load.answered, 0);
-    const failed = loads.reduce((sum, load) => sum + load.failed, 0);
-    const last = this.counts.at(-1);
-    if (last && (at <= last.at || (last.answered === answered && last.failed === failed && at - last.at < 500_000)))
-      return;
-    this.counts.push({ at, answered, failed });
   }
 }
 

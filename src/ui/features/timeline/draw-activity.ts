@@ -1,61 +1,12 @@
-/** Draws the two bottom lanes of the timeline: answered and failed requests per second, and heartbeats. */
+/** Draws the timeline's lane of heartbeats. */
 import { palettes, type Theme } from '../../look/palette.ts';
-import type { Heartbeat, RequestCount } from '../../state/activity.ts';
+import type { Heartbeat } from '../../state/activity.ts';
 import { type LaneGeometry, startOf, timeToX } from './lane-geometry.ts';
 
 type View = LaneGeometry & { theme: Theme };
 interface Row {
   y: number;
   height: number;
-}
-
-/** A column of the traffic lane, in pixels. */
-const COLUMN = 4;
-
-/** Draws the request rate as bars, with failed requests on top. */
-export function drawTraffic(
-  context: CanvasRenderingContext2D,
-  counts: readonly RequestCount[],
-  view: View,
-  row: Row,
-): void {
-  const columns = trafficColumns(counts, view);
-  let most = 0;
-  for (const { answered, failed } of columns.values()) most = Math.max(most, answered + failed);
-  if (most === 0) return;
-  const { t1, t3 } = palettes[view.theme];
-  const room = row.height - 3;
-  const foot = row.y + room / 2;
-  for (const [column, { answered, failed }] of columns) {
-    const whole = Math.max(1, ((answered + failed) / most) * room);
-    const lost = failed === 0 ? 0 : Math.max(2, (failed / most) * room);
-    context.fillStyle = t3;
-    context.fillRect(column * COLUMN, foot - whole, COLUMN - 1, whole - lost);
-    context.fillStyle = t1;
-    context.fillRect(column * COLUMN, foot - whole, COLUMN - 1, lost);
-  }
-}
-
-/** Returns the requests per column. A count is spread over the time between its two snapshots. */
-export function trafficColumns(
-  counts: readonly RequestCount[],
-  view: View,
-): Map<number, { answered: number; failed: number }> {
-  const columns = new Map<number, { answered: number; failed: number }>();
-  const start = startOf(view);
-  for (let index = 1; index < counts.length; index++) {
-    const [before, now] = [counts[index - 1]!, counts[index]!];
-    const [answered, failed] = [now.answered - before.answered, now.failed - before.failed];
-    if (now.at < start || before.at > view.end || answered + failed <= 0) continue;
-    const first = Math.floor(timeToX(Math.max(before.at, start), view) / COLUMN);
-    const last = Math.max(first, Math.floor((timeToX(now.at, view) - 0.01) / COLUMN));
-    const share = 1 / (last - first + 1);
-    for (let column = first; column <= last; column++) {
-      const sum = columns.get(column) ?? { answered: 0, failed: 0 };
-      columns.set(column, { answered: sum.answered + answered * share, failed: sum.failed + failed * share });
-    }
-  }
-  return columns;
 }
 
 /** Draws heartbeats as ticks: the Raft leader's above the line, the agents' below. A lost one is a cross. */

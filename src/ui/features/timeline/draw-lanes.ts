@@ -12,7 +12,7 @@ import { timeText } from '../../narration/time-text.ts';
 import type { Activity } from '../../state/activity.ts';
 import { firstEventAt } from '../../state/event-log.ts';
 import { axisStep } from '../../views/canvas/time-axis.ts';
-import { drawHeartbeats, drawTraffic } from './draw-activity.ts';
+import { drawHeartbeats } from './draw-activity.ts';
 import {
   axisHeight,
   endX,
@@ -41,7 +41,7 @@ export interface LanesView {
   /** The scale that collapses idle time; absent if none is collapsed. */
   scale?: TimeScale;
   /** The heartbeats and request counts to draw, if any. */
-  activity?: Pick<Activity, 'heartbeats' | 'counts'>;
+  activity?: Pick<Activity, 'heartbeats'>;
   selected: number | null;
   /** Tests whether an event concerns the selection; the others are dimmed. Null dims none. */
   isAbout: ((event: TraceEvent) => boolean) | null;
@@ -69,10 +69,9 @@ export function drawLanes(context: CanvasRenderingContext2D, events: readonly Tr
   context.rect(laneNameWidth, 0, right - laneNameWidth + 8, view.height);
   context.clip();
   drawFolds(context, view);
-  if (view.activity && shownLanes().includes('traffic')) {
-    const row = (lane: TimelineLane) => ({ y: laneY(laneIndex(lane), view), height: laneStep(view) });
-    drawTraffic(context, view.activity.counts, view, row('traffic'));
-    drawHeartbeats(context, view.activity.heartbeats, view, row('heartbeats'));
+  if (view.activity && shownLanes().includes('heartbeats')) {
+    const row = { y: laneY(laneIndex('heartbeats'), view), height: laneStep(view) };
+    drawHeartbeats(context, view.activity.heartbeats, view, row);
   }
   drawEvents(context, events, view);
   context.restore();

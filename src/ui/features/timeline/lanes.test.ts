@@ -1,10 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
-import type { NetworkView } from '../../../protocol/network-view.ts';
 import type { MessageView, Snapshot } from '../../../protocol/snapshot.ts';
 import { Activity } from '../../state/activity.ts';
 import { axisStep, spanFor } from '../../views/canvas/time-axis.ts';
-import { trafficColumns } from './draw-activity.ts';
 import { eventAtPoint, foldText } from './draw-lanes.ts';
 import { endX, timeToX, xToTime } from './lane-geometry.ts';
 import { lossesIn, lossText, placeLossLabels } from './losses.ts';
@@ -158,11 +156,7 @@ describe('background activity', () => {
     kind,
     ...(dropped && { dropped: { at: departs + 10, reason: dropped } }),
   });
-  const picture = (now: number, messages: MessageView[], loads: { answered: number; failed: number }[] = []) => ({
-    now,
-    messages,
-    network: { loads } as unknown as NetworkView,
-  });
+  const picture = (now: number, messages: MessageView[]) => ({ now, messages });
 
   it('records each heartbeat once, with its outcome', () => {
     const activity = new Activity();
@@ -174,17 +168,6 @@ describe('background activity', () => {
       [5, true, 'node2 has no power'],
       [15, false, null],
     ]);
-  });
-
-  it('spreads request counts over the time between two snapshots', () => {
-    const activity = new Activity();
-    activity.take(picture(30e6, [], [{ answered: 0, failed: 0 }]));
-    activity.take(picture(45e6, [], [{ answered: 100, failed: 0 }]));
-    activity.take(picture(60e6, [], [{ answered: 100, failed: 50 }]));
-    const columns = [...trafficColumns(activity.counts, { ...view, theme: 'dark' }).values()];
-    expect(columns.reduce((sum, { answered }) => sum + answered, 0)).toBeCloseTo(100);
-    expect(columns.reduce((sum, { failed }) => sum + failed, 0)).toBeCloseTo(50);
-    expect(columns.length).toBeGreaterThan(200);
   });
 });
 

@@ -12,7 +12,7 @@ const OF_THE_SWARM: readonly OutageKind[] = ['unreadable', 'quorum', 'leader', '
 const barOf = (kind: OutageKind): string =>
   kind === 'unknown'
     ? 'border-b-[3px] border-dotted border-line2'
-    : `rounded-[2px] bg-danger ${OF_THE_SWARM.includes(kind) ? 'h-[7px]' : 'h-[3px]'}`;
+    : `rounded-[2px] bg-danger ${OF_THE_SWARM.includes(kind) ? 'h-1' : 'h-0.5'}`;
 
 interface Props {
   spans: readonly OutageSpan[];
@@ -31,7 +31,7 @@ export default memo(function OutageMarks({ spans, end }: Props): JSX.Element {
     <ul
       aria-label={t`Outages`}
       data-control="history"
-      className="pointer-events-none absolute inset-x-0 bottom-0 isolate h-2 contain-layout contain-size phone:h-3"
+      className="pointer-events-none absolute inset-x-0 bottom-0 isolate h-1.5 contain-layout contain-size phone:h-2"
     >
       {spans.map((span) => (
         <Tooltip key={`${span.kind} ${span.from} ${span.to}`} content={<Hint span={span} spans={spans} />}>
@@ -45,7 +45,7 @@ export default memo(function OutageMarks({ spans, end }: Props): JSX.Element {
               right: `${100 - percent(span.to ?? end)}%`,
               zIndex: lowestFirst.indexOf(span),
             }}
-            className="pointer-events-auto absolute top-0 -bottom-0.5 flex min-w-1.5 cursor-pointer items-end pb-0.5"
+            className="pointer-events-auto absolute inset-y-0 flex min-w-1.5 cursor-pointer items-end pb-px"
             onClick={() => void lookAt({ at: span.seenAt })}
           >
             <span className={`w-full ${barOf(span.kind)}`} />

@@ -9,7 +9,8 @@ import { lazyWithRetry } from '../../components/lazy.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { useCapability } from '../../state/capabilities.ts';
 import { type ClusterState, isPast, useCluster } from '../../state/cluster-store.ts';
-import { timelineHeight, useDock } from '../../state/dock.ts';
+import { SHORT_WINDOW, shownLayout, timelineHeight, useDock } from '../../state/dock.ts';
+import { useDrawings } from '../../state/drawings.ts';
 import { useWindowHeight } from '../../state/hooks.ts';
 import { useSidePanel } from '../../state/side-panel.ts';
 import { SpeedMenu } from './speed-menu.tsx';
@@ -24,10 +25,11 @@ const PHONE_TIMELINE = 210;
 /** The scrubber with the timeline's lanes below it, when they are open. */
 export function TimeBar({ phone = false }: { phone?: boolean }) {
   const timelineOpen = useDock((state) => state.timelineOpen);
+  const isWorking = useDock(shownLayout) === 'work';
   const windowHeight = useWindowHeight();
   return (
     <section aria-label={t`Time`} data-tour="time" className="flex-none border-t border-line bg-chrome">
-      <Scrubber phone={phone}>
+      <Scrubber phone={phone} mayGrow={!phone && !(isWorking && windowHeight < SHORT_WINDOW)}>
         <PanelButtons phone={phone} />
       </Scrubber>
       {timelineOpen && (
@@ -50,8 +52,16 @@ function paceNote({ isRecorded, time: { playing, slowed, skipping } }: ClusterSt
   return isBrief ? t`Will skip` : t`Will skip a wait`;
 }
 
-/** `children` are placed after the track. */
-export function Scrubber({ phone = false, children }: { phone?: boolean; children?: ReactNode }) {
+interface ScrubberProps {
+  phone?: boolean;
+  /** The picture can spare the height for a larger strip of requests. */
+  mayGrow?: boolean;
+  /** They are placed after the track. */
+  children?: ReactNode;
+}
+
+export function Scrubber({ phone = false, mayGrow = !phone, children }: ScrubberProps) {
+  const hasLargeStrip = useDrawings(({ requests }) => requests !== undefined) && mayGrow;
   const hasVirtualTime = useCapability('virtualTime');
   const [isDragging, setDragging] = useState(false);
   // The track must keep its width under the pointer.
@@ -61,12 +71,12 @@ export function Scrubber({ phone = false, children }: { phone?: boolean; childre
     isDragging,
   );
   return (
-    <div className={`flex items-center ${phone ? 'h-12 px-1' : 'h-9 gap-1 pr-2 pl-4'}`}>
+    <div className={`flex items-center ${phone ? 'h-12 px-1' : 'h-9 gap-1 pr-2 pl-4'} ${hasLargeStrip ? 'mt-6' : ''}`}>
       {hasVirtualTime && <PlayButton />}
       <Clock mostDecimals={phone ? 2 : 3} className={phone ? 'ml-1.5 text-small!' : 'ml-1'} />
       {hasVirtualTime ? !(phone && showsPast) && <SpeedMenu note={note} /> : <LiveNote showsPast={showsPast} />}
       <Breakpoints phone={phone} />
-      <Track onDragging={setDragging} />
+      <Track hasLargeStrip={hasLargeStrip} onDragging={setDragging} />
       {showsPast && (
         <Button
           icon={ChevronsRight}

@@ -5,22 +5,25 @@ import type { Micros } from '../../../protocol/events.ts';
 import type { OutageSpan } from '../../../protocol/outage-span.ts';
 import type { LookTarget } from '../../../protocol/worker-messages.ts';
 import { lookAt, lookNow, scrubTo } from '../../actions/time-control.ts';
-import { lazyWithRetry } from '../../components/lazy.tsx';
+import { lazyAfter, lazyWithRetry } from '../../components/lazy.tsx';
 import { useWidth } from '../../components/use-width.ts';
 import { timeText } from '../../narration/time-text.ts';
-import { type ClusterState, outagesShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
+import { useCapability } from '../../state/capabilities.ts';
+import { outagesShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
+import { useRequestHistory } from '../../state/request-history.ts';
 import { onTick } from '../../state/ui-tick.ts';
 import { type Milestone, milestonesOf, placeMilestones } from './milestones.ts';
+import type { RequestStripHandle } from './request-strip.tsx';
+import { axisKey, endOf, shownOf } from './track-axis.ts';
 
 const OutageMarks = lazyWithRetry(() => import('./outage-marks.tsx'));
+const RequestStrip = lazyAfter(Promise.resolve(), () => import('./request-strip.tsx'));
 
 const SECOND: Micros = 1_000_000;
 /** A pointer that moves less than this many pixels has clicked, not dragged. */
 const CLICK_SLACK = 4;
 
-const shownOf = ({ snapshot }: ClusterState): Micros => snapshot?.now ?? 0;
-const endOf = (state: ClusterState): Micros => Math.max(1, state.time.newest ?? shownOf(state));
 const positionOf = (at: Micros, end: Micros): string => `${100 * Math.min(1, at / end)}%`;
 
 function readMilestones(): Milestone[] {
@@ -28,7 +31,16 @@ function readMilestones(): Milestone[] {
   return milestonesOf(events.list, snapshot);
 }
 
-export function Track({ onDragging }: { onDragging: (isDragging: boolean) => void }) {
+interface Props {
+  hasLargeStrip: boolean;
+  onDragging: (isDragging: boolean) => void;
+}
+
+export function Track({ hasLargeStrip, onDragging }: Props) {
+  const strip = useRef<RequestStripHandle>(null);
+  const hasTraffic = useCapability('traffic');
+  const hasRequests = useRequestHistory(({ groups }) => groups.length > 0);
+  const isWithheld = useCluster(({ withheld }) => withheld !== null);
   const slider = useRef<HTMLDivElement>(null);
   const width = useWidth(slider);
   const milestones = useThrottled(subscribeToEvents, readMilestones, 500);
@@ -39,7 +51,7 @@ export function Track({ onDragging }: { onDragging: (isDragging: boolean) => voi
   const placed = placeMilestones(milestones, end, width);
   useEffect(() => (slider.current ? followTime(slider.current) : undefined), []);
 
-  const drag = useRef<{ from: number; milestone: EventTarget; hasMoved: boolean } | null>(null);
+  const drag = useRef<{ from: number; target: EventTarget; hasMoved: boolean } | null>(null);
   const scrub = ({ clientX, currentTarget }: PointerEvent) => {
     const { left, width } = currentTarget.getBoundingClientRect();
     const share = (clientX - left) / width;
@@ -47,25 +59,19 @@ export function Track({ onDragging }: { onDragging: (isDragging: boolean) => voi
   };
   const onPointerUp = (event: PointerEvent) => {
     if (!drag.current || drag.current.hasMoved) return;
-    const id = (drag.current.milestone as HTMLElement).closest<HTMLElement>('[data-event]')?.dataset.event;
+    if (drag.current.target instanceof HTMLCanvasElement && strip.current?.pick(event.clientX)) return;
+    const id = (drag.current.target as HTMLElement).closest<HTMLElement>('[data-event]')?.dataset.event;
     if (id) void lookAt({ event: Number(id) });
     else scrub(event);
   };
   return (
     <div className="relative mx-3 min-w-10 flex-1">
       <div
-        ref={slider}
-        role="slider"
-        tabIndex={0}
-        aria-label={t`Playhead`}
-        aria-valuemin={0}
-        aria-valuenow={0}
-        className="relative h-8 cursor-pointer touch-none rounded-control outline-offset-2 contain-layout contain-size select-none phone:h-11"
-        onKeyDown={(event) => onKey(event, milestones, outages)}
+        className="cursor-pointer touch-none select-none"
         onPointerDown={(event) => {
           if (event.button !== 0) return;
           event.currentTarget.setPointerCapture(event.pointerId);
-          drag.current = { from: event.clientX, milestone: event.target, hasMoved: false };
+          drag.current = { from: event.clientX, target: event.target, hasMoved: false };
           onDragging(true);
         }}
         onPointerMove={(event) => {
@@ -79,28 +85,40 @@ export function Track({ onDragging }: { onDragging: (isDragging: boolean) => voi
           onDragging(false);
         }}
       >
-        <div className="absolute inset-x-0 top-1/2 h-[3px] -translate-y-1/2 rounded-full bg-line2" />
-        {placed.map(({ id, at, label, isFailure, side }) => (
-          <span
-            key={id}
-            data-event={id}
-            title={`${timeText(at, 0)} ${label}`}
-            data-at={at}
-            style={{ left: positionOf(at, end) }}
-            className={`absolute top-1/2 flex h-6 -translate-y-1/2 items-center gap-1.5 text-small whitespace-nowrap hover:text-t1 ${
-              isFailure ? 'text-danger' : 'text-t2'
-            } ${side === null ? '-translate-x-1/2' : 'bg-chrome px-1'} ${
-              side === 'left' ? 'ml-[9px] -translate-x-full flex-row-reverse' : side === 'right' ? '-ml-[9px]' : ''
-            }`}
-          >
-            <span className="size-2.5 flex-none rounded-full bg-current" />
-            {side && label}
-          </span>
-        ))}
         <div
-          data-transient=""
-          className="absolute top-1/2 left-full size-4 -translate-1/2 rounded-full border-2 border-chrome bg-t1"
-        />
+          ref={slider}
+          role="slider"
+          tabIndex={0}
+          aria-label={t`Playhead`}
+          aria-valuemin={0}
+          aria-valuenow={0}
+          className={`relative h-9 rounded-control contain-layout contain-size phone:h-11 ${hasTraffic ? '*:mt-[7px]' : ''}`}
+          onKeyDown={(event) => onKey(event, milestones, outages)}
+        >
+          <div className="absolute inset-x-0 top-1/2 h-[3px] -translate-y-1/2 rounded-full bg-line2" />
+          {placed.map(({ id, at, label, isFailure, side }) => (
+            <span
+              key={id}
+              data-event={id}
+              title={`${timeText(at, 0)} ${label}`}
+              data-at={at}
+              style={{ left: positionOf(at, end) }}
+              className={`absolute top-1/2 flex h-3.5 -translate-y-1/2 items-center gap-1.5 text-small whitespace-nowrap hover:text-t1 ${
+                isFailure ? 'text-danger' : 'text-t2'
+              } ${side === null ? '-translate-x-1/2' : 'bg-chrome px-1'} ${
+                side === 'left' ? 'ml-[9px] -translate-x-full flex-row-reverse' : side === 'right' ? '-ml-[9px]' : ''
+              }`}
+            >
+              <span className="size-2.5 flex-none rounded-full bg-current" />
+              {side && label}
+            </span>
+          ))}
+          <div
+            data-transient=""
+            className="absolute top-1/2 left-full size-4 -translate-1/2 rounded-full border-2 border-chrome bg-t1"
+          />
+        </div>
+        {hasRequests && !isWithheld && width > 0 && <RequestStrip ref={strip} width={width} isLarge={hasLargeStrip} />}
       </div>
       <Suspense fallback={null}>{outages.length > 0 && <OutageMarks spans={outages} end={end} />}</Suspense>
     </div>
@@ -113,8 +131,7 @@ function followTime(slider: HTMLElement): () => void {
   const write = () => {
     const state = useCluster.getState();
     const [shown, end] = [shownOf(state), endOf(state)];
-    // The milestones move only in steps of about a pixel, which spares most beats a layout.
-    const key = `${Math.round(Math.log(end) * 400)} ${(shown / end).toFixed(3)} ${Math.floor(shown / SECOND)}`;
+    const key = `${axisKey(state)} ${Math.floor(shown / SECOND)}`;
     if (key === written) return;
     written = key;
     // A custom property on the slider would restyle everything inside it.

@@ -1,0 +1,85 @@
+/** The strip of requests above the scrubber agrees with the engine's state. */
+import { expect } from '@playwright/test';
+import { test } from './support/swarm-page.ts';
+
+test.use({ viewport: { width: 1366, height: 650 }, colorScheme: 'light' });
+
+const strip = (swarm) => swarm.page.locator('[data-drawing="requests"]');
+const kill = (swarm) => swarm.page.evaluate(() => window.swarmscope.fault('power-off', 'node5'));
+const run = (swarm, command) => swarm.page.evaluate((line) => window.swarmscope.run('node1', line), command);
+
+/** Lists the x of the columns that have these colours, by row. */
+const columns = (swarm, colours) =>
+  strip(swarm).evaluate((canvas, rows) => {
+    const { width, height } = canvas;
+    const copy = new OffscreenCanvas(width, height).getContext('2d', { willReadFrequently: true });
+    copy.drawImage(canvas, 0, 0);
+    return [...Array(width).keys()].filter((x) =>
+      rows.every(([y, rgba]) => copy.getImageData(x, Number(y), 1, 1).data.join() === rgba),
+    );
+  }, Object.entries(colours));
+const failures = (swarm) => columns(swarm, { 16: '180,35,24,255' });
+const dips = (swarm) => columns(swarm, { 13: '0,0,0,0', 16: '251,203,107,255' });
+
+test('failures stand at their time, and a click opens the request', async ({ swarm }) => {
+  await swarm.open('./?paused');
+  const playhead = swarm.page.getByRole('slider', { name: 'Playhead' });
+  const bar = await swarm.timeBar.boundingBox();
+  await swarm.advance(20);
+  await kill(swarm);
+  await swarm.advance(60);
+  const { now, network } = await swarm.snapshot();
+  const [{ answered, failed, failedBetween }] = network.loads;
+  await expect(strip(swarm)).toHaveAccessibleName(`Requests over time: ${answered} answered, ${failed} failed`);
+  expect(await swarm.timeBar.boundingBox()).toEqual(bar);
+  const { x: left, width } = await playhead.boundingBox();
+  expect(await strip(swarm).boundingBox()).toMatchObject({ x: left, width });
+
+  const timedOutAt = failedBetween.from + 1e6;
+  await expect.poll(async () => Math.abs((await failures(swarm))[0] - (timedOutAt / now) * width)).toBeLessThan(10);
+  await strip(swarm).click({ position: { x: (await failures(swarm))[0], y: 8 } });
+  await expect(swarm.page.locator('[data-selection^="flow:"]')).toContainText('The request failed.');
+  expect((await swarm.snapshot()).now).toBe(timedOutAt);
+  await expect(strip(swarm)).toHaveAccessibleName(/, 1 failed/);
+});
+
+test('failures outlast an hour and a reload, and a branch from before them has none @long', async ({ swarm }) => {
+  await swarm.open('./?paused');
+  await swarm.advance(60);
+  await kill(swarm);
+  await swarm.advance(3600);
+  await expect.poll(() => failures(swarm)).not.toEqual([]);
+  await run(swarm, 'docker service scale -d web=5');
+  await swarm.page.reload();
+  await expect.poll(() => failures(swarm), { timeout: 40_000 }).not.toEqual([]);
+  await strip(swarm).press('PageDown');
+  await expect(strip(swarm)).toHaveAttribute('aria-valuetext', /failed/);
+  await swarm.page.keyboard.press('Home');
+  await expect(strip(swarm)).toHaveAccessibleName(/: 1 answered, 0 failed/);
+  await run(swarm, 'docker service scale -d web=4');
+  await swarm.advance(120);
+  await expect.poll(() => failures(swarm)).toEqual([]);
+});
+
+for (const [order, replicas, marks] of [
+  ['stop-first', 1, { fails: true, dips: false }],
+  ['start-first', 1, { fails: false, dips: false }],
+  ['stop-first', 6, { fails: false, dips: true }],
+  ['start-first', 6, { fails: false, dips: false }],
+])
+  test(`${order} with ${replicas} replicas has its own shape @long`, async ({ swarm }) => {
+    await swarm.open('./?paused');
+    await run(swarm, `docker service scale -d web=${replicas}`);
+    await swarm.advance(15);
+    await run(swarm, `docker service update -d --update-order ${order} --image nginx:1.27 web`);
+    await swarm.advance(40);
+    await expect(strip(swarm)).toHaveAttribute('aria-valuetext', /^0:59 .*nginx:1.27/);
+    expect({ fails: (await failures(swarm)).length > 0, dips: (await dips(swarm)).length > 0 }).toEqual(marks);
+  });
+
+test('an incident has no strip @long', async ({ swarm }) => {
+  await swarm.open('./?lesson=incident-832477-hard');
+  await swarm.page.evaluate(() => window.swarmscope.traffic(5, 'node1:80'));
+  await swarm.advance(10);
+  await expect(strip(swarm)).toHaveCount(0);
+});

@@ -1,0 +1,142 @@
+/** The clients' requests over time, on the scrubber's axis. It is a canvas, so a request costs no render and no layout. */
+import { t } from '@lingui/core/macro';
+import { type JSX, type KeyboardEvent, type Ref, useEffect, useImperativeHandle, useRef } from 'react';
+import { lookAt } from '../../actions/time-control.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useDrawings } from '../../state/drawings.ts';
+import { useWindowHeight } from '../../state/hooks.ts';
+import { useRequestHistory } from '../../state/request-history.ts';
+import { onTick } from '../../state/ui-tick.ts';
+import { drawRequests, STRIP_SIZES, type Strip } from './draw-requests.ts';
+import { barAt, barText, isTroubled, type RequestBar, requestBars, updatedService } from './request-bars.ts';
+import { axisKey, endOf, shownOf } from './track-axis.ts';
+
+/** While time plays, the strip is drawn this rarely. In between it is squeezed, down to this scale, to stay on the axis. */
+const REDRAW = { afterMs: 500, belowScale: 0.9 } as const;
+
+export interface RequestStripHandle {
+  /** Goes to the request under the pointer. Returns false if there is none. */
+  pick(clientX: number): boolean;
+}
+
+interface Props {
+  ref: Ref<RequestStripHandle>;
+  width: number;
+  isLarge: boolean;
+}
+
+export default function RequestStrip({ ref, width, isLarge }: Props): JSX.Element {
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const bars = useRef<readonly RequestBar[]>([]);
+  const subject = useDrawings(({ requests }) => requests);
+  const theme = useCluster((state) => state.theme);
+  const windowHeight = useWindowHeight();
+  const size = STRIP_SIZES[isLarge ? 'large' : 'small'];
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: The zoom of presentation mode follows the window.
+  useEffect(() => {
+    const element = canvas.current!;
+    const ctx = sizedContext(element, width, size);
+    let drawn = { inputs: [] as unknown[], end: 0, wallMs: 0 };
+    const draw = (): void => {
+      const [state, history] = [useCluster.getState(), useRequestHistory.getState()];
+      const { snapshot } = state;
+      if (!snapshot) return;
+      const { services, network } = snapshot;
+      const inputs = [history, services, network?.loads, axisKey(state)];
+      if (inputs.every((input, index) => input === drawn.inputs[index])) return;
+      const [end, wallMs] = [endOf(state), performance.now()];
+      const scale = drawn.end / end;
+      const canWait =
+        state.time.playing && wallMs - drawn.wallMs < REDRAW.afterMs && scale > REDRAW.belowScale && scale <= 1;
+      element.style.transform = `scaleX(${canWait ? scale.toFixed(3) : 1})`;
+      if (canWait) return;
+      drawn = { inputs, end, wallMs };
+      const updated = services.find(({ name }) => name === subject) ?? updatedService(history, services);
+      bars.current = requestBars(history, end, width, updated?.id);
+      const strip = { bars: bars.current, width, size, snapshot, updated, theme };
+      drawRequests(ctx, strip);
+      describe(element, strip);
+    };
+    draw();
+    return onTick(draw);
+  }, [width, size, subject, theme, windowHeight]);
+
+  const barUnder = (clientX: number): RequestBar | undefined => {
+    const box = canvas.current!.getBoundingClientRect();
+    return barAt(bars.current, ((clientX - box.left) / box.width) * width);
+  };
+  useImperativeHandle(ref, () => ({
+    pick(clientX) {
+      const bar = barUnder(clientX);
+      if (bar) void showRequest(bar);
+      return bar !== undefined;
+    },
+  }));
+  return (
+    <canvas
+      ref={canvas}
+      role="slider"
+      tabIndex={0}
+      aria-valuenow={0}
+      data-drawing="requests"
+      {...(subject === undefined && { 'data-control': 'history', 'data-layer': 'network' })}
+      style={{ height: size.failed }}
+      className="absolute bottom-1/2 left-0 w-full origin-left will-change-transform outline-offset-1 contain-strict"
+      onKeyDown={(event) => onKey(event, bars.current)}
+      onPointerMove={({ currentTarget, clientX }) => {
+        const bar = barUnder(clientX);
+        currentTarget.title = bar ? barText(bar) : '';
+      }}
+    />
+  );
+}
+
+function sizedContext(canvas: HTMLCanvasElement, width: number, size: Strip['size']): CanvasRenderingContext2D {
+  const ratio = devicePixelRatio * Math.max(1, canvas.getBoundingClientRect().height / size.failed);
+  canvas.width = Math.round(width * ratio);
+  canvas.height = Math.round(size.failed * ratio);
+  const ctx = canvas.getContext('2d')!;
+  ctx.scale(canvas.width / width, canvas.height / size.failed);
+  ctx.font = `${size.font}px ${getComputedStyle(canvas).fontFamily}`;
+  return ctx;
+}
+
+/** Gives screen readers the totals and the bar at the playhead. */
+function describe(canvas: HTMLCanvasElement, { bars, snapshot: { now, network } }: Strip): void {
+  // A focused slider is read out at every change.
+  if (document.activeElement === canvas && useCluster.getState().time.playing) return;
+  const total = (field: 'answered' | 'failed'): number =>
+    network?.loads.reduce((sum, load) => sum + load[field], 0) ?? 0;
+  const [answered, failed] = [total('answered'), total('failed')];
+  const index = bars.findLastIndex(({ groups }) => groups[0]!.first.endedAt <= now);
+  canvas.ariaLabel = t`Requests over time: ${answered} answered, ${failed} failed`;
+  canvas.ariaValueMax = String(bars.length);
+  canvas.ariaValueNow = String(index + 1);
+  canvas.ariaValueText = bars[index] ? barText(bars[index]) : null;
+}
+
+async function showRequest({ main: { first } }: RequestBar): Promise<void> {
+  await lookAt({ at: first.endedAt, request: first });
+  useCluster.getState().select(`flow:${first.flow}`);
+}
+
+/** Arrows move by a bar, Page Up and Page Down to a slow or failed request, Home and End to the ends. */
+function onKey(event: KeyboardEvent, bars: readonly RequestBar[]): void {
+  const shown = shownOf(useCluster.getState());
+  const earlier = bars.filter(({ main }) => main.first.endedAt < shown);
+  const later = bars.filter(({ main }) => main.first.endedAt > shown);
+  const targets: Record<string, RequestBar | undefined> = {
+    ArrowLeft: earlier.at(-1),
+    ArrowDown: earlier.at(-1),
+    ArrowRight: later[0],
+    ArrowUp: later[0],
+    PageDown: earlier.findLast(isTroubled),
+    PageUp: later.find(isTroubled),
+    Home: bars[0],
+    End: bars.at(-1),
+  };
+  if (event.key in targets) event.preventDefault();
+  const bar = targets[event.key];
+  if (bar) void showRequest(bar);
+}

@@ -1,0 +1,10 @@
+/** The time axis that the scrubber's track and the strip of requests share. It begins at 0. */
+import type { Micros } from '../../../protocol/events.ts';
+import type { ClusterState } from '../../state/cluster-store.ts';
+
+export const shownOf = ({ snapshot }: ClusterState): Micros => snapshot?.now ?? 0;
+export const endOf = (state: ClusterState): Micros => Math.max(1, state.time.newest ?? shownOf(state));
+
+/** Changes when the marks or the playhead have moved by about a pixel, which spares most ticks their work. */
+export const axisKey = (state: ClusterState): string =>
+  `${Math.round(Math.log(endOf(state)) * 400)} ${(shownOf(state) / endOf(state)).toFixed(3)}`;
