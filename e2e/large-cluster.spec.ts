@@ -1,6 +1,6 @@
 /** The map of a large cluster: zoom levels, the mini-map, their keys, and stable positions. */
 import { expect } from '@playwright/test';
-import { layoutScene } from '../src/ui/views/canvas/map/scene/layout.ts';
+import { layoutScene } from '../src/ui/views/overview/map/layout.ts';
 import { test } from './support/swarm-page.ts';
 
 test('the mini-map shows what is in sight, and moves it @long', async ({ swarm }) => {

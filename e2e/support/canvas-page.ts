@@ -3,9 +3,9 @@ import { createHash } from 'node:crypto';
 import type { Locator, Page } from '@playwright/test';
 import type { ObjectRef } from '../../src/protocol/events.ts';
 import type { Box } from '../../src/ui/state/geometry.ts';
-import { fontOf } from '../../src/ui/views/canvas/map/draw/map-style.ts';
-import { clusterTargets, indexTargets } from '../../src/ui/views/canvas/map/scene/hit-test.ts';
-import { layoutScene, type Measure } from '../../src/ui/views/canvas/map/scene/layout.ts';
+import { clusterTargets, indexTargets } from '../../src/ui/views/overview/map/hit-test.ts';
+import { layoutScene, type Measure } from '../../src/ui/views/overview/map/layout.ts';
+import { fontOf } from '../../src/ui/views/overview/map/map-style.ts';
 
 /** A point on the page. */
 export interface Point {

@@ -10,7 +10,7 @@ import { inspect } from '../../../ui/features/inspector/subject.ts';
 import { summaryOf } from '../../../ui/features/inspector/summary.ts';
 import { machineNamed, taskName } from '../../../ui/state/rows.ts';
 import { statusIn } from '../../../ui/state/service-status.ts';
-import { standaloneContainersOn } from '../../../ui/views/canvas/map/scene/standalone-containers.ts';
+import { standaloneContainersOn } from '../../../ui/views/overview/map/standalone-containers.ts';
 import { after } from '../../fixtures/ui/after-moves.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 import { readInspector } from '../../fixtures/ui/inspector-reader.ts';

@@ -3,10 +3,10 @@
 import { describe, expect, test } from 'vitest';
 import { moveOf } from '../../../content/lessons/move.ts';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { layoutScene } from '../../../ui/views/canvas/map/scene/layout.ts';
 import { partitionsOf } from '../../../ui/views/canvas/tools/partitions.ts';
 import { routeModel } from '../../../ui/views/network/route-model.ts';
 import { dropText } from '../../../ui/views/network/route-text.ts';
+import { layoutScene } from '../../../ui/views/overview/map/layout.ts';
 import { LessonPlayer } from '../../fixtures/lesson-player.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 import { readInspector } from '../../fixtures/ui/inspector-reader.ts';

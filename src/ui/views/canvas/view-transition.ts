@@ -5,7 +5,7 @@
 import { interpolateRgb } from 'd3-interpolate';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { useCluster, type ViewId } from '../../state/cluster-store.ts';
-import { type Context2D, fontOf } from './map/draw/map-style.ts';
+import { type Context2D, fontOf } from '../overview/map/map-style.ts';
 import { elementShapes } from './objects/element-shapes.ts';
 import { type ObjectShape, paintedShapes, transitions } from './objects/view-shapes.ts';
 

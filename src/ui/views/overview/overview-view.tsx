@@ -17,7 +17,7 @@ import { AddButtons, ServicesPanel } from './sidebar/services-panel.tsx';
 import { sidebarWidth, useHasLongNames } from './sidebar/sidebar-width.ts';
 import { useOverviewModel } from './use-model.ts';
 
-const ClusterMap = lazyWithRetry(() => import('../canvas/map/cluster-map.tsx'));
+const ClusterMap = lazyWithRetry(() => import('./map/cluster-map.tsx'));
 
 /** Below this width the sidebar moves under the picture. */
 const STACKED_BELOW = 720;

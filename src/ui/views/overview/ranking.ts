@@ -9,7 +9,7 @@ import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { type DecidingRule, type Decision, decidingRule } from '../../narration/decision-figures.ts';
 import { firstEventAt } from '../../state/event-log.ts';
 import { splitRef, taskWithId } from '../../state/rows.ts';
-import { hasEnded, isWantedDown } from '../canvas/map/scene/task-look.ts';
+import { hasEnded, isWantedDown } from '../canvas/task-states.ts';
 import type { ServiceLook } from './tiles.ts';
 
 export interface Rank {

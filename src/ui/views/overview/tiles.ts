@@ -11,7 +11,7 @@ import { NO_SERVICE } from '../../look/identity.ts';
 import { liveContainer, stopCause } from '../../state/actual-state.ts';
 import { openHostPorts, portText } from '../../state/host-ports.ts';
 import { taskName } from '../../state/rows.ts';
-import { hasEnded, isWantedDown, type PreviewedTask } from '../canvas/map/scene/task-look.ts';
+import { hasEnded, isWantedDown, type PreviewedTask } from '../canvas/task-states.ts';
 
 /**
  * `ailing` runs but is unhealthy, paused or given up by the managers. `unconfirmed` is on an unreachable node of a watched swarm.

@@ -4,7 +4,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { filterSnapshot, useFilter } from '../../state/filter.ts';
 import { usePreview } from '../../state/preview-state.ts';
 import { throttled } from '../../state/throttle.ts';
-import { withPreview } from '../canvas/map/scene/with-preview.ts';
+import { withPreview } from '../canvas/with-preview.ts';
 import { type OverviewModel, overviewModel, serviceLooks } from './model.ts';
 import type { ServiceLook } from './tiles.ts';
 

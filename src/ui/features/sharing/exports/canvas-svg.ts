@@ -2,7 +2,7 @@
 
 import { useCluster } from '../../../state/cluster-store.ts';
 import { virtualNow } from '../../../state/virtual-now.ts';
-import { MapPainter } from '../../../views/canvas/map/map-painter.ts';
+import { MapPainter } from '../../../views/overview/map/map-painter.ts';
 import { SvgContext } from './svg-context.ts';
 
 export async function canvasSvg({ width, height }: DOMRect, background: string, title: string): Promise<string> {

@@ -3,7 +3,7 @@ import type { ServiceView, Snapshot, TaskView } from '../../../../protocol/snaps
 import { stopCause } from '../../../state/actual-state.ts';
 import { machineNamed, nodeWithId } from '../../../state/rows.ts';
 import { taskCounts } from '../../../state/running-count.ts';
-import { hasEnded, isWantedDown } from '../../canvas/map/scene/task-look.ts';
+import { hasEnded, isWantedDown } from '../../canvas/task-states.ts';
 
 /** Best first. During an update a slot has two tasks, and shows the better. */
 const STATES = ['running', 'starting', 'empty'] as const;

@@ -1,0 +1,171 @@
+/**
+ * The zoomable map of a large cluster: two canvases, their pointer input, and an outline for keyboards and screen readers. Snapshots go
+ * from the store to the painter without a React render.
+ */
+
+import { plural, t } from '@lingui/core/macro';
+import { type JSX, Suspense, useEffect, useMemo, useRef, useState } from 'react';
+import { retrying } from '../../../../lib/retry.ts';
+import type { ObjectRef } from '../../../../protocol/events.ts';
+import { lazyWithRetry } from '../../../components/lazy.tsx';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { unzoomedSize } from '../../../state/element-scale.ts';
+import { filterSnapshot, useFilter } from '../../../state/filter.ts';
+import { firstPaint, useAfterFirstPaint } from '../../../state/first-paint.ts';
+import { loadFonts } from '../../../state/fonts.ts';
+import { useMedia } from '../../../state/hooks.ts';
+import { withoutStaleLeader } from '../../../state/last-known.ts';
+import { usePreview } from '../../../state/preview-state.ts';
+import { useSettings } from '../../../state/settings.ts';
+import { throttled } from '../../../state/throttle.ts';
+import { useTools, wholeView } from '../../../state/tools.ts';
+import { virtualNow } from '../../../state/virtual-now.ts';
+import { workingQuorum } from '../../../state/working-quorum.ts';
+import { measureIn } from '../../canvas/objects/object-boxes.ts';
+import { type ObjectShape, registerShapes } from '../../canvas/objects/view-shapes.ts';
+import { withPreview } from '../../canvas/with-preview.ts';
+import type { Scene } from './layout.ts';
+import { MapPainter } from './map-painter.ts';
+import { Outline } from './outline.tsx';
+import type { PointerBinding } from './pointer.ts';
+
+/** The mini-map loads after the first paint. */
+const MiniMap = lazyWithRetry(() => import('./mini-map.tsx'));
+
+export default function ClusterMap(): JSX.Element {
+  const place = useRef<HTMLDivElement>(null);
+  const lower = useRef<HTMLCanvasElement>(null);
+  const upper = useRef<HTMLCanvasElement>(null);
+  const painter = useRef<MapPainter | null>(null);
+  const [scene, setScene] = useState<Scene | null>(null);
+  const [focus, setFocus] = useState<ObjectRef | null>(null);
+  const reset = useRef<() => void>(() => {});
+  const reducedMotion = useMedia('(prefers-reduced-motion: reduce)');
+  const afterPicture = useAfterFirstPaint();
+  const summary = useMemo(() => (scene ? summaryOf(scene) : t`Cluster map`), [scene]);
+
+  useEffect(() => {
+    const own = new MapPainter(lower.current!, upper.current!, virtualNow, throttled(setScene, 250));
+    painter.current = own;
+    const unregister = registerShapes('cluster', () => inStage(own.shapes(), place.current));
+    const resize = () => {
+      // The observer may fire once more after unmounting.
+      if (!place.current) return;
+      const { width, height, scale } = unzoomedSize(place.current);
+      own.resize(Math.floor(width), Math.floor(height), (window.devicePixelRatio || 1) * scale);
+    };
+    const observer = new ResizeObserver(resize);
+    observer.observe(place.current!);
+    resize();
+    const forgetDensity = onDensityChange(resize);
+    // A canvas does not wait for fonts, so it is repainted when they arrive.
+    void loadFonts().then(() => own.fontsChanged());
+    let pointer: PointerBinding | null = null;
+    let gone = false;
+    void firstPaint.then(async () => {
+      const { bindPointer } = await retrying(() => import('./pointer.ts'));
+      if (gone || !place.current) return;
+      pointer = bindPointer(place.current, own, (view) => useTools.getState().set({ view }));
+      const { reset: showAll, zoomBy, moveTo } = pointer;
+      useTools.getState().set({ move: { showAll, zoomBy, moveTo } });
+      reset.current = pointer.reset;
+    });
+    return () => {
+      observer.disconnect();
+      forgetDensity();
+      gone = true;
+      useTools.getState().set({ move: null, view: wholeView });
+      pointer?.unbind();
+      unregister();
+      own.dispose();
+    };
+  }, []);
+
+  useEffect(() => {
+    const tell = () => {
+      const { snapshot, theme, selection, picked, hover, time } = useCluster.getState();
+      painter.current?.update({
+        snapshot:
+          snapshot &&
+          filterSnapshot(
+            withPreview(withoutStaleLeader(snapshot), usePreview.getState().preview),
+            useFilter.getState().text,
+          ),
+        theme,
+        selection,
+        picked,
+        hover,
+        focus,
+        reducedMotion,
+        playing: time.playing,
+        rate: time.rate,
+      });
+    };
+    tell();
+    const forget = usePreview.subscribe(tell);
+    const forgetWorld = useCluster.subscribe(tell);
+    const forgetFilter = useFilter.subscribe(tell);
+    return () => {
+      forget();
+      forgetWorld();
+      forgetFilter();
+    };
+  }, [focus, reducedMotion]);
+
+  const isPresentation = useSettings((state) => state.presentationMode);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: another palette is read from the page itself.
+  useEffect(() => painter.current?.setPalette(), [isPresentation]);
+
+  return (
+    <section
+      data-stage
+      aria-label={t`Cluster map`}
+      className="relative h-full min-h-40 w-full touch-none overflow-hidden bg-stage"
+      ref={place}
+    >
+      <canvas aria-label={summary} className="absolute inset-0 h-full w-full" ref={lower} role="img" />
+      <canvas className="pointer-events-none absolute inset-0 h-full w-full" ref={upper} />
+      {afterPicture && <Suspense fallback={null}>{scene && <MiniMap scene={scene} />}</Suspense>}
+      <Outline onFocusRef={setFocus} scene={scene} />
+    </section>
+  );
+}
+
+/** Moves boxes from the map's coordinates to those of the whole view, in which the sidebar comes first. */
+function inStage(shapes: ObjectShape[] | null, map: HTMLElement | null): ObjectShape[] | null {
+  const stage = map?.closest<HTMLElement>('#stage');
+  if (!shapes || !map || !stage) return null;
+  const { x, y } = measureIn(stage)(map);
+  return shapes.map((shape) => ({ ...shape, box: { ...shape.box, x: shape.box.x + x, y: shape.box.y + y } }));
+}
+
+/** Describes the canvas briefly; the outline has the details. */
+function summaryOf({ from, machines }: Scene): string {
+  const leader = workingQuorum(from)?.leader;
+  const count = machines.length;
+  const down = machines.filter(({ info }) => info.down || !info.power).length;
+  return [
+    plural(count, { one: 'Map of # node.', other: 'Map of # nodes.' }),
+    leader ? t`${leader} is the leader.` : t`There is no leader.`,
+    ...(down > 0 ? [plural(down, { one: '# node is down.', other: '# nodes are down.' })] : []),
+    t`The outline that follows lists everything.`,
+  ].join(' ');
+}
+
+/** Calls the listener when the pixel density changes, on another screen or with the browser's zoom. */
+function onDensityChange(listener: () => void): () => void {
+  const gone = new AbortController();
+  const listen = () => {
+    const query = matchMedia(`(resolution: ${window.devicePixelRatio}dppx)`);
+    query.addEventListener(
+      'change',
+      () => {
+        listener();
+        listen();
+      },
+      { once: true, signal: gone.signal },
+    );
+  };
+  listen();
+  return () => gone.abort();
+}

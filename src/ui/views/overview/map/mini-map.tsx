@@ -1,0 +1,89 @@
+/** A thumbnail of the zoomed map with a frame around the visible part. The pointer and the arrow keys move the frame. */
+import { t } from '@lingui/core/macro';
+import { type JSX, type KeyboardEvent, type PointerEvent, useEffect, useRef } from 'react';
+import { currentPalette } from '../../../look/palette.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { unzoomedPoint } from '../../../state/element-scale.ts';
+import { useTools } from '../../../state/tools.ts';
+import type { Scene } from './layout.ts';
+
+const WIDTH = 176;
+/** An arrow key pans by this share of the visible part. */
+const STEP = 0.25;
+
+export default function MiniMap({ scene }: { scene: Scene }): JSX.Element | null {
+  const view = useTools((state) => state.view);
+  return view.k > 1.001 ? <Shown scene={scene} /> : null;
+}
+
+function Shown({ scene }: { scene: Scene }): JSX.Element {
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const theme = useCluster((state) => state.theme);
+  const { k, x, y } = useTools((state) => state.view);
+  const { width, height } = scene.options;
+  const scale = WIDTH / width;
+  const high = Math.round(height * scale);
+  const seen = { x: -x / k, y: -y / k, w: width / k, h: height / k };
+  useEffect(() => {
+    const element = canvas.current!;
+    const density = window.devicePixelRatio || 1;
+    element.width = Math.round(WIDTH * density);
+    element.height = Math.round(high * density);
+    const ctx = element.getContext('2d')!;
+    ctx.scale(density, density);
+    const palette = currentPalette(theme);
+    for (const { box, info } of scene.machines) {
+      const [w, h] = [Math.max(1.5, box.w * scale - 1), Math.max(1.5, box.h * scale - 1)];
+      const isThere = info.alive && !info.down && !info.left && !info.unreachable;
+      ctx.fillStyle = info.leads ? palette.t1 : info.role === 'manager' ? palette.t3 : palette.line2;
+      ctx.strokeStyle = palette.t2;
+      ctx.lineWidth = 1;
+      // A node that is down is drawn hollow.
+      if (isThere) ctx.fillRect(box.x * scale, box.y * scale, w, h);
+      else ctx.strokeRect(box.x * scale + 0.5, box.y * scale + 0.5, w - 1, h - 1);
+    }
+  }, [scene, theme, scale, high]);
+  const move = (toX: number, toY: number) => useTools.getState().move?.moveTo(toX, toY);
+  const follow = (event: PointerEvent<HTMLElement>) => {
+    if (event.buttons === 0) return;
+    event.currentTarget.setPointerCapture(event.pointerId);
+    const at = unzoomedPoint(event.currentTarget, event);
+    move(at.x / scale, at.y / scale);
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    const steps: Record<string, readonly [number, number]> = {
+      ArrowLeft: [-STEP, 0],
+      ArrowRight: [STEP, 0],
+      ArrowUp: [0, -STEP],
+      ArrowDown: [0, STEP],
+    };
+    const step = steps[event.key];
+    if (!step) return;
+    event.preventDefault();
+    event.stopPropagation();
+    move(seen.x + seen.w * (0.5 + step[0]), seen.y + seen.h * (0.5 + step[1]));
+  };
+  const positions = scene.machines.filter(
+    ({ box }) => box.x < seen.x + seen.w && seen.x < box.x + box.w && box.y < seen.y + seen.h && seen.y < box.y + box.h,
+  );
+  const [visible, total] = [positions.length, scene.machines.length];
+  return (
+    <button
+      type="button"
+      data-own-arrows
+      aria-label={t`Mini-map: ${visible} of ${total} nodes in view. Use the arrow keys to pan.`}
+      onPointerDown={follow}
+      onPointerMove={follow}
+      onKeyDown={onKeyDown}
+      className="absolute right-3 bottom-3 cursor-move touch-none overflow-hidden border border-line2 bg-stage"
+      style={{ width: WIDTH + 2, height: high + 2 }}
+    >
+      <canvas ref={canvas} className="block" style={{ width: WIDTH, height: high }} />
+      <span
+        aria-hidden="true"
+        className="absolute border-2 border-t1"
+        style={{ left: seen.x * scale, top: seen.y * scale, width: seen.w * scale, height: seen.h * scale }}
+      />
+    </button>
+  );
+}
