@@ -1,6 +1,6 @@
 /** The heartbeats that each node's agent sends to its manager, and the countdown to Down for a node that misses them. */
 import { t } from '@lingui/core/macro';
-import { X } from 'lucide-react';
+import { Heart, HeartOff, X } from 'lucide-react';
 import { type JSX, useEffect } from 'react';
 import { activity, startActivity } from '../../state/activity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -11,9 +11,6 @@ import { useTimeWindow } from './time-window.ts';
 
 const LABEL_WIDTH = 160;
 const RIGHT_MARGIN = 24;
-
-const sentMark = 'h-3 w-0.5 bg-t2';
-const missedMark = 'size-2.5 rounded-full border-2 border-danger';
 
 export function HeartbeatChart({ nodes, width }: { nodes: ReadonlySet<string>; width: number }): JSX.Element {
   useEffect(startActivity, []);
@@ -48,11 +45,24 @@ export function HeartbeatChart({ nodes, width }: { nodes: ReadonlySet<string>; w
                   isLost ? (
                     <X key={at} size={12} className={`${centered} text-danger`} style={{ left: x(at) }} />
                   ) : (
-                    <span key={at} className={`${centered} ${sentMark}`} style={{ left: x(at) }} />
+                    <Heart
+                      key={at}
+                      size={12}
+                      fill="currentColor"
+                      className={`${centered} text-t2`}
+                      style={{ left: x(at) }}
+                    />
                   ),
                 )}
               {row.grace?.missed.map((at) => (
-                <span key={at} data-missed="" className={`${centered} ${missedMark}`} style={{ left: x(at) }} />
+                <HeartOff
+                  key={at}
+                  data-missed=""
+                  size={13}
+                  strokeWidth={3}
+                  className={`${centered} text-danger`}
+                  style={{ left: x(at) }}
+                />
               ))}
             </div>
           </div>
@@ -68,7 +78,7 @@ export function HeartbeatChart({ nodes, width }: { nodes: ReadonlySet<string>; w
         className="flex flex-none flex-wrap gap-x-3 px-4 py-1 in-data-compact:py-px text-caption text-t2"
       >
         <li className={item}>
-          <span className={sentMark} />
+          <Heart size={12} fill="currentColor" aria-hidden="true" />
           {t`Heartbeat`}
         </li>
         <li className={item}>
@@ -76,7 +86,7 @@ export function HeartbeatChart({ nodes, width }: { nodes: ReadonlySet<string>; w
           {t`Lost`}
         </li>
         <li className={item}>
-          <span className={missedMark} />
+          <HeartOff size={13} strokeWidth={3} aria-hidden="true" className="text-danger" />
           {t`Missed`}
         </li>
         <li>{t`When a node is marked Down, its replicas are replaced, if their restart policy allows.`}</li>

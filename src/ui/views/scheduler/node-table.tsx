@@ -1,6 +1,6 @@
 /** The nodes of a scheduling decision: the eligible ones in rank order, then those that a filter rejected. */
 import { plural, t } from '@lingui/core/macro';
-import { Check, X } from 'lucide-react';
+import { Ban, Check } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Identity } from '../../look/identity.ts';
 import type { Criterion } from '../../narration/decision-figures.ts';
@@ -93,7 +93,7 @@ export function NodeTable({ placement, service, nodes, look, isCompact }: Props)
                       className={`${cell} w-full wrap-anywhere ${group.length > 1 ? 'border-l bg-danger-soft' : ''}`}
                     >
                       <b className="text-danger">
-                        <X size={14} aria-hidden="true" className="mr-1 inline" />
+                        <Ban size={14} aria-hidden="true" className="mr-1 inline" />
                         {filter}:
                       </b>{' '}
                       {reason} {others && <span className="text-t2">{t`It would also have failed: ${others}.`}</span>}
