@@ -1,6 +1,5 @@
-/** The map of a large cluster: zoom levels, the mini-map, their keys, and stable positions. */
+/** The map of a large cluster: the mini-map, a rescheduling, and zones. */
 import { expect } from '@playwright/test';
-import { layoutScene } from '../src/ui/views/overview/map/layout.ts';
 import { test } from './support/swarm-page.ts';
 
 test('the mini-map shows what is in sight, and moves it @long', async ({ swarm }) => {
@@ -32,27 +31,38 @@ test('the mini-map shows what is in sight, and moves it @long', async ({ swarm }
   await expect.poll(() => swarm.pixels()).toBe(whole);
 });
 
-test('nodes keep their positions after a failure, and zooming in names every task @long', async ({ swarm }) => {
-  await swarm.page.setViewportSize({ width: 1280, height: 600 });
+test('a silent node collects missed heartbeats, and its tasks stay dead on it', async ({ swarm }) => {
   await swarm.open('?start=50x200');
-  const area = await swarm.viewArea();
-  const sceneAt = async (zoom: number) => {
-    const snapshot = await swarm.snapshot();
-    return swarm.measured((measure) =>
-      layoutScene(snapshot, { width: area.w, height: area.h, zoom, measure }, snapshot.now, null),
-    );
-  };
-  const before = await sceneAt(1);
-  await swarm.page.evaluate(() => window.swarmscope.fault('power-off', 'node7'));
+  const { box } = await swarm.locate('machine:node20');
+  const healthy = await swarm.pixels(box);
+  await swarm.page.evaluate(() => window.swarmscope.fault('power-off', 'node20'));
+  await swarm.advance(9);
+  await expect(swarm.outlineLine(/^node20, Powered off, [12] of 3 heartbeats missed, 4 tasks/)).toBeAttached();
+  expect(await swarm.pixels(box)).not.toBe(healthy);
   await swarm.advance(30);
-  const after = await sceneAt(1);
-  expect([...after.positions.boxes]).toEqual([...before.positions.boxes]);
-  const levels = await Promise.all(
-    [1, 3, 8].map(async (zoom) => new Set((await sceneAt(zoom)).machines.map(({ level }) => level))),
-  );
-  expect(levels.map((level) => [...level].sort())).toEqual(
-    [['card', 'cell'], ['card'], ['card']].map((x) => expect.arrayContaining(x.slice(-1))),
-  );
-  const near = await sceneAt(8);
-  expect(near.byName.get('node9')!.tasks.every(({ label }) => label.length === 2)).toBe(true);
+  await expect(swarm.outlineLine('node20, Powered off, Marked Down, 4 tasks')).toBeAttached();
+  const { tasks } = await swarm.snapshot();
+  const lost = tasks.find(({ machine }) => machine === 'node20')!;
+  const host = tasks.find(({ id }) => id === lost.successor)!.machine;
+  await swarm.clickOn(`task:${lost.id}`);
+  await expect(swarm.outlineLine(`web.${lost.slot}, Replaced on ${host}`)).toHaveAttribute('aria-selected', 'true');
+});
+
+test('the map frames a zone, and one button kills it @long', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open('?start=50x200');
+  const hosts = ['node3', 'node20', 'node21'];
+  for (const host of hosts)
+    await page.evaluate(
+      (name) => window.swarmscope.run('node1', `docker node update --label-add rack=a ${name}`),
+      host,
+    );
+  await page.getByRole('button', { name: 'Tools' }).click();
+  await page.getByText('Frame the nodes by rack').click();
+  await page.keyboard.press('Escape');
+  const zone = swarm.map.locator('[data-drawing="zone"]');
+  await expect(zone).toHaveText('rack=a: 3 nodes, 12 tasks');
+  await zone.getByRole('button', { name: 'Kill all nodes with rack=a' }).press('Enter');
+  await expect(zone).toHaveText('rack=a: 0 of 3 up, 0 tasks');
+  expect((await swarm.snapshot()).machines.filter(({ power }) => !power).map(({ name }) => name)).toEqual(hosts);
 });

@@ -2,10 +2,9 @@
 import { createHash } from 'node:crypto';
 import type { Locator, Page } from '@playwright/test';
 import type { ObjectRef } from '../../src/protocol/events.ts';
+import { mapScene } from '../../src/testing/fixtures/ui/map-scene.ts';
 import type { Box } from '../../src/ui/state/geometry.ts';
-import { clusterTargets, indexTargets } from '../../src/ui/views/overview/map/hit-test.ts';
-import { layoutScene, type Measure } from '../../src/ui/views/overview/map/layout.ts';
-import { fontOf } from '../../src/ui/views/overview/map/map-style.ts';
+import { boxOf, objectAt } from '../../src/ui/views/overview/map/hit-test.ts';
 
 /** A point on the page. */
 export interface Point {
@@ -28,7 +27,6 @@ export class CanvasPage {
   readonly map: Locator;
   /** `Raft: 3 of 3 managers, quorum 2, term 2` */
   readonly raftTitle: Locator;
-  readonly #widths = new Map<string, number>();
 
   constructor(page: Page) {
     this.page = page;
@@ -85,16 +83,14 @@ export class CanvasPage {
   async #placeOnMap(ref: ObjectRef): Promise<{ box: Box; spot: Point }> {
     const snapshot = await this.page.evaluate(() => window.swarmscope.snapshot());
     const area = await this.viewArea();
-    const scene = await this.measured((measure) =>
-      layoutScene(snapshot, { width: area.w, height: area.h, zoom: 1, measure }, snapshot.now, null),
-    );
-    const index = indexTargets(clusterTargets(scene));
-    const box = index.boxOf(ref);
+    const scene = mapScene(snapshot, { width: area.w, height: area.h });
+    const view = { k: 1, x: 0, y: 0 };
+    const box = boxOf(scene, view, ref);
     if (!box) throw new Error(`${ref} is not on the map`);
     for (const [across, down] of clickOffsets) {
       // A click reports whole pixels.
       const spot = { x: Math.floor(area.x + box.x + box.w * across), y: Math.floor(area.y + box.y + box.h * down) };
-      if (index.at(spot.x - area.x, spot.y - area.y, CLICK_SLACK)?.ref !== ref) continue;
+      if (objectAt(scene, view, { x: spot.x - area.x, y: spot.y - area.y }, CLICK_SLACK) !== ref) continue;
       return { box: { ...box, x: area.x + box.x, y: area.y + box.y }, spot };
     }
     throw new Error(`${ref} is covered`);
@@ -105,30 +101,6 @@ export class CanvasPage {
     const area = await ((await this.map.count()) > 0 ? this.map : this.stage).boundingBox();
     if (!area) throw new Error('the picture is not on the page');
     return { x: area.x, y: area.y, w: Math.floor(area.width), h: Math.floor(area.height) };
-  }
-
-  /** Computes a canvas layout with the browser's text widths, repeating it until every width that it asks for is known. */
-  async measured<Layout>(layOut: (measure: Measure) => Layout): Promise<Layout> {
-    for (;;) {
-      const missing = new Map<string, string>();
-      const layout = layOut((text, size, weight) => {
-        const width = this.#widths.get(`${weight} ${text}`);
-        if (width === undefined) missing.set(`${weight} ${text}`, fontOf(40, weight));
-        return (width ?? text.length * 0.5) * size;
-      });
-      if (missing.size === 0) return layout;
-      const widths = await this.page.evaluate(
-        (texts) => {
-          const ctx = new OffscreenCanvas(1, 1).getContext('2d')!;
-          return texts.map(([key, font]) => {
-            ctx.font = font;
-            return ctx.measureText(key.slice(key.indexOf(' ') + 1)).width / 40;
-          });
-        },
-        [...missing],
-      );
-      [...missing.keys()].forEach((key, index) => void this.#widths.set(key, widths[index]!));
-    }
   }
 
   async clickOn(ref: ObjectRef, button: 'left' | 'right' = 'left'): Promise<void> {

@@ -67,16 +67,9 @@ const machinesMatching = latest((machines: MachineView[], nodes: NodeView[], tex
   return machines.filter(({ name }) => terms.some((term) => matches({ name, labels: labels.get(name) }, term)));
 });
 
-const unfiltered = new WeakMap<Snapshot['tasks'], Snapshot['tasks']>();
-
-/** Returns all tasks of a snapshot, also if it has been filtered. */
-export const allTasksOf = ({ tasks }: Snapshot): Snapshot['tasks'] => unfiltered.get(tasks) ?? tasks;
-
 const tasksOf = latest((tasks: Snapshot['tasks'], services: ServiceView[]) => {
   const ids = new Set(services.map(({ id }) => id));
-  const shown = tasks.filter(({ serviceId }) => serviceId !== null && ids.has(serviceId));
-  unfiltered.set(shown, tasks);
-  return shown;
+  return tasks.filter(({ serviceId }) => serviceId !== null && ids.has(serviceId));
 });
 
 /** Returns the snapshot with only the machines, services and tasks that pass the filter; without a filter, the same object. */

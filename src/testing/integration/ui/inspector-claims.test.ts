@@ -10,10 +10,10 @@ import { inspect } from '../../../ui/features/inspector/subject.ts';
 import { summaryOf } from '../../../ui/features/inspector/summary.ts';
 import { machineNamed, taskName } from '../../../ui/state/rows.ts';
 import { statusIn } from '../../../ui/state/service-status.ts';
-import { standaloneContainersOn } from '../../../ui/views/overview/map/standalone-containers.ts';
 import { after } from '../../fixtures/ui/after-moves.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 import { readInspector } from '../../fixtures/ui/inspector-reader.ts';
+import { modelOf } from '../../fixtures/ui/overview.ts';
 
 const statusOf = (snapshot: Snapshot, ref: ObjectRef): string => summaryOf(snapshot, inspect(snapshot, [], ref)).status;
 
@@ -54,7 +54,7 @@ test('a removed node and its task are described by what the host still does', as
   expect.soft(taskName({ ...task, slot: 0 })).toBe('web');
   expect.soft(whyDisabled(snapshot, 'machine:node4', 'drain')).toMatch(/have no record of this node/);
   expect
-    .soft(JSON.stringify(standaloneContainersOn(machineNamed(snapshot, 'node4')!, undefined)))
+    .soft(JSON.stringify(modelOf(snapshot).nodes.find(({ name }) => name === 'node4')!.tiles))
     .not.toMatch(/standalone/);
 });
 

@@ -3,7 +3,6 @@
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { NO_SERVICE } from '../../../ui/look/identity.ts';
-import { nodeOfMachine } from '../../../ui/state/rows.ts';
 import { statusIn } from '../../../ui/state/service-status.ts';
 import { workingQuorum } from '../../../ui/state/working-quorum.ts';
 import { diagramOf, linksOf } from '../../../ui/views/application/diagram.ts';
@@ -11,7 +10,7 @@ import { explainHop } from '../../../ui/views/application/explain-hop.ts';
 import { explainLink } from '../../../ui/views/application/explain-link.ts';
 import { nodeProblems } from '../../../ui/views/canvas/node-problems.ts';
 import { cutsOf } from '../../../ui/views/canvas/tools/cuts.ts';
-import { nodeInfo } from '../../../ui/views/overview/map/node-info.ts';
+import { MapModeller } from '../../../ui/views/overview/map/map-model.ts';
 import { placeTray } from '../../../ui/views/overview/tray.ts';
 import { heartbeatRows } from '../../../ui/views/scheduler/heartbeats.ts';
 import { after } from '../../fixtures/ui/after-moves.ts';
@@ -181,12 +180,15 @@ test('a worker that looks for another manager has no countdown, and a frozen lea
 });
 
 test.each([
-  ['!power-off node3; 45; node1: docker node demote node3; 20', 2, /^node3, worker/],
-  ['!power-off node2; !power-off node3; 30; !daemon-restart node4; 30', 3, /reconnecting/],
+  ['!power-off node3; 45; node1: docker node demote node3; 20', 2, { isManager: false }],
+  [
+    '!power-off node2; !power-off node3; 30; !daemon-restart node4; 30',
+    3,
+    { role: 'Worker', session: { state: 'seeking' } },
+  ],
 ])('the map describes a node after %s', async (moves, index, says) => {
   const snapshot = await after('first-swarm', moves);
-  const machine = snapshot.machines[index]!;
-  expect(nodeInfo(machine, nodeOfMachine(snapshot, machine.name)).sentence).toMatch(says);
+  expect(new MapModeller().describe(snapshot).nodes[index]).toMatchObject(says);
 });
 
 test('a call to the alias of another stack leads to its service', async () => {

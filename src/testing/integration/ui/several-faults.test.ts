@@ -6,7 +6,7 @@ import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { partitionsOf } from '../../../ui/views/canvas/tools/partitions.ts';
 import { routeModel } from '../../../ui/views/network/route-model.ts';
 import { dropText } from '../../../ui/views/network/route-text.ts';
-import { layoutScene } from '../../../ui/views/overview/map/layout.ts';
+import { MapModeller } from '../../../ui/views/overview/map/map-model.ts';
 import { LessonPlayer } from '../../fixtures/lesson-player.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 import { readInspector } from '../../fixtures/ui/inspector-reader.ts';
@@ -24,10 +24,7 @@ async function play(...moves: string[]) {
       const { role, notes } = modelOf(snapshot).nodes.find((node) => node.name === name)!;
       return [role, ...notes.map(({ text, countdown }) => countdown ?? text)];
     },
-    onMap: (name: string) =>
-      layoutScene(snapshot, { width: 1056, height: 392, zoom: 1, measure: () => 40 }, snapshot.now, null).byName.get(
-        name,
-      )!.info,
+    onMap: (name: string) => new MapModeller().describe(snapshot).nodes.find((node) => node.name === name)!,
     network: () => routeModel(snapshot, snapshot.machines, null, { service: snapshot.services[0], port: 80 }).nodes,
   };
 }
@@ -98,7 +95,12 @@ describe.each(['!partition node1', '!port-close node1 2377/tcp', '!daemon-pause 
       expect(await page.why('swarm:quorum')).toMatch(/^Why is there no working leader\?.*You .*node1/);
       expect(page.card('node1')).toContain('Cannot commit');
       expect(page.card('node4')).not.toContain('down');
-      expect(page.onMap('node4').sentence).not.toContain('Down');
+      expect(
+        page
+          .onMap('node4')
+          .notes.map(({ text }) => text)
+          .join(),
+      ).not.toContain('Down');
     });
   },
 );
@@ -106,7 +108,7 @@ describe.each(['!partition node1', '!port-close node1 2377/tcp', '!daemon-pause 
 test('a frozen leader is not the leader once another has been elected', async () => {
   const page = await play('!daemon-pause node1', 'wait 30');
   expect(page.card('node1')).toEqual(expect.arrayContaining(['Old leader', 'Daemon frozen']));
-  expect(page.onMap('node1').leads).toBe(false);
+  expect(page.onMap('node1').tone).not.toBe('leader');
   expect(page.status('machine:node1')).toContain('Old leader');
   expect(page.status('swarm:quorum')).toMatch(/^node[23] is the leader\.$/);
   expect(page.asks('machine:node1').join()).not.toContain('the leader');

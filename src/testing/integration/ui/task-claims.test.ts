@@ -6,7 +6,6 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { detailRowsOf } from '../../../ui/features/inspector/detail-rows.ts';
 import type { Inspected } from '../../../ui/features/inspector/subject.ts';
 import { publishedUrls } from '../../../ui/features/terminal/browser/published.ts';
-import { allTasksOf, filterSnapshot } from '../../../ui/state/filter.ts';
 import { percentText, reservedByNode } from '../../../ui/state/reservations.ts';
 import { swarmOf, type User } from '../../fixtures/cli-user.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
@@ -59,7 +58,6 @@ describe('reservations', () => {
         'Reserved CPUs': ['1.8 of 2 (90%)'],
         'Reserved memory': ['3 GiB of 23.54 GiB (12%)'],
       });
-      expect(allTasksOf(filterSnapshot(snapshot, 'agent'))).toBe(snapshot.tasks);
     }
     await swarm.run('node1', 'docker service update -d --reserve-cpu 0.2 agent');
     await swarm.wait(30);

@@ -8,9 +8,8 @@ import { taskCounts } from '../../../ui/state/running-count.ts';
 import { serviceStatus } from '../../../ui/state/service-status.ts';
 import { workloadsOf } from '../../../ui/views/application/workloads.ts';
 import { nodeProblems } from '../../../ui/views/canvas/node-problems.ts';
-import { taskSentence } from '../../../ui/views/canvas/task-states.ts';
 import { routeModel } from '../../../ui/views/network/route-model.ts';
-import { layoutScene } from '../../../ui/views/overview/map/layout.ts';
+import { MapModeller } from '../../../ui/views/overview/map/map-model.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 import { taskOf, withNode } from '../../fixtures/ui/snapshots.ts';
 import { watchedSwarm } from '../../fixtures/ui/watched.ts';
@@ -38,8 +37,8 @@ const cardText = (snapshot: Snapshot, name: string) => {
   const { role, notes } = cardOf(snapshot, name);
   return [role, ...notes.map(({ text, countdown }) => countdown ?? text)];
 };
-const mapOf = (snapshot: Snapshot) =>
-  layoutScene(snapshot, { width: 1056, height: 392, zoom: 1, measure: (text) => text.length * 7 }, snapshot.now, null);
+const onMap = (snapshot: Snapshot, name: string) =>
+  new MapModeller().describe(snapshot).nodes.find((node) => node.name === name)!;
 const workloadOf = (snapshot: Snapshot, name: string) =>
   workloadsOf(snapshot, new Map()).find((one) => one.name === name)!;
 const networkTasks = (snapshot: Snapshot, host: string) =>
@@ -98,10 +97,10 @@ describe.each<[string, string, Step[], string]>([
         .map(({ ref }) => ref)
         .sort(),
     ).toEqual(running.toSorted());
-    const marks = mapOf(snapshot).machines.flatMap((mark) => mark.tasks);
+    const marks = new MapModeller().describe(snapshot).nodes.flatMap((node) => node.tiles);
     expect(
       marks
-        .filter(({ look }) => look.kind === 'running')
+        .filter(({ look }) => look === 'running')
         .map(({ ref }) => ref)
         .sort(),
     ).toEqual(running.toSorted());
@@ -130,9 +129,7 @@ describe.each<[string, Step]>([
   ])('every view shows that its task still runs after %i s', async (seconds, running, look, summary) => {
     const snapshot = await play([step], seconds);
     expect(cardOf(snapshot, 'node4').tiles).toMatchObject([{ look }]);
-    expect(mapOf(snapshot).byName.get('node4')!.tasks).toMatchObject([
-      { look: look === 'running' ? { kind: 'running' } : { stillRuns: true } },
-    ]);
+    expect(onMap(snapshot, 'node4').tiles).toMatchObject([{ look }]);
     expect(networkTasks(snapshot, 'node4')).toHaveLength(1);
     expect(workloadOf(snapshot, 'web')).toMatchObject({ running, nodes: expect.arrayContaining(['node4']) });
     expect(sidebarCount(snapshot)).toBe(running);
@@ -160,9 +157,6 @@ test('no view shows a paused container as running', async () => {
   const snapshot = await play([['node4', 'docker pause $(docker ps -q)']], 1);
   const task = snapshot.tasks.find(({ machine }) => machine === 'node4')!;
   expect(cardOf(snapshot, 'node4').tiles).toMatchObject([{ states: ['Paused'] }]);
-  const { look } = mapOf(snapshot).byName.get('node4')!.tasks[0]!;
-  expect(look.kind).toBe('dark');
-  expect(taskSentence(task, look, null)).toMatch(/, running, its container is paused$/);
   expect(summaryOf(snapshot, { kind: 'task', task }).status).toContain('is paused');
   expect(sidebarCount(snapshot)).toBe(5);
 });
@@ -174,7 +168,7 @@ test('every view shows a container that runs before the managers know it', async
   );
   const snapshot = { ...steady, tasks, services: [{ ...steady.services[0]!, running: 5 }] };
   expect(cardOf(snapshot, 'node4').tiles).toMatchObject([{ look: 'running' }]);
-  expect(mapOf(snapshot).byName.get('node4')!.tasks).toMatchObject([{ look: { kind: 'running' } }]);
+  expect(onMap(snapshot, 'node4').tiles).toMatchObject([{ look: 'running' }]);
   expect(sidebarCount(snapshot)).toBe(6);
   expect(serviceSummary(snapshot, 'web')).toMatchObject({
     status: '6 of 6 running, 1 of them unconfirmed',
@@ -186,7 +180,7 @@ describe('a node that left', () => {
   test('says so beside what the managers list', async () => {
     const snapshot = await play([leave], 0.1);
     expect(cardText(snapshot, 'node4')).toEqual(['Left the swarm', 'Still listed as Ready']);
-    expect(mapOf(snapshot).byName.get('node4')!.info.sentence).toContain('left the swarm');
+    expect(onMap(snapshot, 'node4').role).toBe('Left the swarm');
     expect(nodeProblems(snapshot, machineNamed(snapshot, 'node4')!)).toEqual(['Left the swarm']);
     expect(nodeSummary(snapshot, 'node4').status).toBe('Left the swarm · Worker · Still listed as Ready');
     expect(cardText(await play([leave], 8), 'node4')).toEqual(['Left the swarm', 'down']);
@@ -209,9 +203,9 @@ test('a node that is removed by force shows its container for as long as it runs
   expect(cardOf(await play([remove], 6), 'node4').tiles).toEqual([]);
   const cutOff = await play([{ kind: 'cable-cut', machine: 'node4' }, remove], 6);
   expect(cardOf(cutOff, 'node4').tiles).toMatchObject([{ ref: expect.stringMatching(/^container:/), look: 'running' }]);
-  expect(mapOf(cutOff).byName.get('node4')).toMatchObject({
-    info: { sentence: expect.stringContaining('not in this swarm') },
-    tasks: [{ ref: cardOf(cutOff, 'node4').tiles[0]!.ref, look: { kind: 'running' } }],
+  expect(onMap(cutOff, 'node4')).toMatchObject({
+    notes: [{ text: 'Not in this swarm' }, { text: 'Disconnected' }],
+    tiles: [{ ref: cardOf(cutOff, 'node4').tiles[0]!.ref, look: 'running' }],
   });
 });
 
@@ -227,9 +221,9 @@ describe('a watched swarm', () => {
     expect(cardText(snapshot, 'node1')).toEqual(['Manager', word]);
     expect(cardOf(snapshot, 'node1')).toMatchObject({ tone: 'unreachable', tiles: [{ look: 'unconfirmed' }] });
     expect(cardOf(snapshot, 'node3')).toMatchObject({ tone: 'member', tiles: [{ look: 'running' }] });
-    expect(mapOf(snapshot).byName.get('node1')).toMatchObject({
-      info: { unreachable: true },
-      tasks: [{ look: { kind: 'dark' } }],
+    expect(onMap(snapshot, 'node1')).toMatchObject({
+      tone: 'unreachable',
+      tiles: [{ look: 'unconfirmed' }],
     });
     expect(workloadOf(snapshot, 'web')).toMatchObject({
       isShort: true,

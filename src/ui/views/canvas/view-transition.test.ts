@@ -5,7 +5,6 @@ import { between } from './view-transition.ts';
 const card: ObjectShape = {
   ref: 'machine:node1',
   box: { x: 0, y: 0, w: 300, h: 150 },
-  point: 28,
   radius: 12,
   fill: '#000000',
   edge: '#000000',
@@ -18,7 +17,6 @@ const card: ObjectShape = {
 const seat: ObjectShape = {
   ...card,
   box: { x: 100, y: 200, w: 80, h: 70 },
-  point: 20,
   radius: 0,
   fill: '#ffffff',
   size: 14,
@@ -30,10 +28,9 @@ describe('a shape between two views', () => {
     [0, card],
     [1, seat],
   ])('at %d equals its source or its destination', (share, form) => {
-    const { box, point, size, centred } = between(card, seat, share);
-    expect({ box, point, size, centred }).toEqual({
+    const { box, size, centred } = between(card, seat, share);
+    expect({ box, size, centred }).toEqual({
       box: form.box,
-      point: form.point,
       size: form.size,
       centred: form.centred,
     });
@@ -42,7 +39,6 @@ describe('a shape between two views', () => {
   it('is halfway in position, shape and colour', () => {
     const half = between(card, seat, 0.5);
     expect(half.box).toEqual({ x: 50, y: 100, w: 190, h: 110 });
-    expect(half.point).toBe(24);
     expect(half.fill).toBe('rgb(128, 128, 128)');
   });
 });

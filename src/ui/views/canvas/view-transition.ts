@@ -4,8 +4,8 @@
  */
 import { interpolateRgb } from 'd3-interpolate';
 import type { ObjectRef } from '../../../protocol/events.ts';
+import { fontUi } from '../../look/palette.ts';
 import { useCluster, type ViewId } from '../../state/cluster-store.ts';
-import { type Context2D, fontOf } from '../overview/map/map-style.ts';
 import { elementShapes } from './objects/element-shapes.ts';
 import { type ObjectShape, paintedShapes, transitions } from './objects/view-shapes.ts';
 
@@ -139,7 +139,6 @@ export function between(a: ObjectShape, b: ObjectShape, share: number): ObjectSh
   return {
     ...(isNear ? a : b),
     box: { x: mix(a.box.x, b.box.x), y: mix(a.box.y, b.box.y), w: mix(a.box.w, b.box.w), h: mix(a.box.h, b.box.h) },
-    point: mix(a.point, b.point),
     radius: mix(a.radius, b.radius),
     fill: interpolateRgb(a.fill, b.fill)(share),
     edge: interpolateRgb(a.edge, b.edge)(share),
@@ -148,28 +147,19 @@ export function between(a: ObjectShape, b: ObjectShape, share: number): ObjectSh
   };
 }
 
-function drawShape(ctx: Context2D, shape: ObjectShape, strength: number): void {
+function drawShape(ctx: CanvasRenderingContext2D, shape: ObjectShape, strength: number): void {
   if (strength <= 0.01) return;
   const { x, y, w, h } = shape.box;
   ctx.globalAlpha = strength;
   ctx.beginPath();
-  if (shape.point > 0.5) {
-    const point = Math.min(shape.point, w / 2);
-    ctx.moveTo(x + point, y);
-    ctx.lineTo(x + w - point, y);
-    ctx.lineTo(x + w, y + h / 2);
-    ctx.lineTo(x + w - point, y + h);
-    ctx.lineTo(x + point, y + h);
-    ctx.lineTo(x, y + h / 2);
-    ctx.closePath();
-  } else ctx.roundRect(x, y, w, h, Math.max(0, Math.min(shape.radius, w / 2, h / 2)));
+  ctx.roundRect(x, y, w, h, Math.max(0, Math.min(shape.radius, w / 2, h / 2)));
   ctx.fillStyle = shape.fill;
   ctx.fill();
   ctx.strokeStyle = shape.edge;
   ctx.lineWidth = 1.5;
   ctx.stroke();
   if (shape.label && shape.size >= 8) {
-    ctx.font = fontOf(shape.size, 700);
+    ctx.font = `700 ${shape.size}px ${fontUi}`;
     ctx.textAlign = shape.centred ? 'center' : 'left';
     ctx.fillStyle = shape.ink;
     const at = shape.centred ? { x: w / 2, y: shape.at.y } : shape.at;

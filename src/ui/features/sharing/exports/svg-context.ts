@@ -1,66 +1,20 @@
 /**
  * A 2D context that writes SVG. It implements the part of the canvas API that the map uses, so the map's own painting
- * code produces a scalable, editable image. Points are transformed as they are added.
+ * code produces a scalable, editable image.
  */
 
-type Matrix = readonly [number, number, number, number, number, number];
-/** A colour, or a pattern of `createPattern`. */
-type Paint = string | { url: string };
-
-interface Style {
-  fillStyle: Paint;
-  strokeStyle: Paint;
-  lineWidth: number;
-  lineCap: string;
-  lineJoin: string;
-  globalAlpha: number;
-  font: string;
-  textAlign: string;
-  textBaseline: string;
-}
-
-const plain: Style = {
-  fillStyle: '#000',
-  strokeStyle: '#000',
-  lineWidth: 1,
-  lineCap: 'butt',
-  lineJoin: 'miter',
-  globalAlpha: 1,
-  font: '10px sans-serif',
-  textAlign: 'start',
-  textBaseline: 'alphabetic',
-};
-
-interface SavedState {
-  style: Style;
-  dash: readonly number[];
-  matrix: Matrix;
-  clip: string | null;
-}
-
-const anchors: Readonly<Record<string, string>> = { center: 'middle', right: 'end', end: 'end' };
-const baselines: Readonly<Record<string, string>> = { middle: 'central', top: 'hanging', hanging: 'hanging' };
-
-export class SvgContext implements Style {
-  fillStyle: Paint = plain.fillStyle;
-  strokeStyle: Paint = plain.strokeStyle;
-  lineWidth = plain.lineWidth;
-  lineCap = plain.lineCap;
-  lineJoin = plain.lineJoin;
-  globalAlpha = plain.globalAlpha;
-  font = plain.font;
-  textAlign = plain.textAlign;
-  textBaseline = plain.textBaseline;
+export class SvgContext {
+  fillStyle = '#000';
+  strokeStyle = '#000';
+  lineWidth = 1;
+  globalAlpha = 1;
+  font = '10px sans-serif';
   readonly #width: number;
   readonly #height: number;
   readonly #ruler = document.createElement('canvas').getContext('2d')!;
   #dash: readonly number[] = [];
-  #matrix: Matrix = [1, 0, 0, 1, 0, 0];
-  #clip: string | null = null;
   #marks: string[] = [];
-  #defs: string[] = [];
   #path = '';
-  #saved: SavedState[] = [];
 
   constructor(width: number, height: number) {
     this.#width = width;
@@ -73,50 +27,14 @@ export class SvgContext implements Style {
     return [
       `<svg xmlns="http://www.w3.org/2000/svg" ${size} viewBox="0 0 ${this.#width} ${this.#height}">`,
       `<title>${escaped(title)}</title>`,
-      `<defs>${this.#defs.join('')}</defs>`,
       `<rect ${size} fill="${background}"/>`,
       ...this.#marks,
       '</svg>',
     ].join('\n');
   }
 
-  save(): void {
-    this.#saved.push({ style: this.#style(), dash: this.#dash, matrix: this.#matrix, clip: this.#clip });
-  }
-
-  restore(): void {
-    const saved = this.#saved.pop();
-    if (!saved) return;
-    Object.assign(this, saved.style);
-    this.#dash = saved.dash;
-    this.#matrix = saved.matrix;
-    this.#clip = saved.clip;
-  }
-
-  #style(): Style {
-    const { fillStyle, strokeStyle, lineWidth, lineCap, lineJoin, globalAlpha, font, textAlign, textBaseline } = this;
-    return { fillStyle, strokeStyle, lineWidth, lineCap, lineJoin, globalAlpha, font, textAlign, textBaseline };
-  }
-
-  setTransform(a: number, b: number, c: number, d: number, e: number, f: number): void {
-    this.#matrix = [a, b, c, d, e, f];
-  }
-
-  translate(x: number, y: number): void {
-    const [a, b, c, d, e, f] = this.#matrix;
-    this.#matrix = [a, b, c, d, a * x + c * y + e, b * x + d * y + f];
-  }
-
-  scale(x: number, y: number): void {
-    const [a, b, c, d, e, f] = this.#matrix;
-    this.#matrix = [a * x, b * x, c * y, d * y, e, f];
-  }
-
-  rotate(angle: number): void {
-    const [a, b, c, d, e, f] = this.#matrix;
-    const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
-    this.#matrix = [a * cos + c * sin, b * cos + d * sin, c * cos - a * sin, d * cos - b * sin, e, f];
-  }
+  /** An SVG has no pixel density to scale for. */
+  setTransform(): void {}
 
   setLineDash(dash: readonly number[]): void {
     this.#dash = [...dash];
@@ -134,10 +52,6 @@ export class SvgContext implements Style {
 
   lineTo(x: number, y: number): void {
     this.#path += `${this.#path === '' ? 'M' : 'L'}${this.#at(x, y)}`;
-  }
-
-  quadraticCurveTo(cx: number, cy: number, x: number, y: number): void {
-    this.#path += `Q${this.#at(cx, cy)} ${this.#at(x, y)}`;
   }
 
   bezierCurveTo(ax: number, ay: number, bx: number, by: number, x: number, y: number): void {
@@ -218,18 +132,10 @@ export class SvgContext implements Style {
     }
   }
 
-  clip(): void {
-    const name = `clip${this.#defs.length}`;
-    const within = this.#clip === null ? '' : ` clip-path="url(#${this.#clip})"`;
-    this.#defs.push(`<clipPath id="${name}"${within}><path d="${this.#path}"/></clipPath>`);
-    this.#clip = name;
-  }
-
   // --- marks ------------------------------------------------------------------------------------------------------------------
 
-  fill(rule?: string): void {
-    const evenOdd = rule === 'evenodd' ? ' fill-rule="evenodd"' : '';
-    this.#mark(`<path d="${this.#path}" fill="${paintOf(this.fillStyle)}"${evenOdd}`);
+  fill(): void {
+    this.#mark(`<path d="${this.#path}" fill="${this.fillStyle}"`);
   }
 
   stroke(): void {
@@ -244,27 +150,13 @@ export class SvgContext implements Style {
     this.#path = path;
   }
 
-  strokeRect(x: number, y: number, w: number, h: number): void {
-    const path = this.#path;
-    this.beginPath();
-    this.rect(x, y, w, h);
-    this.stroke();
-    this.#path = path;
-  }
-
   /** Only clearing the whole image is supported, which the map does before it paints. */
-  clearRect(x: number, y: number, w: number, h: number): void {
-    const [a, , , d, e, f] = this.#matrix;
-    if (x * a + e > 0 || y * d + f > 0 || w * a < this.#width || h * d < this.#height) return;
+  clearRect(): void {
     this.#marks = [];
   }
 
   fillText(text: string, x: number, y: number): void {
-    this.#mark(`<text ${this.#letters(text, x, y)} fill="${paintOf(this.fillStyle)}"`, text);
-  }
-
-  strokeText(text: string, x: number, y: number): void {
-    this.#mark(`<text ${this.#letters(text, x, y)} fill="none" ${this.#line()}`, text);
+    this.#mark(`<text ${this.#letters(text, x, y)} fill="${this.fillStyle}"`, text);
   }
 
   measureText(text: string): TextMetrics {
@@ -272,62 +164,29 @@ export class SvgContext implements Style {
     return this.#ruler.measureText(text);
   }
 
-  createPattern(tile: CanvasImageSource): { url: string; setTransform(): void } {
-    const name = `pattern${this.#defs.length}`;
-    const { width, height } = tile as HTMLCanvasElement;
-    this.#defs.push(
-      `<pattern id="${name}" width="${width}" height="${height}" patternUnits="userSpaceOnUse">` +
-        `<image href="${dataUrlOf(tile)}" width="${width}" height="${height}"/></pattern>`,
-    );
-    // An SVG has no pixel grid to align the pattern with.
-    return { url: `url(#${name})`, setTransform: () => {} };
-  }
-
-  drawImage(image: CanvasImageSource, x: number, y: number, w: number, h: number): void {
-    this.#mark(`<image href="${dataUrlOf(image)}" x="${x}" y="${y}" width="${w}" height="${h}" ${this.#transform()}`);
-  }
-
   #mark(beginning: string, text?: string): void {
     const alpha = this.globalAlpha < 1 ? ` opacity="${rounded(this.globalAlpha)}"` : '';
-    const clip = this.#clip === null ? '' : ` clip-path="url(#${this.#clip})"`;
-    this.#marks.push(`${beginning}${alpha}${clip}${text === undefined ? '/>' : `>${escaped(text)}</text>`}`);
+    this.#marks.push(`${beginning}${alpha}${text === undefined ? '/>' : `>${escaped(text)}</text>`}`);
   }
 
   #at(x: number, y: number): string {
-    const [a, b, c, d, e, f] = this.#matrix;
-    return `${rounded(a * x + c * y + e)} ${rounded(b * x + d * y + f)}`;
+    return `${rounded(x)} ${rounded(y)}`;
   }
 
   #line(): string {
-    const [a, b, c, d] = this.#matrix;
-    const scale = Math.sqrt(Math.abs(a * d - b * c));
-    const dash =
-      this.#dash.length > 0 ? ` stroke-dasharray="${this.#dash.map((part) => rounded(part * scale)).join(' ')}"` : '';
-    const ends = `${this.lineCap === 'butt' ? '' : ` stroke-linecap="${this.lineCap}"`}${this.lineJoin === 'miter' ? '' : ` stroke-linejoin="${this.lineJoin}"`}`;
-    return `stroke="${paintOf(this.strokeStyle)}" stroke-width="${rounded(this.lineWidth * scale)}"${dash}${ends}`;
-  }
-
-  #transform(): string {
-    return `transform="matrix(${this.#matrix.map(rounded).join(' ')})"`;
+    const dash = this.#dash.length > 0 ? ` stroke-dasharray="${this.#dash.join(' ')}"` : '';
+    return `stroke="${this.strokeStyle}" stroke-width="${this.lineWidth}"${dash}`;
   }
 
   #letters(text: string, x: number, y: number): string {
     // The length is fixed, so that a fallback font takes no more space.
     const { width } = this.measureText(text);
-    const anchor = anchors[this.textAlign];
-    const baseline = baselines[this.textBaseline];
     return [
-      `x="${rounded(x)}" y="${rounded(y)}" ${this.#transform()}`,
+      `x="${rounded(x)}" y="${rounded(y)}"`,
       `textLength="${rounded(width)}" lengthAdjust="spacingAndGlyphs"`,
       `style="font:${this.font.replaceAll('"', "'")};white-space:pre"`,
-      ...(anchor ? [`text-anchor="${anchor}"`] : []),
-      ...(baseline ? [`dominant-baseline="${baseline}"`] : []),
     ].join(' ');
   }
-}
-
-function paintOf(ink: Paint): string {
-  return typeof ink === 'string' ? ink : ink.url;
 }
 
 function rounded(value: number): number {
@@ -336,20 +195,4 @@ function rounded(value: number): number {
 
 function escaped(text: string): string {
   return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
-}
-
-const dataUrls = new WeakMap<object, string>();
-
-/** Returns a prerendered bitmap as a data URL. */
-function dataUrlOf(image: CanvasImageSource): string {
-  const known = dataUrls.get(image);
-  if (known) return known;
-  const { width, height } = image as HTMLCanvasElement;
-  const canvas = document.createElement('canvas');
-  canvas.width = width;
-  canvas.height = height;
-  canvas.getContext('2d')!.drawImage(image, 0, 0);
-  const url = canvas.toDataURL();
-  dataUrls.set(image, url);
-  return url;
 }

@@ -23,7 +23,6 @@ export function elementShapes(): ObjectShape[] {
     return {
       ref,
       box,
-      point: 0,
       radius: isTask ? 6 : 10,
       fill: isPaint(fill) ? fill : palette.node,
       edge: isPaint(edge) ? edge : palette.nodeEdge,

@@ -10,8 +10,6 @@ import type { Box } from '../../../state/geometry.ts';
 export interface ObjectShape {
   ref: ObjectRef;
   box: Box;
-  /** The depth of a hexagon's points; 0 for a rectangle. */
-  point: number;
   radius: number;
   fill: string;
   edge: string;

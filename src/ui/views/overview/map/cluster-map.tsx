@@ -8,26 +8,18 @@ import { type JSX, Suspense, useEffect, useMemo, useRef, useState } from 'react'
 import { retrying } from '../../../../lib/retry.ts';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { lazyWithRetry } from '../../../components/lazy.tsx';
-import { useCluster } from '../../../state/cluster-store.ts';
 import { unzoomedSize } from '../../../state/element-scale.ts';
-import { filterSnapshot, useFilter } from '../../../state/filter.ts';
 import { firstPaint, useAfterFirstPaint } from '../../../state/first-paint.ts';
-import { loadFonts } from '../../../state/fonts.ts';
-import { useMedia } from '../../../state/hooks.ts';
-import { withoutStaleLeader } from '../../../state/last-known.ts';
-import { usePreview } from '../../../state/preview-state.ts';
-import { useSettings } from '../../../state/settings.ts';
 import { throttled } from '../../../state/throttle.ts';
 import { useTools, wholeView } from '../../../state/tools.ts';
-import { virtualNow } from '../../../state/virtual-now.ts';
-import { workingQuorum } from '../../../state/working-quorum.ts';
 import { measureIn } from '../../canvas/objects/object-boxes.ts';
 import { type ObjectShape, registerShapes } from '../../canvas/objects/view-shapes.ts';
-import { withPreview } from '../../canvas/with-preview.ts';
-import type { Scene } from './layout.ts';
+import { useMeasure } from '../measure.ts';
 import { MapPainter } from './map-painter.ts';
 import { Outline } from './outline.tsx';
 import type { PointerBinding } from './pointer.ts';
+import type { Scene } from './scene.ts';
+import { ZoneButtons } from './zone-buttons.tsx';
 
 /** The mini-map loads after the first paint. */
 const MiniMap = lazyWithRetry(() => import('./mini-map.tsx'));
@@ -39,13 +31,13 @@ export default function ClusterMap(): JSX.Element {
   const painter = useRef<MapPainter | null>(null);
   const [scene, setScene] = useState<Scene | null>(null);
   const [focus, setFocus] = useState<ObjectRef | null>(null);
-  const reset = useRef<() => void>(() => {});
-  const reducedMotion = useMedia('(prefers-reduced-motion: reduce)');
+  const measure = useMeasure();
   const afterPicture = useAfterFirstPaint();
   const summary = useMemo(() => (scene ? summaryOf(scene) : t`Cluster map`), [scene]);
 
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a later measure goes to the running painter, below.
   useEffect(() => {
-    const own = new MapPainter(lower.current!, upper.current!, virtualNow, throttled(setScene, 250));
+    const own = new MapPainter(lower.current!, upper.current!, measure, throttled(setScene, 250));
     painter.current = own;
     const unregister = registerShapes('cluster', () => inStage(own.shapes(), place.current));
     const resize = () => {
@@ -58,8 +50,6 @@ export default function ClusterMap(): JSX.Element {
     observer.observe(place.current!);
     resize();
     const forgetDensity = onDensityChange(resize);
-    // A canvas does not wait for fonts, so it is repainted when they arrive.
-    void loadFonts().then(() => own.fontsChanged());
     let pointer: PointerBinding | null = null;
     let gone = false;
     void firstPaint.then(async () => {
@@ -68,7 +58,6 @@ export default function ClusterMap(): JSX.Element {
       pointer = bindPointer(place.current, own, (view) => useTools.getState().set({ view }));
       const { reset: showAll, zoomBy, moveTo } = pointer;
       useTools.getState().set({ move: { showAll, zoomBy, moveTo } });
-      reset.current = pointer.reset;
     });
     return () => {
       observer.disconnect();
@@ -81,50 +70,19 @@ export default function ClusterMap(): JSX.Element {
     };
   }, []);
 
-  useEffect(() => {
-    const tell = () => {
-      const { snapshot, theme, selection, picked, hover, time } = useCluster.getState();
-      painter.current?.update({
-        snapshot:
-          snapshot &&
-          filterSnapshot(
-            withPreview(withoutStaleLeader(snapshot), usePreview.getState().preview),
-            useFilter.getState().text,
-          ),
-        theme,
-        selection,
-        picked,
-        hover,
-        focus,
-        reducedMotion,
-        playing: time.playing,
-        rate: time.rate,
-      });
-    };
-    tell();
-    const forget = usePreview.subscribe(tell);
-    const forgetWorld = useCluster.subscribe(tell);
-    const forgetFilter = useFilter.subscribe(tell);
-    return () => {
-      forget();
-      forgetWorld();
-      forgetFilter();
-    };
-  }, [focus, reducedMotion]);
-
-  const isPresentation = useSettings((state) => state.presentationMode);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: another palette is read from the page itself.
-  useEffect(() => painter.current?.setPalette(), [isPresentation]);
+  useEffect(() => painter.current?.setMeasure(measure), [measure]);
+  useEffect(() => painter.current?.setFocus(focus), [focus]);
 
   return (
     <section
       data-stage
       aria-label={t`Cluster map`}
-      className="relative h-full min-h-40 w-full touch-none overflow-hidden bg-stage"
+      className="relative h-full min-h-40 w-full touch-none overflow-clip bg-stage"
       ref={place}
     >
       <canvas aria-label={summary} className="absolute inset-0 h-full w-full" ref={lower} role="img" />
       <canvas className="pointer-events-none absolute inset-0 h-full w-full" ref={upper} />
+      {scene && scene.zones.length > 0 && <ZoneButtons scene={scene} />}
       {afterPicture && <Suspense fallback={null}>{scene && <MiniMap scene={scene} />}</Suspense>}
       <Outline onFocusRef={setFocus} scene={scene} />
     </section>
@@ -140,14 +98,14 @@ function inStage(shapes: ObjectShape[] | null, map: HTMLElement | null): ObjectS
 }
 
 /** Describes the canvas briefly; the outline has the details. */
-function summaryOf({ from, machines }: Scene): string {
-  const leader = workingQuorum(from)?.leader;
-  const count = machines.length;
-  const down = machines.filter(({ info }) => info.down || !info.power).length;
+function summaryOf({ leader, nodes, raft }: Scene): string {
+  const count = nodes.length;
+  const down = nodes.filter(({ tone }) => tone === 'failed').length;
   return [
     plural(count, { one: 'Map of # node.', other: 'Map of # nodes.' }),
     leader ? t`${leader} is the leader.` : t`There is no leader.`,
     ...(down > 0 ? [plural(down, { one: '# node is down.', other: '# nodes are down.' })] : []),
+    ...(raft ? [`${raft.titles[0]}.`] : []),
     t`The outline that follows lists everything.`,
   ].join(' ');
 }

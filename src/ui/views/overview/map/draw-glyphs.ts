@@ -1,133 +1,56 @@
-/** Draws the map's small icons: crown, cross, barred circle, tick, question mark, power and scissors. */
-import type { AnyContext2D, Context2D } from './map-style.ts';
+/** The cards' icons for a canvas, each about 13 px wide and centred on a point. */
+import type { Point } from '../geometry.ts';
+import { drawLine, type Frame, stroke } from './frame.ts';
 
-/** Draws a cross with a halo in the background colour, so that it can overlap an edge. */
-export function drawCross(
-  ctx: AnyContext2D,
-  x: number,
-  y: number,
-  size: number,
-  color: string,
-  background: string | null,
-  width = 2.2,
-): void {
-  const half = size / 2;
-  const stroke = (lineWidth: number, style: string) => {
-    ctx.lineWidth = lineWidth;
-    ctx.strokeStyle = style;
-    ctx.beginPath();
-    ctx.moveTo(x - half, y - half);
-    ctx.lineTo(x + half, y + half);
-    ctx.moveTo(x + half, y - half);
-    ctx.lineTo(x - half, y + half);
-    ctx.stroke();
-  };
-  ctx.setLineDash([]);
-  if (background !== null) stroke(width + 3.6, background);
-  stroke(width, color);
+export function drawCross(frame: Frame, { x, y }: Point, color: string): void {
+  for (const dy of [-4, 4])
+    drawLine(
+      frame,
+      [
+        { x: x - 4, y: y - dy },
+        { x: x + 4, y: y + dy },
+      ],
+      { color, width: 2 },
+    );
 }
 
-export function drawTick(
-  ctx: AnyContext2D,
-  x: number,
-  y: number,
-  size: number,
-  color: string,
-  background: string | null,
-  width = 2.2,
-): void {
-  const stroke = (lineWidth: number, style: string) => {
-    ctx.lineWidth = lineWidth;
-    ctx.strokeStyle = style;
-    ctx.lineJoin = 'round';
-    ctx.beginPath();
-    ctx.moveTo(x - size * 0.5, y + size * 0.02);
-    ctx.lineTo(x - size * 0.14, y + size * 0.38);
-    ctx.lineTo(x + size * 0.5, y - size * 0.38);
-    ctx.stroke();
-  };
-  ctx.setLineDash([]);
-  if (background !== null) stroke(width + 3.6, background);
-  stroke(width, color);
-}
+const CROWN = { x: [-5, -7, -3, 0, 3, 7, 5], y: [3, -5, -2, -7, -2, -5, 3] };
 
-/** A circle with a bar: rejected. */
-export function drawBarred(
-  ctx: Context2D,
-  x: number,
-  y: number,
-  size: number,
-  color: string,
-  background: string,
-): void {
-  ctx.setLineDash([]);
+export function drawCrown({ ctx, palette }: Frame, { x, y }: Point): void {
   ctx.beginPath();
-  ctx.arc(x, y, size * 0.52, 0, Math.PI * 2);
-  ctx.fillStyle = background;
+  for (const [index, dx] of CROWN.x.entries()) ctx.lineTo(x + dx, y + CROWN.y[index]!);
+  ctx.fillStyle = palette.accent;
   ctx.fill();
-  ctx.lineWidth = 2;
-  ctx.strokeStyle = color;
-  const cut = size * 0.36;
-  ctx.moveTo(x - cut, y + cut);
-  ctx.lineTo(x + cut, y - cut);
-  ctx.stroke();
+  ctx.fillRect(x - 5, y + 4.5, 10, 1.5);
 }
 
-/** Three points over a base line. `size` is the width. */
-export function drawCrown(ctx: Context2D, x: number, y: number, size: number, color: string): void {
-  const w = size;
-  const h = size * 0.66;
-  const left = x - w / 2;
-  const top = y - h / 2;
-  ctx.setLineDash([]);
-  ctx.strokeStyle = color;
-  ctx.lineWidth = Math.max(1.3, size * 0.092);
-  ctx.lineJoin = 'round';
-  ctx.lineCap = 'round';
+export function drawHeart(frame: Frame, { x, y }: Point, state: 'sent' | 'missed' | 'awaited'): void {
+  const { ctx, palette } = frame;
+  const radius = state === 'sent' ? 3.8 : 2.7;
   ctx.beginPath();
-  ctx.moveTo(left + w * 0.17, top + h * 0.78);
-  ctx.lineTo(left, top + h * 0.12);
-  ctx.lineTo(left + w * 0.29, top + h * 0.42);
-  ctx.lineTo(left + w * 0.5, top - h * 0.08);
-  ctx.lineTo(left + w * 0.71, top + h * 0.42);
-  ctx.lineTo(left + w, top + h * 0.12);
-  ctx.lineTo(left + w * 0.83, top + h * 0.78);
+  ctx.arc(x - radius * 0.9, y - radius * 0.6, radius, Math.PI * 0.75, Math.PI * 1.85);
+  ctx.arc(x + radius * 0.9, y - radius * 0.6, radius, Math.PI * 1.15, Math.PI * 2.25);
+  ctx.lineTo(x, y + radius * 1.7);
   ctx.closePath();
-  ctx.moveTo(left + w * 0.17, top + h * 1.08);
-  ctx.lineTo(left + w * 0.83, top + h * 1.08);
-  ctx.stroke();
-  ctx.lineCap = 'butt';
+  if (state === 'sent') {
+    stroke(frame, { color: palette.stage, width: 3 });
+    ctx.fillStyle = palette.t2;
+    ctx.fill();
+  } else if (state === 'missed') {
+    ctx.moveTo(x - 5.5, y - 5.5);
+    ctx.lineTo(x + 5.5, y + 5.5);
+    stroke(frame, { color: palette.danger, width: 1.5 });
+  } else stroke(frame, { color: palette.t3, width: 1 });
 }
 
-/** An open ring with a stroke at the top. */
-export function drawPower(ctx: Context2D, x: number, y: number, size: number, color: string): void {
-  ctx.setLineDash([]);
-  ctx.strokeStyle = color;
-  ctx.lineWidth = Math.max(1.3, size * 0.13);
-  ctx.lineCap = 'round';
-  ctx.beginPath();
-  ctx.arc(x, y + size * 0.04, size * 0.42, -Math.PI * 0.27, Math.PI * 1.27);
-  ctx.moveTo(x, y - size * 0.5);
-  ctx.lineTo(x, y);
-  ctx.stroke();
-  ctx.lineCap = 'butt';
-}
-
-/** Scissors, open to the right. */
-export function drawScissors(ctx: Context2D, x: number, y: number, size: number, color: string): void {
-  const unit = size / 20;
-  ctx.setLineDash([]);
-  ctx.strokeStyle = color;
-  ctx.lineWidth = Math.max(1.3, 1.8 * unit);
-  ctx.lineCap = 'round';
-  ctx.beginPath();
-  for (const side of [-1, 1]) {
-    const eyeY = y + side * 6 * unit;
-    ctx.moveTo(x - 4 * unit, eyeY);
-    ctx.arc(x - 7 * unit, eyeY, 3 * unit, 0, Math.PI * 2);
-    ctx.moveTo(x - 4.8 * unit, eyeY - side * 2 * unit);
-    ctx.lineTo(x + 9 * unit, y - side * 7 * unit);
-  }
-  ctx.stroke();
-  ctx.lineCap = 'butt';
+/** Draws an election timer of which the share `left` remains. */
+export function drawTimer(frame: Frame, { x, y }: Point, left: number): void {
+  const { ctx, palette } = frame;
+  const arc = (share: number, color: string): void => {
+    ctx.beginPath();
+    ctx.arc(x, y, 5, -Math.PI / 2, (2 * share - 0.5) * Math.PI);
+    stroke(frame, { color, width: 2.5 });
+  };
+  arc(1, palette.line);
+  arc(Math.max(0, Math.min(1, left)), palette.accent);
 }

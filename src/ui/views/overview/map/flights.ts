@@ -1,137 +1,64 @@
-/**
- * Tracks messages in flight and how long each stays visible. A message moves evenly from `departs` to `arrives` in virtual time. One
- * that is too fast to follow leaves a streak on its lane for a moment of wall time, and a dropped one leaves a cross for one virtual
- * second. Streaks that would flicker are merged into one per lane and kind, which stays lit at half
- * the opacity.
- */
+/** Samples the messages of a large cluster. As between cards, each is drawn more slowly than it travelled, but never ahead of where it is. */
 import type { Micros } from '../../../../protocol/events.ts';
-import type { MessageView } from '../../../../protocol/snapshot.ts';
-import { type MessageShape, shapeOf } from '../../../narration/message-shapes.ts';
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { isOnSession, type MessageLook, messageLook } from '../message-looks.ts';
 
-/** How long a lost message stays visible, in virtual time. */
-export const LOST_MICROS: Micros = 1_000_000;
-/** A flight shorter than this on the wall clock is drawn as a streak ... */
-const SHORT_MS = 120;
-/** ... that fades within this time. */
-export const STREAK_MS = 220;
-/** Streaks that follow each other within this time on one lane are merged. */
-const STEADY_MS = 450;
-/** Enough streaks to show heavy traffic; more would only be noise. */
-const MAX_STREAKS = 80;
-/** The limit for messages that are slow enough to follow. */
-const MAX_FLIGHTS = 1000;
-
-export interface Flight {
-  message: MessageView;
-  shape: MessageShape;
-  /** The wall time (ms) at which the page first saw it; for a merged streak, that of its latest message. */
-  seenAt: number;
-  /** It is a merged streak: another of its kind arrived before it had faded. */
-  steady: boolean;
+export interface MapFlight extends MessageLook {
+  /** Share of its time on screen that has passed. */
+  progress: number;
 }
 
-/** How a flight is drawn at one moment. */
-export type FlightState =
-  | { phase: 'waiting' }
-  | { phase: 'flying'; share: number; pale: number }
-  /** Too short to follow: the lane is lit, so strongly (0 to 1). */
-  | { phase: 'streak'; strength: number }
-  /** Lost at `share` of the way. */
-  | { phase: 'lost'; share: number; strength: number }
-  | { phase: 'over' };
+const TRAVEL_MS = { raft: 800, session: 1600 } as const;
+/** Flights of one kind at once. Hundreds of nodes beat all the time, and a few hearts say so. */
+const MOST = { heartbeats: 4, others: 12 } as const;
 
-/** State of a flight at virtual time `now` and wall time `wall`, at `rate` virtual seconds per second. */
-export function flightState(flight: Flight, now: Micros, wall: number, rate: number): FlightState {
-  const { message } = flight;
-  const { departs, arrives, dropped } = message;
-  const fleeting = isFleeting(message, rate);
-  if (dropped && (now >= dropped.at || fleeting)) {
-    const share = shareAt(message, dropped.at);
-    const age = (now - dropped.at) / LOST_MICROS;
-    // It is opaque at first, and fades during the last third.
-    const strength = fleeting ? streakOpacity(flight, wall) : Math.min(1, (1 - age) * 3);
-    return strength > 0 ? { phase: 'lost', share, strength } : { phase: 'over' };
-  }
-  if (fleeting) {
-    const strength = streakOpacity(flight, wall);
-    return strength > 0 ? { phase: 'streak', strength } : { phase: 'over' };
-  }
-  if (now < departs) return { phase: 'waiting' };
-  if (now >= arrives) return { phase: 'over' };
-  return { phase: 'flying', share: shareAt(message, now), pale: flight.shape.quiet ? 0.6 : 1 };
-}
+export class FlightSample {
+  list: MapFlight[] = [];
+  #seen = new Set<number>();
 
-/** Returns true if the flight is too short to follow. None is while time is paused. */
-function isFleeting({ departs, arrives, dropped }: MessageView, rate: number): boolean {
-  const span = dropped ? LOST_MICROS : arrives - departs;
-  return span / 1000 < SHORT_MS * rate;
-}
-
-function streakOpacity({ seenAt, steady }: Flight, wall: number): number {
-  const age = wall - seenAt;
-  return steady ? Math.min(0.5, 1 - age / STEADY_MS) : Math.min(1, 1 - age / STREAK_MS);
-}
-
-function shareAt({ departs, arrives }: MessageView, at: Micros): number {
-  return arrives > departs ? Math.max(0, Math.min(1, (at - departs) / (arrives - departs))) : 1;
-}
-
-/** Holds the flights from one snapshot to the next. */
-export class Flights {
-  readonly live = new Map<number, Flight>();
-  #finished = new Set<number>();
-  /** The streaks, by lane and kind. */
-  #streaks = new Map<string, Flight>();
-
-  /** Adds the new messages of a snapshot. Known ones stay until they have ended. */
-  take(messages: readonly MessageView[], wall: number, rate: number): void {
-    const present = new Set<number>();
+  /** Starts flights for the new messages of a snapshot. `rate` is the number of virtual seconds per second on screen. */
+  take(snapshot: Snapshot, rate: number): void {
+    const { messages, now } = snapshot;
     for (const message of messages) {
-      present.add(message.id);
-      const known = this.live.get(message.id);
-      if (known) known.message = message;
-      else if (!this.#finished.has(message.id) && message.from !== message.to) this.#begin(message, wall, rate);
+      const { id, dropped, arrives } = message;
+      // A message may turn out to be lost only when it meets the cut.
+      const lost = dropped && this.list.find(({ source }) => source.id === id);
+      if (lost) lost.source = { ...lost.source, dropped };
+      const look = this.#seen.has(id) ? null : messageLook(message, snapshot);
+      if (!look || !this.#hasRoomFor(look)) continue;
+      const flight = { ...look, progress: 0 };
+      if (move(flight, Math.max(0, now - arrives) / 1000 / rate, now)) this.list.push(flight);
     }
-    for (const id of this.#finished) if (!present.has(id)) this.#finished.delete(id);
+    this.#seen = new Set(messages.map(({ id }) => id));
   }
 
-  #begin(message: MessageView, wall: number, rate: number): void {
-    const flight: Flight = { message, shape: shapeOf(message), seenAt: wall, steady: false };
-    if (!isFleeting(message, rate)) {
-      if (this.live.size < MAX_FLIGHTS) this.live.set(message.id, flight);
-      else this.#finished.add(message.id);
-      return;
-    }
-    const key = `${message.from}>${message.to} ${message.kind} ${message.dropped !== undefined}`;
-    const before = this.#streaks.get(key);
-    if (before) {
-      this.live.delete(before.message.id);
-      this.#finished.add(before.message.id);
-      flight.steady = before.steady || wall > before.seenAt;
-    } else if (this.#streaks.size >= MAX_STREAKS) {
-      this.#finished.add(message.id);
-      return;
-    }
-    this.#streaks.set(key, flight);
-    this.live.set(message.id, flight);
+  advance(elapsedMs: number, now: Micros): void {
+    this.list = this.list.filter((flight) =>
+      move(flight, this.isWaiting(flight) && elapsedMs < TRAVEL_MS.raft ? 0 : elapsedMs, now),
+    );
   }
 
-  /** Removes finished flights. Returns true if any are left to draw. */
-  sweep(now: Micros, wall: number, rate: number): boolean {
-    for (const [id, flight] of this.live) {
-      if (flightState(flight, now, wall, rate).phase !== 'over') continue;
-      this.live.delete(id);
-      this.#finished.add(id);
-    }
-    for (const [key, flight] of this.#streaks) {
-      if (this.live.get(flight.message.id) !== flight) this.#streaks.delete(key);
-    }
-    return this.live.size > 0;
+  /** A reply waits for the drawing of its question. */
+  isWaiting({ kind, source: reply, progress }: MapFlight): boolean {
+    const asks = ({ source }: MapFlight): boolean =>
+      source.id < reply.id && source.from === reply.to && source.to === reply.from;
+    return progress < 0.1 && reply.kind.endsWith('reply') && this.list.some((one) => one.kind === kind && asks(one));
   }
 
-  clear(): void {
-    this.live.clear();
-    this.#finished.clear();
-    this.#streaks.clear();
+  #hasRoomFor({ kind, label, source: { from, to } }: MessageLook): boolean {
+    const peers = this.list.filter((flight) => flight.kind === kind);
+    if (from === to || peers.length >= (kind === 'node-heartbeat' ? MOST.heartbeats : MOST.others)) return false;
+    if (kind === 'node-heartbeat') return peers.every(({ progress }) => progress >= 1 / MOST.heartbeats);
+    return !peers.some((one) => one.source.from === from && one.source.to === to && one.label === label);
   }
+}
+
+/** Returns false when the flight is over. */
+function move(flight: MapFlight, elapsedMs: number, now: Micros): boolean {
+  const { departs, arrives, dropped } = flight.source;
+  const ends = dropped?.at ?? arrives;
+  const limit = now >= ends ? 1 : (now - departs) / (ends - departs);
+  const step = elapsedMs / TRAVEL_MS[isOnSession(flight.kind) ? 'session' : 'raft'];
+  flight.progress = Math.max(flight.progress, Math.min(limit, flight.progress + step));
+  return flight.progress < 1;
 }

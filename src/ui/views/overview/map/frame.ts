@@ -1,79 +1,72 @@
-/** The inputs for painting the map: size, zoom, colours and selection. A new object is made per change, not per frame. */
-
-import type { ObjectRef } from '../../../../protocol/events.ts';
-import type { Box, View } from '../../../state/geometry.ts';
-import type { ShapeStore } from './draw-message.ts';
-import type { emphasisOf } from './emphasis.ts';
-import type { Measure } from './layout.ts';
-import type { Context2D, MapStyle } from './map-style.ts';
-import type { Route } from './routes.ts';
+/** One painting of a canvas, and the boxes, lines and texts that all marks are made of. Coordinates are screen pixels. */
+import { fontUi, type Palette, type Theme } from '../../../look/palette.ts';
+import type { View } from '../../../state/geometry.ts';
+import type { Box, Polyline } from '../geometry.ts';
+import type { Scene } from './scene.ts';
 
 export interface Frame {
-  width: number;
-  height: number;
+  ctx: CanvasRenderingContext2D;
+  scene: Scene;
   view: View;
-  look: MapStyle;
-  shapes: ShapeStore;
-  measure: Measure;
-  emphasis: ReturnType<typeof emphasisOf>;
-  selection: ObjectRef | null;
-  /** The multiple selection; empty while at most one object is selected. */
-  picked: readonly ObjectRef[];
-  hover: ObjectRef | null;
-  /** The object that has the keyboard focus in the outline. */
-  focus: ObjectRef | null;
-  reducedMotion: boolean;
-  /** Virtual seconds per wall second; 0 while time is paused. */
-  rate: number;
+  theme: Theme;
+  palette: Palette;
+  /** The id of the selected service. The tiles of the others fade. */
+  service: string | null;
+  /** The context's font, which is slow to set and to read. */
+  font?: string;
 }
 
-/** Tells the painter when the upper canvas needs its next frame. */
-export interface Moving {
-  /** Something flies or fades: the next frame must come at once. */
-  flying: boolean;
-  /** Wall milliseconds until a timer has visibly moved; null when none runs. */
-  timerMs: number | null;
+export interface Edge {
+  color: string;
+  width: number;
+  isDashed?: boolean;
 }
 
-/** Traces an object's outline, `away` pixels outside it. Returns false if it is not on the map. */
-export type TraceObject = (ref: ObjectRef, away: number) => boolean;
-
-/** Draws rings around the selected, hovered and focused objects. */
-export function drawRings(ctx: Context2D, frame: Frame, trace: TraceObject): void {
-  const { palette } = frame.look;
-  const ring = (ref: ObjectRef | null, width: number, color: string, offset: number, dash: number[]) => {
-    if (ref === null || !trace(ref, offset + width / 2)) return;
-    ctx.setLineDash(dash);
-    ctx.lineWidth = width;
-    ctx.strokeStyle = color;
-    ctx.lineJoin = 'round';
-    ctx.stroke();
-    ctx.setLineDash([]);
-  };
-  if (frame.hover !== frame.selection) ring(frame.hover, 1.5, palette.t2, 2, []);
-  for (const ref of frame.picked) if (ref !== frame.selection) ring(ref, 2.5, palette.t1, 2, []);
-  ring(frame.selection, 2.5, palette.t1, 2, []);
-  if (frame.focus !== null) ring(frame.focus, 2, palette.t1, 6, [4, 3]);
+export function stroke({ ctx }: Frame, { color, width, isDashed }: Edge): void {
+  ctx.strokeStyle = color;
+  ctx.lineWidth = width;
+  if (isDashed) ctx.setLineDash([4, 3]);
+  ctx.stroke();
+  if (isDashed) ctx.setLineDash([]);
 }
 
-/** A rounded box, `away` pixels outside of `box`. */
-export function traceBox(ctx: Context2D, box: Box, away: number): void {
-  const radius = box.w > 120 ? 12 + away : Math.min(4 + away, box.w * 0.16 + 2);
+/** The edge lies inside the box. */
+export function drawBox(frame: Frame, { x, y, w, h }: Box, radius: number, fill: string | null, edge?: Edge): void {
+  const { ctx } = frame;
+  const width = edge?.width ?? 0;
   ctx.beginPath();
-  ctx.roundRect(
-    Math.round(box.x) - away,
-    Math.round(box.y) - away,
-    Math.round(box.w) + 2 * away,
-    Math.round(box.h) + 2 * away,
-    radius,
-  );
+  ctx.roundRect(x + width / 2, y + width / 2, w - width, h - width, Math.max(0, radius));
+  if (fill) {
+    ctx.fillStyle = fill;
+    ctx.fill();
+  }
+  if (edge) stroke(frame, edge);
 }
 
-/** A route moved and scaled to the screen. */
-export function onScreen(route: Route, { k, x, y }: View): Route {
-  return {
-    points: route.points.map((point) => ({ x: point.x * k + x, y: point.y * k + y })),
-    lengths: route.lengths.map((length) => length * k),
-    total: route.total * k,
-  };
+export function drawLine(frame: Frame, line: Polyline, edge: Edge): void {
+  frame.ctx.beginPath();
+  for (const { x, y } of line) frame.ctx.lineTo(x, y);
+  stroke(frame, edge);
+}
+
+export interface TextStyle {
+  color: string;
+  weight?: number;
+  size?: number;
+  /** Share of the free width that lies left of the text. */
+  align?: 0 | 0.5 | 1;
+}
+
+/** Draws the first of the wordings that fits into the box. Returns its width, or 0 if none fits. */
+export function drawText(frame: Frame, wordings: readonly string[], box: Box, style: TextStyle): number {
+  const { ctx, scene } = frame;
+  const { color, weight = 400, size = 12, align = 0 } = style;
+  const text = box.h >= size && wordings.find((one) => scene.measure(one, size, weight) <= box.w);
+  if (!text) return 0;
+  const width = scene.measure(text, size, weight);
+  const font = `${weight} ${size}px ${fontUi}`;
+  if (frame.font !== font) ctx.font = frame.font = font;
+  ctx.fillStyle = color;
+  ctx.fillText(text, box.x + (box.w - width) * align, Math.round(box.y + box.h / 2 + size * 0.35));
+  return width;
 }

@@ -1,44 +1,24 @@
 /** Lists the map's nodes and tasks as shapes, for the transition between views and for the tools. */
-import type { View } from '../../../state/geometry.ts';
 import type { ObjectShape } from '../../canvas/objects/view-shapes.ts';
-import type { Scene } from './layout.ts';
-import type { MapStyle } from './map-style.ts';
+import { planCard, tileBox } from './card-plan.ts';
+import { cardStyle } from './draw-node.ts';
+import { tileStyle } from './draw-tile.ts';
+import type { Frame } from './frame.ts';
+import { SMALLEST_TARGET } from './hit-test.ts';
+import { cardBox } from './scene.ts';
 
-export function mapShapes(scene: Scene, { k, x, y }: View, look: MapStyle): ObjectShape[] {
-  const { palette } = look;
-  return scene.machines.flatMap((mark) => {
-    const box = { x: mark.box.x * k + x, y: mark.box.y * k + y, w: mark.box.w * k, h: mark.box.h * k };
-    const card: ObjectShape = {
-      ref: mark.ref,
-      box,
-      point: mark.point,
-      radius: 12,
-      fill: palette.node,
-      edge: mark.info.leads ? palette.t1 : palette.nodeEdge,
-      label: mark.nameText,
-      ink: palette.t1,
-      size: mark.nameSize,
-      at: mark.nameAt,
-      centred: false,
-    };
-    const squares = mark.tasks.map((task): ObjectShape => {
-      const { fill, edge, ink } = look.service(task.service.hueIndex);
-      const side = task.box.w;
-      const isThere = task.look.kind === 'running';
-      return {
-        ref: task.ref,
-        box: { ...task.box, x: box.x + task.box.x, y: box.y + task.box.y },
-        point: 0,
-        radius: 4,
-        fill: isThere ? fill : palette.stage,
-        edge,
-        label: task.label[0] ?? '',
-        ink: isThere ? ink : palette.t2,
-        size: side * 0.42,
-        at: { x: side / 2, y: side * 0.6 },
-        centred: true,
-      };
+export function mapShapes(frame: Frame): ObjectShape[] {
+  const { scene, view, palette } = frame;
+  const common = { radius: 6, size: 12, at: { x: 6, y: 15 }, centred: false, ink: palette.t1 };
+  return scene.nodes.flatMap((node): ObjectShape[] => {
+    const box = cardBox(scene, node.name, view);
+    const plan = planCard(node, box);
+    const tiles = (plan.first.h >= SMALLEST_TARGET ? node.tiles : []).map((tile, index) => {
+      const { fill, edge } = tileStyle(tile, frame);
+      return { ...common, ref: tile.ref, box: tileBox(plan, index), fill, edge: edge.color, label: '' };
     });
-    return [card, ...squares];
+    const { fill, edge } = cardStyle(node, palette);
+    const label = plan.header ? node.name : '';
+    return [{ ...common, ref: `machine:${node.name}`, box, fill, edge: edge.color, label }, ...tiles];
   });
 }

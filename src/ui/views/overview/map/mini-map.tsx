@@ -5,7 +5,9 @@ import { currentPalette } from '../../../look/palette.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { unzoomedPoint } from '../../../state/element-scale.ts';
 import { useTools } from '../../../state/tools.ts';
-import type { Scene } from './layout.ts';
+import { overlaps } from '../geometry.ts';
+import { cardStyle } from './draw-node.ts';
+import type { Scene } from './scene.ts';
 
 const WIDTH = 176;
 /** An arrow key pans by this share of the visible part. */
@@ -20,7 +22,7 @@ function Shown({ scene }: { scene: Scene }): JSX.Element {
   const canvas = useRef<HTMLCanvasElement>(null);
   const theme = useCluster((state) => state.theme);
   const { k, x, y } = useTools((state) => state.view);
-  const { width, height } = scene.options;
+  const { width, height } = scene;
   const scale = WIDTH / width;
   const high = Math.round(height * scale);
   const seen = { x: -x / k, y: -y / k, w: width / k, h: height / k };
@@ -32,14 +34,14 @@ function Shown({ scene }: { scene: Scene }): JSX.Element {
     const ctx = element.getContext('2d')!;
     ctx.scale(density, density);
     const palette = currentPalette(theme);
-    for (const { box, info } of scene.machines) {
+    for (const node of scene.nodes) {
+      const box = scene.positions.places.get(node.name)!;
       const [w, h] = [Math.max(1.5, box.w * scale - 1), Math.max(1.5, box.h * scale - 1)];
-      const isThere = info.alive && !info.down && !info.left && !info.unreachable;
-      ctx.fillStyle = info.leads ? palette.t1 : info.role === 'manager' ? palette.t3 : palette.line2;
-      ctx.strokeStyle = palette.t2;
+      const { color, isDashed } = cardStyle(node, palette).edge;
+      ctx.fillStyle = ctx.strokeStyle = color;
       ctx.lineWidth = 1;
       // A node that is down is drawn hollow.
-      if (isThere) ctx.fillRect(box.x * scale, box.y * scale, w, h);
+      if (!isDashed) ctx.fillRect(box.x * scale, box.y * scale, w, h);
       else ctx.strokeRect(box.x * scale + 0.5, box.y * scale + 0.5, w - 1, h - 1);
     }
   }, [scene, theme, scale, high]);
@@ -63,10 +65,8 @@ function Shown({ scene }: { scene: Scene }): JSX.Element {
     event.stopPropagation();
     move(seen.x + seen.w * (0.5 + step[0]), seen.y + seen.h * (0.5 + step[1]));
   };
-  const positions = scene.machines.filter(
-    ({ box }) => box.x < seen.x + seen.w && seen.x < box.x + box.w && box.y < seen.y + seen.h && seen.y < box.y + box.h,
-  );
-  const [visible, total] = [positions.length, scene.machines.length];
+  const visible = [...scene.positions.places.values()].filter((box) => overlaps(box, seen)).length;
+  const total = scene.nodes.length;
   return (
     <button
       type="button"

@@ -1,12 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import type { ObjectRef } from '../../../../protocol/events.ts';
+import { mapScene } from '../../../../testing/fixtures/ui/map-scene.ts';
 import { situations, withContainers, withTaskContainers } from '../../../../testing/fixtures/ui/snapshots.ts';
-import { layoutScene } from './layout.ts';
 import { keyAction, linesOf } from './outline.tsx';
 
-const measure = (text: string, size: number) => text.length * size * 0.54;
 const snapshot = withTaskContainers(situations['node-down']!());
-const scene = layoutScene(snapshot, { width: 1056, height: 392, zoom: 1, measure }, snapshot.now, null);
+const scene = mapScene(snapshot);
 const open = (...refs: string[]) =>
   new Set(['outline:machines', 'outline:waiting', 'outline:services', ...refs] as ObjectRef[]);
 
@@ -15,18 +14,18 @@ describe('the outline', () => {
     const labels = linesOf(scene, open('machine:node6')).map((line) => `${'  '.repeat(line.level - 1)}${line.label}`);
     expect(labels).toEqual([
       'Nodes, 7',
-      '  node1, manager, term 3, 5 tasks',
-      '  node2, manager, Leader, term 3, 5 tasks',
-      '  node3, manager, term 3, 4 tasks',
-      '  node4, worker, 3 tasks',
-      '  node5, worker, 3 tasks',
-      '  node6, worker, Down, powered off, 3 tasks',
-      '    web.6, node is Down, last reported as running, desired state: shutdown, replacement on node2',
-      '    api.4, node is Down, last reported as running, desired state: shutdown',
-      '    thumb.1, node is Down, last reported as running, desired state: shutdown, replacement on node1',
-      '  node7, worker, 4 tasks',
+      '  node1, Manager, 5 tasks',
+      '  node2, Leader, 5 tasks',
+      '  node3, Manager, 4 tasks',
+      '  node4, Worker, 3 tasks',
+      '  node5, Worker, 3 tasks',
+      '  node6, Powered off, Marked Down, 3 tasks',
+      '    web.6, New task on node2, web:1.0, The managers still list it as Running.',
+      '    api.4, Stopped, api:1.0, The managers still list it as Running.',
+      '    thumb.1, New task on node1, thumb:1.0, The managers still list it as Running.',
+      '  node7, Worker, 4 tasks',
       'Tasks without a node, 1',
-      '  api.4, pending',
+      '  api.4, Pending, api:1.0',
       'Services, 4',
       '  web: 8 of 9 running, replicated, web:1.0',
       '  api: 5 of 6 running, replicated, api:1.0',
@@ -42,14 +41,14 @@ describe('the outline', () => {
       { ...web, health: 'unhealthy' },
       { name: 'job', state: 'exited', exitCode: 3 },
     ]);
-    const laid = layoutScene(lone, { width: 1056, height: 392, zoom: 1, measure }, lone.now, null);
+    const laid = mapScene(lone);
     const all = linesOf(laid, open('machine:node7'));
     const first = all.findIndex(({ ref }) => ref === 'machine:node7');
-    expect(all[first]?.label).toBe('node7, worker, 4 tasks, 3 standalone containers');
+    expect(all[first]?.label).toBe('node7, Worker, 4 tasks, 3 containers');
     expect(all.slice(first + 5, first + 8).map(({ ref, label }) => [ref, label])).toEqual([
-      ['container:c0', 'lone, standalone container, running'],
-      ['container:c1', 'web.2, standalone container, unhealthy'],
-      ['container:c2', 'job, standalone container, exited with code 3'],
+      ['container:c0', expect.stringMatching(/^lone, Running, .*standalone container/)],
+      ['container:c1', expect.stringContaining('web-2, Unhealthy')],
+      ['container:c2', expect.stringContaining('job, Exited (3)')],
     ]);
   });
 

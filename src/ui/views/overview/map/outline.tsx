@@ -4,13 +4,13 @@
  */
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, memo, useEffect, useMemo, useRef, useState } from 'react';
+import { cached } from '../../../../lib/cached.ts';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { statusIn } from '../../../state/service-status.ts';
-import { replacementHost, taskSentence } from '../../canvas/task-states.ts';
-import type { Scene } from './layout.ts';
-import type { MachineMark, TaskMark } from './scene.ts';
-import { isStandalone } from './standalone-containers.ts';
+import type { MapNode } from './map-model.ts';
+import type { Scene } from './scene.ts';
+import { type MapTile, wholeTile } from './steady-tile.ts';
 
 interface OutlineProps {
   scene: Scene | null;
@@ -36,17 +36,18 @@ const SERVICES: ObjectRef = 'outline:services';
 
 /** With more nodes than this, their branch starts closed: its lines would delay the first picture. */
 const MAX_NODES_LISTED = 250;
+const MAX_PENDING_LISTED = 20;
 const ALL_OPEN: ReadonlySet<ObjectRef> = new Set([MACHINES, WAITING, SERVICES]);
 const NODES_CLOSED: ReadonlySet<ObjectRef> = new Set([WAITING, SERVICES]);
 
 export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null {
   const [chosen, setOpen] = useState<ReadonlySet<ObjectRef> | null>(null);
-  const open = chosen ?? ((scene?.machines.length ?? 0) > MAX_NODES_LISTED ? NODES_CLOSED : ALL_OPEN);
+  const open = chosen ?? ((scene?.nodes.length ?? 0) > MAX_NODES_LISTED ? NODES_CLOSED : ALL_OPEN);
   const [current, setCurrent] = useState<ObjectRef | null>(null);
   const [stays, setStays] = useState(false);
   const tree = useRef<HTMLDivElement>(null);
   const lines = useMemo(
-    () => (scene ? linesOf(scene, open, useCluster.getState().snapshot ?? scene.from) : []),
+    () => (scene ? linesOf(scene, open, useCluster.getState().snapshot ?? scene.shown) : []),
     [scene, open],
   );
   const active = lines.some((line) => line.ref === current) ? current : (lines[0]?.ref ?? null);
@@ -86,8 +87,8 @@ export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null
   // biome-ignore lint/correctness/useExhaustiveDependencies: only another selection moves the current line, not each scene.
   useEffect(() => {
     if (!selection || !scene || tree.current?.contains(document.activeElement)) return;
-    const host = scene.machines.find((mark) => tasksOf(mark).some((task) => task.ref === selection));
-    if (host && !open.has(host.ref)) toggle(host.ref, true);
+    const host = scene.nodes.find(({ tiles }) => tiles.some(({ ref }) => ref === selection));
+    if (host && !open.has(`machine:${host.name}`)) toggle(`machine:${host.name}`, true);
     setCurrent(selection);
   }, [selection]);
 
@@ -189,34 +190,35 @@ const OutlineLine = memo(
 );
 
 /** Returns the visible lines from top to bottom. */
-export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>, unfiltered = scene.from): Line[] {
+export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>, unfiltered = scene.shown): Line[] {
   const lines: Line[] = [];
-  const waiting = scene.tray;
+  const waiting = scene.pending.length > 0;
   const branches = 2 + (waiting ? 1 : 0);
   const branch = (ref: ObjectRef, label: string) => {
     const position = lines.filter((line) => line.level === 1).length + 1;
     lines.push({ ref, parent: null, level: 1, label, expanded: open.has(ref), position, of: branches });
     return open.has(ref);
   };
-  if (branch(MACHINES, `${t`Nodes`}, ${scene.machines.length}`)) {
-    scene.machines.forEach((mark, index) => {
-      const expanded = mark.tasks.length > 0 || mark.groups.length > 0 ? open.has(mark.ref) : null;
+  if (branch(MACHINES, `${t`Nodes`}, ${scene.nodes.length}`)) {
+    scene.nodes.forEach((node, index) => {
+      const ref: ObjectRef = `machine:${node.name}`;
+      const expanded = node.tiles.length > 0 ? open.has(ref) : null;
       lines.push({
-        ref: mark.ref,
+        ref,
         parent: MACHINES,
         level: 2,
-        label: machineLabel(mark),
+        label: cached(labels, node, nodeLabel),
         expanded,
         position: index + 1,
-        of: scene.machines.length,
+        of: scene.nodes.length,
       });
-      if (expanded) addTasks(lines, tasksOf(mark), mark.ref, scene);
+      if (expanded) addTasks(lines, node.tiles, ref, 3);
     });
   }
-  if (waiting && branch(WAITING, `${t`Tasks without a node`}, ${waiting.total}`))
-    addTasks(lines, waiting.tasks, WAITING, scene, 2);
-  if (branch(SERVICES, `${t`Services`}, ${scene.from.services.length}`)) {
-    scene.from.services.forEach((service, index) => {
+  if (waiting && branch(WAITING, `${t`Tasks without a node`}, ${scene.pending.length}`))
+    addTasks(lines, scene.pending.slice(0, MAX_PENDING_LISTED), WAITING, 2);
+  if (branch(SERVICES, `${t`Services`}, ${scene.shown.services.length}`)) {
+    scene.shown.services.forEach((service, index) => {
       lines.push({
         ref: `service:${service.id}`,
         parent: SERVICES,
@@ -224,46 +226,38 @@ export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>, unfiltered =
         label: `${service.name}: ${statusIn(unfiltered, service).summary}, ${service.mode}, ${service.image}`,
         expanded: null,
         position: index + 1,
-        of: scene.from.services.length,
+        of: scene.shown.services.length,
       });
     });
   }
   return lines;
 }
 
-function tasksOf(mark: MachineMark): TaskMark[] {
-  return mark.groups.length > 0 ? mark.groups.flatMap((group) => group.marks) : mark.tasks;
+const labels = new WeakMap<MapNode, string>();
+
+function nodeLabel({ name, role, notes, meters, tiles, session }: MapNode): string {
+  const count = tiles.filter(({ ref }) => ref.startsWith('task:')).length;
+  const lone = tiles.length - count;
+  return [
+    name,
+    role,
+    // A countdown would change while it is being read.
+    ...notes.flatMap(({ text, countdown }) => (countdown ? [] : text)),
+    ...(session?.missed ? [missedText(session.missed)] : []),
+    ...meters.map(({ label }) => label),
+    plural(count, { one: '# task', other: '# tasks' }),
+    ...(lone > 0 ? [plural(lone, { one: '# container', other: '# containers' })] : []),
+  ].join(', ');
 }
 
-const labels = new WeakMap<MachineMark, string>();
+const missedText = ({ count, limit }: { count: number; limit: number }): string =>
+  t`${count} of ${limit} heartbeats missed`;
 
-function machineLabel(mark: MachineMark): string {
-  const known = labels.get(mark);
-  if (known !== undefined) return known;
-  const tasks = tasksOf(mark);
-  const lone = tasks.filter(({ task }) => isStandalone(task)).length;
-  const count = tasks.length - lone;
-  const words = [mark.info.sentence, plural(count, { one: '# task', other: '# tasks' })];
-  if (lone > 0) words.push(plural(lone, { one: '# standalone container', other: '# standalone containers' }));
-  const label = words.join(', ');
-  labels.set(mark, label);
-  return label;
-}
-
-function addTasks(lines: Line[], tasks: TaskMark[], parent: ObjectRef, scene: Scene, level: 2 | 3 = 3): void {
-  tasks.forEach((mark, index) => {
-    const { task } = mark;
-    const successorMachine = isStandalone(task) ? null : replacementHost(scene.from, task);
-    lines.push({
-      ref: mark.ref,
-      parent,
-      level,
-      label: isStandalone(task) ? task.sentence : taskSentence(task, mark.look, successorMachine),
-      expanded: null,
-      position: index + 1,
-      of: tasks.length,
-    });
-  });
+function addTasks(lines: Line[], tiles: MapTile[], parent: ObjectRef, level: 2 | 3): void {
+  for (const [index, { ref, name, states, facts }] of tiles.map(wholeTile).entries()) {
+    const label = [...new Set([name, states[0], ...facts])].join(', ');
+    lines.push({ ref, parent, level, label, expanded: null, position: index + 1, of: tiles.length });
+  }
 }
 
 type Act = { kind: 'go'; ref: ObjectRef | undefined } | { kind: 'toggle'; open: boolean } | { kind: 'menu' };

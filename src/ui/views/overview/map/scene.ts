@@ -1,108 +1,66 @@
-/**
- * The map as data: nodes, their tasks and the tray. Node boxes are in map pixels, and the whole map fits at zoom 1. Boxes inside a node
- * are in screen pixels from its upper left corner, so text keeps its size while the map grows (semantic zoom).
- * A part that has not changed since the previous scene is the same object, so `===` decides what to repaint.
- */
+/** The map as data. It is the same at every zoom: the inside of a card is laid out when it is painted. */
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import type { View } from '../../../state/geometry.ts';
+import type { Zone } from '../../canvas/zones.ts';
+import type { Box, Measure } from '../geometry.ts';
+import { placeTray, type Tray } from '../tray.ts';
+import type { MapModel } from './map-model.ts';
+import { type Group, type NodePositions, positionNodes, type Size } from './node-positions.ts';
 
-import type { Micros, ObjectRef } from '../../../../protocol/events.ts';
-import type { TaskView } from '../../../../protocol/snapshot.ts';
-import type { Box, Point } from '../../../state/geometry.ts';
-import type { TaskLook } from '../../canvas/task-states.ts';
-import type { NodeInfo, TitleGlyph } from './node-info.ts';
-import type { StorageMark } from './node-storage.ts';
-import type { StandaloneContainer } from './standalone-containers.ts';
-
-/** The level of detail: a card with labelled tasks, a cell with small tasks, or a plain tile. */
-export type Level = 'card' | 'cell' | 'dot';
-
-/** A hue that stands for a service: index into the fills, striped from the seventh on. */
-export interface ServiceMark {
-  serviceId: string | null;
-  name: string;
-  monogram: string;
-  hueIndex: number;
+export interface SceneInput extends MapModel, Size {
+  /** Has only the rows that pass the filter. */
+  shown: Snapshot;
+  zones: readonly Zone[];
+  measure: Measure;
 }
 
-/** A task or standalone container as a square in its node or in the tray. */
-export interface TaskMark {
-  ref: ObjectRef;
-  task: TaskView | StandaloneContainer;
-  service: ServiceMark;
-  look: TaskLook;
-  /** Screen pixels from the machine's corner. */
-  box: Box;
-  /** Lines in the square: slot and name, or monogram with slot, or nothing when it is too small. */
-  label: string[];
-  /** When the mark of an ended task disappears. */
-  until: Micros | null;
+export interface Scene extends SceneInput {
+  positions: NodePositions;
+  /** Changes when the positions do. */
+  arrangement: string;
+  /** In screen pixels: it stays in sight at every zoom. */
+  tray: Tray | null;
 }
 
-/** The state text under one square, or centred under neighbours that share it. */
-export interface TaskWords {
-  text: string;
-  x: number;
-  y: number;
-  /** Half-width of the bracket that ties several squares to one text; 0 for one square. */
-  bracket: number;
-  refs: ObjectRef[];
+export const TRAY = { w: 380, h: 28 } as const;
+
+export function layoutScene(input: SceneInput, before: Scene | null = null): Scene {
+  const { nodes, width, height, pending, measure } = input;
+  const names = new Set(input.zones.length > 0 ? nodes.map(({ name }) => name) : []);
+  const zones = input.zones.filter(({ hosts }) => hosts.some((host) => names.has(host)));
+  const zoneOf = new Map(zones.flatMap(({ hosts }, index) => hosts.map((host) => [host, index])));
+  const groups: Group[] = [];
+  for (const { name, isManager } of nodes) {
+    const group = (groups[zoneOf.get(name) ?? zones.length] ??= { managers: [], others: [] });
+    group[isManager ? 'managers' : 'others'].push(name);
+  }
+  const arrangement = JSON.stringify([width, height, zones.length, groups]);
+  const positions =
+    before?.arrangement === arrangement ? before.positions : positionNodes(groups, zones.length > 0, input);
+  const { band } = positions;
+  const w = Math.min(TRAY.w, band.w);
+  // A narrow band has room only for its title.
+  const room = { x: band.x + band.w - w, y: band.w < 2 * w ? band.h : 0, w, h: TRAY.h };
+  return { ...input, zones, positions, arrangement, tray: placeTray(pending, room, measure) };
 }
 
-/** Many tasks of one service in one machine, as a row of dots with a count. */
-export interface TaskGroup {
-  service: ServiceMark;
-  box: Box;
-  marks: TaskMark[];
-  /** Side of a dot and dots per line; 0 when there is room for the number only. */
-  dot: number;
-  columns: number;
-  label: string;
+/** Converts a box of the map to whole screen pixels. */
+export function onScreen({ x, y, w, h }: Box, view: View): Box {
+  const { k } = view;
+  return { x: Math.round(x * k + view.x), y: Math.round(y * k + view.y), w: Math.round(w * k), h: Math.round(h * k) };
 }
 
-export interface MachineMark {
-  ref: ObjectRef;
-  name: string;
-  info: NodeInfo;
-  shape: 'hexagon' | 'rounded';
-  /** In map pixels. */
-  box: Box;
-  /** Depth of a hexagon's points in screen pixels. */
-  point: number;
-  level: Level;
-  /** The scale of text and squares relative to their natural size. */
-  unit: number;
-  nameText: string;
-  nameSize: number;
-  nameAt: Point;
-  /** Right end of the name: small things (timer, term) come after it. */
-  nameEnd: number;
-  title: {
-    text: string;
-    glyph: TitleGlyph;
-    strong: boolean;
-    size: number;
-    at: Point;
-  } | null;
-  foot: { text: string; size: number; at: Point } | null;
-  /** At the right end of the bottom line. */
-  storage: StorageMark[];
-  /** Place of the election timer, if this is a manager. */
-  timer: { at: Point; radius: number; term: Point | null } | null;
-  tasks: TaskMark[];
-  words: TaskWords[];
-  groups: TaskGroup[];
-  /** The area for tasks, which the hatching of a dead node leaves free. */
-  inner: Box;
-}
+export const cardBox = ({ positions }: Scene, name: string, view: View): Box =>
+  onScreen(positions.places.get(name)!, view);
 
-/** The pending tasks. They are drawn beside the leader, where the scheduler runs. */
-export interface TrayMark {
-  /** In map pixels. Its squares are in screen pixels from its corner. */
-  box: Box;
-  tasks: TaskMark[];
-  /** How many more there are than shown. */
-  more: number;
-  total: number;
-}
+export const grown = ({ x, y, w, h }: Box, by: number): Box => ({ x: x - by, y: y - by, w: w + 2 * by, h: h + 2 * by });
 
-/** An object that the pointer or the keyboard can reach. */
-export type Target = { ref: ObjectRef; box: Box };
+/** Returns the screen boxes of a zone's title and of its power button, which needs room for a pointer. */
+export function zoneFoot({ positions }: Scene, index: number, view: View): { title: Box; button: Box | null } {
+  const frame = positions.frames[index]!;
+  const { x, y, w, h } = onScreen(frame, view);
+  const high = Math.min(30, frame.foot * view.k);
+  const title = { x: x + 8, y: y + h - high, w: w - 16, h: high };
+  if (high < 24 || w < 70) return { title, button: null };
+  return { title: { ...title, w: title.w - 24 }, button: { x: x + w - 28, y: title.y + high / 2 - 12, w: 24, h: 24 } };
+}

@@ -3,7 +3,6 @@
  * of squares for every wheel event would take longer than a frame.
  */
 import type { View } from '../../../state/geometry.ts';
-import type { Context2D } from './map-style.ts';
 
 interface Still {
   canvas: HTMLCanvasElement;
@@ -28,7 +27,7 @@ export class Stills {
   }
 
   /** Paints the stills as this view would show them. Returns false if there are none. */
-  paint(ctx: Context2D, view: View, width: number, height: number, background: string): boolean {
+  paint(ctx: CanvasRenderingContext2D, view: View, width: number, height: number, background: string): boolean {
     const stills = [this.#whole, this.#near].filter((still) => still !== null);
     if (stills.length === 0) return false;
     ctx.save();

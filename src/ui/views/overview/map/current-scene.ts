@@ -1,0 +1,21 @@
+/** Builds the scene from the page's state: the snapshot, a command's preview, the filter and the zones. */
+import { useCluster } from '../../../state/cluster-store.ts';
+import { useDrawings } from '../../../state/drawings.ts';
+import { filterSnapshot, useFilter } from '../../../state/filter.ts';
+import { usePreview } from '../../../state/preview-state.ts';
+import { withPreview } from '../../canvas/with-preview.ts';
+import { zonesOf } from '../../canvas/zones.ts';
+import type { Measure } from '../geometry.ts';
+import type { MapModeller } from './map-model.ts';
+import type { Size } from './node-positions.ts';
+import { layoutScene, type Scene } from './scene.ts';
+
+export function currentScene(modeller: MapModeller, size: Size, measure: Measure, before: Scene | null): Scene | null {
+  const { snapshot } = useCluster.getState();
+  if (!snapshot || size.width === 0) return null;
+  const whole = withPreview(snapshot, usePreview.getState().preview);
+  const shown = filterSnapshot(whole, useFilter.getState().text);
+  const { zone } = useDrawings.getState();
+  const zones = zone === undefined ? [] : zonesOf(snapshot, zone);
+  return layoutScene({ ...modeller.describe(whole, shown), ...size, shown, zones, measure }, before);
+}

@@ -1,0 +1,189 @@
+/**
+ * The Overview's model for a cluster that is too large to describe anew for every snapshot. Only nodes whose rows have changed are
+ * described again. The others keep their objects, so `===` decides what to repaint.
+ */
+import { t } from '@lingui/core/macro';
+import { cached } from '../../../../lib/cached.ts';
+import type { ObjectRef } from '../../../../protocol/events.ts';
+import type { MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
+import { isOutOfContact, isUnreachable } from '../../../state/actual-state.ts';
+import { reservedByNode } from '../../../state/reservations.ts';
+import { nodeOfMachine, nodeWithId, taskWithId } from '../../../state/rows.ts';
+import { missedHeartbeats } from '../../canvas/node-problems.ts';
+import { GHOST_MICROS, hasEnded, isWantedDown } from '../../canvas/task-states.ts';
+import { type NodeModel, type OverviewModel, overviewModel, serviceLooks } from '../model.ts';
+import { countdownText, type NodeStatus, type Note, nodeStatus } from '../node-status.ts';
+import { sessionOf } from '../sessions.ts';
+import type { ServiceLook } from '../tiles.ts';
+import { type GroupedTasks, groupTasks } from './grouped-tasks.ts';
+import { isSteady, type MapTile, steadyTile, wholeTile } from './steady-tile.ts';
+
+export type MapNode = NodeStatus & Pick<NodeModel, 'name' | 'isManager' | 'session'> & { tiles: MapTile[] };
+
+export interface MapModel extends Pick<OverviewModel, 'pending' | 'raft' | 'leader'> {
+  nodes: MapNode[];
+}
+
+/** A result, and the values that it follows from. */
+interface Derived<Value> {
+  inputs: readonly unknown[];
+  value: Value;
+}
+
+const isCurrent = (known: Derived<unknown> | undefined, inputs: readonly unknown[]): boolean =>
+  known?.inputs.length === inputs.length && inputs.every((input, index) => input === known.inputs[index]);
+
+const NO_TASKS: readonly TaskView[] = [];
+const hostKeys = new WeakMap<MachineView, string>();
+const retiredTasks = new WeakMap<readonly TaskView[], TaskView[]>();
+
+export class MapModeller {
+  #grouped: GroupedTasks | undefined;
+  /** By host name. Tasks without a node are under null. */
+  readonly #tiles = new Map<string | null, Derived<MapTile[]>>();
+  readonly #nodes = new Map<string, Derived<MapNode> & { text: string }>();
+  readonly #looks = new Map<string, ServiceLook>();
+
+  /** `shown` has the rows of `snapshot` that pass the filter. */
+  describe(snapshot: Snapshot, shown = snapshot): MapModel {
+    this.#grouped = groupTasks(snapshot.tasks, this.#grouped);
+    const { raft, leader } = this.#updateTiles(snapshot, shown);
+    const members = new Set(snapshot.quorum?.members.map(({ machine }) => machine));
+    const common = JSON.stringify([leader, raft?.links, [...members], snapshot.nodes.length, !snapshot.stale]);
+    const nodes = shown.machines.map((machine): MapNode => {
+      const { name } = machine;
+      const node = nodeOfMachine(snapshot, name);
+      const tiles = this.#tiles.get(name)!.value;
+      const inputs = statusInputs(common, machine, node, snapshot);
+      const known = this.#nodes.get(name);
+      if (known && isCurrent(known, inputs)) {
+        if (known.value.tiles !== tiles) known.value = { ...known.value, tiles };
+        return known.value;
+      }
+      const status = timedStatus(machine, node, snapshot);
+      const isManager = snapshot.quorum ? members.has(name) : machine.role === 'manager';
+      const facts = { ...status, name, isManager, session: sessionOf(machine, status, leader, snapshot) };
+      const text = JSON.stringify(facts);
+      const value = known?.text === text && known.value.tiles === tiles ? known.value : { ...facts, tiles };
+      this.#nodes.set(name, { inputs, value, text });
+      return value;
+    });
+    return { nodes, pending: this.#tiles.get(null)!.value.map(wholeTile), raft, leader };
+  }
+
+  /** Models a part of the snapshot: the changed hosts, those of their tasks that are not steady, and the successors that these name. */
+  #updateTiles(snapshot: Snapshot, shown: Snapshot): OverviewModel {
+    for (const [name, look] of serviceLooks(snapshot)) this.#looks.set(name, look);
+    const isFiltered = shown.tasks !== snapshot.tasks;
+    const services = new Map<string | null, ServiceView>(shown.services.map((service) => [service.id, service]));
+    const common = `${isFiltered} ${shown.services.map(({ id, image, left }) => [id, image, !left])}`;
+    const machines: MachineView[] = [];
+    const needed = new Set<TaskView>();
+    const drafts: { name: string | null; inputs: unknown[]; slots: Slot[] }[] = [];
+    for (const machine of [undefined, ...shown.machines]) {
+      const name = machine?.name ?? null;
+      const own = this.#grouped?.on.get(name) ?? NO_TASKS;
+      const inputs = tileInputs(common, machine, own, snapshot);
+      if (isCurrent(this.#tiles.get(name), inputs)) continue;
+      const node = nodeWithId(snapshot, machine?.nodeId ?? null);
+      const isUp = machine?.power && node?.state !== 'down' && !isUnreachable(machine, node);
+      const containers = new Map(machine?.containers.map((one) => [one.taskId ?? one.id, one]));
+      const slots = own
+        .toSorted((a, b) => a.createdAt - b.createdAt || a.slot - b.slot)
+        .map((task): Slot => {
+          const service = services.get(task.serviceId);
+          if (isUp && service && isSteady(task, containers.get(task.id), machine)) {
+            containers.delete(task.id);
+            return steadyTile(task, machine, service, this.#looks.get(service.name)!.label);
+          }
+          needed.add(task).add(taskWithId(snapshot, task.successor) ?? task);
+          return `task:${task.id}`;
+        });
+      drafts.push({ name, inputs, slots });
+      if (machine && (containers.size > 0 || slots.some((slot) => typeof slot === 'string')))
+        machines.push({ ...machine, containers: [...containers.values()] });
+    }
+    const part = { ...snapshot, tasks: [...needed], network: undefined };
+    const tasks = isFiltered ? part.tasks.filter(({ serviceId }) => services.has(serviceId)) : part.tasks;
+    const model = overviewModel(part, { machines, tasks }, this.#looks);
+    const modelled = new Map(model.nodes.map(({ name, tiles }) => [name, tiles]));
+    for (const { name, inputs, slots } of drafts)
+      this.#tiles.set(name, { inputs, value: filled(slots, name === null ? model.pending : modelled.get(name)) });
+    return model;
+  }
+}
+
+/** A steady tile, or a task whose tile the model supplies if it gets one. */
+type Slot = MapTile | ObjectRef;
+
+function filled(slots: readonly Slot[], modelled: readonly MapTile[] = []): MapTile[] {
+  const byRef = new Map(modelled.map((tile) => [tile.ref, tile]));
+  const tasks = slots
+    .map((slot) => (typeof slot === 'string' ? byRef.get(slot) : slot))
+    .filter((tile) => tile !== undefined);
+  // From afar, a service can be seen only if its tiles stand together.
+  tasks.sort((a, b) => a.hueIndex - b.hueIndex);
+  return tasks.concat(modelled.filter(({ ref }) => ref.startsWith('container:')));
+}
+
+function tileInputs(
+  common: string,
+  machine: MachineView | undefined,
+  tasks: readonly TaskView[],
+  snapshot: Snapshot,
+): unknown[] {
+  const inputs: unknown[] = [common, tasks];
+  const retired = cached(retiredTasks, tasks, () => tasks.filter((task) => hasEnded(task.state) || isWantedDown(task)));
+  for (const { successor, since, nodeId } of retired)
+    inputs.push(
+      taskWithId(snapshot, successor),
+      snapshot.now < since + GHOST_MICROS,
+      nodeWithId(snapshot, nodeId)?.state,
+    );
+  if (!machine) return inputs;
+  const { name, containers, power, daemon, swarm, nodeId } = machine;
+  const node = nodeOfMachine(snapshot, name);
+  inputs.push(containers, power, daemon, swarm, nodeId, node?.state === 'down', isUnreachable(machine, node));
+  inputs.push(retired.length > 0 && isOutOfContact(machine, snapshot));
+  return inputs;
+}
+
+function statusInputs(common: string, machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): unknown[] {
+  if (machine.raft) return [snapshot];
+  const { now, findings } = snapshot;
+  const reserved = reservedByNode(snapshot.tasks).get(machine.nodeId ?? '');
+  const host = cached(hostKeys, machine, () => JSON.stringify({ ...machine, containers: null }));
+  const inputs: unknown[] = [
+    common,
+    host,
+    node,
+    isOutOfContact(machine, snapshot),
+    reserved?.nanoCpus,
+    reserved?.memoryBytes,
+  ];
+  if (node?.silence)
+    inputs.push(findings, Math.ceil((node.silence.downAt - now) / 1e6), missedHeartbeats(node.silence, now).length);
+  return inputs;
+}
+
+/** Returns the status with its countdowns spelled out. */
+function timedStatus(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): NodeStatus {
+  const status = nodeStatus(machine, node, snapshot);
+  const { raft } = machine;
+  const ends = { down: node?.silence?.downAt, election: raft && raft.electionTimerStarted + raft.electionTimeout };
+  const notes = status.notes.map((note) =>
+    note.countdown
+      ? { ...note, text: countdownText(note.countdown, (ends[note.countdown] ?? 0) - snapshot.now) }
+      : note,
+  );
+  return { ...status, notes: [...notes, ...holdingNotes(machine)] };
+}
+
+/** The map only names these. Comparing volumes between nodes, as cards do, would visit every task for each. */
+function holdingNotes({ volumes = [], secrets = [], configs = [] }: MachineView): Note[] {
+  return [
+    ...volumes.flatMap(({ name, anonymous }) => (anonymous ? [] : t`Volume ${name}`)),
+    ...secrets.map((name) => t`Secret ${name}`),
+    ...configs.map((name) => t`Config ${name}`),
+  ].map((text) => ({ text, tone: 'plain' }));
+}

@@ -1,0 +1,142 @@
+/** Paints the upper canvas with all that moves or reaches beyond a card: timers, missed heartbeats, messages, titles and the tray. */
+import { t } from '@lingui/core/macro';
+import type { Micros } from '../../../../protocol/events.ts';
+import { serviceIdentity } from '../../../look/identity.ts';
+import { machineNamed } from '../../../state/rows.ts';
+import { type Box, lengthOf, overlaps, type Point, type Polyline, pointAlong } from '../geometry.ts';
+import { isOnSession } from '../message-looks.ts';
+import { planCard } from './card-plan.ts';
+import { drawCross, drawHeart, drawTimer } from './draw-glyphs.ts';
+import { drawTile } from './draw-tile.ts';
+import type { MapFlight } from './flights.ts';
+import { drawBox, drawLine, drawText, type Frame } from './frame.ts';
+import { raftArc, sessionDrop, sessionPath } from './routes.ts';
+import { cardBox, grown, zoneFoot } from './scene.ts';
+
+/** More of these would hide the nodes, whose own edges tell the same. */
+const MOST = { brokenSessions: 6, labels: 4 } as const;
+const HEART_PITCH = 14;
+
+export function paintOverlay(frame: Frame, flights: readonly MapFlight[], now: Micros, reducedMotion: boolean): void {
+  const { ctx, scene, view, palette } = frame;
+  ctx.clearRect(0, 0, scene.width, scene.height);
+  for (const node of scene.nodes) {
+    const raft = node.hasTimer && machineNamed(scene.shown, node.name)?.raft;
+    if (!raft) continue;
+    const { sign } = planCard(node, cardBox(scene, node.name, view));
+    drawTimer(frame, sign, 1 - (now - raft.electionTimerStarted) / raft.electionTimeout);
+  }
+  drawBrokenSessions(frame);
+  for (const [index, { name, value, totals, powered }] of scene.zones.entries()) {
+    const { title } = zoneFoot(scene, index, view);
+    const wordings = [...totals.flatMap((total) => [`${name}: ${total}`, `${value}: ${total}`]), name, value];
+    drawBox(frame, { ...title, h: title.h - 2 }, 0, palette.raise);
+    drawText(frame, wordings, title, { color: powered.length > 0 ? palette.t1 : palette.danger, weight: 600 });
+  }
+  drawFlights(frame, flights, reducedMotion);
+  if (!scene.tray) return;
+  const { box, title, tiles, more } = scene.tray;
+  const [line, style] = [
+    { ...box, x: box.x + 8, w: box.w - 10 },
+    { color: palette.t2, weight: 600 },
+  ];
+  drawBox(frame, box, 8, palette.raise);
+  drawText(frame, [title], line, style);
+  for (const placed of tiles) drawTile(frame, placed.tile, placed.box);
+  if (more > 0) drawText(frame, [`+${more}`], line, { ...style, align: 1 });
+}
+
+const around = ({ x, y }: Point, w: number, h = w): Box => ({ x: x - w / 2, y: y - h / 2, w, h });
+
+/** Returns a box around a point, kept between the sides of the map. Returns null, and takes no room, if it would cover one of `taken`. */
+function claim({ scene, view }: Frame, taken: Box[], at: Point, w: number, h: number): Box | null {
+  const box = around(at, w, h);
+  box.x = Math.max(view.x, Math.min(view.x + scene.width * view.k - w, box.x));
+  if (taken.some((other) => overlaps(other, box))) return null;
+  taken.push(box);
+  return box;
+}
+
+function drawBrokenSessions(frame: Frame): void {
+  const { scene, view, palette } = frame;
+  const { positions, width: w, height: h } = scene;
+  const edge = { color: palette.danger, width: 2 };
+  const broken = scene.nodes
+    .filter(
+      ({ name, session }) => session?.state === 'broken' && overlaps(cardBox(scene, name, view), { x: 0, y: 0, w, h }),
+    )
+    .sort((a, b) => Number(!a.session?.missed) - Number(!b.session?.missed))
+    .slice(0, MOST.brokenSessions);
+  for (const { name } of broken)
+    drawLine(frame, sessionDrop(positions, view, positions.places.get(name)!), { ...edge, isDashed: true });
+  const badges: Box[] = [];
+  for (const { name, session } of broken) {
+    if (!session?.missed) continue;
+    const { count, limit } = session.missed;
+    const card = cardBox(scene, name, view);
+    const text = t`${count} missed`;
+    const hearts = limit * HEART_PITCH + 8;
+    const box = claim(
+      frame,
+      badges,
+      { x: card.x + card.w / 2, y: card.y - 7 },
+      hearts + scene.measure(text, 12, 600) + 7,
+      18,
+    );
+    if (!box) continue;
+    drawBox(frame, box, 9, palette.stage, { ...edge, width: 1 });
+    for (let beat = 0; beat < limit; beat++)
+      drawHeart(frame, { x: box.x + 13 + beat * HEART_PITCH, y: box.y + 9 }, beat < count ? 'missed' : 'awaited');
+    drawText(frame, [text], { ...box, x: box.x + hearts }, { color: palette.danger, weight: 600 });
+  }
+}
+
+function drawFlights(frame: Frame, flights: readonly MapFlight[], reducedMotion: boolean): void {
+  const { ctx, scene, view, palette } = frame;
+  const routed = flights.flatMap((flight) => {
+    const { from, to } = flight.source;
+    const line = (isOnSession(flight.kind) ? sessionPath : raftArc)(scene.positions, view, from, to);
+    return line ? [{ flight, line }] : [];
+  });
+  // An assignment passes other nodes, so its whole way from the leader is marked.
+  const assignments = routed.filter(({ flight }) => flight.kind === 'assignment' && !flight.source.dropped);
+  for (const { flight, line } of assignments) {
+    const card = cardBox(scene, flight.source.to, view);
+    drawLine(frame, line, { color: palette.t1, width: 3 });
+    drawBox(frame, grown(card, 1), Math.min(10, card.h / 6), null, { color: palette.t1, width: 2 });
+  }
+  const labels: Box[] = [];
+  for (const { flight, line } of routed) {
+    ctx.globalAlpha = assignments.length > 0 && !flight.label ? 0.3 : 1;
+    // Hearts that stand still would blink all over the map.
+    if (!reducedMotion || flight.kind !== 'node-heartbeat')
+      drawMessage(frame, flight, line, reducedMotion ? 0.5 : flight.progress, labels);
+  }
+  ctx.globalAlpha = 1;
+}
+
+function drawMessage(frame: Frame, flight: MapFlight, line: Polyline, share: number, labels: Box[]): void {
+  const { scene, palette, theme } = frame;
+  const { kind, label, hueIndex, source } = flight;
+  const isLost = source.dropped !== undefined && share >= 0.5;
+  const at = pointAlong(line, lengthOf(line) * (isLost ? 0.5 : share));
+  const box =
+    label && !isLost && labels.length < MOST.labels
+      ? claim(frame, labels, at, scene.measure(label, 12, 700) + 16, 22)
+      : null;
+  const mark = box ?? around(at, label ? 14 : 10);
+  if (!box && labels.some((other) => overlaps(other, mark))) return;
+  if (isLost) {
+    drawBox(frame, around(at, 16), 8, palette.danger);
+    drawCross(frame, at, palette.onInverse);
+  } else if (kind === 'node-heartbeat') drawHeart(frame, at, 'sent');
+  else if (isOnSession(kind)) {
+    const { fill, ink } =
+      hueIndex === undefined ? { fill: palette.stage, ink: palette.t1 } : serviceIdentity(hueIndex, theme);
+    drawBox(frame, mark, 5, fill, { color: palette.t1, width: 2 });
+    if (box) drawText(frame, [label], box, { color: ink, weight: 700, align: 0.5 });
+  } else {
+    drawBox(frame, mark, kind === 'entries' ? 1 : mark.h / 2, palette.accent);
+    if (box) drawText(frame, [label], box, { color: palette.onInverse, weight: 700, align: 0.5 });
+  }
+}

@@ -1,0 +1,37 @@
+/** The power button of each zone, and its totals for screen readers. The canvas draws the frames and their titles. */
+import { t } from '@lingui/core/macro';
+import { Power } from 'lucide-react';
+import type { JSX } from 'react';
+import { useCanFault } from '../../../actions/quick-actions.ts';
+import { Button } from '../../../components/button.tsx';
+import { useTools } from '../../../state/tools.ts';
+import { toggleZonePower } from '../../canvas/zones.ts';
+import { type Scene, zoneFoot } from './scene.ts';
+
+export function ZoneButtons({ scene }: { scene: Scene }): JSX.Element[] {
+  const view = useTools((state) => state.view);
+  const canKill = useCanFault();
+  return scene.zones.map((zone, index) => {
+    const { name, totals, powered } = zone;
+    const { button } = zoneFoot(scene, index, view);
+    const isOn = powered.length > 0;
+    const label = isOn ? t`Kill all nodes with ${name}` : t`Start all nodes with ${name}`;
+    return (
+      <div key={name} data-drawing="zone" className="absolute flex" style={{ left: button?.x, top: button?.y }}>
+        <span className="sr-only">{`${name}: ${totals[0]}`}</span>
+        {canKill && button && (
+          <Button
+            data-control="faults"
+            data-start={isOn ? undefined : ''}
+            variant={isOn ? 'danger' : 'primary'}
+            icon={Power}
+            aria-label={label}
+            tooltip={label}
+            style={{ width: button.w, height: button.h, minWidth: 0, minHeight: 0 }}
+            onClick={() => toggleZonePower(zone)}
+          />
+        )}
+      </div>
+    );
+  });
+}
