@@ -4,7 +4,7 @@ import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { firstEventAt, nextEvent } from '../../state/event-log.ts';
 import { serviceWithId } from '../../state/rows.ts';
-import { hasEnded, isWantedDown } from '../canvas/map/scene/task-look.ts';
+import { hasEnded, isWantedDown } from '../canvas/task-states.ts';
 import { taskLabel } from './message-looks.ts';
 
 export interface Passage {
