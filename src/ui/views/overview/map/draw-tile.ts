@@ -27,10 +27,10 @@ export function tileStyle({ look, hueIndex, outdated }: MapTile, { theme, palett
     case 'ailing':
       return { fill, edge: dashed(danger, 2), ink, speck: danger, isMarked };
     case 'starting':
-      return { fill: `${fill}38`, edge: { color: edge, width: 1.5 }, ink: t1, speck: t1 };
+      return { fill: `${fill}38`, edge: { color: edge, width: 1.5 }, ink: t1, speck: palette.line2 };
     case 'pending':
     case 'comes':
-      return { fill: stage, edge: dashed(edge), ink: t1, speck: t1 };
+      return { fill: stage, edge: dashed(edge), ink: t1, speck: palette.line2 };
     case 'failed':
     case 'goes':
       return { fill: palette.dangerSoft, edge: dashed(danger), ink: danger, speck: danger };
@@ -55,7 +55,9 @@ export function drawTile(frame: Frame, tile: MapTile, box: Box, style = tileStyl
     ctx.fillRect(left, top, Math.max(1, Math.round(x + w) - left), Math.max(1, Math.round(y + h) - top));
     return;
   }
-  drawBox(frame, box, Math.min(7, h / 4), style.fill, style.edge);
+  // Dashes would break up a small tile.
+  const edge = h < 14 && style.edge.isDashed ? { color: style.edge.color, width: 1 } : style.edge;
+  drawBox(frame, box, Math.min(7, h / 4), style.fill, edge);
   if (tile.outdated && tile.look === 'running') drawStripes(frame, box, 9, { color: '#ffffff99', width: 3 });
   if (style.isMarked) drawStripes(frame, { ...box, w: 7 }, 4, { color: style.ink, width: 1 });
   if (w >= 26) drawWords(frame, wholeTile(tile), box, style.ink);

@@ -32,7 +32,7 @@ export interface NodePositions {
   frames: (Box & { foot: number })[];
 }
 
-const LARGEST = { w: 420, h: 240 } as const;
+const WIDEST = 640;
 const NARROWEST = { zone: 170, manager: 84 } as const;
 const MARGIN = 8;
 const BAND_TITLE = 18;
@@ -63,7 +63,7 @@ export function positionNodes(groups: readonly Group[], isFramed: boolean, { wid
     for (const [index, name] of names.entries()) {
       const cell = cells[index]!;
       const gap = Math.min(10, cell.w * 0.14, cell.h * 0.25);
-      const [w, h] = [Math.min(LARGEST.w, cell.w - gap), Math.min(LARGEST.h, cell.h - gap * 0.6)];
+      const [w, h] = [Math.min(WIDEST, cell.w - gap), cell.h - gap * 0.6];
       const x = cell.x + (cell.w - w) / 2;
       places.set(name, { x, y: cell.y, w, h, isManager, drop: isManager ? x + w / 2 : x - gap / 2 });
     }

@@ -133,7 +133,7 @@ function drawMessage(frame: Frame, flight: MapFlight, line: Polyline, share: num
   else if (isOnSession(kind)) {
     const { fill, ink } =
       hueIndex === undefined ? { fill: palette.stage, ink: palette.t1 } : serviceIdentity(hueIndex, theme);
-    drawBox(frame, mark, 5, fill, { color: palette.t1, width: 2 });
+    drawBox(frame, mark, box ? 5 : mark.h / 2, fill, { color: palette.t1, width: 2 });
     if (box) drawText(frame, [label], box, { color: ink, weight: 700, align: 0.5 });
   } else {
     drawBox(frame, mark, kind === 'entries' ? 1 : mark.h / 2, palette.accent);
