@@ -1,0 +1,68 @@
+/** Tells which tasks have ended, and how long they stay in the picture. The states are SwarmKit's, and they only move forward. */
+import type { Micros } from '../../../protocol/events.ts';
+import type { Snapshot, TaskStateName, TaskView } from '../../../protocol/snapshot.ts';
+import { isAbandoned } from '../../../protocol/task-slot.ts';
+import { taskWithId } from '../../state/rows.ts';
+
+/** How long a dead task stays visible, in virtual time. */
+export const GHOST_MICROS: Micros = 8_000_000;
+
+/** A task as a previewed command would leave it. */
+export interface PreviewedTask extends TaskView {
+  preview: 'goes' | 'comes';
+}
+
+const rank: Record<TaskStateName, number> = {
+  new: 0,
+  allocated: 1,
+  pending: 2,
+  assigned: 3,
+  accepted: 4,
+  preparing: 5,
+  ready: 6,
+  starting: 7,
+  running: 8,
+  complete: 9,
+  shutdown: 10,
+  failed: 11,
+  rejected: 12,
+  remove: 13,
+  orphaned: 14,
+};
+
+/** Returns true for a terminal state. */
+export function hasEnded(state: TaskStateName): boolean {
+  return rank[state] >= rank.complete;
+}
+
+/** Returns true if the task's desired state is an ended one. */
+export function isWantedDown(task: TaskView): boolean {
+  return rank[task.desiredState] > rank.complete || (task.desiredState === 'complete' && hasEnded(task.state));
+}
+
+/** Returns true if the task ended by itself and the restart policy allows no replacement. */
+function isLeft({ state, desiredState }: TaskView): boolean {
+  return desiredState === 'shutdown' && (state === 'complete' || state === 'failed' || state === 'rejected');
+}
+
+/**
+ * Returns when the task disappears, or null if it stays. An ended task that was replaced or shut down stays for eight
+ * seconds; one without a successor remains as the current state of its slot.
+ */
+export function ghostUntil(task: TaskView): Micros | null {
+  if (!hasEnded(task.state)) return null;
+  if (task.successor === null && (!isWantedDown(task) || isLeft(task))) return null;
+  return task.since + GHOST_MICROS;
+}
+
+/** Returns true if the task is visible at `now`. */
+export function isVisible(task: TaskView, now: Micros): boolean {
+  if (task.nodeId !== null && isAbandoned(task)) return false;
+  const until = ghostUntil(task);
+  return until === null || now < until;
+}
+
+/** Returns the host of the task's replacement. */
+export function replacementHost(snapshot: Snapshot, task: TaskView): string | null {
+  return taskWithId(snapshot, task.successor)?.machine ?? null;
+}

@@ -1,0 +1,129 @@
+/**
+ * The zoomable map of a large cluster: two canvases, their pointer input, and an outline for keyboards and screen readers. Snapshots go
+ * from the store to the painter without a React render.
+ */
+
+import { plural, t } from '@lingui/core/macro';
+import { type JSX, Suspense, useEffect, useMemo, useRef, useState } from 'react';
+import { retrying } from '../../../../lib/retry.ts';
+import type { ObjectRef } from '../../../../protocol/events.ts';
+import { lazyWithRetry } from '../../../components/lazy.tsx';
+import { unzoomedSize } from '../../../state/element-scale.ts';
+import { firstPaint, useAfterFirstPaint } from '../../../state/first-paint.ts';
+import { throttled } from '../../../state/throttle.ts';
+import { useTools, wholeView } from '../../../state/tools.ts';
+import { measureIn } from '../../canvas/objects/object-boxes.ts';
+import { type ObjectShape, registerShapes } from '../../canvas/objects/view-shapes.ts';
+import { useMeasure } from '../measure.ts';
+import { MapPainter } from './map-painter.ts';
+import { Outline } from './outline.tsx';
+import type { PointerBinding } from './pointer.ts';
+import type { Scene } from './scene.ts';
+import { ZoneButtons } from './zone-buttons.tsx';
+
+/** The mini-map loads after the first paint. */
+const MiniMap = lazyWithRetry(() => import('./mini-map.tsx'));
+
+export default function ClusterMap(): JSX.Element {
+  const place = useRef<HTMLDivElement>(null);
+  const lower = useRef<HTMLCanvasElement>(null);
+  const upper = useRef<HTMLCanvasElement>(null);
+  const painter = useRef<MapPainter | null>(null);
+  const [scene, setScene] = useState<Scene | null>(null);
+  const [focus, setFocus] = useState<ObjectRef | null>(null);
+  const measure = useMeasure();
+  const afterPicture = useAfterFirstPaint();
+  const summary = useMemo(() => (scene ? summaryOf(scene) : t`Cluster map`), [scene]);
+
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a later measure goes to the running painter, below.
+  useEffect(() => {
+    const own = new MapPainter(lower.current!, upper.current!, measure, throttled(setScene, 250));
+    painter.current = own;
+    const unregister = registerShapes('cluster', () => inStage(own.shapes(), place.current));
+    const resize = () => {
+      // The observer may fire once more after unmounting.
+      if (!place.current) return;
+      const { width, height, scale } = unzoomedSize(place.current);
+      own.resize(Math.floor(width), Math.floor(height), (window.devicePixelRatio || 1) * scale);
+    };
+    const observer = new ResizeObserver(resize);
+    observer.observe(place.current!);
+    resize();
+    const forgetDensity = onDensityChange(resize);
+    let pointer: PointerBinding | null = null;
+    let gone = false;
+    void firstPaint.then(async () => {
+      const { bindPointer } = await retrying(() => import('./pointer.ts'));
+      if (gone || !place.current) return;
+      pointer = bindPointer(place.current, own, (view) => useTools.getState().set({ view }));
+      const { reset: showAll, zoomBy, moveTo } = pointer;
+      useTools.getState().set({ move: { showAll, zoomBy, moveTo } });
+    });
+    return () => {
+      observer.disconnect();
+      forgetDensity();
+      gone = true;
+      useTools.getState().set({ move: null, view: wholeView });
+      pointer?.unbind();
+      unregister();
+      own.dispose();
+    };
+  }, []);
+
+  useEffect(() => painter.current?.setMeasure(measure), [measure]);
+  useEffect(() => painter.current?.setFocus(focus), [focus]);
+
+  return (
+    <section
+      data-stage
+      aria-label={t`Cluster map`}
+      className="relative h-full min-h-40 w-full touch-none overflow-clip bg-stage"
+      ref={place}
+    >
+      <canvas aria-label={summary} className="absolute inset-0 h-full w-full" ref={lower} role="img" />
+      <canvas className="pointer-events-none absolute inset-0 h-full w-full" ref={upper} />
+      {scene && scene.zones.length > 0 && <ZoneButtons scene={scene} />}
+      {afterPicture && <Suspense fallback={null}>{scene && <MiniMap scene={scene} />}</Suspense>}
+      <Outline onFocusRef={setFocus} scene={scene} />
+    </section>
+  );
+}
+
+/** Moves boxes from the map's coordinates to those of the whole view, in which the sidebar comes first. */
+function inStage(shapes: ObjectShape[] | null, map: HTMLElement | null): ObjectShape[] | null {
+  const stage = map?.closest<HTMLElement>('#stage');
+  if (!shapes || !map || !stage) return null;
+  const { x, y } = measureIn(stage)(map);
+  return shapes.map((shape) => ({ ...shape, box: { ...shape.box, x: shape.box.x + x, y: shape.box.y + y } }));
+}
+
+/** Describes the canvas briefly; the outline has the details. */
+function summaryOf({ leader, nodes, raft }: Scene): string {
+  const count = nodes.length;
+  const down = nodes.filter(({ tone }) => tone === 'failed').length;
+  return [
+    plural(count, { one: 'Map of # node.', other: 'Map of # nodes.' }),
+    leader ? t`${leader} is the leader.` : t`There is no leader.`,
+    ...(down > 0 ? [plural(down, { one: '# node is down.', other: '# nodes are down.' })] : []),
+    ...(raft ? [`${raft.titles[0]}.`] : []),
+    t`The outline that follows lists everything.`,
+  ].join(' ');
+}
+
+/** Calls the listener when the pixel density changes, on another screen or with the browser's zoom. */
+function onDensityChange(listener: () => void): () => void {
+  const gone = new AbortController();
+  const listen = () => {
+    const query = matchMedia(`(resolution: ${window.devicePixelRatio}dppx)`);
+    query.addEventListener(
+      'change',
+      () => {
+        listener();
+        listen();
+      },
+      { once: true, signal: gone.signal },
+    );
+  };
+  listen();
+  return () => gone.abort();
+}

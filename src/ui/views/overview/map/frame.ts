@@ -1,0 +1,72 @@
+/** One painting of a canvas, and the boxes, lines and texts that all marks are made of. Coordinates are screen pixels. */
+import { fontUi, type Palette, type Theme } from '../../../look/palette.ts';
+import type { View } from '../../../state/geometry.ts';
+import type { Box, Polyline } from '../geometry.ts';
+import type { Scene } from './scene.ts';
+
+export interface Frame {
+  ctx: CanvasRenderingContext2D;
+  scene: Scene;
+  view: View;
+  theme: Theme;
+  palette: Palette;
+  /** The id of the selected service. The tiles of the others fade. */
+  service: string | null;
+  /** The context's font, which is slow to set and to read. */
+  font?: string;
+}
+
+export interface Edge {
+  color: string;
+  width: number;
+  isDashed?: boolean;
+}
+
+export function stroke({ ctx }: Frame, { color, width, isDashed }: Edge): void {
+  ctx.strokeStyle = color;
+  ctx.lineWidth = width;
+  if (isDashed) ctx.setLineDash([4, 3]);
+  ctx.stroke();
+  if (isDashed) ctx.setLineDash([]);
+}
+
+/** The edge lies inside the box. */
+export function drawBox(frame: Frame, { x, y, w, h }: Box, radius: number, fill: string | null, edge?: Edge): void {
+  const { ctx } = frame;
+  const width = edge?.width ?? 0;
+  ctx.beginPath();
+  ctx.roundRect(x + width / 2, y + width / 2, w - width, h - width, Math.max(0, radius));
+  if (fill) {
+    ctx.fillStyle = fill;
+    ctx.fill();
+  }
+  if (edge) stroke(frame, edge);
+}
+
+export function drawLine(frame: Frame, line: Polyline, edge: Edge): void {
+  frame.ctx.beginPath();
+  for (const { x, y } of line) frame.ctx.lineTo(x, y);
+  stroke(frame, edge);
+}
+
+export interface TextStyle {
+  color: string;
+  weight?: number;
+  size?: number;
+  /** Share of the free width that lies left of the text. */
+  align?: 0 | 0.5 | 1;
+}
+
+/** Draws the first of the wordings that fits into the box. Returns its width, or 0 if none fits. */
+export function drawText(frame: Frame, wordings: readonly string[], box: Box, style: TextStyle): number {
+  const { ctx, scene } = frame;
+  const { color, weight = 400, size = 12, align = 0 } = style;
+  const text = box.h >= size && wordings.find((one) => scene.measure(one, size, weight) <= box.w);
+  if (!text) return 0;
+  const width = scene.measure(text, size, weight);
+  const font = `${weight} ${size}px ${fontUi}`;
+  if (frame.font !== font) ctx.font = frame.font = font;
+  ctx.fillStyle = color;
+  ctx.fillText(text, box.x + (box.w - width) * align, Math.round(box.y + box.h / 2 + size * 0.35));
+  return width;
+}

@@ -1,0 +1,46 @@
+/** Finds the object at a point of the screen, and the screen box of an object. */
+import type { ObjectRef } from '../../../../protocol/events.ts';
+import type { View } from '../../../state/geometry.ts';
+import { nodeWithId, splitRef, taskWithId } from '../../../state/rows.ts';
+import type { Box, Point } from '../geometry.ts';
+import { planCard, tileBox } from './card-plan.ts';
+import { cardBox, type Scene } from './scene.ts';
+import type { MapTile } from './steady-tile.ts';
+
+/** Nobody can aim at a smaller tile, so a click on it means its node. */
+export const SMALLEST_TARGET = 8;
+
+/** `slack` widens the targets. */
+export function objectAt(scene: Scene, view: View, point: Point, slack: number): ObjectRef | null {
+  const nearest = <Item>(items: readonly Item[], boxAt: (item: Item, index: number) => Box): Item | undefined => {
+    const distances = items.map((item, index) => distanceTo(boxAt(item, index), point));
+    return items[distances.indexOf(distances.reduce((least, one) => Math.min(least, one), slack))];
+  };
+  const waiting = nearest(scene.tray?.tiles ?? [], ({ box }) => box);
+  if (waiting) return waiting.tile.ref;
+  const node = nearest(scene.nodes, ({ name }) => cardBox(scene, name, view));
+  if (!node) return null;
+  const plan = planCard(node, cardBox(scene, node.name, view));
+  const tiles = plan.first.h >= SMALLEST_TARGET ? node.tiles : [];
+  return nearest(tiles, (_, index) => tileBox(plan, index))?.ref ?? `machine:${node.name}`;
+}
+
+const distanceTo = (box: Box, { x, y }: Point): number =>
+  Math.max(0, box.x - x, x - box.x - box.w, box.y - y, y - box.y - box.h);
+
+/** A node stands for its host, and a container for its task. Returns null if the object is not on the map. */
+export function boxOf(scene: Scene, view: View, ref: ObjectRef): Box | null {
+  const { kind, id } = splitRef(ref);
+  if (kind === 'machine' || kind === 'node') {
+    const name = kind === 'node' ? nodeWithId(scene.shown, id)?.machine : id;
+    return name && scene.positions.places.has(name) ? cardBox(scene, name, view) : null;
+  }
+  if (kind !== 'task' && kind !== 'container') return null;
+  const isMeant = (tile: MapTile): boolean => tile.ref === ref || tile.container === id;
+  const host = taskWithId(scene.shown, id)?.machine;
+  for (const node of scene.nodes) {
+    const index = kind === 'container' || node.name === host ? node.tiles.findIndex(isMeant) : -1;
+    if (index >= 0) return tileBox(planCard(node, cardBox(scene, node.name, view)), index);
+  }
+  return scene.tray?.tiles.find(({ tile }) => isMeant(tile))?.box ?? null;
+}

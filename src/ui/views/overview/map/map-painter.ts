@@ -1,0 +1,251 @@
+/**
+ * Follows the page's state and schedules the painting of the map's two canvases. The lower one is repainted only where a card has
+ * changed. The upper one is repainted at display rate while messages fly, and otherwise with the scene.
+ */
+import type { ObjectRef } from '../../../../protocol/events.ts';
+import { currentPalette } from '../../../look/palette.ts';
+import { type ClusterState, useCluster } from '../../../state/cluster-store.ts';
+import { useDrawings } from '../../../state/drawings.ts';
+import { useFilter } from '../../../state/filter.ts';
+import type { View } from '../../../state/geometry.ts';
+import { usePreview } from '../../../state/preview-state.ts';
+import { useSettings } from '../../../state/settings.ts';
+import { throttled } from '../../../state/throttle.ts';
+import { wholeView } from '../../../state/tools.ts';
+import { virtualNow } from '../../../state/virtual-now.ts';
+import type { ObjectShape } from '../../canvas/objects/view-shapes.ts';
+import type { Measure } from '../geometry.ts';
+import { currentScene } from './current-scene.ts';
+import { FlightSample } from './flights.ts';
+import { drawBox, type Edge, type Frame } from './frame.ts';
+import { boxOf, objectAt } from './hit-test.ts';
+import { MapModeller } from './map-model.ts';
+import { mapShapes } from './map-shapes.ts';
+import { paintMap } from './paint-map.ts';
+import { paintOverlay } from './paint-overlay.ts';
+import { grown, type Scene } from './scene.ts';
+import { Stills } from './stills.ts';
+
+/** For measurements: milliseconds each paint took, kept only while `window.swarmscopeStageMeter` is an array. */
+export interface PaintTiming {
+  at: number;
+  layoutMs: number;
+  staticMs: number;
+  movingMs: number;
+  machinesPainted: number;
+}
+
+declare global {
+  interface Window {
+    swarmscopeStageMeter?: PaintTiming[];
+  }
+}
+
+/** While the user zooms a map with more tasks than this, a still image is scaled instead of repainting. */
+const MAX_LIVE_TASKS = 3000;
+/** The map is repainted when zooming has paused for this long. */
+const REST_MS = 140;
+/** While time plays, the scene follows the snapshots at this interval. */
+const SCENE_MS = 200;
+
+export class MapPainter {
+  width = 0;
+  height = 0;
+  #density = 1;
+  readonly #lower: CanvasRenderingContext2D;
+  readonly #upper: CanvasRenderingContext2D;
+  readonly #canvases: HTMLCanvasElement[];
+  readonly #onScene: (scene: Scene | null) => void;
+  readonly #modeller = new MapModeller();
+  readonly #stills = new Stills();
+  readonly #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
+  readonly #stops: (() => void)[];
+  #measure: Measure;
+  #flights = new FlightSample();
+  #view = wholeView;
+  /** The object that has the keyboard focus in the outline. */
+  #focus: ObjectRef | null = null;
+  #scene: Scene | null = null;
+  #isSceneOutdated = true;
+  /** The frame on the lower canvas; null forces a full repaint. */
+  #painted: Frame | null = null;
+  /** The wall time at which zooming counts as finished; 0 while the user is not zooming. */
+  #restAt = 0;
+  #advancedAt = performance.now();
+  #request = 0;
+
+  constructor(
+    lower: HTMLCanvasElement,
+    upper: HTMLCanvasElement,
+    measure: Measure,
+    onScene: (scene: Scene | null) => void,
+  ) {
+    this.#canvases = [lower, upper];
+    this.#lower = lower.getContext('2d')!;
+    // A desynchronised canvas reaches the screen without a frame of the whole page, which takes a third of the main
+    // thread's time without a GPU.
+    this.#upper = upper.getContext('2d', { desynchronized: true })!;
+    this.#measure = measure;
+    this.#onScene = onScene;
+    this.#stops = [
+      this.#refreshSoon.cancel,
+      useCluster.subscribe((state, before) => this.#follow(state, before)),
+      ...[usePreview, useFilter, useDrawings, useSettings].map((store) => store.subscribe(this.#refresh)),
+    ];
+    const { snapshot } = useCluster.getState();
+    if (snapshot) this.#flights.take(snapshot, 1);
+  }
+
+  dispose(): void {
+    for (const stop of this.#stops) stop();
+    cancelAnimationFrame(this.#request);
+  }
+
+  resize(width: number, height: number, density: number): void {
+    if (width === this.width && height === this.height && density === this.#density) return;
+    [this.width, this.height, this.#density] = [width, height, density];
+    for (const canvas of this.#canvases) {
+      canvas.width = Math.round(width * density);
+      canvas.height = Math.round(height * density);
+    }
+    for (const ctx of [this.#lower, this.#upper]) ctx.setTransform(density, 0, 0, density, 0, 0);
+    this.#stills.forget();
+    this.#painted = null;
+    this.#isSceneOutdated = true;
+    // A resized canvas is empty: paint in the same frame, so that nothing flickers.
+    cancelAnimationFrame(this.#request);
+    this.#paint(performance.now());
+  }
+
+  /** A canvas does not wait for fonts, so it is repainted with the measure that comes with them. */
+  setMeasure(measure: Measure): void {
+    if (measure === this.#measure) return;
+    this.#measure = measure;
+    this.#painted = null;
+    this.#refresh();
+  }
+
+  setFocus(ref: ObjectRef | null): void {
+    this.#focus = ref;
+    this.#schedule();
+  }
+
+  setView(view: View): void {
+    const isLarge = (this.#scene?.shown.tasks.length ?? 0) > MAX_LIVE_TASKS;
+    if (isLarge && this.#restAt === 0 && this.#painted !== null) this.#stills.take(this.#canvases[0]!, this.#view);
+    this.#restAt = isLarge ? performance.now() + REST_MS : 0;
+    this.#view = view;
+    this.#painted = null;
+    this.#schedule();
+  }
+
+  /** Returns the object at a point of the map. */
+  at(x: number, y: number, slack: number): ObjectRef | null {
+    return this.#scene && objectAt(this.#scene, this.#view, { x, y }, slack);
+  }
+
+  /** Returns the shapes for the transition between views, or null before the first layout. */
+  shapes(): ObjectShape[] | null {
+    return this.#scene && mapShapes(this.#frameOf(this.#lower, this.#scene));
+  }
+
+  readonly #refresh = (): void => {
+    this.#isSceneOutdated = true;
+    this.#schedule();
+  };
+
+  readonly #refreshSoon = throttled(this.#refresh, SCENE_MS);
+
+  #follow(state: ClusterState, before: ClusterState): void {
+    const { snapshot, time, sessionNumber, branch } = state;
+    this.#catchUp(before.time.playing);
+    if (snapshot && snapshot !== before.snapshot) {
+      const passed = snapshot.now - (before.snapshot?.now ?? 0);
+      if (passed < 0 || sessionNumber !== before.sessionNumber || branch !== before.branch)
+        this.#flights = new FlightSample();
+      // While paused, time moves only in steps; the flights follow them as if they had played at normal speed.
+      else if (!time.playing) this.#flights.advance(passed / 1000, snapshot.now);
+      this.#flights.take(snapshot, time.playing ? Math.max(1, time.rate) : 1);
+      if (time.playing) this.#refreshSoon(undefined);
+      else this.#refresh();
+    }
+    const looksDiffer = (['theme', 'selection', 'picked', 'hover'] as const).some((key) => state[key] !== before[key]);
+    if (looksDiffer || this.#flights.list.length > 0) this.#schedule();
+  }
+
+  #catchUp(isPlaying: boolean): void {
+    const wall = performance.now();
+    if (isPlaying) this.#flights.advance(wall - this.#advancedAt, virtualNow());
+    this.#advancedAt = wall;
+  }
+
+  #schedule(): void {
+    this.#request ||= requestAnimationFrame((wall) => this.#paint(wall));
+  }
+
+  #frameOf(ctx: CanvasRenderingContext2D, scene: Scene): Frame {
+    const { theme, selection } = useCluster.getState();
+    const service = scene.shown.services.find(({ id }) => selection === `service:${id}`)?.id ?? null;
+    return { ctx, scene, view: this.#view, theme, palette: currentPalette(theme), service };
+  }
+
+  #paint(wall: number): void {
+    this.#request = 0;
+    const began = performance.now();
+    if (this.#isSceneOutdated) {
+      this.#isSceneOutdated = false;
+      this.#scene = currentScene(
+        this.#modeller,
+        { width: this.width, height: this.height },
+        this.#measure,
+        this.#scene,
+      );
+      this.#onScene(this.#scene);
+    }
+    if (!this.#scene) return;
+    const laid = performance.now();
+    const machinesPainted = this.#paintLower(this.#frameOf(this.#lower, this.#scene), wall);
+    const stood = performance.now();
+    const { playing } = useCluster.getState().time;
+    this.#catchUp(playing);
+    this.#paintUpper(this.#frameOf(this.#upper, this.#scene));
+    const movingMs = performance.now() - stood;
+    window.swarmscopeStageMeter?.push({
+      at: wall,
+      layoutMs: laid - began,
+      staticMs: stood - laid,
+      movingMs,
+      machinesPainted,
+    });
+    if (this.#restAt > 0 || (playing && this.#flights.list.length > 0)) this.#schedule();
+  }
+
+  #paintLower(frame: Frame, wall: number): number {
+    const { ctx, scene, view, palette, service } = frame;
+    if (wall < this.#restAt && this.#stills.paint(ctx, view, this.width, this.height, palette.stage)) return 0;
+    this.#restAt = 0;
+    this.#stills.forgetNear();
+    const before = this.#painted;
+    if (before && before.palette !== palette) this.#stills.forget();
+    const kept = before?.palette === palette && before.service === service ? before.scene : null;
+    this.#painted = frame;
+    return kept === scene ? 0 : paintMap(frame, kept);
+  }
+
+  #paintUpper(frame: Frame): void {
+    const { selection, picked, hover } = useCluster.getState();
+    const flying = this.#flights.list.filter((flight) => !this.#flights.isWaiting(flight));
+    paintOverlay(frame, flying, virtualNow(), this.#reducedMotion.matches);
+    const ring = (ref: ObjectRef | null, away: number, edge: Omit<Edge, 'color'>): void => {
+      const box = ref && boxOf(frame.scene, frame.view, ref);
+      if (box)
+        drawBox(frame, grown(box, away), Math.min(10, box.h / 6) + away / 2, null, {
+          ...edge,
+          color: frame.palette.t1,
+        });
+    };
+    ring(hover, 3, { width: 1.5 });
+    for (const ref of new Set([selection, ...picked])) ring(ref, 4, { width: 3 });
+    ring(this.#focus, 8, { width: 2, isDashed: true });
+  }
+}

@@ -1,0 +1,126 @@
+/**
+ * Positions the nodes: the managers in the Raft band, then the session line, then the other nodes. Positions depend only on roles, zones
+ * and the size of the map, never on tasks or failures.
+ */
+import type { Box } from '../geometry.ts';
+
+export interface Size {
+  width: number;
+  height: number;
+}
+
+/** The hosts of one zone, or those in none. */
+export interface Group {
+  managers: string[];
+  others: string[];
+}
+
+export interface Place extends Box {
+  isManager: boolean;
+  /** The x at which its session meets the session line. */
+  drop: number;
+}
+
+/** In map pixels, which are screen pixels at zoom 1. */
+export interface NodePositions {
+  places: Map<string, Place>;
+  band: Box;
+  /** The greatest height of an arc between managers. */
+  rise: number;
+  sessionLine: number;
+  /** One for each group, with the height of the strip at its foot that is free for a title. */
+  frames: (Box & { foot: number })[];
+}
+
+const WIDEST = 640;
+const NARROWEST = { zone: 170, manager: 84 } as const;
+const MARGIN = 8;
+const BAND_TITLE = 18;
+const ZONE_TITLE = 30;
+/** Width over height, of a card that suits its name and tiles. */
+const CARD_SHAPE = 1.7;
+/** Narrow, so that the managers stay in one row, where their arcs and sessions cross no card. */
+const MANAGER_SHAPE = 0.5;
+
+export function positionNodes(groups: readonly Group[], isFramed: boolean, { width, height }: Size): NodePositions {
+  const managers = groups.flatMap((group) => group.managers);
+  const others = groups.reduce((sum, group) => sum + group.others.length, 0);
+  const total = managers.length + others;
+  const rise = managers.length > 1 ? Math.min(36, height * 0.06) : 2;
+  const corridor = Math.min(32, height * 0.075);
+  const [x, y, w] = [MARGIN, BAND_TITLE + rise, width - 2 * MARGIN];
+  const free = Math.max(8, height - y - corridor - 4);
+  const fairHeight = free / gridOf(total, w, free, CARD_SHAPE).rows;
+  // Managers stay readable among hundreds of workers.
+  const readable = Math.min(free * 0.3, 60);
+  const wanted = Math.max(readable, Math.min(fairHeight, free / 2), (free * managers.length) / total);
+  const top = { x, y, w, h: managers.length > 0 ? Math.min(wanted, free * (others > 0 ? 0.75 : 0.9)) : 0 };
+  const rest = { x, y: y + top.h + corridor, w, h: free - top.h };
+
+  const places = new Map<string, Place>();
+  const place = (names: readonly string[], area: Box, isManager: boolean, slots = names.length): void => {
+    const cells = cellsOf(slots, area, isManager ? MANAGER_SHAPE : CARD_SHAPE);
+    for (const [index, name] of names.entries()) {
+      const cell = cells[index]!;
+      const gap = Math.min(10, cell.w * 0.14, cell.h * 0.25);
+      const [w, h] = [Math.min(WIDEST, cell.w - gap), cell.h - gap * 0.6];
+      const x = cell.x + (cell.w - w) / 2;
+      places.set(name, { x, y: cell.y, w, h, isManager, drop: isManager ? x + w / 2 : x - gap / 2 });
+    }
+  };
+
+  const columns = isFramed ? columnsOf(groups, others, rest) : null;
+  if (!columns) place(managers, top, true);
+  // Zones that wrap share one grid, so that the sessions of lower zones pass between the nodes of upper ones.
+  const slots = columns ? undefined : Math.max(...groups.map((group) => group.others.length));
+  const frames = (columns ?? cellsOf(groups.length, rest, CARD_SHAPE)).map((area, index) => {
+    const pad = isFramed ? Math.min(4, area.h / 12) : 0;
+    const foot = isFramed ? Math.min(ZONE_TITLE, area.h * 0.4) : 0;
+    const inner = { x: area.x + 2 * pad, y: area.y + pad, w: area.w - 4 * pad, h: area.h - foot - 2 * pad };
+    place(groups[index]!.others, inner, false, slots);
+    if (columns) place(groups[index]!.managers, { ...inner, y, h: top.h }, true);
+    const from = columns ? y - pad : area.y;
+    return { x: area.x + pad, y: from, w: area.w - 2 * pad, h: area.y + area.h - pad - from, foot };
+  });
+  return { places, band: { x, y: 0, w, h: y + top.h }, rise, sessionLine: rest.y - corridor * 0.4, frames };
+}
+
+/** Side by side, each zone reaches up into the band and holds its managers too. Returns null if the zones do not fit that way. */
+function columnsOf(groups: readonly Group[], others: number, area: Box): Box[] | null {
+  const least = groups.map(({ managers }) => Math.max(NARROWEST.zone, managers.length * NARROWEST.manager));
+  const spare = area.w - least.reduce((sum, w) => sum + w, 0);
+  if (spare < 0) return null;
+  let end = area.x;
+  return groups.map((group, index) => {
+    const w = least[index]! + (spare * (group.others.length + 1)) / (others + groups.length);
+    end += w;
+    return { ...area, x: end - w, w };
+  });
+}
+
+function cellsOf(count: number, area: Box, shape: number): Box[] {
+  const { columns, rows } = gridOf(count, area.w, area.h, shape);
+  const [w, h] = [area.w / columns, area.h / rows];
+  return Array.from({ length: count }, (_, index) => ({
+    x: area.x + (index % columns) * w,
+    y: area.y + Math.floor(index / columns) * h,
+    w,
+    h,
+  }));
+}
+
+/** Returns the grid in which `count` cells of a shape (width over height) are largest. `size` is their height. */
+export function gridOf(
+  count: number,
+  w: number,
+  h: number,
+  shape: number,
+): { columns: number; rows: number; size: number } {
+  let best = { columns: 1, rows: 1, size: 0 };
+  for (let rows = 1; rows <= count && h / rows > best.size; rows++) {
+    const columns = Math.ceil(count / rows);
+    const size = Math.min(h / rows, w / columns / shape);
+    if (size > best.size) best = { columns, rows, size };
+  }
+  return best;
+}

@@ -1,0 +1,99 @@
+/** Paints the lower canvas: the Raft band, the frames of zones, the session line and the cards. */
+import { t } from '@lingui/core/macro';
+import { lengthOf, overlaps, pointAlong } from '../geometry.ts';
+import { drawCross, drawHeart } from './draw-glyphs.ts';
+import { drawNode } from './draw-node.ts';
+import { drawBox, drawLine, drawText, type Frame } from './frame.ts';
+import type { Place } from './node-positions.ts';
+import { raftArc, sessionDrop } from './routes.ts';
+import { cardBox, onScreen, type Scene, TRAY } from './scene.ts';
+
+const backdropKey = ({ raft, leader, nodes }: Scene): string =>
+  JSON.stringify([raft, leader, nodes.filter(({ session }) => session).length]);
+
+/** With `before`, the scene that is on the canvas, only changed cards are painted. Returns how many were. */
+export function paintMap(frame: Frame, before: Scene | null): number {
+  const { ctx, scene, view, palette } = frame;
+  const screen = { x: 0, y: 0, w: scene.width, h: scene.height };
+  const kept = before?.positions === scene.positions && backdropKey(before) === backdropKey(scene) ? before : null;
+  const bandColor = !scene.raft ? palette.stage : scene.raft.hasQuorum ? palette.accentSoft : palette.dangerSoft;
+  const zones = scene.positions.frames.slice(0, scene.zones.length).map((box) => onScreen(box, view));
+  if (!kept) {
+    ctx.clearRect(0, 0, screen.w, screen.h);
+    drawRaftBand(frame, bandColor);
+    for (const box of zones) drawBox(frame, box, 10, palette.raise, { color: palette.t2, width: 1 });
+    drawSessions(frame);
+  }
+  let painted = 0;
+  for (const [index, node] of scene.nodes.entries()) {
+    if (node === kept?.nodes[index]) continue;
+    const box = cardBox(scene, node.name, view);
+    if (!overlaps(box, screen)) continue;
+    if (kept) {
+      const isFramed = zones.some((zone) => overlaps(zone, box));
+      ctx.fillStyle = isFramed ? palette.raise : node.isManager ? bandColor : palette.stage;
+      ctx.fillRect(box.x, box.y, box.w, box.h);
+    }
+    drawNode(frame, node, box);
+    painted++;
+  }
+  return painted;
+}
+
+function drawRaftBand(frame: Frame, fill: string): void {
+  const { ctx, scene, view, palette } = frame;
+  const { raft, positions } = scene;
+  if (!raft) return;
+  const band = onScreen(positions.band, view);
+  drawBox(frame, band, 10, fill);
+  const line = { x: band.x + 10, y: band.y + 2, w: band.w - 20, h: 16 };
+  const title = drawText(frame, raft.titles, line, {
+    color: raft.hasQuorum ? palette.t2 : palette.danger,
+    weight: 600,
+  });
+  let end = line.x + title;
+  // The legend leaves the right end to the tray.
+  const legend = (text: string, color: string): number | null => {
+    const x = end + 36;
+    const width = drawText(frame, [text], { ...line, x, w: line.x + line.w - TRAY.w - x }, { color });
+    if (width > 0) end = x + width;
+    return width > 0 ? x - 11 : null;
+  };
+  const heart = scene.leader !== null && legend(t`heartbeats in, tasks out`, palette.t2);
+  if (heart) drawHeart(frame, { x: heart, y: line.y + 8 }, 'sent');
+  const dot = raft.showsHeartbeats && legend(t`Raft heartbeat`, palette.accent);
+  if (dot) drawBox(frame, { x: dot - 3, y: line.y + 3, w: 10, h: 10 }, 5, palette.accent);
+  for (const { from, to, broken } of raft.links) {
+    const arc = raftArc(positions, view, from, to);
+    if (!arc) continue;
+    ctx.globalAlpha = 0.6;
+    drawLine(frame, arc, { color: broken ? palette.danger : palette.accent, width: 1.5, isDashed: broken });
+    ctx.globalAlpha = 1;
+    if (broken) drawCross(frame, pointAlong(arc, lengthOf(arc) / 2), palette.danger);
+  }
+}
+
+/** The nodes of a column share one drop, which ends at the lowest of them. */
+function drawSessions(frame: Frame): void {
+  const { scene, view, palette } = frame;
+  const { positions, leader, nodes } = scene;
+  const edge = { color: palette.line2, width: 1, isDashed: leader === null };
+  const lowest = new Map<string, Place>();
+  for (const { name, session } of nodes) {
+    if (!session && name !== leader) continue;
+    const place = positions.places.get(name)!;
+    const column = `${place.isManager} ${place.drop}`;
+    // Between tiny cards a drop would fill the gap, so it ends at the first row.
+    const isRoomy = place.isManager || (place.x - place.drop) * view.k >= 2.5;
+    if (!lowest.has(column) || place.y > lowest.get(column)!.y === isRoomy) lowest.set(column, place);
+    if (isRoomy)
+      drawLine(frame, sessionDrop(positions, view, place).slice(0, 2), name === leader ? { ...edge, width: 3 } : edge);
+  }
+  const drops = [...lowest.values()].map((place) => sessionDrop(positions, view, place));
+  for (const drop of drops) drawLine(frame, drop, edge);
+  drawLine(
+    frame,
+    drops.map((drop) => drop.at(-1)!).sort((a, b) => a.x - b.x),
+    { ...edge, width: 2 },
+  );
+}

@@ -1,0 +1,32 @@
+/** The map's lines, in screen pixels: Raft arcs above the managers, and sessions along the session line and down between the columns. */
+import type { View } from '../../../state/geometry.ts';
+import type { Point, Polyline } from '../geometry.ts';
+import type { NodePositions, Place } from './node-positions.ts';
+
+const ARC_SEGMENTS = 24;
+
+const projected = (line: Polyline, { k, x, y }: View): Point[] =>
+  line.map((point) => ({ x: point.x * k + x, y: point.y * k + y }));
+
+export function raftArc({ places, band, rise }: NodePositions, view: View, from: string, to: string): Polyline | null {
+  const [a, b] = [places.get(from), places.get(to)];
+  if (!a?.isManager || !b?.isManager) return null;
+  const height = rise * Math.min(1, 0.25 + Math.abs(b.drop - a.drop) / band.w);
+  const arc = Array.from({ length: ARC_SEGMENTS + 1 }, (_, index) => {
+    const share = index / ARC_SEGMENTS;
+    return { x: a.drop + (b.drop - a.drop) * share, y: a.y + (b.y - a.y) * share - 4 * height * share * (1 - share) };
+  });
+  return projected(arc, view);
+}
+
+/** Returns the way from a card to the session line. */
+export function sessionDrop({ sessionLine }: NodePositions, view: View, { x, y, h, drop, isManager }: Place): Polyline {
+  const level = isManager ? y + h : y + Math.min(12, h / 2);
+  const line = [...(isManager ? [] : [{ x, y: level }]), { x: drop, y: level }, { x: drop, y: sessionLine }];
+  return projected(line, view).map((point) => ({ x: Math.floor(point.x) + 0.5, y: Math.floor(point.y) + 0.5 }));
+}
+
+export function sessionPath(positions: NodePositions, view: View, from: string, to: string): Polyline | null {
+  const [a, b] = [positions.places.get(from), positions.places.get(to)];
+  return a && b ? [...sessionDrop(positions, view, a), ...sessionDrop(positions, view, b).toReversed()] : null;
+}

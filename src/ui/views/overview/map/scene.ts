@@ -1,0 +1,66 @@
+/** The map as data. It is the same at every zoom: the inside of a card is laid out when it is painted. */
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import type { View } from '../../../state/geometry.ts';
+import type { Zone } from '../../canvas/zones.ts';
+import type { Box, Measure } from '../geometry.ts';
+import { placeTray, type Tray } from '../tray.ts';
+import type { MapModel } from './map-model.ts';
+import { type Group, type NodePositions, positionNodes, type Size } from './node-positions.ts';
+
+export interface SceneInput extends MapModel, Size {
+  /** Has only the rows that pass the filter. */
+  shown: Snapshot;
+  zones: readonly Zone[];
+  measure: Measure;
+}
+
+export interface Scene extends SceneInput {
+  positions: NodePositions;
+  /** Changes when the positions do. */
+  arrangement: string;
+  /** In screen pixels: it stays in sight at every zoom. */
+  tray: Tray | null;
+}
+
+export const TRAY = { w: 380, h: 28 } as const;
+
+export function layoutScene(input: SceneInput, before: Scene | null = null): Scene {
+  const { nodes, width, height, pending, measure } = input;
+  const names = new Set(input.zones.length > 0 ? nodes.map(({ name }) => name) : []);
+  const zones = input.zones.filter(({ hosts }) => hosts.some((host) => names.has(host)));
+  const zoneOf = new Map(zones.flatMap(({ hosts }, index) => hosts.map((host) => [host, index])));
+  const groups: Group[] = [];
+  for (const { name, isManager } of nodes) {
+    const group = (groups[zoneOf.get(name) ?? zones.length] ??= { managers: [], others: [] });
+    group[isManager ? 'managers' : 'others'].push(name);
+  }
+  const arrangement = JSON.stringify([width, height, zones.length, groups]);
+  const positions =
+    before?.arrangement === arrangement ? before.positions : positionNodes(groups, zones.length > 0, input);
+  const { band } = positions;
+  const w = Math.min(TRAY.w, band.w);
+  // A narrow band has room only for its title.
+  const room = { x: band.x + band.w - w, y: band.w < 2 * w ? band.h : 0, w, h: TRAY.h };
+  return { ...input, zones, positions, arrangement, tray: placeTray(pending, room, measure) };
+}
+
+/** Converts a box of the map to whole screen pixels. */
+export function onScreen({ x, y, w, h }: Box, view: View): Box {
+  const { k } = view;
+  return { x: Math.round(x * k + view.x), y: Math.round(y * k + view.y), w: Math.round(w * k), h: Math.round(h * k) };
+}
+
+export const cardBox = ({ positions }: Scene, name: string, view: View): Box =>
+  onScreen(positions.places.get(name)!, view);
+
+export const grown = ({ x, y, w, h }: Box, by: number): Box => ({ x: x - by, y: y - by, w: w + 2 * by, h: h + 2 * by });
+
+/** Returns the screen boxes of a zone's title and of its power button, which needs room for a pointer. */
+export function zoneFoot({ positions }: Scene, index: number, view: View): { title: Box; button: Box | null } {
+  const frame = positions.frames[index]!;
+  const { x, y, w, h } = onScreen(frame, view);
+  const high = Math.min(30, frame.foot * view.k);
+  const title = { x: x + 8, y: y + h - high, w: w - 16, h: high };
+  if (high < 24 || w < 70) return { title, button: null };
+  return { title: { ...title, w: title.w - 24 }, button: { x: x + w - 28, y: title.y + high / 2 - 12, w: 24, h: 24 } };
+}
