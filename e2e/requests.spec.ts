@@ -40,6 +40,7 @@ test('failures stand at their time, and a click opens the request', async ({ swa
   await strip(swarm).click({ position: { x: (await failures(swarm))[0], y: 8 } });
   await expect(swarm.page.locator('[data-selection^="flow:"]')).toContainText('The request failed.');
   expect((await swarm.snapshot()).now).toBe(timedOutAt);
+  await expect(swarm.stage.locator('[data-flight="request"]')).toHaveText(['✕ timed out']);
   await expect(strip(swarm)).toHaveAccessibleName(/, 1 failed/);
 });
 

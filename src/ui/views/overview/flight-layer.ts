@@ -82,7 +82,13 @@ export class FlightLayer {
     this.#trails.replaceChildren();
   }
 
-  #follow({ snapshot, time, sessionNumber, branch, isRecorded }: ClusterState, before: ClusterState): void {
+  #follow({ snapshot, time, sessionNumber, branch, isRecorded, selection }: ClusterState, before: ClusterState): void {
+    const isRequestChosen = selection !== before.selection && selection?.startsWith('flow:') && !time.playing;
+    if (isRequestChosen && snapshot?.network?.requests?.some(({ endedAt }) => endedAt === snapshot.now)) {
+      this.#flights.clear();
+      this.#flights.take(snapshot, 1, true);
+      this.#draw();
+    }
     if (!snapshot || (snapshot === before.snapshot && time === before.time && isRecorded === before.isRecorded)) return;
     this.#catchUp();
     const passed = snapshot.now - (before.snapshot?.now ?? 0);

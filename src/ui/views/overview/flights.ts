@@ -97,8 +97,8 @@ export class Flights {
     this.#seenMessages.clear();
   }
 
-  /** Starts flights for what is new in a snapshot. `rate` is the number of virtual seconds per second on screen. */
-  take(snapshot: Snapshot, rate: number): void {
+  /** Starts flights for what is new in a snapshot. `rate` is the number of virtual seconds per second on screen. `only`: the user has gone to the request that ends now. */
+  take(snapshot: Snapshot, rate: number, only = false): void {
     const { messages, network, now } = snapshot;
     const ageOf = (at: Micros): number => Math.max(0, now - at) / 1000 / rate;
     for (const message of messages) {
@@ -108,7 +108,8 @@ export class Flights {
     this.#seenMessages = new Set(messages.map(({ id }) => id));
     const requests = network?.requests ?? [];
     for (const request of requests)
-      if (request.id > this.#lastRequest) this.#startRequest(request, ageOf(request.endedAt), now);
+      if (only ? request.endedAt === now : request.id > this.#lastRequest)
+        this.#startRequest(request, ageOf(request.endedAt), now, only);
     this.#lastRequest = requests.at(-1)?.id ?? 0;
   }
 
@@ -197,7 +198,7 @@ export class Flights {
     if (move(flight, ageMs, now, this.list)) this.list.push(flight);
   }
 
-  #startRequest(request: RequestView, ageMs: number, now: Micros): void {
+  #startRequest(request: RequestView, ageMs: number, now: Micros, isChosen: boolean): void {
     const { kind, failure, status, target, title, origin } = request;
     const peers = this.list.filter(({ source }) => 'origin' in source && source.kind === kind);
     // One place stays free for a failure, which matters more than another success.
@@ -205,7 +206,7 @@ export class Flights {
     const route = requestRoute(this.#layout, request);
     if (!route) return;
     const isLabelFree = kind === 'load' && !this.#layout.model.isCalmed && !peers.some(({ label }) => label !== '');
-    const isLabelled = kind === 'typed' || (isLabelFree && request.entry !== this.#lastLabelled);
+    const isLabelled = isChosen || kind === 'typed' || (isLabelFree && request.entry !== this.#lastLabelled);
     if (isLabelFree) this.#lastLabelled = isLabelled ? request.entry : null;
     const asked = origin.kind === 'container' || !title ? addressOf(target) : shortened(title);
     const task = route.target?.tile.label;
@@ -227,7 +228,7 @@ export class Flights {
       restMs: isError ? REST_MS.failed : isLabelled ? REST_MS[kind === 'typed' ? 'typed' : 'answered'] : 0,
       after: null,
     };
-    if (move(flight, ageMs, now, this.list)) this.list.push(flight);
+    if (move(flight, isChosen ? flight.travelMs : ageMs, now, this.list)) this.list.push(flight);
   }
 }
 

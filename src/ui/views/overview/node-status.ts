@@ -154,7 +154,7 @@ function membershipNotes(machine: MachineView, node: NodeView | undefined, snaps
       : [];
   }
   const notes = livenessNotes(machine, node, snapshot);
-  if (snapshot.nodes.some((other) => other.machine === machine.name && other.id !== node.id)) {
+  if (rejoinedHosts(snapshot.nodes).has(machine.name)) {
     const hint = t`It left and joined again as a new node. The old node and its tasks stay listed until docker node rm removes it.`;
     notes.push({ text: t`Rejoined with a new ID`, tone: 'plain', hint });
   }
@@ -173,6 +173,18 @@ function membershipNotes(machine: MachineView, node: NodeView | undefined, snaps
   if (node.becomes)
     notes.push({ text: node.becomes === 'manager' ? t`Being promoted` : t`Being demoted`, tone: 'accent' });
   return notes;
+}
+
+const rejoinedByNodes = new WeakMap<readonly NodeView[], Set<string>>();
+
+/** Returns the hosts that have more than one node. The map asks for each of a thousand. */
+function rejoinedHosts(nodes: readonly NodeView[]): Set<string> {
+  if (!rejoinedByNodes.has(nodes)) {
+    const [seen, rejoined] = [new Set<string>(), new Set<string>()];
+    for (const { machine } of nodes) (seen.has(machine) ? rejoined : seen).add(machine);
+    rejoinedByNodes.set(nodes, rejoined);
+  }
+  return rejoinedByNodes.get(nodes)!;
 }
 
 /** Leaving tells the managers nothing, so they treat the node like one that has failed. */
