@@ -293,6 +293,10 @@ export interface PointerView {
   /** Endpoint chosen last. */
   readonly last: string | null;
   readonly connections: number;
+  /** The connections of each of the balancer's `destinations`. Absent before the first, and with more than 100 destinations. */
+  readonly sent?: readonly number[];
+  /** Those of `sent` that failed or got a status of 500 or more. Absent: none. */
+  readonly failed?: readonly number[];
 }
 
 /** The network's part of a snapshot. */

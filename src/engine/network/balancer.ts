@@ -5,6 +5,8 @@
  * chosen destination, and the next one with a non-zero weight is chosen. New destinations go to the head of the list.
  * Each node has its own pointers, so an even spread across the cluster is not guaranteed.
  */
+
+import { nextInTurn } from '../../protocol/round-robin.ts';
 import type { ContainerConfig } from '../runtime/container.ts';
 import type { EndpointRecord } from './gossip/messages.ts';
 import type { Destination, NodeNetworkState, PortMapping, VirtualService } from './node-state.ts';
@@ -111,6 +113,7 @@ function removeDestination(state: NodeNetworkState, network: string, old: Endpoi
   const gone = service.destinations[at]!;
   change(service, old, (destinations) => destinations.toSpliced(at, 1), removals);
   service.connections?.delete(endpoint);
+  service.failures?.delete(endpoint);
   // A port that no destination uses may belong to another service by now.
   service.ports = service.ports.filter(
     (port) => !includes(gone.ports, port) || service.destinations.some(({ ports }) => includes(ports, port)),
@@ -121,17 +124,29 @@ function removeDestination(state: NodeNetworkState, network: string, old: Endpoi
 
 /** Chooses the destination for a new connection and advances the pointer. Returns null if all weights are 0. */
 export function choose(service: VirtualService): Destination | null {
-  const { destinations, last } = service;
-  const from = destinations.findIndex((destination) => destination.endpoint === last);
-  for (let i = 1; i <= destinations.length; i++) {
-    const candidate = destinations[(from + i) % destinations.length]!;
-    if (candidate.weight === 0) continue;
-    service.last = candidate.endpoint;
-    service.connections ??= new Map();
-    service.connections.set(candidate.endpoint, (service.connections.get(candidate.endpoint) ?? 0) + 1);
-    return candidate;
-  }
-  return null;
+  const chosen = nextInTurn(service.destinations, service.last);
+  if (!chosen) return null;
+  service.last = chosen.endpoint;
+  service.connections ??= new Map();
+  service.connections.set(chosen.endpoint, (service.connections.get(chosen.endpoint) ?? 0) + 1);
+  return chosen;
+}
+
+/** The destination that a node's load balancer gave a connection to. */
+export interface Choice {
+  readonly machine: string;
+  readonly network: string;
+  readonly service: string;
+  readonly endpoint: string;
+}
+
+/** Counts a failed connection, unless its destination has been removed meanwhile. */
+export function countFailure(state: NodeNetworkState, { network, service: id, endpoint }: Choice): void {
+  const service = state.balancers.get(network)?.get(id);
+  const sent = service?.connections?.get(endpoint);
+  if (!service || !sent) return;
+  service.failures ??= new Map();
+  service.failures.set(endpoint, Math.min(sent, (service.failures.get(endpoint) ?? 0) + 1));
 }
 
 /** The virtual service with this virtual IP on a network. */

@@ -91,6 +91,8 @@ export interface VirtualService {
   destinations: readonly Destination[];
   /** By endpoint, the number of connections scheduled to each destination. Null until the first. */
   connections: Map<string, number> | null;
+  /** Those of `connections` that failed. IPVS does not know this, so only snapshots read it. */
+  failures?: Map<string, number>;
   /** The endpoint chosen last. */
   last: string | null;
 }

@@ -195,13 +195,19 @@ function destinationView({ endpoint, name, address, weight, task }: Destination)
   return { endpoint, name, address, weight, task };
 }
 
+/** A pointer's row is sent to the page with every request, so a longer list gets no tallies. */
+const MOST_TALLIES = 100;
+
 function pointersOf({ machine, state }: NodeNetwork): PointerView[] {
   return [...state.balancers.values()].flatMap((services) =>
-    [...services.values()].map(({ mark, last, connections }) => ({
-      balancer: `${machine}/${mark}`,
-      last,
-      connections: connections ? [...connections.values()].reduce((sum, count) => sum + count, 0) : 0,
-    })),
+    [...services.values()].map(({ mark, last, connections, failures, destinations }) => {
+      const total = connections ? [...connections.values()].reduce((sum, count) => sum + count, 0) : 0;
+      const pointer = { balancer: `${machine}/${mark}`, last, connections: total };
+      if (!connections || destinations.length > MOST_TALLIES) return pointer;
+      const tally = (counts: Map<string, number>): number[] =>
+        destinations.map(({ endpoint }) => counts.get(endpoint) ?? 0);
+      return { ...pointer, sent: tally(connections), ...(failures && { failed: tally(failures) }) };
+    }),
   );
 }
 

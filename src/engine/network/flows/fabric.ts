@@ -29,6 +29,7 @@ import type {
   ResolveResult,
   Transport,
 } from '../../runtime/sockets.ts';
+import { countFailure } from '../balancer.ts';
 import type { FabricApi, FlowRequest, LoadRequest, ReplyHandler } from '../fabric-api.ts';
 import { publicAddress } from '../internet.ts';
 import type { NodeNetwork } from '../node-network.ts';
@@ -163,6 +164,7 @@ export class Fabric implements FabricApi, RoutingContext {
       firstAddressOnly: request.firstAddressOnly ?? false,
       legs: [],
       ipvs: null,
+      backend: null,
       server: null,
       hops: [],
       steps: 0,
@@ -503,6 +505,7 @@ export class Fabric implements FabricApi, RoutingContext {
       event: flow.event,
       ...(flow.choice?.tried.length && { tried: flow.choice.tried }),
     };
+    if (response.status >= 500) this.blameBackend(flow);
     if (flow.hold && server) {
       this.kernel.cancel(flow.timer);
       flow.state = 'held';
@@ -510,7 +513,16 @@ export class Fabric implements FabricApi, RoutingContext {
     this.finish(flow, result);
   }
 
+  private blameBackend(flow: Flow): void {
+    if (!flow.backend || !this.machineNamed(flow.backend.machine)) return;
+    const { state, revisions } = this.node(flow.backend.machine);
+    countFailure(state, flow.backend);
+    revisions.pointers++;
+    flow.backend = null;
+  }
+
   private failed(flow: Flow, reason: FlowFailureReason): void {
+    this.blameBackend(flow);
     if (reason !== 'timed out' && this.fallback.tryNext(flow, reason)) return;
     const took = this.kernel.now - flow.askedAt;
     const { dropped, remote } = flow;

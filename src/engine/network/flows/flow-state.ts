@@ -13,6 +13,7 @@ import type {
   PacketStage,
 } from '../../../protocol/network-view.ts';
 import type { AppRequest, AppResponse, FlowFailureReason, FlowTarget, Transport } from '../../runtime/sockets.ts';
+import type { Choice } from '../balancer.ts';
 import type { LoadRequest, ReplyTo } from '../fabric-api.ts';
 import type { ConnectionRecord, FlowEnds } from './connection-log.ts';
 import type { RecentRequests } from './recent-requests.ts';
@@ -146,6 +147,8 @@ export interface Flow {
   legs: Leg[];
   /** The connection's entry in IPVS, if a load balancer chose its server. `service` is a name. */
   ipvs: { readonly machine: string; readonly service: string; lastPacketAt: Micros } | null;
+  /** The backend to count a failure against. It is cleared then, so that a connection counts once. */
+  backend?: Choice | null;
   /** The container that accepted the connection, and the peer address it sees. */
   server: {
     machine: string;

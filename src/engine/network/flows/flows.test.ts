@@ -56,6 +56,27 @@ describe('virtual IPs', () => {
   });
 });
 
+it("a node tallies each backend's connections and failures, and drops them with the backend", () => {
+  const world = new NetworkWorld();
+  world.service('web', { publish: ['8080:80'], replicas: 3 });
+  world.cluster.fault({ kind: 'port-close', machine: 'node3', port: 4789, protocol: 'udp' });
+  const tallies = (): string[] => {
+    const { network, tasks } = world.cluster.snapshot();
+    const { key, destinations } = network!.balancers.find(({ machine }) => machine === 'node1')!;
+    const { sent, failed } = network!.pointers.find(({ balancer }) => balancer === key)!;
+    return sorted(
+      destinations.map(
+        ({ task }, at) => `${tasks.find(({ id }) => id === task)?.machine} ${sent?.[at]} ${failed?.[at]}`,
+      ),
+    );
+  };
+  for (let call = 0; call < 6; call++) world.ask(outside, 'node1', 8080);
+  expect(tallies()).toEqual(['node1 2 0', 'node2 2 0', 'node3 2 2']);
+  world.cluster.fault({ kind: 'power-off', machine: 'node3' });
+  world.run(12);
+  expect(tallies()).toEqual(['node1 2 0', 'node2 2 0']);
+});
+
 describe('a machine whose daemon is down', () => {
   it.each([
     ['outside', outside],

@@ -605,6 +605,12 @@ function ipvs(context: RoutingContext, flow: Flow, transit: Transit, path: Path)
   if (!service || !chosen) return noBackend(context, flow, transit, path);
   const { dst, protocol } = path.packet;
   if (protocol === 'tcp') flow.ipvs = { machine: path.machine, service: service.name, lastPacketAt: context.now };
+  flow.backend = {
+    machine: path.machine,
+    network: service.network,
+    service: service.service,
+    endpoint: chosen.endpoint,
+  };
   const before = setDestination(path, chosen.address);
   if (flow.recorded)
     context.hop(flow, transit, path, {
