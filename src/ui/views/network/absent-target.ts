@@ -7,7 +7,7 @@ import { dropDetailText } from '../../../content/words/reasons.ts';
 import type { EndpointView, FlowView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { machineNamed, nodeWithId } from '../../state/rows.ts';
-import { withoutIds } from './names.ts';
+import { withoutIds } from '../canvas/task-names.ts';
 import { openPorts } from './published-ports.ts';
 import { serviceNamed } from './route.ts';
 

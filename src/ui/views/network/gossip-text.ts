@@ -2,8 +2,8 @@
 import { plural, t } from '@lingui/core/macro';
 import type { GossipView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { gapsOf } from './gossip-gap.ts';
-import { withoutIds } from './names.ts';
+import { gapsOf } from '../canvas/backends/gossip-gap.ts';
+import { withoutIds } from '../canvas/task-names.ts';
 
 /** Maps each subject to the nodes that something is true of. */
 function group(pairs: readonly (readonly [subject: string, node: string])[]): [string, string[]][] {

@@ -6,7 +6,8 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
 import { copyText } from '../../components/copy-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { Candidates } from './candidates.tsx';
+import { BackendList } from '../canvas/backends/backend-list.tsx';
+import { backendsAt } from '../canvas/backends/backends.ts';
 import { hopTitle, inspectCommands, ruleText } from './hop-text.ts';
 import { addressOf } from './names.ts';
 import { PacketHeaders } from './packet-headers.tsx';
@@ -39,7 +40,7 @@ export function HopDetails({ snapshot, route, index, isSample }: Props): JSX.Ele
       {hop.room === 'snat' && hop.way === 'out' && (
         <p>{t`The client's address is lost here. The task sees ${source}, so that its reply returns through ${node}.`}</p>
       )}
-      {hop.candidates && <Candidates candidates={hop.candidates} choice={hop.choice} />}
+      {hop.candidates && <BackendList rows={backendsAt(snapshot, hop)} service={route.service?.id} form="column" />}
       <h4 className="font-semibold">{t`See it on a real host`}</h4>
       {inspectCommands(flow, hop, snapshot.network?.overlays ?? []).map((command) => (
         <CopyableCommand key={command} command={command} />

@@ -5,7 +5,8 @@ import type { FlowView, Hop, NetworkView } from '../../../protocol/network-view.
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
 import { hopRuleText } from '../../narration/hop-rule.ts';
-import { addressOf, nodeName, portOf, stageName, withoutIds } from './names.ts';
+import { withoutIds } from '../canvas/task-names.ts';
+import { addressOf, nodeName, portOf, stageName } from './names.ts';
 import { routeOf } from './route.ts';
 import { outcomeText, requestTitle } from './route-text.ts';
 

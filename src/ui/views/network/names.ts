@@ -4,9 +4,7 @@ import { t } from '@lingui/core/macro';
 import type { FlowView, Hop, PacketStage } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
-
-/** Shortens container names in a text: `web.1.TASK_ID` becomes `web.1`, and a global task's `web.NODE_ID.TASK_ID` becomes `web`. */
-export const withoutIds = (text: string): string => text.replace(/(\w)((?:\.[a-z0-9]{25}){1,2})\b/g, '$1');
+import { withoutIds } from '../canvas/task-names.ts';
 
 export const addressOf = (endpoint: string): string => endpoint.replace(/:\d+$/, '');
 export const portOf = (endpoint: string): string => /:(\d+)$/.exec(endpoint)?.[1] ?? '';

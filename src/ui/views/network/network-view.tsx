@@ -26,7 +26,6 @@ import { ExampleBar } from './example-bar.tsx';
 import { HopTable } from './hop-table.tsx';
 import { invitation } from './invitation.ts';
 import { NetworksTable } from './networks-table.tsx';
-
 import { type PublishedPort, publishedPorts } from './published-ports.ts';
 import { ExamplesMenu, RequestPicker, SendControls } from './request-controls.tsx';
 import { type Route, routeOf } from './route.ts';
@@ -36,6 +35,7 @@ import { RouteSteps } from './route-steps.tsx';
 import { type RouteText, routeText } from './route-text.ts';
 import { useSender } from './send-request.ts';
 import { type Depth, flowRef, shownFlow, useNetworkView } from './shown-request.ts';
+import { useUnreadFailure } from './unread-failure.ts';
 
 const PUBLISH_COMMAND = 'docker service create --name hello --replicas 3 -p 8080:80 nginx';
 /** From this height on, the second depth has space for both the steps and the table of networks. */
@@ -61,9 +61,12 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const [showsNetworks, setShowsNetworks] = useState(false);
   const [root, viewSize] = useElementSize<HTMLElement>();
   const [body, size] = useElementSize<HTMLDivElement>();
-  const traced = shownFlow(snapshot.network, selection, picked);
+  const wanted = shownFlow(snapshot.network, selection, picked);
   const sample = useSample(snapshot, depth !== 'route');
-  const flow = traced ?? sample;
+  const failure = useUnreadFailure(snapshot, wanted !== null);
+  const isChosen = depth !== 'route' || selection?.startsWith('flow:');
+  const flow = (isChosen ? null : failure) ?? wanted ?? sample;
+  const traced = wanted && flow;
   const route = flow && routeOf(snapshot, flow);
   const { machines, services } = filterSnapshot(snapshot, filter);
   const ports = publishedPorts(snapshot, services);

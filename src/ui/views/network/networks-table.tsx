@@ -11,16 +11,17 @@ import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { serviceWithId } from '../../state/rows.ts';
+import { BackendList } from '../canvas/backends/backend-list.tsx';
+import { backendsOf, isListed } from '../canvas/backends/backends.ts';
+import { gapsOf } from '../canvas/backends/gossip-gap.ts';
 import { useElementSize } from '../canvas/element-size.ts';
 import { nodeProblems } from '../canvas/node-problems.ts';
-import { useShortNames } from '../canvas/task-names.ts';
-import { Candidates } from './candidates.tsx';
-import { gapsOf } from './gossip-gap.ts';
+import { objectProps } from '../canvas/objects/object-props.ts';
+import { useShortNames, withoutIds } from '../canvas/task-names.ts';
 import { gapSentences, membershipSentences } from './gossip-text.ts';
+import { useHighlight } from './highlight.ts';
 import { LoadMeter, rateText } from './load-meter.ts';
-import { withoutIds } from './names.ts';
 import { useNetworkColour } from './network-colour.ts';
-import { objectProps, useHighlight } from './object-props.ts';
 import { openPorts } from './published-ports.ts';
 
 const REFRESH_MS = 400;
@@ -263,7 +264,11 @@ function Balancer({ snapshot, balancer, label }: { snapshot: Snapshot; balancer:
               other: `Virtual IP ${virtualIp}, # connections so far. The task chosen last is highlighted.`,
             })}
           </p>
-          <Candidates candidates={destinations} choice={pointer?.last} stale={gap?.stale} />
+          <BackendList
+            rows={backendsOf(snapshot, useCluster.getState().events.list, balancer).filter(isListed)}
+            service={balancer.service}
+            form="column"
+          />
         </div>
       )}
     >

@@ -1,15 +1,18 @@
 /** The first depth: a client, the nodes with the tasks that could answer it, and the path that one request took. */
 import { plural, t } from '@lingui/core/macro';
-import { Check, Laptop, Package, SquareTerminal, X } from 'lucide-react';
+import { Check, Crown, Laptop, Package, SquareTerminal, X } from 'lucide-react';
 import { type CSSProperties, type JSX, useEffect, useRef } from 'react';
 import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box, Point } from '../../state/geometry.ts';
 import { useMedia } from '../../state/hooks.ts';
+import { CallMarks } from '../canvas/backends/backend-list.tsx';
+import { BackendStrip } from '../canvas/backends/backend-strip.tsx';
+import { objectProps } from '../canvas/objects/object-props.ts';
 import { nameLines, useShortNames } from '../canvas/task-names.ts';
+import { useHighlight } from './highlight.ts';
 import { targetName } from './names.ts';
 import { useNetworkColour } from './network-colour.ts';
-import { objectProps, useHighlight } from './object-props.ts';
 import type { Route } from './route.ts';
 import { layoutRoute, type NodeLayout, overlayParts, pathOf, type RouteLayout } from './route-layout.ts';
 import type { RouteModel } from './route-model.ts';
@@ -53,7 +56,7 @@ export function RouteDiagram({ model, route, size, canSend, pathRoom }: Props): 
             key={node.name}
             {...objectProps(`machine:${node.name}`)}
             style={place(box)}
-            className={`rounded-card border ${node.isFailing ? 'border-dashed border-danger bg-danger-soft' : 'border-node-edge bg-node'} ${highlight(`machine:${node.name}`)}`}
+            className={`rounded-card border ${node.isFailing ? 'border-dashed border-danger bg-danger-soft' : node.isLeader ? 'border-2 border-accent bg-node' : 'border-node-edge bg-node'} ${highlight(`machine:${node.name}`)}`}
           />
         ))}
         <Lines layout={layout} model={model} route={route} path={path} width={width} />
@@ -61,6 +64,7 @@ export function RouteDiagram({ model, route, size, canSend, pathRoom }: Props): 
         {route && layout.isColumn && pathRoom !== undefined && (
           <InSight key={`end ${route.flow.id} ${path.length}`} y={Math.max(...path.map(({ y }) => y))} />
         )}
+        <Backends layout={layout} model={model} />
         <Client model={model} route={route} layout={layout} />
         <Captions layout={layout} model={model} />
         {layout.nodes.map((node) => (
@@ -76,6 +80,27 @@ export function RouteDiagram({ model, route, size, canSend, pathRoom }: Props): 
         )}
       </div>
     </div>
+  );
+}
+
+function Backends({
+  layout: { list: box, nodes, isColumn },
+  model: { list },
+}: {
+  layout: RouteLayout;
+  model: RouteModel;
+}) {
+  const port = nodes.find(({ node }) => node.name === list?.machine)?.access.at(-1);
+  if (!box || !list || !port) return null;
+  // The line runs beside the request's path, which ends in the middle of the port.
+  const x = port.x + 16;
+  return (
+    <>
+      {!isColumn && <div className="bg-t1" style={place({ x, y: port.y, w: 2, h: box.y - port.y })} />}
+      <div style={place(box)}>
+        <BackendStrip id={list} width={box.w} stem={x - box.x} />
+      </div>
+    </>
   );
 }
 
@@ -167,7 +192,7 @@ function Packet({ path }: { path: string }) {
     <div
       ref={element}
       data-transient
-      className="pointer-events-none absolute top-0 left-0 z-10 size-5 rounded-full border-2 border-stage bg-accent opacity-0"
+      className="pointer-events-none absolute top-0 left-0 z-10 size-5 rounded-full border-2 border-stage bg-inverse opacity-0"
       style={{ offsetPath: `path("${path}")` }}
     />
   );
@@ -268,7 +293,7 @@ interface NodeProps extends Pick<Props, 'model' | 'route' | 'canSend'> {
 
 function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: NodeProps) {
   const {
-    node: { name: node, problems, port: state },
+    node: { name: node, problems, port: state, isLeader },
     tasks,
     more,
     label,
@@ -286,7 +311,8 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
   const count = more?.count ?? 0;
   const allProblems = problems.join(' · ');
   const fits = (text: string): boolean =>
-    text.length * NOTE_CHARACTER_WIDTH <= label.w - (isColumn ? 0 : (node.length + 1) * HEADING_CHARACTER_WIDTH);
+    text.length * NOTE_CHARACTER_WIDTH <=
+    label.w - (isColumn ? 0 : (node.length + (isLeader ? 3 : 1)) * HEADING_CHARACTER_WIDTH);
   const problem = problems.map((_, index) => problems.slice(0, index + 1).join(' · ')).findLast(fits) ?? problems[0];
   return (
     <>
@@ -295,9 +321,20 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
         {...objectProps(`machine:${node}`)}
         title={allProblems || undefined}
         style={place(label)}
-        className={`flex ${isColumn ? 'flex-col justify-between text-left' : 'flex-wrap content-center items-baseline justify-center gap-x-2'}`}
+        className={`flex ${isColumn ? 'flex-col justify-between text-left' : 'flex-wrap content-center items-baseline gap-x-2'}`}
       >
-        <b className={`truncate ${isLow || label.w < 100 ? 'text-lens' : 'text-heading'}`}>{node}</b>
+        <b className={`truncate ${isLow || label.w < 100 ? 'text-lens' : 'text-heading'}`}>
+          {node}
+          {isLeader && (
+            <Crown
+              role="img"
+              aria-label={t`Leader`}
+              size={14}
+              fill="currentColor"
+              className="ml-1 inline align-baseline text-accent"
+            />
+          )}
+        </b>
         {problem && <span className="truncate text-caption font-semibold text-danger">{problem}</span>}
       </button>
       {port !== null && (
@@ -319,7 +356,7 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
           style={place(layout.port)}
           className="grid place-items-center rounded-control bg-inverse text-center text-caption font-bold text-on-inverse"
         >
-          {t`Load balancer`}
+          VIP
         </p>
       )}
       {tasks.map(({ task, box }) => {
@@ -351,6 +388,9 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
                 {note}
               </span>
             )}
+            <span className="absolute -top-1.5 -right-1.5 flex gap-px">
+              <CallMarks calls={model.calls.filter((call) => task.ref === `task:${call.task}`)} />
+            </span>
           </button>
         );
       })}

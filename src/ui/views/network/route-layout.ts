@@ -3,6 +3,7 @@
  * view is narrow. Nodes and tasks that do not fit are counted; those on the route are always shown.
  */
 import type { Box, Point } from '../../state/geometry.ts';
+import { stripHeight } from '../canvas/backends/strip-size.ts';
 import type { Route } from './route.ts';
 import type { DiagramNode, DiagramTask, RouteModel } from './route-model.ts';
 
@@ -32,6 +33,8 @@ export interface RouteLayout {
   overlayLabel: Box | null;
   tasksLabel: Box | null;
   portLabel: Box | null;
+  /** The place of the list of backends; null if there is too little height. */
+  list: Box | null;
   moreNodes: { count: number; box: Box } | null;
 }
 
@@ -40,17 +43,20 @@ const COLUMN_BELOW = 440;
 const COMPACT_BELOW = 720;
 const MIN_NODE_WIDTH = 84;
 const MAX_COLUMN_NODES = 12;
+const PORT_WIDTH = 68;
 const MARGIN = 16;
 const CHARACTER_WIDTH = 8;
-const LOW_BELOW = 216;
+const LOW_BELOW = 240;
 /** The overlay network is not drawn in the space between two nodes that are both off it. */
 const SHORTEST_STRETCH = 15;
 /** The least distance from one row of tasks to the next. */
 const ROW_PITCH = 27;
 
-/** The vertical measures of the row. `toOverlay` starts at the top of a node, and `toTasks` at the overlay network. */
-const ROOMY = { clientHeight: 68, busY: 16, top: 48, portHeight: 30, toOverlay: 40, toTasks: 22, label: 32, margin: 8 };
-const LOW = { clientHeight: 52, busY: 11, top: 34, portHeight: 24, toOverlay: 27, toTasks: 17, label: 24, margin: 3 };
+/** The vertical measures of the row, from the client's line upwards: to the nodes' lower edge, to the overlay network, to the tasks. */
+const ROOMY = { clientHeight: 68, toNodes: 26, portHeight: 28, toOverlay: 30, toTasks: 20, label: 34 };
+const LOW = { clientHeight: 52, toNodes: 17, portHeight: 24, toOverlay: 19, toTasks: 12, label: 25 };
+/** The least height above the list of backends. */
+const ABOVE_LIST = 108;
 
 /** A column may be taller than `height`, but leaves out nodes until its path is no longer than `pathRoom`. */
 export function layoutRoute(
@@ -86,19 +92,16 @@ function layoutRow(model: RouteModel, route: Route | null, width: number, room: 
   const { portHeight, toOverlay, toTasks, ...measures } = isLow ? LOW : ROOMY;
   const captionWidth = Math.min(width / 4, model.longestCaption * CHARACTER_WIDTH + 84);
   const left = isCompact ? MARGIN : Math.max(width < 900 ? 152 : 212, captionWidth);
-  const client = isCompact
-    ? { x: MARGIN, y: 0, w: Math.min(300, width - 190), h: 28 }
-    : { x: MARGIN, y: 2, w: left - MARGIN - 24, h: measures.clientHeight };
+  const listWidth = width - left - MARGIN;
+  const clientRow = isCompact ? 30 : 0;
+  const listHeight = room - clientRow - stripHeight(listWidth) >= ABOVE_LIST ? stripHeight(listWidth) : 0;
+  const belowBus = 7 + clientRow + listHeight;
   const gap = width / Math.max(1, model.nodes.length) < 150 ? 6 : 14;
   const space = width - left - MARGIN + gap;
   const shown = keepNodes(model, route, Math.max(2, Math.floor(space / (MIN_NODE_WIDTH + gap))));
   const pitch = Math.min(300, space / Math.max(1, shown.length));
-  const [busY, top] = isCompact ? [38, 62] : [measures.busY, measures.top];
-  const exit = isCompact
-    ? [client.h, busY].map((y) => ({ x: client.x + 12, y }))
-    : [{ x: client.x + client.w, y: busY }];
   const labelHeight = measures.label + (pitch < 190 && shown.some(({ problems }) => problems.length > 0) ? 14 : 0);
-  const frameHeight = top + toOverlay + toTasks + labelHeight + measures.margin;
+  const frameHeight = labelHeight + toTasks + toOverlay + measures.toNodes + belowBus;
   const longestName = Math.max(5, ...shown.flatMap(({ tasks }) => tasks.map(({ name }) => name.length)));
   const mostTasks = Math.max(1, ...shown.map(({ tasks }) => tasks.length));
   // The 12 px before each column of tasks are a gutter for the path.
@@ -108,14 +111,21 @@ function layoutRow(model: RouteModel, route: Route | null, width: number, room: 
   const usedRows = Math.min(rows, Math.ceil(mostTasks / columns));
   const tasksHeight = Math.max(room - frameHeight, usedRows * ROW_PITCH - 3);
   const height = frameHeight + tasksHeight;
-  const bottom = height - measures.margin;
+  const busY = height - belowBus;
+  const bottom = busY - measures.toNodes;
+  const client = isCompact
+    ? { x: MARGIN, y: busY + 6, w: Math.min(300, width - 190), h: 28 }
+    : { x: MARGIN, y: height - measures.clientHeight - 1, w: left - MARGIN - 24, h: measures.clientHeight };
+  const exit = isCompact
+    ? [client.y, busY].map((y) => ({ x: client.x + 12, y }))
+    : [{ x: client.x + client.w, y: busY }];
   const rowPitch = Math.min(68, (tasksHeight + 3) / usedRows);
   // Height that the tasks do not need lengthens the lines, which makes the path easier to follow.
   const spare = Math.max(0, tasksHeight - usedRows * rowPitch);
-  const overlayY = Math.round(top + toOverlay + spare * 0.35);
-  const tasksTop = Math.round(overlayY + toTasks + spare * 0.4);
+  const overlayY = Math.round(bottom - toOverlay - spare * 0.3);
+  const tasksTop = Math.round(labelHeight + spare * 0.2);
   const nodes = shown.map((node, index): NodeLayout => {
-    const box = { x: left + index * pitch, y: top, w: pitch - gap, h: bottom - top };
+    const box = { x: left + index * pitch, y: 0, w: pitch - gap, h: bottom };
     const middle = box.x + box.w / 2;
     const tasks = keepTasks(node, route, columns * rows);
     const used = Math.max(1, Math.min(columns, node.tasks.length));
@@ -127,29 +137,30 @@ function layoutRow(model: RouteModel, route: Route | null, width: number, room: 
       w,
       h: rowPitch - (rowPitch > 36 ? 8 : 3),
     });
-    const portWidth = model.port === null ? Math.min(box.w - 8, 112) : 68;
     return {
       node,
       box,
-      port: { x: middle - portWidth / 2, y: top - portHeight / 2, w: portWidth, h: portHeight },
-      label: { x: box.x + 4, y: bottom - labelHeight, w: box.w - 8, h: labelHeight },
+      port: { x: middle - PORT_WIDTH / 2, y: bottom - portHeight / 2, w: PORT_WIDTH, h: portHeight },
+      label: { x: box.x + 8, y: 0, w: box.w - 12, h: labelHeight },
       junction: { x: middle, y: overlayY },
       tasks: tasks.map((task, at) => {
         const own = cell(at);
-        const [x, y] = at < columns ? [own.x + own.w / 2, own.y] : [own.x - 7, own.y + own.h / 2];
-        const approach = [{ x, y: overlayY }, { x, y }, ...(at < columns ? [] : [{ x: own.x, y }])];
+        const isLowest = at + columns >= Math.min(node.tasks.length, columns * rows);
+        const [x, y] = isLowest ? [own.x + own.w / 2, own.y + own.h] : [own.x - 7, own.y + own.h / 2];
+        const approach = [{ x, y: overlayY }, { x, y }, ...(isLowest ? [] : [{ x: own.x, y }])];
         return { task, box: own, approach };
       }),
       more:
         tasks.length < node.tasks.length ? { count: node.tasks.length - tasks.length, box: cell(tasks.length) } : null,
-      access: [...exit, { x: middle, y: busY }, { x: middle, y: top - portHeight / 2 }],
+      access: [...exit, { x: middle, y: busY }, { x: middle, y: bottom + portHeight / 2 }],
     };
   });
   const hidden = model.nodes.length - shown.length;
   const moreBox = isCompact
-    ? { x: width - MARGIN - 150, y: 0, w: 150, h: 34 }
-    : { x: MARGIN, y: bottom - (isLow ? 36 : 40), w: left - MARGIN - 20, h: 36 };
-  const tasksLabelY = Math.max(overlayY + (isLow ? 28 : 34), tasksTop + rowPitch / 2 - 22);
+    ? { x: width - MARGIN - 150, y: busY + 1, w: 150, h: 34 }
+    : { x: MARGIN, y: 0, w: left - MARGIN - 20, h: 36 };
+  const overlayLabelY = Math.min(overlayY - 11, client.y - (isLow ? 34 : 40));
+  const tasksLabelY = Math.max(0, Math.min(tasksTop, overlayLabelY - 54));
   return {
     height,
     isColumn: false,
@@ -160,14 +171,15 @@ function layoutRow(model: RouteModel, route: Route | null, width: number, room: 
       { x: left - 6, y: overlayY },
       { x: left + shown.length * pitch - gap + 2, y: overlayY },
     ],
-    overlayLabel: isCompact ? null : { x: MARGIN, y: overlayY - (isLow ? 7 : 11), w: left - MARGIN - 24, h: 38 },
+    overlayLabel: isCompact ? null : { x: MARGIN, y: overlayLabelY, w: left - MARGIN - 24, h: 38 },
     tasksLabel: isCompact
       ? null
-      : { x: MARGIN, y: tasksLabelY, w: left - MARGIN - 24, h: Math.min(54, height - tasksLabelY) },
+      : { x: MARGIN, y: tasksLabelY, w: left - MARGIN - 24, h: Math.min(54, overlayLabelY - tasksLabelY) },
     portLabel:
       !isCompact && pitch >= 180 && nodes[0]
-        ? { x: nodes[0].port.x + nodes[0].port.w + 6, y: top - (isLow ? 18 : 20), w: pitch - 80, h: 18 }
+        ? { x: nodes[0].port.x + nodes[0].port.w + 6, y: bottom, w: pitch - 80, h: 18 }
         : null,
+    list: listHeight > 0 ? { x: left, y: height - listHeight - 1, w: listWidth, h: listHeight } : null,
     moreNodes: hidden > 0 ? { count: hidden, box: moreBox } : null,
   };
 }
@@ -206,8 +218,10 @@ function layoutColumn(model: RouteModel, route: Route | null, width: number, lim
     };
   });
   const hidden = model.nodes.length - shown.length;
+  const list = { x: 10, y: y + (hidden > 0 ? 28 : 0), w: width - 20, h: model.list ? stripHeight(width - 20) : 0 };
   return {
-    height: y + (hidden > 0 ? 28 : 0),
+    height: list.y + list.h,
+    list,
     isColumn: true,
     isLow: false,
     client,
@@ -249,7 +263,8 @@ export function pathOf({ client, nodes }: RouteLayout, route: Route): Point[] {
   const segment = route.drop?.segment;
   if (!entry) {
     const start = nodes[0]?.access[0] ?? { x: client.x + client.w, y: client.y + client.h / 2 };
-    return [start, start.y >= client.y + client.h ? { x: start.x, y: start.y + 20 } : { x: start.x + 24, y: start.y }];
+    if (start.x >= client.x + client.w) return [start, { x: start.x + 24, y: start.y }];
+    return [start, { x: start.x, y: start.y + (start.y > client.y ? 20 : -14) }];
   }
   const hasEntered = route.attempt.some(({ machine, room }) => machine === route.entry && room !== 'wire');
   if (segment === 'to-entry' || !hasEntered) return entry.access.slice(0, -1);

@@ -3,9 +3,11 @@ import type { ObjectRef } from '../../../protocol/events.ts';
 import type { EndpointView } from '../../../protocol/network-view.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
+import { type Call, callsOf } from '../canvas/backends/calls.ts';
+import { findList, type ListId, subjectOf } from '../canvas/backends/subject.ts';
 import { isOffOverlay, nodeProblems } from '../canvas/node-problems.ts';
-import { type Shorten, shortener } from '../canvas/task-names.ts';
-import { containerName, withoutIds } from './names.ts';
+import { type Shorten, shortener, withoutIds } from '../canvas/task-names.ts';
+import { containerName } from './names.ts';
 import { openPorts } from './published-ports.ts';
 import type { Route } from './route.ts';
 
@@ -22,6 +24,7 @@ export interface DiagramTask {
 
 export interface DiagramNode {
   name: string;
+  isLeader: boolean;
   problems: string[];
   isOffOverlay: boolean;
   /** It is Down, or off the overlay network. */
@@ -42,6 +45,9 @@ export interface RouteModel {
   port: number | null;
   /** The overlay network that joins the nodes. Null if the request uses none. */
   network: { name: string; isMesh: boolean } | null;
+  /** The list of backends that the request has met. */
+  list: ListId | null;
+  calls: Call[];
 }
 
 /** `machines` are the nodes that pass the filter; those on the route are added. Without a route the picture shows `fallback`. */
@@ -75,6 +81,7 @@ export function routeModel(
       let tasks: DiagramTask[] | undefined;
       return {
         name: machine.name,
+        isLeader: machine.power && machine.isLeader,
         problems: nodeProblems(snapshot, machine),
         isOffOverlay: isOff,
         isFailing: isOff || isDown(snapshot, machine),
@@ -91,7 +98,14 @@ export function routeModel(
   const network = networkOf(snapshot, route, service, port);
   const captions = [client, client && route?.flow.target.host, network?.name, service && shorten(service.name)];
   const longestCaption = Math.max(...captions.map((name) => name?.length ?? 0));
-  return { nodes, service, client, longestCaption, port, network };
+  const overlay = snapshot.network?.overlays.find(
+    (one) => one.name === network?.name && (!route || one.machine === route.entry),
+  );
+  const list =
+    service && overlay && route?.via !== 'direct'
+      ? findList(snapshot, subjectOf({ ...overlay, name: service.name }))
+      : null;
+  return { nodes, service, client, longestCaption, port, network, list, calls: callsOf(snapshot) };
 }
 
 const refOf = ({ task, container }: EndpointView): ObjectRef => (task ? `task:${task}` : `container:${container}`);

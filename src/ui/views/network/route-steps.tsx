@@ -6,11 +6,12 @@ import type { Hop, PacketStage } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { BackendList, fitting } from '../canvas/backends/backend-list.tsx';
+import { backendsAt } from '../canvas/backends/backends.ts';
+import { gapsOf } from '../canvas/backends/gossip-gap.ts';
+import { objectProps } from '../canvas/objects/object-props.ts';
 import { useShortNames } from '../canvas/task-names.ts';
-import { Candidates } from './candidates.tsx';
-import { gapsOf } from './gossip-gap.ts';
 import { addressOf, portOf } from './names.ts';
-import { objectProps } from './object-props.ts';
 import { PacketHeaders } from './packet-headers.tsx';
 import type { Route } from './route.ts';
 import { useNetworkView } from './shown-request.ts';
@@ -228,12 +229,14 @@ function balancingStep(snapshot: Snapshot, route: Route, limit: number): Step | 
   const hops = hopsIn(route, 'mark', 'ipvs', 'snat');
   if (node === null || !hops.some(({ room }) => room === 'ipvs')) return null;
   const gap = gapsOf(snapshot).get(`${node}/${balancing?.mark}`);
+  const all = balancing ? backendsAt(snapshot, balancing) : [];
+  const rows = fitting(all, all.length > limit ? limit - 1 : limit);
   return {
     title: t`Load balancer (IPVS)`,
     where: t`on ${node}`,
     hops,
     figure: balancing?.candidates ? (
-      <Candidates candidates={balancing.candidates} choice={balancing.choice} stale={gap?.stale} limit={limit} />
+      <BackendList rows={rows} service={route.service?.id} form="column" more={all.length - rows.length} />
     ) : (
       <p className="text-center font-bold text-danger">{t`No task to choose`}</p>
     ),

@@ -3,7 +3,8 @@ import type { ObjectRef } from '../../../protocol/events.ts';
 import type { FlowView, Hop } from '../../../protocol/network-view.ts';
 import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { serviceWithId, taskWithId } from '../../state/rows.ts';
-import { addressOf, containerName, withoutIds } from './names.ts';
+import { withoutIds } from '../canvas/task-names.ts';
+import { addressOf, containerName } from './names.ts';
 
 /**
  * How the request finds its task: the routing mesh, a port bound to one container, a port that leads to neither (so far), a service's virtual

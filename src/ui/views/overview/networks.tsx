@@ -1,6 +1,6 @@
 /** The data plane: each overlay network as a named line with a wire to each member, the published ports, and the clients' line. */
 import { t } from '@lingui/core/macro';
-import type { JSX } from 'react';
+import { type JSX, useContext } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { networkColour } from '../../look/network-colour.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -9,8 +9,10 @@ import { useHighlight } from './highlight.ts';
 import type { Card, Layout, Row } from './layout.ts';
 import type { NetworkModel } from './model.ts';
 import { nameBoxes } from './network-names.ts';
+import { closeList, openPort, ShownList } from './open-backends.ts';
 import { clientRoute, trunkOf, wireOf } from './routes.ts';
 import { Term } from './term.tsx';
+import './ports.css';
 
 interface NetworkProps {
   layout: Layout;
@@ -127,11 +129,35 @@ export function PortLabel({ card, mode }: { card: Card; mode: 'ingress' | 'host'
   const { node } = card;
   const { name } = node;
   const isHost = mode === 'host';
-  const ports = node.ports.filter((port) => node.hostPorts.includes(port) === isHost).join(', ');
+  const numbers = node.ports.filter((port) => node.hostPorts.includes(port) === isHost);
+  const ports = numbers.join(', ');
+  const list = useContext(ShownList);
+  const ingress = useCluster(({ snapshot }) => snapshot?.network?.overlays.find((one) => one.ingress)?.network);
   const { x, y } = isHost ? card.hostPort : card.port;
   const hint = isHost
     ? t`Published in host mode on ${name}: ${ports}. Requests go straight to the container on this node, without the routing mesh.`
     : t`Published on ${name}: ${ports}`;
+  const isOpen = list?.machine === name && list.network === ingress;
+  if (!isHost && ingress && node.power)
+    return (
+      <Tooltip content={`${hint} · ${t`Show the backends`}`}>
+        <button
+          type="button"
+          data-action
+          data-layer="network"
+          data-ports={name}
+          aria-label={t`Backends of port ${ports} on ${name}`}
+          aria-expanded={isOpen}
+          className="overview-port-button"
+          style={{ left: x, top: y }}
+          onClick={() => (isOpen ? closeList() : openPort(name, numbers[0]!))}
+        >
+          <span data-closed={!node.isReachable || undefined} className="overview-port">
+            {card.portLabel}
+          </span>
+        </button>
+      </Tooltip>
+    );
   return (
     <Tooltip content={hint}>
       <span

@@ -1,23 +1,36 @@
 /** The Overview: the sidebar, and the cluster as cards. A cluster that is too large for cards is shown on the zoomable map instead. */
 
 import { Plus } from 'lucide-react';
-import { type JSX, type ReactNode, type RefObject, Suspense, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import {
+  type JSX,
+  type ReactNode,
+  type RefObject,
+  Suspense,
+  useCallback,
+  useLayoutEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
+import { stripHeight } from '../canvas/backends/strip-size.ts';
 import { useElementSize } from '../canvas/element-size.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
 import { ClusterDiagram } from './cluster-diagram.tsx';
 import { LOW_BELOW } from './density.ts';
 import { type Layout, layoutOverview } from './layout.ts';
 import { useMeasure } from './measure.ts';
+import { extended, ShownList, useWantedList, withRoomBelow } from './open-backends.ts';
 import { ClientsBox } from './sidebar/clients-box.tsx';
-import { AddButtons, ServicesPanel } from './sidebar/services-panel.tsx';
+import { AddButtons, ServicesBar, ServicesPanel } from './sidebar/services-panel.tsx';
 import { sidebarWidth, useHasLongNames } from './sidebar/sidebar-width.ts';
 import { useOverviewModel } from './use-model.ts';
 
 const ClusterMap = lazyWithRetry(() => import('../canvas/map/cluster-map.tsx'));
+const NodeBackends = lazyWithRetry(() => import('./node-backends.tsx'));
 
 /** Below this width the sidebar moves under the picture. */
 const STACKED_BELOW = 720;
@@ -28,6 +41,8 @@ const CLIENTS_HEIGHT = 50;
 /** A lesson also keeps the first service in sight under a stacked picture. */
 const SERVICE_HEIGHT = { phone: 58, desktop: 38 } as const;
 const MOST_SCREENS = 3;
+/** The list of backends begins to the right of the client line. */
+const LIST_LEFT = 16;
 
 export function Overview(): JSX.Element {
   const root = useRef<HTMLDivElement>(null);
@@ -41,37 +56,56 @@ export function Overview(): JSX.Element {
   const hasLongNames = useHasLongNames();
   const isLow = height < LOW_BELOW;
   const isStacked = width < STACKED_BELOW;
+  // Nobody scrolls during a talk, so the services join the bar.
+  const hasServiceBar = useGuide((state) => state.stage !== null) && isStacked && !isPhone;
   // In a low picture the bar would hide a quarter of it. A lesson's text points at the bar.
-  const barHeight = isStacked && (hasLesson || !isLow) ? CLIENTS_HEIGHT : 0;
+  const barHeight = isStacked && (hasLesson || hasServiceBar || !isLow) ? CLIENTS_HEIGHT : 0;
   const serviceHeight = hasLesson ? SERVICE_HEIGHT[isPhone ? 'phone' : 'desktop'] : 0;
   const free = isStacked ? height - barHeight - serviceHeight : height;
   // In a step that scales a service, a picture that grows must not push the buttons away.
   const keepsService = isStacked && hasLesson && !hidesScale;
   const kept = barHeight + (keepsService ? serviceHeight : 0);
   const sidebar = isStacked ? 0 : sidebarWidth(width, isLow, hasLongNames);
-  const layout = useMemo(() => {
-    if (model === null || model === 'too large' || width === 0) return null;
-    const within = (room: number, touch = isPhone) =>
-      layoutOverview(model, {
-        width: room,
-        height: free,
-        touch,
-        measure,
-        clients: isStacked ? 'below' : 'left',
-      });
-    const whole = within(width - sidebar);
-    if (isPhone && !showsEnough(whole, free, hasLesson)) return within(width, false) ?? whole;
-    // Pinned cards hold still: the scrollbar takes their margin.
-    const scrolls = whole !== null && !whole.density.isPinned && (isStacked || whole.height > height);
-    return scrolls && !isPhone ? within(width - sidebar - SCROLLBAR) : whole;
-  }, [model, width, height, sidebar, free, isStacked, isPhone, hasLesson, measure]);
+  const layoutAbove = useCallback(
+    (reserved: number) => {
+      if (model === null || model === 'too large' || width === 0) return null;
+      const within = (room: number, touch = isPhone) =>
+        layoutOverview(model, {
+          width: room,
+          height: free - reserved,
+          touch,
+          measure,
+          clients: isStacked ? 'below' : 'left',
+        });
+      const whole = within(width - sidebar);
+      if (isPhone && !showsEnough(whole, free, hasLesson)) return within(width, false) ?? whole;
+      // Pinned cards hold still: the scrollbar takes their margin.
+      const scrolls = whole !== null && !whole.density.isPinned && (isStacked || whole.height > height - reserved);
+      return scrolls && !isPhone ? within(width - sidebar - SCROLLBAR) : whole;
+    },
+    [model, width, height, sidebar, free, isStacked, isPhone, hasLesson, measure],
+  );
+  const { list: wanted, isAsked } = useWantedList();
+  const listWidth = width - sidebar - LIST_LEFT - SCROLLBAR;
+  const listHeight = wanted ? stripHeight(listWidth) + 1 : 0;
+  const closed = useMemo(() => layoutAbove(0), [layoutAbove]);
+  const opened = useMemo(() => {
+    if (!closed || listHeight === 0) return null;
+    const still = closed.height <= free ? withRoomBelow(closed, listHeight) : null;
+    // Only a list that was asked for may rearrange the cards.
+    return still ?? (isAsked ? extended(layoutAbove(listHeight) ?? closed, listHeight) : null);
+  }, [closed, layoutAbove, listHeight, isAsked, free]);
+  const layout = opened ?? closed;
+  const list = opened || (isAsked && width > 0) ? wanted : null;
 
   const picture = layout ? (
-    <ClusterDiagram layout={layout} measure={measure} />
+    <ShownList value={list}>
+      <ClusterDiagram layout={layout} measure={measure} />
+    </ShownList>
   ) : (
     model !== null &&
     width > 0 && (
-      <div style={{ height }}>
+      <div style={{ height: height - (list ? listHeight : 0) }}>
         <Suspense fallback={<div aria-busy="true" />}>
           <ClusterMap />
         </Suspense>
@@ -90,15 +124,22 @@ export function Overview(): JSX.Element {
           className={`flex flex-none flex-col justify-between ${isLow ? 'gap-1 pb-0.5 pl-2' : 'gap-2 py-1.5 pl-5'}`}
           style={{ width: sidebar }}
         >
-          <ServicesPanel hasAddButtons isLow={isLow} />
+          <ServicesPanel hasAddButtons isLow={isLow} height={height} />
           <ClientsBox form={isLow ? 'low' : 'box'} />
         </div>
       )}
       <div
-        className={isStacked ? 'shrink-0 grow' : 'min-w-0 flex-1 overflow-x-hidden overflow-y-auto'}
+        className={
+          isStacked ? 'relative isolate shrink-0 grow' : 'relative min-w-0 flex-1 overflow-x-hidden overflow-y-auto'
+        }
         style={keepsService ? { minHeight: free } : undefined}
       >
         {picture}
+        {list && (
+          <Suspense>
+            <NodeBackends list={list} layout={layout} left={LIST_LEFT} width={listWidth} inset={kept} />
+          </Suspense>
+        )}
         {!isStacked && <ScrollCue />}
       </div>
       {isStacked && (
@@ -109,11 +150,14 @@ export function Overview(): JSX.Element {
               className={`flex gap-1 bg-stage px-1 pb-0.5 ${barHeight > 0 && !keepsService ? 'sticky bottom-0 z-1' : ''}`}
             >
               <ClientsBox form="bar" />
+              {hasServiceBar && <ServicesBar />}
               <AddButtons isBrief icon={Plus} placement="top" size="small" className="h-auto! min-h-8 px-1.5!" />
             </div>
-            <div className={`flex flex-col px-1 ${hasLesson ? 'py-0.5' : 'py-3'}`}>
-              <ServicesPanel hasAddButtons={false} isLow={hasLesson && !isPhone} hasHeader={!hidesFilter} />
-            </div>
+            {!hasServiceBar && (
+              <div className={`flex flex-col px-1 ${hasLesson ? 'py-0.5' : 'py-3'}`}>
+                <ServicesPanel hasAddButtons={false} isLow={hasLesson && !isPhone} hasHeader={!hidesFilter} />
+              </div>
+            )}
           </BelowPicture>
         </>
       )}

@@ -1,19 +1,26 @@
 /** The services of a simulated or watched swarm, in groups. */
 import { type JSX, useState } from 'react';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
-import { useIsPhone } from '../../../state/breakpoints.ts';
 import { useFailingServices } from '../../canvas/failing-services.ts';
 import { groupServices } from './service-groups.ts';
 import { type RowForm, ServiceRow } from './service-row.tsx';
+import type { SlotPlace } from './slot-strip.tsx';
 
-export function ServiceList({ services, form }: { services: readonly ServiceView[]; form: RowForm }): JSX.Element {
+export function ServiceList({
+  services,
+  form,
+  slots,
+}: {
+  services: readonly ServiceView[];
+  form: RowForm;
+  slots: SlotPlace;
+}): JSX.Element {
   const failing = useFailingServices();
   // The order holds still under the pointer and the keyboard focus, or a second press could scale another service.
   const [underPointer, setUnderPointer] = useState<string[] | null>(null);
   const [underFocus, setUnderFocus] = useState<string[] | null>(null);
   const lifted = underPointer ?? underFocus ?? failing;
   const isCards = form === 'card';
-  const hasLargeSlots = !useIsPhone() && form !== 'detailed' && services.length === 1;
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the handlers only observe the buttons inside.
     <div
@@ -44,7 +51,7 @@ export function ServiceList({ services, form }: { services: readonly ServiceView
                 service={service}
                 label={label}
                 form={form}
-                hasLargeSlots={hasLargeSlots}
+                slots={slots}
                 isFailing={failing.includes(service.id)}
               />
             ))}

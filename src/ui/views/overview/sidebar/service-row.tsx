@@ -13,7 +13,7 @@ import { wordsOf } from '../../canvas/short-names.ts';
 import { markStyle } from '../hue-mark.ts';
 import { shortImage } from '../tiles.ts';
 import { ROW_CHARACTERS } from './sidebar-width.ts';
-import { SlotStrip } from './slot-strip.tsx';
+import { type SlotPlace, SlotStrip } from './slot-strip.tsx';
 import { useServiceStatus } from './use-service-status.ts';
 
 /** A `detailed` row always names the image and the ports, and takes the height that they need. */
@@ -25,7 +25,7 @@ interface Props {
   label: string;
   form: RowForm;
   isFailing: boolean;
-  hasLargeSlots: boolean;
+  slots: SlotPlace;
 }
 
 /** About how many characters fit on the first line of a card. */
@@ -39,13 +39,7 @@ function imageLabel(image: string, room: number): string {
   return [short, short.split(':')[0]!].find((label) => label.length <= room) ?? '';
 }
 
-export const ServiceRow = memo(function ServiceRow({
-  service,
-  label,
-  form,
-  isFailing,
-  hasLargeSlots,
-}: Props): JSX.Element {
+export const ServiceRow = memo(function ServiceRow({ service, label, form, isFailing, slots }: Props): JSX.Element {
   const isCompact = form !== 'card';
   const { id, name, image, desired, mode } = service;
   const ref: ObjectRef = `service:${id}`;
@@ -75,7 +69,7 @@ export const ServiceRow = memo(function ServiceRow({
         isCompact
           ? 'box-content min-h-7.5 items-center gap-0.5 pl-1.5 phone:min-h-13 phone:pr-1'
           : 'flex-none flex-col gap-1 rounded-card border border-node-edge px-2 pt-1 pb-2 phone:flex-row phone:items-center phone:gap-3 phone:py-1'
-      } ${isCompact || isSelected ? '' : 'bg-node'} ${isCompact && hasLargeSlots ? 'flex-wrap pb-1' : ''}`}
+      } ${isCompact || isSelected ? '' : 'bg-node'} ${isCompact && slots === 'below' ? 'flex-wrap pb-1' : ''}`}
     >
       <Tooltip content={[summary, note, image].filter(Boolean).join(' · ')}>
         <button
@@ -136,7 +130,7 @@ export const ServiceRow = memo(function ServiceRow({
           />
         )}
       </div>
-      <SlotStrip service={service} isLarge={hasLargeSlots} />
+      <SlotStrip service={service} place={slots} isInCard={!isCompact} />
     </li>
   );
 });

@@ -8,18 +8,27 @@ import { addNode, useCanChange, useCanFault } from '../../../actions/quick-actio
 import { lazyWithRetry } from '../../../components/lazy.tsx';
 import { Menu, type MenuSection } from '../../../components/menu.tsx';
 import { Popover } from '../../../components/popover.tsx';
+import { useIsPhone } from '../../../state/breakpoints.ts';
 import { useCapability } from '../../../state/capabilities.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useFiltered } from '../../../state/filter.ts';
 import { FilterControl } from '../../canvas/controls/filter-control.tsx';
 import { MAX_CARDS } from './service-groups.ts';
 import { ServiceList } from './service-list.tsx';
+import { VipMenu } from './vip-menu.tsx';
 
 const AddServiceForm = lazyWithRetry(() => import('./add-service-form.tsx'));
 
 const noServices: readonly ServiceView[] = [];
 
+/** The height of a service with numbered slots, and of all else in the sidebar. */
+const NUMBERED_HEIGHT = { card: 102, row: 56 } as const;
+const AROUND_LIST = { low: 116, usual: 146 } as const;
+const MOST_NUMBERED = 4;
+
 interface Props {
+  /** The height of the sidebar, if the panel is in one. */
+  height?: number;
   hasAddButtons: boolean;
   /** The picture shares the window with the terminal. */
   isLow?: boolean;
@@ -31,23 +40,35 @@ export const ServicesPanel = memo(function ServicesPanel({
   hasAddButtons,
   isLow = false,
   hasHeader = true,
+  height = 0,
 }: Props): JSX.Element {
   const services = useFiltered((snapshot) => snapshot?.services ?? noServices);
   const hasFaults = useCapability('faults');
   // An operator of a real swarm looks for image tags and ports first.
   const form = !hasFaults ? 'detailed' : isLow || services.length > MAX_CARDS ? 'row' : 'card';
-  const isCompact = form !== 'card';
+  const count = services.length;
+  const isCompact = form !== 'card' || count > 1;
+  const room = height - AROUND_LIST[isLow ? 'low' : 'usual'];
+  const isNumbered =
+    !useIsPhone() &&
+    form !== 'detailed' &&
+    (count === 1 || count <= Math.min(MOST_NUMBERED, room / NUMBERED_HEIGHT[form]));
   return (
     <section
       data-layer="tasks"
       aria-label={t`Services`}
       className={`flex min-h-0 flex-1 flex-col ${isLow ? 'gap-0.5' : isCompact ? 'gap-1' : 'gap-1.5'}`}
     >
-      <div hidden={!hasHeader} className="flex flex-none items-center justify-between gap-2">
+      <div hidden={!hasHeader} className="flex flex-none items-center justify-between gap-0.5">
         <h2 className="text-small font-semibold text-t2">{t`Services`}</h2>
+        <VipMenu />
         <FilterControl />
       </div>
-      {services.length === 0 ? <NoServices /> : <ServiceList services={services} form={form} />}
+      {services.length === 0 ? (
+        <NoServices />
+      ) : (
+        <ServiceList services={services} form={form} slots={isNumbered ? 'below' : 'edge'} />
+      )}
       {hasAddButtons && (
         <div className={`flex flex-none ${isCompact ? 'gap-1' : 'flex-col gap-1.5'} ${isLow ? 'mt-auto' : ''}`}>
           <AddButtons
@@ -59,6 +80,21 @@ export const ServicesPanel = memo(function ServicesPanel({
           />
         </div>
       )}
+    </section>
+  );
+});
+
+/** The services side by side, for the bar under a talk's picture. */
+export const ServicesBar = memo(function ServicesBar(): JSX.Element | null {
+  const services = useFiltered((snapshot) => snapshot?.services ?? noServices);
+  if (services.length === 0) return null;
+  return (
+    <section
+      data-layer="tasks"
+      aria-label={t`Services`}
+      className="grid max-h-12 w-1/2 flex-none *:content-center [&_ul]:grid [&_ul]:grid-cols-[repeat(auto-fit,minmax(160px,1fr))] [&_ul]:divide-y-0"
+    >
+      <ServiceList services={services} form="row" slots={services.length === 1 ? 'beside' : 'edge'} />
     </section>
   );
 });

@@ -9,8 +9,20 @@ import { slotsOf } from './slots.ts';
 
 const MOST_NUMBERED = 10;
 
-/** Without `isLarge`, it lies on the lower edge of its service and takes no room. */
-export function SlotStrip({ service, isLarge }: { service: ServiceView; isLarge: boolean }): JSX.Element | null {
+/** On the lower `edge` of their service, the slots take no room and have no numbers. */
+export type SlotPlace = 'edge' | 'below' | 'beside';
+
+interface Props {
+  service: ServiceView;
+  place: SlotPlace;
+  isInCard: boolean;
+}
+
+export function SlotStrip({ service, place, isInCard }: Props): JSX.Element | null {
+  const isLarge = place !== 'edge';
+  // Small slots are centred under the count.
+  const inCard = isLarge ? '' : 'right-[calc(50%-34px)]! phone:right-[74px]!';
+  const inRow = { edge: '', below: 'pr-1.5', beside: 'w-1/2! pr-1.5' }[place];
   const slots = useCluster(useShallow(({ snapshot }) => snapshot && slotsOf(snapshot, service)));
   const theme = useCluster((state) => state.theme);
   if (!slots?.size) return null;
@@ -22,7 +34,7 @@ export function SlotStrip({ service, isLarge }: { service: ServiceView; isLarge:
       role="img"
       aria-label={t`Filled slots: ${filled} of ${total}`}
       data-large={isLarge || undefined}
-      className="overview-slots"
+      className={`overview-slots ${isInCard ? inCard : inRow}`}
       style={{ '--fill': fill, '--edge': edge, '--ink': ink } as CSSProperties}
     >
       {[...slots].map(([slot, state]) => (

@@ -2,9 +2,9 @@
  * Compares each node's load balancers with the containers that really exist. A node learns of an endpoint through gossip some time after it
  * appears or disappears; until then its load balancer lacks the task, or lists one that is gone.
  */
-import { cached } from '../../../lib/cached.ts';
-import type { BalancerView } from '../../../protocol/network-view.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { cached } from '../../../../lib/cached.ts';
+import type { BalancerView } from '../../../../protocol/network-view.ts';
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
 
 export interface Gap {
   balancer: BalancerView;

@@ -1,0 +1,146 @@
+/** Backends in round-robin order, each in the look of its task's tile. */
+import { plural, t } from '@lingui/core/macro';
+import { Hourglass, Minus, Plus, X } from 'lucide-react';
+import type { CSSProperties, JSX } from 'react';
+import { NO_SERVICE, serviceIdentity } from '../../../look/identity.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { serviceWithId } from '../../../state/rows.ts';
+import { useShortNames } from '../task-names.ts';
+import { type Backend, isListed } from './backends.ts';
+import type { Call } from './calls.ts';
+import './backends.css';
+
+const MOST_DOTS = 4;
+export const MOST_CALL_MARKS = 2;
+
+/** Keeps the order, and as many rows as fit into `room`. Those at the pointer and those with news are the last to go. */
+export function fitting(rows: readonly Backend[], room: number, sizeOf: (row: Backend) => number = () => 1): Backend[] {
+  const rank = ({ state, isLast, isNext, gossip, calls }: Backend): number =>
+    [isLast, isNext, state !== 'serving', calls, gossip, true].findIndex(Boolean);
+  let left = room;
+  const kept = new Set(
+    rows
+      .toSorted((a, b) => rank(a) - rank(b))
+      .filter((row) => {
+        const size = sizeOf(row);
+        if (size > left) return false;
+        left -= size;
+        return true;
+      }),
+  );
+  return rows.filter((row) => kept.has(row));
+}
+
+interface Props {
+  rows: readonly Backend[];
+  /** The service's id. */
+  service: string | undefined;
+  /** A column has room for addresses. */
+  form: 'strip' | 'column';
+  /** The number of rows that were left out. */
+  more?: number;
+}
+
+export function BackendList({ rows, service, form, more: count = 0 }: Props): JSX.Element {
+  const shorten = useShortNames();
+  const hueIndex = useCluster(({ snapshot }) => serviceWithId(snapshot, service ?? null)?.hueIndex ?? NO_SERVICE);
+  const { fill, edge, ink } = serviceIdentity(
+    hueIndex,
+    useCluster((state) => state.theme),
+  );
+  const asDots = rows.every(({ sent = 0 }) => sent <= MOST_DOTS);
+  const { setHover } = useCluster.getState();
+  return (
+    <ol
+      aria-label={rows.every(isListed) ? t`Backends in round-robin order` : t`Tasks that are not in the list`}
+      data-form={form}
+      className="backends"
+      style={{ '--fill': fill, '--edge': edge, '--ink': ink } as CSSProperties}
+    >
+      {rows.map((row) => (
+        <li
+          key={row.task}
+          data-task={row.task}
+          data-state={row.state}
+          data-next={row.isNext || undefined}
+          aria-current={row.isLast || undefined}
+          title={row.address}
+          onPointerEnter={() => setHover(`task:${row.task}`)}
+          onPointerLeave={() => setHover(null)}
+        >
+          <span>
+            <b>{shorten(row.name)}</b>
+            <CallMarks calls={row.calls ?? []} />
+            {row.isNext && <span className="sr-only">{t`gets the next connection`}</span>}
+          </span>
+          <span>
+            <Tally {...row} asDots={asDots} />
+            <Note {...row} />
+          </span>
+          {form === 'column' && <span className="ml-auto font-mono">{row.address}</span>}
+        </li>
+      ))}
+      {count > 0 && <li className="text-t2">{form === 'strip' ? `+${count}` : t`+${count} more`}</li>}
+    </ol>
+  );
+}
+
+function Note({ state, note, gossip }: Backend): JSX.Element {
+  if (!gossip || state === 'dead')
+    return (
+      <>
+        {state === 'waiting' && <Hourglass aria-hidden="true" />}
+        {note}
+      </>
+    );
+  const Sign = state === 'serving' ? Plus : Minus;
+  return (
+    <span data-drawing="gossip" data-from={gossip.from}>
+      <Sign role="img" aria-label={note ?? t`added`} strokeWidth={4} />
+      {gossip.text}
+    </span>
+  );
+}
+
+function Tally({ sent, failed = 0, asDots }: Backend & { asDots: boolean }): JSX.Element | null {
+  if (sent === undefined) return null;
+  const others = sent - failed;
+  return (
+    <span
+      role="img"
+      aria-label={plural(sent, { one: `# connection, ${failed} failed`, other: `# connections, ${failed} failed` })}
+    >
+      {others > 0 && <i className="backend-dots" style={{ width: 9 * (asDots ? others : 1) }} />}
+      {((others > 0 && !asDots) || sent === 0) && others}
+      {failed > 0 && (
+        <span className="backend-mark" data-failed>
+          <X aria-hidden="true" strokeWidth={4} />
+          {failed}
+        </span>
+      )}
+    </span>
+  );
+}
+
+/** Numbers the user's latest requests to one task. A success does not push out the last failure. */
+export function CallMarks({ calls }: { calls: readonly Call[] }): JSX.Element[] {
+  const shown = calls.slice(-MOST_CALL_MARKS);
+  const failure = calls.findLast(({ hasFailed }) => hasFailed);
+  if (failure && !shown.includes(failure)) shown[0] = failure;
+  return shown.map(({ flow, number, hasFailed }) => {
+    const label = hasFailed ? t`Your request ${number} failed` : t`Your request ${number}`;
+    return (
+      <span
+        key={flow}
+        role="img"
+        aria-label={label}
+        title={label}
+        data-failed={hasFailed || undefined}
+        className="backend-mark"
+      >
+        #{number}
+        {hasFailed && <X aria-hidden="true" strokeWidth={4} />}
+      </span>
+    );
+  });
+}

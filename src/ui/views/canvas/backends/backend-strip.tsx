@@ -1,0 +1,107 @@
+/** One node's load balancer as a strip under the nodes. Its frame holds the list; tasks that are not listed stand beside it. */
+import { t } from '@lingui/core/macro';
+import { type JSX, type ReactNode, useMemo } from 'react';
+import { keep } from '../../../../lib/keep-rows.ts';
+import type { BalancerView } from '../../../../protocol/network-view.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { useThrottled } from '../../../state/hooks.ts';
+import { useElementSize } from '../element-size.ts';
+import { nameLines, useShortNames } from '../task-names.ts';
+import { BackendList, fitting, MOST_CALL_MARKS } from './backend-list.tsx';
+import { type Backend, backendsOf, balancerOf, isListed } from './backends.ts';
+import { isNarrowStrip, stripHeight } from './strip-size.ts';
+import type { ListId } from './subject.ts';
+
+const REFRESH_MS = 150;
+/** The frame's border and padding, and the count of the rows that do not fit. */
+const FRAME = 44;
+
+export const addressText = ({ ports, virtualIp }: BalancerView): string =>
+  ports[0] ? `:${ports[0].published}${ports.length > 1 ? ` +${ports.length - 1}` : ''}` : `VIP ${virtualIp}`;
+
+interface Props {
+  id: ListId;
+  width: number;
+  /** The x at which the line from the node arrives. */
+  stem: number;
+  /** Buttons beside the title. */
+  children?: ReactNode;
+}
+
+export function BackendStrip({ id, width, stem, children }: Props): JSX.Element {
+  const { rows, address } = useBackends(id);
+  const shorten = useShortNames();
+  const [title, titleSize] = useElementSize<HTMLDivElement>();
+  const { name: service, machine: node } = id;
+  const isNarrow = isNarrowStrip(width);
+  // The title stays under its node, and the list grows towards the side that has room.
+  const growsLeft = !isNarrow && stem > width * 0.55;
+  const indent = isNarrow ? 0 : Math.max(0, (growsLeft ? width - stem : stem) - titleSize.width * 0.7);
+  const room = width - FRAME - (isNarrow ? 0 : titleSize.width);
+  const named = rows.map((row) => ({ ...row, name: nameLines(shorten(row.name), isNarrow ? 12 : 26, false)[0]! }));
+  const shown = fitting(named, room, widthOf);
+  const outside = shown.filter((row) => !isListed(row));
+  const total = rows.filter(isListed).length;
+  const listed = shown.filter(isListed);
+  return (
+    <section
+      data-drawing="backends"
+      data-of={node}
+      aria-label={t`Load balancer for ${service} on ${node}`}
+      data-grows-left={growsLeft || undefined}
+      data-narrow={isNarrow || undefined}
+      className="backend-strip"
+      style={{ width, height: stripHeight(width) }}
+    >
+      <div style={{ flex: `0 1 ${indent}px` }} />
+      <div className="backend-frame">
+        <div ref={title} className="backend-title">
+          <p>
+            <b>{t`Load balancer on ${node}`}</b>{' '}
+            <span>
+              <code>{address}</code>{' '}
+              <span aria-hidden="true" className="backend-legend">
+                {t({ message: 'next', context: 'backend in a round robin' })}
+              </span>
+            </span>
+          </p>
+          {children}
+        </div>
+        {total > 0 ? (
+          <BackendList rows={listed} service={id.service} form="strip" more={total - listed.length} />
+        ) : (
+          <p className="px-3 font-bold text-danger">{t`No task to choose`}</p>
+        )}
+      </div>
+      {outside.length > 0 && <BackendList rows={outside} service={id.service} form="strip" />}
+    </section>
+  );
+}
+
+/** Estimates a row's width with the gap before it, a little too generously. */
+function widthOf({ name, calls = [], gossip, note, sent = 0, failed }: Backend): number {
+  const marks = calls.slice(-MOST_CALL_MARKS).reduce((sum, { number }) => sum + (number > 9 ? 34 : 27), 0);
+  const crosses = calls.filter(({ hasFailed }) => hasFailed).slice(-MOST_CALL_MARKS).length * 12;
+  const text = gossip?.text ?? note;
+  const second = (sent > 0 ? 38 : 10) + (failed ? 38 : 0) + (text ? text.length * 6 + 20 : 0);
+  return 24 + Math.max(38, name.length * 7.4 + marks + crosses, second);
+}
+
+/** Renders again only when the list has changed. */
+function useBackends({ name, service, machine, network }: ListId): { rows: Backend[]; address: string } {
+  const read = useMemo(() => {
+    const id = { name, service, machine, network };
+    let known = { rows: [] as Backend[], address: '' };
+    return () => {
+      const { snapshot, events } = useCluster.getState();
+      if (!snapshot) return known;
+      const balancer = balancerOf(snapshot, id);
+      known = keep(known, {
+        rows: backendsOf(snapshot, events.list, id),
+        address: balancer ? addressText(balancer) : '',
+      });
+      return known;
+    };
+  }, [name, service, machine, network]);
+  return useThrottled(useCluster.subscribe, read, REFRESH_MS);
+}

@@ -1,0 +1,123 @@
+/** Reads one node's list of backends for a service, with the tasks that stand outside it. */
+import { t } from '@lingui/core/macro';
+import type { EventOf, Micros, TraceEvent } from '../../../../protocol/events.ts';
+import type { BalancerView, Hop } from '../../../../protocol/network-view.ts';
+import { nextInTurn } from '../../../../protocol/round-robin.ts';
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { eventWithId, firstEventAt } from '../../../state/event-log.ts';
+import { machineNamed, taskWithId } from '../../../state/rows.ts';
+import { withoutIds } from '../task-names.ts';
+import { type Call, callsOf } from './calls.ts';
+import { gapsOf } from './gossip-gap.ts';
+import type { ListId } from './subject.ts';
+
+export interface Backend {
+  task: string;
+  name: string;
+  /** The last two are outside the list. */
+  state: 'serving' | 'stopping' | 'dead' | 'waiting' | 'removed';
+  address?: string;
+  note?: string;
+  /** Says how the node has just learned of this row's change. */
+  gossip?: { text: string; from?: string };
+  isLast?: boolean;
+  isNext?: boolean;
+  /** Includes the failed connections. */
+  sent?: number;
+  failed?: number;
+  calls?: Call[];
+}
+
+export const isListed = ({ state }: Backend): boolean => state !== 'waiting' && state !== 'removed';
+
+const NEWS_FOR: Micros = 5_000_000;
+
+export const balancerOf = ({ network }: Snapshot, id: ListId): BalancerView | undefined =>
+  network?.balancers.find(
+    (one) => one.machine === id.machine && one.service === id.service && one.network === id.network,
+  );
+
+export function backendsOf(snapshot: Snapshot, events: readonly TraceEvent[], id: ListId): Backend[] {
+  const balancer = balancerOf(snapshot, id);
+  const { key = '', destinations = [] } = balancer ?? {};
+  const pointer = snapshot.network?.pointers.find((one) => one.balancer === key);
+  const next = nextInTurn(destinations, pointer?.last ?? null);
+  const rows = new Map<string, Backend>();
+  for (const [at, row] of listedIn(snapshot, key, destinations, pointer?.last).entries()) {
+    const sent = pointer?.connections === 0 ? 0 : pointer?.sent?.[at];
+    rows.set(row.task, { ...row, isNext: destinations[at] === next, sent, failed: pointer?.failed?.[at] });
+  }
+  for (const event of newsOf(snapshot, events, id)) {
+    const named = identify(snapshot, event.data.name);
+    const row = rows.get(named.task) ?? { ...named, state: 'removed', note: t`removed` };
+    rows.set(row.task, { ...row, gossip: gossipOf(event, events, taskWithId(snapshot, row.task)?.machine) });
+  }
+  for (const row of unlisted(snapshot, id, rows)) rows.set(row.task, row);
+  for (const call of callsOf(snapshot)) {
+    const row = rows.get(call.task);
+    if (row && call.balancer === key) row.calls = [...(row.calls ?? []), call];
+  }
+  return [...rows.values()];
+}
+
+/** Returns the list as it was when a packet passed it. */
+export const backendsAt = (snapshot: Snapshot, { machine, mark, candidates = [], choice }: Hop): Backend[] =>
+  listedIn(snapshot, `${machine}/${mark}`, candidates, choice);
+
+function listedIn(
+  snapshot: Snapshot,
+  key: string,
+  listed: NonNullable<Hop['candidates']>,
+  last?: string | null,
+): Backend[] {
+  const stale = gapsOf(snapshot).get(key)?.stale;
+  return listed.map(({ endpoint, name, address, weight }) => {
+    const row = { ...identify(snapshot, name), address, isLast: endpoint === last };
+    if (stale?.has(endpoint)) return { ...row, state: 'dead', note: t`dead, still listed` };
+    return weight > 0 ? { ...row, state: 'serving' } : { ...row, state: 'stopping', note: t`stopping` };
+  });
+}
+
+/** The tasks of a global service have no slot, so their node tells them apart. */
+function identify(snapshot: Snapshot, container: string): Pick<Backend, 'task' | 'name'> {
+  const task = container.slice(container.lastIndexOf('.') + 1);
+  const name = withoutIds(container);
+  return { task, name: name.includes('.') ? name : (taskWithId(snapshot, task)?.machine ?? name) };
+}
+
+function unlisted(snapshot: Snapshot, id: ListId, known: ReadonlyMap<string, Backend>): Backend[] {
+  return (snapshot.network?.endpoints ?? []).flatMap(({ service, task, name, machine, binding, interfaces }) => {
+    if (service !== id.service || task === null || known.has(task) || binding === 'disabled') return [];
+    const host = machineNamed(snapshot, machine);
+    if (!host?.power || !interfaces.some(({ network }) => network === id.network)) return [];
+    const health = host.containers.find(({ taskId }) => taskId === task)?.health;
+    const unready = health === 'unhealthy' ? t`unhealthy` : health ? t`not healthy yet` : t`starting`;
+    return { ...identify(snapshot, name), state: 'waiting', note: binding === 'enabled' ? t`awaits gossip` : unready };
+  });
+}
+
+function newsOf(
+  { now, eventCount }: Snapshot,
+  events: readonly TraceEvent[],
+  id: ListId,
+): EventOf<'gossip.endpoint'>[] {
+  return events
+    .slice(firstEventAt(events, now - NEWS_FOR), firstEventAt(events, now + 1))
+    .filter((event) => event.kind === 'gossip.endpoint')
+    .filter((event) => event.id <= eventCount && event.machine === id.machine && event.data.service === id.name)
+    .filter(({ data, objects }) => data.what !== 'changed' && objects.includes(`network:${id.network}`));
+}
+
+/** A row is announced by its task's node, even if others relay it. The rows of a node that has failed or left go without a word from it. */
+function gossipOf(
+  { data, cause }: EventOf<'gossip.endpoint'>,
+  events: readonly TraceEvent[],
+  node?: string | null,
+): Backend['gossip'] {
+  if (data.own) return undefined;
+  const reason = eventWithId(events, cause);
+  if (node && data.what === 'gone' && reason?.kind === 'gossip.member.failed')
+    return { text: t`gossip: ${node} failed` };
+  const isAnnounced = data.what !== 'gone' || reason?.machine === node;
+  return node && isAnnounced ? { text: t`gossip from ${node}`, from: node } : { text: t`gossip` };
+}

@@ -1,0 +1,49 @@
+/** The user's own requests that a load balancer has passed on. Their numbers tell them from the background traffic. */
+import { cached } from '../../../../lib/cached.ts';
+import type { Micros } from '../../../../protocol/events.ts';
+import type { FlowView } from '../../../../protocol/network-view.ts';
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+
+export interface Call {
+  flow: number;
+  at: Micros;
+  /** Counts the calls to one service, from 1. */
+  number: number;
+  /** A `BalancerView.key`. */
+  balancer: string;
+  service: string;
+  task: string;
+  hasFailed: boolean;
+  /** A server made it in order to answer another request. */
+  isNested: boolean;
+}
+
+/** A connection that was held open also ends in the state `failed`, when either side closes it. */
+export const hasFailed = ({ state, outcome, serverError }: FlowView): boolean =>
+  serverError !== undefined || (state === 'failed' && !outcome.startsWith('closed'));
+
+const known = new WeakMap<readonly FlowView[], Call[]>();
+
+/** Oldest first. */
+export const callsOf = ({ network }: Snapshot): Call[] => (network ? cached(known, network.flows, findCalls) : []);
+
+function findCalls(flows: readonly FlowView[]): Call[] {
+  const calls: Call[] = [];
+  for (const flow of flows.toSorted((a, b) => a.id - b.id)) {
+    const hop = flow.hops.findLast(({ choice }) => choice !== undefined);
+    if (hop?.ruleCode.code !== 'ipvs') continue;
+    // A task's container is named SERVICE.SLOT.TASK_ID.
+    const [service = '', , task = ''] = hop.ruleCode.container.split('.');
+    calls.push({
+      flow: flow.id,
+      at: hop.at,
+      number: calls.filter((call) => call.service === service).length + 1,
+      balancer: `${hop.machine}/${hop.mark}`,
+      service,
+      task,
+      hasFailed: hasFailed(flow),
+      isNested: flow.within !== null,
+    });
+  }
+  return calls;
+}

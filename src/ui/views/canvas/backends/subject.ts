@@ -1,0 +1,37 @@
+/** Finds the load balancer that a drawing's subject means: `[SERVICE [NODE [NETWORK_ID]]]`. */
+import type { BalancerView } from '../../../../protocol/network-view.ts';
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { callsOf } from './calls.ts';
+
+/** Names a list even while it is empty, when the node has no IPVS service for it. */
+export type ListId = Pick<BalancerView, 'name' | 'service' | 'machine' | 'network'>;
+
+export const subjectOf = ({ name, machine, network }: Omit<ListId, 'service'>): string =>
+  `${name} ${machine} ${network}`;
+
+/** The latest typed request decides whatever the subject leaves open. Returns null if nothing matches. */
+export function findList(snapshot: Snapshot, subject: string): ListId | null {
+  if (!snapshot.network) return null;
+  const { balancers, overlays, endpoints } = snapshot.network;
+  const [name, machine, network] = subject.trim().split(/\s+/);
+  const isThere = (row: Pick<ListId, 'machine' | 'network'>): boolean =>
+    (!machine || row.machine === machine) && (!network || row.network === network);
+  const matches = balancers.filter((one) => (!name || one.name === name) && isThere(one));
+  const call = callsOf(snapshot).findLast((one) => (name ? one.service === name : !one.isNested));
+  const found =
+    matches.find(({ key }) => key === call?.balancer) ?? matches.find(({ ports }) => ports.length > 0) ?? matches[0];
+  if (found) return { name: found.name, service: found.service, machine: found.machine, network: found.network };
+
+  const service = snapshot.services.find((one) => !name || one.name === name);
+  if (!service) return null;
+  // With DNS round robin, tasks are registered although no node balances them.
+  const isRegistered = endpoints.some((one) => one.service === service.id && one.binding === 'enabled');
+  if (isRegistered && !balancers.some((one) => one.service === service.id)) return null;
+  const isPublished = service.ports.some(({ mode }) => mode === 'ingress');
+  const overlay = overlays.find(
+    (one) => isThere(one) && (one.ingress ? isPublished : service.networks?.some(({ id }) => id === one.network)),
+  );
+  return overlay
+    ? { name: service.name, service: service.id, machine: overlay.machine, network: overlay.network }
+    : null;
+}

@@ -1,0 +1,48 @@
+/** Lists the services' virtual IPs. Each opens into a node's list of backends. */
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import { Menu, type MenuSection } from '../../../components/menu.tsx';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { openDrawing } from '../../../state/drawings.ts';
+import { callsOf } from '../../canvas/backends/calls.ts';
+import { subjectOf } from '../../canvas/backends/subject.ts';
+
+export function VipMenu(): JSX.Element | null {
+  const hasVips = useCluster(({ snapshot }) => snapshot?.network && snapshot.services.some(({ networks }) => networks));
+  if (!hasVips) return null;
+  return (
+    <Menu
+      data-vips
+      data-layer="network"
+      variant="quiet"
+      size="small"
+      chevron={false}
+      className="ml-auto"
+      tooltip={t`Show the backends behind a virtual IP`}
+      sections={sections}
+    >
+      {t`VIPs`}
+    </Menu>
+  );
+}
+
+function sections(): MenuSection[] {
+  const snapshot = useCluster.getState().snapshot!;
+  const { balancers = [], overlays = [] } = snapshot.network ?? {};
+  const names = new Map(overlays.filter(({ ingress }) => !ingress).map(({ network, name }) => [network, name]));
+  const calls = callsOf(snapshot);
+  // Many nodes balance each VIP. The one that the user's requests have passed is of most interest.
+  const byVip = new Map<string, (typeof balancers)[number]>();
+  for (const one of balancers)
+    if (names.has(one.network) && (!byVip.has(one.virtualIp) || calls.some(({ balancer }) => balancer === one.key)))
+      byVip.set(one.virtualIp, one);
+  const items = [...byVip.values()]
+    .sort((a, b) => a.name.localeCompare(b.name))
+    .map((one) => ({
+      id: one.key,
+      label: one.name,
+      description: `${one.virtualIp} · ${names.get(one.network)}`,
+      onAction: () => openDrawing('backends', subjectOf(one)),
+    }));
+  return [{ items: items.length > 0 ? items : [{ label: t`No virtual IP has a backend`, disabled: true }] }];
+}
