@@ -162,7 +162,7 @@ test('it opens with a background request, and a request that the user sends then
   await swarm.advance(0.1);
   await expect(network.outcome).toContainText('node4 received the request on port 80');
   const sentence = (await network.outcome.textContent())!;
-  await expect(network.view.locator('[aria-current="true"]')).toContainText(/^web\.\d/.exec(sentence)![0]);
+  await expect(network.view.locator('button[aria-current="true"]')).toContainText(/^web\.\d/.exec(sentence)![0]);
   await swarm.advance(10);
   await expect(network.outcome).toHaveText(sentence);
 

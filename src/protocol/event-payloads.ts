@@ -353,6 +353,8 @@ export interface NetworkPayloads {
   'gossip.endpoint': {
     what: 'new' | 'changed' | 'disabled' | 'gone';
     own: boolean;
+    /** The host that the endpoint is on. */
+    owner?: string;
     name: string;
     service: string;
     address: string;

@@ -624,6 +624,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     return this.kernel.emit('gossip.endpoint', this.machine, objects, {
       what,
       own: node === this.db.name,
+      owner: this.db.member(node)?.machine,
       name: record.name,
       service: record.serviceName,
       address: record.endpointIp,

@@ -6,8 +6,9 @@ import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box, Point } from '../../state/geometry.ts';
 import { useMedia } from '../../state/hooks.ts';
-import { CallMarks } from '../canvas/backends/backend-list.tsx';
+import { CallMarks, callMarksWidth } from '../canvas/backends/backend-list.tsx';
 import { BackendStrip } from '../canvas/backends/backend-strip.tsx';
+import { latestCalls } from '../canvas/backends/calls.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import { nameLines, useShortNames } from '../canvas/task-names.ts';
 import { useHighlight } from './highlight.ts';
@@ -324,14 +325,14 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
         className={`flex ${isColumn ? 'flex-col justify-between text-left' : 'flex-wrap content-center items-baseline gap-x-2'}`}
       >
         <b className={`truncate ${isLow || label.w < 100 ? 'text-lens' : 'text-heading'}`}>
-          {node}
+          {node}{' '}
           {isLeader && (
             <Crown
               role="img"
               aria-label={t`Leader`}
               size={14}
               fill="currentColor"
-              className="ml-1 inline align-baseline text-accent"
+              className="inline align-baseline text-accent"
             />
           )}
         </b>
@@ -363,9 +364,17 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
         const isChosen = task.ref === route?.task?.ref;
         const hasAnswered = isChosen && route?.status === 'answered';
         const isLost = task.isGone || task.isOld;
-        const paint = isLost ? {} : { background: identity.fill, borderColor: identity.edge, color: identity.ink };
-        const note = task.isGone ? t`not running` : task.isOld ? t`old container` : hasAnswered ? t`answered` : '';
-        const lines = nameLines(task.name, Math.floor((box.w - 10) / NAME_CHARACTER_WIDTH), box.h >= 32);
+        const fill = task.isStarting
+          ? { background: `color-mix(in srgb, ${identity.fill} 22%, var(--stage))` }
+          : { background: identity.fill, color: identity.ink };
+        const paint = isLost ? {} : { ...fill, borderColor: identity.edge };
+        const progress = hasAnswered ? t`answered` : task.isStarting ? t`starting` : '';
+        const note = task.isGone ? t`not running` : task.isOld ? t`old container` : progress;
+        const own = model.calls.filter((call) => task.ref === `task:${call.task}`);
+        const spare = box.w - 10 - task.name.length * NAME_CHARACTER_WIDTH;
+        const calls = latestCalls(own, callMarksWidth(latestCalls(own)) <= spare ? 2 : 1);
+        const nameWidth = box.w - callMarksWidth(calls);
+        const lines = nameLines(task.name, Math.floor((nameWidth - 8) / NAME_CHARACTER_WIDTH), box.h >= 32);
         const hasNote = box.h >= 26 + 14 * lines.length && box.w >= (task.isOld ? 86 : 76);
         return (
           <button
@@ -378,9 +387,10 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
             className={`flex flex-col items-center justify-center rounded-control border px-1 ${isLost ? 'border-dashed border-danger bg-stage text-danger' : ''} ${isChosen && !task.isGone ? 'outline-3 outline-t1' : highlight(task.ref)}`}
           >
             <b
-              className={`max-w-full whitespace-pre ${box.h >= 40 && box.w >= task.name.length * 9.5 ? 'text-large' : 'text-small/3.5'}`}
+              className={`flex items-center gap-0.5 whitespace-pre ${box.h >= 40 && nameWidth >= task.name.length * 9.5 ? 'text-large' : 'text-small/3.5'}`}
             >
               {lines.join('\n')}
+              <CallMarks calls={calls} />
             </b>
             {note && (
               <span className={hasNote ? 'flex items-center gap-0.5 text-caption whitespace-nowrap' : 'sr-only'}>
@@ -388,9 +398,6 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
                 {note}
               </span>
             )}
-            <span className="absolute -top-1.5 -right-1.5 flex gap-px">
-              <CallMarks calls={model.calls.filter((call) => task.ref === `task:${call.task}`)} />
-            </span>
           </button>
         );
       })}

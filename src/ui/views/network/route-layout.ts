@@ -92,7 +92,9 @@ function layoutRow(model: RouteModel, route: Route | null, width: number, room: 
   const { portHeight, toOverlay, toTasks, ...measures } = isLow ? LOW : ROOMY;
   const captionWidth = Math.min(width / 4, model.longestCaption * CHARACTER_WIDTH + 84);
   const left = isCompact ? MARGIN : Math.max(width < 900 ? 152 : 212, captionWidth);
-  const listWidth = width - left - MARGIN;
+  // The line of a client below the list passes on its left.
+  const listLeft = isCompact ? MARGIN + 24 : left;
+  const listWidth = width - listLeft - MARGIN;
   const clientRow = isCompact ? 30 : 0;
   const listHeight = room - clientRow - stripHeight(listWidth) >= ABOVE_LIST ? stripHeight(listWidth) : 0;
   const belowBus = 7 + clientRow + listHeight;
@@ -114,7 +116,7 @@ function layoutRow(model: RouteModel, route: Route | null, width: number, room: 
   const busY = height - belowBus;
   const bottom = busY - measures.toNodes;
   const client = isCompact
-    ? { x: MARGIN, y: busY + 6, w: Math.min(300, width - 190), h: 28 }
+    ? { x: MARGIN, y: height - 28, w: Math.min(300, width - 190), h: 28 }
     : { x: MARGIN, y: height - measures.clientHeight - 1, w: left - MARGIN - 24, h: measures.clientHeight };
   const exit = isCompact
     ? [client.y, busY].map((y) => ({ x: client.x + 12, y }))
@@ -157,7 +159,7 @@ function layoutRow(model: RouteModel, route: Route | null, width: number, room: 
   });
   const hidden = model.nodes.length - shown.length;
   const moreBox = isCompact
-    ? { x: width - MARGIN - 150, y: busY + 1, w: 150, h: 34 }
+    ? { x: width - MARGIN - 150, y: height - 34, w: 150, h: 34 }
     : { x: MARGIN, y: 0, w: left - MARGIN - 20, h: 36 };
   const overlayLabelY = Math.min(overlayY - 11, client.y - (isLow ? 34 : 40));
   const tasksLabelY = Math.max(0, Math.min(tasksTop, overlayLabelY - 54));
@@ -179,7 +181,7 @@ function layoutRow(model: RouteModel, route: Route | null, width: number, room: 
       !isCompact && pitch >= 180 && nodes[0]
         ? { x: nodes[0].port.x + nodes[0].port.w + 6, y: bottom, w: pitch - 80, h: 18 }
         : null,
-    list: listHeight > 0 ? { x: left, y: height - listHeight - 1, w: listWidth, h: listHeight } : null,
+    list: listHeight > 0 ? { x: listLeft, y: busY + 6, w: listWidth, h: listHeight } : null,
     moreNodes: hidden > 0 ? { count: hidden, box: moreBox } : null,
   };
 }

@@ -20,6 +20,8 @@ export interface DiagramTask {
   isGone: boolean;
   /** Its container runs, but the managers have marked its node Down or removed it. */
   isOld: boolean;
+  /** No load balancer may use it yet, for example because its health check has not passed. */
+  isStarting?: boolean;
 }
 
 export interface DiagramNode {
@@ -129,6 +131,7 @@ function tasksOn(
       ...names(withoutIds(endpoint.name)),
       isGone: false,
       isOld: isOld(endpoint),
+      isStarting: endpoint.task !== null && endpoint.binding === 'none',
     }),
   );
   const chosen = route?.task;

@@ -9,7 +9,7 @@ import { useHighlight } from './highlight.ts';
 import type { Card, Layout, Row } from './layout.ts';
 import type { NetworkModel } from './model.ts';
 import { nameBoxes } from './network-names.ts';
-import { closeList, openPort, ShownList } from './open-backends.ts';
+import { ShownList, togglePort } from './open-backends.ts';
 import { clientRoute, trunkOf, wireOf } from './routes.ts';
 import { Term } from './term.tsx';
 import './ports.css';
@@ -150,10 +150,14 @@ export function PortLabel({ card, mode }: { card: Card; mode: 'ingress' | 'host'
           aria-expanded={isOpen}
           className="overview-port-button"
           style={{ left: x, top: y }}
-          onClick={() => (isOpen ? closeList() : openPort(name, numbers[0]!))}
+          onClick={({ target }) => togglePort(name, numbers[Number((target as HTMLElement).dataset.index ?? 0)]!, list)}
         >
           <span data-closed={!node.isReachable || undefined} className="overview-port">
-            {card.portLabel}
+            {card.portLabel.split(/(?= )/).map((part, index) => (
+              <span key={part} data-index={index}>
+                {part}
+              </span>
+            ))}
           </span>
         </button>
       </Tooltip>

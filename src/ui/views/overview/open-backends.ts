@@ -45,12 +45,15 @@ function repeatedlyCalled(snapshot: Snapshot, after: number): string | undefined
   return calls.findLast((call, index) => call.balancer === calls[index - 1]?.balancer)?.service;
 }
 
-export function openPort(machine: string, port: number): void {
+export function togglePort(machine: string, port: number, shown: ListId | null): void {
   const { services = [], network } = useCluster.getState().snapshot ?? {};
   const ingress = network?.overlays.find((one) => one.ingress);
   const own = network?.balancers.filter((one) => one.machine === machine) ?? [];
   const service = [...services, ...own].findLast(({ ports }) => ports.some(({ published }) => published === port));
-  if (service && ingress) openDrawing('backends', subjectOf({ name: service.name, machine, network: ingress.network }));
+  if (!service || !ingress) return;
+  const subject = subjectOf({ name: service.name, machine, network: ingress.network });
+  if (shown && subjectOf(shown) === subject) closeList();
+  else openDrawing('backends', subject);
 }
 
 export function closeList(): void {

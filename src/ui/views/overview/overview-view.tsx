@@ -97,6 +97,7 @@ export function Overview(): JSX.Element {
   }, [closed, layoutAbove, listHeight, isAsked, free]);
   const layout = opened ?? closed;
   const list = opened || (isAsked && width > 0) ? wanted : null;
+  const listInset = list ? listHeight : 0;
 
   const picture = layout ? (
     <ShownList value={list}>
@@ -105,7 +106,7 @@ export function Overview(): JSX.Element {
   ) : (
     model !== null &&
     width > 0 && (
-      <div style={{ height: height - (list ? listHeight : 0) }}>
+      <div style={{ height: height - listInset }}>
         <Suspense fallback={<div aria-busy="true" />}>
           <ClusterMap />
         </Suspense>
@@ -140,11 +141,11 @@ export function Overview(): JSX.Element {
             <NodeBackends list={list} layout={layout} left={LIST_LEFT} width={listWidth} inset={kept} />
           </Suspense>
         )}
-        {!isStacked && <ScrollCue />}
+        {!isStacked && <ScrollCue inset={listInset} />}
       </div>
       {isStacked && (
         <>
-          <ScrollCue inset={kept} />
+          <ScrollCue inset={kept + listInset} />
           <BelowPicture kept={keepsService ? kept : null}>
             <div
               className={`flex gap-1 bg-stage px-1 pb-0.5 ${barHeight > 0 && !keepsService ? 'sticky bottom-0 z-1' : ''}`}

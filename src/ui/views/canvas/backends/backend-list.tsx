@@ -11,7 +11,6 @@ import type { Call } from './calls.ts';
 import './backends.css';
 
 const MOST_DOTS = 4;
-export const MOST_CALL_MARKS = 2;
 
 /** Keeps the order, and as many rows as fit into `room`. Those at the pointer and those with news are the last to go. */
 export function fitting(rows: readonly Backend[], room: number, sizeOf: (row: Backend) => number = () => 1): Backend[] {
@@ -122,12 +121,12 @@ function Tally({ sent, failed = 0, asDots }: Backend & { asDots: boolean }): JSX
   );
 }
 
-/** Numbers the user's latest requests to one task. A success does not push out the last failure. */
+export const callMarksWidth = (calls: readonly Call[]): number =>
+  calls.reduce((sum, { number, hasFailed }) => sum + (number > 9 ? 33 : 25) + (hasFailed ? 11 : 0), 0);
+
+/** Numbers the user's requests to one task. */
 export function CallMarks({ calls }: { calls: readonly Call[] }): JSX.Element[] {
-  const shown = calls.slice(-MOST_CALL_MARKS);
-  const failure = calls.findLast(({ hasFailed }) => hasFailed);
-  if (failure && !shown.includes(failure)) shown[0] = failure;
-  return shown.map(({ flow, number, hasFailed }) => {
+  return calls.map(({ flow, number, hasFailed }) => {
     const label = hasFailed ? t`Your request ${number} failed` : t`Your request ${number}`;
     return (
       <span

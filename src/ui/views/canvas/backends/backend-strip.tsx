@@ -7,7 +7,7 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { useThrottled } from '../../../state/hooks.ts';
 import { useElementSize } from '../element-size.ts';
 import { nameLines, useShortNames } from '../task-names.ts';
-import { BackendList, fitting, MOST_CALL_MARKS } from './backend-list.tsx';
+import { BackendList, callMarksWidth, fitting } from './backend-list.tsx';
 import { type Backend, backendsOf, balancerOf, isListed } from './backends.ts';
 import { isNarrowStrip, stripHeight } from './strip-size.ts';
 import type { ListId } from './subject.ts';
@@ -80,11 +80,9 @@ export function BackendStrip({ id, width, stem, children }: Props): JSX.Element 
 
 /** Estimates a row's width with the gap before it, a little too generously. */
 function widthOf({ name, calls = [], gossip, note, sent = 0, failed }: Backend): number {
-  const marks = calls.slice(-MOST_CALL_MARKS).reduce((sum, { number }) => sum + (number > 9 ? 34 : 27), 0);
-  const crosses = calls.filter(({ hasFailed }) => hasFailed).slice(-MOST_CALL_MARKS).length * 12;
   const text = gossip?.text ?? note;
   const second = (sent > 0 ? 38 : 10) + (failed ? 38 : 0) + (text ? text.length * 6 + 20 : 0);
-  return 24 + Math.max(38, name.length * 7.4 + marks + crosses, second);
+  return 24 + Math.max(38, name.length * 7.4 + callMarksWidth(calls), second);
 }
 
 /** Renders again only when the list has changed. */

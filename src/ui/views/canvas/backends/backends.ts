@@ -7,7 +7,7 @@ import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { eventWithId, firstEventAt } from '../../../state/event-log.ts';
 import { machineNamed, taskWithId } from '../../../state/rows.ts';
 import { withoutIds } from '../task-names.ts';
-import { type Call, callsOf } from './calls.ts';
+import { type Call, callsOf, latestCalls } from './calls.ts';
 import { gapsOf } from './gossip-gap.ts';
 import type { ListId } from './subject.ts';
 
@@ -50,12 +50,12 @@ export function backendsOf(snapshot: Snapshot, events: readonly TraceEvent[], id
   for (const event of newsOf(snapshot, events, id)) {
     const named = identify(snapshot, event.data.name);
     const row = rows.get(named.task) ?? { ...named, state: 'removed', note: t`removed` };
-    rows.set(row.task, { ...row, gossip: gossipOf(event, events, taskWithId(snapshot, row.task)?.machine) });
+    rows.set(row.task, { ...row, gossip: gossipOf(event, events) });
   }
   for (const row of unlisted(snapshot, id, rows)) rows.set(row.task, row);
   for (const call of callsOf(snapshot)) {
     const row = rows.get(call.task);
-    if (row && call.balancer === key) row.calls = [...(row.calls ?? []), call];
+    if (row && call.balancer === key) row.calls = latestCalls([...(row.calls ?? []), call]);
   }
   return [...rows.values()];
 }
@@ -109,12 +109,9 @@ function newsOf(
 }
 
 /** A row is announced by its task's node, even if others relay it. The rows of a node that has failed or left go without a word from it. */
-function gossipOf(
-  { data, cause }: EventOf<'gossip.endpoint'>,
-  events: readonly TraceEvent[],
-  node?: string | null,
-): Backend['gossip'] {
+function gossipOf({ data, cause }: EventOf<'gossip.endpoint'>, events: readonly TraceEvent[]): Backend['gossip'] {
   if (data.own) return undefined;
+  const node = data.owner;
   const reason = eventWithId(events, cause);
   if (node && data.what === 'gone' && reason?.kind === 'gossip.member.failed')
     return { text: t`gossip: ${node} failed` };

@@ -27,6 +27,13 @@ const known = new WeakMap<readonly FlowView[], Call[]>();
 /** Oldest first. */
 export const callsOf = ({ network }: Snapshot): Call[] => (network ? cached(known, network.flows, findCalls) : []);
 
+/** Returns the latest calls. A success does not push out the last failure. */
+export function latestCalls(calls: readonly Call[], most = 2): Call[] {
+  const latest = calls.slice(-most);
+  const failure = calls.findLast((call) => call.hasFailed);
+  return failure && !latest.includes(failure) ? latest.with(0, failure) : latest;
+}
+
 function findCalls(flows: readonly FlowView[]): Call[] {
   const calls: Call[] = [];
   for (const flow of flows.toSorted((a, b) => a.id - b.id)) {
