@@ -384,7 +384,7 @@ test('a low view names both ends of a request between services with long names @
     await expectCleanLayout(network.view, name, { mayScroll });
     if (size.width < 1366) continue;
     for (const text of ['recommendation-engine.1', 'storefront-frontend.3', 'production-webshop-europe_services'])
-      await expect(network.view.getByText(text, { exact: true })).toBeVisible();
+      await expect(network.view.getByText(text, { exact: true }).last()).toBeVisible();
   }
 });
 

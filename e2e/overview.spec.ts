@@ -39,7 +39,7 @@ for (const start of ['first-swarm', 'voting-app', '7+0', '10x40']) {
       await swarm.painted();
       const situation = `${start} at ${size.width}x${size.height}`;
       const labels = await picture(swarm)
-        .locator('[data-action]')
+        .locator('[data-control="faults"]')
         .evaluateAll((all) => all.map((one) => one.ariaLabel));
       expect(labels.sort(), situation).toEqual(names.map((name) => `Kill ${name}`).sort());
       await expectCleanLayout(picture(swarm), situation, { mayScroll: size === phoneSize });

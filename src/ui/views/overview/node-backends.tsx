@@ -70,7 +70,7 @@ export default function NodeBackends({ list, layout, left, width, inset }: Props
       )}
       <div
         data-layer="network"
-        className="sticky z-2 bg-stage"
+        className="sticky z-2 phone:bg-stage"
         style={{ bottom: inset, height, marginLeft: left, marginTop: layout ? -height : 0 }}
       >
         <BackendStrip id={list} width={width} stem={stem - left}>

@@ -141,11 +141,11 @@ export function Overview(): JSX.Element {
             <NodeBackends list={list} layout={layout} left={LIST_LEFT} width={listWidth} inset={kept} />
           </Suspense>
         )}
-        {!isStacked && <ScrollCue inset={listInset} />}
+        {!isStacked && <ScrollCue />}
       </div>
       {isStacked && (
         <>
-          <ScrollCue inset={kept + listInset} />
+          <ScrollCue inset={kept + (layout && layout.height > free ? listInset : 0)} />
           <BelowPicture kept={keepsService ? kept : null}>
             <div
               className={`flex gap-1 bg-stage px-1 pb-0.5 ${barHeight > 0 && !keepsService ? 'sticky bottom-0 z-1' : ''}`}

@@ -23,7 +23,7 @@ const noServices: readonly ServiceView[] = [];
 
 /** The height of a service with numbered slots, and of all else in the sidebar. */
 const NUMBERED_HEIGHT = { card: 102, row: 56 } as const;
-const AROUND_LIST = { low: 100, usual: 130 } as const;
+const AROUND_LIST = { low: 100, usual: 130, withoutButtons: 36 } as const;
 const GROUP_HEADING = 18;
 const MOST_NUMBERED = 4;
 
@@ -49,8 +49,8 @@ export const ServicesPanel = memo(function ServicesPanel({
   const form = !hasFaults ? 'detailed' : isLow || services.length > MAX_CARDS ? 'row' : 'card';
   const count = services.length;
   const isCompact = form !== 'card' || count > 1;
-  const room =
-    height - AROUND_LIST[isLow ? 'low' : 'usual'] - GROUP_HEADING * new Set(services.map(({ stack }) => stack)).size;
+  const around = useCanFault() ? AROUND_LIST[isLow ? 'low' : 'usual'] : AROUND_LIST.withoutButtons;
+  const room = height - around - GROUP_HEADING * new Set(services.map(({ stack }) => stack)).size;
   const isNumbered =
     !useIsPhone() &&
     form !== 'detailed' &&

@@ -4,12 +4,15 @@ import type { JSX } from 'react';
 import { Menu, type MenuSection } from '../../../components/menu.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { openDrawing } from '../../../state/drawings.ts';
+import { useFilter } from '../../../state/filter.ts';
 import { callsOf } from '../../canvas/backends/calls.ts';
 import { subjectOf } from '../../canvas/backends/subject.ts';
 
 export function VipMenu(): JSX.Element | null {
   const hasVips = useCluster(({ snapshot }) => snapshot?.network && snapshot.services.some(({ networks }) => networks));
-  if (!hasVips) return null;
+  // An active filter needs the whole line.
+  const isFiltered = useFilter(({ text }) => text.trim() !== '');
+  if (!hasVips || isFiltered) return null;
   return (
     <Menu
       data-vips
