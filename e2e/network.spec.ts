@@ -162,7 +162,7 @@ test('it opens with a background request, and a request that the user sends then
   await swarm.advance(0.1);
   await expect(network.outcome).toContainText('node4 received the request on port 80');
   const sentence = (await network.outcome.textContent())!;
-  await expect(network.view.locator('[aria-current="true"]')).toContainText(/^web\.\d/.exec(sentence)![0]);
+  await expect(network.view.locator('button[aria-current="true"]')).toContainText(/^web\.\d/.exec(sentence)![0]);
   await swarm.advance(10);
   await expect(network.outcome).toHaveText(sentence);
 
@@ -384,7 +384,7 @@ test('a low view names both ends of a request between services with long names @
     await expectCleanLayout(network.view, name, { mayScroll });
     if (size.width < 1366) continue;
     for (const text of ['recommendation-engine.1', 'storefront-frontend.3', 'production-webshop-europe_services'])
-      await expect(network.view.getByText(text, { exact: true })).toBeVisible();
+      await expect(network.view.getByText(text, { exact: true }).last()).toBeVisible();
   }
 });
 
