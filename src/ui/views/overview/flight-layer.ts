@@ -9,6 +9,7 @@ import { type ClusterState, useCluster } from '../../state/cluster-store.ts';
 import { onTick } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 import { Awaited } from './awaited.ts';
+import type { PlacedTile } from './card-layout.ts';
 import { sharesWires } from './density.ts';
 import { type Flight, Flights, hasArrived, isStillUnderWay } from './flights.ts';
 import { asideFrom, type Box, lengthOf, type Measure, overlaps, type Point, pathOf, pointAlong } from './geometry.ts';
@@ -253,12 +254,13 @@ export class FlightLayer {
       drawing.animation = glides ? glide(marker, flight, inside) : null;
     }
     if (!glides) moveTo(marker, centre);
-    if (isThere && route.target && label && !drawing.isRinged) this.#ring(route.target.box, drawing);
+    if (isThere && route.target && label && !drawing.isRinged) this.#ring(route.target, drawing);
   }
 
   /** Marks the task that got the request. */
-  #ring(box: Box, drawing: Drawing): void {
-    drawing.extras.push(cover(this.#add('overview-hit'), box));
+  #ring({ box, hasProbeRoom }: PlacedTile, drawing: Drawing): void {
+    const hasGap = hasProbeRoom && this.#layout.density.task === 'tile';
+    drawing.extras.push(cover(this.#add(hasGap ? 'overview-hit probed' : 'overview-hit'), box));
     drawing.isRinged = true;
   }
 

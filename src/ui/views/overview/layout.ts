@@ -23,7 +23,10 @@ export interface Space {
 }
 
 export interface Card
-  extends Pick<CardPlan, 'title' | 'buttonLabel' | 'isRoleBeside' | 'hasButtonRoom' | 'meters' | 'volumes'> {
+  extends Pick<
+    CardPlan,
+    'title' | 'buttonLabel' | 'isRoleBeside' | 'hasButtonRoom' | 'meters' | 'volumes' | 'statusLines'
+  > {
   node: NodeModel;
   box: Box;
   row: Row;
@@ -172,7 +175,7 @@ function planRows(
   const available = (space.width - left - 14 + density.gap) / columns - density.gap;
   const busiest = Math.max(0, ...nodes.map(({ tiles }) => tiles.length));
   const longestName = Math.max(0, ...nodes.map(({ name }) => space.measure(name, density.nodeName, 700)));
-  const usual = density.isPinned ? PINNED_WIDTH : density.nodeName * (16 + busiest);
+  const usual = density.isPinned ? PINNED_WIDTH : density.nodeName * (16 + Math.max(3, busiest));
   const cardWidth = Math.floor(Math.min(available, Math.max(usual, longestName + 3 * density.powerButton)));
   const rows: CardPlan[][] = [];
   for (const [index, node] of nodes.entries()) {
@@ -255,6 +258,7 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
         buttonLabel: card.buttonLabel,
         isRoleBeside: card.isRoleBeside,
         hasButtonRoom: card.hasButtonRoom,
+        statusLines: card.statusLines,
         meters: card.meters,
         volumes: card.volumes,
         tiles: placeTiles(card, x + padding, tilesTopOf(card), spaced, measure),

@@ -66,13 +66,13 @@ export function closeList(): void {
 /** Frees the lowest `height` pixels by shortening the last row's wires, which moves no tile and no Kill button. Null if they are too short. */
 export function withRoomBelow(layout: Layout, height: number): Layout | null {
   const last = layout.rows.at(-1);
-  if (!last) return null;
+  if (!last || layout.model.zones.length > 0) return null;
   const { padding, powerButton, statusLine } = layout.density;
   const top = layout.height - height;
   const lift = Math.max(0, last.bottom + LEAST.toList - top);
   const lowest = [...layout.cards.values()].filter(({ row }) => row === last);
   const filled = Math.max(
-    ...lowest.map(({ node }) => last.top + padding + powerButton + (node.notes.length + 1) * statusLine),
+    ...lowest.map(({ statusLines }) => last.top + padding + powerButton + statusLines * statusLine),
     ...lowest.flatMap(({ tiles }) => tiles.map(({ box }) => box.y + box.h)),
   );
   const linesLift = Math.max(0, Math.min(lift, Math.min(...last.lines.values()) - filled - LEAST.aboveLines));

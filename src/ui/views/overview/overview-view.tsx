@@ -106,7 +106,7 @@ export function Overview(): JSX.Element {
   ) : (
     model !== null &&
     width > 0 && (
-      <div style={{ height: height - listInset }}>
+      <div style={{ height: free - listInset }}>
         <Suspense fallback={<div aria-busy="true" />}>
           <ClusterMap />
         </Suspense>
