@@ -94,7 +94,7 @@ test('with reduced motion, a drain shows its stop order, and a Pending task each
   await swarm.run('node1', 'docker service create -d --name db --constraint node.labels.disk==ssd redis');
   await swarm.advance(1);
   await expect(swarm.drawn('ranking', '[data-verdict="rejected"]')).toHaveText([
-    ...Array(4).fill('disk==ssd'),
+    ...Array(4).fill('fails disk==ssd'),
     'Drain',
   ]);
 });

@@ -1,6 +1,6 @@
-/** Builds the page of an earlier commit from the git history, with today's packages, for comparison within one run. */
-import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, renameSync, rmSync, symlinkSync } from 'node:fs';
+/** Builds the page of an earlier commit from the git history, with its own packages, for comparison within one run. */
+import { execFileSync, execSync } from 'node:child_process';
+import { existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -9,8 +9,7 @@ export const RELEASE = 'a6967708';
 
 /** Returns the folder of the built page, which is kept for later runs, or null if the history lacks the commit. */
 export function buildEarlierPage(root: string, commit: string): string | null {
-  const packages = join(root, 'node_modules');
-  const folder = join(packages, '.cache', 'swarmscope', `page-${commit}`);
+  const folder = join(root, 'node_modules', '.cache', 'swarmscope', `page-${commit}`);
   if (existsSync(folder)) return folder;
   // Tailwind and the message macros skip sources below `node_modules`.
   const sources = mkdtempSync(join(tmpdir(), 'swarmscope-'));
@@ -24,9 +23,9 @@ export function buildEarlierPage(root: string, commit: string): string | null {
       return null;
     }
     run(sources, 'tar', '-xf', archive);
-    symlinkSync(packages, join(sources, 'node_modules'), 'junction');
+    execSync('npm ci --ignore-scripts --prefer-offline --no-audit', { cwd: sources });
     const unfinished = `${folder}-unfinished`;
-    const vite = join(packages, 'vite', 'bin', 'vite.js');
+    const vite = join(sources, 'node_modules', 'vite', 'bin', 'vite.js');
     run(sources, process.execPath, vite, 'build', '--logLevel', 'error', '--emptyOutDir', '--outDir', unfinished);
     renameSync(unfinished, folder);
     return folder;

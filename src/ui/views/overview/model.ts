@@ -200,6 +200,7 @@ function tilesByMachine(
       .filter((task) => !isWantedDown(task) && task.image !== serviceWithId(snapshot, task.serviceId)?.image)
       .map(({ serviceId }) => serviceId),
   );
+  const successors = new Set(tasks.map(({ successor }) => successor));
   for (const task of tasks) {
     const machine = machineNamed(snapshot, task.machine);
     // A task on a node that was deleted is neither on a card nor waiting for one.
@@ -219,6 +220,7 @@ function tilesByMachine(
       ingress: snapshot.networks?.find(({ ingress }) => ingress)?.id,
       networksOf,
     });
+    if (task.successor || successors.has(task.id)) tile.generation = task.successor ? 'old' : 'new';
     add(task.machine, tile);
   }
 

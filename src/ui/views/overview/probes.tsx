@@ -5,7 +5,7 @@ import type { JSX } from 'react';
 import { type ProbeResult, SHOWN_PROBES } from '../../../protocol/snapshot.ts';
 
 export function probesText(probes: readonly ProbeResult[]): string {
-  const words = { passed: t`passed`, failed: t`failed`, ignored: t`failed in the start period` };
+  const words = { passed: t`succeeded`, failed: t`failed`, ignored: t`failed in the start period` };
   const results = probes.map((result) => words[result]).join(', ');
   return results ? t`Latest health checks: ${results}` : t`No health check has finished yet`;
 }

@@ -41,6 +41,8 @@ export function ranksOf(
   const service = looks.get(serviceName)?.label || serviceName;
   const batch = recent.filter(({ task, event }) => task.serviceId === serviceId && event.at === latest.event.at);
   const placements = batch.flatMap(({ event }) => (event.kind === 'scheduler.decision' ? [event.data] : []));
+  const isTieLost = ([, ...figures]: RankedNode, ranking: readonly RankedNode[]): boolean =>
+    ranking.some(([host, ...own]) => own.join() === figures.join() && !placements.some(({ node }) => node === host));
   for (const placement of placements)
     for (const ranked of placement.ranking ?? []) {
       const [host] = ranked;
@@ -49,7 +51,8 @@ export function ranksOf(
       const rule = decidingRule(placement);
       const texts = rankTexts(ranked, rule, service);
       const figure = texts[2];
-      if (rule === 'tie' && given === placements.length && figure) texts.unshift(t`${figure}, wins the tie`);
+      if (given === 1 && rule === 'tie' && isTieLost(ranked, placement.ranking!) && figure)
+        texts.unshift(t`${figure}, wins the tie`);
       ranks.set(host, { verdict: given > 0 ? 'chosen' : 'eligible', texts, description: texts[0]!, given });
     }
   // A host that has joined again is also rejected under its former entry.
@@ -82,7 +85,9 @@ function rejection([, filter, text, , [reason]]: RejectedNode): Rank {
   const state =
     reason?.code === 'availability' ? reason.availability : reason?.code === 'not-ready' ? reason.state : null;
   const texts = [state ? nodeStateText(state) : filterName(filter)];
-  if (reason?.code === 'constraint')
-    texts.unshift(reason.key.replace(/^node\.(labels\.)?/, '') + reason.operator + reason.value);
+  if (reason?.code === 'constraint') {
+    const constraint = reason.key.replace(/^node\.(labels\.)?/, '') + reason.operator + reason.value;
+    texts.unshift(t`fails ${constraint}`, constraint);
+  }
   return { verdict: 'rejected', texts, description: reason ? rejectionText(reason) : text, given: 0 };
 }

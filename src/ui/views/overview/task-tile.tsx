@@ -53,11 +53,15 @@ export function TaskTile({ placed, origin, form, canKill }: Props): JSX.Element 
       data-layer="tasks"
       data-look={tile.look}
       data-form={form}
+      data-generation={tile.generation}
       data-outdated={tile.outdated || undefined}
       data-highlight={highlight}
       className="overview-tile overview-marked"
       style={{ ...style, ...markStyle(tile.hueIndex), '--fill': fill, '--edge': edge, '--ink': ink } as CSSProperties}
     >
+      {tile.generation === 'new' && form === 'tile' && tile.look !== 'failed' && (
+        <span data-text={t`new`} className="overview-new" />
+      )}
       {tile.probes && <Probes probes={tile.probes} hasRoom={placed.hasProbeRoom === true} />}
       <Tooltip content={[description, ...tile.facts, ...(tile.probes ? [probesText(tile.probes)] : [])].join(' · ')}>
         <button

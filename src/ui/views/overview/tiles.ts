@@ -55,6 +55,8 @@ export interface Tile {
   /** Ids of the overlay networks that its container is attached to. */
   networks: readonly string[];
   canBeKilled: boolean;
+  /** Two tiles have its name, because one task has replaced the other. */
+  generation?: 'old' | 'new';
   /** Its latest health checks, while it runs or if they have ended it. */
   probes?: ContainerView['probes'];
 }
@@ -141,6 +143,9 @@ function taskState(task: TaskView, container: ContainerView | undefined, context
     replacedOn === null ? [] : [context.awaitsSuccessor ? t`New task on ${replacedOn}` : t`Replaced on ${replacedOn}`];
   const dockerState = task.state.charAt(0).toUpperCase() + task.state.slice(1);
   if (task.state === 'failed' || task.state === 'rejected') return { look: 'failed', states: [dockerState] };
+  // A program that exits cleanly when it is stopped for its health leaves a task that is Complete.
+  if (task.state === 'complete' && container?.health === 'unhealthy' && container.probes?.at(-1) === 'failed')
+    return { look: 'failed', states: [t`Complete, unhealthy`, t`Unhealthy`] };
   if (hasEnded(task.state)) return { look: 'ended', states: [...replaced, dockerState] };
   if (!machine)
     return { look: 'pending', states: isUnplaceable(task) ? [t`No suitable node`, dockerState] : [dockerState] };
