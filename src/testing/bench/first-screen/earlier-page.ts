@@ -23,7 +23,7 @@ export function buildEarlierPage(root: string, commit: string): string | null {
       return null;
     }
     run(sources, 'tar', '-xf', archive);
-    execSync('npm ci --ignore-scripts --prefer-offline --no-audit', { cwd: sources });
+    execSync('npm ci --include=dev --ignore-scripts --prefer-offline --no-audit', { cwd: sources });
     const unfinished = `${folder}-unfinished`;
     const vite = join(sources, 'node_modules', 'vite', 'bin', 'vite.js');
     run(sources, process.execPath, vite, 'build', '--logLevel', 'error', '--emptyOutDir', '--outDir', unfinished);
