@@ -10,7 +10,7 @@ import { targets } from './reference-figures.ts';
 const SCENARIOS = ['first-swarm', '200x5000', '1000x30000', '1000x10000-mixed'];
 const PAIRS = 3;
 const PLAY_SECONDS = 5;
-const ADVANCE_SECONDS = 20;
+const ADVANCE_SECONDS = 60;
 const FIGURES = [
   ['engine ready', 'ms'],
   ['main thread while playing', 'ms/s'],
@@ -63,6 +63,6 @@ async function measure(chrome: Browser, address: string, scenario: string): Prom
   const begin = await busy();
   await page.waitForTimeout(PLAY_SECONDS * 1000);
   const work = (1000 * ((await busy()) - begin)) / PLAY_SECONDS;
-  const rates = await page.evaluate(advanceRates, [3, ADVANCE_SECONDS] as const);
+  const rates = await page.evaluate(advanceRates, [5, ADVANCE_SECONDS] as const);
   return [firstPicture, work, (1000 * ADVANCE_SECONDS) / median(rates)];
 }

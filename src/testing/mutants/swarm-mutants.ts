@@ -430,7 +430,7 @@ export const swarmMutants: readonly Mutant[] = [
   {
     name: 'load balancers always pick the first backend',
     file: 'src/engine/network/balancer.ts',
-    find: 'service.last = candidate.endpoint;',
+    find: 'service.last = chosen.endpoint;',
     replace: '',
     invariants: ['N4'],
     profile: 'network',

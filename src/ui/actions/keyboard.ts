@@ -10,6 +10,7 @@ import type { Snapshot } from '../../protocol/snapshot.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { openDialog } from '../state/dialog.ts';
 import { showTerminal, useDock } from '../state/dock.ts';
+import { closeDrawing, useDrawings } from '../state/drawings.ts';
 import { firstPaint } from '../state/first-paint.ts';
 import { clearPreview } from '../state/preview-state.ts';
 import { containerWithId, machineNamed, splitRef, taskWithId } from '../state/rows.ts';
@@ -71,6 +72,10 @@ export const keyBindings: readonly KeyBinding[] = [
     does: t`Close the inspector, the event log or the timeline`,
     press: () => {
       if (clearPreview()) return true;
+      if (useDrawings.getState().backends !== undefined && useCluster.getState().selection === null) {
+        closeDrawing('backends');
+        return true;
+      }
       const { selection, select } = useCluster.getState();
       const { eventsOpen } = useSidePanel.getState();
       const { timelineOpen, set } = useDock.getState();

@@ -11,6 +11,7 @@ import { explainLink } from '../../../ui/views/application/explain-link.ts';
 import { nodeProblems } from '../../../ui/views/canvas/node-problems.ts';
 import { cutsOf } from '../../../ui/views/canvas/tools/cuts.ts';
 import { MapModeller } from '../../../ui/views/overview/map/map-model.ts';
+import { overviewModel } from '../../../ui/views/overview/model.ts';
 import { placeTray } from '../../../ui/views/overview/tray.ts';
 import { heartbeatRows } from '../../../ui/views/scheduler/heartbeats.ts';
 import { after } from '../../fixtures/ui/after-moves.ts';
@@ -134,10 +135,30 @@ test('the tasks without a node are titled with the states that they have', async
 
 test('the data of a shared volume does not stay on one node', async () => {
   const options = '--opt type=nfs --opt o=addr=192.168.99.101 --opt device=:/data';
-  const { notes } = modelOf(await after('3+2', `node1: docker volume create ${options} data`)).nodes[0]!;
-  expect(notes.find(({ text }) => text === 'data')!.hint).toBe(
-    'Volume data. Its files are on storage that all nodes share.',
+  const { holdings } = modelOf(await after('3+2', `node1: docker volume create ${options} data`)).nodes[0]!;
+  expect(holdings.volumes).toMatchObject([{ name: 'data', isShared: true }]);
+});
+
+const drawn = (snapshot, asked, events = []) => overviewModel(snapshot, snapshot, new Map(), events, asked);
+
+test('the open leader claims no task of its predecessor', async () => {
+  const snapshot = await after('first-swarm', '20');
+  const elected = { id: 1, at: snapshot.now - 1e6, kind: 'manager.leader.started', objects: [] };
+  expect(drawn(snapshot, { leader: '' }, [elected]).passage).toBeNull();
+});
+
+test('workers outside every zone come last, and totals can be those of one service', async () => {
+  const snapshot = await after(
+    '1+2',
+    'node1: docker node update --label-add rack=a node1; node1: docker service create -d --name a --mode global nginx; node1: docker service create -d --name b --mode global nginx; 20',
   );
+  expect(drawn(snapshot, { zone: 'rack' }).nodes[0]!.name).toBe('node1');
+  expect(drawn(snapshot, { zone: 'rack b' }).zones[0]!.totals[0]).toBe('1 node, 1 × b');
+});
+
+test('a removed node still holds its certificate', async () => {
+  const snapshot = await after('1+2', 'node1: docker node rm -f node3; 5');
+  expect(drawn(snapshot, { certificate: '' }).nodes[2]!.holdings.certificate).toBe('worker');
 });
 
 test.each([

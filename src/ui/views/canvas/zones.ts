@@ -19,13 +19,18 @@ export interface Zone {
 export const labelKeys = ({ nodes }: Snapshot): string[] =>
   [...new Set(nodes.flatMap(({ labels }) => Object.keys(labels)))].sort();
 
-/** An empty key stands for the first label. Nodes without the label are in no zone. */
+/** `asked` is a label's key, or empty for the first, and then optionally the service whose tasks count. Nodes without the label are in no zone. */
 export function zonesOf(snapshot: Snapshot, asked: string): Zone[] {
-  const key = asked || labelKeys(snapshot)[0];
+  const [named, service] = asked.split(' ');
+  const key = named || labelKeys(snapshot)[0];
   if (key === undefined) return [];
   const running = new Map<string | null, number>();
   for (const task of snapshot.tasks)
-    if (task.state === 'running' && stopCause(task, machineNamed(snapshot, task.machine)) === null)
+    if (
+      task.state === 'running' &&
+      (!service || task.serviceName === service) &&
+      stopCause(task, machineNamed(snapshot, task.machine)) === null
+    )
       running.set(task.machine, (running.get(task.machine) ?? 0) + 1);
 
   const groups = new Map<string, Pick<Zone, 'hosts' | 'powered'> & { up: number; tasks: number }>();
@@ -42,7 +47,7 @@ export function zonesOf(snapshot: Snapshot, asked: string): Zone[] {
   return [...groups]
     .sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }))
     .map(([value, { hosts, powered, up, tasks: count }]) => {
-      const tasks = plural(count, { one: '# task', other: '# tasks' });
+      const tasks = service ? `${count} × ${service}` : plural(count, { one: '# task', other: '# tasks' });
       const total = hosts.length;
       const nodes = up < total ? t`${up} of ${total} up` : plural(total, { one: '# node', other: '# nodes' });
       return {

@@ -48,8 +48,6 @@ function Volume({ volume, form, state }: VolumeProps): JSX.Element {
     ? t`Volume ${name}. Its files are on storage that all nodes share.`
     : t`Volume ${name}. Its data stays on this node.`;
   const label = `${where} (${states[0]})`;
-  // A stack's prefix is cut first, because the rest tells its volumes apart.
-  const prefix = name.slice(0, Math.max(0, name.indexOf('_')));
   return (
     <Tooltip content={label}>
       <div
@@ -68,15 +66,23 @@ function Volume({ volume, form, state }: VolumeProps): JSX.Element {
         )}
         {form !== 'icon' && (
           <div>
-            <span className="flex min-w-0">
-              {prefix && <span className="min-w-[1ch] shrink-[10000] truncate">{prefix}</span>}
-              <span className="truncate">{name.slice(prefix.length)}</span>
-            </span>
+            <TailFirst text={name} separator="_" />
             <span className={isParted ? 'font-semibold text-danger' : 'text-t2'}>{state}</span>
           </div>
         )}
       </div>
     </Tooltip>
+  );
+}
+
+/** Cuts a stack's prefix or a label's key first, because the rest tells one from another. */
+export function TailFirst({ text, separator }: { text: string; separator: string }): JSX.Element {
+  const prefix = text.slice(0, Math.max(0, text.indexOf(separator)));
+  return (
+    <span className="flex min-w-0">
+      {prefix && <span className="min-w-[1ch] shrink-[10000] truncate">{prefix}</span>}
+      <span className="truncate">{text.slice(prefix.length)}</span>
+    </span>
   );
 }
 

@@ -69,7 +69,7 @@ function heldVolume(
   const owner = services.find(({ mounts }) => mounts?.some(({ source }) => source === name));
   return {
     name,
-    fill: isEmpty ? 'none' : isLeft || (hasData(volume) && !isNew) ? 'full' : 'some',
+    fill: isEmpty ? 'none' : hasData(volume) && !isNew ? 'full' : 'some',
     isShared: shared === true,
     states: remark ? [`${remark}, ${amount}`, isEmpty ? amount : remark, amount] : [amount],
     isParted: isLeft || isNew,
@@ -101,13 +101,14 @@ function heldFiles(kind: HeldFiles['kind'], machine: MachineView, recent: readon
 }
 
 function certificateOf(
-  { nodeId, role }: MachineView,
+  { nodeId, role, known }: MachineView,
   snapshot: Snapshot,
   recent: readonly TraceEvent[],
   isAsked: boolean,
 ): Holdings['certificate'] {
   const node = nodeWithId(snapshot, nodeId);
-  if (!node?.certificate) return null;
+  // A removed node keeps its certificate, which the managers then refuse.
+  if (!node?.certificate) return isAsked && !known ? role : null;
   const waiting = snapshot.cluster?.rootRotation?.waiting;
   if (waiting) return waiting.includes(node.id) ? 'old' : 'new';
   if (recent.some(({ kind }) => kind === 'ca.rotation.completed')) return 'new';

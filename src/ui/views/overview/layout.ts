@@ -181,7 +181,11 @@ function planRows(
   for (const [index, node] of nodes.entries()) {
     const card = planCard(node, cardWidth, density, space.measure);
     if (!card) return null;
-    if (index % columns === 0) rows.push([]);
+    const free = columns - (rows.at(-1)?.length ?? columns);
+    // A zone begins a new row rather than be split, if the rows suffice.
+    const hosts = model.zones.find((zone) => zone.hosts.includes(node.name))?.hosts ?? [];
+    const wouldSplit = !hosts.includes(nodes[index - 1]?.name ?? '') && hosts.length > free && hosts.length <= columns;
+    if (free === 0 || (wouldSplit && nodes.length - index <= (count - rows.length) * columns)) rows.push([]);
     rows.at(-1)!.push(card);
   }
   return { density, left, cardWidth, hasNameColumn, rows };

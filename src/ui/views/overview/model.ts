@@ -102,6 +102,8 @@ const CALMING: readonly Drawing[] = [
   'slot',
   'ranking',
   'leader',
+  'backends',
+  'gossip',
   'probe',
   'volume',
   'secret',
@@ -130,7 +132,10 @@ export function overviewModel(
     eventCount,
   );
   const zones = asked.zone === undefined ? [] : zonesOf(snapshot, asked.zone);
-  const zoneOf = ({ name }: NodeModel): number => zones.findIndex(({ hosts }) => hosts.includes(name));
+  const zoneOf = ({ name, isManager }: NodeModel): number => {
+    const at = zones.findIndex(({ hosts }) => hosts.includes(name));
+    return at < 0 && !isManager ? zones.length : at;
+  };
   const leader = dispatcherOf(snapshot);
   const ranks =
     asked.ranking === undefined

@@ -10,7 +10,7 @@ import { type ButtonLabel, LABEL_BELOW, powerWord } from './card-layout.ts';
 import { CountdownText, ElectionRing } from './clocks.tsx';
 import type { Density } from './density.ts';
 import { useHighlight } from './highlight.ts';
-import { HoldingLines } from './holding-lines.tsx';
+import { HoldingLines, TailFirst } from './holding-lines.tsx';
 import type { Card } from './layout.ts';
 import type { NodeModel } from './model.ts';
 import type { NodeTone, Note } from './node-status.ts';
@@ -134,8 +134,10 @@ function NoteLine({ node, note }: { node: string; note: Note }): JSX.Element {
         {Icon && <Icon aria-hidden="true" className="overview-icon" />}
         {note.countdown ? (
           <CountdownText node={node} countdown={note.countdown} />
+        ) : Icon ? (
+          <TailFirst text={note.text} separator="=" />
         ) : (
-          <span className={Icon && 'truncate'}>{note.text}</span>
+          <span className={note.text.includes(' ') ? undefined : 'truncate'}>{note.text}</span>
         )}
       </div>
     </Tooltip>

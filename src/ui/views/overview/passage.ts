@@ -4,7 +4,7 @@ import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { firstEventAt, nextEvent } from '../../state/event-log.ts';
 import { serviceWithId } from '../../state/rows.ts';
-import { hasEnded, isWantedDown } from '../canvas/task-states.ts';
+import { isWantedDown } from '../canvas/task-states.ts';
 import { taskLabel } from './message-looks.ts';
 
 export interface Passage {
@@ -28,8 +28,12 @@ const doneWith = ({ state }: TaskView): number =>
   ['new', 'pending', 'assigned'].indexOf(state === 'allocated' ? 'pending' : state) + 1 || COMPONENTS;
 
 export function passageOf(snapshot: Snapshot, events: readonly TraceEvent[]): Passage | null {
+  const ledSince =
+    events.findLast(({ kind, id }) => kind === 'manager.leader.started' && id <= snapshot.eventCount)?.at ?? 0;
+  const isOwnWork = (one: TaskView): boolean =>
+    doneWith(one) < COMPONENTS ? !isWantedDown(one) : one.machine !== null && one.createdAt >= ledSince;
   const tasks = snapshot.tasks
-    .filter((one) => one.serviceId !== null && !isWantedDown(one) && !hasEnded(one.state) && !('preview' in one))
+    .filter((one) => one.serviceId !== null && isOwnWork(one) && !('preview' in one))
     .sort((a, b) => b.createdAt - a.createdAt || a.slot - b.slot);
   const task = tasks.find((one) => snapshot.now - one.createdAt < NEW_FOR || doneWith(one) < COMPONENTS) ?? tasks[0];
   if (!task) return null;

@@ -10,7 +10,7 @@ export function probesText(probes: readonly ProbeResult[]): string {
   return results ? t`Latest health checks: ${results}` : t`No health check has finished yet`;
 }
 
-/** Without room, the marks shrink to a bar along the tile's lower edge. */
+/** Without room, the marks shrink to a bar along the tile's right edge. */
 export function Probes({ probes, hasRoom }: { probes: readonly ProbeResult[]; hasRoom: boolean }): JSX.Element {
   return (
     <span

@@ -22,10 +22,10 @@ export function RaftBands({ layout }: { layout: Layout }): JSX.Element | null {
         const { band } = row;
         const last = [...cards.values()].findLast((card) => card.row === row && card.node.isManager);
         if (!band || !last) return null;
-        // Zones put workers between the managers.
-        const depth = model.zones.length > 0 ? 0 : density.padding + density.powerButton + density.statusLine + 4;
+        const depth = density.padding + density.powerButton + density.statusLine + 4;
         const width = last.box.x + last.box.w + density.gap / 2 - band.x;
-        const tone = raft.hasQuorum ? 'bg-accent-soft' : 'bg-danger-soft';
+        // Zones put workers between the managers, and a tint would seem to include them.
+        const tone = model.zones.length > 0 ? '' : raft.hasQuorum ? 'bg-accent-soft' : 'bg-danger-soft';
         return (
           <div key={row.top} data-layer="managers">
             <div

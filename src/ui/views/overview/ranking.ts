@@ -77,7 +77,6 @@ function rankTexts([, failures, count, total]: RankedNode, rule: DecidingRule, s
     plural(count, { one: '# task', other: '# tasks' }),
     String(count),
   ];
-  if (rule === 'preference') return [t`Preferred group: ${count} × ${service}`, t`Preferred`];
   return rule === 'allTasks' ? [t`${count} × ${service}, ${total} in total`, t`${total} in total`] : own;
 }
 

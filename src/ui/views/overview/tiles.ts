@@ -140,7 +140,11 @@ function taskState(task: TaskView, container: ContainerView | undefined, context
   if (preview === 'comes') return { look: 'comes', states: [t`Would be added`, t`New`] };
   if (preview === 'goes') return { look: 'goes', states: [t`Would be stopped`, t`Would stop`] };
   const replaced =
-    replacedOn === null ? [] : [context.awaitsSuccessor ? t`New task on ${replacedOn}` : t`Replaced on ${replacedOn}`];
+    replacedOn === null
+      ? []
+      : context.awaitsSuccessor
+        ? [t`New task on ${replacedOn}`]
+        : [t`Replaced on ${replacedOn}`, t`Replaced`];
   const dockerState = task.state.charAt(0).toUpperCase() + task.state.slice(1);
   if (task.state === 'failed' || task.state === 'rejected') return { look: 'failed', states: [dockerState] };
   // A program that exits cleanly when it is stopped for its health leaves a task that is Complete.

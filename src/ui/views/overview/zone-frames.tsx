@@ -4,6 +4,7 @@ import { Power } from 'lucide-react';
 import type { JSX } from 'react';
 import { Button } from '../../components/button.tsx';
 import { Tooltip } from '../../components/tooltip.tsx';
+import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { toggleZonePower, type Zone } from '../canvas/zones.ts';
 import type { Measure } from './geometry.ts';
 import type { Card, Layout } from './layout.ts';
@@ -27,6 +28,7 @@ export function ZoneFrames(props: Props): JSX.Element[] {
 
 function Frame({ layout, measure, canKill, zone, members }: Props & { zone: Zone; members: Card[] }): JSX.Element {
   const { label: size, powerButton } = layout.density;
+  const hidesKill = useHiddenParts(({ hidden }) => hidden.includes('faults'));
   const { box, row } = members[0]!;
   const width = members.at(-1)!.box.x + box.w - box.x;
   const { name, value, totals } = zone;
@@ -34,9 +36,17 @@ function Frame({ layout, measure, canKill, zone, members }: Props & { zone: Zone
   const word = isOn ? t`Kill all` : t`Start all`;
   const action = isOn ? t`Kill all nodes with ${name}` : t`Start all nodes with ${name}`;
   const description = `${name}: ${totals[0]}`;
-  const wordings = [...totals.map((total) => [name, total, word]), [name, totals.at(-1)], [value, totals.at(-1)]];
+  const [first] = layout.model.nodes.filter((node) => zone.hosts.includes(node.name));
+  const buttonWidth = canKill && !(isOn && hidesKill) ? powerButton : 0;
+  const wordings =
+    first !== members[0]!.node
+      ? [
+          [name, t`continued`],
+          [value, '…'],
+        ]
+      : [...totals.map((total) => [name, total, word]), [name, totals.at(-1)], [value, totals.at(-1)]];
   const [title, total, button] = wordings.find(
-    (parts) => measure(parts.join(''), size, 700) + powerButton + 8 * parts.length <= width,
+    (parts) => measure(parts.join(''), size, 700) + buttonWidth + 8 * parts.length <= width,
   ) ?? [value];
   const top = row.top - ZONE_MARGIN;
   return (
@@ -59,7 +69,7 @@ function Frame({ layout, measure, canKill, zone, members }: Props & { zone: Zone
         <b className="truncate">{title}</b>
       </Tooltip>
       <span className="grow">{total}</span>
-      {canKill && (
+      {buttonWidth > 0 && (
         <Button
           data-action
           data-control="faults"

@@ -13,11 +13,13 @@ import { isNarrowStrip, stripHeight } from './strip-size.ts';
 import type { ListId } from './subject.ts';
 
 const REFRESH_MS = 150;
-/** The frame's border and padding, and the count of the rows that do not fit. */
-const FRAME = 44;
+/** The frame's border and padding, and the counts of the rows that do not fit. */
+const FRAME = 64;
 
 export const addressText = ({ ports, virtualIp }: BalancerView): string =>
-  ports[0] ? `:${ports[0].published}${ports.length > 1 ? ` +${ports.length - 1}` : ''}` : `VIP ${virtualIp}`;
+  ports[0]
+    ? `:${ports[0].published}${ports.length > 2 ? ` +${ports.length - 1}` : ports[1] ? ` :${ports[1].published}` : ''}`
+    : `VIP ${virtualIp}`;
 
 interface Props {
   id: ListId;
@@ -73,7 +75,9 @@ export function BackendStrip({ id, width, stem, children }: Props): JSX.Element 
           <p className="px-3 font-bold text-danger">{t`No task to choose`}</p>
         )}
       </div>
-      {outside.length > 0 && <BackendList rows={outside} service={id.service} form="strip" />}
+      {rows.length > total && (
+        <BackendList rows={outside} service={id.service} form="strip" more={rows.length - total - outside.length} />
+      )}
     </section>
   );
 }

@@ -47,6 +47,8 @@ const MAX_LIVE_TASKS = 3000;
 const REST_MS = 140;
 /** While time plays, the scene follows the snapshots at this interval. */
 const SCENE_MS = 200;
+/** Heartbeats never stop in a large cluster, so on their own they move at half the display rate. */
+const ROUTINE_PAUSE_MS = 20;
 
 export class MapPainter {
   width = 0;
@@ -73,6 +75,7 @@ export class MapPainter {
   #restAt = 0;
   #advancedAt = performance.now();
   #request = 0;
+  #pause: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
     lower: HTMLCanvasElement,
@@ -98,6 +101,7 @@ export class MapPainter {
 
   dispose(): void {
     for (const stop of this.#stops) stop();
+    clearTimeout(this.#pause);
     cancelAnimationFrame(this.#request);
   }
 
@@ -217,7 +221,10 @@ export class MapPainter {
       movingMs,
       machinesPainted,
     });
-    if (this.#restAt > 0 || (playing && this.#flights.list.length > 0)) this.#schedule();
+    const moving = playing ? this.#flights.list : [];
+    clearTimeout(this.#pause);
+    if (this.#restAt > 0 || moving.some(({ label }) => label)) this.#schedule();
+    else if (moving.length > 0) this.#pause = setTimeout(() => this.#schedule(), ROUTINE_PAUSE_MS);
   }
 
   #paintLower(frame: Frame, wall: number): number {
