@@ -1,6 +1,8 @@
 // The direction of imports under src/ (see docs/architecture.md). A broken rule fails `npm test`.
 // Cycles between folders are found by src/testing/lint/check-folders.ts.
 
+const belowSandbox = ['diagnosis', 'content', 'cli', 'shell', 'images', 'engine', 'lib', 'protocol'];
+
 /** The other top-level folders that each one may import. Tests may import anything. */
 const mayImport = {
   protocol: [],
@@ -11,10 +13,13 @@ const mayImport = {
   cli: ['shell', 'lib', 'protocol'],
   content: ['lib', 'protocol'],
   diagnosis: ['images', 'lib', 'protocol'],
-  scripting: ['content', 'lib', 'protocol'],
-  worker: ['diagnosis', 'content', 'cli', 'shell', 'images', 'engine', 'lib', 'protocol'],
-  node: ['scripting', 'worker', 'diagnosis', 'content', 'cli', 'shell', 'images', 'engine', 'lib', 'protocol'],
-  ui: ['scripting', 'worker', 'diagnosis', 'content', 'lib', 'protocol'],
+  sandbox: belowSandbox,
+  stacks: ['sandbox', ...belowSandbox],
+  course: ['stacks', 'sandbox', ...belowSandbox],
+  scripting: ['diagnosis', 'content', 'lib', 'protocol'],
+  worker: ['course', 'stacks', 'sandbox', ...belowSandbox],
+  node: ['scripting', 'worker', 'course', 'stacks', 'sandbox', ...belowSandbox],
+  ui: ['scripting', 'worker', 'course', 'stacks', 'diagnosis', 'content', 'lib', 'protocol'],
 };
 
 /** The layers of `src/engine`, from the bottom. A layer imports only from those before it. */
@@ -22,7 +27,7 @@ const engineOrder = ['kernel', 'hardware', 'raft', 'store', 'manager', 'agent', 
 const above = (folder) => engineOrder.slice(engineOrder.indexOf(folder) + 1).join('|');
 
 /** The layers of `src/ui`, from the top. A layer imports only from those after it. */
-const uiLayers = ['app', 'features', 'views', 'actions', 'narration', 'state', 'components', 'look'];
+const uiLayers = ['app', 'features', 'player', 'views', 'actions', 'narration', 'state', 'components', 'look'];
 
 module.exports = {
   forbidden: [
@@ -93,6 +98,12 @@ module.exports = {
       to: { path: '^src/ui/views/', pathNot: '^src/ui/views/($1|canvas)/' },
     },
     {
+      name: 'ui-runs-no-simulation',
+      severity: 'error',
+      from: { path: '^src/ui/', pathNot: '\\.test\\.tsx?$' },
+      to: { path: '^src/(course/trials|stacks/(failure-test|import))/' },
+    },
+    {
       name: 'watch-does-not-import-the-engine',
       severity: 'error',
       from: { path: '^src/node/watch/', pathNot: '\\.(test|bench)\\.ts$' },
@@ -102,7 +113,7 @@ module.exports = {
       name: 'checkers-share-no-code-with-the-diagnosis',
       severity: 'error',
       from: { path: '^src/testing/invariants/', pathNot: '^src/testing/invariants/narration/narrator\\.ts$' },
-      to: { path: '^src/(diagnosis/|worker/|ui/|protocol/reachability\\.ts$)' },
+      to: { path: '^src/(diagnosis/|sandbox/|worker/|ui/|protocol/reachability\\.ts$)' },
     },
     {
       name: 'nothing-imports-tests',

@@ -7,7 +7,9 @@ export default {
   catalogs: [
     {
       path: '<rootDir>/src/content/locales/{locale}',
-      include: ['ui', 'content', 'worker'].map((folder) => `<rootDir>/src/${folder}`),
+      include: ['ui', 'content', 'diagnosis', 'sandbox', 'stacks', 'course', 'worker'].map(
+        (folder) => `<rootDir>/src/${folder}`,
+      ),
       exclude: ['**/*.test.*'],
     },
   ],

@@ -286,7 +286,7 @@ const folder = {
  * The tests of persistence and of required code replace globals, so each of their files gets its own process.
  */
 const ENGINE_TESTS = [
-  'src/{engine,images,cli,shell}/**/*.test.ts',
+  'src/{engine,images,cli,shell,sandbox,stacks,course/trials}/**/*.test.ts',
   'src/lib/**/!(required-code).test.ts',
   'src/worker/*.test.ts',
   'src/worker/!(persistence)/**/*.test.ts',

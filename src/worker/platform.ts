@@ -2,15 +2,12 @@
  * The services that a session needs from its environment: a Web Worker, `npm run serve`, or a test with its own clock.
  */
 import type { Start } from '../protocol/start.ts';
+import type { TrialPlatform } from './failure-test/trial.ts';
 import type { AutosavePlatform } from './persistence/autosave/autosave-api.ts';
-import type { World, WorldCheckpoint } from './simulation/world.ts';
+import type { World } from './simulation/world.ts';
 
-export interface SessionPlatform extends AutosavePlatform {
-  /** Wall time in milliseconds; only differences count. */
-  wallNow(): number;
+export interface SessionPlatform extends AutosavePlatform, TrialPlatform {
   later(callback: () => void, ms: number): void;
-  /** Resolves after one turn of the event loop. */
-  turn(): Promise<void>;
   /**
    * Unix time in milliseconds. If present, the hosts' clocks follow it, because real clients compute ages from their
    * own clock.
@@ -19,7 +16,6 @@ export interface SessionPlatform extends AutosavePlatform {
   createWorld(start: Start): World;
   /** Creates a cluster in steps that yield the progress from 0 to 1. Without it, forming cannot be cancelled. */
   formWorld?(start: Start): Iterator<number, World>;
-  restoreWorld(checkpoint: WorldCheckpoint): World;
   startNamed(name: string): Start | null;
   /** Loads the code that runs commands. It is lazy, so that the first snapshot does not wait for it. */
   loadCommands(): Promise<CommandModule>;
@@ -33,6 +29,3 @@ export interface SessionPlatform extends AutosavePlatform {
 
 /** The module `commands.ts`. */
 export type CommandModule = typeof import('./commands.ts');
-
-/** A page's call cannot be carried out. The page gets the message, and the simulation continues. */
-export class CallError extends Error {}

@@ -1,6 +1,7 @@
 /** The failure test: each experiment runs on its own copy of a cluster, with traffic. See `docs/your-stack.md`. */
 
 import { t } from '@lingui/core/macro';
+import { CallError } from '../../protocol/call-error.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Experiment, FailureReport, FailureTestProgress } from '../../protocol/failure-test.ts';
 import type { FindingCode } from '../../protocol/finding.ts';
@@ -9,7 +10,6 @@ import type { Start } from '../../protocol/start.ts';
 import { fieldsOf, text } from '../../protocol/untrusted.ts';
 import type { FileSystem } from '../../shell/process.ts';
 import type { RecordedInput } from '../history/recording.ts';
-import { CallError } from '../platform.ts';
 import type { World } from '../simulation/world.ts';
 import { diagnose } from '../simulation/world-diagnosis.ts';
 import { type Marker, missingMarkers, writeMarkers, writtenMarkers } from './data-markers.ts';

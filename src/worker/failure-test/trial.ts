@@ -4,7 +4,6 @@ import type { Micros } from '../../protocol/events.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { LoadOrder } from '../../protocol/network-call.ts';
 import { applyInput, type RecordedInput, type SessionInput } from '../history/recording.ts';
-import type { SessionPlatform } from '../platform.ts';
 import type { World, WorldCheckpoint } from '../simulation/world.ts';
 
 export const SECOND: Micros = 1_000_000;
@@ -12,7 +11,13 @@ export const SECOND: Micros = 1_000_000;
 /** A test computes for this long before it lets other messages in, such as Cancel. */
 const TURN_MS = 30;
 
-export type TrialPlatform = Pick<SessionPlatform, 'restoreWorld' | 'turn' | 'wallNow'>;
+export interface TrialPlatform {
+  /** Wall time in milliseconds; only differences count. */
+  wallNow(): number;
+  /** Resolves after one turn of the event loop. */
+  turn(): Promise<void>;
+  restoreWorld(checkpoint: WorldCheckpoint): World;
+}
 
 export class Cancelled extends Error {}
 

@@ -4,7 +4,7 @@ import { MAX_EXPANDED } from '../../cli/compose/project/dot-env.ts';
 import { substitutedVariables } from '../../cli/compose/stack-references.ts';
 import type { Lookup } from '../../cli/compose/substitute.ts';
 import { isMapping, type Mapping } from '../../cli/compose/value.ts';
-import { CallError } from '../platform.ts';
+import { CallError } from '../../protocol/call-error.ts';
 import type { Project } from './project.ts';
 
 const MAX_SERVICES = 200;

@@ -1,8 +1,8 @@
 /** Places the user's files in the home directory of the hosts. */
 import { t } from '@lingui/core/macro';
+import { CallError } from '../../protocol/call-error.ts';
 import { parentOf, resolvePath } from '../../shell/os/paths.ts';
 import { HOME } from '../../shell/shell.ts';
-import { CallError } from '../platform.ts';
 
 /** Saved work holds no longer file. */
 export const MAX_FILE = 1_000_000;

@@ -1,7 +1,7 @@
 /** Says why Docker refuses a stack: in Docker's words, with the file and line, and with a hint where one helps. */
 import { t } from '@lingui/core/macro';
 import { SourcePositions } from '../../cli/compose/source-positions.ts';
-import { CallError } from '../platform.ts';
+import { CallError } from '../../protocol/call-error.ts';
 import type { Project } from './project.ts';
 
 /** `find` returns the line in the file. Without it, the line is found from the message. */

@@ -5,8 +5,8 @@ import { dotEnvProblem, parseDotEnv } from '../../cli/compose/project/dot-env.ts
 import { type Lookup, substitute } from '../../cli/compose/substitute.ts';
 import { goText, isMapping, type Mapping, type Value } from '../../cli/compose/value.ts';
 import { type VariableUse, variableUses } from '../../cli/compose/variable-uses.ts';
+import { CallError } from '../../protocol/call-error.ts';
 import type { Assumption } from '../../protocol/import.ts';
-import { CallError } from '../platform.ts';
 import { PASSWORD, wordOf } from './guess-by-name.ts';
 import { guessVariable, isFreeText, type Surroundings } from './guess-variable.ts';
 import { checkedEnvFile, checkStackSize, checkVariables } from './limits.ts';

@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import type { Check } from '../../content/lessons/check.ts';
 import { checkSchema } from '../../content/lessons/lesson-schema.ts';
 import { isMove, moveOf } from '../../content/lessons/move.ts';
-import { CallError } from '../platform.ts';
+import { CallError } from '../../protocol/call-error.ts';
 import { copySandbox, ImpossibleMove, type Sandbox } from './move-player.ts';
 import { TrialPlayer } from './trials.ts';
 

@@ -1,6 +1,6 @@
 /** Decides what stands in for each private value: its name in a report or an error, and a placeholder in what must run. */
 import { decodeBase64Text, encodeBase64, utf8Bytes } from '../../lib/base64.ts';
-import { CallError } from '../platform.ts';
+import { CallError } from '../../protocol/call-error.ts';
 import { isCredentialName } from './credentials.ts';
 import { findPrivateValues, type Material, type PrivateValues } from './private-values.ts';
 import { type Mask, occursIn, replaceInOutput } from './replace-values.ts';

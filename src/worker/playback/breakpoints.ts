@@ -1,7 +1,7 @@
 /** Holds the active breakpoints (see `stop-conditions.ts`) and the one that has just been hit. */
 import { t } from '@lingui/core/macro';
+import { CallError } from '../../protocol/call-error.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
-import { CallError } from '../platform.ts';
 import type { AdvanceOptions } from '../simulation/world.ts';
 import { parseStopCondition, type StopCondition, stopConditionForms } from './stop-conditions.ts';
 

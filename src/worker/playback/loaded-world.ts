@@ -4,12 +4,13 @@
  * then.
  */
 import { t } from '@lingui/core/macro';
+import { CallError } from '../../protocol/call-error.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { PageMessage, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { TimeTravel } from '../history/time-travel.ts';
 import type { SavedShells } from '../persistence/autosave/autosave-entry.ts';
-import { CallError, type SessionPlatform } from '../platform.ts';
+import type { SessionPlatform } from '../platform.ts';
 import type { World } from '../simulation/world.ts';
 import { WorldDriver } from '../simulation/world-driver.ts';
 import type { Buttons } from '../terminals/buttons.ts';

@@ -5,12 +5,13 @@
 
 import { t } from '@lingui/core/macro';
 import type { Verdict } from '../../diagnosis/diagnosis.ts';
+import { CallError } from '../../protocol/call-error.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { CheckView, Snapshot } from '../../protocol/snapshot.ts';
 import type { AdvanceResult, LookTarget, TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { type Position, type RecordedInput, Replayer } from '../history/recording.ts';
 import type { TimeTravel } from '../history/time-travel.ts';
-import { CallError, type SessionPlatform } from '../platform.ts';
+import type { SessionPlatform } from '../platform.ts';
 import type { AdvanceOptions, World } from '../simulation/world.ts';
 import { concernsStories, diagnose, noteEvents } from '../simulation/world-diagnosis.ts';
 import { Breakpoints } from './breakpoints.ts';

@@ -6,6 +6,7 @@
 import { t } from '@lingui/core/macro';
 import { writeDotEnv } from '../../cli/compose/project/dot-env.ts';
 import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
+import { CallError } from '../../protocol/call-error.ts';
 import type { Node } from '../../protocol/engine-api.ts';
 import { isWithin } from '../../protocol/host-files.ts';
 import type { Assumption, Deployment, DeployRequest } from '../../protocol/import.ts';
@@ -21,7 +22,6 @@ import { folderOf, keyOf, keyOfGiven } from '../import/project-files.ts';
 import { refusedDeployment, WORDS_OF_PROGRESS } from '../import/read-import.ts';
 import { type StackScenario, scenarioForStack } from '../import/scenario-for-stack.ts';
 import { maskingRefusals } from '../masking/masks.ts';
-import { CallError } from '../platform.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 import type { CommandRunner } from '../terminals/command-runner.ts';
 import type { SessionContext } from './session-context.ts';

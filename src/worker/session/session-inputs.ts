@@ -5,11 +5,11 @@
 import { t } from '@lingui/core/macro';
 import type { ApiChunk, ApiClient, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type { ButtonRequest } from '../../protocol/buttons.ts';
+import { CallError } from '../../protocol/call-error.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { type Fault, type FaultResult, withReachable } from '../../protocol/faults.ts';
 import type { CallResult, ConnectCall, LoadOrder } from '../../protocol/network-call.ts';
 import type { ComparedStart, PageCallResult, RunResult } from '../../protocol/worker-messages.ts';
-import { CallError } from '../platform.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 import { PageNetwork } from '../playback/page-network.ts';
 import type { PageView } from '../playback/page-view.ts';

@@ -2,12 +2,12 @@
 
 import { t } from '@lingui/core/macro';
 import { requiredCode } from '../../lib/required-code.ts';
+import { CallError } from '../../protocol/call-error.ts';
 import { isImported } from '../../protocol/import.ts';
 import type { PageCall, PageCallResult } from '../../protocol/worker-messages.ts';
 import { withBookmarks } from '../persistence/saved-bookmarks.ts';
 import { saveSession } from '../persistence/saved-branches.ts';
 import type { SavedSession } from '../persistence/saved-session.ts';
-import { CallError } from '../platform.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 import { encodeLink } from './encode-link.ts';
 

@@ -1,6 +1,7 @@
 /** Takes the files that an imported stack does not use out of saved work. Earlier releases kept the whole folder. */
 
 import { requestOf } from '../../content/import/request-of.ts';
+import { CallError } from '../../protocol/call-error.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
 import type { Start } from '../../protocol/start.ts';
 import { fieldsOf } from '../../protocol/untrusted.ts';
@@ -12,7 +13,6 @@ import { type Project, readProject } from '../import/project.ts';
 import type { Files } from '../import/project-files.ts';
 import { usedFiles } from '../import/used-files.ts';
 import type { SavedSession } from '../persistence/saved-session.ts';
-import { CallError } from '../platform.ts';
 import { editedFiles } from '../terminals/edited-files.ts';
 
 export type Work = Pick<SavedSession, 'start' | 'inputs' | 'files' | 'branches'>;

@@ -1,8 +1,8 @@
 /** The input of every part of `supplyHosts`, and the helpers with which the parts record their assumptions. */
 import { t } from '@lingui/core/macro';
+import { CallError } from '../../../protocol/call-error.ts';
 import type { ServiceSpec } from '../../../protocol/engine-api.ts';
 import type { Assumption, AssumptionKind } from '../../../protocol/import.ts';
-import { CallError } from '../../platform.ts';
 
 export type Choices = Readonly<Record<string, string>>;
 

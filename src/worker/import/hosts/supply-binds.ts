@@ -1,5 +1,6 @@
 /** Puts the sources of a stack's bind mounts on every host. */
 import { t } from '@lingui/core/macro';
+import { CallError } from '../../../protocol/call-error.ts';
 import type { Mount, ServiceSpec } from '../../../protocol/engine-api.ts';
 import { isWithin } from '../../../protocol/host-files.ts';
 import type { Assumption } from '../../../protocol/import.ts';
@@ -7,7 +8,6 @@ import type { Start, StartHost } from '../../../protocol/start.ts';
 import { createHostFiles, MemoryFiles } from '../../../shell/os/memory-files.ts';
 import { parentOf, resolvePath } from '../../../shell/os/paths.ts';
 import { HOME } from '../../../shell/shell.ts';
-import { CallError } from '../../platform.ts';
 import { SYSTEM_PATH, serviceSources } from '../../terminals/bind-sources.ts';
 import { placeholderContent, type Reader, wordsOf } from '../placeholder-content.ts';
 import { addTo, assumed, chosen, type HostNeeds } from './needs.ts';

@@ -2,10 +2,10 @@
 import { t } from '@lingui/core/macro';
 import { DEFAULT_CPUS, DEFAULT_MEMORY_BYTES } from '../../../engine/hardware/hardware.ts';
 import { formatBinarySize, memoryBytesOrNull } from '../../../lib/memory-bytes.ts';
+import { CallError } from '../../../protocol/call-error.ts';
 import type { ServiceSpec } from '../../../protocol/engine-api.ts';
 import type { Assumption } from '../../../protocol/import.ts';
 import type { StartHost } from '../../../protocol/start.ts';
-import { CallError } from '../../platform.ts';
 import { assumed, type Choices, isGlobal, replicasOf } from './needs.ts';
 
 /** A service, and the positions of the nodes that its constraints allow. */
