@@ -1,11 +1,11 @@
 /** Evaluates the checks that look at one snapshot, and describes what they find. */
 
 import { plural, t } from '@lingui/core/macro';
+import { listOf } from '../../diagnosis/words/wording.ts';
 import { withoutDigest } from '../../lib/image-reference.ts';
 import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
-import { listOf } from '../words/wording.ts';
 import { fits, type LogCheck, type StateCheck } from './check.ts';
 import { logVerdict } from './raft-checks.ts';
 

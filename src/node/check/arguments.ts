@@ -1,6 +1,6 @@
 /** Parses the arguments of `swarmscope check`. */
 import { parseArgs } from 'node:util';
-import { REPORT_FORMATS, type ReportFormat } from '../../content/words/report-formats.ts';
+import { REPORT_FORMATS, type ReportFormat } from '../../diagnosis/words/report-formats.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
 import { InputError } from '../library/read-stack-files.ts';
 import { readOptions } from '../serve/report-command.ts';

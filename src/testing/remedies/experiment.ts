@@ -5,7 +5,7 @@
 import type { Lesson } from '../../content/lessons/lesson.ts';
 import { moveOf } from '../../content/lessons/move.ts';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
-import { causeOf, wordsOf } from '../../content/words/findings/finding-words.ts';
+import { causeOf, wordsOf } from '../../diagnosis/words/findings/finding-words.ts';
 import { Random, seedStream } from '../../engine/kernel/random.ts';
 import type { Finding } from '../../protocol/finding.ts';
 import { ImpossibleMove } from '../../worker/lessons/move-player.ts';

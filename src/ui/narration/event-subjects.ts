@@ -1,7 +1,7 @@
 /** Resolves the ids in an event to the names that people use. */
 
 import { t } from '@lingui/core/macro';
-import { shortId } from '../../content/words/docker-terms.ts';
+import { shortId } from '../../diagnosis/words/docker-terms.ts';
 import type { EventKind, EventOf, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { nodeWithId, serviceWithId, splitRef, taskName, taskWithId } from '../state/rows.ts';

@@ -1,7 +1,7 @@
 /** Describes what happened to a packet at one hop. iptables rules appear as a real host prints them. */
 import { plural, t } from '@lingui/core/macro';
-import { shortContainerName } from '../../content/words/docker-terms.ts';
-import { dropDetailText } from '../../content/words/reasons.ts';
+import { shortContainerName } from '../../diagnosis/words/docker-terms.ts';
+import { dropDetailText } from '../../diagnosis/words/reasons.ts';
 import type { HopRule } from '../../protocol/hop-rules.ts';
 
 export function hopRuleText(rule: HopRule): string {

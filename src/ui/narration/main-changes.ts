@@ -1,6 +1,6 @@
 /** Names the changes of a service that fit on the scrubber. `change-summary.ts`, which is loaded later, has the others. */
 import { t } from '@lingui/core/macro';
-import { shortImageName } from '../../content/words/docker-terms.ts';
+import { shortImageName } from '../../diagnosis/words/docker-terms.ts';
 import type { SpecChanges } from '../../protocol/event-payloads.ts';
 import { imageChange } from './image-change.ts';
 

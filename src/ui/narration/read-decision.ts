@@ -1,6 +1,6 @@
 /** Prepares one decision of the scheduler for display: the task's requirements, the rejected nodes, and the ranking of the rest. */
 import { plural, t } from '@lingui/core/macro';
-import { rejectionText, requirementText } from '../../content/words/reasons.ts';
+import { rejectionText, requirementText } from '../../diagnosis/words/reasons.ts';
 import type { RejectedNode } from '../../protocol/event-payloads.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { SchedulerFilter } from '../../protocol/reasons.ts';

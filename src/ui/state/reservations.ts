@@ -5,7 +5,7 @@
  */
 
 import { t } from '@lingui/core/macro';
-import { memorySize } from '../../content/words/wording.ts';
+import { memorySize } from '../../diagnosis/words/wording.ts';
 import { cached } from '../../lib/cached.ts';
 import type { MachineView, ResourcesView, TaskStateName, TaskView } from '../../protocol/snapshot.ts';
 

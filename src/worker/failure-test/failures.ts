@@ -1,9 +1,9 @@
 /** Says why an experiment has failed. The run gives the symptoms, and the diagnosis their causes and remedies. */
 import { plural, t } from '@lingui/core/macro';
-import { causeOf, wordsOf } from '../../content/words/findings/finding-words.ts';
-import { type Prevention, preventionOf, shareStorage } from '../../content/words/findings/prevention.ts';
-import { sentences } from '../../content/words/findings/words.ts';
-import { listOf } from '../../content/words/wording.ts';
+import { causeOf, wordsOf } from '../../diagnosis/words/findings/finding-words.ts';
+import { type Prevention, preventionOf, shareStorage } from '../../diagnosis/words/findings/prevention.ts';
+import { sentences } from '../../diagnosis/words/findings/words.ts';
+import { listOf } from '../../diagnosis/words/wording.ts';
 import type { ConnectionView } from '../../protocol/connection-view.ts';
 import type { Failure } from '../../protocol/failure-test.ts';
 import type { Finding, FindingCode } from '../../protocol/finding.ts';

@@ -1,8 +1,8 @@
 /** Puts the results of a failure test, and what they rest on, into words. */
 import { plural, t } from '@lingui/core/macro';
-import { describeAssumption } from '../../content/words/assumption-words.ts';
-import { describeSource } from '../../content/words/inferred-calls.ts';
-import { duration, listOf } from '../../content/words/wording.ts';
+import { describeAssumption } from '../../diagnosis/words/assumption-words.ts';
+import { describeSource } from '../../diagnosis/words/inferred-calls.ts';
+import { duration, listOf } from '../../diagnosis/words/wording.ts';
 import type { Experiment, ExperimentKind, FailureReport } from '../../protocol/failure-test.ts';
 import type { Assumption, AssumptionKind } from '../../protocol/import.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';

@@ -1,7 +1,7 @@
 /** Describes what an `inspect` check found, in the words of Docker's documentation instead of the API's field names. */
 import { t } from '@lingui/core/macro';
 import type { TrialCheck } from '../../content/lessons/check.ts';
-import { listOf } from '../../content/words/wording.ts';
+import { listOf } from '../../diagnosis/words/wording.ts';
 import { formatBinarySize } from '../../lib/memory-bytes.ts';
 
 export type InspectCheck = Extract<TrialCheck, { inspect: string }>;

@@ -1,6 +1,6 @@
 /** Describes what a command would change: quorum and leadership, nodes, services, containers and volumes. */
 import { plural, t } from '@lingui/core/macro';
-import { listOf } from '../../content/words/wording.ts';
+import { listOf } from '../../diagnosis/words/wording.ts';
 import type { PreviewVerdict } from '../../protocol/preview.ts';
 import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';

@@ -1,10 +1,10 @@
 /** Says what is in a step's way, in the words of the diagnosis wherever it has a finding for that. */
 import { t } from '@lingui/core/macro';
+import { wordsOf } from '../../../diagnosis/words/findings/finding-words.ts';
+import { outageRemedy, outageText } from '../../../diagnosis/words/findings/outage-text.ts';
+import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import type { Finding, FindingCode, NodeOutage } from '../../../protocol/finding.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { wordsOf } from '../../words/findings/finding-words.ts';
-import { outageRemedy, outageText } from '../../words/findings/outage-text.ts';
-import { sentences } from '../../words/findings/words.ts';
 import { type Check, fits } from '../check.ts';
 import type { Step } from '../lesson.ts';
 import { type AspectKind, isFailure, NO, YES } from './aspects.ts';

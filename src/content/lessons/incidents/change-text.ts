@@ -1,7 +1,7 @@
 /** Says in one sentence what a change was. The sentences are passive, because Show me may have made the change. */
 import { t } from '@lingui/core/macro';
+import { listOf } from '../../../diagnosis/words/wording.ts';
 import { readFault } from '../../../protocol/fault-syntax.ts';
-import { listOf } from '../../words/wording.ts';
 import { faultLabel } from '../fault-text.ts';
 import type { Change } from './changes.ts';
 

@@ -1,7 +1,7 @@
 /** Incidents whose cause is the state of a node or of the managers. */
 import { t } from '@lingui/core/macro';
+import { listOf } from '../../../diagnosis/words/wording.ts';
 import { web } from '../../scenarios/lesson-scenario.ts';
-import { listOf } from '../../words/wording.ts';
 import { runs, specHas } from './goals.ts';
 import { FIVE_NODES, type Finding, type Kind, SERVICE_NAMES } from './kind.ts';
 import { isSwitchedOn, isUp } from './review.ts';

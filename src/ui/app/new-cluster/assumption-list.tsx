@@ -1,7 +1,7 @@
 /** The assumptions of an import, grouped by kind, each with a field that changes it. */
 import { t } from '@lingui/core/macro';
 import { type JSX, type ReactNode, useId, useState } from 'react';
-import { describeAssumption } from '../../../content/words/assumption-words.ts';
+import { describeAssumption } from '../../../diagnosis/words/assumption-words.ts';
 import type { Assumption, AssumptionKind } from '../../../protocol/import.ts';
 
 /** The user's values by assumption id. */

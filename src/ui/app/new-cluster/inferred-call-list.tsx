@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
 import { type JSX, useState } from 'react';
-import { describeSource, exportBlocks, switchCommand } from '../../../content/words/inferred-calls.ts';
+import { describeSource, exportBlocks, switchCommand } from '../../../diagnosis/words/inferred-calls.ts';
 import type { InferredCall } from '../../../protocol/inferred-call.ts';
 import { perform } from '../../actions/effects.ts';
 import { Button } from '../../components/button.tsx';

@@ -1,8 +1,8 @@
 /** The text of a caption that is about a story or a finding. */
 
-import { describeFinding } from '../../../content/words/findings/finding-words.ts';
-import type { CaptionText } from '../../../content/words/wording.ts';
 import type { CaptionChoice } from '../../../diagnosis/caption-choice.ts';
+import { describeFinding } from '../../../diagnosis/words/findings/finding-words.ts';
+import type { CaptionText } from '../../../diagnosis/words/wording.ts';
 import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import type { StoryView } from '../../../protocol/story.ts';

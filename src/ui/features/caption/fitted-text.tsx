@@ -1,6 +1,6 @@
 /** The caption's text in a box of fixed size. */
 import type { ReactNode } from 'react';
-import type { CaptionText } from '../../../content/words/wording.ts';
+import type { CaptionText } from '../../../diagnosis/words/wording.ts';
 import { useFittedType } from '../../components/use-fitted-type.ts';
 
 const SIZES = [19, 18, 17, 16, 15, 14, 13];

@@ -1,7 +1,7 @@
 /** Describes a cluster in which nothing is wrong or under way, as the current view shows it. */
 
 import { plural, t } from '@lingui/core/macro';
-import { type CaptionText, say } from '../../../content/words/wording.ts';
+import { type CaptionText, say } from '../../../diagnosis/words/wording.ts';
 import { type Reachability, reachabilityOf } from '../../../protocol/reachability.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';

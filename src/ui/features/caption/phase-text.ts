@@ -2,10 +2,10 @@
 
 import { plural, t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
-import { lockedText, outageText } from '../../../content/words/findings/outage-text.ts';
-import { newTaskFailure } from '../../../content/words/findings/service-words.ts';
-import { exitText } from '../../../content/words/findings/task-words.ts';
-import { type CaptionText, duration, listOf, say } from '../../../content/words/wording.ts';
+import { lockedText, outageText } from '../../../diagnosis/words/findings/outage-text.ts';
+import { newTaskFailure } from '../../../diagnosis/words/findings/service-words.ts';
+import { exitText } from '../../../diagnosis/words/findings/task-words.ts';
+import { type CaptionText, duration, listOf, say } from '../../../diagnosis/words/wording.ts';
 import type { SpecChanges } from '../../../protocol/event-payloads.ts';
 import type { ReturnedNode, ServiceChange, StoryPhase } from '../../../protocol/story.ts';
 import { isNumbered } from '../../../protocol/task-slot.ts';

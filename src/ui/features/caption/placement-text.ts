@@ -1,6 +1,6 @@
 /** Says where tasks are placed. */
 import { plural, t } from '@lingui/core/macro';
-import { listOf } from '../../../content/words/wording.ts';
+import { listOf } from '../../../diagnosis/words/wording.ts';
 import type { Placement } from '../../../protocol/story.ts';
 
 /** `web.1 on node3 and web.6 on node2`, or counts when there are many. */

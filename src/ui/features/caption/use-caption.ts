@@ -3,8 +3,8 @@
 import { t } from '@lingui/core/macro';
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { type CaptionText, say } from '../../../content/words/wording.ts';
 import { chooseCaption } from '../../../diagnosis/caption-choice.ts';
+import { type CaptionText, say } from '../../../diagnosis/words/wording.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import type { StoryView } from '../../../protocol/story.ts';
 import type { TimeState } from '../../../protocol/worker-messages.ts';

@@ -1,7 +1,7 @@
 /** Lists the differences between two snapshots. Objects are matched by name (`web.2`, `node3`), since their ids differ. */
 
 import { plural, t } from '@lingui/core/macro';
-import { dropReasonText } from '../../../content/words/reasons.ts';
+import { dropReasonText } from '../../../diagnosis/words/reasons.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { LoadFailure, LoadView } from '../../../protocol/network-view.ts';
 import type { MachineView, RaftView, ServiceView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';

@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { formatReport } from '../../../content/words/report-formats.ts';
+import { formatReport } from '../../../diagnosis/words/report-formats.ts';
 import type { FailureReport } from '../../../protocol/failure-test.ts';
 import { reportingErrors } from '../../actions/failure-test.ts';
 import { masked } from '../../actions/masked.ts';

@@ -1,6 +1,6 @@
 /** Arranges the experiments of a report so that nothing has to be read twice. */
 import { plural, t } from '@lingui/core/macro';
-import { duration, listOf } from '../../../content/words/wording.ts';
+import { duration, listOf } from '../../../diagnosis/words/wording.ts';
 import type { Experiment, ExperimentKind, Failure } from '../../../protocol/failure-test.ts';
 
 export interface FailedExperiment {

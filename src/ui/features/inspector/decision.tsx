@@ -1,6 +1,6 @@
 /** One decision of the scheduler: the nodes that its filters rejected, and the ranking of the rest. */
 import { t } from '@lingui/core/macro';
-import { filterName } from '../../../content/words/reasons.ts';
+import { filterName } from '../../../diagnosis/words/reasons.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import { objectId } from '../../narration/event-subjects.ts';
 import { type DecisionText, readDecision } from '../../narration/read-decision.ts';

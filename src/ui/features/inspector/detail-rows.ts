@@ -9,7 +9,7 @@ import {
   shortImageName,
   taskStateText,
   withoutPrefixLength,
-} from '../../../content/words/docker-terms.ts';
+} from '../../../diagnosis/words/docker-terms.ts';
 import type { Micros, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type {
   ClusterView,

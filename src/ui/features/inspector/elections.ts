@@ -1,6 +1,6 @@
 /** Reconstructs one election from its events: how each manager voted, and why. */
 import { t } from '@lingui/core/macro';
-import { linkFailureText, voteRefusalText } from '../../../content/words/reasons.ts';
+import { linkFailureText, voteRefusalText } from '../../../diagnosis/words/reasons.ts';
 import { type EventOf, isKind, type TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { majorityOf } from '../../narration/sentences/raft.ts';

@@ -1,6 +1,6 @@
 /** The votes of an election and the slots of a rolling update, as tables. */
 import { plural, t } from '@lingui/core/macro';
-import { taskStateText } from '../../../content/words/docker-terms.ts';
+import { taskStateText } from '../../../diagnosis/words/docker-terms.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { spanText } from '../../narration/time-text.ts';

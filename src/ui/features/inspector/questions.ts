@@ -1,8 +1,8 @@
 /** Lists the questions that can be answered about the selected object, the most pressing first. */
 
 import { t } from '@lingui/core/macro';
-import { shortContainerName } from '../../../content/words/docker-terms.ts';
-import { dropRemedy } from '../../../content/words/network-remedies.ts';
+import { shortContainerName } from '../../../diagnosis/words/docker-terms.ts';
+import { dropRemedy } from '../../../diagnosis/words/network-remedies.ts';
 import { isKind, type TraceEvent } from '../../../protocol/events.ts';
 import type { FlowView } from '../../../protocol/network-view.ts';
 import type { SwarmNetworkView } from '../../../protocol/snapshot.ts';

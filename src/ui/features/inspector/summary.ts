@@ -1,7 +1,7 @@
 /** The inspector's heading: what kind of object is selected, its name, and its state in one line. */
 
 import { t } from '@lingui/core/macro';
-import { nodeStateText, shortContainerName, shortId, taskStateText } from '../../../content/words/docker-terms.ts';
+import { nodeStateText, shortContainerName, shortId, taskStateText } from '../../../diagnosis/words/docker-terms.ts';
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { MachineView, NodeView, ServiceView, Snapshot, StaleView, TaskView } from '../../../protocol/snapshot.ts';
 import { namesOf } from '../../narration/event-subjects.ts';

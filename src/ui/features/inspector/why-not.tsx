@@ -1,7 +1,7 @@
 /** Answers "Why not on that node?" with the scheduler's reason, and with the smallest change that worked on a copy of the cluster. */
 import { t } from '@lingui/core/macro';
 import { useState } from 'react';
-import { dockerErrorText, rejectionText } from '../../../content/words/reasons.ts';
+import { dockerErrorText, rejectionText } from '../../../diagnosis/words/reasons.ts';
 import type { Fit, TriedChange } from '../../../protocol/fit.ts';
 import { hasSlot } from '../../../protocol/task-slot.ts';
 import { perform } from '../../actions/effects.ts';

@@ -3,7 +3,7 @@
  * consecutive losses with one reason become one labelled stretch.
  */
 import { t } from '@lingui/core/macro';
-import { linkFailureText } from '../../../content/words/reasons.ts';
+import { linkFailureText } from '../../../diagnosis/words/reasons.ts';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 
 export interface Losses {

@@ -1,7 +1,7 @@
 /** Sentences for commands, faults and client connections, and for the connection to a watched swarm. */
 
 import { plural, t } from '@lingui/core/macro';
-import { dockerErrorText } from '../../../content/words/reasons.ts';
+import { dockerErrorText } from '../../../diagnosis/words/reasons.ts';
 import type { InputPayloads } from '../../../protocol/event-payloads.ts';
 import type { StaleCause } from '../../../protocol/stale-cause.ts';
 import type { SentenceTable } from '../event-subjects.ts';

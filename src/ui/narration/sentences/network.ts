@@ -1,7 +1,7 @@
 /** Sentences for networks, gossip and lost messages. */
 import { plural, t } from '@lingui/core/macro';
-import { shortContainerName, withoutPrefixLength } from '../../../content/words/docker-terms.ts';
-import { linkFailureText } from '../../../content/words/reasons.ts';
+import { shortContainerName, withoutPrefixLength } from '../../../diagnosis/words/docker-terms.ts';
+import { linkFailureText } from '../../../diagnosis/words/reasons.ts';
 import type { NetworkPayloads } from '../../../protocol/event-payloads.ts';
 import type { SentenceTable } from '../event-subjects.ts';
 import { messageName } from '../message-names.ts';

@@ -1,7 +1,7 @@
 /** Sentences for hosts, daemons, node objects and agents. */
 import { t } from '@lingui/core/macro';
-import { nodeStateText } from '../../../content/words/docker-terms.ts';
-import { sessionEndText } from '../../../content/words/reasons.ts';
+import { nodeStateText } from '../../../diagnosis/words/docker-terms.ts';
+import { sessionEndText } from '../../../diagnosis/words/reasons.ts';
 import type { NodePayloads } from '../../../protocol/event-payloads.ts';
 import { settingPhrase } from '../change-summary.ts';
 import type { SentenceTable } from '../event-subjects.ts';

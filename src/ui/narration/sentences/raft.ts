@@ -1,7 +1,7 @@
 /** Sentences for Raft and the manager process. */
 import { plural, t } from '@lingui/core/macro';
-import { shortId } from '../../../content/words/docker-terms.ts';
-import { dockerErrorText, voteRefusalText } from '../../../content/words/reasons.ts';
+import { shortId } from '../../../diagnosis/words/docker-terms.ts';
+import { dockerErrorText, voteRefusalText } from '../../../diagnosis/words/reasons.ts';
 import type { RaftPayloads } from '../../../protocol/event-payloads.ts';
 import type { Names, SentenceTable } from '../event-subjects.ts';
 import { listed, say } from '../sentence.ts';

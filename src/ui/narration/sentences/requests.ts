@@ -1,6 +1,6 @@
 /** Sentences for Engine API requests. A route without one is shown as it was sent. */
 import { t } from '@lingui/core/macro';
-import { shortId } from '../../../content/words/docker-terms.ts';
+import { shortId } from '../../../diagnosis/words/docker-terms.ts';
 import type { InputPayloads } from '../../../protocol/event-payloads.ts';
 import type { Names, Subjects } from '../event-subjects.ts';
 

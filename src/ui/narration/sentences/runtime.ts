@@ -1,7 +1,7 @@
 /** Sentences for containers, images and volumes. */
 import { t } from '@lingui/core/macro';
-import { shortContainerName, shortImageName } from '../../../content/words/docker-terms.ts';
-import { memorySize } from '../../../content/words/wording.ts';
+import { shortContainerName, shortImageName } from '../../../diagnosis/words/docker-terms.ts';
+import { memorySize } from '../../../diagnosis/words/wording.ts';
 import type { RuntimePayloads } from '../../../protocol/event-payloads.ts';
 import type { SentenceTable } from '../event-subjects.ts';
 import { say } from '../sentence.ts';

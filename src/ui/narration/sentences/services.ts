@@ -1,6 +1,6 @@
 /** Sentences for services and their rolling updates. */
 import { t } from '@lingui/core/macro';
-import { shortImageName, withoutPrefixLength } from '../../../content/words/docker-terms.ts';
+import { shortImageName, withoutPrefixLength } from '../../../diagnosis/words/docker-terms.ts';
 import type { ServicePayloads, SpecChanges } from '../../../protocol/event-payloads.ts';
 import { settingPhrase } from '../change-summary.ts';
 import type { SentenceTable } from '../event-subjects.ts';

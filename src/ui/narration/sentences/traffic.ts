@@ -1,6 +1,6 @@
 /** Sentences for traced requests and load generators. */
 import { plural, t } from '@lingui/core/macro';
-import { dropDetailText, dropReasonText } from '../../../content/words/reasons.ts';
+import { dropDetailText, dropReasonText } from '../../../diagnosis/words/reasons.ts';
 import type { TrafficPayloads } from '../../../protocol/event-payloads.ts';
 import type { SentenceTable } from '../event-subjects.ts';
 import { hopRuleText } from '../hop-rule.ts';

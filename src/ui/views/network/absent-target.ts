@@ -3,7 +3,7 @@
  * state, and name no cause once that state has changed.
  */
 import { t } from '@lingui/core/macro';
-import { dropDetailText } from '../../../content/words/reasons.ts';
+import { dropDetailText } from '../../../diagnosis/words/reasons.ts';
 import type { EndpointView, FlowView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { machineNamed, nodeWithId } from '../../state/rows.ts';

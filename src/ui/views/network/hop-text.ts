@@ -1,6 +1,6 @@
 /** Describes one hop: its title, its rule, what it changed, and the commands that show the same on a real host. */
 import { t } from '@lingui/core/macro';
-import { dropDetailText, dropReasonText } from '../../../content/words/reasons.ts';
+import { dropDetailText, dropReasonText } from '../../../diagnosis/words/reasons.ts';
 import type { FlowView, Hop, NetworkView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';

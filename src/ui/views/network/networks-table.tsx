@@ -2,7 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { Split } from 'lucide-react';
 import { type JSX, type RefObject, useLayoutEffect, useState } from 'react';
-import { dropReasonText } from '../../../content/words/reasons.ts';
+import { dropReasonText } from '../../../diagnosis/words/reasons.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { BalancerView, EndpointView, LoadFailure, LoadView, OverlayView } from '../../../protocol/network-view.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';

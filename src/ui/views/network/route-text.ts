@@ -1,6 +1,6 @@
 /** Says in a sentence where a request went, or why it failed. */
 import { t } from '@lingui/core/macro';
-import { dropDetailText, dropReasonText } from '../../../content/words/reasons.ts';
+import { dropDetailText, dropReasonText } from '../../../diagnosis/words/reasons.ts';
 import type { DropDetail } from '../../../protocol/hop-rules.ts';
 import type { FlowView, Hop } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';

@@ -1,6 +1,6 @@
 /** Describes a node under its name: one role, then notes on whatever is unusual, most important first. */
 import { plural, t } from '@lingui/core/macro';
-import { nodeStateText } from '../../../content/words/docker-terms.ts';
+import { nodeStateText } from '../../../diagnosis/words/docker-terms.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { ClosedPort } from '../../../protocol/firewall.ts';
 import type { MachineView, NodeView, RaftView, Snapshot } from '../../../protocol/snapshot.ts';

@@ -1,7 +1,7 @@
 /** The scheduler's latest verdict on each node, for as long as the tasks that it placed do not run yet. */
 import { plural, t } from '@lingui/core/macro';
-import { nodeStateText } from '../../../content/words/docker-terms.ts';
-import { filterName, rejectionText } from '../../../content/words/reasons.ts';
+import { nodeStateText } from '../../../diagnosis/words/docker-terms.ts';
+import { filterName, rejectionText } from '../../../diagnosis/words/reasons.ts';
 import type { RankedNode, RejectedNode } from '../../../protocol/event-payloads.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import { MAX_FAILURES } from '../../../protocol/scheduler-limits.ts';

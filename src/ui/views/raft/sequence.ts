@@ -3,7 +3,7 @@
  * any moment. The other messages come from the message log.
  */
 
-import { voteRefusalText } from '../../../content/words/reasons.ts';
+import { voteRefusalText } from '../../../diagnosis/words/reasons.ts';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { MessageView } from '../../../protocol/snapshot.ts';
 import { isReply, type MessageType, messageType } from './message-log.ts';

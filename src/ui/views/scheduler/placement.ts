@@ -1,7 +1,7 @@
 /** Reads a scheduling decision as its four stages: pending, filter, rank and assign. */
 import { t } from '@lingui/core/macro';
-import { sentences } from '../../../content/words/findings/words.ts';
-import { filterName, rejectionText, requirementText } from '../../../content/words/reasons.ts';
+import { sentences } from '../../../diagnosis/words/findings/words.ts';
+import { filterName, rejectionText, requirementText } from '../../../diagnosis/words/reasons.ts';
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import {

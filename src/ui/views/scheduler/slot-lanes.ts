@@ -4,8 +4,8 @@
  */
 
 import { t } from '@lingui/core/macro';
-import { shortImageName } from '../../../content/words/docker-terms.ts';
-import { taskReasonText } from '../../../content/words/reasons.ts';
+import { shortImageName } from '../../../diagnosis/words/docker-terms.ts';
+import { taskReasonText } from '../../../diagnosis/words/reasons.ts';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { ServiceView, Snapshot, TaskStateName, TaskView } from '../../../protocol/snapshot.ts';
 import { imageChange } from '../../narration/image-change.ts';

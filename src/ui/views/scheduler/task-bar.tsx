@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { Check, type LucideIcon, Square, X } from 'lucide-react';
 import type { CSSProperties, JSX } from 'react';
-import { taskStateText } from '../../../content/words/docker-terms.ts';
+import { taskStateText } from '../../../diagnosis/words/docker-terms.ts';
 import type { TaskStateName } from '../../../protocol/snapshot.ts';
 import type { Identity } from '../../look/identity.ts';
 import { objectProps, useEmphasis } from '../canvas/objects/object-props.ts';

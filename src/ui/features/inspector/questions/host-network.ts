@@ -1,6 +1,6 @@
 /** Questions about the hosts' own network: several addresses, a small MTU, and subnets that overlap it. */
 import { t } from '@lingui/core/macro';
-import { mtuRemedy, overlapRemedy } from '../../../../content/words/network-remedies.ts';
+import { mtuRemedy, overlapRemedy } from '../../../../diagnosis/words/network-remedies.ts';
 import { lanOf, subnetsOverlap, withoutPrefix } from '../../../../lib/subnets.ts';
 import { isKind, type TraceEvent } from '../../../../protocol/events.ts';
 import type { MachineView, SwarmNetworkView } from '../../../../protocol/snapshot.ts';

@@ -1,7 +1,7 @@
 /** Questions about a node, with anything abnormal first. */
 
 import { t } from '@lingui/core/macro';
-import { nodeStateText, withoutPrefixLength } from '../../../../content/words/docker-terms.ts';
+import { nodeStateText, withoutPrefixLength } from '../../../../diagnosis/words/docker-terms.ts';
 import { type EventKind, type EventLane, isKind, type TraceEvent } from '../../../../protocol/events.ts';
 import type { Finding } from '../../../../protocol/finding.ts';
 import type { MachineView, NodeView } from '../../../../protocol/snapshot.ts';

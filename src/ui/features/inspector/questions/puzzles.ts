@@ -7,7 +7,7 @@ import {
   memoryAdvice,
   platformAdvice,
   wrongPlatformAdvice,
-} from '../../../../content/words/container-remedies.ts';
+} from '../../../../diagnosis/words/container-remedies.ts';
 import { isKind, type TraceEvent } from '../../../../protocol/events.ts';
 import { reachabilityOf } from '../../../../protocol/reachability.ts';
 import type { MachineView, TaskView } from '../../../../protocol/snapshot.ts';

@@ -1,7 +1,7 @@
 /** Questions about a service, with those about its findings first. */
 
 import { t } from '@lingui/core/macro';
-import { withoutPrefixLength } from '../../../../content/words/docker-terms.ts';
+import { withoutPrefixLength } from '../../../../diagnosis/words/docker-terms.ts';
 import { type EventId, isKind, type TraceEvent } from '../../../../protocol/events.ts';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { findingQuestions, findingsOf, rootsOf } from './findings.ts';

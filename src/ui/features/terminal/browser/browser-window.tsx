@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { ArrowLeft, ArrowRight, RotateCw, X } from 'lucide-react';
-import { dropReasonText } from '../../../../content/words/reasons.ts';
+import { dropReasonText } from '../../../../diagnosis/words/reasons.ts';
 import type { CallFailure, CallResult } from '../../../../protocol/network-call.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { Button } from '../../../components/button.tsx';

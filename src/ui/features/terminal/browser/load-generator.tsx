@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { Play, Square } from 'lucide-react';
 import { type FormEvent, useMemo, useState } from 'react';
-import { dropDetailText, dropReasonText } from '../../../../content/words/reasons.ts';
+import { dropDetailText, dropReasonText } from '../../../../diagnosis/words/reasons.ts';
 import type { LoadView } from '../../../../protocol/network-view.ts';
 import type { Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { Button } from '../../../components/button.tsx';
