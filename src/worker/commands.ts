@@ -3,14 +3,14 @@
  */
 import { dockerCode } from '../cli/docker/docker.ts';
 import { editorsCode } from '../cli/editor/lazy-editors.ts';
+import { adminToolsCode } from '../sandbox/commands/admin-tools.ts';
 import { toolsCode } from '../shell/tools/lazy-tools.ts';
-import { adminToolsCode } from './terminals/admin-tools.ts';
 
+export { CommandRunner } from '../sandbox/commands/command-runner.ts';
+export { makeFit } from '../sandbox/what-if/make-fit.ts';
+export { previewCommand } from '../sandbox/what-if/preview.ts';
 export { Buttons } from './terminals/buttons.ts';
-export { CommandRunner } from './terminals/command-runner.ts';
 export { TerminalSessions } from './terminals/terminal-sessions.ts';
-export { makeFit } from './what-if/make-fit.ts';
-export { previewCommand } from './what-if/preview.ts';
 
 /** Loads the remaining commands ahead of their first use. */
 export async function fetchTools(): Promise<void> {

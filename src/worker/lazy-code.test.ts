@@ -6,9 +6,9 @@ import { createCluster } from '../images/clusters.ts';
 import { clients } from '../lib/clients/catalogue.ts';
 import { clientNames, imageClientNames } from '../lib/clients/names.ts';
 import type { ApiRequest } from '../protocol/api.ts';
+import { adminTools } from '../sandbox/commands/admin-tools.ts';
+import { WorldDriver } from '../sandbox/simulation/world-driver.ts';
 import { needsPrograms } from './needs-programs.ts';
-import { WorldDriver } from './simulation/world-driver.ts';
-import { adminTools } from './terminals/admin-tools.ts';
 
 const start = scenarioNamed(defaultScenario)!;
 const turn = () => new Promise<void>((resolve) => setTimeout(resolve));

@@ -2,9 +2,9 @@
  * The services that a session needs from its environment: a Web Worker, `npm run serve`, or a test with its own clock.
  */
 import type { Start } from '../protocol/start.ts';
-import type { TrialPlatform } from './failure-test/trial.ts';
+import type { TrialPlatform } from '../sandbox/copy/trial.ts';
+import type { World } from '../sandbox/simulation/world.ts';
 import type { AutosavePlatform } from './persistence/autosave/autosave-api.ts';
-import type { World } from './simulation/world.ts';
 
 export interface SessionPlatform extends AutosavePlatform, TrialPlatform {
   later(callback: () => void, ms: number): void;

@@ -8,9 +8,9 @@ import { hasAllPrograms } from '../images/program-registry.ts';
 import { requiredCode, waitForRequiredCode } from '../lib/required-code.ts';
 import { retrying } from '../lib/retry.ts';
 import type { ComparisonMessage, PageMessage, PingMessage, WorkerMessage } from '../protocol/worker-messages.ts';
+import { createMessageTurn } from '../sandbox/simulation/message-turn.ts';
 import { needsPrograms } from './needs-programs.ts';
 import { Session } from './session/session.ts';
-import { createMessageTurn } from './simulation/message-turn.ts';
 
 waitForRequiredCode((isWaiting) => self.postMessage({ type: 'waiting-for-code', isWaiting } satisfies WorkerMessage));
 

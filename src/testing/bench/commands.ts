@@ -7,10 +7,10 @@
 import { scenarioOfSize } from '../../content/scenarios/scenarios.ts';
 import type { Cluster } from '../../engine/cluster.ts';
 import { createCluster } from '../../images/clusters.ts';
+import { CommandRunner } from '../../sandbox/commands/command-runner.ts';
+import { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
 import { CancelSource } from '../../shell/os/cancel.ts';
 import { Capture, TextInput } from '../../shell/os/streams.ts';
-import { WorldDriver } from '../../worker/simulation/world-driver.ts';
-import { CommandRunner } from '../../worker/terminals/command-runner.ts';
 import { type Measurement, median, type Section } from './measurement.ts';
 import { targets } from './reference-figures.ts';
 

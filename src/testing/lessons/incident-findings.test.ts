@@ -3,7 +3,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { type Incident, incidentKinds, plainIncident } from '../../content/lessons/incidents/incident.ts';
 import { moveOf } from '../../content/lessons/move.ts';
 import type { FindingCode } from '../../protocol/finding.ts';
-import { diagnose } from '../../worker/simulation/world-diagnosis.ts';
+import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import { drawnIncidents } from '../fixtures/incidents.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
 

@@ -6,9 +6,9 @@ import { type Lesson, type Step, solutionOf } from '../../content/lessons/lesson
 import { writeMove } from '../../content/lessons/markdown/write-markdown.ts';
 import { type Move, moveOf, withRoles } from '../../content/lessons/move.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
+import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import { ImpossibleMove } from '../../worker/lessons/move-player.ts';
 import { rehearse } from '../../worker/lessons/rehearsal.ts';
-import { diagnose } from '../../worker/simulation/world-diagnosis.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
 
 const STEP_TIMEOUT_SECONDS = 90;

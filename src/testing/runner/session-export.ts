@@ -3,7 +3,7 @@
  * a `#s=` link.
  */
 import { createCluster } from '../../images/clusters.ts';
-import { Replayer } from '../../worker/history/recording.ts';
+import { Replayer } from '../../sandbox/simulation/recording.ts';
 import { positionOf, type SavedSession } from '../../worker/persistence/saved-session.ts';
 import { encodeLink } from '../../worker/sharing/encode-link.ts';
 import { ENGINE_ASSERTION, type SimulationResult } from '../simulation/simulation.ts';

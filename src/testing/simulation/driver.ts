@@ -9,7 +9,7 @@ import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { CallOrigin, CallResult, ConnectCall, WorldReply } from '../../protocol/network-call.ts';
-import type { RecordedInput, SessionInput } from '../../worker/history/recording.ts';
+import type { RecordedInput, SessionInput } from '../../sandbox/simulation/recording.ts';
 import { type Command, type RequestSequence, requestsOf } from './commands.ts';
 import type { Act, Asker } from './step.ts';
 

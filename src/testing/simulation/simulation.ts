@@ -11,7 +11,7 @@ import type { Machine } from '../../engine/machine.ts';
 import { createCluster } from '../../images/clusters.ts';
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { Start } from '../../protocol/start.ts';
-import type { RecordedInput } from '../../worker/history/recording.ts';
+import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
 import { type AddressChecker, allocationsOf } from '../invariants/address-checker.ts';
 import type { CommittedHistory } from '../invariants/committed-history.ts';
 import { checkConvergence } from '../invariants/convergence-checker.ts';

@@ -7,8 +7,8 @@ import { createCluster } from '../../images/clusters.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
 import { ambientOrder } from '../../protocol/network-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { WorldDriver } from '../../worker/simulation/world-driver.ts';
-import { type CommandResult, CommandRunner } from '../../worker/terminals/command-runner.ts';
+import { type CommandResult, CommandRunner } from '../../sandbox/commands/command-runner.ts';
+import { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
 
 export interface PlayedStep {
   scene: Scene;

@@ -3,11 +3,11 @@ import { type Check, operandsOf } from '../../content/lessons/check.ts';
 import type { Step } from '../../content/lessons/lesson.ts';
 import { type StepState, StepWatch } from '../../content/lessons/step-watch.ts';
 import type { Micros } from '../../protocol/events.ts';
-import type { RecordedInput } from '../history/recording.ts';
+import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
+import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
 import { copySandbox, type Sandbox } from '../lessons/move-player.ts';
 import { runTrial } from '../lessons/trials.ts';
 import { type OnProgress, Slices } from '../replay/slices.ts';
-import type { CommandRunner } from '../terminals/command-runner.ts';
 
 type Typed = Extract<RecordedInput, { kind: 'typed' }>;
 

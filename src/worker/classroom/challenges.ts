@@ -3,7 +3,8 @@ import { t } from '@lingui/core/macro';
 import type { Challenge } from '../../content/classroom/challenge.ts';
 import type { StepState } from '../../content/lessons/step-watch.ts';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
-import { type RecordedInput, Replayer, SessionRecording } from '../history/recording.ts';
+import { type RecordedInput, Replayer, SessionRecording } from '../../sandbox/simulation/recording.ts';
+import type { World } from '../../sandbox/simulation/world.ts';
 import { playsAsSaved } from '../persistence/marked-start.ts';
 import { outcomeOf } from '../persistence/outcome.ts';
 import { readSavedFiles } from '../persistence/read-saved-files.ts';
@@ -12,7 +13,6 @@ import { InvalidSessionError, type SavedSession } from '../persistence/saved-ses
 import { AdaptiveReplay } from '../replay/adaptive-replay.ts';
 import { type OnProgress, ReplayCancelled } from '../replay/slices.ts';
 import { decodeLink } from '../sharing/decode-link.ts';
-import type { World } from '../simulation/world.ts';
 import { needsCloseLook, playChallenge } from './challenge-player.ts';
 import { type ChallengePlatform, type PreparedChallenge, prepareChallenge, sandboxOf } from './prepare-challenge.ts';
 import { sealOf, takeoverIn } from './record-challenge.ts';

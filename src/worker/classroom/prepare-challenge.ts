@@ -4,8 +4,11 @@ import { type Step, solutionOf } from '../../content/lessons/lesson.ts';
 import { type Move, moveOf } from '../../content/lessons/move.ts';
 import type { Decisions } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
+import { CommandRunner } from '../../sandbox/commands/command-runner.ts';
+import type { RecordedInput, SessionInput } from '../../sandbox/simulation/recording.ts';
+import type { World, WorldCheckpoint } from '../../sandbox/simulation/world.ts';
+import { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
 import { startAmbientClients } from '../history/ambient-clients.ts';
-import type { RecordedInput, SessionInput } from '../history/recording.ts';
 import { TimeTravel } from '../history/time-travel.ts';
 import { ImpossibleMove, type Sandbox } from '../lessons/move-player.ts';
 import { TrialPlayer } from '../lessons/trials.ts';
@@ -15,9 +18,6 @@ import type { SessionPlatform } from '../platform.ts';
 import { replaySavedSession } from '../replay/replay-session.ts';
 import type { OnProgress } from '../replay/slices.ts';
 import { decodeLink } from '../sharing/decode-link.ts';
-import type { World, WorldCheckpoint } from '../simulation/world.ts';
-import { WorldDriver } from '../simulation/world-driver.ts';
-import { CommandRunner } from '../terminals/command-runner.ts';
 
 export type ChallengePlatform = Pick<SessionPlatform, 'wallNow' | 'turn' | 'createWorld' | 'restoreWorld'>;
 

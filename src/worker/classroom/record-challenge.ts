@@ -2,7 +2,7 @@
 import { sha256 } from '../../lib/sha256.ts';
 import type { ChallengeRecording } from '../../protocol/challenge.ts';
 import type { Micros } from '../../protocol/events.ts';
-import type { RecordedInput } from '../history/recording.ts';
+import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
 import { saveSession } from '../persistence/saved-branches.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 import { encodeLink } from '../sharing/encode-link.ts';

@@ -4,8 +4,8 @@ import { LABEL_PREFIX } from '../../lib/behaviour/labels.ts';
 import type { Node, Service } from '../../protocol/engine-api.ts';
 import type { ExperimentKind } from '../../protocol/failure-test.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
+import type { Trial } from '../../sandbox/copy/trial.ts';
 import { managerOf, type Standing } from './standing.ts';
-import type { Trial } from './trial.ts';
 
 export interface Plan {
   kind: ExperimentKind;

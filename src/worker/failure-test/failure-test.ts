@@ -8,10 +8,11 @@ import type { FindingCode } from '../../protocol/finding.ts';
 import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { Start } from '../../protocol/start.ts';
 import { fieldsOf, text } from '../../protocol/untrusted.ts';
+import { Cancelled, Laboratory, SECOND, type Trial, type TrialPlatform } from '../../sandbox/copy/trial.ts';
+import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
+import type { World } from '../../sandbox/simulation/world.ts';
+import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import type { FileSystem } from '../../shell/process.ts';
-import type { RecordedInput } from '../history/recording.ts';
-import type { World } from '../simulation/world.ts';
-import { diagnose } from '../simulation/world-diagnosis.ts';
 import { type Marker, missingMarkers, writeMarkers, writtenMarkers } from './data-markers.ts';
 import { type Plan, plansFor, startPlan } from './experiments.ts';
 import { failuresOf } from './failures.ts';
@@ -20,7 +21,6 @@ import { basisOf, summaryOf, verdictOf } from './report.ts';
 import { findRoutes, isBroken, loadOn, type Route, works } from './routes.ts';
 import { homePath, StackPlaces } from './stack-places.ts';
 import { standingsOf } from './standing.ts';
-import { Cancelled, Laboratory, SECOND, type Trial, type TrialPlatform } from './trial.ts';
 
 export interface TestOrder {
   world: World;

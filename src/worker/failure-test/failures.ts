@@ -9,13 +9,13 @@ import type { Failure } from '../../protocol/failure-test.ts';
 import type { Finding, FindingCode } from '../../protocol/finding.ts';
 import type { DropReason } from '../../protocol/network-view.ts';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
+import { SECOND } from '../../sandbox/copy/trial.ts';
 import type { LostMarker, Marker } from './data-markers.ts';
 import type { Plan } from './experiments.ts';
 import { type Observation, REQUEST_PATIENCE, TASK_PATIENCE } from './observe.ts';
 import { type Route, routeText } from './routes.ts';
 import type { StackPlaces } from './stack-places.ts';
 import type { Standing } from './standing.ts';
-import { SECOND } from './trial.ts';
 
 export interface Evidence extends Observation {
   plan: Plan;

@@ -4,11 +4,11 @@ import type { Finding, FindingCode } from '../../protocol/finding.ts';
 import type { LoadView } from '../../protocol/network-view.ts';
 import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { diagnose } from '../simulation/world-diagnosis.ts';
+import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
+import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import type { Plan } from './experiments.ts';
 import { REQUEST_TIMEOUT_MS } from './routes.ts';
 import { type Standing, standingsOf } from './standing.ts';
-import { SECOND, type Trial } from './trial.ts';
 
 export interface Observation {
   snapshot: Snapshot;

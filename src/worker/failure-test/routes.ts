@@ -2,8 +2,8 @@
 import { decodeBase64Text } from '../../lib/base64.ts';
 import type { CallResult, LoadOrder } from '../../protocol/network-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
+import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
 import { managerOf, standingsOf } from './standing.ts';
-import { SECOND, type Trial } from './trial.ts';
 
 export interface Route {
   /** The service that publishes the port. */

@@ -1,6 +1,6 @@
 /** The client traffic that a scenario with published ports opens with. */
 import { ambientOrder, DEFAULT_CLIENT_RATE } from '../../protocol/network-call.ts';
-import type { SessionInput } from './recording.ts';
+import type { SessionInput } from '../../sandbox/simulation/recording.ts';
 import type { TimeTravel } from './time-travel.ts';
 
 /** Starts the traffic as a recorded input, if any service publishes a port. */

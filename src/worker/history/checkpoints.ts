@@ -4,8 +4,8 @@
  */
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { Start } from '../../protocol/start.ts';
-import type { World, WorldCheckpoint } from '../simulation/world.ts';
-import type { Position } from './recording.ts';
+import type { Position } from '../../sandbox/simulation/recording.ts';
+import type { World, WorldCheckpoint } from '../../sandbox/simulation/world.ts';
 
 export interface StoredCheckpoint extends Position {
   readonly lastEvent: EventId;

@@ -3,7 +3,7 @@ import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { createCluster, restoreCluster } from '../../images/clusters.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { Start } from '../../protocol/start.ts';
-import type { World } from '../simulation/world.ts';
+import type { World } from '../../sandbox/simulation/world.ts';
 import { Checkpoints, MAX_HISTORY_BYTES } from './checkpoints.ts';
 import { TimeTravel } from './time-travel.ts';
 

@@ -7,9 +7,9 @@ import { OutageLog } from '../../diagnosis/outage-log.ts';
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { BranchView, LookTarget } from '../../protocol/worker-messages.ts';
-import type { AdvanceOptions, World, WorldCheckpoint } from '../simulation/world.ts';
+import { type Position, type RecordedInput, Replayer, SessionRecording } from '../../sandbox/simulation/recording.ts';
+import type { AdvanceOptions, World, WorldCheckpoint } from '../../sandbox/simulation/world.ts';
 import { Checkpoints, type StoredCheckpoint } from './checkpoints.ts';
-import { type Position, type RecordedInput, Replayer, SessionRecording } from './recording.ts';
 
 /** One line of history. */
 export interface Branch {

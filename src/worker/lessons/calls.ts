@@ -4,8 +4,8 @@ import { missingServiceText } from '../../content/lessons/state-checks.ts';
 import { type ApiRequest, type ApiResponse, ConnectionError } from '../../protocol/api.ts';
 import type { CallOrigin, CallResult, ConnectCall } from '../../protocol/network-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
+import { SECOND } from '../../sandbox/copy/trial.ts';
 import { type LiveTask, standingsOf } from '../failure-test/standing.ts';
-import { SECOND } from '../failure-test/trial.ts';
 import type { Sandbox } from './move-player.ts';
 
 const TIMEOUT_MS = 3000;

@@ -5,11 +5,11 @@ import { joinTokens, type Move, withRoles } from '../../content/lessons/move.ts'
 import { type StepState, StepWatch } from '../../content/lessons/step-watch.ts';
 import { ambientOrder } from '../../protocol/network-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { Laboratory, type TrialPlatform } from '../failure-test/trial.ts';
-import { applyInput, type SessionInput } from '../history/recording.ts';
-import type { World } from '../simulation/world.ts';
-import { WorldDriver } from '../simulation/world-driver.ts';
-import type { CommandResult, CommandRunner } from '../terminals/command-runner.ts';
+import type { CommandResult, CommandRunner } from '../../sandbox/commands/command-runner.ts';
+import { Laboratory, type TrialPlatform } from '../../sandbox/copy/trial.ts';
+import { applyInput, type SessionInput } from '../../sandbox/simulation/recording.ts';
+import type { World } from '../../sandbox/simulation/world.ts';
+import { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
 
 /** A command gets Ctrl-C after this many virtual seconds. */
 const COMMAND_SECONDS = 90;

@@ -7,8 +7,8 @@ import {
   type Summary,
 } from '../../protocol/replay.ts';
 import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
-import type { RecordedInput } from '../history/recording.ts';
-import type { World } from '../simulation/world.ts';
+import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
+import type { World } from '../../sandbox/simulation/world.ts';
 
 /** Rows per table of a summary. The digest covers the others. */
 const MAX_ROWS = 100;

@@ -1,6 +1,6 @@
 /** Turns a cluster's history into the parts of format 2 that a replay needs. */
 import type { Start } from '../../protocol/start.ts';
-import type { RecordedInput } from '../history/recording.ts';
+import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
 import type { TimeTravel } from '../history/time-travel.ts';
 import { outcomeOf } from './outcome.ts';
 import type { SavedBranch, SavedSession } from './saved-session.ts';

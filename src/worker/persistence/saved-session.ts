@@ -6,8 +6,8 @@ import type { SavedBookmark } from '../../protocol/autosave.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Outcome } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
+import type { Position, RecordedInput } from '../../sandbox/simulation/recording.ts';
 import type { MemoryFilesData } from '../../shell/os/memory-files.ts';
-import type { Position, RecordedInput } from '../history/recording.ts';
 
 /** Inputs and the position that they led to. */
 export interface SavedRun {

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { CallError } from '../../protocol/call-error.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
-import type { AdvanceOptions } from '../simulation/world.ts';
+import type { AdvanceOptions } from '../../sandbox/simulation/world.ts';
 import { parseStopCondition, type StopCondition, stopConditionForms } from './stop-conditions.ts';
 
 export interface BreakpointHit {

@@ -1,6 +1,6 @@
 /** Shares one snapshot among the parts of a frame that read the same moment: the stories, the pacer and the pages. */
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import type { World } from '../simulation/world.ts';
+import type { World } from '../../sandbox/simulation/world.ts';
 
 type Source = Pick<World, 'now' | 'executed' | 'lastEventId' | 'snapshot'>;
 

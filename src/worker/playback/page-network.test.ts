@@ -3,9 +3,9 @@ import { createCluster } from '../../images/clusters.ts';
 import type { ConnectCall } from '../../protocol/network-call.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { WorkerMessage } from '../../protocol/worker-messages.ts';
-import { replaySession, SessionRecording } from '../history/recording.ts';
-import { createMessageTurn } from '../simulation/message-turn.ts';
-import { WorldDriver } from '../simulation/world-driver.ts';
+import { createMessageTurn } from '../../sandbox/simulation/message-turn.ts';
+import { replaySession, SessionRecording } from '../../sandbox/simulation/recording.ts';
+import { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
 import { type Inputs, PageNetwork } from './page-network.ts';
 
 const SECOND = 1_000_000;

@@ -5,8 +5,8 @@
  */
 import type { CallResult, ConnectCall, LoadOrder } from '../../protocol/network-call.ts';
 import type { WorkerMessage } from '../../protocol/worker-messages.ts';
-import type { SessionInput } from '../history/recording.ts';
-import type { WorldDriver } from '../simulation/world-driver.ts';
+import type { SessionInput } from '../../sandbox/simulation/recording.ts';
+import type { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
 
 /** A higher rate would starve the rest of the worker. */
 const MAX_PER_SECOND = 1000;

@@ -4,8 +4,8 @@
  */
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { Finding } from '../../protocol/finding.ts';
+import { concernsStories, diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import type { Branch } from '../history/time-travel.ts';
-import { concernsStories, diagnose } from '../simulation/world-diagnosis.ts';
 
 /** The least virtual time between two samples. The snapshot of a large cluster costs more. */
 const PERIOD = { usual: 1_000_000, sparse: 5_000_000 } as const;

@@ -8,9 +8,9 @@ import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { StoryRecap, StoryView } from '../../protocol/story.ts';
 import type { PageCall, PageMessage, TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
+import { createMessageTurn } from '../../sandbox/simulation/message-turn.ts';
 import * as commands from '../commands.ts';
 import { type PageLink, Session } from '../session/session.ts';
-import { createMessageTurn } from '../simulation/message-turn.ts';
 
 await commands.fetchTools();
 

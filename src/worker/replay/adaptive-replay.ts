@@ -9,11 +9,11 @@ import { withReachable } from '../../protocol/faults.ts';
 import type { WorldReply } from '../../protocol/network-call.ts';
 import type { ReplayDifference } from '../../protocol/replay.ts';
 import { fieldsOf, text } from '../../protocol/untrusted.ts';
-import { applyInput, type RecordedInput, type SessionInput } from '../history/recording.ts';
+import { applyInput, type RecordedInput, type SessionInput } from '../../sandbox/simulation/recording.ts';
+import type { World, WorldCheckpoint } from '../../sandbox/simulation/world.ts';
 import type { Branch } from '../history/time-travel.ts';
 import { isWrite } from '../persistence/outcome.ts';
 import type { SavedBranch } from '../persistence/saved-session.ts';
-import type { World, WorldCheckpoint } from '../simulation/world.ts';
 import { IdResolver } from './id-resolver.ts';
 
 type RecordedWorld = Pick<Branch, 'world' | 'recording'>;

@@ -6,8 +6,8 @@
 import type { ApiRequest } from '../../protocol/api.ts';
 import type { DirectoryEntry } from '../../protocol/replay.ts';
 import { fieldsOf } from '../../protocol/untrusted.ts';
-import type { SessionInput } from '../history/recording.ts';
-import type { World } from '../simulation/world.ts';
+import type { SessionInput } from '../../sandbox/simulation/recording.ts';
+import type { World } from '../../sandbox/simulation/world.ts';
 
 type Kind = DirectoryEntry['kind'];
 

@@ -9,12 +9,12 @@ import { requiredCode } from '../../lib/required-code.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { ReplayReport } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
-import { Replayer } from '../history/recording.ts';
+import { Replayer } from '../../sandbox/simulation/recording.ts';
+import type { World } from '../../sandbox/simulation/world.ts';
 import { TimeTravel } from '../history/time-travel.ts';
 import { markedStart } from '../persistence/marked-start.ts';
 import { branchesOf } from '../persistence/saved-branches.ts';
 import { InvalidSessionError, positionOf, type SavedSession } from '../persistence/saved-session.ts';
-import type { World } from '../simulation/world.ts';
 import { type OnProgress, type ReplayPlatform, slicesFor } from './slices.ts';
 
 /** A simulation at the live end of the branch that was shown. */

@@ -2,12 +2,12 @@
 import type { Micros } from '../../protocol/events.ts';
 import type { ReplayProgress } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
-import type { RecordedInput } from '../history/recording.ts';
+import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
+import type { World } from '../../sandbox/simulation/world.ts';
 import type { Branch } from '../history/time-travel.ts';
 import { InvalidSessionError, type SavedBranch } from '../persistence/saved-session.ts';
 import type { SessionPlatform } from '../platform.ts';
 import { sampleOutages } from '../playback/sample-outages.ts';
-import type { World } from '../simulation/world.ts';
 
 export type ReplayPlatform = Pick<SessionPlatform, 'wallNow' | 'turn' | 'createWorld' | 'formWorld' | 'restoreWorld'>;
 

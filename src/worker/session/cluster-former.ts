@@ -1,8 +1,8 @@
 /** Forms a new cluster in steps, so that a page can show the progress and cancel. */
 import type { Start } from '../../protocol/start.ts';
 import type { WorkerMessage } from '../../protocol/worker-messages.ts';
+import type { World } from '../../sandbox/simulation/world.ts';
 import type { SessionPlatform } from '../platform.ts';
-import type { World } from '../simulation/world.ts';
 
 /** A cluster that forms within this wall time reports no progress, because the bar would only flash. */
 const QUIET_MS = 400;

@@ -7,8 +7,8 @@ import { createCluster, restoreCluster } from '../../images/clusters.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { PageCall, PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
+import { createMessageTurn } from '../../sandbox/simulation/message-turn.ts';
 import * as commands from '../commands.ts';
-import { createMessageTurn } from '../simulation/message-turn.ts';
 import { type PageLink, Session } from './session.ts';
 
 await commands.fetchTools();

@@ -12,6 +12,7 @@ import { isWithin } from '../../protocol/host-files.ts';
 import type { Assumption, Deployment, DeployRequest } from '../../protocol/import.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start, StartHost } from '../../protocol/start.ts';
+import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
 import { CancelSource } from '../../shell/os/cancel.ts';
 import { parentOf, resolvePath } from '../../shell/os/paths.ts';
 import { Capture, nowhere, TextInput } from '../../shell/os/streams.ts';
@@ -23,7 +24,6 @@ import { refusedDeployment, WORDS_OF_PROGRESS } from '../import/read-import.ts';
 import { type StackScenario, scenarioForStack } from '../import/scenario-for-stack.ts';
 import { maskingRefusals } from '../masking/masks.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
-import type { CommandRunner } from '../terminals/command-runner.ts';
 import type { SessionContext } from './session-context.ts';
 
 const LIMIT = 120_000_000;

@@ -3,8 +3,8 @@ import { t } from '@lingui/core/macro';
 import { retrying } from '../../lib/retry.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { FailureReport } from '../../protocol/failure-test.ts';
+import type { Position } from '../../sandbox/simulation/recording.ts';
 import type { Script } from '../failure-test/failure-test.ts';
-import type { Position } from '../history/recording.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 import type { SessionContext } from './session-context.ts';
 

@@ -10,11 +10,11 @@ import type { Micros } from '../../protocol/events.ts';
 import { type Fault, type FaultResult, withReachable } from '../../protocol/faults.ts';
 import type { CallResult, ConnectCall, LoadOrder } from '../../protocol/network-call.ts';
 import type { ComparedStart, PageCallResult, RunResult } from '../../protocol/worker-messages.ts';
+import type { World } from '../../sandbox/simulation/world.ts';
+import { isRead, WorldDriver } from '../../sandbox/simulation/world-driver.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 import { PageNetwork } from '../playback/page-network.ts';
 import type { PageView } from '../playback/page-view.ts';
-import type { World } from '../simulation/world.ts';
-import { isRead, WorldDriver } from '../simulation/world-driver.ts';
 import type { SessionContext } from './session-context.ts';
 
 /** A script's command gets Ctrl-C after this much virtual time, unless it has a timeout of its own. */

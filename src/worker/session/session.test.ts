@@ -7,12 +7,12 @@ import type { NetworkView } from '../../protocol/network-view.ts';
 import { type NetworkTable, networkKeys, type Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { PageCall, PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
+import { createMessageTurn } from '../../sandbox/simulation/message-turn.ts';
+import { replaySession, type SessionText } from '../../sandbox/simulation/recording.ts';
 import { Screen } from '../../shell/text/screen.ts';
 import * as commands from '../commands.ts';
-import { replaySession, type SessionText } from '../history/recording.ts';
 import type { SessionPlatform } from '../platform.ts';
 import { diffSnapshots } from '../playback/snapshot-delta.ts';
-import { createMessageTurn } from '../simulation/message-turn.ts';
 import { type PageLink, Session } from './session.ts';
 
 // Loads the tools up front, because the fake clock does not wait for imports.

@@ -23,6 +23,8 @@ import type {
   PageMessage,
   WorkerMessage,
 } from '../../protocol/worker-messages.ts';
+import type { TypedCommand } from '../../sandbox/commands/command-runner.ts';
+import type { World } from '../../sandbox/simulation/world.ts';
 import { startAmbientClients } from '../history/ambient-clients.ts';
 import { TimeTravel } from '../history/time-travel.ts';
 import type { SavedShells } from '../persistence/autosave/autosave-entry.ts';
@@ -35,8 +37,6 @@ import { Pacer } from '../playback/pacer.ts';
 import { PageView } from '../playback/page-view.ts';
 import { Playback, type PlaybackHost } from '../playback/playback.ts';
 import { mask, share } from '../sharing/share.ts';
-import type { World } from '../simulation/world.ts';
-import type { TypedCommand } from '../terminals/command-runner.ts';
 import { ClusterFormer } from './cluster-former.ts';
 import { alignSides, syncFollower } from './comparison.ts';
 import { ReplayMonitor } from './replay-monitor.ts';

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { fieldsOf, jsonObject } from '../../protocol/untrusted.ts';
-import { MAX_INPUTS } from '../history/recording.ts';
+import { MAX_INPUTS } from '../../sandbox/simulation/recording.ts';
 import { InvalidSessionError, type SavedSession } from '../persistence/saved-session.ts';
 import { parseSessionJson, readSessionFile, validateSession } from '../persistence/session-file.ts';
 import { type InputColumns, LINK_PREFIX, LINK_PREFIX_V1 } from './link-format.ts';

@@ -1,5 +1,5 @@
 /** Writes a share link. See `link-format.ts`. */
-import type { RecordedInput } from '../history/recording.ts';
+import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
 import { shortened } from '../persistence/outcome.ts';
 import type { SavedRun, SavedSession } from '../persistence/saved-session.ts';
 import { type InputColumns, LINK_PREFIX } from './link-format.ts';

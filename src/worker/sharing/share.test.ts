@@ -6,11 +6,11 @@ import type { Cluster } from '../../engine/cluster.ts';
 import { createCluster, restoreCluster } from '../../images/clusters.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { PageCall, PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
+import { createMessageTurn } from '../../sandbox/simulation/message-turn.ts';
 import * as commands from '../commands.ts';
 import { InvalidSessionError, type SavedSession } from '../persistence/saved-session.ts';
 import { readSessionFile } from '../persistence/session-file.ts';
 import { type PageLink, Session } from '../session/session.ts';
-import { createMessageTurn } from '../simulation/message-turn.ts';
 import { decodeLink } from './decode-link.ts';
 import { encodeLink } from './encode-link.ts';
 

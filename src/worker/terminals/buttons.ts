@@ -7,9 +7,9 @@ import { t } from '@lingui/core/macro';
 import type { ButtonRequest, ButtonResult } from '../../protocol/buttons.ts';
 import type { MachineView } from '../../protocol/snapshot.ts';
 import { isLaptop } from '../../protocol/start.ts';
+import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
 import { CancelSource } from '../../shell/os/cancel.ts';
 import { Capture, TextInput } from '../../shell/os/streams.ts';
-import type { CommandRunner } from './command-runner.ts';
 import type { TerminalSessions } from './terminal-sessions.ts';
 
 type Request<Kind extends ButtonRequest['kind']> = Extract<ButtonRequest, { kind: Kind }>;

@@ -5,12 +5,12 @@
 import { t } from '@lingui/core/macro';
 import { isDestructive } from '../../cli/docker/destructive.ts';
 import { utf8Bytes } from '../../lib/base64.ts';
+import { type CommandRunner, completers } from '../../sandbox/commands/command-runner.ts';
 import { whyNotWritable } from '../../shell/os/memory-files.ts';
 import { resolvePath } from '../../shell/os/paths.ts';
 import type { InputStream } from '../../shell/process.ts';
 import type { Shell } from '../../shell/shell.ts';
 import { noteLine, promptOf, TerminalSession, terminalLines } from '../../shell/terminal-session.ts';
-import { type CommandRunner, completers } from './command-runner.ts';
 
 export interface TerminalSize {
   columns: number;

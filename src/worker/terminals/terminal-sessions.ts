@@ -4,9 +4,9 @@
  */
 import { t } from '@lingui/core/macro';
 import type { CancelSignal } from '../../protocol/api.ts';
+import type { CommandRunner, TypedCommand } from '../../sandbox/commands/command-runner.ts';
 import type { EditedText } from '../../shell/process.ts';
 import { noteLine } from '../../shell/terminal-session.ts';
-import type { CommandRunner, TypedCommand } from './command-runner.ts';
 import { HostTerminal, type TerminalSize } from './host-terminal.ts';
 
 /** Pending output beyond this many characters loses its beginning. */

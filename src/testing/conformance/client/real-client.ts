@@ -14,9 +14,9 @@ import { API_VERSION, MIN_API_VERSION } from '../../../lib/docker-version.ts';
 import { createAccessControl } from '../../../node/serve/access-control.ts';
 import { createEngineServer } from '../../../node/serve/engine-server.ts';
 import type { ApiClient, ApiRequest } from '../../../protocol/api.ts';
+import type { World } from '../../../sandbox/simulation/world.ts';
+import { WorldDriver } from '../../../sandbox/simulation/world-driver.ts';
 import { Screen } from '../../../shell/text/screen.ts';
-import type { World } from '../../../worker/simulation/world.ts';
-import { WorldDriver } from '../../../worker/simulation/world-driver.ts';
 
 /** A command's screen output and the requests that it sent. */
 export interface CommandResult {

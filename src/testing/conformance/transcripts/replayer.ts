@@ -6,10 +6,10 @@
 import type { FaultKind } from '../../../protocol/faults.ts';
 import type { Start } from '../../../protocol/start.ts';
 import type { Transcript, TranscriptStep } from '../../../protocol/transcript.ts';
+import { CommandRunner } from '../../../sandbox/commands/command-runner.ts';
+import type { World } from '../../../sandbox/simulation/world.ts';
+import { WorldDriver } from '../../../sandbox/simulation/world-driver.ts';
 import { HOME } from '../../../shell/shell.ts';
-import type { World } from '../../../worker/simulation/world.ts';
-import { WorldDriver } from '../../../worker/simulation/world-driver.ts';
-import { CommandRunner } from '../../../worker/terminals/command-runner.ts';
 
 /** An `until` step repeats its command at this interval until it matches or times out. */
 const POLL_SECONDS = 0.4;

@@ -4,7 +4,7 @@
  */
 import type { Start } from '../../../protocol/start.ts';
 import type { Transcript } from '../../../protocol/transcript.ts';
-import type { World } from '../../../worker/simulation/world.ts';
+import type { World } from '../../../sandbox/simulation/world.ts';
 import { type Comparison, compareTranscripts } from './compare.ts';
 import { replayTranscript } from './replayer.ts';
 

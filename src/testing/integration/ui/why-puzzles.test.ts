@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { wordsOf } from '../../../diagnosis/words/findings/finding-words.ts';
+import { diagnose } from '../../../sandbox/simulation/world-diagnosis.ts';
 import { questionsOf } from '../../../ui/features/inspector/questions.ts';
 import { findingsAbout } from '../../../ui/features/inspector/subject.ts';
-import { diagnose } from '../../../worker/simulation/world-diagnosis.ts';
 import { swarmOf } from '../../fixtures/cli-user.ts';
 
 async function whyAfter(...commands) {

@@ -6,6 +6,8 @@ import { wordsOf } from '../../../diagnosis/words/findings/finding-words.ts';
 import type { Cluster } from '../../../engine/cluster.ts';
 import { createCluster } from '../../../images/clusters.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
+import { Replayer } from '../../../sandbox/simulation/recording.ts';
+import { diagnose } from '../../../sandbox/simulation/world-diagnosis.ts';
 import { faultBehind } from '../../../ui/features/inspector/conditions.ts';
 import { type Question, questionsOf, requestQuestion } from '../../../ui/features/inspector/questions.ts';
 import { findingsAbout, inspect, objectsOf } from '../../../ui/features/inspector/subject.ts';
@@ -19,8 +21,6 @@ import {
 import { namesOf } from '../../../ui/narration/event-subjects.ts';
 import { isKeyEvent } from '../../../ui/narration/key-events.ts';
 import { sentenceText } from '../../../ui/narration/sentences.ts';
-import { Replayer } from '../../../worker/history/recording.ts';
-import { diagnose } from '../../../worker/simulation/world-diagnosis.ts';
 import { optionsOfSeed, PROFILES, simulate } from '../../simulation/simulation.ts';
 
 const SECOND = 1_000_000;

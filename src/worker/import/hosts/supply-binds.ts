@@ -5,10 +5,10 @@ import type { Mount, ServiceSpec } from '../../../protocol/engine-api.ts';
 import { isWithin } from '../../../protocol/host-files.ts';
 import type { Assumption } from '../../../protocol/import.ts';
 import type { Start, StartHost } from '../../../protocol/start.ts';
+import { SYSTEM_PATH, serviceSources } from '../../../sandbox/commands/bind-sources.ts';
 import { createHostFiles, MemoryFiles } from '../../../shell/os/memory-files.ts';
 import { parentOf, resolvePath } from '../../../shell/os/paths.ts';
 import { HOME } from '../../../shell/shell.ts';
-import { SYSTEM_PATH, serviceSources } from '../../terminals/bind-sources.ts';
 import { placeholderContent, type Reader, wordsOf } from '../placeholder-content.ts';
 import { addTo, assumed, chosen, type HostNeeds } from './needs.ts';
 

@@ -1,7 +1,7 @@
 /** Stored batches add up to the original inputs, branches included, and damaged entries are rejected. */
 import { describe, expect, test } from 'vitest';
 import type { Start } from '../../../protocol/start.ts';
-import type { RecordedInput } from '../../history/recording.ts';
+import type { RecordedInput } from '../../../sandbox/simulation/recording.ts';
 import {
   type AutosaveBatch,
   type AutosaveHead,

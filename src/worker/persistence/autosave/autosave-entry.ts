@@ -9,7 +9,7 @@ import type { SavedView } from '../../../protocol/autosave.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Start } from '../../../protocol/start.ts';
 import { fieldsOf } from '../../../protocol/untrusted.ts';
-import type { RecordedInput } from '../../history/recording.ts';
+import type { RecordedInput } from '../../../sandbox/simulation/recording.ts';
 import { readSavedFiles } from '../read-saved-files.ts';
 import type { SavedFiles } from '../saved-files.ts';
 import { InvalidSessionError, type SavedSession } from '../saved-session.ts';

@@ -4,8 +4,8 @@
  */
 import { type AutosaveSummary, hasWork, studentOf } from '../../../protocol/autosave.ts';
 import type { ReplayReport } from '../../../protocol/replay.ts';
+import type { RecordedInput } from '../../../sandbox/simulation/recording.ts';
 import { countUserInputs } from '../../history/ambient-clients.ts';
-import type { RecordedInput } from '../../history/recording.ts';
 import { markedStart } from '../marked-start.ts';
 import { withBookmarks } from '../saved-bookmarks.ts';
 import { listSavedFiles } from '../saved-files.ts';

@@ -5,8 +5,8 @@
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import type { SessionSource } from '../../../protocol/worker-messages.ts';
+import { SessionRecording } from '../../../sandbox/simulation/recording.ts';
 import { Disk, start, Tab } from '../../../testing/fixtures/worker/fake-tab.ts';
-import { SessionRecording } from '../../history/recording.ts';
 
 // Every lock is free.
 const locks = {

@@ -8,9 +8,9 @@ import type { Fit, TriedChange } from '../../protocol/fit.ts';
 import { outageOf, reachabilityOf } from '../../protocol/reachability.ts';
 import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import { nameOf } from '../../protocol/task-slot.ts';
+import type { CommandRunner } from '../commands/command-runner.ts';
 import type { World, WorldCheckpoint } from '../simulation/world.ts';
 import { WorldDriver } from '../simulation/world-driver.ts';
-import type { CommandRunner } from '../terminals/command-runner.ts';
 import { type Change, changesFor } from './fit-remedies.ts';
 
 /** Long enough for a node to boot and register, and for the task to be assigned. */

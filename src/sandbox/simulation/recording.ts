@@ -9,8 +9,8 @@ import { withReachable } from '../../protocol/faults.ts';
 import type { LoadOrder } from '../../protocol/network-call.ts';
 import type { Decisions } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
-import type { AdvanceOptions, World } from '../simulation/world.ts';
-import type { DriverInput } from '../simulation/world-driver.ts';
+import type { AdvanceOptions, World } from './world.ts';
+import type { DriverInput } from './world-driver.ts';
 
 /** An input to the simulation, from a program, the browser window or the page itself. */
 export type SessionInput =

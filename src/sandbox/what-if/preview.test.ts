@@ -5,9 +5,9 @@ import type { Checkpoint } from '../../engine/checkpoint.ts';
 import type { Cluster } from '../../engine/cluster.ts';
 import { createCluster, restoreCluster } from '../../images/clusters.ts';
 import type { Preview } from '../../protocol/preview.ts';
+import { CommandRunner } from '../commands/command-runner.ts';
 import { createMessageTurn } from '../simulation/message-turn.ts';
 import { WorldDriver } from '../simulation/world-driver.ts';
-import { CommandRunner } from '../terminals/command-runner.ts';
 import { previewCommand } from './preview.ts';
 
 const turn = createMessageTurn();

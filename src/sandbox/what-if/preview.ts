@@ -9,10 +9,10 @@ import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import { CancelSource } from '../../shell/os/cancel.ts';
 import type { InputStream } from '../../shell/process.ts';
 import { Screen } from '../../shell/text/screen.ts';
+import type { CommandRunner, TypedCommand } from '../commands/command-runner.ts';
 import type { World, WorldCheckpoint } from '../simulation/world.ts';
 import { diagnose } from '../simulation/world-diagnosis.ts';
 import { WorldDriver } from '../simulation/world-driver.ts';
-import type { CommandRunner, TypedCommand } from '../terminals/command-runner.ts';
 import { failureVerdict, harmlessVerdict, stopVerdicts, unfinishedVerdict, verdictsOf } from './preview-verdicts.ts';
 import { Trial, tasksWithContainer } from './trial.ts';
 

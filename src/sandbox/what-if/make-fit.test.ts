@@ -4,9 +4,9 @@ import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { createCluster, restoreCluster } from '../../images/clusters.ts';
+import { CommandRunner } from '../commands/command-runner.ts';
 import { createMessageTurn } from '../simulation/message-turn.ts';
 import { WorldDriver } from '../simulation/world-driver.ts';
-import { CommandRunner } from '../terminals/command-runner.ts';
 import { makeFit } from './make-fit.ts';
 
 const start = scenarioNamed('first-swarm')!;

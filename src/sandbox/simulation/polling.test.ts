@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { createCluster } from '../../images/clusters.ts';
 import type { ApiRequest } from '../../protocol/api.ts';
 import type { Start } from '../../protocol/start.ts';
-import { Replayer, SessionRecording } from '../history/recording.ts';
-import { CommandRunner } from '../terminals/command-runner.ts';
+import { CommandRunner } from '../commands/command-runner.ts';
 import { createMessageTurn } from './message-turn.ts';
 import { RECORDED_REPEATS } from './polling.ts';
+import { Replayer, SessionRecording } from './recording.ts';
 import { WorldDriver } from './world-driver.ts';
 
 const start: Start = {
