@@ -4,8 +4,8 @@ import type { FailureReport, FailureTestProgress } from '../../protocol/failure-
 import type { ImportRequest } from '../../protocol/import.ts';
 import type { ImportPlan } from '../../protocol/worker-messages.ts';
 import { maskedReport } from '../../scripting/masked-report.ts';
-import { commonFolder, keyOfGiven } from '../../worker/import/project-files.ts';
-import { notesOnAssumptions } from '../../worker/import/scenario-for-stack.ts';
+import { commonFolder, keyOfGiven } from '../../stacks/import/project-files.ts';
+import { notesOnAssumptions } from '../../stacks/import/scenario-for-stack.ts';
 import { openLocalSession } from '../library/local-session.ts';
 import { type Environment, InputError, readStackFiles } from '../library/read-stack-files.ts';
 import type { CheckOptions } from './arguments.ts';

@@ -3,7 +3,7 @@ import { isRecord } from '../../scripting/options.ts';
 import { createHostFiles, MemoryFiles } from '../../shell/os/memory-files.ts';
 import { parentOf, resolvePath } from '../../shell/os/paths.ts';
 import { HOME } from '../../shell/shell.ts';
-import { keyOf } from '../../worker/import/project-files.ts';
+import { keyOf } from '../../stacks/import/project-files.ts';
 
 export const keyOfPath = (path: string): string => keyOf(path.replace(/^~(\/|$)/, './'));
 

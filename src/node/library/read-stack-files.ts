@@ -6,9 +6,9 @@ import { basename, posix, resolve, sep } from 'node:path';
 import { dotEnvProblem, parseDotEnv, writeDotEnv } from '../../cli/compose/project/dot-env.ts';
 import { type NamedPath, namedPaths, namedVariables } from '../../cli/compose/stack-references.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
-import { MAX_STACK_FILE } from '../../worker/import/project.ts';
-import { MAX_TOTAL } from '../../worker/import/project-files.ts';
-import { DOT_ENV_EXAMPLES, EXAMPLE_SUFFIXES } from '../../worker/import/supply-variables.ts';
+import { MAX_STACK_FILE } from '../../stacks/import/project.ts';
+import { MAX_TOTAL } from '../../stacks/import/project-files.ts';
+import { DOT_ENV_EXAMPLES, EXAMPLE_SUFFIXES } from '../../stacks/import/supply-variables.ts';
 
 /** The user's input cannot be read. The message is for the user. */
 export class InputError extends Error {}

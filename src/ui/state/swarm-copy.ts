@@ -1,6 +1,7 @@
 /** Carries the copy of a watched swarm, with its notes, to the simulator's page in the same tab. */
-import type { SwarmCopy } from '../../content/import/copy-watched-swarm.ts';
+
 import type { Start } from '../../protocol/start.ts';
+import type { SwarmCopy } from '../../stacks/docker-output/copy-watched-swarm.ts';
 import { IMPORTED_SCENARIO_KEY } from './requested-scenario.ts';
 
 const NOTES_KEY = 'swarmscope-copy-notes';

@@ -5,7 +5,7 @@ import { type ApiRequest, type ApiResponse, ConnectionError } from '../../protoc
 import type { CallOrigin, CallResult, ConnectCall } from '../../protocol/network-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { SECOND } from '../../sandbox/copy/trial.ts';
-import { type LiveTask, standingsOf } from '../failure-test/standing.ts';
+import { type LiveTask, standingsOf } from '../../stacks/failure-test/standing.ts';
 import type { Sandbox } from './move-player.ts';
 
 const TIMEOUT_MS = 3000;

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { fits } from '../../content/lessons/check.ts';
 import { fieldsOf, text } from '../../protocol/untrusted.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
-import { managerOf } from '../failure-test/standing.ts';
+import { managerOf } from '../../stacks/failure-test/standing.ts';
 import { askDaemon, TrialError } from './calls.ts';
 import { type InspectCheck, inspectText, textOf } from './inspect-text.ts';
 import type { Sandbox } from './move-player.ts';

@@ -4,8 +4,8 @@ import { fits, type TrialCheck } from '../../content/lessons/check.ts';
 import type { CallFailure, CallOrigin, CallRequest, CallResult } from '../../protocol/network-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
-import { reachedBy } from '../failure-test/routes.ts';
-import type { LiveTask } from '../failure-test/standing.ts';
+import { reachedBy } from '../../stacks/failure-test/routes.ts';
+import type { LiveTask } from '../../stacks/failure-test/standing.ts';
 import { connect, requireTasks } from './calls.ts';
 import type { Sandbox } from './move-player.ts';
 

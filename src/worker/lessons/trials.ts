@@ -8,7 +8,7 @@ import { type Move, moveOf, withRoles } from '../../content/lessons/move.ts';
 import type { StepState } from '../../content/lessons/step-watch.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
-import { runFailureTest } from '../failure-test/failure-test.ts';
+import { runFailureTest } from '../../stacks/failure-test/failure-test.ts';
 import { askDaemon, liveTasks, requireTasks, TrialError } from './calls.ts';
 import { tryInspect } from './inspect-trial.ts';
 import { copySandbox, ImpossibleMove, MovePlayer, type Sandbox } from './move-player.ts';

@@ -18,11 +18,11 @@ import { parentOf, resolvePath } from '../../shell/os/paths.ts';
 import { Capture, nowhere, TextInput } from '../../shell/os/streams.ts';
 import type { FileSystem } from '../../shell/process.ts';
 import { HOME } from '../../shell/shell.ts';
-import { type Project, readProject } from '../import/project.ts';
-import { folderOf, keyOf, keyOfGiven } from '../import/project-files.ts';
-import { refusedDeployment, WORDS_OF_PROGRESS } from '../import/read-import.ts';
-import { type StackScenario, scenarioForStack } from '../import/scenario-for-stack.ts';
-import { maskingRefusals } from '../masking/masks.ts';
+import { type Project, readProject } from '../../stacks/import/project.ts';
+import { folderOf, keyOf, keyOfGiven } from '../../stacks/import/project-files.ts';
+import { refusedDeployment, WORDS_OF_PROGRESS } from '../../stacks/import/read-import.ts';
+import { type StackScenario, scenarioForStack } from '../../stacks/import/scenario-for-stack.ts';
+import { maskingRefusals } from '../../stacks/masking/masks.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 import type { SessionContext } from './session-context.ts';
 

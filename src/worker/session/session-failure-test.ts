@@ -4,7 +4,7 @@ import { retrying } from '../../lib/retry.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { FailureReport } from '../../protocol/failure-test.ts';
 import type { Position } from '../../sandbox/simulation/recording.ts';
-import type { Script } from '../failure-test/failure-test.ts';
+import type { Script } from '../../stacks/failure-test/failure-test.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 import type { SessionContext } from './session-context.ts';
 
@@ -33,7 +33,7 @@ export class SessionFailureTest {
   async run(): Promise<FailureReport | null> {
     const { platform, pacer } = this.#context;
     const stops = this.#stops;
-    const { runFailureTest } = await retrying(() => import('../failure-test/failure-test.ts'));
+    const { runFailureTest } = await retrying(() => import('../../stacks/failure-test/failure-test.ts'));
     const { loaded } = this.#context.current();
     const runner = await loaded.whileHere(loaded.commands());
     return this.#context.exclusive(async () => {

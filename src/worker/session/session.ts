@@ -371,7 +371,7 @@ export class Session {
         await this.#failureTest.watch(call.id);
         return { call: 'watch-experiment' };
       case 'read-import': {
-        const { readImport } = await requiredCode(() => import('../import/read-import.ts'));
+        const { readImport } = await requiredCode(() => import('../../stacks/import/read-import.ts'));
         return { call: 'read-import', plan: await readImport(call, this.#platform) };
       }
       case 'edited-files': {

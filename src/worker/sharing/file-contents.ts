@@ -8,12 +8,12 @@ import type { Start } from '../../protocol/start.ts';
 import { fieldsOf } from '../../protocol/untrusted.ts';
 import { nameOf, resolvePath } from '../../shell/os/paths.ts';
 import { HOME } from '../../shell/shell.ts';
-import { readerOf, usesBySource } from '../import/hosts/supply-binds.ts';
-import type { Reader } from '../import/placeholder-content.ts';
-import { folderOf } from '../import/project-files.ts';
-import { readersOf } from '../import/supply-files.ts';
-import { DOT_ENV_EXAMPLES } from '../import/supply-variables.ts';
-import { findPrivateValues, type Material } from '../masking/private-values.ts';
+import { readerOf, usesBySource } from '../../stacks/import/hosts/supply-binds.ts';
+import type { Reader } from '../../stacks/import/placeholder-content.ts';
+import { folderOf } from '../../stacks/import/project-files.ts';
+import { readersOf } from '../../stacks/import/supply-files.ts';
+import { DOT_ENV_EXAMPLES } from '../../stacks/import/supply-variables.ts';
+import { findPrivateValues, type Material } from '../../stacks/masking/private-values.ts';
 import { type MountedText, simulatedTexts, variablesNaming } from './simulated-files.ts';
 import { loadedStack, type Work } from './unused-files.ts';
 

@@ -2,7 +2,7 @@
 import { parseReference } from '../../engine/runtime/registry.ts';
 import { metadataOf } from '../../images/catalogue/metadata.ts';
 import { nameOf, parentOf } from '../../shell/os/paths.ts';
-import { type Reader, wordsOf } from '../import/placeholder-content.ts';
+import { type Reader, wordsOf } from '../../stacks/import/placeholder-content.ts';
 
 /** A file or config as one container sees it. */
 export type MountedText = Reader & { text: string };

@@ -1,17 +1,17 @@
 /** Takes the files that an imported stack does not use out of saved work. Earlier releases kept the whole folder. */
 
-import { requestOf } from '../../content/import/request-of.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
 import type { Start } from '../../protocol/start.ts';
 import { fieldsOf } from '../../protocol/untrusted.ts';
 import { nameOf } from '../../shell/os/paths.ts';
 import { loginEnvironment } from '../../shell/shell.ts';
-import { findStacks } from '../import/find-stacks.ts';
-import { type LoadedStack, loadStack } from '../import/load-stack.ts';
-import { type Project, readProject } from '../import/project.ts';
-import type { Files } from '../import/project-files.ts';
-import { usedFiles } from '../import/used-files.ts';
+import { requestOf } from '../../stacks/docker-output/request-of.ts';
+import { findStacks } from '../../stacks/import/find-stacks.ts';
+import { type LoadedStack, loadStack } from '../../stacks/import/load-stack.ts';
+import { type Project, readProject } from '../../stacks/import/project.ts';
+import type { Files } from '../../stacks/import/project-files.ts';
+import { usedFiles } from '../../stacks/import/used-files.ts';
 import type { SavedSession } from '../persistence/saved-session.ts';
 import { editedFiles } from '../terminals/edited-files.ts';
 

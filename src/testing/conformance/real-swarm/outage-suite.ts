@@ -3,11 +3,11 @@
  * simulator, fail-over between managers, a lost quorum, and the recovery. Needs node1 to node3 as managers and node4 as a worker.
  */
 
-import { copyWatchedSwarm } from '../../../content/import/copy-watched-swarm.ts';
 import { createCluster } from '../../../images/clusters.ts';
 import { MASK } from '../../../node/watch/mask-credentials.ts';
 import { wall } from '../../../node/watch/watch-swarm.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { copyWatchedSwarm } from '../../../stacks/docker-output/copy-watched-swarm.ts';
 import { docker, powerOff, powerOn, watchHosts, watchOverSlowSsh } from './real-hosts.ts';
 import { Report, unlessEqual } from './report.ts';
 import { ScriptedPage } from './scripted-page.ts';

@@ -1,8 +1,8 @@
 /** "Continue in the simulator": the copy of a watched swarm keeps its outage, and says how it differs. */
 
 import { describe, expect, it } from 'vitest';
-import { copyWatchedSwarm } from '../../../content/import/copy-watched-swarm.ts';
 import { createCluster } from '../../../images/clusters.ts';
+import { copyWatchedSwarm } from '../../../stacks/docker-output/copy-watched-swarm.ts';
 
 const node = (name: string, role: string, state = 'ready', manager?: object) => ({
   ID: name,

@@ -1,9 +1,9 @@
 /** Imports a swarm from its own inspect output, and expects the same hosts, services, networks and constraints. */
 
 import { describe, expect, it } from 'vitest';
-import { scenarioFromDocker } from '../../../content/import/scenario-from-docker.ts';
 import { createCluster } from '../../../images/clusters.ts';
 import type { Start } from '../../../protocol/start.ts';
+import { scenarioFromDocker } from '../../../stacks/docker-output/scenario-from-docker.ts';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 
 const inspect = async (world: ShellWorld, command: string) => JSON.parse(await world.run('node1', command)) as unknown;

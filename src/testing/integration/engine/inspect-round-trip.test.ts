@@ -1,12 +1,12 @@
 /** The commands generated from `docker ... inspect` output recreate a swarm with the same specs. */
 import { expect, test } from 'vitest';
-import { objectCommands, quoted, wholeScript } from '../../../content/scenarios/recreate/swarm-commands.ts';
+import { objectCommands, quoted, wholeScript } from '../../../stacks/recreate/swarm-commands.ts';
 import {
   addInspected,
   emptyDescription,
   fromBase64,
   type SwarmDescription,
-} from '../../../content/scenarios/recreate/swarm-description.ts';
+} from '../../../stacks/recreate/swarm-description.ts';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 
 async function inspected(world: ShellWorld): Promise<SwarmDescription> {

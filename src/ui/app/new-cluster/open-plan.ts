@@ -1,9 +1,9 @@
 /** Replaces the running cluster with an imported one. */
 import { create } from 'zustand';
-import { requestOf } from '../../../content/import/request-of.ts';
 import type { ImportRequest } from '../../../protocol/import.ts';
 import type { Start } from '../../../protocol/start.ts';
 import type { ImportPlan } from '../../../protocol/worker-messages.ts';
+import { requestOf } from '../../../stacks/docker-output/request-of.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { call, loadScenario } from '../../state/worker-client.ts';

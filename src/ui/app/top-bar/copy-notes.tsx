@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { Info } from 'lucide-react';
 import { type JSX, useEffect, useState } from 'react';
-import { problemsInCopy } from '../../../content/import/problems-in-copy.ts';
+import { problemsInCopy } from '../../../stacks/docker-output/problems-in-copy.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { useCluster } from '../../state/cluster-store.ts';

@@ -1,8 +1,8 @@
 /** Turns the current state of a watched swarm into a scenario and opens it in the simulator, where failures can be tried safely. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
-import { copyWatchedSwarm } from '../../../content/import/copy-watched-swarm.ts';
 import type { ApiResponse } from '../../../protocol/api.ts';
+import { copyWatchedSwarm } from '../../../stacks/docker-output/copy-watched-swarm.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { useCluster } from '../../state/cluster-store.ts';

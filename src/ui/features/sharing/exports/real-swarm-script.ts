@@ -1,7 +1,7 @@
 /** Writes the docker commands that recreate the cluster on real hosts, from what the leader's Engine API reports. */
 import { t } from '@lingui/core/macro';
-import { wholeScript } from '../../../../content/scenarios/recreate/swarm-commands.ts';
-import { addInspected, emptyDescription } from '../../../../content/scenarios/recreate/swarm-description.ts';
+import { wholeScript } from '../../../../stacks/recreate/swarm-commands.ts';
+import { addInspected, emptyDescription } from '../../../../stacks/recreate/swarm-description.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { call } from '../../../state/worker-client.ts';
 

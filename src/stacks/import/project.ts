@@ -1,10 +1,10 @@
 /** Works out from a request which stack is meant: its files, its name, and the text that describes its swarm. */
 import { t } from '@lingui/core/macro';
 import { isYaml } from '../../cli/compose/check-text.ts';
-import { composeText } from '../../content/import/compose-text.ts';
-import { readDockerOutput } from '../../content/import/read-docker-output.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
+import { composeText } from '../docker-output/compose-text.ts';
+import { readDockerOutput } from '../docker-output/read-docker-output.ts';
 import { findStacks } from './find-stacks.ts';
 import { commonFolder, type Files, keyOfGiven, readGivenFiles } from './project-files.ts';
 import { stackName } from './stack-name.ts';

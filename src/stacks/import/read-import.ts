@@ -4,9 +4,6 @@
  */
 
 import { t } from '@lingui/core/macro';
-import { problemsInCopy } from '../../content/import/problems-in-copy.ts';
-import { readDockerOutput } from '../../content/import/read-docker-output.ts';
-import { scenarioFromDocker } from '../../content/import/scenario-from-docker.ts';
 import { hostsNamed } from '../../content/scenarios/scenarios.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import { ASSUMPTION_KINDS, type ImportRequest } from '../../protocol/import.ts';
@@ -15,8 +12,11 @@ import type { ImportPlan } from '../../protocol/worker-messages.ts';
 import { CommandRunner } from '../../sandbox/commands/command-runner.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
+import type { SessionPlatform } from '../../worker/platform.ts';
+import { problemsInCopy } from '../docker-output/problems-in-copy.ts';
+import { readDockerOutput } from '../docker-output/read-docker-output.ts';
+import { scenarioFromDocker } from '../docker-output/scenario-from-docker.ts';
 import { maskingRefusals } from '../masking/masks.ts';
-import type { SessionPlatform } from '../platform.ts';
 import { type Project, readProject } from './project.ts';
 import { MAX_FILE } from './project-files.ts';
 import { refusalAt } from './refusal.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { requestOf } from '../../content/import/request-of.ts';
 import { createCluster } from '../../images/clusters.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
+import { requestOf } from '../docker-output/request-of.ts';
 import { tryImport } from './read-import.ts';
 
 const imported = (request: ImportRequest) =>

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { requestOf } from '../../content/import/request-of.ts';
 import { scenarioOfSize } from '../../content/scenarios/scenarios.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
 import { PRIVATE_PROJECT } from '../../testing/fixtures/private-project.ts';
+import { requestOf } from '../docker-output/request-of.ts';
 import { readProject } from './project.ts';
 import { scenarioForStack } from './scenario-for-stack.ts';
 

@@ -1,9 +1,9 @@
 /** Content for a file that the user did not give, with which the server that reads it starts. */
 import type { ServiceConfig } from '../../cli/compose/stack-file.ts';
-import { quoted } from '../../content/scenarios/recreate/swarm-commands.ts';
 import { parseReference } from '../../engine/runtime/registry.ts';
 import { isPlainServer, metadataOf } from '../../images/catalogue/metadata.ts';
 import { resolvePath } from '../../shell/os/paths.ts';
+import { quoted } from '../recreate/swarm-commands.ts';
 import { PASSWORD } from './guess-by-name.ts';
 
 /** A service, and the path at which it sees the file. */

@@ -1,11 +1,11 @@
 /** Adds a stack to a scenario: its files, everything that it lacks, and the command that deploys it. */
 
 import { t } from '@lingui/core/macro';
-import { placeholders } from '../../content/import/imported-objects.ts';
-import { quoted } from '../../content/scenarios/recreate/swarm-commands.ts';
 import type { Assumption, ImportRequest, LeftOut } from '../../protocol/import.ts';
 import type { Start } from '../../protocol/start.ts';
 import { loginEnvironment } from '../../shell/shell.ts';
+import { placeholders } from '../docker-output/imported-objects.ts';
+import { quoted } from '../recreate/swarm-commands.ts';
 import { supplyHosts } from './hosts/supply-hosts.ts';
 import { type LoadedStack, loadStack } from './load-stack.ts';
 import type { Project } from './project.ts';

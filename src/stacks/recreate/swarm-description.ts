@@ -2,8 +2,8 @@
  * The parts of `docker ... inspect` output that are needed to recreate a swarm. The input is untrusted: sizes are bounded, and
  * anything that is not in Docker's format is skipped.
  */
-import { decodeBase64Text, encodeBase64, utf8Bytes } from '../../../lib/base64.ts';
-import { isIpv4, isPrefixedAddress } from '../../../lib/subnets.ts';
+import { decodeBase64Text, encodeBase64, utf8Bytes } from '../../lib/base64.ts';
+import { isIpv4, isPrefixedAddress } from '../../lib/subnets.ts';
 
 export interface NodeDescription {
   name: string;
