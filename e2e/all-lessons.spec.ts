@@ -1,7 +1,7 @@
 /** Takes every lesson of the course in the page, pressing each control with the keyboard. */
 import { expect } from '@playwright/test';
-import { rightAnswers, type Step, solutionOf } from '../src/content/lessons/lesson.ts';
-import { scoreOf } from '../src/content/lessons/score.ts';
+import { rightAnswers, type Step, solutionOf } from '../src/course/format/lesson.ts';
+import { scoreOf } from '../src/course/grading/score.ts';
 import { courseLessons } from '../src/testing/lessons/course-files.ts';
 import { LessonColumn } from './support/lesson-column.ts';
 import { test } from './support/swarm-page.ts';

@@ -1,6 +1,6 @@
 /** Takes a lesson, a test and an incident as an assignment, and hands it in. */
 import { expect } from '@playwright/test';
-import type { Result } from '../src/content/classroom/result.ts';
+import type { Result } from '../src/course/grading/result.ts';
 import { HomeworkPage } from './support/homework-page.ts';
 import { SwarmPage, test } from './support/swarm-page.ts';
 

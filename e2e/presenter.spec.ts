@@ -1,6 +1,6 @@
 /** A lecture: rehearsed scenes by a clicker's keys, notes in a second window, blank screen and spotlight. */
 import { expect } from '@playwright/test';
-import { positionsOf, talkOfScene } from '../src/content/talks/talk.ts';
+import { positionsOf, talkOfScene } from '../src/course/talks/talk.ts';
 import { shippedScenes } from '../src/testing/talks/shipped.ts';
 import { phoneSize } from './support/layout-checks.ts';
 import { PresenterBar } from './support/presenter-bar.ts';

@@ -1,7 +1,7 @@
 /** A scored test from its first answer to the retry and the review, and commands that fade. */
 import { expect } from '@playwright/test';
-import { type CommandForm, fadedCommand, formOf, patternsIn } from '../src/content/lessons/fading.ts';
-import { buttonsOf } from '../src/content/lessons/lesson.ts';
+import { buttonsOf } from '../src/course/format/lesson.ts';
+import { type CommandForm, fadedCommand, formOf, patternsIn } from '../src/course/steps/fading.ts';
 import { courseFiles, courseLessons } from '../src/testing/lessons/course-files.ts';
 import { phoneSize } from './support/layout-checks.ts';
 import { LessonColumn } from './support/lesson-column.ts';

@@ -1,10 +1,10 @@
 /** Talks on a projector of 1024x768. Each walk leaves a screenshot of every position in its folder of `test-results`. */
 import { readFileSync } from 'node:fs';
 import { expect, type Locator } from '@playwright/test';
-import { rightAnswers } from '../src/content/lessons/lesson.ts';
-import { readTalk } from '../src/content/talks/read-talk.ts';
-import { sceneView } from '../src/content/talks/scene.ts';
-import { positionsOf, questionAt, sceneStop, type Talk } from '../src/content/talks/talk.ts';
+import { rightAnswers } from '../src/course/format/lesson.ts';
+import { readTalk } from '../src/course/talks/read-talk.ts';
+import { sceneView } from '../src/course/talks/scene.ts';
+import { positionsOf, questionAt, sceneStop, type Talk } from '../src/course/talks/talk.ts';
 import { shippedScenes, shippedTalks } from '../src/testing/talks/shipped.ts';
 import { PresenterBar } from './support/presenter-bar.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';

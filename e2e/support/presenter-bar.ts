@@ -1,7 +1,7 @@
 /** Drives the presenter as a clicker does. */
 import { expect, type Locator, type Page } from '@playwright/test';
-import { sceneMoves } from '../../src/content/talks/scene.ts';
-import { positionsOf, type Talk } from '../../src/content/talks/talk.ts';
+import { sceneMoves } from '../../src/course/talks/scene.ts';
+import { positionsOf, type Talk } from '../../src/course/talks/talk.ts';
 
 export class PresenterBar {
   readonly page: Page;

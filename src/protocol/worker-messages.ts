@@ -146,7 +146,7 @@ export type PageCall =
   | { call: 'list-files' }
   /** Writes such files back without overwriting any. With `inPlace`, they keep their paths where that is safe. */
   | { call: 'return-files'; files: SavedFile[]; inPlace: boolean }
-  /** Builds the cluster of a graded challenge, a `Challenge` of `content/classroom`. The running cluster does not change. */
+  /** Builds the cluster of a graded challenge, a `Challenge` of `course/grading`. The running cluster does not change. */
   | { call: 'prepare-challenge'; challenge: object; seed: number }
   /** Records the shown run of a graded challenge. */
   | { call: 'record-challenge'; hints: number; metAt?: Micros }

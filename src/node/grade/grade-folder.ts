@@ -1,10 +1,11 @@
 /** Reads an assignment and its results from the disk, and grades them. */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { CourseSource } from '../../content/classroom/assignment.ts';
-import { MAX_ASSIGNMENT, readAssignment } from '../../content/classroom/assignment-file.ts';
-import type { ReplayChallenge } from '../../content/classroom/grade.ts';
-import { MAX_RESULT } from '../../content/classroom/result.ts';
+import { BadLesson } from '../../course/format/markdown/mistake.ts';
+import type { CourseSource } from '../../course/grading/assignment.ts';
+import { MAX_ASSIGNMENT, readAssignment } from '../../course/grading/assignment-file.ts';
+import type { ReplayChallenge } from '../../course/grading/grade.ts';
+import { MAX_RESULT } from '../../course/grading/result.ts';
 import {
   type GradedResult,
   gradeFile,
@@ -13,10 +14,9 @@ import {
   type Roster,
   rosterOf,
   schemeOf,
-} from '../../content/classroom/roster.ts';
-import { isSystemFile } from '../../content/classroom/system-file.ts';
-import { BadLesson } from '../../content/lessons/markdown/mistake.ts';
-import { MERGED_LESSONS, outline } from '../../content/lessons/outline.ts';
+} from '../../course/grading/roster.ts';
+import { isSystemFile } from '../../course/grading/system-file.ts';
+import { MERGED_LESSONS, outline } from '../../course/outline.ts';
 import { decodeTextOrNull } from '../../lib/decode-text.ts';
 import type { ReplayProgress } from '../../protocol/replay.ts';
 import { Challenges } from '../../worker/classroom/challenges.ts';

@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
-import type { Roster } from '../../content/classroom/roster.ts';
-import { checkedText, countsOf, rosterCsv } from '../../content/classroom/roster-table.ts';
+import type { Roster } from '../../course/grading/roster.ts';
+import { checkedText, countsOf, rosterCsv } from '../../course/grading/roster-table.ts';
 import { InputError } from '../library/read-stack-files.ts';
 import { readOptions, runReportCommand, showStatus } from '../serve/report-command.ts';
 import { gradeFolder } from './grade-folder.ts';

@@ -1,5 +1,5 @@
 /** Measures the wall time of grading a class, in Node.js. */
-import { gradeFile, rosterOf, schemeOf } from '../../content/classroom/roster.ts';
+import { gradeFile, rosterOf, schemeOf } from '../../course/grading/roster.ts';
 import { localPlatform } from '../../node/library/local-session.ts';
 import { Challenges } from '../../worker/classroom/challenges.ts';
 import { doHomework } from '../classroom/homework.ts';

@@ -1,9 +1,9 @@
 /** Every challenge of the course and every kind of incident can be graded by replay. */
 import { describe, expect, test } from 'vitest';
-import { challengeOf, gradedSteps } from '../../content/classroom/challenge.ts';
-import { incidentKinds, plainIncident } from '../../content/lessons/incidents/incident.ts';
-import { solutionOf } from '../../content/lessons/lesson.ts';
-import { moveOf } from '../../content/lessons/move.ts';
+import { solutionOf } from '../../course/format/lesson.ts';
+import { moveOf } from '../../course/format/move.ts';
+import { challengeOf, gradedSteps } from '../../course/grading/challenge.ts';
+import { incidentKinds, plainIncident } from '../../course/incidents/incident.ts';
 import { courseLessons } from '../lessons/course-files.ts';
 import { Student } from './student.ts';
 

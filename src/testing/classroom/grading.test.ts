@@ -1,11 +1,11 @@
 /** A result earns the points of a challenge only if its recording solves the teacher's copy. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { lessonOfItem, studentSeed } from '../../content/classroom/assignment.ts';
-import { challengeOf } from '../../content/classroom/challenge.ts';
-import { gradeResult, statedGrade } from '../../content/classroom/grade.ts';
-import { readResult, writeResult } from '../../content/classroom/result.ts';
-import { moveOf } from '../../content/lessons/move.ts';
-import { forFile, layoutOf } from '../../content/lessons/work.ts';
+import { moveOf } from '../../course/format/move.ts';
+import { lessonOfItem, studentSeed } from '../../course/grading/assignment.ts';
+import { challengeOf } from '../../course/grading/challenge.ts';
+import { gradeResult, statedGrade } from '../../course/grading/grade.ts';
+import { readResult, writeResult } from '../../course/grading/result.ts';
+import { forFile, layoutOf } from '../../course/grading/work.ts';
 import { decodeLink } from '../../worker/sharing/decode-link.ts';
 import { encodeLink } from '../../worker/sharing/encode-link.ts';
 import { Student } from './student.ts';

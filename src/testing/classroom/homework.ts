@@ -1,15 +1,15 @@
 /** Does a whole assignment as a student would, and writes the result file. */
 
-import { studentSeed } from '../../content/classroom/assignment.ts';
-import { challengeOf, gradedSteps } from '../../content/classroom/challenge.ts';
-import { statedGrade } from '../../content/classroom/grade.ts';
-import { type ItemResult, writeResult } from '../../content/classroom/result.ts';
-import type { MarkingScheme } from '../../content/classroom/roster.ts';
-import { isIncident } from '../../content/lessons/incidents/incident.ts';
-import { rightAnswers, solutionOf } from '../../content/lessons/lesson.ts';
-import { moveOf } from '../../content/lessons/move.ts';
-import type { StepWork } from '../../content/lessons/score.ts';
-import { layoutOf } from '../../content/lessons/work.ts';
+import { rightAnswers, solutionOf } from '../../course/format/lesson.ts';
+import { moveOf } from '../../course/format/move.ts';
+import { studentSeed } from '../../course/grading/assignment.ts';
+import { challengeOf, gradedSteps } from '../../course/grading/challenge.ts';
+import { statedGrade } from '../../course/grading/grade.ts';
+import { type ItemResult, writeResult } from '../../course/grading/result.ts';
+import type { MarkingScheme } from '../../course/grading/roster.ts';
+import type { StepWork } from '../../course/grading/score.ts';
+import { layoutOf } from '../../course/grading/work.ts';
+import { isIncident } from '../../course/incidents/incident.ts';
 import type { ChallengeRecording } from '../../protocol/challenge.ts';
 import type { Call } from '../saved-work/page-calls.ts';
 import { Student } from './student.ts';

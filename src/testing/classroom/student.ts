@@ -1,7 +1,8 @@
 /** Takes a graded challenge through the calls that the page makes. */
-import type { Challenge } from '../../content/classroom/challenge.ts';
-import { resolveFault } from '../../content/lessons/fault-text.ts';
-import { joinTokens, type Move, withRoles } from '../../content/lessons/move.ts';
+
+import { resolveFault } from '../../course/format/fault-text.ts';
+import { joinTokens, type Move, withRoles } from '../../course/format/move.ts';
+import type { Challenge } from '../../course/grading/challenge.ts';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
 import { ambientOrder } from '../../protocol/network-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';

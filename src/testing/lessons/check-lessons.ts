@@ -6,9 +6,9 @@
 import { readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { isDeepStrictEqual, parseArgs } from 'node:util';
-import type { Lesson } from '../../content/lessons/lesson.ts';
-import { BadLesson } from '../../content/lessons/markdown/mistake.ts';
-import { readAttempts } from '../../content/lessons/markdown/read-markdown.ts';
+import type { Lesson } from '../../course/format/lesson.ts';
+import { BadLesson } from '../../course/format/markdown/mistake.ts';
+import { readAttempts } from '../../course/format/markdown/read-markdown.ts';
 import { mechanicsOf, shapeProblems, wordCount } from './course-rules.ts';
 import { solve, tryWrongSolutions } from './solve.ts';
 

@@ -1,9 +1,9 @@
 /** Reads the course from disk, for tests and tools. They run in the project's folder. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { Lesson } from '../../content/lessons/lesson.ts';
-import { readAttempts, readMarkdownLesson } from '../../content/lessons/markdown/read-markdown.ts';
-import { outline } from '../../content/lessons/outline.ts';
+import type { Lesson } from '../../course/format/lesson.ts';
+import { readAttempts, readMarkdownLesson } from '../../course/format/markdown/read-markdown.ts';
+import { outline } from '../../course/outline.ts';
 
 const COURSE = 'src/content/lessons/course';
 

@@ -1,5 +1,5 @@
 /** The shape that the lessons of the built-in course keep to, and that their translations share. */
-import { type Block, plainText, textsOf } from '../../content/lessons/blocks.ts';
+import { type Block, plainText, textsOf } from '../../course/format/blocks.ts';
 import {
   blocksOf,
   type Lesson,
@@ -7,8 +7,8 @@ import {
   rightAnswers,
   type Step,
   solutionOf,
-} from '../../content/lessons/lesson.ts';
-import { isChapterTest } from '../../content/lessons/outline.ts';
+} from '../../course/format/lesson.ts';
+import { isChapterTest } from '../../course/outline.ts';
 
 const LESSON_WORDS = { min: 300, max: 600 };
 /** More running text than this does not fit a 650 px window beside a question or goals. */

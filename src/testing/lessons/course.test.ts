@@ -1,7 +1,7 @@
 /** Every lesson of the course can be solved in two ways, is not solved by waiting or by a wrong solution, and has the course's shape. */
 import { describe, expect, test } from 'vitest';
-import { MERGED_LESSONS } from '../../content/lessons/outline.ts';
 import { languages } from '../../content/locales/catalog.ts';
+import { MERGED_LESSONS } from '../../course/outline.ts';
 import { courseFiles, courseLessons, lessonVariants } from './course-files.ts';
 import { mechanicsOf, shapeProblems } from './course-rules.ts';
 import { solve, tryWrongSolutions } from './solve.ts';

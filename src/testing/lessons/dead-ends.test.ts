@@ -1,8 +1,8 @@
 /** No lesson has a dead end: after mischief, either a step's solution still works, or the lesson says what is wrong. */
 import { describe, expect, test } from 'vitest';
-import { Rng } from '../../content/lessons/incidents/rng.ts';
-import { type Lesson, solutionOf } from '../../content/lessons/lesson.ts';
-import { moveOf } from '../../content/lessons/move.ts';
+import { type Lesson, solutionOf } from '../../course/format/lesson.ts';
+import { moveOf } from '../../course/format/move.ts';
+import { Rng } from '../../course/incidents/rng.ts';
 import { courseLessons } from './course-files.ts';
 import { mischiefFor } from './mischief.ts';
 import { WatchedLesson } from './watched-lesson.ts';

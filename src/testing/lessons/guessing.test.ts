@@ -1,10 +1,10 @@
 /** A learner who looks only at the length, the position or the punctuation of the answers scores about as chance does. */
 import { describe, expect, test } from 'vitest';
-import { answerOrder } from '../../content/lessons/answer-order.ts';
-import { plainText } from '../../content/lessons/blocks.ts';
-import { rightAnswers } from '../../content/lessons/lesson.ts';
-import { readInline } from '../../content/lessons/markdown/read-inline.ts';
 import { languages } from '../../content/locales/catalog.ts';
+import { plainText } from '../../course/format/blocks.ts';
+import { rightAnswers } from '../../course/format/lesson.ts';
+import { readInline } from '../../course/format/markdown/read-inline.ts';
+import { answerOrder } from '../../course/steps/answer-order.ts';
 import { courseFiles, lessonVariants } from './course-files.ts';
 
 /** In percentage points. Far below chance is a tell too, because the learner can then avoid that answer. */

@@ -1,7 +1,7 @@
 /** Each incident is a test of the diagnosis with a known answer: after its setup, the top finding names the injected fault. */
 import { describe, expect, test, vi } from 'vitest';
-import { type Incident, incidentKinds, plainIncident } from '../../content/lessons/incidents/incident.ts';
-import { moveOf } from '../../content/lessons/move.ts';
+import { moveOf } from '../../course/format/move.ts';
+import { type Incident, incidentKinds, plainIncident } from '../../course/incidents/incident.ts';
 import type { FindingCode } from '../../protocol/finding.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import { drawnIncidents } from '../fixtures/incidents.ts';

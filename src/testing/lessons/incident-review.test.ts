@@ -1,7 +1,7 @@
 /** Fixes incidents in other ways than their solutions do, and compares the review with what was really done. */
 import { expect, test, vi } from 'vitest';
-import { incidentWithId, STEPS } from '../../content/lessons/incidents/incident.ts';
-import { moveOf } from '../../content/lessons/move.ts';
+import { moveOf } from '../../course/format/move.ts';
+import { incidentWithId, STEPS } from '../../course/incidents/incident.ts';
 import { reviewSince } from '../fixtures/incidents.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
 

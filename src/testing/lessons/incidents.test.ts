@@ -4,8 +4,9 @@
  */
 import { createHash } from 'node:crypto';
 import { describe, expect, test, vi } from 'vitest';
-import { plainText, textsOf } from '../../content/lessons/blocks.ts';
-import { causes } from '../../content/lessons/incidents/causes.ts';
+import { plainText, textsOf } from '../../course/format/blocks.ts';
+import { solutionOf } from '../../course/format/lesson.ts';
+import { causes } from '../../course/incidents/causes.ts';
 import {
   incident,
   incidentKinds,
@@ -13,11 +14,10 @@ import {
   incidentWithId,
   plainIncident,
   STEPS,
-} from '../../content/lessons/incidents/incident.ts';
-import { maskSnapshot } from '../../content/lessons/incidents/mask.ts';
-import { hintCost, pointsFor } from '../../content/lessons/incidents/points.ts';
-import { falseLeads } from '../../content/lessons/incidents/surroundings.ts';
-import { solutionOf } from '../../content/lessons/lesson.ts';
+} from '../../course/incidents/incident.ts';
+import { maskSnapshot } from '../../course/incidents/mask.ts';
+import { hintCost, pointsFor } from '../../course/incidents/points.ts';
+import { falseLeads } from '../../course/incidents/surroundings.ts';
 import { drawnIncidents, reviewSince } from '../fixtures/incidents.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
 import { tryWrongSolutions } from './solve.ts';

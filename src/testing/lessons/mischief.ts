@@ -1,5 +1,5 @@
 /** Picks seeded faults and commands that a curious student might try on a lesson's cluster. */
-import type { Rng } from '../../content/lessons/incidents/rng.ts';
+import type { Rng } from '../../course/incidents/rng.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 
 /** Returns the actions of one piece of mischief that is possible in this cluster. */

@@ -1,10 +1,10 @@
 /** The logs that the lessons on Raft describe in their text, and the check that compares logs. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { LogCheck } from '../../content/lessons/check.ts';
-import { readMarkdownLesson } from '../../content/lessons/markdown/read-markdown.ts';
-import { moveOf } from '../../content/lessons/move.ts';
-import { logVerdict } from '../../content/lessons/raft-checks.ts';
+import type { LogCheck } from '../../course/format/check.ts';
+import { readMarkdownLesson } from '../../course/format/markdown/read-markdown.ts';
+import { moveOf } from '../../course/format/move.ts';
+import { logVerdict } from '../../course/goals/raft-checks.ts';
 import { logOf } from '../../lib/raft-logs.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
 

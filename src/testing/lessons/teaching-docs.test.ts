@@ -1,17 +1,17 @@
 /** Keeps the pages for teachers in step with the course, the scenes and the lesson format. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { readAssignment } from '../../content/classroom/assignment-file.ts';
-import { FIGURES } from '../../content/lessons/blocks.ts';
-import { FIRST_LESSON } from '../../content/lessons/first-lesson.ts';
-import { incidentKinds, incidentWithId } from '../../content/lessons/incidents/incident.ts';
-import { readMarkdownLesson } from '../../content/lessons/markdown/read-markdown.ts';
-import { VIEWS } from '../../content/lessons/markdown/schemas.ts';
-import { isChapterTest, outline } from '../../content/lessons/outline.ts';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
-import { readTalk } from '../../content/talks/read-talk.ts';
-import { SCENE_IDS } from '../../content/talks/scene.ts';
-import { TALK_IDS } from '../../content/talks/talk.ts';
+import { FIRST_LESSON } from '../../course/first-lesson.ts';
+import { FIGURES } from '../../course/format/blocks.ts';
+import { readMarkdownLesson } from '../../course/format/markdown/read-markdown.ts';
+import { VIEWS } from '../../course/format/markdown/schemas.ts';
+import { readAssignment } from '../../course/grading/assignment-file.ts';
+import { incidentKinds, incidentWithId } from '../../course/incidents/incident.ts';
+import { isChapterTest, outline } from '../../course/outline.ts';
+import { readTalk } from '../../course/talks/read-talk.ts';
+import { SCENE_IDS } from '../../course/talks/scene.ts';
+import { TALK_IDS } from '../../course/talks/talk.ts';
 import { playScene } from '../talks/play-scene.ts';
 import { shippedScenes } from '../talks/shipped.ts';
 import { courseFiles } from './course-files.ts';
@@ -79,7 +79,7 @@ describe('docs/writing-lessons.md', () => {
   });
 
   test('names every figure and every kind of check', () => {
-    const schema = readFileSync('src/content/lessons/lesson-schema.ts', 'utf8');
+    const schema = readFileSync('src/course/format/lesson-schema.ts', 'utf8');
     const checks = [...schema.matchAll(/form\(\s*\{ (\w+):/g)].map(([, name]) => `\`${name}: `);
     expect(checks.length).toBeGreaterThan(20);
     expect([...FIGURES, ...checks].filter((name) => !writing.includes(name))).toEqual([]);

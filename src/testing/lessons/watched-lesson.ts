@@ -1,14 +1,14 @@
 /** Plays a lesson step by step, and follows its drift as the page does. */
-import { DriftWatch, driftAt } from '../../content/lessons/dead-ends/drift.ts';
-import { type Obstacle, obstacleOf } from '../../content/lessons/dead-ends/obstacle.ts';
-import { openChecks } from '../../content/lessons/dead-ends/open-checks.ts';
-import { type Lesson, type Step, solutionOf } from '../../content/lessons/lesson.ts';
-import { writeMove } from '../../content/lessons/markdown/write-markdown.ts';
-import { type Move, moveOf, withRoles } from '../../content/lessons/move.ts';
+import { DriftWatch, driftAt } from '../../course/dead-ends/drift.ts';
+import { type Obstacle, obstacleOf } from '../../course/dead-ends/obstacle.ts';
+import { openChecks } from '../../course/dead-ends/open-checks.ts';
+import { type Lesson, type Step, solutionOf } from '../../course/format/lesson.ts';
+import { writeMove } from '../../course/format/markdown/write-markdown.ts';
+import { type Move, moveOf, withRoles } from '../../course/format/move.ts';
+import { ImpossibleMove } from '../../course/trials/move-player.ts';
+import { rehearse } from '../../course/trials/rehearsal.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
-import { ImpossibleMove } from '../../worker/lessons/move-player.ts';
-import { rehearse } from '../../worker/lessons/rehearsal.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
 
 const STEP_TIMEOUT_SECONDS = 90;

@@ -2,14 +2,15 @@
  * Checks the problem list by experiment. A seeded class makes a few things go wrong. Then each remedy is followed in a copy of the
  * cluster: its commands must succeed, its finding must end, and what was listed as a result must not last without another cause.
  */
-import type { Lesson } from '../../content/lessons/lesson.ts';
-import { moveOf } from '../../content/lessons/move.ts';
+
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
+import type { Lesson } from '../../course/format/lesson.ts';
+import { moveOf } from '../../course/format/move.ts';
+import { ImpossibleMove } from '../../course/trials/move-player.ts';
 import { causeOf, wordsOf } from '../../diagnosis/words/findings/finding-words.ts';
 import { Random, seedStream } from '../../engine/kernel/random.ts';
 import type { Finding } from '../../protocol/finding.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
-import { ImpossibleMove } from '../../worker/lessons/move-player.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
 import { nextMischief, pick } from './mischief.ts';
 import { remedyMoves } from './remedy-moves.ts';

@@ -3,7 +3,7 @@
  * opens all kinds in the page.
  */
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { readLessonFile } from '../../content/lessons/lesson-formats.ts';
+import { readLessonFile } from '../../course/format/lesson-formats.ts';
 import { connect } from './page-calls.ts';
 import { extraDraw, extraEvent, slower, together } from './perturbations.ts';
 import { expectedFacts, observedFacts, progressSamples, type SavedSample, savedSamples } from './saved-samples.ts';

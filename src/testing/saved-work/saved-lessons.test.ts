@@ -1,8 +1,8 @@
 /** Lesson files of both formats keep opening whole. The samples are never written again. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { solutionOf } from '../../content/lessons/lesson.ts';
-import { readLessonFile } from '../../content/lessons/lesson-formats.ts';
+import { solutionOf } from '../../course/format/lesson.ts';
+import { readLessonFile } from '../../course/format/lesson-formats.ts';
 import { connect } from './page-calls.ts';
 
 const sample = (path: string) =>

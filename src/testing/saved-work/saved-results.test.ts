@@ -1,8 +1,8 @@
 /** Assignments and results keep opening, and keep their scores when the engine changes. The samples are never written again. */
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
-import { readAssignment } from '../../content/classroom/assignment-file.ts';
-import { gradeFile, rosterOf, schemeOf } from '../../content/classroom/roster.ts';
+import { readAssignment } from '../../course/grading/assignment-file.ts';
+import { gradeFile, rosterOf, schemeOf } from '../../course/grading/roster.ts';
 import { connect } from './page-calls.ts';
 import { everyday, everything, shiftedIds, together } from './perturbations.ts';
 

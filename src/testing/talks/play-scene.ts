@@ -1,8 +1,8 @@
 /** Plays a scene as the presenter does, and records what happens in each step. */
 import { expect } from 'vitest';
-import { resolveFault } from '../../content/lessons/fault-text.ts';
-import { type Move, moveOf, withRoles } from '../../content/lessons/move.ts';
-import { type Scene, sceneMoves } from '../../content/talks/scene.ts';
+import { resolveFault } from '../../course/format/fault-text.ts';
+import { type Move, moveOf, withRoles } from '../../course/format/move.ts';
+import { type Scene, sceneMoves } from '../../course/talks/scene.ts';
 import { createCluster } from '../../images/clusters.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
 import { ambientOrder } from '../../protocol/network-call.ts';

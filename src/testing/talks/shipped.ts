@@ -1,9 +1,9 @@
 /** Reads the scenes and talks that come with Swarmscope from their files. */
 import { readFileSync } from 'node:fs';
-import { readMarkdownLesson } from '../../content/lessons/markdown/read-markdown.ts';
-import { readTalk } from '../../content/talks/read-talk.ts';
-import { SCENE_IDS, type Scene } from '../../content/talks/scene.ts';
-import { TALK_IDS, type Talk } from '../../content/talks/talk.ts';
+import { readMarkdownLesson } from '../../course/format/markdown/read-markdown.ts';
+import { readTalk } from '../../course/talks/read-talk.ts';
+import { SCENE_IDS, type Scene } from '../../course/talks/scene.ts';
+import { TALK_IDS, type Talk } from '../../course/talks/talk.ts';
 
 export function shippedScenes(language = 'en'): Scene[] {
   return SCENE_IDS.map((id) =>

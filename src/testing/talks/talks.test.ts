@@ -1,11 +1,11 @@
 /** Checks the scenes and talks that come with Swarmscope in both languages, and the reading of a teacher's own. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import type { Prediction } from '../../content/lessons/lesson.ts';
-import { readSummary } from '../../content/lessons/markdown/read-summary.ts';
-import { readTalk } from '../../content/talks/read-talk.ts';
-import { SCENE_IDS, type Scene, sceneMoves, sceneView } from '../../content/talks/scene.ts';
-import { minutesOf, positionsOf, TALK_IDS, type Talk } from '../../content/talks/talk.ts';
+import type { Prediction } from '../../course/format/lesson.ts';
+import { readSummary } from '../../course/format/markdown/read-summary.ts';
+import { readTalk } from '../../course/talks/read-talk.ts';
+import { SCENE_IDS, type Scene, sceneMoves, sceneView } from '../../course/talks/scene.ts';
+import { minutesOf, positionsOf, TALK_IDS, type Talk } from '../../course/talks/talk.ts';
 import { playScene } from './play-scene.ts';
 import { shippedScenes, shippedTalks } from './shipped.ts';
 

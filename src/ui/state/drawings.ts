@@ -1,6 +1,6 @@
 /** The drawings that the user or a lesson's step has asked for. */
 import { create } from 'zustand';
-import type { AskedDrawings, Drawing } from '../../content/lessons/page-parts.ts';
+import type { AskedDrawings, Drawing } from '../../course/format/page-parts.ts';
 
 export const useDrawings = create<AskedDrawings>()(() => ({}));
 

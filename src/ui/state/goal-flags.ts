@@ -1,6 +1,6 @@
 /** The flags of the current lesson step's goals. The list is empty outside a lesson. */
 import { create } from 'zustand';
-import type { GoalFlag } from '../../content/lessons/goal-flags.ts';
+import type { GoalFlag } from '../../course/goals/goal-flags.ts';
 
 export const useGoalFlags = create<{ flags: readonly GoalFlag[] }>()(() => ({ flags: [] }));
 

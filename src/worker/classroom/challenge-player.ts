@@ -1,12 +1,12 @@
 /** Applies a student's recorded inputs to the prepared cluster of a challenge, and watches the goals meanwhile. */
-import { type Check, operandsOf } from '../../content/lessons/check.ts';
-import type { Step } from '../../content/lessons/lesson.ts';
-import { type StepState, StepWatch } from '../../content/lessons/step-watch.ts';
+import { type Check, operandsOf } from '../../course/format/check.ts';
+import type { Step } from '../../course/format/lesson.ts';
+import { type StepState, StepWatch } from '../../course/goals/step-watch.ts';
+import { copySandbox, type Sandbox } from '../../course/trials/move-player.ts';
+import { runTrial } from '../../course/trials/trials.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
 import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
-import { copySandbox, type Sandbox } from '../lessons/move-player.ts';
-import { runTrial } from '../lessons/trials.ts';
 import { type OnProgress, Slices } from '../replay/slices.ts';
 
 type Typed = Extract<RecordedInput, { kind: 'typed' }>;

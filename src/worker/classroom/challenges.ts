@@ -1,7 +1,7 @@
 /** Begins graded challenges, and replays their recordings. It builds each challenge's cluster once for a whole class. */
 import { t } from '@lingui/core/macro';
-import type { Challenge } from '../../content/classroom/challenge.ts';
-import type { StepState } from '../../content/lessons/step-watch.ts';
+import type { StepState } from '../../course/goals/step-watch.ts';
+import type { Challenge } from '../../course/grading/challenge.ts';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
 import { type RecordedInput, Replayer, SessionRecording } from '../../sandbox/simulation/recording.ts';
 import type { World } from '../../sandbox/simulation/world.ts';

@@ -1,7 +1,10 @@
 /** Builds the cluster that a graded challenge starts from. The same challenge always gives the same cluster. */
-import type { Challenge } from '../../content/classroom/challenge.ts';
-import { type Step, solutionOf } from '../../content/lessons/lesson.ts';
-import { type Move, moveOf } from '../../content/lessons/move.ts';
+
+import { type Step, solutionOf } from '../../course/format/lesson.ts';
+import { type Move, moveOf } from '../../course/format/move.ts';
+import type { Challenge } from '../../course/grading/challenge.ts';
+import { ImpossibleMove, type Sandbox } from '../../course/trials/move-player.ts';
+import { TrialPlayer } from '../../course/trials/trials.ts';
 import type { Decisions } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
 import { CommandRunner } from '../../sandbox/commands/command-runner.ts';
@@ -10,8 +13,6 @@ import type { World, WorldCheckpoint } from '../../sandbox/simulation/world.ts';
 import { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
 import { startAmbientClients } from '../history/ambient-clients.ts';
 import { TimeTravel } from '../history/time-travel.ts';
-import { ImpossibleMove, type Sandbox } from '../lessons/move-player.ts';
-import { TrialPlayer } from '../lessons/trials.ts';
 import { readSavedFiles } from '../persistence/read-saved-files.ts';
 import type { SavedFiles } from '../persistence/saved-files.ts';
 import type { SessionPlatform } from '../platform.ts';

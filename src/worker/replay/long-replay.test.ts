@@ -1,7 +1,7 @@
 /** A replay goes on for as long as it takes, reports its progress, and can be cancelled without a loss. */
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import type { Challenge } from '../../content/classroom/challenge.ts';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
+import type { Challenge } from '../../course/grading/challenge.ts';
 import type { OpeningWorld, SessionSource } from '../../protocol/worker-messages.ts';
 import { Student } from '../../testing/classroom/student.ts';
 import { Disk, start, Tab } from '../../testing/fixtures/worker/fake-tab.ts';

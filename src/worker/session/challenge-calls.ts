@@ -1,5 +1,5 @@
 /** Answers the page's calls about graded challenges. */
-import type { Challenge } from '../../content/classroom/challenge.ts';
+import type { Challenge } from '../../course/grading/challenge.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { PageCall, PageCallResult } from '../../protocol/worker-messages.ts';
 import { Challenges } from '../classroom/challenges.ts';

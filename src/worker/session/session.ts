@@ -358,7 +358,7 @@ export class Session {
         return { call: 'list-files', files: listSavedFiles(this.#loaded.files) };
       case 'return-files':
         return this.#exclusive(async () => {
-          const { returnFiles } = await requiredCode(() => import('../lessons/return-files.ts'));
+          const { returnFiles } = await requiredCode(() => import('./return-files.ts'));
           return { call: 'return-files', moved: await returnFiles(this.#loaded, call.files, call.inPlace) };
         });
       case 'prepare-challenge':
@@ -494,14 +494,14 @@ export class Session {
   /** Time goes on meanwhile, because the trial has its own copy. */
   async #try(check: object): Promise<Verdict> {
     const loaded = this.#loaded;
-    const { runTrial, readTrial } = await requiredCode(() => import('../lessons/trials.ts'));
+    const { runTrial, readTrial } = await requiredCode(() => import('../../course/trials/trials.ts'));
     const runner = await loaded.whileHere(loaded.commands());
     return runTrial(readTrial(check), { world: loaded.travel.shown, runner, platform: this.#platform });
   }
 
   async #rehearse(actions: readonly string[], checks: readonly object[]): Promise<boolean> {
     const loaded = this.#loaded;
-    const { rehearse } = await requiredCode(() => import('../lessons/rehearsal.ts'));
+    const { rehearse } = await requiredCode(() => import('../../course/trials/rehearsal.ts'));
     const runner = await loaded.whileHere(loaded.commands());
     return rehearse(actions, checks, { world: loaded.travel.shown, runner, platform: this.#platform });
   }

@@ -1,10 +1,10 @@
 /** Plays each scene, and checks every sentence that it says and every answer that it offers against the cluster. */
 
 import { expect, test } from 'vitest';
-import { plainText, textsOf } from '../../../content/lessons/blocks.ts';
-import { blocksOf, type Step } from '../../../content/lessons/lesson.ts';
-import { readInline } from '../../../content/lessons/markdown/read-inline.ts';
-import { sceneView } from '../../../content/talks/scene.ts';
+import { plainText, textsOf } from '../../../course/format/blocks.ts';
+import { blocksOf, type Step } from '../../../course/format/lesson.ts';
+import { readInline } from '../../../course/format/markdown/read-inline.ts';
+import { sceneView } from '../../../course/talks/scene.ts';
 import { type EventKind, isKind } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { type PlayedStep, playScene } from '../../talks/play-scene.ts';

@@ -1,8 +1,8 @@
 /** Under random faults, the claims of the inspector and of the Raft view hold for the hosts and containers as they really are. */
 import { expect, test } from 'vitest';
-import { Rng } from '../../../content/lessons/incidents/rng.ts';
-import { moveOf } from '../../../content/lessons/move.ts';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { moveOf } from '../../../course/format/move.ts';
+import { Rng } from '../../../course/incidents/rng.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { managersOf } from '../../../ui/views/raft/managers.ts';
 import { raftStatus } from '../../../ui/views/raft/status-text.ts';

@@ -1,7 +1,7 @@
 /** The inspector's heading, rows and buttons claim no more than is true, also under several faults. */
 import { expect, test } from 'vitest';
-import { moveOf } from '../../../content/lessons/move.ts';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { moveOf } from '../../../course/format/move.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { actionsFor, subjectOf } from '../../../ui/actions/actions.ts';

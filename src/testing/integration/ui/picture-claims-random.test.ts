@@ -1,7 +1,7 @@
 /** Checks the claims of the Services column, the tiles, the partitions and the arrows against the engine, under random faults. */
 import { expect, test } from 'vitest';
-import { moveOf } from '../../../content/lessons/move.ts';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { moveOf } from '../../../course/format/move.ts';
 import { streamAt } from '../../../engine/kernel/random.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { statusIn } from '../../../ui/state/service-status.ts';

@@ -1,14 +1,14 @@
 /** Checks the Network view's claims against the hosts' own state under random faults, also for requests from before the latest fault. */
 import { expect, test } from 'vitest';
-import { moveOf } from '../../../content/lessons/move.ts';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { moveOf } from '../../../course/format/move.ts';
+import { ImpossibleMove } from '../../../course/trials/move-player.ts';
 import type { Cluster } from '../../../engine/cluster.ts';
 import { Random, seedStream } from '../../../engine/kernel/random.ts';
 import { invitation } from '../../../ui/views/network/invitation.ts';
 import { publishedPorts } from '../../../ui/views/network/published-ports.ts';
 import { routeOf } from '../../../ui/views/network/route.ts';
 import { routeText } from '../../../ui/views/network/route-text.ts';
-import { ImpossibleMove } from '../../../worker/lessons/move-player.ts';
 import { LessonPlayer } from '../../fixtures/lesson-player.ts';
 
 const SETUP = [

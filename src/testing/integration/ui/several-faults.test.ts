@@ -1,8 +1,8 @@
 /** With several things wrong at once, the inspector and the views stay true, and agree with the findings. */
 
 import { describe, expect, test } from 'vitest';
-import { moveOf } from '../../../content/lessons/move.ts';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { moveOf } from '../../../course/format/move.ts';
 import { partitionsOf } from '../../../ui/views/canvas/tools/partitions.ts';
 import { routeModel } from '../../../ui/views/network/route-model.ts';
 import { dropText } from '../../../ui/views/network/route-text.ts';

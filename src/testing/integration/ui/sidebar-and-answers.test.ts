@@ -1,8 +1,8 @@
 /** The sidebar, the event sentences and the rules beside an answer fit tasks that are no ordinary replicas. */
 
 import { expect, test } from 'vitest';
-import { moveOf } from '../../../content/lessons/move.ts';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { moveOf } from '../../../course/format/move.ts';
 import { ruleOf } from '../../../ui/narration/rules.ts';
 import { statusIn } from '../../../ui/state/service-status.ts';
 import { managersOf } from '../../../ui/views/raft/managers.ts';

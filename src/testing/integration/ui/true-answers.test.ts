@@ -1,9 +1,9 @@
 /** With several things wrong at once, the inspector and the Scheduler and Raft views name the true state and the true cause. */
 
 import { describe, expect, test } from 'vitest';
-import { moveOf } from '../../../content/lessons/move.ts';
-import { stateVerdict } from '../../../content/lessons/state-checks.ts';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { moveOf } from '../../../course/format/move.ts';
+import { stateVerdict } from '../../../course/goals/state-checks.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { requestQuestion } from '../../../ui/features/inspector/questions.ts';
 import { readDecision } from '../../../ui/narration/read-decision.ts';

@@ -1,8 +1,8 @@
 /** A change that the leader proposed and could not commit is not told as if it had happened. */
 
 import { expect, test } from 'vitest';
-import { moveOf } from '../../../content/lessons/move.ts';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { moveOf } from '../../../course/format/move.ts';
 import { milestonesOf } from '../../../ui/features/timeline/milestones.ts';
 import { namesOf } from '../../../ui/narration/event-subjects.ts';
 import { slotLanes } from '../../../ui/views/scheduler/slot-lanes.ts';

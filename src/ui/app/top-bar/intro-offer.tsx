@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { useEffect } from 'react';
-import { FIRST_LESSON } from '../../../content/lessons/first-lesson.ts';
+import { FIRST_LESSON } from '../../../course/first-lesson.ts';
 import { Button } from '../../components/button.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useDock } from '../../state/dock.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { readMarkdownLesson } from '../../../content/lessons/markdown/read-markdown.ts';
+import { readMarkdownLesson } from '../../../course/format/markdown/read-markdown.ts';
 import { withAbsoluteImages } from './absolute-images.ts';
 
 const lesson = (...body: string[]) => ['---', 'title: T', '---', '## One', ...body].join('\n');

@@ -1,8 +1,8 @@
 /** Makes the relative addresses of a lesson's images absolute, so that they work wherever its text is stored or passed on. */
-import { isRelative, withoutImageData } from '../../../content/lessons/markdown/images.ts';
-import { BadLesson } from '../../../content/lessons/markdown/mistake.ts';
-import { type Located, lineCount, locateTokens } from '../../../content/lessons/markdown/read-blocks.ts';
-import { FRONT_MATTER, MAX_BODY } from '../../../content/lessons/markdown/read-markdown.ts';
+import { isRelative, withoutImageData } from '../../../course/format/markdown/images.ts';
+import { BadLesson } from '../../../course/format/markdown/mistake.ts';
+import { type Located, lineCount, locateTokens } from '../../../course/format/markdown/read-blocks.ts';
+import { FRONT_MATTER, MAX_BODY } from '../../../course/format/markdown/read-markdown.ts';
 
 /**
  * `source` is one lesson, and `base` the address of the file that it came in. Images load only over HTTPS, so with any other

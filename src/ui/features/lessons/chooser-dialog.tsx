@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { useState } from 'react';
-import { incidentOfDay } from '../../../content/lessons/incidents/incident.ts';
+import { incidentOfDay } from '../../../course/incidents/incident.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { closeDialog, openDialog } from '../../state/dialog.ts';

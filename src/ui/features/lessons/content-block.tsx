@@ -1,6 +1,6 @@
 /** A block that is only read: a paragraph, list, table, file, image or figure. Steps and slides share them. */
 import type { JSX } from 'react';
-import type { Block } from '../../../content/lessons/blocks.ts';
+import type { Block } from '../../../course/format/blocks.ts';
 import { Figure } from './figures/figure.tsx';
 import { LessonImage } from './lesson-image.tsx';
 import { LessonText } from './lesson-text.tsx';

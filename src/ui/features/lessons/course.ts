@@ -2,10 +2,10 @@
  * The course in the page's language. The German build swaps the files (`content/locales/plugin.ts`). Listing the course
  * reads only the front matter; a lesson's steps are parsed when it is opened.
  */
-import type { Lesson } from '../../../content/lessons/lesson.ts';
-import { readMarkdownLesson } from '../../../content/lessons/markdown/read-markdown.ts';
-import { type LessonSummary, readSummary } from '../../../content/lessons/markdown/read-summary.ts';
-import { MERGED_LESSONS, outline } from '../../../content/lessons/outline.ts';
+import type { Lesson } from '../../../course/format/lesson.ts';
+import { readMarkdownLesson } from '../../../course/format/markdown/read-markdown.ts';
+import { type LessonSummary, readSummary } from '../../../course/format/markdown/read-summary.ts';
+import { MERGED_LESSONS, outline } from '../../../course/outline.ts';
 
 export interface CourseChapter {
   id: string;

@@ -1,9 +1,9 @@
 /** Fields of the lesson editor. */
 import { t } from '@lingui/core/macro';
 import { type ReactNode, useId, useState } from 'react';
-import type { Check } from '../../../content/lessons/check.ts';
-import { readCheckText } from '../../../content/lessons/lesson-file.ts';
-import { BadLesson } from '../../../content/lessons/markdown/mistake.ts';
+import type { Check } from '../../../course/format/check.ts';
+import { readCheckText } from '../../../course/format/lesson-file.ts';
+import { BadLesson } from '../../../course/format/markdown/mistake.ts';
 
 export const field = 'w-full rounded-control border border-line2 bg-stage px-2 py-[6px] text-t1 placeholder:text-t3';
 /** A field as high as the button beside it. */

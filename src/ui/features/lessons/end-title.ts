@@ -1,9 +1,9 @@
 /** Words how a lesson has ended. */
 
 import { t } from '@lingui/core/macro';
-import { isIncident } from '../../../content/lessons/incidents/incident.ts';
-import type { Lesson } from '../../../content/lessons/lesson.ts';
-import { scoreOf, type Work } from '../../../content/lessons/score.ts';
+import type { Lesson } from '../../../course/format/lesson.ts';
+import { scoreOf, type Work } from '../../../course/grading/score.ts';
+import { isIncident } from '../../../course/incidents/incident.ts';
 
 /** An assignment counts only points, so its tests have no pass mark. */
 export function endTitle(lesson: Lesson, work: Work, isAssigned: boolean): string {

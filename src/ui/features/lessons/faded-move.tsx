@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { CornerDownLeft, SquareTerminal } from 'lucide-react';
 import { type FormEvent, type JSX, type ReactNode, useId, useState } from 'react';
-import { type FadedCommand, wrongGaps } from '../../../content/lessons/fading.ts';
+import { type FadedCommand, wrongGaps } from '../../../course/steps/fading.ts';
 import { Button } from '../../components/button.tsx';
 import { showTerminal } from '../../state/dock.ts';
 import { requestTerminalFocus } from '../../state/terminal-sessions.ts';

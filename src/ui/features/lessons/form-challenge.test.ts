@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { gradedSteps } from '../../../content/classroom/challenge.ts';
-import { buttonsOf, type Lesson, type Step } from '../../../content/lessons/lesson.ts';
-import { asForm, fileOf, readLessonFile } from '../../../content/lessons/lesson-formats.ts';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
+import { buttonsOf, type Lesson, type Step } from '../../../course/format/lesson.ts';
+import { asForm, fileOf, readLessonFile } from '../../../course/format/lesson-formats.ts';
+import { gradedSteps } from '../../../course/grading/challenge.ts';
 import { withSolutionAsButtons } from './form-challenge.ts';
 import { draftProblem, readStoredLessons, storedForm, tidied } from './user-lessons.ts';
 

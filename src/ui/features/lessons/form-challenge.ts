@@ -1,7 +1,7 @@
 /** The editor's form keeps the solution of a challenge as buttons in its text, where recording adds them. Students must not see those. */
-import { buttonsOf, piecesOf, type Step } from '../../../content/lessons/lesson.ts';
-import { unreadableButton } from '../../../content/lessons/lesson-file.ts';
-import { writeMove } from '../../../content/lessons/markdown/write-markdown.ts';
+import { buttonsOf, piecesOf, type Step } from '../../../course/format/lesson.ts';
+import { unreadableButton } from '../../../course/format/lesson-file.ts';
+import { writeMove } from '../../../course/format/markdown/write-markdown.ts';
 
 /** Turns the buttons of a challenge into its solution. A step with an invalid button stays as it is. */
 export function withHiddenSolution(step: Step): Step {

@@ -1,5 +1,5 @@
 import { beforeEach, expect, test } from 'vitest';
-import type { Check } from '../../../content/lessons/check.ts';
+import type { Check } from '../../../course/format/check.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';

@@ -1,9 +1,9 @@
 /** Checks the goals of the furthest step against the same snapshots and events as the rest of the page draws. */
 
-import { goalFlags } from '../../../content/lessons/goal-flags.ts';
-import { isIncident } from '../../../content/lessons/incidents/incident.ts';
-import type { Step } from '../../../content/lessons/lesson.ts';
-import { StepWatch } from '../../../content/lessons/step-watch.ts';
+import type { Step } from '../../../course/format/lesson.ts';
+import { goalFlags } from '../../../course/goals/goal-flags.ts';
+import { StepWatch } from '../../../course/goals/step-watch.ts';
+import { isIncident } from '../../../course/incidents/incident.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { type JSX, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { isIncident } from '../../../content/lessons/incidents/incident.ts';
+import { isIncident } from '../../../course/incidents/incident.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { openChallenge } from './homework/graded-challenge.ts';

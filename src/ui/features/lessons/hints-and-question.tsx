@@ -1,7 +1,7 @@
 /** The lesson editor's fields for hints and for the prediction question. */
 import { t } from '@lingui/core/macro';
 import { Trash2 } from 'lucide-react';
-import type { Hint, Prediction } from '../../../content/lessons/lesson.ts';
+import type { Hint, Prediction } from '../../../course/format/lesson.ts';
 import { Button } from '../../components/button.tsx';
 import { CheckField, field, Labelled } from './editor-fields.tsx';
 import { addHint, changeStep, useRecorder } from './lesson-recorder.ts';

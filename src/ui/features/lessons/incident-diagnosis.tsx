@@ -2,10 +2,10 @@
 
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
-import { type CauseId, causeGroups, causes } from '../../../content/lessons/incidents/causes.ts';
-import type { Incident } from '../../../content/lessons/incidents/incident.ts';
-import { isIncident } from '../../../content/lessons/incidents/incident.ts';
-import { wrongGuessCost } from '../../../content/lessons/incidents/points.ts';
+import { type CauseId, causeGroups, causes } from '../../../course/incidents/causes.ts';
+import type { Incident } from '../../../course/incidents/incident.ts';
+import { isIncident } from '../../../course/incidents/incident.ts';
+import { wrongGuessCost } from '../../../course/incidents/points.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { HelpButtons } from './help-buttons.tsx';

@@ -2,8 +2,8 @@
 
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { isIncident } from '../../../content/lessons/incidents/incident.ts';
-import type { Judgement } from '../../../content/lessons/incidents/review.ts';
+import { isIncident } from '../../../course/incidents/incident.ts';
+import type { Judgement } from '../../../course/incidents/review.ts';
 import { useIncident } from './incident-store.ts';
 import { useLesson } from './lesson-store.ts';
 import { InlineText } from './lesson-text.tsx';

@@ -1,11 +1,11 @@
 /** The state of an incident: its fault is hidden until the learner names the cause, and fixing it earns points. */
 
 import { t } from '@lingui/core/macro';
-import { type CauseId, causes } from '../../../content/lessons/incidents/causes.ts';
-import { changesBetween } from '../../../content/lessons/incidents/changes.ts';
-import { type Incident, isIncident, STEPS } from '../../../content/lessons/incidents/incident.ts';
-import { maskSnapshot } from '../../../content/lessons/incidents/mask.ts';
-import { hintCost, pointsFor } from '../../../content/lessons/incidents/points.ts';
+import { type CauseId, causes } from '../../../course/incidents/causes.ts';
+import { changesBetween } from '../../../course/incidents/changes.ts';
+import { type Incident, isIncident, STEPS } from '../../../course/incidents/incident.ts';
+import { maskSnapshot } from '../../../course/incidents/mask.ts';
+import { hintCost, pointsFor } from '../../../course/incidents/points.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Inventory } from '../../../protocol/inventory.ts';
 import type { BranchView } from '../../../protocol/worker-messages.ts';

@@ -1,7 +1,7 @@
 /** The learner's attempt at an incident. It is saved with the cluster, so that a reload neither refunds hints nor loses the review. */
 import { create } from 'zustand';
-import type { CauseId } from '../../../content/lessons/incidents/causes.ts';
-import type { FixRecord } from '../../../content/lessons/incidents/review.ts';
+import type { CauseId } from '../../../course/incidents/causes.ts';
+import type { FixRecord } from '../../../course/incidents/review.ts';
 import type { Inventory } from '../../../protocol/inventory.ts';
 
 export interface Attempt {

@@ -3,8 +3,8 @@
 import { t } from '@lingui/core/macro';
 import { ChevronUp } from 'lucide-react';
 import type { JSX } from 'react';
-import { plainText } from '../../../content/lessons/blocks.ts';
-import { readInline } from '../../../content/lessons/markdown/read-inline.ts';
+import { plainText } from '../../../course/format/blocks.ts';
+import { readInline } from '../../../course/format/markdown/read-inline.ts';
 import { useDock } from '../../state/dock.ts';
 import { useGuide } from '../../state/guide.ts';
 import { endTitle } from './end-title.ts';

@@ -1,7 +1,7 @@
 /** Edits a lesson's title, texts and goals, step by step, in the column in which it will be shown. */
 import { t } from '@lingui/core/macro';
 import { FileText, Trash2, X } from 'lucide-react';
-import type { Goal } from '../../../content/lessons/lesson.ts';
+import type { Goal } from '../../../course/format/lesson.ts';
 import { Button } from '../../components/button.tsx';
 import { CheckField, field, Labelled } from './editor-fields.tsx';
 import { Hints, Question } from './hints-and-question.tsx';

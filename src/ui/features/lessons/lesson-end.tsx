@@ -5,9 +5,9 @@
 
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, useEffect, useRef } from 'react';
-import { isIncident } from '../../../content/lessons/incidents/incident.ts';
-import type { Lesson } from '../../../content/lessons/lesson.ts';
-import { scoreOf } from '../../../content/lessons/score.ts';
+import type { Lesson } from '../../../course/format/lesson.ts';
+import { scoreOf } from '../../../course/grading/score.ts';
+import { isIncident } from '../../../course/incidents/incident.ts';
 import { Button } from '../../components/button.tsx';
 import { openDialog } from '../../state/dialog.ts';
 import { openLesson } from './course-map/open-lesson.ts';

@@ -1,10 +1,10 @@
 /** Exports and imports lesson files. */
 
 import { t } from '@lingui/core/macro';
-import type { Lesson } from '../../../content/lessons/lesson.ts';
-import { fileOf, readLessonFile } from '../../../content/lessons/lesson-formats.ts';
-import { MAX_LESSON } from '../../../content/lessons/lesson-schema.ts';
-import { BadLesson, LessonMistake } from '../../../content/lessons/markdown/mistake.ts';
+import type { Lesson } from '../../../course/format/lesson.ts';
+import { fileOf, readLessonFile } from '../../../course/format/lesson-formats.ts';
+import { MAX_LESSON } from '../../../course/format/lesson-schema.ts';
+import { BadLesson, LessonMistake } from '../../../course/format/markdown/mistake.ts';
 import { decodeTextOrNull } from '../../../lib/decode-text.ts';
 import { downloadText } from '../../components/download.ts';
 import { newId, saveUserLesson, storedForm, tidied, useUserLessons } from './user-lessons.ts';

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { ImageOff } from 'lucide-react';
 import { type JSX, useState } from 'react';
-import type { Block } from '../../../content/lessons/blocks.ts';
+import type { Block } from '../../../course/format/blocks.ts';
 
 export function LessonImage({ alt, url }: Extract<Block, { kind: 'image' }>): JSX.Element {
   const [failedUrl, setFailedUrl] = useState<string | null>(null);

@@ -1,9 +1,10 @@
 /** Finds lessons: those of the course, the user's own, and incidents. */
-import { type AskedQuestion, answerOrder } from '../../../content/lessons/answer-order.ts';
-import { incidentWithId } from '../../../content/lessons/incidents/incident.ts';
-import type { Lesson, Prediction } from '../../../content/lessons/lesson.ts';
-import { readMarkdownLesson } from '../../../content/lessons/markdown/read-markdown.ts';
-import { firstOpenStep } from '../../../content/lessons/score.ts';
+
+import type { Lesson, Prediction } from '../../../course/format/lesson.ts';
+import { readMarkdownLesson } from '../../../course/format/markdown/read-markdown.ts';
+import { firstOpenStep } from '../../../course/grading/score.ts';
+import { incidentWithId } from '../../../course/incidents/incident.ts';
+import { type AskedQuestion, answerOrder } from '../../../course/steps/answer-order.ts';
 import { type CourseChapter, courseChapters, courseLesson } from './course.ts';
 import { useLesson } from './lesson-store.ts';
 import { attemptToTake, savedWork } from './results.ts';

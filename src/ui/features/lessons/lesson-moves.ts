@@ -1,7 +1,7 @@
 /** Carries out the actions of a lesson: its setup out of sight, and everything else as the learner would. */
 
-import { resolveFault } from '../../../content/lessons/fault-text.ts';
-import { joinTokens, type Move, moveOf, withRoles } from '../../../content/lessons/move.ts';
+import { resolveFault } from '../../../course/format/fault-text.ts';
+import { joinTokens, type Move, moveOf, withRoles } from '../../../course/format/move.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { setClientRate } from '../../actions/quick-actions.ts';
 import { setPlaying } from '../../actions/time-control.ts';

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Lesson } from '../../../content/lessons/lesson.ts';
-import { forFile } from '../../../content/lessons/work.ts';
+import type { Lesson } from '../../../course/format/lesson.ts';
+import { forFile } from '../../../course/grading/work.ts';
 import { mergeProgress, readProgressFile, writeProgressFile } from './course-map/progress-file.ts';
 import { lessonToResume, lessonWithId, shownOrder } from './lesson-lookup.ts';
 import { answerWith, noteCompletion, noteSolutionShown, showNextClue } from './lesson-record.ts';

@@ -2,10 +2,11 @@
  * Records the learner's answers, the help that they use, and the lessons that they complete. Each is saved at once, so
  * that neither a reload nor opening a test again takes it back.
  */
-import type { AskedQuestion } from '../../../content/lessons/answer-order.ts';
-import type { Lesson } from '../../../content/lessons/lesson.ts';
-import { addWork, helpIn, isRight, type StepWork, scoreOf } from '../../../content/lessons/score.ts';
-import { layoutOf } from '../../../content/lessons/work.ts';
+
+import type { Lesson } from '../../../course/format/lesson.ts';
+import { addWork, helpIn, isRight, type StepWork, scoreOf } from '../../../course/grading/score.ts';
+import { layoutOf } from '../../../course/grading/work.ts';
+import type { AskedQuestion } from '../../../course/steps/answer-order.ts';
 import { noteAssignedWork } from './homework/assigned-work.ts';
 import {
   type LessonState,

@@ -5,14 +5,14 @@
 
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
-import type { Check } from '../../../content/lessons/check.ts';
-import { portableFault } from '../../../content/lessons/fault-text.ts';
-import type { Goal, Lesson, Step } from '../../../content/lessons/lesson.ts';
-import { asForm, markdownOf } from '../../../content/lessons/lesson-formats.ts';
-import { MAX_LESSON } from '../../../content/lessons/lesson-schema.ts';
-import { joinTokens } from '../../../content/lessons/move.ts';
-import { proposeGoals } from '../../../content/lessons/propose-goals.ts';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
+import type { Check } from '../../../course/format/check.ts';
+import { portableFault } from '../../../course/format/fault-text.ts';
+import type { Goal, Lesson, Step } from '../../../course/format/lesson.ts';
+import { asForm, markdownOf } from '../../../course/format/lesson-formats.ts';
+import { MAX_LESSON } from '../../../course/format/lesson-schema.ts';
+import { joinTokens } from '../../../course/format/move.ts';
+import { proposeGoals } from '../../../course/goals/propose-goals.ts';
 import { readFault, writeFault } from '../../../protocol/fault-syntax.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';

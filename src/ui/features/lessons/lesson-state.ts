@@ -1,9 +1,9 @@
 /** Begins and leaves lessons, and moves between their steps. */
 
-import { readDrift } from '../../../content/lessons/dead-ends/drift.ts';
-import { INCIDENTS, incident, isIncident, STEPS } from '../../../content/lessons/incidents/incident.ts';
-import { type Lesson, solutionOf } from '../../../content/lessons/lesson.ts';
-import { type Move, moveOf, withRoles } from '../../../content/lessons/move.ts';
+import { readDrift } from '../../../course/dead-ends/drift.ts';
+import { type Lesson, solutionOf } from '../../../course/format/lesson.ts';
+import { type Move, moveOf, withRoles } from '../../../course/format/move.ts';
+import { INCIDENTS, incident, isIncident, STEPS } from '../../../course/incidents/incident.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { openSession } from '../../actions/share-link.ts';
 import { setPlaying } from '../../actions/time-control.ts';

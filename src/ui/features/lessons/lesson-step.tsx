@@ -3,9 +3,9 @@
 import { t } from '@lingui/core/macro';
 import { Globe } from 'lucide-react';
 import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
-import type { Block } from '../../../content/lessons/blocks.ts';
-import { isIncident } from '../../../content/lessons/incidents/incident.ts';
-import { blocksOf, type Goal, type Step } from '../../../content/lessons/lesson.ts';
+import type { Block } from '../../../course/format/blocks.ts';
+import { blocksOf, type Goal, type Step } from '../../../course/format/lesson.ts';
+import { isIncident } from '../../../course/incidents/incident.ts';
 import { Button } from '../../components/button.tsx';
 import { PHONE } from '../../state/breakpoints.ts';
 import { showTab, useDock } from '../../state/dock.ts';

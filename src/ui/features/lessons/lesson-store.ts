@@ -1,8 +1,8 @@
 /** The state of the current lesson. `lesson-state.ts` moves through it, and `goal-watch.ts` checks its goals. */
 import { create } from 'zustand';
-import type { Lesson, Step } from '../../../content/lessons/lesson.ts';
-import type { StepWork, Work } from '../../../content/lessons/score.ts';
-import type { StepState } from '../../../content/lessons/step-watch.ts';
+import type { Lesson, Step } from '../../../course/format/lesson.ts';
+import type { StepState } from '../../../course/goals/step-watch.ts';
+import type { StepWork, Work } from '../../../course/grading/score.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { onProgressFromOtherTab, type Progress, readProgress, writeProgress } from './progress.ts';
 

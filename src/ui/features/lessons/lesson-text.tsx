@@ -1,7 +1,7 @@
 /** The running text of a lesson: code, emphasis, links, glossary terms, and names of objects in the picture. */
 import { Fragment, type JSX, useEffect, useMemo } from 'react';
-import type { Inline, Text } from '../../../content/lessons/blocks.ts';
-import { readInline } from '../../../content/lessons/markdown/read-inline.ts';
+import type { Inline, Text } from '../../../course/format/blocks.ts';
+import { readInline } from '../../../course/format/markdown/read-inline.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { namedObject } from '../../state/named-object.ts';
 import { useSpotlight } from '../../state/spotlight.ts';

@@ -1,5 +1,5 @@
 /** Knows which commands the learner has met in the course. */
-import { patternsIn } from '../../../content/lessons/fading.ts';
+import { patternsIn } from '../../../course/steps/fading.ts';
 import { courseChapters, lessonSources } from './course.ts';
 import { statusOf } from './course-map/standing.ts';
 import type { Progress } from './progress.ts';

@@ -2,8 +2,8 @@
 import { plural, t } from '@lingui/core/macro';
 import { Check, Clock3, CornerDownLeft, Users, X, Zap } from 'lucide-react';
 import { type JSX, useEffect, useId, useMemo, useRef, useState } from 'react';
-import { fadedCommand, formOf } from '../../../content/lessons/fading.ts';
-import { type Move, withRoles } from '../../../content/lessons/move.ts';
+import { type Move, withRoles } from '../../../course/format/move.ts';
+import { fadedCommand, formOf } from '../../../course/steps/fading.ts';
 import { PHONE } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useMedia } from '../../state/hooks.ts';

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { History, TriangleAlert } from 'lucide-react';
 import type { JSX } from 'react';
-import type { Obstacle } from '../../../content/lessons/dead-ends/obstacle.ts';
+import type { Obstacle } from '../../../course/dead-ends/obstacle.ts';
 import { Button } from '../../components/button.tsx';
 import { restoreCluster } from './lesson-state.ts';
 import { useLesson, visitOf } from './lesson-store.ts';

@@ -1,7 +1,7 @@
 /** What is in the way of the furthest step, and what was done about it. `obstacle-watch.ts` and `lesson-state.ts` write it. */
 import { create } from 'zustand';
-import type { Drift } from '../../../content/lessons/dead-ends/drift.ts';
-import type { Obstacle } from '../../../content/lessons/dead-ends/obstacle.ts';
+import type { Drift } from '../../../course/dead-ends/drift.ts';
+import type { Obstacle } from '../../../course/dead-ends/obstacle.ts';
 
 /** What has led to restoring the cluster: the notice's button, "Show me" or "Restart the step". */
 export type RestoreReason = 'asked' | 'solution' | 'restart';

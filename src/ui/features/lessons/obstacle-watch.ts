@@ -3,10 +3,10 @@
  * solution, tried on a copy, no longer works. So harmless exploring raises none.
  */
 
-import { type Drift, DriftWatch, driftAt } from '../../../content/lessons/dead-ends/drift.ts';
-import { obstacleOf } from '../../../content/lessons/dead-ends/obstacle.ts';
-import { isIncident } from '../../../content/lessons/incidents/incident.ts';
-import { type Lesson, type Step, solutionOf } from '../../../content/lessons/lesson.ts';
+import { type Drift, DriftWatch, driftAt } from '../../../course/dead-ends/drift.ts';
+import { obstacleOf } from '../../../course/dead-ends/obstacle.ts';
+import { type Lesson, type Step, solutionOf } from '../../../course/format/lesson.ts';
+import { isIncident } from '../../../course/incidents/incident.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { useLesson, visitOf } from './lesson-store.ts';

@@ -1,7 +1,7 @@
 /** The learner's progress through the course, persisted in local storage. */
 
 import * as v from 'valibot';
-import type { AskedQuestion } from '../../../content/lessons/answer-order.ts';
+import type { AskedQuestion } from '../../../course/steps/answer-order.ts';
 import { readSetting, writeSetting } from '../../state/settings.ts';
 import { missedSchema, type Results, resultSchema } from './results.ts';
 

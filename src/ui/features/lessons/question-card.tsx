@@ -3,9 +3,9 @@
 import { t } from '@lingui/core/macro';
 import { CircleCheck, CircleX, Square, SquareCheck } from 'lucide-react';
 import { type JSX, useId, useState } from 'react';
-import { type Prediction, rightAnswers } from '../../../content/lessons/lesson.ts';
-import { readInline } from '../../../content/lessons/markdown/read-inline.ts';
-import { isRight } from '../../../content/lessons/score.ts';
+import { type Prediction, rightAnswers } from '../../../course/format/lesson.ts';
+import { readInline } from '../../../course/format/markdown/read-inline.ts';
+import { isRight } from '../../../course/grading/score.ts';
 import { Button } from '../../components/button.tsx';
 import { InlineText, LessonText } from './lesson-text.tsx';
 import { singlePress } from './single-press.ts';

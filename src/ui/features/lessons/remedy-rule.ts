@@ -1,6 +1,6 @@
 /** Decides when a remedy in the problem list or in Why would do the learner's task for them. */
-import { isIncident } from '../../../content/lessons/incidents/incident.ts';
-import { isChapterTest } from '../../../content/lessons/outline.ts';
+import { isIncident } from '../../../course/incidents/incident.ts';
+import { isChapterTest } from '../../../course/outline.ts';
 import { type LessonState, visitOf } from './lesson-store.ts';
 
 /** The furthest step counts, so that going back a step reveals nothing. */

@@ -1,9 +1,9 @@
 /** The learner's results in each lesson, and the questions that they missed. Both are part of the progress. */
 import * as v from 'valibot';
-import type { AskedQuestion } from '../../../content/lessons/answer-order.ts';
-import type { Lesson } from '../../../content/lessons/lesson.ts';
-import { addWork, type Work } from '../../../content/lessons/score.ts';
-import { isSameLayout, layoutOf, workSchema } from '../../../content/lessons/work.ts';
+import type { Lesson } from '../../../course/format/lesson.ts';
+import { addWork, type Work } from '../../../course/grading/score.ts';
+import { isSameLayout, layoutOf, workSchema } from '../../../course/grading/work.ts';
+import type { AskedQuestion } from '../../../course/steps/answer-order.ts';
 
 export interface LessonResult {
   /** The latest attempt, counted from 0. */

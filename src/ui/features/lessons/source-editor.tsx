@@ -2,8 +2,8 @@
 import { plural, t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import { type JSX, useMemo, useRef } from 'react';
-import type { Lesson } from '../../../content/lessons/lesson.ts';
-import { mistakeLine } from '../../../content/lessons/lesson-formats.ts';
+import type { Lesson } from '../../../course/format/lesson.ts';
+import { mistakeLine } from '../../../course/format/lesson-formats.ts';
 import { Button } from '../../components/button.tsx';
 import { saveAsFile } from './lesson-files.ts';
 import { changeSource, closeRecorder, tryLesson } from './lesson-recorder.ts';

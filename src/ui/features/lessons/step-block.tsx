@@ -1,7 +1,7 @@
 /** One block of a step: its question, a row of buttons, or something to read. */
 import type { JSX } from 'react';
-import type { Block } from '../../../content/lessons/blocks.ts';
-import type { Step } from '../../../content/lessons/lesson.ts';
+import type { Block } from '../../../course/format/blocks.ts';
+import type { Step } from '../../../course/format/lesson.ts';
 import { ContentBlock } from './content-block.tsx';
 import { MoveButton } from './move-button.tsx';
 import { Question } from './step-question.tsx';

@@ -1,7 +1,7 @@
 /** Back, the help and Next. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useRef } from 'react';
-import { type Step, solutionOf } from '../../../content/lessons/lesson.ts';
+import { type Step, solutionOf } from '../../../course/format/lesson.ts';
 import { onClicker } from '../../actions/clicker.ts';
 import { Button } from '../../components/button.tsx';
 import { HelpButtons } from './help-buttons.tsx';

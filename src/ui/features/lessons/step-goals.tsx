@@ -3,8 +3,8 @@
 import { plural, t } from '@lingui/core/macro';
 import { Circle, CircleCheck, CircleDashed, CircleX, FastForward, RotateCcw } from 'lucide-react';
 import { type JSX, useId } from 'react';
-import { isInvariant } from '../../../content/lessons/check.ts';
-import type { Goal } from '../../../content/lessons/lesson.ts';
+import { isInvariant } from '../../../course/format/check.ts';
+import type { Goal } from '../../../course/format/lesson.ts';
 import { Button } from '../../components/button.tsx';
 import { skipTime } from './lesson-moves.ts';
 import { beginStepAgain } from './lesson-state.ts';

@@ -2,9 +2,9 @@
 import { t } from '@lingui/core/macro';
 import { Zap } from 'lucide-react';
 import { type JSX, useState } from 'react';
-import type { Goal } from '../../../content/lessons/lesson.ts';
-import { withRoles } from '../../../content/lessons/move.ts';
-import { proofOf } from '../../../content/lessons/proof.ts';
+import type { Goal } from '../../../course/format/lesson.ts';
+import { withRoles } from '../../../course/format/move.ts';
+import { proofOf } from '../../../course/goals/proof.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { latestSnapshot, performAll } from './lesson-moves.ts';

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { Prediction } from '../../../content/lessons/lesson.ts';
+import type { Prediction } from '../../../course/format/lesson.ts';
 import { shownOrder } from './lesson-lookup.ts';
 import { answerWith, askedQuestion } from './lesson-record.ts';
 import { awaitsAnswer, stepOf, useLesson, visitOf, workOf } from './lesson-store.ts';

@@ -1,7 +1,7 @@
 /** Asks the worker whether actions would complete the furthest step from here. The learner's cluster stays as it is. */
-import { openChecks } from '../../../content/lessons/dead-ends/open-checks.ts';
-import { writeMove } from '../../../content/lessons/markdown/write-markdown.ts';
-import { type Move, withRoles } from '../../../content/lessons/move.ts';
+import { openChecks } from '../../../course/dead-ends/open-checks.ts';
+import { writeMove } from '../../../course/format/markdown/write-markdown.ts';
+import { type Move, withRoles } from '../../../course/format/move.ts';
 import { call } from '../../state/worker-client.ts';
 import { useLesson, visitOf } from './lesson-store.ts';
 

@@ -1,7 +1,7 @@
 /** Plays a step that the learner has already done, so that a lesson can continue after it. */
-import { type Step, solutionOf } from '../../../content/lessons/lesson.ts';
-import { moveOf, withRoles } from '../../../content/lessons/move.ts';
-import { StepWatch } from '../../../content/lessons/step-watch.ts';
+import { type Step, solutionOf } from '../../../course/format/lesson.ts';
+import { moveOf, withRoles } from '../../../course/format/move.ts';
+import { StepWatch } from '../../../course/goals/step-watch.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { useCluster } from '../../state/cluster-store.ts';

@@ -1,6 +1,6 @@
 /** Arranges the page for a step: its view, panels, spotlight and time. */
 
-import type { Step } from '../../../content/lessons/lesson.ts';
+import type { Step } from '../../../course/format/lesson.ts';
 import { setStepByStep } from '../../actions/step-by-step.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { useCluster } from '../../state/cluster-store.ts';

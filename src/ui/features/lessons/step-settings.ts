@@ -1,12 +1,6 @@
 /** Works out what a step asks of the page. */
-import {
-  blocksOf,
-  type Lesson,
-  type LessonPanel,
-  type LessonView,
-  type Step,
-} from '../../../content/lessons/lesson.ts';
-import { moveOf, withRoles } from '../../../content/lessons/move.ts';
+import { blocksOf, type Lesson, type LessonPanel, type LessonView, type Step } from '../../../course/format/lesson.ts';
+import { moveOf, withRoles } from '../../../course/format/move.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 
 export interface StepSettings {

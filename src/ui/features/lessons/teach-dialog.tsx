@@ -2,8 +2,8 @@
 import { t } from '@lingui/core/macro';
 import { ArrowLeft } from 'lucide-react';
 import { type JSX, useState } from 'react';
-import type { Assignment } from '../../../content/classroom/assignment.ts';
-import type { Lesson } from '../../../content/lessons/lesson.ts';
+import type { Lesson } from '../../../course/format/lesson.ts';
+import type { Assignment } from '../../../course/grading/assignment.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { closeDialog } from '../../state/dialog.ts';

@@ -4,8 +4,8 @@ import { plural, t } from '@lingui/core/macro';
 import { CircleCheck, CircleMinus, CircleX } from 'lucide-react';
 import type { JSX } from 'react';
 import { i18n } from '#i18n';
-import type { Lesson, Step } from '../../../content/lessons/lesson.ts';
-import { helpIn, POINTS, pointsOf, scoreOf, worthOf } from '../../../content/lessons/score.ts';
+import type { Lesson, Step } from '../../../course/format/lesson.ts';
+import { helpIn, POINTS, pointsOf, scoreOf, worthOf } from '../../../course/grading/score.ts';
 import { useLesson } from './lesson-store.ts';
 
 const numberText = (value: number): string => value.toLocaleString(i18n.locale);

@@ -1,7 +1,7 @@
 /** Has the worker try a step's checks on a copy of the cluster. */
 import { t } from '@lingui/core/macro';
-import type { TrialCheck } from '../../../content/lessons/check.ts';
-import type { StepWatch } from '../../../content/lessons/step-watch.ts';
+import type { TrialCheck } from '../../../course/format/check.ts';
+import type { StepWatch } from '../../../course/goals/step-watch.ts';
 import type { Verdict } from '../../../protocol/verdict.ts';
 import { call } from '../../state/worker-client.ts';
 

@@ -2,8 +2,8 @@
 import { t } from '@lingui/core/macro';
 import { Download, Pencil, Trash2 } from 'lucide-react';
 import { type FormEvent, type JSX, type ReactNode, useId, useState } from 'react';
-import type { Lesson } from '../../../content/lessons/lesson.ts';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
+import type { Lesson } from '../../../course/format/lesson.ts';
 import { Button } from '../../components/button.tsx';
 import { courseChapters, lessonSources } from './course.ts';
 import { openLesson } from './course-map/open-lesson.ts';

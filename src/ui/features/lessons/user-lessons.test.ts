@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { Lesson } from '../../../content/lessons/lesson.ts';
-import { writeLesson } from '../../../content/lessons/lesson-file.ts';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
+import type { Lesson } from '../../../course/format/lesson.ts';
+import { writeLesson } from '../../../course/format/lesson-file.ts';
 import { draftProblem, markdownDraft, readStoredLessons, storedForm, tidied, unreadable } from './user-lessons.ts';
 
 const lesson: Lesson = {

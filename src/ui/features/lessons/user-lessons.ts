@@ -3,11 +3,11 @@
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { create } from 'zustand';
-import { type Lesson, rightAnswers, type Step } from '../../../content/lessons/lesson.ts';
-import { readLesson, unreadableButton, writeLesson } from '../../../content/lessons/lesson-file.ts';
-import { readWithSource } from '../../../content/lessons/lesson-formats.ts';
-import { BadLesson } from '../../../content/lessons/markdown/mistake.ts';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
+import { type Lesson, rightAnswers, type Step } from '../../../course/format/lesson.ts';
+import { readLesson, unreadableButton, writeLesson } from '../../../course/format/lesson-file.ts';
+import { readWithSource } from '../../../course/format/lesson-formats.ts';
+import { BadLesson } from '../../../course/format/markdown/mistake.ts';
 import { askForPersistentStorage } from '../../state/persistent-storage.ts';
 import { readSetting } from '../../state/settings.ts';
 import { withHiddenSolution } from './form-challenge.ts';

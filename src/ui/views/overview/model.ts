@@ -3,7 +3,7 @@
  * stays equal from one heartbeat to the next and React has nothing to do.
  */
 import { t } from '@lingui/core/macro';
-import type { AskedDrawings, Drawing } from '../../../content/lessons/page-parts.ts';
+import type { AskedDrawings, Drawing } from '../../../course/format/page-parts.ts';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import { raftBlockOf } from '../../../protocol/reachability.ts';
 import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';

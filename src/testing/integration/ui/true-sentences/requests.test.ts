@@ -1,7 +1,7 @@
 /** The Network view's sentences stay true beside several faults, and after the fault behind a request is gone. */
 import { expect, test } from 'vitest';
-import { moveOf } from '../../../../content/lessons/move.ts';
 import { scenarioNamed } from '../../../../content/scenarios/scenarios.ts';
+import { moveOf } from '../../../../course/format/move.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { examplesFor } from '../../../../ui/views/network/examples.ts';
 import { gapSentences, membershipSentences } from '../../../../ui/views/network/gossip-text.ts';

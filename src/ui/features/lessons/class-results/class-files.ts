@@ -3,12 +3,12 @@
  * decides every score. A student can hand in an assignment file too, so one from a folder or a zip is only offered.
  */
 import { t } from '@lingui/core/macro';
-import type { CourseSource } from '../../../../content/classroom/assignment.ts';
-import { readAssignment, writeAssignment } from '../../../../content/classroom/assignment-file.ts';
-import { BadResult, readResult } from '../../../../content/classroom/result.ts';
-import { type RejectedFile, schemeOf } from '../../../../content/classroom/roster.ts';
-import { BadLesson } from '../../../../content/lessons/markdown/mistake.ts';
-import { MERGED_LESSONS } from '../../../../content/lessons/outline.ts';
+import { BadLesson } from '../../../../course/format/markdown/mistake.ts';
+import type { CourseSource } from '../../../../course/grading/assignment.ts';
+import { readAssignment, writeAssignment } from '../../../../course/grading/assignment-file.ts';
+import { BadResult, readResult } from '../../../../course/grading/result.ts';
+import { type RejectedFile, schemeOf } from '../../../../course/grading/roster.ts';
+import { MERGED_LESSONS } from '../../../../course/outline.ts';
 import { decodeTextOrNull } from '../../../../lib/decode-text.ts';
 import { bytesOf, type ChosenFile } from '../../../components/chosen-files.ts';
 import { lessonSources } from '../course.ts';

@@ -3,9 +3,9 @@
 import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import { i18n } from '#i18n';
-import { slugOf } from '../../../../content/classroom/assignment-file.ts';
-import type { MarkingScheme, Roster } from '../../../../content/classroom/roster.ts';
-import { rosterCsv } from '../../../../content/classroom/roster-table.ts';
+import { slugOf } from '../../../../course/grading/assignment-file.ts';
+import type { MarkingScheme, Roster } from '../../../../course/grading/roster.ts';
+import { rosterCsv } from '../../../../course/grading/roster-table.ts';
 import { Button } from '../../../components/button.tsx';
 import { downloadText } from '../../../components/download.ts';
 import { readSetting, writeSetting } from '../../../state/settings.ts';

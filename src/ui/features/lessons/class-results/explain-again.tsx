@@ -2,14 +2,14 @@
 import { plural, t } from '@lingui/core/macro';
 import { Check } from 'lucide-react';
 import { type JSX, useId, useMemo, useState } from 'react';
+import type { Lesson } from '../../../../course/format/lesson.ts';
 import {
   type MissedGoal,
   type MissedQuestion,
   missedGoals,
   missedQuestions,
-} from '../../../../content/classroom/missed.ts';
-import type { MarkingScheme } from '../../../../content/classroom/roster.ts';
-import type { Lesson } from '../../../../content/lessons/lesson.ts';
+} from '../../../../course/grading/missed.ts';
+import type { MarkingScheme } from '../../../../course/grading/roster.ts';
 import { Button } from '../../../components/button.tsx';
 import { Phrase, QuestionText } from './grade-text.tsx';
 import type { Row } from './roster-order.ts';

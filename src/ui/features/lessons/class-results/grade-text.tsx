@@ -3,10 +3,10 @@
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { i18n } from '#i18n';
-import type { ChallengeGrade } from '../../../../content/classroom/grade.ts';
-import type { Text } from '../../../../content/lessons/blocks.ts';
-import { blocksOf, type Step } from '../../../../content/lessons/lesson.ts';
-import { readInline } from '../../../../content/lessons/markdown/read-inline.ts';
+import type { Text } from '../../../../course/format/blocks.ts';
+import { blocksOf, type Step } from '../../../../course/format/lesson.ts';
+import { readInline } from '../../../../course/format/markdown/read-inline.ts';
+import type { ChallengeGrade } from '../../../../course/grading/grade.ts';
 
 export function stateText(state: ChallengeGrade['state']): string {
   return {

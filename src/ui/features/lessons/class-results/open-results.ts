@@ -1,5 +1,5 @@
 /** Opens the page with the results of a class. */
-import type { Assignment } from '../../../../content/classroom/assignment.ts';
+import type { Assignment } from '../../../../course/grading/assignment.ts';
 import { openDialog } from '../../../state/dialog.ts';
 import { useOwnAssignments } from '../teach/own-assignments.ts';
 import { clearClass, gradeAgainst } from './class-files.ts';

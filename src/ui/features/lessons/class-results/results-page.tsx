@@ -2,7 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { Files, FolderOpen, X } from 'lucide-react';
 import { type DragEvent, type JSX, useEffect, useId, useMemo, useRef, useState } from 'react';
-import { type RejectedFile, type Roster, rosterOf } from '../../../../content/classroom/roster.ts';
+import { type RejectedFile, type Roster, rosterOf } from '../../../../course/grading/roster.ts';
 import { Button } from '../../../components/button.tsx';
 import { type ChosenFile, droppedIn } from '../../../components/chosen-files.ts';
 import { useModal } from '../../../components/dialog.tsx';

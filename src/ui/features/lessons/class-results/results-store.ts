@@ -1,7 +1,7 @@
 /** The class that is being graded. It lasts as long as the tab, and is never stored, because it holds students' names. */
 import { create } from 'zustand';
-import type { Assignment } from '../../../../content/classroom/assignment.ts';
-import type { GradedResult, MarkingScheme, RejectedFile } from '../../../../content/classroom/roster.ts';
+import type { Assignment } from '../../../../course/grading/assignment.ts';
+import type { GradedResult, MarkingScheme, RejectedFile } from '../../../../course/grading/roster.ts';
 import type { Sorting } from './roster-order.ts';
 
 export interface ResultFile {

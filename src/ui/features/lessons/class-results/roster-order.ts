@@ -1,6 +1,6 @@
 /** Sorts the roster by one of its columns. */
-import type { Roster } from '../../../../content/classroom/roster.ts';
-import { countsOf } from '../../../../content/classroom/roster-table.ts';
+import type { Roster } from '../../../../course/grading/roster.ts';
+import { countsOf } from '../../../../course/grading/roster-table.ts';
 
 export type Row = Roster['rows'][number];
 export type Column = 'name' | 'questions' | 'challenges' | 'help' | 'score' | 'check';

@@ -2,8 +2,8 @@
 import { t } from '@lingui/core/macro';
 import { ArrowDown, ArrowUp, ChevronDown, ChevronRight } from 'lucide-react';
 import { type JSX, type ReactNode, useId } from 'react';
-import type { MarkingScheme } from '../../../../content/classroom/roster.ts';
-import { checkedText, checkHeading, countsOf } from '../../../../content/classroom/roster-table.ts';
+import type { MarkingScheme } from '../../../../course/grading/roster.ts';
+import { checkedText, checkHeading, countsOf } from '../../../../course/grading/roster-table.ts';
 import { Button } from '../../../components/button.tsx';
 import { Menu } from '../../../components/menu.tsx';
 import { helpText, stateText } from './grade-text.tsx';

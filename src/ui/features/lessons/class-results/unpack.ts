@@ -1,8 +1,8 @@
 /** Lists chosen files together with those inside zip files, within limits that a whole class stays far below. */
 import { t } from '@lingui/core/macro';
 import type { UnzipFileInfo } from 'fflate';
-import type { RejectedFile } from '../../../../content/classroom/roster.ts';
-import { isSystemFile } from '../../../../content/classroom/system-file.ts';
+import type { RejectedFile } from '../../../../course/grading/roster.ts';
+import { isSystemFile } from '../../../../course/grading/system-file.ts';
 import { retrying } from '../../../../lib/retry.ts';
 import { bytesOf, type ChosenFile } from '../../../components/chosen-files.ts';
 

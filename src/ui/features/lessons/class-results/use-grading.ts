@@ -1,8 +1,8 @@
 /** Grades the waiting results one by one while their page is open. The cluster behind the page stands still meanwhile. */
 import { t } from '@lingui/core/macro';
 import { useEffect } from 'react';
-import type { ReplayChallenge } from '../../../../content/classroom/grade.ts';
-import { gradeFile } from '../../../../content/classroom/roster.ts';
+import type { ReplayChallenge } from '../../../../course/grading/grade.ts';
+import { gradeFile } from '../../../../course/grading/roster.ts';
 import { setPlaying } from '../../../actions/time-control.ts';
 import { useCluster, wantedTime } from '../../../state/cluster-store.ts';
 import { call } from '../../../state/worker-client.ts';

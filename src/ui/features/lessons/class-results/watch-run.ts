@@ -1,10 +1,10 @@
 /** Opens a student's run of a challenge in the ordinary page, at the moment when the student took over. */
 import { create } from 'zustand';
-import { challengeOf } from '../../../../content/classroom/challenge.ts';
-import type { ChallengeGrade } from '../../../../content/classroom/grade.ts';
-import type { Result } from '../../../../content/classroom/result.ts';
-import type { GradedResult, MarkingScheme } from '../../../../content/classroom/roster.ts';
-import type { Lesson } from '../../../../content/lessons/lesson.ts';
+import type { Lesson } from '../../../../course/format/lesson.ts';
+import { challengeOf } from '../../../../course/grading/challenge.ts';
+import type { ChallengeGrade } from '../../../../course/grading/grade.ts';
+import type { Result } from '../../../../course/grading/result.ts';
+import type { GradedResult, MarkingScheme } from '../../../../course/grading/roster.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import { openSession } from '../../../actions/share-link.ts';
 import { lookAt, setPlaying } from '../../../actions/time-control.ts';

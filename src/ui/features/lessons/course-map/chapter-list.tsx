@@ -2,8 +2,8 @@
 
 import { t } from '@lingui/core/macro';
 import { Circle, CircleCheck, CircleDotDashed, Flag } from 'lucide-react';
-import type { LessonSummary } from '../../../../content/lessons/markdown/read-summary.ts';
-import { isChapterTest } from '../../../../content/lessons/outline.ts';
+import type { LessonSummary } from '../../../../course/format/markdown/read-summary.ts';
+import { isChapterTest } from '../../../../course/outline.ts';
 import { useTooltip } from '../../../components/tooltip.tsx';
 import { PHONE } from '../../../state/breakpoints.ts';
 import { useMedia } from '../../../state/hooks.ts';

@@ -1,5 +1,5 @@
 /** Opens a lesson from the Learn dialog. */
-import { firstOpenStep } from '../../../../content/lessons/score.ts';
+import { firstOpenStep } from '../../../../course/grading/score.ts';
 import { closeDialog } from '../../../state/dialog.ts';
 import { useDock } from '../../../state/dock.ts';
 import { lessonWithId } from '../lesson-lookup.ts';

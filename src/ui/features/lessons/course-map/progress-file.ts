@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
-import { forFile } from '../../../../content/lessons/work.ts';
+import { forFile } from '../../../../course/grading/work.ts';
 import { decodeTextOrNull } from '../../../../lib/decode-text.ts';
 import type { Progress } from '../progress.ts';
 import { isSameQuestion, mergeResults, missedSchema, resultSchema } from '../results.ts';

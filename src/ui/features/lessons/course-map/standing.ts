@@ -1,6 +1,6 @@
 /** Where a learner stands in the course. */
-import type { LessonSummary } from '../../../../content/lessons/markdown/read-summary.ts';
-import { MERGED_LESSONS } from '../../../../content/lessons/outline.ts';
+import type { LessonSummary } from '../../../../course/format/markdown/read-summary.ts';
+import { MERGED_LESSONS } from '../../../../course/outline.ts';
 import type { Progress } from '../progress.ts';
 
 export type LessonStatus = 'new' | 'started' | 'done';

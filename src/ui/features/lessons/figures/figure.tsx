@@ -1,6 +1,6 @@
 /** Shows one of the figures that a lesson can include by name. */
 import type { ComponentType } from 'react';
-import type { FigureName } from '../../../../content/lessons/blocks.ts';
+import type { FigureName } from '../../../../course/format/blocks.ts';
 import { MeshAndProxy, SwarmPorts, VipAndDnsrr, VxlanPacket } from './networking.tsx';
 import { Planes, Reconciliation, TaskPipeline } from './orchestration.tsx';
 import { QuorumTable } from './quorum-table.tsx';

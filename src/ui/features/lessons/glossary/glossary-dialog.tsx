@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { useState } from 'react';
-import { searchGlossary } from '../../../../content/lessons/glossary/search.ts';
+import { searchGlossary } from '../../../../course/glossary/search.ts';
 import { Dialog } from '../../../components/dialog.tsx';
 import { closeDialog } from '../../../state/dialog.ts';
 

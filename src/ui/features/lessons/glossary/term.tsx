@@ -2,8 +2,8 @@
 
 import { t } from '@lingui/core/macro';
 import { type KeyboardEvent, type ReactNode, useState } from 'react';
-import { glossary } from '../../../../content/lessons/glossary/glossary.ts';
-import { isTermId } from '../../../../content/lessons/glossary/term-ids.ts';
+import { isTermId } from '../../../../course/format/term-ids.ts';
+import { glossary } from '../../../../course/glossary/glossary.ts';
 import { AnchoredPopover } from '../../../components/popover.tsx';
 import { openDialog } from '../../../state/dialog.ts';
 

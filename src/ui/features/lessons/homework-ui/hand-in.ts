@@ -1,6 +1,6 @@
 /** Writes a student's result file. */
-import { slugOf } from '../../../../content/classroom/assignment-file.ts';
-import { writeResult } from '../../../../content/classroom/result.ts';
+import { slugOf } from '../../../../course/grading/assignment-file.ts';
+import { writeResult } from '../../../../course/grading/result.ts';
 import { downloadText } from '../../../components/download.ts';
 import { judge, recordingsStored, recordUnsolved } from '../homework/graded-challenge.ts';
 import { isSettled, itemsToHandIn, readableItems, resultIn, standingOf } from '../homework/homework-items.ts';

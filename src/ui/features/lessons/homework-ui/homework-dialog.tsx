@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
 import { type JSX, useState } from 'react';
-import { BadLesson } from '../../../../content/lessons/markdown/mistake.ts';
+import { BadLesson } from '../../../../course/format/markdown/mistake.ts';
 import { Button } from '../../../components/button.tsx';
 import { Dialog } from '../../../components/dialog.tsx';
 import { useCapability } from '../../../state/capabilities.ts';

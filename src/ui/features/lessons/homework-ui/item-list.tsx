@@ -2,8 +2,8 @@
 import { t } from '@lingui/core/macro';
 import { Circle, CircleCheck, CircleDashed } from 'lucide-react';
 import { type JSX, useId } from 'react';
-import { isIncident } from '../../../../content/lessons/incidents/incident.ts';
-import type { Lesson } from '../../../../content/lessons/lesson.ts';
+import type { Lesson } from '../../../../course/format/lesson.ts';
+import { isIncident } from '../../../../course/incidents/incident.ts';
 import { Button } from '../../../components/button.tsx';
 import { returnToLesson } from '../course-map/open-lesson.ts';
 import type { ItemStanding } from '../homework/homework-items.ts';

@@ -2,8 +2,8 @@
 
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useId, useRef } from 'react';
-import { areSimilarNames, nameKey } from '../../../../content/classroom/assignment.ts';
-import { MAX_NAME } from '../../../../content/classroom/result.ts';
+import { areSimilarNames, nameKey } from '../../../../course/grading/assignment.ts';
+import { MAX_NAME } from '../../../../course/grading/result.ts';
 import { Button } from '../../../components/button.tsx';
 import { putClusterAway } from '../../../state/cluster-owner.ts';
 import { field } from '../editor-fields.tsx';

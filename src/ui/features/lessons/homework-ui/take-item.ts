@@ -1,8 +1,8 @@
 /** Begins and resumes the items of an assignment. */
 import * as v from 'valibot';
-import type { GradedItem } from '../../../../content/classroom/grade.ts';
-import type { Lesson } from '../../../../content/lessons/lesson.ts';
-import { isSameLayout, layoutOf } from '../../../../content/lessons/work.ts';
+import type { Lesson } from '../../../../course/format/lesson.ts';
+import type { GradedItem } from '../../../../course/grading/grade.ts';
+import { isSameLayout, layoutOf } from '../../../../course/grading/work.ts';
 import { changeSettings } from '../../../state/settings.ts';
 import { type ItemStanding, readableItems } from '../homework/homework-items.ts';
 import { type Homework, homeworkOf, useHomework } from '../homework/homework-store.ts';

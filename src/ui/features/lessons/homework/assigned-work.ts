@@ -1,9 +1,9 @@
 /** Connects the running lesson to the assignment that it is an item of. The assignment holds its answers and help. */
 
-import type { ItemResult } from '../../../../content/classroom/result.ts';
-import { isIncident, STEPS } from '../../../../content/lessons/incidents/incident.ts';
-import type { Lesson } from '../../../../content/lessons/lesson.ts';
-import { addWork, type StepWork } from '../../../../content/lessons/score.ts';
+import type { Lesson } from '../../../../course/format/lesson.ts';
+import type { ItemResult } from '../../../../course/grading/result.ts';
+import { addWork, type StepWork } from '../../../../course/grading/score.ts';
+import { isIncident, STEPS } from '../../../../course/incidents/incident.ts';
 import { type AssignedItem, notStarted, useLesson } from '../lesson-store.ts';
 import { isDiagnosed, versionOf } from './homework-items.ts';
 import { changeStudent, type Homework, homeworkOf, useHomework } from './homework-store.ts';

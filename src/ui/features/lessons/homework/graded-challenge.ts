@@ -3,12 +3,12 @@
  * of its recording says so, because the teacher's page will do the same.
  */
 import { create } from 'zustand';
-import { studentSeed } from '../../../../content/classroom/assignment.ts';
-import { challengeOf, gradedSteps } from '../../../../content/classroom/challenge.ts';
-import { statedHints } from '../../../../content/classroom/grade.ts';
-import { isIncident, STEPS } from '../../../../content/lessons/incidents/incident.ts';
-import type { Lesson } from '../../../../content/lessons/lesson.ts';
-import { addWork } from '../../../../content/lessons/score.ts';
+import type { Lesson } from '../../../../course/format/lesson.ts';
+import { studentSeed } from '../../../../course/grading/assignment.ts';
+import { challengeOf, gradedSteps } from '../../../../course/grading/challenge.ts';
+import { statedHints } from '../../../../course/grading/grade.ts';
+import { addWork } from '../../../../course/grading/score.ts';
+import { isIncident, STEPS } from '../../../../course/incidents/incident.ts';
 import type { ChallengeRecording, ChallengeReplay } from '../../../../protocol/challenge.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import { isPast, useCluster } from '../../../state/cluster-store.ts';

@@ -1,14 +1,14 @@
 /** The lessons of an assignment, and where a student stands in each. */
 
-import type { Assignment } from '../../../../content/classroom/assignment.ts';
-import { gradedSteps } from '../../../../content/classroom/challenge.ts';
-import { type Grade, type GradedItem, type ItemGrade, statedGrade } from '../../../../content/classroom/grade.ts';
-import type { ItemResult } from '../../../../content/classroom/result.ts';
-import { schemeOf } from '../../../../content/classroom/roster.ts';
-import { isIncident, STEPS, withoutPointRules } from '../../../../content/lessons/incidents/incident.ts';
-import type { Lesson } from '../../../../content/lessons/lesson.ts';
-import { BadLesson } from '../../../../content/lessons/markdown/mistake.ts';
-import { isSameLayout, layoutOf } from '../../../../content/lessons/work.ts';
+import type { Lesson } from '../../../../course/format/lesson.ts';
+import { BadLesson } from '../../../../course/format/markdown/mistake.ts';
+import type { Assignment } from '../../../../course/grading/assignment.ts';
+import { gradedSteps } from '../../../../course/grading/challenge.ts';
+import { type Grade, type GradedItem, type ItemGrade, statedGrade } from '../../../../course/grading/grade.ts';
+import type { ItemResult } from '../../../../course/grading/result.ts';
+import { schemeOf } from '../../../../course/grading/roster.ts';
+import { isSameLayout, layoutOf } from '../../../../course/grading/work.ts';
+import { isIncident, STEPS, withoutPointRules } from '../../../../course/incidents/incident.ts';
 import { lessonSources } from '../course.ts';
 import type { ItemVersion, StudentWork } from './homework-storage.ts';
 import type { Homework } from './homework-store.ts';

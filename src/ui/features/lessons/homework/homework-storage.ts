@@ -3,8 +3,8 @@
  * large and rarely changes, so it has another key than its work.
  */
 import * as v from 'valibot';
-import type { Assignment } from '../../../../content/classroom/assignment.ts';
-import { type ItemResult, itemResultSchema, type Result } from '../../../../content/classroom/result.ts';
+import type { Assignment } from '../../../../course/grading/assignment.ts';
+import { type ItemResult, itemResultSchema, type Result } from '../../../../course/grading/result.ts';
 import { readSetting } from '../../../state/settings.ts';
 
 export interface Received {

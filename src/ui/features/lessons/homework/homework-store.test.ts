@@ -1,6 +1,6 @@
 import { beforeEach, expect, it, vi } from 'vitest';
-import type { Assignment } from '../../../../content/classroom/assignment.ts';
-import type { ItemResult } from '../../../../content/classroom/result.ts';
+import type { Assignment } from '../../../../course/grading/assignment.ts';
+import type { ItemResult } from '../../../../course/grading/result.ts';
 import { askForPersistentStorage } from '../../../state/persistent-storage.ts';
 import { itemsToHandIn, standingOf } from './homework-items.ts';
 import { readStudents } from './homework-storage.ts';

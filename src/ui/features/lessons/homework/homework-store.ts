@@ -4,8 +4,8 @@
  */
 
 import { create } from 'zustand';
-import { type Assignment, nameKey } from '../../../../content/classroom/assignment.ts';
-import type { Result } from '../../../../content/classroom/result.ts';
+import { type Assignment, nameKey } from '../../../../course/grading/assignment.ts';
+import type { Result } from '../../../../course/grading/result.ts';
 import { setAbsentStudents } from '../../../state/cluster-owner.ts';
 import { askForPersistentStorage } from '../../../state/persistent-storage.ts';
 import {

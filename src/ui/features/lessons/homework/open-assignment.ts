@@ -1,5 +1,5 @@
 /** Shows an assignment to the student. */
-import type { Assignment } from '../../../../content/classroom/assignment.ts';
+import type { Assignment } from '../../../../course/grading/assignment.ts';
 import { hasCapability } from '../../../state/capabilities.ts';
 import { openDialog } from '../../../state/dialog.ts';
 import { receiveAssignment, useHomework } from './homework-store.ts';

@@ -1,7 +1,7 @@
 /** Stored and exported work keeps its points. The samples are never written again. */
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { readAssignment } from '../../../../content/classroom/assignment-file.ts';
+import { readAssignment } from '../../../../course/grading/assignment-file.ts';
 import { studentOf } from '../../../../protocol/autosave.ts';
 import { readProgressFile } from '../course-map/progress-file.ts';
 import { savedWork } from '../results.ts';

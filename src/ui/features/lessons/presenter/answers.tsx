@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { Check } from 'lucide-react';
 import type { JSX } from 'react';
-import { type Prediction, rightAnswers } from '../../../../content/lessons/lesson.ts';
+import { type Prediction, rightAnswers } from '../../../../course/format/lesson.ts';
 import { InlineText } from '../lesson-text.tsx';
 
 export const letterOf = (index: number): string => String.fromCharCode(65 + index);

@@ -1,11 +1,11 @@
 /** The scenes and talks that come with Swarmscope, in the page's language (`content/locales/plugin.ts`). */
 
-import { readMarkdownLesson } from '../../../../content/lessons/markdown/read-markdown.ts';
-import type { LessonSummary } from '../../../../content/lessons/markdown/read-summary.ts';
-import { readSummary } from '../../../../content/lessons/markdown/read-summary.ts';
-import { readTalk } from '../../../../content/talks/read-talk.ts';
-import { SCENE_IDS, type Scene } from '../../../../content/talks/scene.ts';
-import { TALK_IDS, type Talk } from '../../../../content/talks/talk.ts';
+import { readMarkdownLesson } from '../../../../course/format/markdown/read-markdown.ts';
+import type { LessonSummary } from '../../../../course/format/markdown/read-summary.ts';
+import { readSummary } from '../../../../course/format/markdown/read-summary.ts';
+import { readTalk } from '../../../../course/talks/read-talk.ts';
+import { SCENE_IDS, type Scene } from '../../../../course/talks/scene.ts';
+import { TALK_IDS, type Talk } from '../../../../course/talks/talk.ts';
 
 const files = import.meta.glob<string>('../../../../content/talks/*/en/*.md', {
   query: '?raw',

@@ -2,10 +2,10 @@
 import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
 import { type JSX, useState } from 'react';
-import { MAX_LESSON } from '../../../../content/lessons/lesson-schema.ts';
-import { BadLesson } from '../../../../content/lessons/markdown/mistake.ts';
-import { readTalk } from '../../../../content/talks/read-talk.ts';
-import { talkOfScene } from '../../../../content/talks/talk.ts';
+import { MAX_LESSON } from '../../../../course/format/lesson-schema.ts';
+import { BadLesson } from '../../../../course/format/markdown/mistake.ts';
+import { readTalk } from '../../../../course/talks/read-talk.ts';
+import { talkOfScene } from '../../../../course/talks/talk.ts';
 import { decodeTextOrNull } from '../../../../lib/decode-text.ts';
 import { Button } from '../../../components/button.tsx';
 import { downloadText } from '../../../components/download.ts';

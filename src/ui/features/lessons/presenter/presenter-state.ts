@@ -2,8 +2,8 @@
 
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
-import { SCENE_IDS, type Scene, sceneMoves, sceneView } from '../../../../content/talks/scene.ts';
-import { type Position, positionsOf, sceneStop, type Talk, talkOfScene } from '../../../../content/talks/talk.ts';
+import { SCENE_IDS, type Scene, sceneMoves, sceneView } from '../../../../course/talks/scene.ts';
+import { type Position, positionsOf, sceneStop, type Talk, talkOfScene } from '../../../../course/talks/talk.ts';
 import { type Direction, onClicker } from '../../../actions/clicker.ts';
 import { type LastCommand, useLastCommand } from '../../../actions/last-command.tsx';
 import { playNextCaption, showPreviousCaption } from '../../../actions/step-by-step.ts';

@@ -3,9 +3,9 @@
  * a step is watched or skipped. A cluster that anything else has touched is built anew, so that a scene's answers stay true.
  */
 import { t } from '@lingui/core/macro';
-import { resolveFault } from '../../../../content/lessons/fault-text.ts';
-import { type Move, moveOf, withRoles } from '../../../../content/lessons/move.ts';
-import { type Scene, sceneMoves } from '../../../../content/talks/scene.ts';
+import { resolveFault } from '../../../../course/format/fault-text.ts';
+import { type Move, moveOf, withRoles } from '../../../../course/format/move.ts';
+import { type Scene, sceneMoves } from '../../../../course/talks/scene.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import type { Fault } from '../../../../protocol/faults.ts';
 import { setClientRate } from '../../../actions/quick-actions.ts';

@@ -1,7 +1,7 @@
 /** A stop without a cluster: a statement, a break, a question, or what the class needs to open a lesson. */
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import type { Stop } from '../../../../content/talks/talk.ts';
+import type { Stop } from '../../../../course/talks/talk.ts';
 import { qrCode, qrSvg } from '../../../components/qr-code.ts';
 import { useFittedType } from '../../../components/use-fitted-type.ts';
 import { ContentBlock } from '../content-block.tsx';

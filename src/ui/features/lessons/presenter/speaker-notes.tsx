@@ -1,9 +1,9 @@
 /** The window with the speaker notes: what to say now, what the next press does, and the stops to jump to. */
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { plainText, textsOf } from '../../../../content/lessons/blocks.ts';
-import { blocksOf } from '../../../../content/lessons/lesson.ts';
-import { type Position, questionAt, type Talk } from '../../../../content/talks/talk.ts';
+import { plainText, textsOf } from '../../../../course/format/blocks.ts';
+import { blocksOf } from '../../../../course/format/lesson.ts';
+import { type Position, questionAt, type Talk } from '../../../../course/talks/talk.ts';
 import { click, onClickerKey } from '../../../actions/clicker.ts';
 import { Button } from '../../../components/button.tsx';
 import { InlineText } from '../lesson-text.tsx';

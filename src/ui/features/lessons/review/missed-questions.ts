@@ -1,6 +1,7 @@
 /** Finds the questions that the learner missed in their lessons. */
-import type { AskedQuestion } from '../../../../content/lessons/answer-order.ts';
-import type { Lesson, Prediction, Step } from '../../../../content/lessons/lesson.ts';
+
+import type { Lesson, Prediction, Step } from '../../../../course/format/lesson.ts';
+import type { AskedQuestion } from '../../../../course/steps/answer-order.ts';
 import { lessonWithId } from '../lesson-lookup.ts';
 
 /** The most questions in one review. */

@@ -1,8 +1,8 @@
 /** Asks missed questions again, each with the text that led to it. The cluster is not touched. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useRef, useState } from 'react';
-import { blocksOf } from '../../../../content/lessons/lesson.ts';
-import { isRight } from '../../../../content/lessons/score.ts';
+import { blocksOf } from '../../../../course/format/lesson.ts';
+import { isRight } from '../../../../course/grading/score.ts';
 import { Button } from '../../../components/button.tsx';
 import { Dialog } from '../../../components/dialog.tsx';
 import { closeDialog } from '../../../state/dialog.ts';

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { Package } from 'lucide-react';
 import { Suspense, useState } from 'react';
-import type { Assignment } from '../../../../content/classroom/assignment.ts';
+import type { Assignment } from '../../../../course/grading/assignment.ts';
 import { Button } from '../../../components/button.tsx';
 import { lazyWithRetry } from '../../../components/lazy.tsx';
 

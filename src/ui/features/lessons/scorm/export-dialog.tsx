@@ -2,8 +2,8 @@
 import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
 import { useId, useState } from 'react';
-import type { Assignment } from '../../../../content/classroom/assignment.ts';
-import { slugOf } from '../../../../content/classroom/assignment-file.ts';
+import type { Assignment } from '../../../../course/grading/assignment.ts';
+import { slugOf } from '../../../../course/grading/assignment-file.ts';
 import { Button } from '../../../components/button.tsx';
 import { Dialog } from '../../../components/dialog.tsx';
 import { downloadBlob } from '../../../components/download.ts';

@@ -1,6 +1,6 @@
 /** Reads the assignment of the package that this page is part of. */
-import type { Assignment } from '../../../../content/classroom/assignment.ts';
-import { readAssignment } from '../../../../content/classroom/assignment-file.ts';
+import type { Assignment } from '../../../../course/grading/assignment.ts';
+import { readAssignment } from '../../../../course/grading/assignment-file.ts';
 import { retrying } from '../../../../lib/retry.ts';
 
 /** It is Markdown, but some servers refuse extensions that they do not know. */

@@ -1,8 +1,8 @@
 /** Runs the assignment of a SCORM package: restores the student's work from the platform, and reports every change to it. */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
-import type { Assignment } from '../../../../content/classroom/assignment.ts';
-import type { MarkingScheme } from '../../../../content/classroom/roster.ts';
+import type { Assignment } from '../../../../course/grading/assignment.ts';
+import type { MarkingScheme } from '../../../../course/grading/roster.ts';
 import { readableItems, standingOf } from '../homework/homework-items.ts';
 import { changeStudent, homeworkOf, restoreHomework, useHomework } from '../homework/homework-store.ts';
 import { openAssignment, showHomework } from '../homework/open-assignment.ts';

@@ -1,6 +1,6 @@
 import { strFromU8, strToU8, unzipSync } from 'fflate';
 import { describe, expect, it } from 'vitest';
-import { readAssignment } from '../../../../content/classroom/assignment-file.ts';
+import { readAssignment } from '../../../../course/grading/assignment-file.ts';
 import { buildPackage } from './scorm-package.ts';
 
 const source = '---\ntitle: Of the course\n---\n\n## One\n\nText.\n';

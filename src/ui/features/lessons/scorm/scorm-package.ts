@@ -1,8 +1,8 @@
 /** Builds a SCORM 1.2 package from an assignment and the files of the page that is running. */
 import { t } from '@lingui/core/macro';
 import { strFromU8, strToU8, zipSync } from 'fflate';
-import type { Assignment, CourseSource } from '../../../../content/classroom/assignment.ts';
-import { readAssignment, writeAssignment } from '../../../../content/classroom/assignment-file.ts';
+import type { Assignment, CourseSource } from '../../../../course/grading/assignment.ts';
+import { readAssignment, writeAssignment } from '../../../../course/grading/assignment-file.ts';
 import { PACKAGE_MARK } from '../../../state/is-scorm-package.ts';
 import { LAUNCH_FILE, writeManifest } from './manifest.ts';
 import { ASSIGNMENT_FILE } from './packaged-assignment.ts';

@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { MAX_ITEMS } from '../../../../content/classroom/assignment-file.ts';
-import { statedGrade } from '../../../../content/classroom/grade.ts';
-import { type MarkingScheme, schemeOf } from '../../../../content/classroom/roster.ts';
-import { MAX_STEPS } from '../../../../content/lessons/lesson-schema.ts';
-import { challengePoints, POINTS, type StepWork } from '../../../../content/lessons/score.ts';
-import { layoutOf } from '../../../../content/lessons/work.ts';
+import { MAX_STEPS } from '../../../../course/format/lesson-schema.ts';
+import { MAX_ITEMS } from '../../../../course/grading/assignment-file.ts';
+import { statedGrade } from '../../../../course/grading/grade.ts';
+import { type MarkingScheme, schemeOf } from '../../../../course/grading/roster.ts';
+import { challengePoints, POINTS, type StepWork } from '../../../../course/grading/score.ts';
+import { layoutOf } from '../../../../course/grading/work.ts';
 import { BadSuspendData, MAX_SUSPEND_DATA, packWork, type SuspendedWork, unpackWork } from './suspend-data.ts';
 
 /** A challenge with a question, whose first answer is right. */

@@ -9,14 +9,14 @@
  * Platforms keep this text across exports, so a change needs new letters for the forms.
  */
 import { t } from '@lingui/core/macro';
-import { gradedSteps } from '../../../../content/classroom/challenge.ts';
-import type { ItemResult } from '../../../../content/classroom/result.ts';
-import type { MarkingScheme } from '../../../../content/classroom/roster.ts';
-import { causes } from '../../../../content/lessons/incidents/causes.ts';
-import { isIncident } from '../../../../content/lessons/incidents/incident.ts';
-import type { Lesson } from '../../../../content/lessons/lesson.ts';
-import type { StepWork } from '../../../../content/lessons/score.ts';
-import { layoutOf, withoutHashes } from '../../../../content/lessons/work.ts';
+import type { Lesson } from '../../../../course/format/lesson.ts';
+import { gradedSteps } from '../../../../course/grading/challenge.ts';
+import type { ItemResult } from '../../../../course/grading/result.ts';
+import type { MarkingScheme } from '../../../../course/grading/roster.ts';
+import type { StepWork } from '../../../../course/grading/score.ts';
+import { layoutOf, withoutHashes } from '../../../../course/grading/work.ts';
+import { causes } from '../../../../course/incidents/causes.ts';
+import { isIncident } from '../../../../course/incidents/incident.ts';
 import { sha256 } from '../../../../lib/sha256.ts';
 import type { StudentWork } from '../homework/homework-storage.ts';
 

@@ -2,8 +2,8 @@
 import { plural, t } from '@lingui/core/macro';
 import { ArrowDown, ArrowUp, Trash2, Undo2 } from 'lucide-react';
 import { type JSX, useState } from 'react';
-import type { Assignment, AssignmentItem } from '../../../../content/classroom/assignment.ts';
-import { isIncident } from '../../../../content/lessons/incidents/incident.ts';
+import type { Assignment, AssignmentItem } from '../../../../course/grading/assignment.ts';
+import { isIncident } from '../../../../course/incidents/incident.ts';
 import { Button } from '../../../components/button.tsx';
 import { Dialog } from '../../../components/dialog.tsx';
 import { field, Labelled } from '../editor-fields.tsx';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readAssignment, writeAssignment } from '../../../../content/classroom/assignment-file.ts';
+import { readAssignment, writeAssignment } from '../../../../course/grading/assignment-file.ts';
 import { markdownDraft } from '../user-lessons.ts';
 import { currentItem, editWarnings, factsOf, incidentItem, newAssignment, updateOf } from './assignment-edits.ts';
 

@@ -1,14 +1,14 @@
 /** Builds assignments and their items, and says what an edit means for work that students have done. */
 import { t } from '@lingui/core/macro';
-import { type Assignment, type AssignmentItem, lessonOfItem } from '../../../../content/classroom/assignment.ts';
-import { slugOf } from '../../../../content/classroom/assignment-file.ts';
-import { gradedSteps } from '../../../../content/classroom/challenge.ts';
-import { statedGrade } from '../../../../content/classroom/grade.ts';
-import { incidentWithId } from '../../../../content/lessons/incidents/incident.ts';
-import type { Lesson } from '../../../../content/lessons/lesson.ts';
-import { fileOf } from '../../../../content/lessons/lesson-formats.ts';
-import { BadLesson } from '../../../../content/lessons/markdown/mistake.ts';
-import { isSameLayout, layoutOf, withoutRightAnswers } from '../../../../content/lessons/work.ts';
+import type { Lesson } from '../../../../course/format/lesson.ts';
+import { fileOf } from '../../../../course/format/lesson-formats.ts';
+import { BadLesson } from '../../../../course/format/markdown/mistake.ts';
+import { type Assignment, type AssignmentItem, lessonOfItem } from '../../../../course/grading/assignment.ts';
+import { slugOf } from '../../../../course/grading/assignment-file.ts';
+import { gradedSteps } from '../../../../course/grading/challenge.ts';
+import { statedGrade } from '../../../../course/grading/grade.ts';
+import { isSameLayout, layoutOf, withoutRightAnswers } from '../../../../course/grading/work.ts';
+import { incidentWithId } from '../../../../course/incidents/incident.ts';
 import { lessonSources } from '../course.ts';
 import { draftProblem, tidied } from '../user-lessons.ts';
 

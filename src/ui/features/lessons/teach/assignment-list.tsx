@@ -2,8 +2,8 @@
 import { t } from '@lingui/core/macro';
 import { Pencil, Trash2 } from 'lucide-react';
 import { type FormEvent, type JSX, useState } from 'react';
-import type { Assignment } from '../../../../content/classroom/assignment.ts';
-import { writeAssignment } from '../../../../content/classroom/assignment-file.ts';
+import type { Assignment } from '../../../../course/grading/assignment.ts';
+import { writeAssignment } from '../../../../course/grading/assignment-file.ts';
 import { Button } from '../../../components/button.tsx';
 import { lineField } from '../editor-fields.tsx';
 import { Failure, OpenButton } from '../file-controls.tsx';

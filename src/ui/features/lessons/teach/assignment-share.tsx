@@ -2,8 +2,8 @@
 import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
 import { type JSX, type ReactNode, useEffect, useMemo, useState } from 'react';
-import type { Assignment } from '../../../../content/classroom/assignment.ts';
-import { MAX_ASSIGNMENT, writeAssignment } from '../../../../content/classroom/assignment-file.ts';
+import type { Assignment } from '../../../../course/grading/assignment.ts';
+import { MAX_ASSIGNMENT, writeAssignment } from '../../../../course/grading/assignment-file.ts';
 import { isLoopback } from '../../../actions/fetch-text.ts';
 import { longestLink } from '../../../actions/share-link.ts';
 import { Button } from '../../../components/button.tsx';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { MAX_ASSIGNMENT } from '../../../../content/classroom/assignment-file.ts';
+import { MAX_ASSIGNMENT } from '../../../../course/grading/assignment-file.ts';
 import { compress } from '../../../../worker/sharing/link-packing.ts';
 import { assignmentInUrl, lessonInUrl, urlWithoutAssignment } from '../../../state/requested-session.ts';
 import { currentItem, factsOf, newAssignment, withSources } from './assignment-edits.ts';

@@ -1,13 +1,8 @@
 /** Writes and reads an assignment as a link and as a file. Whatever is read may come from anyone, so its size is limited. */
 import { t } from '@lingui/core/macro';
-import type { Assignment } from '../../../../content/classroom/assignment.ts';
-import {
-  MAX_ASSIGNMENT,
-  readAssignment,
-  slugOf,
-  writeAssignment,
-} from '../../../../content/classroom/assignment-file.ts';
-import { BadLesson } from '../../../../content/lessons/markdown/mistake.ts';
+import { BadLesson } from '../../../../course/format/markdown/mistake.ts';
+import type { Assignment } from '../../../../course/grading/assignment.ts';
+import { MAX_ASSIGNMENT, readAssignment, slugOf, writeAssignment } from '../../../../course/grading/assignment-file.ts';
 import { decodeTextOrNull } from '../../../../lib/decode-text.ts';
 import { compress, decompress, TooLarge } from '../../../../worker/sharing/link-packing.ts';
 import { fetchText, fileAddress } from '../../../actions/fetch-text.ts';

@@ -1,9 +1,9 @@
 /** Offers what can be added to an assignment: lessons and tests of the course, own lessons and incidents. */
 import { t } from '@lingui/core/macro';
 import { type FormEvent, type JSX, useState } from 'react';
-import type { AssignmentItem } from '../../../../content/classroom/assignment.ts';
-import { MAX_ITEMS } from '../../../../content/classroom/assignment-file.ts';
-import { INCIDENTS, incident } from '../../../../content/lessons/incidents/incident.ts';
+import type { AssignmentItem } from '../../../../course/grading/assignment.ts';
+import { MAX_ITEMS } from '../../../../course/grading/assignment-file.ts';
+import { INCIDENTS, incident } from '../../../../course/incidents/incident.ts';
 import { Button } from '../../../components/button.tsx';
 import { courseChapters } from '../course.ts';
 import { lineField } from '../editor-fields.tsx';

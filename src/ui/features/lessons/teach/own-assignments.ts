@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { create } from 'zustand';
-import type { Assignment } from '../../../../content/classroom/assignment.ts';
+import type { Assignment } from '../../../../course/grading/assignment.ts';
 import { askForPersistentStorage } from '../../../state/persistent-storage.ts';
 import { readSetting } from '../../../state/settings.ts';
 import { lessonSources } from '../course.ts';

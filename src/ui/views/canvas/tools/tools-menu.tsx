@@ -14,7 +14,7 @@ import {
   ZoomOut,
 } from 'lucide-react';
 import { type JSX, useEffect, useRef, useState } from 'react';
-import type { Drawing } from '../../../../content/lessons/page-parts.ts';
+import type { Drawing } from '../../../../course/format/page-parts.ts';
 import type { CheckView } from '../../../../protocol/snapshot.ts';
 import { lazyWithRetry } from '../../../components/lazy.tsx';
 import { Menu, type MenuItem, type MenuSection } from '../../../components/menu.tsx';

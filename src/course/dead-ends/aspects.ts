@@ -1,0 +1,134 @@
+/** Reduces a snapshot to the few values that a lesson's steps rely on, so that two moments can be compared. */
+import type { Finding, FindingCode } from '../../protocol/finding.ts';
+import type { MachineView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
+
+/** A command or a fault sets these at once. The most disruptive come first. */
+export const SETTINGS = [
+  'host',
+  'power',
+  'daemon',
+  'cable',
+  'member',
+  'node',
+  'service',
+  'network',
+  'link',
+  'firewall',
+  'role',
+  'availability',
+  'replicas',
+  'image',
+  'spec',
+  'labels',
+  'hardware',
+  'clients',
+] as const;
+
+/** These follow from the settings, some seconds later. */
+export const EFFECTS = ['locked', 'failing', 'container', 'leader', 'tasks'] as const;
+
+export type AspectKind = (typeof SETTINGS)[number] | (typeof EFFECTS)[number];
+
+/** The kind, and then the names that it is about: `power node2`, `link node1 node2`, `tasks web node3`. */
+export type AspectKey = `${AspectKind}${string}`;
+
+/** Plain JSON, because it is saved with the lesson. A key is absent if its object does not exist or cannot be seen. */
+export type Aspects = Readonly<Partial<Record<AspectKey, string>>>;
+
+export const [YES, NO] = ['yes', 'no'];
+
+export function partsOf(key: AspectKey): { kind: AspectKind; names: string[] } {
+  const [kind, ...names] = key.split(' ');
+  return { kind: kind as AspectKind, names };
+}
+
+const IN_STORE: readonly AspectKind[] = ['node', 'service', 'network', 'failing', 'tasks'];
+const ON_HOSTS: readonly AspectKind[] = ['host', 'link', 'container'];
+
+export const isInStore = (kind: AspectKind): boolean => IN_STORE.includes(kind);
+
+/** Returns true if the absence of such a key means "no", and not "unknown". */
+export const isPresence = (kind: AspectKind): boolean => IN_STORE.includes(kind) || ON_HOSTS.includes(kind);
+
+/** Returns false for what the managers' store holds, while no manager can show that store. */
+export const isVisible = (kind: AspectKind, { nodes, machines }: Snapshot): boolean =>
+  !IN_STORE.includes(kind) || nodes.length > 0 || machines.every(({ swarm }) => swarm === 'inactive');
+
+const FAILURES: readonly FindingCode[] = [
+  'unschedulable',
+  'unallocated',
+  'no-eligible-node',
+  'task-rejected',
+  'crash-loop',
+  'unhealthy',
+  'not-restarted',
+  'update-paused',
+];
+
+export const isFailure = ({ code, subject }: Finding): boolean => subject.kind === 'service' && FAILURES.includes(code);
+
+type Entry = readonly [AspectKey, string];
+
+export function aspectsOf(snapshot: Snapshot): Aspects {
+  const { machines, nodes, services, tasks, quorum, network, networks = [], links = [], findings = [] } = snapshot;
+  const entries: Entry[] = [
+    ...machines.flatMap(hostAspects),
+    // A host that has joined again has an old entry too, which must not hide its present one.
+    ...nodes
+      .filter(({ id, machine }) =>
+        [id, null, undefined].includes(machines.find(({ name }) => name === machine)?.nodeId),
+      )
+      .flatMap(({ machine, role, becomes, availability, labels }): Entry[] => [
+        [`role ${machine}`, becomes ?? role],
+        [`availability ${machine}`, availability],
+        [`labels ${machine}`, JSON.stringify(labels)],
+      ]),
+    ...nodes.map(({ machine }): Entry => [`node ${machine}`, YES]),
+    ...services.flatMap((service) => serviceAspects(service, snapshot)),
+    ...networks.map(({ name }): Entry => [`network ${name}`, YES]),
+    ...links.map(({ from, to }): Entry => [`link ${from} ${to}`, YES]),
+    ...findings.filter(isFailure).map(({ subject }): Entry => [`failing ${subject.name}`, YES]),
+    ...tasks
+      .filter(({ state, desiredState }) => state === 'running' && desiredState === 'running')
+      .map(({ serviceName, machine }): Entry => [`tasks ${serviceName} ${machine}`, YES]),
+    ['clients', flag(network?.loads.some(({ ambient, running }) => ambient && running) ?? false)],
+  ];
+  if (quorum?.leader) entries.push(['leader', quorum.leader]);
+  return Object.fromEntries(entries);
+}
+
+const flag = (is: boolean): string => (is ? YES : NO);
+
+function hostAspects(machine: MachineView): Entry[] {
+  const { name, power, daemon, cable, swarm, closedPorts, mtu, containers } = machine;
+  const { paused = false, diskFull = false, diskSync, clockRate } = machine.troubles ?? {};
+  const entries: Entry[] = [
+    [`host ${name}`, YES],
+    [`power ${name}`, flag(power)],
+    [`cable ${name}`, flag(cable)],
+    [`firewall ${name}`, closedPorts.length > 0 ? JSON.stringify(closedPorts) : NO],
+    [`hardware ${name}`, JSON.stringify([mtu, diskFull, diskSync, clockRate])],
+    ...containers
+      .filter(({ taskId, state }) => taskId === null && state === 'running')
+      .map((container): Entry => [`container ${container.name} ${name}`, YES]),
+  ];
+  if (power) entries.push([`daemon ${name}`, paused ? 'paused' : flag(daemon !== 'stopped')]);
+  if (power && daemon === 'running' && swarm !== 'pending')
+    entries.push([`member ${name}`, flag(swarm !== 'inactive')], [`locked ${name}`, flag(swarm === 'locked')]);
+  // A manager that is off or still starting has the swarm on its disk.
+  else if (machine.raft ?? machine.storedLog) entries.push([`member ${name}`, YES]);
+  return entries;
+}
+
+function serviceAspects(service: ServiceView, { networks = [] }: Snapshot): Entry[] {
+  const { name, mode, image, desired, ports, mounts, healthCheck } = service;
+  const attached = service.networks?.map(({ id }) => networks.find((network) => network.id === id)?.name);
+  // A published port that Swarm chooses arrives later than the command, so only the targets count.
+  const spec = [mode, ports.map(({ target }) => target), attached, mounts, healthCheck];
+  return [
+    [`service ${name}`, YES],
+    [`image ${name}`, image.replace(/@.*/, '')],
+    [`spec ${name}`, JSON.stringify(spec)],
+    ...(mode === 'replicated' ? [[`replicas ${name}`, String(desired)] as const] : []),
+  ];
+}

@@ -1,0 +1,197 @@
+/**
+ * Follows how a cluster drifts from what its lesson expects. The expectation begins as the cluster after the setup, and
+ * takes over every change that the current step asks for. Any other change is a difference until it is undone.
+ */
+import * as v from 'valibot';
+import type { Micros } from '../../protocol/events.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import { type Lesson, type Step, solutionOf } from '../format/lesson.ts';
+import { withRoles } from '../format/move.ts';
+import { movesOf } from '../steps/step-parts.ts';
+import {
+  type AspectKey,
+  type AspectKind,
+  type Aspects,
+  aspectsOf,
+  EFFECTS,
+  isInStore,
+  isPresence,
+  isVisible,
+  NO,
+  partsOf,
+  SETTINGS,
+  YES,
+} from './aspects.ts';
+import { type RequestedChange, requestedBy, wordsIn } from './requested-changes.ts';
+
+export interface Difference {
+  kind: AspectKind;
+  names: readonly string[];
+  expected: string;
+  actual: string;
+}
+
+/** The expected and the observed state, which carry over from step to step. */
+export interface Drift {
+  expected: Aspects;
+  /** The latest value that was seen of each aspect. */
+  actual: Aspects;
+  /** When a setting last differed. Null if none has. */
+  disturbedAt: Micros | null;
+}
+
+/** Effects are put down to a difference for this long after it has been undone. An election can take as long. */
+const AFTERMATH: Micros = 30e6;
+
+const KINDS: readonly AspectKind[] = [...SETTINGS, ...EFFECTS];
+/** A challenge whose solution causes one of these can be solved with any other, on any host. */
+const OUTAGES: readonly AspectKind[] = ['power', 'daemon', 'cable', 'link'];
+const isEffect = (kind: AspectKind): boolean => KINDS.indexOf(kind) >= SETTINGS.length;
+
+/** The drift of a cluster that is as its lesson expects it. */
+export function driftAt(snapshot: Snapshot): Drift {
+  const aspects = aspectsOf(snapshot);
+  return { expected: aspects, actual: aspects, disturbedAt: null };
+}
+
+const aspectsSchema = v.record(
+  v.custom<AspectKey>((key) => typeof key === 'string' && KINDS.includes(partsOf(key as AspectKey).kind)),
+  v.string(),
+);
+const driftSchema = v.object({ expected: aspectsSchema, actual: aspectsSchema, disturbedAt: v.nullable(v.number()) });
+
+/** Returns null for a lesson that was saved without a drift, or with one that this version cannot read. */
+export const readDrift = (saved: unknown): Drift | null => (v.is(driftSchema, saved) ? saved : null);
+
+/** Follows one step. Like `StepWatch`, it cannot go back in time. */
+export class DriftWatch {
+  readonly #step: Step;
+  /** The changes of all the step's actions, and of those among them that are left to the learner. */
+  readonly #requested: readonly RequestedChange[];
+  readonly #learners: readonly RequestedChange[];
+  /** The changes whose effects may still be on their way. Null as long as those of the lesson's start may be. */
+  readonly #recent: readonly RequestedChange[] | null;
+  readonly #words: ReadonlySet<string>;
+  #drift: Drift;
+
+  /** `start` is the cluster at the step's start. */
+  constructor(lesson: Lesson, index: number, start: Snapshot, drift: Drift) {
+    const step = lesson.steps[index]!;
+    const changesOf = (one: Step): RequestedChange[] =>
+      movesOf(one).flatMap((move) => requestedBy(withRoles(move, start), lesson.start.files ?? {}));
+    const previous = lesson.steps.slice(0, index).findLast((one) => changesOf(one).length > 0);
+    this.#step = step;
+    this.#requested = changesOf(step);
+    this.#learners = changesOf({ ...step, run: [] });
+    this.#recent = previous ? [...changesOf(previous), ...this.#requested] : null;
+    this.#words = new Set(
+      wordsIn(
+        JSON.stringify([step.goals?.map(({ check }) => check), movesOf(step).map((move) => withRoles(move, start))]),
+      ),
+    );
+    this.#drift = drift;
+  }
+
+  get drift(): Drift {
+    return this.#drift;
+  }
+
+  /** `isDone` says whether the step's goals had been met before this snapshot. */
+  observe(snapshot: Snapshot, isDone: boolean): void {
+    const before = this.#drift;
+    const [expected, actual] = [{ ...before.expected }, { ...before.actual }];
+    // The learner may have done before the step what it asks for, so that the step itself changed nothing.
+    for (const { kind, names, actual: value } of isDone ? differencesOf(before) : [])
+      if (this.#requested.some((change) => covers(change, kind, names) && change.leadsTo?.(value)))
+        expected[[kind, ...names].join(' ') as AspectKey] = value;
+    const changes = changesSince(before.actual, snapshot);
+    const take = (effects: boolean, isExpected: (key: AspectKey, value: string) => boolean): void => {
+      for (const [key, value] of changes) {
+        if (isEffect(partsOf(key).kind) !== effects) continue;
+        actual[key] = value;
+        if (valueIn(expected, key) === undefined || isExpected(key, value)) expected[key] = value;
+      }
+    };
+    // A lesson may begin with all managers off. Their store is then unknown, not empty, until one of them leads.
+    const isUnknown =
+      before.actual.leader === undefined &&
+      snapshot.machines.some(({ name }) => before.actual[`member ${name}`] !== NO);
+    take(false, (key, value) => (isUnknown && isInStore(partsOf(key).kind)) || this.#isRequested(key, value, isDone));
+    const isDisturbed = differencesOf({ expected, actual }).some(isDisturbance);
+    const disturbedAt = isDisturbed ? snapshot.now : before.disturbedAt;
+    const isCalm = disturbedAt === null || snapshot.now - disturbedAt > AFTERMATH;
+    take(true, (key, value) => isCalm && this.#isNatural(key, value));
+    this.#drift = { expected, actual, disturbedAt };
+  }
+
+  /** The differences that can matter to the step, those about what it names first. */
+  get differences(): Difference[] {
+    const isNamed = ({ kind, names }: Difference): boolean =>
+      names.some((name) => this.#words.has(name)) || this.#requested.some((change) => covers(change, kind, names));
+    const rank = (difference: Difference): number =>
+      KINDS.indexOf(difference.kind) + (isEffect(difference.kind) ? 2 : isNamed(difference) ? 0 : 1) * KINDS.length;
+    return differencesOf(this.#drift)
+      .filter((difference) => !isAddition(difference) || (!isEffect(difference.kind) && isNamed(difference)))
+      .sort((one, other) => rank(one) - rank(other));
+  }
+
+  /** Until the step is done, the learner may get wrong what it asks them to change, and in a challenge take their own way. */
+  #isRequested(key: AspectKey, value: string, isDone: boolean): boolean {
+    const { kind, names } = partsOf(key);
+    const isOpen = !isDone || !this.#step.goals;
+    const requested = this.#requested.filter((change) => covers(change, kind, names));
+    if (requested.some(({ leadsTo }) => leadsTo?.(value) ?? isOpen)) return true;
+    if (isDone) return false;
+    if (this.#learners.some((change) => covers(change, kind, names))) return true;
+    const isAboutFaults =
+      this.#step.kind === 'challenge' && this.#learners.some((change) => OUTAGES.includes(change.kind));
+    if (isAboutFaults && OUTAGES.includes(kind)) return true;
+    if (!names.some((name) => this.#words.has(name))) return false;
+    // Only the goals of a step without a solution tell what it asks for.
+    if (solutionOf(this.#step).length === 0 && !this.#step.run) return true;
+    const isOwnWay = ['replicas', 'image', 'spec'].includes(kind) || isAddition({ kind, actual: value });
+    return this.#step.kind === 'challenge' && isOwnWay;
+  }
+
+  /** A snapshot does not show all of a service's spec, so a failure that nothing else explains reveals a change to it. */
+  #isNatural(key: AspectKey, value: string): boolean {
+    const { kind, names } = partsOf(key);
+    if (kind !== 'failing') return true;
+    // A crash loop pauses between its attempts, so a failure stays expected.
+    if (value === NO) return false;
+    const isOfServices = (one: AspectKind): boolean => ['service', 'replicas', 'image', 'spec'].includes(one);
+    return this.#recent?.some((change) => !isOfServices(change.kind) || names.some(change.concerns)) ?? true;
+  }
+}
+
+const covers = (change: RequestedChange, kind: AspectKind, names: readonly string[]): boolean =>
+  change.kind === kind && (names.length === 0 || names.some(change.concerns));
+
+/** Returns true for an object that the lesson does not have. It matters only if the step needs its name. */
+const isAddition = ({ kind, actual }: Pick<Difference, 'kind' | 'actual'>): boolean =>
+  actual === YES && ['host', 'service', 'network', 'container', 'tasks'].includes(kind);
+
+const isDisturbance = (difference: Difference): boolean => !isEffect(difference.kind) && !isAddition(difference);
+
+const valueIn = (aspects: Aspects, key: AspectKey): string | undefined =>
+  aspects[key] ?? (isPresence(partsOf(key).kind) ? NO : undefined);
+
+const keysOf = (...all: Aspects[]): AspectKey[] => [...new Set(all.flatMap(Object.keys))] as AspectKey[];
+
+function changesSince(before: Aspects, snapshot: Snapshot): [AspectKey, string][] {
+  const now = aspectsOf(snapshot);
+  return keysOf(before, now).flatMap((key): [AspectKey, string][] => {
+    const value = valueIn(now, key);
+    if (value === undefined || value === valueIn(before, key)) return [];
+    return isVisible(partsOf(key).kind, snapshot) ? [[key, value]] : [];
+  });
+}
+
+function differencesOf(drift: Pick<Drift, 'expected' | 'actual'>): Difference[] {
+  return keysOf(drift.expected, drift.actual).flatMap((key) => {
+    const [expected, actual] = [valueIn(drift.expected, key), valueIn(drift.actual, key)];
+    if (expected === undefined || actual === undefined || expected === actual) return [];
+    const { kind, names } = partsOf(key);
+    return kind === 'failing' && actual === NO ? [] : [{ kind, names, expected, actual }];
+  });
+}

@@ -1,0 +1,169 @@
+/** Turns Markdown tokens into the visible blocks of a step. */
+import { t } from '@lingui/core/macro';
+import { Lexer, type MarkedToken, type Tokens } from 'marked';
+import { suggestSpellings } from '../../../lib/spelling-suggestions.ts';
+import { type Block, FIGURES, textsOf } from '../blocks.ts';
+import { isMove, moveOf } from '../move.ts';
+import { isTermId } from '../term-ids.ts';
+import { checkLines, checkProse, isComment } from './check-support.ts';
+import { type ImageData, readImage, separateImages } from './images.ts';
+import { LessonMistake } from './mistake.ts';
+import { readInline } from './read-inline.ts';
+
+/** A top-level token and the line on which it begins. */
+export interface Located<Token = MarkedToken> {
+  token: Token;
+  line: number;
+}
+
+/** The hosts of the lesson, or null if they are not known before it runs. */
+export type Hosts = ReadonlySet<string> | null;
+
+export const lineCount = (text: string): number => text.split('\n').length - 1;
+
+/** Splits Markdown into its top-level tokens, without blank lines and comments. */
+export function locateTokens(source: string, firstLine: number, imageData: ImageData = new Map()): Located[] {
+  checkLines(source, firstLine);
+  let line = firstLine;
+  const tokens = (new Lexer().blockTokens(source, []) as MarkedToken[]).flatMap((token) => {
+    const located = { token, line };
+    line += lineCount(token.raw);
+    if (token.type === 'code') checkFence(token, located.line);
+    return token.type === 'space' || isComment(token, located.line) ? [] : [located];
+  });
+  return separateImages(tokens, imageData);
+}
+
+/** A block that is not closed swallows the text up to the end of the next one. */
+function checkFence({ raw, text }: Tokens.Code, line: number): void {
+  const fence = /^ {0,3}(`{3,}|~{3,})/.exec(raw)?.[1];
+  if (fence === undefined) return;
+  const isClosed = lineCount(raw.trimEnd()) > 0 && raw.trimEnd().endsWith(fence);
+  if (!isClosed || text.split('\n').some((inner) => inner.startsWith(fence)))
+    throw new LessonMistake(line, t`This block is not closed. End it with a line of three backquotes.`);
+}
+
+/** The first word after the opening fence, or an empty string. */
+export const fenceName = (token: MarkedToken): string => (token.type === 'code' && token.lang?.split(/\s/)[0]) || '';
+
+/** Reads a block of actions, one per line. A line that ends with a backslash continues. */
+export function readMoves({ token, line }: Located<Tokens.Code>, hosts: Hosts): string[] {
+  let next = line + 1;
+  return token.text.split(/(?<!\\)\n/).flatMap((written) => {
+    const at = next;
+    next += lineCount(written) + 1;
+    const text = written.replace(/\s*\\\n\s*/g, ' ').trim();
+    if (text === '' || text.startsWith('#')) return [];
+    const shown = text.slice(0, 80);
+    if (!isMove(text))
+      throw new LessonMistake(
+        at,
+        t`“${shown}” is not an action. Write “node1: docker node ls”, “!power-off node1”, “wait 30” or “clients 2”.`,
+      );
+    const move = moveOf(text);
+    if (move.kind === 'command' && hosts && !hosts.has(move.host) && !move.host.startsWith('{{')) {
+      const { host } = move;
+      throw new LessonMistake(at, t`This lesson has no host named ${host}.`);
+    }
+    return [text];
+  });
+}
+
+/** Throws `LessonMistake`. */
+export function readBlock({ token, line }: Located, hosts: Hosts): Block {
+  if (token.type === 'image') return readImage({ token, line });
+  const block = token.type === 'code' ? readFenced({ token, line }, hosts) : readProse({ token, line });
+  for (const inline of textsOf(block).flat()) {
+    if (inline.kind !== 'term' || isTermId(inline.term)) continue;
+    const { term } = inline;
+    const at = line + lineCount(token.raw.slice(0, Math.max(0, token.raw.indexOf(`(#${term})`))));
+    throw new LessonMistake(at, t`The glossary has no term “${term}”.`);
+  }
+  return block;
+}
+
+function readProse({ token, line }: Located): Block {
+  checkProse(token, line);
+  switch (token.type) {
+    case 'paragraph':
+      return { kind: 'paragraph', text: readInline(token.text) };
+    case 'blockquote':
+      return { kind: 'note', text: readInline(token.text) };
+    case 'list':
+      return { kind: 'list', ordered: token.ordered, items: token.items.map(({ text }) => readInline(text)) };
+    case 'table': {
+      const cells = (row: Tokens.TableCell[]) => row.map(({ text }) => readInline(text));
+      return { kind: 'table', head: cells(token.header), rows: token.rows.map(cells) };
+    }
+    case 'heading':
+      throw new LessonMistake(line, t`Only “## Title”, which begins a step, can be used as a heading.`);
+    default:
+      throw new LessonMistake(
+        line,
+        t`A lesson can contain paragraphs, lists, quotes, tables, images and fenced blocks only.`,
+      );
+  }
+}
+
+/** The blocks that have a meaning. Any other name is the language of code that is only shown. */
+const RESERVED = [
+  'setup',
+  'step',
+  'do',
+  'run',
+  'predict',
+  'goals',
+  'hints',
+  'solution',
+  'alternative',
+  'wrong',
+  'figure',
+];
+/** Real languages that are one letter away from a reserved name. */
+const LOOKALIKES = ['dot', 'dos', 'ron', 'rune', 'stp'];
+
+/** A misspelt block must not be shown as code: its step would lose its goals, or give away its solution. */
+function checkLanguage(language: string, line: number): void {
+  const word = language.toLowerCase();
+  if (LOOKALIKES.includes(word)) return;
+  const meant =
+    RESERVED.find((name) => word === name || (name.length > 3 && word.startsWith(name))) ??
+    suggestSpellings(word, RESERVED)[0];
+  if (meant === language)
+    throw new LessonMistake(line, t`“${language}” is not a known kind of block here. Use “text” to show it as it is.`);
+  if (meant !== undefined)
+    throw new LessonMistake(
+      line,
+      t`“${language}” is not a known kind of block. Write “${meant}”, or “text” to show it as it is.`,
+    );
+}
+
+function readFenced({ token, line }: Located<Tokens.Code>, hosts: Hosts): Block {
+  const language = fenceName(token);
+  if (language === 'do') return { kind: 'buttons', moves: readMoves({ token, line }, hosts).map(moveOf) };
+  if (language === 'figure') {
+    const name = FIGURES.find((figure) => figure === token.text.trim());
+    const names = FIGURES.join(', ');
+    if (!name) throw new LessonMistake(line + 1, t`There is no such figure. The figures are: ${names}.`);
+    return { kind: 'figure', name };
+  }
+  checkLanguage(language, line);
+  const file = /(?:^|\s)file=(\S+)/.exec(token.lang ?? '')?.[1];
+  const highlighted = readLineNumbers(
+    /(?:^|\s)lines=(\S+)/.exec(token.lang ?? '')?.[1],
+    lineCount(token.text) + 1,
+    line,
+  );
+  return { kind: 'code', text: token.text, language, highlighted, ...(file && { file }) };
+}
+
+/** Reads `2,5-7`. */
+function readLineNumbers(ranges: string | undefined, last: number, line: number): number[] {
+  return (ranges?.split(',') ?? []).flatMap((range) => {
+    const [, first, end = first] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? [];
+    const [from, to] = [Number(first), Number(end)];
+    if (!(from >= 1 && from <= to && to <= last))
+      throw new LessonMistake(line, t`“${range}” is not a range within lines 1 to ${last} of this block.`);
+    return Array.from({ length: to - from + 1 }, (_, index) => from + index);
+  });
+}

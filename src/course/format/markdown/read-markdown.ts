@@ -1,0 +1,120 @@
+/** Reads a lesson that is written in Markdown. `docs/writing-lessons.md` describes the format. */
+import { t } from '@lingui/core/macro';
+import type { Tokens } from 'marked';
+import type * as v from 'valibot';
+import { lessonScenario } from '../../../content/scenarios/lesson-scenario.ts';
+import { scenarioNamed, scenarios } from '../../../content/scenarios/scenarios.ts';
+import type { Start } from '../../../protocol/start.ts';
+import type { Lesson } from '../lesson.ts';
+import { MAX_LESSON, MAX_STEPS } from '../lesson-schema.ts';
+import { checkNoPlaceholder, isPlainQuestion, stepsAsked, valueSetCount, withValues } from './attempts.ts';
+import { withoutImageData } from './images.ts';
+import { BadLesson, LessonMistake } from './mistake.ts';
+import { fenceName, type Hosts, type Located, lineCount, locateTokens, readMoves } from './read-blocks.ts';
+import { readStep } from './read-step.ts';
+import { readYaml } from './read-yaml.ts';
+import { frontMatterSchema } from './schemas.ts';
+
+/** Limits that keep parsing quick. Only the saved cluster in the front matter and the data of images may be larger. */
+const MAX_LINES = 5000;
+export const MAX_BODY = 200_000;
+
+export const FRONT_MATTER = /^(\s*---[ \t]*\n)([\s\S]*?\n)---[ \t]*(?:\n|$)/;
+
+/** Gives the lesson this `id`. Attempts count from 0. Throws `BadLesson`, with the line of the mistake if it has one. */
+export function readMarkdownLesson(file: string, id: string, attempt = 0): Lesson {
+  return readAttempt(file, id, attempt).lesson;
+}
+
+/** Reads the first attempts, which together have every question and every set of values. Throws `BadLesson`. */
+export function readAttempts(file: string, id: string): Lesson[] {
+  const { lesson, attempts } = readAttempt(file, id, 0);
+  return Array.from({ length: attempts }, (_, attempt) => (attempt ? readMarkdownLesson(file, id, attempt) : lesson));
+}
+
+/** `attempts` is how many it takes to meet every question and every set of values. */
+function readAttempt(file: string, id: string, attempt: number): { lesson: Lesson; attempts: number } {
+  if (file.length > MAX_LESSON) throw new BadLesson(t`This lesson file is too large.`);
+  const source = file.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
+  const [head, opening = '', yaml = ''] = FRONT_MATTER.exec(source) ?? [];
+  if (head === undefined)
+    throw new LessonMistake(1, t`A lesson begins with its title and settings between two lines of “---”.`);
+  const { text: written, imageData } = withoutImageData(source.slice(head.length), lineCount(head) + 1);
+  if (lineCount(source) > MAX_LINES || written.length > MAX_BODY)
+    throw new BadLesson(t`This lesson file is too large.`);
+  const front = readYaml(frontMatterSchema, yaml, lineCount(opening) + 1);
+  const { title, about, minutes, view, moment, images, pass, ask, vary } = front;
+  const start = startOf(front);
+  const hosts: Hosts =
+    moment !== undefined || source.includes('machine create') || source.includes('!machine-create')
+      ? null
+      : new Set(start.hosts.map(({ name }) => name));
+
+  if (vary) checkNoPlaceholder(head);
+  const body = vary ? withValues(written, lineCount(head) + 1, vary, attempt) : written;
+  if (body.length > MAX_BODY) throw new BadLesson(t`This lesson file is too large.`);
+
+  const tokens = locateTokens(body, lineCount(head) + 1, imageData);
+  const headings = tokens.flatMap(({ token }, index) => (token.type === 'heading' && token.depth === 2 ? [index] : []));
+  if (headings.length === 0)
+    throw new LessonMistake(lineCount(head) + 1, t`This lesson has no steps. Begin each step with “## Title”.`);
+  if (headings.length > MAX_STEPS)
+    throw new LessonMistake(tokens[headings[MAX_STEPS]!]!.line, t`A lesson can have at most ${MAX_STEPS} steps.`);
+  const { setup, files } = readPreparation(tokens.slice(0, headings[0]), hosts);
+  const steps = headings.map((at, index) =>
+    readStep(tokens[at] as Located<Tokens.Heading>, tokens.slice(at + 1, headings[index + 1]), hosts),
+  );
+  const questions = steps.filter(isPlainQuestion).length;
+  if (ask !== undefined && ask > questions)
+    throw new LessonMistake(
+      lineOfSetting(head, 'ask'),
+      t`“ask” is ${ask}, but the number of steps with a question and no goals is ${questions}.`,
+    );
+  if (pass !== undefined && !steps.some(({ predict, kind }) => predict || kind === 'challenge'))
+    throw new LessonMistake(lineOfSetting(head, 'pass'), t`“pass” needs a question or a challenge to give points for.`);
+  const lesson: Lesson = {
+    id,
+    title,
+    about,
+    start: { ...start, ...(Object.keys(files).length > 0 && { files }), ...(images && { standIns: images }) },
+    ...(minutes !== undefined && { minutes }),
+    ...(moment !== undefined && { moment }),
+    ...(view && { lens: view }),
+    ...(setup.length > 0 && { setup }),
+    ...(pass !== undefined && { pass }),
+    ...((pass ?? ask ?? vary) !== undefined && { attempt }),
+    steps: ask === undefined ? steps : stepsAsked(steps, ask, attempt),
+  };
+  return { lesson, attempts: Math.max(valueSetCount(vary), ask === undefined ? 1 : Math.ceil(questions / ask)) };
+}
+
+function lineOfSetting(frontMatter: string, key: string): number {
+  return Math.max(1, frontMatter.split('\n').findIndex((line) => line.startsWith(`${key}:`)) + 1);
+}
+
+function startOf({ title, start, cluster, moment }: v.InferOutput<typeof frontMatterSchema>): Start {
+  if ([start, cluster, moment].filter((given) => given !== undefined).length > 1)
+    throw new LessonMistake(1, t`Give only one of “start”, “cluster” and “moment”.`);
+  if (cluster) return lessonScenario(title, cluster);
+  return start === undefined ? scenarios[0]! : scenarioNamed(start)!;
+}
+
+/** Reads what precedes the first step: the setup, and files for the home directories. */
+function readPreparation(tokens: readonly Located[], hosts: Hosts): { setup: string[]; files: Record<string, string> } {
+  const setup: string[] = [];
+  const files: [string, string][] = [];
+  for (const { token, line } of tokens) {
+    const name =
+      token.type === 'code' ? /\sfile=((?:\w[\w.-]*\/)*\w[\w.-]*)(?:\s|$)/.exec(token.lang ?? '')?.[1] : undefined;
+    if (files.some(([other]) => other === name))
+      throw new LessonMistake(line, t`There is already a file with this name.`);
+    if (token.type === 'code' && fenceName(token) === 'setup') setup.push(...readMoves({ token, line }, hosts));
+    else if (token.type === 'code' && name !== undefined) files.push([name, `${token.text}\n`]);
+    else
+      throw new LessonMistake(
+        line,
+        t`Only a “setup” block and blocks with “file=NAME” can come before the first step. Begin a step with “## Title”.`,
+      );
+  }
+  return { setup, files: Object.fromEntries(files) };
+}

@@ -1,0 +1,128 @@
+/**
+ * Watches the terminals for the text of a `printed` check. The text must be an answer of the cluster, so the output of a
+ * command line counts only if the line asks something, and neither writes text of its own nor rewrites the answer.
+ */
+import { t } from '@lingui/core/macro';
+import type { Verdict } from '../../../protocol/verdict.ts';
+import type { HistoryCheck } from '../../format/check.ts';
+import { editsInPlace, filesWrittenBy, PICKING, rewriterIn, templateSupplies } from './rewriting.ts';
+import { baseName, type SimpleCommand, simpleCommands } from './simple-commands.ts';
+
+type PrintedCheck = Extract<HistoryCheck, { printed: string }>;
+
+const ESCAPES = /\u001b\[[0-9;?]*[A-Za-z]/g;
+/** The characters of output that are kept, because a text can arrive in several pieces. */
+const OUTPUT_TAIL = 400;
+
+/** These programs get their output from a daemon, a container or the network. */
+const ASKING = 'docker docker-compose ssh curl wget nc ping dig nslookup openssl ip ss journalctl'.split(' ');
+/** Matches `echo` or `printf` with arguments, unless it only feeds Docker, as in `echo secret | docker login`. */
+const OWN_TEXT = /\b(echo|printf) +(?![ ;&|]|[^;&|\n]*\| *(sudo +)?docker )./;
+/** Captures the name of a function or alias that a line defines. */
+const DEFINITION = /(?:function|alias) +([\w-]+)|([\w-]+) *\(\) *[{(]/g;
+
+export class PrintedWatch {
+  readonly #check: PrintedCheck;
+  readonly #stepCommands: readonly string[];
+  readonly #stepParts: readonly SimpleCommand[];
+  /** The names of the files, functions and aliases that hold the student's own text, on any host. */
+  readonly #forged = new Set<string>();
+  readonly #tails = new Map<string, string>();
+  /** The hosts whose latest command line does not count, and the reason. */
+  readonly #ignored = new Map<string, string>();
+  #wasPrinted = false;
+  #note = '';
+
+  /** `stepCommands` are the step's own commands. They count, and so do the programs that they use. */
+  constructor(check: PrintedCheck, stepCommands: readonly string[]) {
+    this.#check = check;
+    this.#stepCommands = stepCommands;
+    this.#stepParts = stepCommands.flatMap(simpleCommands);
+  }
+
+  get verdict(): Verdict {
+    return { holds: this.#wasPrinted, saw: this.#wasPrinted ? '' : this.#note };
+  }
+
+  noteCommand(host: string, command: string): void {
+    const reason = this.#objection(command);
+    this.#tails.delete(host);
+    if (reason) this.#ignored.set(host, reason);
+    else this.#ignored.delete(host);
+    if (this.#ignored.size === 0) this.#note = '';
+  }
+
+  noteOutput(host: string, output: string): void {
+    const { printed, on = host } = this.#check;
+    const seen = (this.#tails.get(host) ?? '') + output.replace(ESCAPES, '');
+    this.#tails.set(host, seen.slice(-OUTPUT_TAIL));
+    if (!seen.replace(/\s+/g, ' ').includes(printed)) return;
+    const reason = this.#ignored.get(host);
+    if (reason) this.#note = reason;
+    else this.#wasPrinted ||= on === host;
+  }
+
+  /** Returns why the output of this line does not count, or null if it does. */
+  #objection(command: string): string | null {
+    const isOwn = this.#stepCommands.includes(command.trim());
+    const line = command.replace(/(^|\s)#.*/g, '');
+    const commands = isOwn ? [] : simpleCommands(command);
+    const written = spells(command, this.#check.printed)
+      ? typedText()
+      : !isOwn && OWN_TEXT.test(line)
+        ? t`The output of a line with echo or printf does not count.`
+        : null;
+    const forgery = this.#followText(commands, written !== null);
+    const reason = written ?? forgery;
+    if (reason) for (const [, name, other] of line.matchAll(DEFINITION)) this.#forged.add(name ?? other!);
+    if (reason || isOwn) return reason;
+    const asks = line.split(/[\s;&|()`"']+/).some((word) => this.#isExpected(baseName(word)));
+    return asks ? null : t`That output does not count, because the command did not ask the cluster.`;
+  }
+
+  /** Notes the files that get the student's own text. Returns the reason if such text can reach the terminal. */
+  #followText(commands: readonly SimpleCommand[], writesText: boolean): string | null {
+    let first: string | null = null;
+    let flowing: string | null = null;
+    for (const [index, command] of commands.entries()) {
+      flowing = this.#forgery(command) ?? (command.isPiped && command.words[0] !== 'docker' ? flowing : null);
+      for (const file of [...command.writes, ...filesWrittenBy(command.words)]) {
+        if (flowing || writesText) this.#forged.add(file);
+        else this.#forged.delete(file);
+      }
+      const isShown = command.writes.length === 0 && !editsInPlace(command.words) && !commands[index + 1]?.isPiped;
+      if (isShown) first ??= flowing;
+    }
+    return first;
+  }
+
+  /** Returns the reason if this command can print text that the cluster has not given. */
+  #forgery({ words, isPiped, hasOwnInput }: SimpleCommand): string | null {
+    const [program] = words;
+    if (!program || this.#stepParts.some((own) => own.words.join() === words.join())) return null;
+    const isUnknownFilter = isPiped && !PICKING.includes(program) && !this.#isExpected(program);
+    const filter = rewriterIn(words) ?? (isUnknownFilter ? program : undefined);
+    if (filter) return t`That output does not count, because ${filter} can change its text.`;
+    // The files and input of a program that asks the cluster are part of the question.
+    const asks = ASKING.includes(program);
+    const isTyped =
+      (hasOwnInput && !asks) ||
+      (asks ? [program] : words).some((word) => this.#forged.has(baseName(word))) ||
+      words.some((word) => templateSupplies(word, this.#check.printed));
+    return isTyped ? typedText() : null;
+  }
+
+  /** Without commands, a step does not say which programs it expects. */
+  #isExpected(program: string): boolean {
+    const parts = this.#stepParts;
+    return parts.length === 0 || ASKING.includes(program) || parts.some(({ words }) => words[0] === program);
+  }
+}
+
+const typedText = (): string => t`Text that you type yourself does not count.`;
+
+/** Returns true if the command contains the text, other than to search for it. */
+function spells(command: string, text: string): boolean {
+  const plain = (words: string): string => words.replace(/["'\\{}]/g, '').replace(/\s+/g, ' ');
+  return plain(command.replace(/\|\s*grep [^|;&]*/g, '')).includes(plain(text));
+}

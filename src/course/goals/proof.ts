@@ -1,0 +1,27 @@
+/** Finds the failure that a step's goals try on a copy, so that the learner can watch it once the step is done. */
+import type { Check } from '../format/check.ts';
+import type { Goal } from '../format/lesson.ts';
+import { type Move, moveOf } from '../format/move.ts';
+
+const DISRUPTS = /--availability[ =]drain|service update .*--force/;
+
+/** Returns no moves if the goals try no failure. The last waits are left out, because the learner watches them pass. */
+export function proofOf(goals: readonly Goal[]): Move[] {
+  const moves =
+    goals
+      .flatMap(({ check }) => triedActions(check))
+      .map((actions) => actions.map(moveOf))
+      .find((some) =>
+        some.some((move) => move.kind === 'fault' || (move.kind === 'command' && DISRUPTS.test(move.command))),
+      ) ?? [];
+  return moves.slice(0, moves.findLastIndex(({ kind }) => kind !== 'wait') + 1);
+}
+
+/** Only the checks that must hold count, so none under `any` or `not`. */
+function triedActions(check: Check): (readonly string[])[] {
+  if ('all' in check) return check.all.flatMap(triedActions);
+  if ('held' in check) return triedActions(check.held);
+  if ('keepsData' in check)
+    return [check.after ?? [`!container-crash {{host:${check.keepsData}}} ${check.keepsData} 137`]];
+  return 'after' in check ? [check.after] : [];
+}

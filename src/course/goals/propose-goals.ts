@@ -1,0 +1,115 @@
+/** Proposes goals for a recorded step: one for each change since the step began, and one for each read-only command. */
+import { t } from '@lingui/core/macro';
+import type { NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
+import type { Check } from '../format/check.ts';
+import type { Goal } from '../format/lesson.ts';
+import { stateVerdict } from './state-checks.ts';
+
+/** `commands` are those that were run since the step began. */
+export function proposeGoals(before: Snapshot, now: Snapshot, commands: readonly string[]): Goal[] {
+  return [
+    ...before.services.filter(({ name }) => !now.services.some((service) => service.name === name)).map(goneService),
+    ...now.services.flatMap((service) => ofService(service, before)),
+    ...ofSwarm(before, now),
+    ...now.nodes.flatMap((node) => ofNode(node, before)),
+    ...ofMachines(before, now),
+    ...readOnlyGoals(commands),
+  ];
+}
+
+function goneService({ name }: ServiceView): Goal {
+  return { say: t`The ${name} service is gone`, check: { service: name, desired: 0 } };
+}
+
+function ofService(service: ServiceView, before: Snapshot): Goal[] {
+  const { name, desired, running, image } = service;
+  const was = before.services.find((other) => other.name === name);
+  const goals: Goal[] = [];
+  if (was?.desired !== desired || was.running !== running)
+    goals.push(
+      running === desired
+        ? { say: t`Running ${name} tasks: ${running}`, check: { service: name, desired, running } }
+        : { say: t`Desired replicas of ${name}: ${desired}`, check: { service: name, desired } },
+    );
+  if (was && was.image !== image)
+    goals.push({ say: t`${name} uses the image ${image}`, check: { service: name, image } });
+  // A count that held before is not a goal: the tasks have only moved or been replaced.
+  return goals.filter(({ check }) => !stateVerdict(check as Parameters<typeof stateVerdict>[0], before).holds);
+}
+
+function ofSwarm(before: Snapshot, now: Snapshot): Goal[] {
+  const goals: Goal[] = [];
+  const led = before.quorum?.leader ?? null;
+  const leads = now.quorum?.leader ?? null;
+  if (leads === null && led !== null) goals.push({ say: t`The swarm has no leader`, check: { leader: 'nobody' } });
+  else if (led === null && leads !== null)
+    goals.push({ say: t`The swarm has a leader`, check: { leader: 'somebody' } });
+  else if (led !== null && leads !== led)
+    goals.push({
+      say: t`A manager other than ${led} is the leader`,
+      check: { all: [{ leader: 'somebody' }, { not: { leader: led } }] },
+    });
+  const managers = now.quorum?.members.length ?? 0;
+  if (managers !== (before.quorum?.members.length ?? 0))
+    goals.push({ say: t`Managers in the swarm: ${managers}`, check: { managers } });
+  const nodes = now.nodes.length;
+  if (nodes !== before.nodes.length) goals.push({ say: t`Nodes in the swarm: ${nodes}`, check: { nodes } });
+  return goals;
+}
+
+const availabilities = { active: 'Active', pause: 'Pause', drain: 'Drain' } as const;
+
+function ofNode(node: NodeView, before: Snapshot): Goal[] {
+  const { machine, state, availability, role, labels } = node;
+  const was = before.nodes.find((other) => other.machine === machine);
+  if (!was) return [];
+  const goals: Goal[] = [];
+  if (was.state !== state && (state === 'down' || state === 'ready'))
+    goals.push({
+      say: state === 'down' ? t`${machine} is Down` : t`${machine} is Ready`,
+      check: { node: machine, state },
+    });
+  if (was.availability !== availability)
+    goals.push({
+      say: t`${machine} is set to ${availabilities[availability]}`,
+      check: { node: machine, availability },
+    });
+  if (was.role !== role)
+    goals.push({
+      say: role === 'manager' ? t`${machine} is a manager` : t`${machine} is a worker`,
+      check: { node: machine, role },
+    });
+  for (const [key, value] of Object.entries(labels))
+    if (was.labels[key] !== value)
+      goals.push({ say: t`${machine} has the label ${key}=${value}`, check: { node: machine, label: [key, value] } });
+  return goals;
+}
+
+function ofMachines(before: Snapshot, now: Snapshot): Goal[] {
+  return now.machines.flatMap((machine): Goal[] => {
+    const { name, power, cable } = machine;
+    const was = before.machines.find((other) => other.name === name);
+    if (!was) return [];
+    const goals: Goal[] = [];
+    if (was.power !== power)
+      goals.push({
+        say: power ? t`${name} is powered on` : t`${name} is powered off`,
+        check: { machine: name, power },
+      });
+    if (was.cable !== cable)
+      goals.push({
+        say: cable ? t`${name} is connected` : t`${name} is disconnected`,
+        check: { machine: name, cable },
+      });
+    return goals;
+  });
+}
+
+const readOnlyCommand =
+  /\bdocker (?:(?:service|node|stack|container|image|network|volume|secret|config) )?(?:ls|ps|inspect|logs|info)\b/;
+
+/** Proposes running each read-only command as a goal. */
+function readOnlyGoals(commands: readonly string[]): Goal[] {
+  const typed = new Set(commands.flatMap((command) => readOnlyCommand.exec(command.replace(/\s+/g, ' '))?.[0] ?? []));
+  return [...typed].map((words) => ({ say: t`You have run ${words}`, check: { typed: words } satisfies Check }));
+}

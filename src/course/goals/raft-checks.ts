@@ -1,0 +1,97 @@
+/** Evaluates the check of the managers' Raft logs. It sees the newest entries of each log, also on a host that is off. */
+import { plural, t } from '@lingui/core/macro';
+import { logOf, versionsAt } from '../../lib/raft-logs.ts';
+import type { MachineView, RaftLogView, Snapshot } from '../../protocol/snapshot.ts';
+import type { Verdict } from '../../protocol/verdict.ts';
+import { fits, type LogCheck } from '../format/check.ts';
+
+interface Member {
+  machine: MachineView;
+  log: RaftLogView;
+}
+
+export function logVerdict(check: LogCheck, snapshot: Snapshot): Verdict {
+  if (check.log !== 'all' && check.log !== 'any') return hostVerdict(check, check.log, snapshot);
+  const hosts = snapshot.quorum?.members.map(({ machine }) => machine ?? '') ?? [];
+  const verdicts = hosts.map((host) => hostVerdict(check, host, snapshot));
+  const deciding = verdicts.find(({ holds }) => holds === (check.log === 'any'));
+  if (deciding) return deciding;
+  // The host that has the entry explains more than one that never saw it.
+  const holder = hosts.findIndex((host) => findEntry(check, memberOf(host, snapshot)?.log));
+  return verdicts[Math.max(0, holder)] ?? { holds: false, saw: t`No manager is running.` };
+}
+
+function hostVerdict(check: LogCheck, host: string, snapshot: Snapshot): Verdict {
+  const member = memberOf(host, snapshot);
+  if (!member) return { holds: false, saw: t`${host} has no Raft log.` };
+  const leader = memberOf(snapshot.quorum?.leader, snapshot);
+  const verdicts = [
+    check.entry !== undefined && entryVerdict(check, member, leader, snapshot),
+    check.behind !== undefined && behindVerdict(member, check.behind, snapshot),
+    check.lacks !== undefined && lacksVerdict(check, member, leader),
+    check.synced !== undefined && syncedVerdict(check.synced, member, leader),
+  ].filter((verdict) => verdict !== false);
+  return verdicts.find(({ holds }) => !holds) ?? verdicts.at(-1) ?? { holds: true, saw: endText(member) };
+}
+
+function memberOf(host: string | null | undefined, { machines }: Snapshot): Member | null {
+  const machine = machines.find(({ name }) => name === host);
+  const log = machine && logOf(machine);
+  return machine && log ? { machine, log } : null;
+}
+
+const findEntry = ({ entry }: LogCheck, log: RaftLogView | undefined): RaftLogView['entries'][number] | undefined =>
+  log?.entries.findLast(({ note }) => note === entry);
+
+/** A log that is only a snapshot shows no term, and counts as older than any other. */
+const lastTerm = ({ entries }: RaftLogView): number => entries.at(-1)?.term ?? 0;
+
+function endText({ machine: { name }, log }: Member): string {
+  const [index, term] = [log.lastIndex, lastTerm(log)];
+  return t`The log of ${name} ends at index ${index}, term ${term}.`;
+}
+
+function entryVerdict(check: LogCheck, { machine, log }: Member, leader: Member | null, snapshot: Snapshot): Verdict {
+  const { name } = machine;
+  const entry = findEntry(check, log);
+  if (!entry) return { holds: false, saw: t`That entry is not among the newest in the log of ${name}.` };
+  const { index } = entry;
+  const differsFrom = (other: RaftLogView): boolean => versionsAt([log, other], index).length > 1;
+  // The manager itself may not have heard of the commit yet.
+  const isCommitted = snapshot.machines
+    .flatMap((other) => logOf(other) ?? [])
+    .some((other) => other.commitIndex >= index && versionsAt([other], index)[0]?.term === entry.term);
+  if (isCommitted) return { holds: check.is === undefined, saw: t`Entry ${index} of ${name} is committed.` };
+  if (leader && differsFrom(leader.log))
+    return { holds: true, saw: t`Entry ${index} of ${name} conflicts with the leader's log.` };
+  return {
+    holds: check.is !== 'conflicting',
+    saw: t`Entry ${index} of ${name} is not committed, and no leader has another in its place.`,
+  };
+}
+
+/** Raft 5.4.1: the later last term is more up to date, and then the longer log. */
+function behindVerdict(member: Member, host: string, snapshot: Snapshot): Verdict {
+  const other = memberOf(host, snapshot);
+  if (!other) return { holds: false, saw: t`${host} has no Raft log.` };
+  const lead = lastTerm(other.log) - lastTerm(member.log) || other.log.lastIndex - member.log.lastIndex;
+  return { holds: lead > 0, saw: `${endText(member)} ${endText(other)}` };
+}
+
+function lacksVerdict({ lacks }: LogCheck, { machine: { name }, log }: Member, leader: Member | null): Verdict {
+  if (!leader) return { holds: false, saw: t`There is no leader.` };
+  const count = Math.max(0, leader.log.lastIndex - log.lastIndex);
+  const saw = plural(count, { one: `${name} lacks # entry.`, other: `${name} lacks # entries.` });
+  return { holds: fits(lacks, count), saw };
+}
+
+function syncedVerdict(isWanted: boolean, member: Member, leader: Member | null): Verdict {
+  const { name, raft } = member.machine;
+  const verdict = (isSynced: boolean, saw: string): Verdict => ({ holds: isSynced === isWanted, saw });
+  if (!raft) return verdict(false, t`The manager on ${name} is not running.`);
+  if (!leader) return verdict(false, t`There is no leader.`);
+  if (raft.leaderMachine !== leader.machine.name) return verdict(false, t`${name} does not follow the leader.`);
+  return raft.lastIndex === leader.log.lastIndex && versionsAt([raft, leader.log], raft.lastIndex).length <= 1
+    ? verdict(true, t`${name} has the leader's log.`)
+    : verdict(false, `${endText(member)} ${endText(leader)}`);
+}

@@ -1,0 +1,281 @@
+/** Evaluates the checks that look at one snapshot, and describes what they find. */
+
+import { plural, t } from '@lingui/core/macro';
+import { listOf } from '../../diagnosis/words/wording.ts';
+import { withoutDigest } from '../../lib/image-reference.ts';
+import { reachabilityOf } from '../../protocol/reachability.ts';
+import type { ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
+import type { Verdict } from '../../protocol/verdict.ts';
+import { fits, type LogCheck, type StateCheck } from '../format/check.ts';
+import { logVerdict } from './raft-checks.ts';
+
+type With<Field extends string> = Extract<StateCheck, Record<Field, unknown>>;
+
+/** One field of a check: whether it holds, and what is there. False if the check does not have the field. */
+type Aspect = false | readonly [holds: boolean, saw: () => string];
+
+export function stateVerdict(check: StateCheck, snapshot: Snapshot): Verdict {
+  if ('log' in check) return logVerdict(check, snapshot);
+  const aspects = aspectsOf(check, snapshot).filter((aspect) => aspect !== false);
+  // If all hold, the last is the most specific, which is what a `not` around the check objects to.
+  const [holds, saw] = aspects.find(([isMet]) => !isMet) ?? aspects.at(-1)!;
+  const isUnlisted = !snapshot.quorum && ['node', 'nodes', 'managers'].some((field) => field in check);
+  return { holds, saw: isUnlisted ? t`No manager is running.` : saw() };
+}
+
+function leaderText(leader: string | null, snapshot: Snapshot): string {
+  if (!leader) return t`There is no leader.`;
+  return reachabilityOf(snapshot).staleLeader === leader
+    ? t`${leader} still acts as leader, but cannot commit anything.`
+    : t`${leader} is the leader.`;
+}
+
+function aspectsOf(check: Exclude<StateCheck, LogCheck>, snapshot: Snapshot): Aspect[] {
+  if ('service' in check) return serviceAspects(check, snapshot);
+  if ('tasks' in check) return [[fits(check.count, tasksOf(check, snapshot).length), () => tasksText(check, snapshot)]];
+  if ('spread' in check) {
+    const machines = new Set(runningTasks(check.spread, snapshot).map(({ machine }) => machine));
+    return [[fits(check.machines, machines.size), () => placesText(check.spread, snapshot)]];
+  }
+  if ('node' in check) return nodeAspects(check, snapshot);
+  if ('nodes' in check) return [nodeCount(check, snapshot)];
+  if ('machine' in check) return machineAspects(check, snapshot);
+  if ('leader' in check) {
+    const leader = snapshot.quorum?.leader ?? null;
+    const holds = check.leader === 'somebody' ? leader !== null : check.leader === (leader ?? 'nobody');
+    return [[holds, () => leaderText(leader, snapshot)]];
+  }
+  if ('managers' in check) {
+    const count = snapshot.quorum?.members.length ?? 0;
+    const saw = (): string => plural(count, { one: 'The swarm has # manager.', other: 'The swarm has # managers.' });
+    return [[fits(check.managers, count), saw]];
+  }
+  return 'volume' in check ? volumeAspects(check, snapshot) : [overlayAspect(check, snapshot)];
+}
+
+const fitsWord = (wanted: string | undefined, is: string): boolean => wanted === undefined || wanted === is;
+const isWanted = ({ desiredState }: TaskView): boolean => desiredState === 'running' || desiredState === 'ready';
+const capitalized = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);
+
+const runningTasks = (service: string, { tasks }: Snapshot): TaskView[] =>
+  tasks.filter((task) => task.serviceName === service && task.state === 'running' && isWanted(task));
+
+/** `nginx` stands for all its tags, and `nginx:1.26` also for `1.26.2` and `1.26-alpine`. */
+function isImage(wanted: string, image: string): boolean {
+  if (!image.startsWith(wanted)) return false;
+  const boundary = /:[^/]+$/.test(wanted) ? /^($|[-.@])/ : /^($|[:@/])/;
+  return /(^|[:/])$/.test(wanted) || boundary.test(image.slice(wanted.length));
+}
+
+/** Without a manager, a snapshot has no services, although they exist. */
+export function missingServiceText(name: string, { quorum }: Snapshot): string {
+  return quorum ? t`There is no service named ${name}.` : t`No manager is running.`;
+}
+
+function serviceAspects(check: With<'service'>, snapshot: Snapshot): Aspect[] {
+  const name = check.service;
+  const service = snapshot.services.find((one) => one.name === name);
+  if (!service) return [[check.desired === 0 && check.running === undefined, () => missingServiceText(name, snapshot)]];
+  const { running, desired, mode, stack, completed = 0 } = service;
+  const [image, wanted, update] = [withoutDigest(service.image), check.image, service.updateStatus?.state];
+  const hasImage = wanted !== undefined && isImage(wanted, service.image);
+  const replicas = (): string => t`The managers count ${running} of ${desired} tasks of ${name} as running.`;
+  return [
+    [true, () => t`The service ${name} exists.`],
+    check.stack !== undefined && [
+      check.stack === stack,
+      () => (stack ? t`${name} belongs to the stack ${stack}.` : t`${name} was not deployed as part of a stack.`),
+    ],
+    wanted !== undefined && [
+      hasImage,
+      () => (hasImage ? t`The image of ${name} is ${image}.` : t`The image of ${name} is ${image}, not ${wanted}.`),
+    ],
+    check.mode !== undefined && [check.mode === mode, () => t`The mode of ${name} is ${mode}.`],
+    portAspect(check, service),
+    networkAspect(check, service, snapshot),
+    mountAspect(check, service),
+    check.desired !== undefined && [fits(check.desired, desired), replicas],
+    check.running !== undefined && [fits(check.running, running), replicas],
+    check.completed !== undefined && [
+      fits(check.completed, completed),
+      () => t`${name} has completed ${completed} of ${desired} tasks.`,
+    ],
+    check.update !== undefined && [
+      check.update === update,
+      () => (update ? t`The update status of ${name} is “${update}”.` : t`${name} has no update status.`),
+    ],
+  ];
+}
+
+function portAspect({ port }: With<'service'>, { name, ports }: ServiceView): Aspect {
+  if (port === undefined) return false;
+  const saw = (): string => {
+    const list = listOf(ports.map(({ published, target }) => `${published}:${target}`));
+    return ports.length > 0 ? t`${name} publishes ${list}.` : t`${name} publishes no port.`;
+  };
+  // A port that the node chooses is published too, although the service does not know its number.
+  return [ports.some(({ published }) => fits(port, published || Number.MAX_SAFE_INTEGER)), saw];
+}
+
+function networkAspect({ network }: With<'service'>, service: ServiceView, { networks = [] }: Snapshot): Aspect {
+  if (network === undefined) return false;
+  const names = networks.filter(({ id }) => service.networks?.some((one) => one.id === id)).map(({ name }) => name);
+  const saw = (): string => {
+    const [name, list] = [service.name, listOf(names)];
+    return names.length > 0 ? t`${name} is attached to ${list}.` : t`${name} is attached to no network of its own.`;
+  };
+  return [names.includes(network), saw];
+}
+
+function mountAspect({ mount, target }: With<'service'>, { name, mounts = [] }: ServiceView): Aspect {
+  if (mount === undefined && target === undefined) return false;
+  const saw = (): string => {
+    const list = listOf(mounts.map((one) => (one.source ? `${one.source}:${one.target}` : one.target)));
+    return mounts.length > 0 ? t`${name} mounts ${list}.` : t`${name} mounts nothing.`;
+  };
+  const folder = (path: string): string => path.replace(/(.)\/+$/, '$1');
+  return [mounts.some((one) => fitsWord(mount, one.source) && fitsWord(target, folder(one.target))), saw];
+}
+
+function tasksOf(check: With<'tasks'>, { tasks }: Snapshot): TaskView[] {
+  return tasks.filter(
+    (task) =>
+      task.serviceName === check.tasks &&
+      (check.on === undefined || task.machine === check.on) &&
+      fitsWord(check.state, task.state) &&
+      (check.desired === undefined ? isWanted(task) || check.err !== undefined : task.desiredState === check.desired) &&
+      (check.err === undefined || task.err.includes(check.err)) &&
+      (check.image === undefined || task.image.includes(check.image)),
+  );
+}
+
+function tasksText(check: With<'tasks'>, snapshot: Snapshot): string {
+  const name = check.tasks;
+  if (check.err !== undefined || (check.desired ?? 'running') !== 'running') return '';
+  const images = new Set(runningTasks(name, snapshot).map(({ image }) => withoutDigest(image)));
+  const list = listOf([...images]);
+  return check.image !== undefined && images.size > 0
+    ? t`The tasks of ${name} run ${list}.`
+    : placesText(name, snapshot);
+}
+
+/** Says where the tasks of a service run, as the managers see it. */
+function placesText(name: string, snapshot: Snapshot): string {
+  if (!snapshot.services.some((service) => service.name === name)) return missingServiceText(name, snapshot);
+  const machines = runningTasks(name, snapshot).flatMap(({ machine }) => machine ?? []);
+  if (machines.length === 0) return t`No task of ${name} is running.`;
+  const list = listOf(
+    [...new Set(machines)].sort().map((machine) => `${machine} (${machines.filter((one) => one === machine).length})`),
+  );
+  return t`The managers list running tasks of ${name} on ${list}.`;
+}
+
+function nodeAspects(check: With<'node'>, { nodes }: Snapshot): Aspect[] {
+  const name = check.node;
+  // A host that has left and joined again has two nodes.
+  const candidates = nodes
+    .filter(({ machine }) => machine === name)
+    .sort((a, b) => Number(a.state === 'down') - Number(b.state === 'down'))
+    .map(({ role, state, availability, labels, manager }): Aspect[] => {
+      const [key = '', wanted] = check.label ?? [];
+      const value = Object.hasOwn(labels, key) ? labels[key] : undefined;
+      const [status, setting] = [capitalized(state), capitalized(availability)];
+      const reachability = capitalized(manager?.reachability ?? '');
+      const roleText = (): string => (role === 'manager' ? t`${name} is a manager.` : t`${name} is a worker.`);
+      return [
+        [true, () => t`${name} is listed as a node of the swarm.`],
+        check.role !== undefined && [check.role === role, roleText],
+        check.state !== undefined && [check.state === state, () => t`The status of ${name} is ${status}.`],
+        check.availability !== undefined && [
+          check.availability === availability,
+          () => t`The availability of ${name} is ${setting}.`,
+        ],
+        check.label !== undefined && [
+          value === wanted,
+          () => (value === undefined ? t`${name} has no label ${key}.` : t`${name} has the label ${key}=${value}.`),
+        ],
+        check.reachability !== undefined && [
+          check.reachability === manager?.reachability,
+          () => (manager ? t`The manager status of ${name} is ${reachability}.` : roleText()),
+        ],
+      ];
+    });
+  const match = candidates.find((aspects) => aspects.every((aspect) => aspect === false || aspect[0]));
+  return match ?? candidates[0] ?? [[false, () => t`${name} is not listed as a node of the swarm.`]];
+}
+
+function nodeCount({ nodes: wanted, role, state }: With<'nodes'>, { nodes }: Snapshot): Aspect {
+  // A node that is changing its role has neither.
+  const listed = nodes.filter((node) => fitsWord(role, node.role) && (role === undefined || !node.becomes));
+  const [all, count] = [listed.length, listed.filter((node) => fitsWord(state, node.state)).length];
+  const saw = (): string => {
+    const total =
+      role === undefined
+        ? plural(all, { one: 'The swarm has # node.', other: 'The swarm has # nodes.' })
+        : role === 'manager'
+          ? plural(all, { one: 'The swarm has # manager.', other: 'The swarm has # managers.' })
+          : plural(all, { one: 'The swarm has # worker.', other: 'The swarm has # workers.' });
+    if (state === undefined || all === 0) return total;
+    const status = capitalized(state);
+    return `${total} ${t`With the status ${status}: ${count}.`}`;
+  };
+  return [fits(wanted, count), saw];
+}
+
+function machineAspects(check: With<'machine'>, { machines }: Snapshot): Aspect[] {
+  const { machine: name, container } = check;
+  const machine = machines.find((one) => one.name === name);
+  if (!machine) return [[false, () => t`There is no host named ${name}.`]];
+  const { power, cable, swarm, closedPorts, containers, mtu = 1500 } = machine;
+  const hasDaemon = power && machine.daemon === 'running' && !machine.troubles?.paused;
+  const runs = containers.some((one) => one.state === 'running' && one.name.startsWith(container ?? ''));
+  return [
+    [true, () => t`The host ${name} exists.`],
+    check.power !== undefined && [check.power === power, () => (power ? t`${name} is on.` : t`${name} is off.`)],
+    check.daemon !== undefined && [
+      check.daemon === hasDaemon,
+      () => (hasDaemon ? t`Docker runs on ${name}.` : t`Docker does not run on ${name}.`),
+    ],
+    check.cable !== undefined && [
+      check.cable === cable,
+      () => (cable ? t`${name} is connected.` : t`${name} is disconnected.`),
+    ],
+    check.swarm !== undefined && [check.swarm === swarm, () => t`${name} reports “Swarm: ${swarm}”.`],
+    check.ports !== undefined && [
+      closedPorts.length === 0,
+      () => (closedPorts.length > 0 ? t`A port is closed on ${name}.` : t`No port is closed on ${name}.`),
+    ],
+    check.mtu !== undefined && [fits(check.mtu, mtu), () => t`The MTU of ${name} is ${mtu}.`],
+    container !== undefined && [
+      runs,
+      () => (runs ? t`A container ${container} runs on ${name}.` : t`No container ${container} runs on ${name}.`),
+    ],
+  ];
+}
+
+function volumeAspects({ volume, on, empty }: With<'volume'>, { machines }: Snapshot): Aspect[] {
+  const found = machines
+    .filter(({ name }) => fitsWord(on, name))
+    .flatMap(({ name: host, volumes = [] }) => volumes.flatMap((one) => (one.name === volume ? { ...one, host } : [])));
+  const match = found.find((one) => one.empty === (empty ?? one.empty));
+  const shown = match ?? found[0];
+  if (!shown) return [[false, () => (on ? t`${on} has no volume ${volume}.` : t`There is no volume ${volume}.`)]];
+  const { host } = shown;
+  const saw = (): string =>
+    shown.empty ? t`The volume ${volume} on ${host} is empty.` : t`The volume ${volume} on ${host} has data.`;
+  return [[match !== undefined, saw]];
+}
+
+function overlayAspect({ overlay, machines, encrypted }: With<'overlay'>, { network }: Snapshot): Aspect {
+  const named = network?.overlays.filter(({ name }) => name === overlay) ?? [];
+  const count = named.filter((one) => one.encrypted === (encrypted ?? one.encrypted)).length;
+  const saw = (): string => {
+    if (named.length > 0 && count === 0)
+      return encrypted ? t`The network ${overlay} is not encrypted.` : t`The network ${overlay} is encrypted.`;
+    return plural(count, {
+      one: `The network ${overlay} is present on # node.`,
+      other: `The network ${overlay} is present on # nodes.`,
+    });
+  };
+  return [fits(machines, count), saw];
+}

@@ -1,0 +1,374 @@
+/**
+ * Evaluates the goals of one step as snapshots and events arrive. The page and the tests share this code. It keeps the
+ * state of checks that span time, so going back in time needs a new watch.
+ */
+import { plural, t } from '@lingui/core/macro';
+import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import type { Verdict } from '../../protocol/verdict.ts';
+import {
+  type Check,
+  fits,
+  type HistoryCheck,
+  isLasting,
+  isTrial,
+  operandsOf,
+  type StateCheck,
+  type TimeCheck,
+  type TrialCheck,
+} from '../format/check.ts';
+import { buttonsOf, type Step } from '../format/lesson.ts';
+import { moveOf } from '../format/move.ts';
+import { PrintedWatch } from './printed/printed-watch.ts';
+import { stateVerdict } from './state-checks.ts';
+import { type Freshness, type RunTrial, TrialSchedule, type TrialVerdict } from './trial-schedule.ts';
+
+export interface StepState {
+  /** Whether each goal is met. */
+  goals: readonly boolean[];
+  /** Whether each goal has become unreachable without going back in time. */
+  broken: readonly boolean[];
+  /** The feedback for each unmet goal: one sentence, or an empty string. */
+  seen?: readonly string[];
+  /** Whether each goal waits for a trial, and so has no feedback yet. */
+  checking?: readonly boolean[];
+  /** The requests of the background clients that have failed in this step, if a check counts them. */
+  failedRequests: number;
+  /** A command has been run, a fault caused or the cluster changed since the step began. */
+  hasActed?: boolean;
+  done: boolean;
+  hint: string | null;
+}
+
+/** Null: it depends on a trial that has yet to run. */
+type Outcome = TrialVerdict | null;
+
+const silent = (holds: boolean): Verdict => ({ holds, saw: '' });
+
+type Memory =
+  | { kind: 'events'; count: number; seen: Set<string>; flows: Set<number> }
+  | { kind: 'available'; running: Set<string>; broken: boolean }
+  | { kind: 'printed'; watch: PrintedWatch }
+  | { kind: 'failures'; counted: number; count: number; missedChange: boolean }
+  | { kind: 'held'; since: Micros | null }
+  | { kind: 'ever'; was: boolean };
+
+export class StepWatch {
+  readonly #step: Step;
+  readonly #memories = new Map<Check, Memory>();
+  /** The step began after this event. */
+  readonly since: EventId;
+  readonly #trials: TrialSchedule;
+  #hasTrials = false;
+  #snapshot: Snapshot;
+  #state: StepState;
+
+  /** `earlier` is the part of the step that precedes `snapshot`. Its failed requests and gaps in availability count. */
+  constructor(step: Step, snapshot: Snapshot, earlier?: { start: Snapshot; events: readonly TraceEvent[] }) {
+    this.#step = step;
+    this.since = snapshot.eventCount;
+    this.#snapshot = snapshot;
+    this.#trials = new TrialSchedule(snapshot.now);
+    for (const check of this.#checks()) this.#remember(check, earlier?.start ?? snapshot);
+    for (const [check, memory] of this.#memories)
+      if (memory.kind === 'available')
+        for (const event of earlier?.events ?? []) noteTask(check as AvailableCheck, memory, event);
+    for (const [check, memory] of this.#memories) this.#keep(check, memory);
+    this.#state = this.#look();
+  }
+
+  get state(): StepState {
+    return this.#state;
+  }
+
+  /** Takes a new snapshot and the events since the previous one. */
+  observe(snapshot: Snapshot, events: readonly TraceEvent[]): StepState {
+    this.#snapshot = snapshot;
+    for (const event of events) if (event.id > this.since) this.#note(event);
+    for (const [check, memory] of this.#memories) this.#keep(check, memory);
+    this.#state = this.#look();
+    return this.#state;
+  }
+
+  /** Records a command line that was run on a host. */
+  noteCommand(host: string, command: string): void {
+    this.#trials.noteAction(this.#snapshot.now);
+    for (const [check, memory] of this.#memories) {
+      if (memory.kind === 'printed') memory.watch.noteCommand(host, command);
+      if (memory.kind !== 'events' || !('typed' in check)) continue;
+      const isIt = new RegExp(check.typed.replaceAll(' ', '\\s+')).test(command);
+      if (isIt && (check.on === undefined || check.on === host)) memory.count++;
+    }
+    this.#state = this.#look();
+  }
+
+  /** Records a piece of a host's terminal output. */
+  noteOutput(host: string, output: string): void {
+    for (const memory of this.#memories.values()) if (memory.kind === 'printed') memory.watch.noteOutput(host, output);
+    this.#state = this.#look();
+  }
+
+  hasDueTrial(freshness: Freshness): boolean {
+    return this.#dueTrial(new Set(), freshness) !== undefined;
+  }
+
+  /** Runs each trial that is due at most once. A trial is needed only if the checks before it in an `all` hold. */
+  async runTrials(runTrial: RunTrial, freshness: Freshness = 'verdict'): Promise<StepState> {
+    const tried = new Set<TrialCheck>();
+    for (let check = this.#dueTrial(tried, freshness); check; check = this.#dueTrial(tried, freshness)) {
+      tried.add(check);
+      await this.#trials.run(check, this.#snapshot.now, runTrial);
+    }
+    return tried.size > 0 ? this.observe(this.#snapshot, []) : this.#state;
+  }
+
+  #dueTrial(tried: ReadonlySet<TrialCheck>, freshness: Freshness): TrialCheck | undefined {
+    const needed = (check: Check): TrialCheck[] => {
+      if (isTrial(check)) return [check];
+      if ('ever' in check && this.#holds(check)) return [];
+      const operands = operandsOf(check);
+      const last = operands.findIndex((part) => 'all' in check && !this.#holds(part));
+      return operands.slice(0, last < 0 ? undefined : last + 1).flatMap(needed);
+    };
+    if (!this.#hasTrials) return undefined;
+    return [...this.#checks()]
+      .flatMap(needed)
+      .find((one) => !tried.has(one) && this.#trials.isDue(one, this.#snapshot.now, freshness));
+  }
+
+  *#checks(): Iterable<Check> {
+    for (const { check } of this.#step.goals ?? []) yield check;
+    for (const { when } of this.#step.hints ?? []) yield when;
+  }
+
+  #look(): StepState {
+    const { goals = [], hints = [] } = this.#step;
+    const outcomes = goals.map(({ check }) => this.#evaluate(check));
+    // A goal whose trial is pending keeps its tick, so that it does not flicker with every command.
+    const before: Partial<StepState> = this.#state ?? {};
+    const done = outcomes.every((outcome) => outcome?.holds);
+    return {
+      goals: outcomes.map((outcome, index) => outcome?.holds ?? before.goals?.[index] ?? false),
+      seen: outcomes.map((outcome) => (outcome?.holds === false ? outcome.saw : '')),
+      checking: outcomes.map((outcome) => outcome === null || outcome.isOutdated === true),
+      broken: goals.map(({ check }) => this.#isBroken(check)),
+      failedRequests: [...this.#memories.values()].find((memory) => memory.kind === 'failures')?.count ?? 0,
+      hasActed: this.#trials.hasActed,
+      done,
+      hint: done ? null : (hints.find(({ when }) => this.#holds(when))?.say ?? null),
+    };
+  }
+
+  #remember(check: Check, start: Snapshot): void {
+    for (const part of operandsOf(check)) this.#remember(part, start);
+    if (isTrial(check)) this.#hasTrials = true;
+    else if ('happened' in check || 'asked' in check || 'answerers' in check || 'typed' in check)
+      this.#memories.set(check, { kind: 'events', count: 0, seen: new Set(), flows: new Set() });
+    else if ('printed' in check)
+      this.#memories.set(check, { kind: 'printed', watch: new PrintedWatch(check, commandsOf(this.#step)) });
+    else if ('failedRequests' in check)
+      this.#memories.set(check, {
+        kind: 'failures',
+        counted: clientFailures(start),
+        count: 0,
+        missedChange: false,
+      });
+    else if ('available' in check) {
+      const running = start.tasks.filter((task) => task.serviceName === check.available && isUp(task.state));
+      this.#memories.set(check, { kind: 'available', running: new Set(running.map(({ id }) => id)), broken: false });
+    } else if ('held' in check) this.#memories.set(check, { kind: 'held', since: null });
+    else if ('ever' in check) this.#memories.set(check, { kind: 'ever', was: false });
+  }
+
+  #note(event: TraceEvent): void {
+    this.#trials.noteEvent(event);
+    for (const [check, memory] of this.#memories) {
+      if (memory.kind === 'events') noteEvent(check as HistoryCheck, memory, event, this.#snapshot);
+      else if (memory.kind === 'available') noteTask(check as AvailableCheck, memory, event);
+      // Without clients, nobody would notice the requests that this change makes fail.
+      else if (memory.kind === 'failures' && event.kind === 'task.state')
+        memory.missedChange ||= !areClientsRunning(this.#snapshot);
+    }
+  }
+
+  #keep(check: Check, memory: Memory): void {
+    if (memory.kind === 'held' && 'held' in check) {
+      const outcome = this.#evaluate(check.held);
+      if (outcome) memory.since = outcome.holds ? (memory.since ?? this.#snapshot.now) : null;
+    } else if (memory.kind === 'available' && 'available' in check) {
+      // The tasks of a removed service report nothing more. Without a manager, a snapshot lists no services either.
+      const { services, quorum } = this.#snapshot;
+      const isRemoved = Boolean(quorum?.leader) && !services.some(({ name }) => name === check.available);
+      memory.broken ||= isRemoved && memory.running.size > 0 && check.atLeast > 0;
+    } else if (memory.kind === 'ever' && 'ever' in check) memory.was ||= this.#holds(check.ever);
+    else if (memory.kind === 'failures') {
+      // The clients' counter starts again when their rate changes.
+      const counted = clientFailures(this.#snapshot);
+      memory.count += Math.max(0, counted - memory.counted);
+      memory.counted = counted;
+    }
+  }
+
+  #holds(check: Check): boolean {
+    return this.#evaluate(check)?.holds === true;
+  }
+
+  #evaluate(check: Check): Outcome {
+    if ('all' in check) {
+      let outcome: Outcome = silent(true);
+      for (const part of check.all) if (outcome?.holds) outcome = this.#evaluate(part);
+      return outcome;
+    }
+    if ('any' in check) {
+      const outcomes = check.any.map((part) => this.#evaluate(part));
+      return outcomes.find((one) => one?.holds) ?? (outcomes.includes(null) ? null : (outcomes[0] ?? silent(false)));
+    }
+    if ('not' in check) {
+      const outcome = this.#evaluate(check.not);
+      return outcome && { ...outcome, holds: !outcome.holds };
+    }
+    if (isTrial(check)) return this.#trials.verdictOf(check);
+    const memory = this.#memories.get(check);
+    return memory ? this.#recall(check, memory) : stateVerdict(check as StateCheck, this.#snapshot);
+  }
+
+  #recall(check: Check, memory: Memory): Outcome {
+    switch (memory.kind) {
+      case 'events':
+        return 'answerers' in check
+          ? answerersVerdict(check, memory.seen.size)
+          : silent(fits(('times' in check ? check.times : undefined) ?? { min: 1 }, memory.count));
+      case 'available':
+        return availableVerdict(check as AvailableCheck, memory.broken);
+      case 'held': {
+        const { held, seconds } = check as HeldCheck;
+        const outcome = this.#evaluate(held);
+        if (!outcome?.holds) return outcome;
+        const holds = memory.since !== null && this.#snapshot.now - memory.since >= seconds * 1e6;
+        return { holds, saw: holds ? outcome.saw : t`This is true now, and has to stay true for ${seconds} s.` };
+      }
+      case 'failures':
+        return failuresVerdict(check as FailuresCheck, memory, this.#snapshot);
+      case 'printed':
+        return memory.watch.verdict;
+      case 'ever':
+        return memory.was ? silent(true) : this.#evaluate(operandsOf(check)[0]!);
+    }
+  }
+
+  #isBroken(check: Check): boolean {
+    if ('all' in check) return check.all.some((part) => this.#isBroken(part));
+    if ('not' in check) return isLasting(check.not) && this.#holds(check.not);
+    const memory = this.#memories.get(check);
+    if (memory?.kind === 'failures' && 'failedRequests' in check) {
+      const limit = failureLimit(check);
+      return limit !== undefined && (memory.missedChange || memory.count > limit);
+    }
+    return memory?.kind === 'available' && memory.broken;
+  }
+}
+
+type AvailableCheck = Extract<TimeCheck, { available: string }>;
+type HeldCheck = Extract<TimeCheck, { held: Check }>;
+type FailuresCheck = Extract<TimeCheck, { failedRequests: unknown }>;
+
+const clientFailures = ({ network }: Snapshot): number => network?.loads.find(({ ambient }) => ambient)?.failed ?? 0;
+
+/** Without a published port, the clients have nowhere to send their requests. */
+const areClientsRunning = ({ network, services }: Snapshot): boolean =>
+  (network?.loads.some(({ ambient, running }) => ambient && running) ?? false) &&
+  (services.length === 0 || services.some(({ ports }) => ports.length > 0));
+
+const failureLimit = ({ failedRequests: allowed }: FailuresCheck): number | undefined =>
+  typeof allowed === 'number' ? allowed : allowed.max;
+
+function failuresVerdict(
+  check: FailuresCheck,
+  { count, missedChange }: Extract<Memory, { kind: 'failures' }>,
+  snapshot: Snapshot,
+): Verdict {
+  const saw = plural(count, { one: '# request has failed.', other: '# requests have failed.' });
+  if (!fits(check.failedRequests, count)) return { holds: false, saw };
+  if (failureLimit(check) === undefined) return { holds: true, saw };
+  if (!areClientsRunning(snapshot)) return { holds: false, saw: t`The clients are not sending requests.` };
+  return { holds: !missedChange, saw: missedChange ? t`Tasks changed while the clients sent no requests.` : saw };
+}
+
+function answerersVerdict(
+  { answerers, of, network }: Extract<HistoryCheck, { answerers: unknown }>,
+  count: number,
+): Verdict {
+  if (network !== undefined && count === 0)
+    return { holds: fits(answerers, count), saw: t`No request over the network ${network} has been answered yet.` };
+  const saw =
+    of === undefined
+      ? plural(count, {
+          one: '# container has answered without an error.',
+          other: '# containers have answered without an error.',
+        })
+      : plural(count, {
+          one: `# task of ${of} has answered without an error.`,
+          other: `# tasks of ${of} have answered without an error.`,
+        });
+  return { holds: fits(answerers, count), saw };
+}
+
+function availableVerdict({ available: name, atLeast }: AvailableCheck, isBroken: boolean): Verdict {
+  if (!isBroken) return silent(true);
+  const saw = plural(atLeast, {
+    one: `For a moment, no task of ${name} was running.`,
+    other: `For a moment, fewer than # tasks of ${name} were running.`,
+  });
+  return { holds: false, saw };
+}
+
+/** Returns the command lines that the step offers or runs. */
+function commandsOf(step: Step): string[] {
+  const { run = [], solution = [], alternative = [] } = step;
+  const moves = [...buttonsOf(step), ...[...run, ...solution, ...alternative].map(moveOf)];
+  return moves.flatMap((move) => (move.kind === 'command' ? [move.command] : []));
+}
+
+const isUp = (state: string): boolean => state === 'running';
+
+function noteEvent(
+  check: HistoryCheck,
+  memory: Extract<Memory, { kind: 'events' }>,
+  event: TraceEvent,
+  snapshot: Snapshot,
+): void {
+  const { kind, machine, data } = event;
+  if ('answerers' in check) {
+    // A name can be resolved on one network while the request takes another.
+    if (kind === 'packet.hop' && check.network && data.network === check.network && data.ruleCode.code !== 'dns-answer')
+      memory.flows.add(data.flow);
+    if (kind !== 'packet.answered' || data.status >= 500) return;
+    if (check.network !== undefined && !memory.flows.has(data.flow)) return;
+    if (check.of === undefined || serviceOf(data.by, snapshot) === check.of) memory.seen.add(data.by);
+    return;
+  }
+  if ('typed' in check || 'printed' in check || (check.on !== undefined && check.on !== machine)) return;
+  if ('asked' in check) {
+    if (kind === 'input.request' && `${data.method} ${data.path}`.startsWith(check.asked)) memory.count++;
+    return;
+  }
+  if (kind !== check.happened) return;
+  const fields: Readonly<Record<string, unknown>> = data;
+  if (Object.entries(check.where ?? {}).every(([name, value]) => fields[name] === value)) memory.count++;
+}
+
+/** Returns the name of the service that a container belongs to. The id may be abbreviated. */
+function serviceOf(containerId: string, { machines, tasks }: Snapshot): string | undefined {
+  if (containerId === '') return undefined;
+  const container = machines.flatMap(({ containers }) => containers).find(({ id }) => id.startsWith(containerId));
+  return tasks.find(({ id }) => id === container?.taskId)?.serviceName;
+}
+
+function noteTask(check: AvailableCheck, memory: Extract<Memory, { kind: 'available' }>, event: TraceEvent): void {
+  if (event.kind !== 'task.state' || event.data?.service !== check.available) return;
+  const id = event.objects.find((ref) => ref.startsWith('task:'))?.slice('task:'.length);
+  if (id === undefined) return;
+  if (isUp(String(event.data.state))) memory.running.add(id);
+  else memory.running.delete(id);
+  if (memory.running.size < check.atLeast) memory.broken = true;
+}

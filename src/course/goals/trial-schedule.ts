@@ -1,0 +1,77 @@
+/**
+ * Keeps the results of the checks that run on a copy of the cluster, and decides when each must run again. A result is
+ * void once the learner has acted. While the cluster changes by itself, a result is renewed at short intervals, and after
+ * that at growing ones, because some changes, such as a program that begins to listen, have no event.
+ * What a trial saw is dropped with the first change after it.
+ */
+import type { Micros, TraceEvent } from '../../protocol/events.ts';
+import type { Verdict } from '../../protocol/verdict.ts';
+import type { TrialCheck } from '../format/check.ts';
+
+/** Runs a check on a copy of the cluster as it is now. */
+export type RunTrial = (check: TrialCheck) => Promise<Verdict>;
+
+/** An outdated verdict has no `saw`, because the cluster has changed since the trial began. */
+export type TrialVerdict = Verdict & { isOutdated?: boolean };
+
+/** The part that must be up to date: the verdict, or also its feedback, which takes more trials. */
+export type Freshness = 'verdict' | 'note';
+
+const INTERVAL: Micros = 2_000_000;
+/** The failure test takes a second or more, and waits for the cluster to settle by itself. */
+const FAILURE_TEST_INTERVAL: Micros = 30_000_000;
+/** For this long after a change, a note is renewed at the shortest interval. */
+const SETTLING: Micros = 60_000_000;
+
+const CHANGE = /^(task\.state|container\.|node\.|machine\.|raft\.role)/;
+
+export class TrialSchedule {
+  readonly #results = new Map<TrialCheck, { verdict: Verdict; at: Micros; actions: number; changes: number }>();
+  #actions = 0;
+  #changes = 0;
+  #changedAt: Micros;
+
+  constructor(now: Micros) {
+    this.#changedAt = now;
+  }
+
+  get hasActed(): boolean {
+    return this.#actions > 0;
+  }
+
+  noteAction(now: Micros): void {
+    this.#actions++;
+    this.#changedAt = now;
+  }
+
+  noteEvent({ kind, at }: TraceEvent): void {
+    if (kind.startsWith('input.') && kind !== 'input.connection') this.noteAction(at);
+    else if (CHANGE.test(kind)) {
+      this.#changes++;
+      this.#changedAt = at;
+    }
+  }
+
+  /** Returns null if the check has not run since the learner's last action. */
+  verdictOf(check: TrialCheck): TrialVerdict | null {
+    const result = this.#results.get(check);
+    if (result?.actions !== this.#actions) return null;
+    // The failure test describes the settled cluster, and not this moment.
+    const isCurrent = result.changes === this.#changes || 'failureTest' in check;
+    return isCurrent ? result.verdict : { holds: result.verdict.holds, saw: '', isOutdated: true };
+  }
+
+  isDue(check: TrialCheck, now: Micros, freshness: Freshness): boolean {
+    const result = this.#results.get(check);
+    if (result?.actions !== this.#actions) return true;
+    const [age, calm] = [now - result.at, result.at - this.#changedAt];
+    if ('failureTest' in check) return age >= Math.max(FAILURE_TEST_INTERVAL, calm);
+    if (freshness === 'verdict') return age >= Math.max(INTERVAL, calm);
+    return result.changes !== this.#changes || age >= (calm < SETTLING ? INTERVAL : calm);
+  }
+
+  async run(check: TrialCheck, now: Micros, runTrial: RunTrial): Promise<void> {
+    const [actions, changes] = [this.#actions, this.#changes];
+    this.#results.set(check, { verdict: await runTrial(check), at: now, actions, changes });
+  }
+}

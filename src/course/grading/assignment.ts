@@ -1,0 +1,50 @@
+/** An assignment is a list of lessons, tests and incidents that students hand in as one result. */
+
+import { t } from '@lingui/core/macro';
+import { sha256 } from '../../lib/sha256.ts';
+import { suggestSpellings } from '../../lib/spelling-suggestions.ts';
+import type { Lesson } from '../format/lesson.ts';
+import { readLessonFile } from '../format/lesson-formats.ts';
+import { BadLesson } from '../format/markdown/mistake.ts';
+import { incidentWithId } from '../incidents/incident.ts';
+
+export interface Assignment {
+  /** Stays the same when the assignment is edited or shared again. Results name it. */
+  id: string;
+  title: string;
+  items: readonly AssignmentItem[];
+}
+
+export interface AssignmentItem {
+  /** The id of a lesson of the course, of an incident, or of the teacher's own lesson. It is unique in its assignment. */
+  id: string;
+  /** A lesson file. The teacher's copy has it for lessons of the course too, so that later releases grade the same. */
+  source?: string;
+}
+
+/** Returns the Markdown of a lesson of the course. */
+export type CourseSource = (id: string) => string | undefined;
+
+/** Returns the lesson of an item. A test has its first attempt, so that the whole class gets the same questions. Throws `BadLesson`. */
+export function lessonOfItem({ id, source }: AssignmentItem, courseSource: CourseSource): Lesson {
+  const file = source ?? courseSource(id);
+  const lesson = file === undefined ? incidentWithId(id) : readLessonFile(file, id);
+  if (!lesson) throw new BadLesson(t`This version of Swarmscope has no lesson “${id}”.`);
+  return lesson;
+}
+
+/** Returns the form in which names are compared: without case, extra blanks or differences in encoding. */
+export const nameKey = (name: string): string => name.normalize('NFKC').trim().replace(/\s+/g, ' ').toLowerCase();
+
+/** Returns true if two names can be one person's: they differ by a typo, by the order of their words, or by further words. */
+export function areSimilarNames(a: string, b: string): boolean {
+  const wordsOf = (name: string): string[] => nameKey(name).split(/[ ,]+/);
+  const contains = (long: string, short: string): boolean =>
+    wordsOf(short).every((word) => wordsOf(long).includes(word));
+  return contains(a, b) || contains(b, a) || suggestSpellings(nameKey(a), [nameKey(b)]).length > 0;
+}
+
+/** Returns the seed of a student's clusters. Saved results depend on this formula. */
+export function studentSeed(assignmentId: string, name: string): number {
+  return Number.parseInt(sha256(`${assignmentId}\n${nameKey(name)}`).slice(0, 8), 16);
+}

@@ -1,0 +1,175 @@
+/** Scores one student's work. The points of a challenge come from the replay of its recording, never from the file. */
+
+import { t } from '@lingui/core/macro';
+import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
+import type { Lesson } from '../format/lesson.ts';
+import { isIncident, STEPS } from '../incidents/incident.ts';
+import { type Challenge, challengeOf, gradedSteps } from './challenge.ts';
+import type { ItemResult, Result } from './result.ts';
+import { challengePoints, isRight, POINTS, percentOf } from './score.ts';
+import { isSameLayout, layoutOf } from './work.ts';
+
+/** An item of the teacher's copy. */
+export interface GradedItem {
+  id: string;
+  lesson: Lesson;
+}
+
+/** Resolves to the reason if the recording cannot be replayed. */
+export type ReplayChallenge = (
+  challenge: Challenge,
+  recording: ChallengeRecording,
+) => Promise<ChallengeReplay | string>;
+
+export interface QuestionGrade {
+  step: number;
+  /** The indexes of the chosen answers, or the first cause that was named in an incident. Null without an answer. */
+  answer: readonly number[] | string | null;
+  isRight: boolean;
+}
+
+export interface ChallengeGrade {
+  step: number;
+  /** `unmet`: the recording does not meet the goals. `open`: there is no recording. `unreadable`: see `failure`. */
+  state: 'passed' | 'shown' | 'unmet' | 'open' | 'unreadable';
+  hints: number;
+  points: number;
+  replay?: ChallengeReplay;
+  failure?: string;
+}
+
+export interface ItemGrade {
+  id: string;
+  questions: QuestionGrade[];
+  challenges: ChallengeGrade[];
+  /** The hints, and the uses of Show me, in all steps. */
+  hints: number;
+  solutions: number;
+  points: number;
+  total: number;
+  /** The reason why the work does not count. */
+  failure?: string;
+}
+
+export interface Grade {
+  items: ItemGrade[];
+  points: number;
+  total: number;
+  percent: number;
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
+
+export async function gradeResult(
+  items: readonly GradedItem[],
+  result: Pick<Result, 'items'>,
+  replay: ReplayChallenge,
+): Promise<Grade> {
+  const grades: ItemGrade[] = [];
+  for (const item of items) {
+    const handedIn = resultOf(item, result);
+    const challenges: ChallengeGrade[] = [];
+    for (const step of gradedSteps(item.lesson))
+      challenges.push(await replayedChallenge(item.lesson, step, handedIn, replay));
+    grades.push(itemGrade(item, result, challenges));
+  }
+  return gradeOf(grades);
+}
+
+/** Scores the work as the file states it. The student's page uses this, because it has replayed each pass already. */
+export function statedGrade(items: readonly GradedItem[], result: Pick<Result, 'items'>): Grade {
+  const gradeItem = (item: GradedItem): ItemGrade => {
+    const handedIn = resultOf(item, result);
+    const challenges = gradedSteps(item.lesson).map((step) => {
+      const state = handedIn.work[step]?.solved ? 'passed' : 'open';
+      return challengeGrade(item.lesson, step, handedIn, state, statedHints(item.lesson, step, handedIn));
+    });
+    return itemGrade(item, result, challenges);
+  };
+  return gradeOf(items.map(gradeItem));
+}
+
+function gradeOf(items: ItemGrade[]): Grade {
+  const points = sum(items.map((item) => item.points));
+  const total = sum(items.map((item) => item.total));
+  return { items, points, total, percent: percentOf(points, total) };
+}
+
+const storedResult = ({ id }: GradedItem, { items }: Pick<Result, 'items'>): ItemResult | undefined =>
+  Object.hasOwn(items, id) ? items[id] : undefined;
+
+/** Work on a lesson with other steps or answers counts as none. */
+function resultOf(item: GradedItem, result: Pick<Result, 'items'>): ItemResult {
+  const layout = layoutOf(item.lesson);
+  const stored = storedResult(item, result);
+  return stored && isSameLayout(stored.layout, layout) ? stored : { layout, work: {}, recordings: {} };
+}
+
+function itemGrade(item: GradedItem, result: Pick<Result, 'items'>, challenges: ChallengeGrade[]): ItemGrade {
+  const { id, lesson } = item;
+  const handedIn = resultOf(item, result);
+  const stored = storedResult(item, result);
+  const questions = questionGrades(lesson, handedIn);
+  const counted = challenges.flatMap(({ step }) => stepsOf(lesson, step));
+  const others = lesson.steps.flatMap((_, step) => (counted.includes(step) ? [] : [handedIn.work[step] ?? {}]));
+  return {
+    id,
+    questions,
+    challenges,
+    hints: sum([...challenges, ...others].map(({ hints = 0 }) => hints)),
+    solutions: lesson.steps.filter((_, step) => handedIn.work[step]?.shown).length,
+    points: questions.filter((one) => one.isRight).length * POINTS.question + sum(challenges.map((one) => one.points)),
+    total: questions.length * POINTS.question + challenges.length * POINTS.challenge,
+    ...(stored &&
+      stored !== handedIn && { failure: t`“${lesson.title}” had other steps or answers when this student took it.` }),
+  };
+}
+
+function questionGrades(lesson: Lesson, { work, guesses = [] }: ItemResult): QuestionGrade[] {
+  if (isIncident(lesson)) {
+    const [answer = null] = guesses;
+    const isNamed = lesson.causes.some((cause) => cause === answer);
+    return [{ step: STEPS.diagnosis, answer, isRight: isNamed && !work[STEPS.diagnosis]?.shown }];
+  }
+  return lesson.steps.flatMap(({ predict }, step) => {
+    const answer = work[step]?.answer ?? null;
+    return predict ? [{ step, answer, isRight: isRight(predict, answer ?? []) }] : [];
+  });
+}
+
+/** Returns the steps that one recording covers. */
+const stepsOf = (lesson: Lesson, step: number): number[] => (isIncident(lesson) ? [STEPS.diagnosis, step] : [step]);
+
+/** Returns the number of hints to seal a recording with. */
+export function statedHints(lesson: Lesson, step: number, { work }: Pick<ItemResult, 'work'>): number {
+  return sum(stepsOf(lesson, step).map((index) => work[index]?.hints ?? 0));
+}
+
+async function replayedChallenge(
+  lesson: Lesson,
+  step: number,
+  handedIn: ItemResult,
+  replayChallenge: ReplayChallenge,
+): Promise<ChallengeGrade> {
+  const stated = statedHints(lesson, step, handedIn);
+  const recording = handedIn.recordings[step];
+  if (!recording) return challengeGrade(lesson, step, handedIn, 'open', stated);
+  const challenge = challengeOf(lesson, step);
+  const replay = await replayChallenge(challenge, recording);
+  if (typeof replay === 'string')
+    return { ...challengeGrade(lesson, step, handedIn, 'unreadable', stated), failure: replay };
+  // A broken seal counts as every hint, so that breaking it gains nothing.
+  const hints = replay.isSolved ? (replay.hints ?? challenge.hints) : stated;
+  return { ...challengeGrade(lesson, step, handedIn, replay.isSolved ? 'passed' : 'unmet', hints), replay };
+}
+
+function challengeGrade(
+  lesson: Lesson,
+  step: number,
+  { work }: ItemResult,
+  found: ChallengeGrade['state'],
+  hints: number,
+): ChallengeGrade {
+  const state = stepsOf(lesson, step).some((index) => work[index]?.shown) ? 'shown' : found;
+  return { step, state, hints, points: state === 'passed' ? challengePoints(hints) : 0 };
+}

@@ -1,0 +1,74 @@
+/** Finds the questions and goals that most students missed. */
+
+import { type Lesson, rightAnswers } from '../format/lesson.ts';
+import { type CauseId, causes } from '../incidents/causes.ts';
+import { isIncident } from '../incidents/incident.ts';
+import type { Grade, QuestionGrade } from './grade.ts';
+import type { MarkingScheme } from './roster.ts';
+
+interface Missed {
+  /** The id of the item. */
+  item: string;
+  step: number;
+  /** The question or the goal, in which backquotes mark code. */
+  text: string;
+  /** The students who gave a wrong answer, or whose recording does not meet the goal. Those who did not try are left out. */
+  missed: number;
+}
+
+export interface MissedQuestion extends Missed {
+  answers: { text: string; isRight: boolean; chosen: number }[];
+}
+
+export interface MissedGoal extends Missed {
+  /** The most frequent thing that the goal saw, if it said anything. */
+  saw: { text: string; students: number } | null;
+}
+
+const mostMissed = <One extends Missed>(all: One[]): One[] =>
+  all.filter(({ missed }) => missed > 0).sort((a, b) => b.missed - a.missed);
+
+export function missedQuestions({ items }: MarkingScheme, grades: readonly Grade[]): MissedQuestion[] {
+  const questions = items.flatMap(({ id, lesson }, index) =>
+    lesson.steps.map(({ title, predict }, step): MissedQuestion => {
+      const given = grades.flatMap((grade) =>
+        grade.items[index]!.questions.filter((one) => one.step === step && one.answer !== null),
+      );
+      const missed = given.filter(({ isRight }) => !isRight).length;
+      return { item: id, step, text: predict?.question ?? title, missed, answers: answersOf(lesson, step, given) };
+    }),
+  );
+  return mostMissed(questions);
+}
+
+function answersOf(lesson: Lesson, step: number, given: readonly QuestionGrade[]): MissedQuestion['answers'] {
+  const chosen = (choice: number | string): number =>
+    given.filter(({ answer }) => [answer].flat().includes(choice)).length;
+  if (isIncident(lesson))
+    return (Object.keys(causes) as CauseId[])
+      .map((cause) => ({ text: causes[cause].label, isRight: lesson.causes.includes(cause), chosen: chosen(cause) }))
+      .filter((answer) => answer.isRight || answer.chosen > 0);
+  const { predict } = lesson.steps[step]!;
+  if (!predict) return [];
+  return predict.answers.map((text, at) => ({ text, isRight: rightAnswers(predict).includes(at), chosen: chosen(at) }));
+}
+
+export function missedGoals({ items }: MarkingScheme, grades: readonly Grade[]): MissedGoal[] {
+  const goals = items.flatMap(({ id, lesson }, index) =>
+    lesson.steps.flatMap(({ goals = [] }, step) =>
+      goals.map(({ say }, goal): MissedGoal => {
+        const seen = grades.flatMap((grade) => {
+          const outcome = grade.items[index]!.challenges.find((one) => one.step === step)?.replay?.goals[goal];
+          return outcome && !outcome.isMet ? [outcome.saw] : [];
+        });
+        const counts = [...new Set(seen.filter(Boolean))].map((text) => ({
+          text,
+          students: seen.filter((other) => other === text).length,
+        }));
+        const [saw = null] = counts.sort((a, b) => b.students - a.students);
+        return { item: id, step, text: say, missed: seen.length, saw };
+      }),
+    ),
+  );
+  return mostMissed(goals);
+}

@@ -1,0 +1,86 @@
+/** The file that a student hands in. It is untrusted, and must open in every later release. */
+import { t } from '@lingui/core/macro';
+import * as v from 'valibot';
+import type { ChallengeRecording } from '../../protocol/challenge.ts';
+import type { Work } from './score.ts';
+import { forFile, workSchema } from './work.ts';
+
+export interface Result {
+  assignment: { id: string; title: string };
+  /** Random, and the same in every file that one browser writes for this student and assignment. */
+  id: string;
+  name: string;
+  /** The names under which the student worked before they corrected theirs. */
+  formerNames?: readonly string[];
+  /** When the file was written, by the student's clock, in ISO 8601. */
+  date: string;
+  /** The score that the student's page showed. It is never used for the grade. */
+  percent: number;
+  /** By the id of the item. An item that the student has not opened is missing. */
+  items: Readonly<Record<string, ItemResult>>;
+}
+
+export interface ItemResult {
+  /** The `layoutOf` the lesson that the student had. In a file, it lacks the right answers. */
+  layout: string;
+  work: Work;
+  /** In an incident: the causes that the student named, in order. */
+  guesses?: readonly string[];
+  /** By the index of the step. A recording ends when the goals are met, or before Show me. */
+  recordings: Readonly<Record<string, ChallengeRecording>>;
+}
+
+export class BadResult extends Error {}
+
+const FORMAT = 1;
+export const MAX_RESULT = 20_000_000;
+export const MAX_NAME = 100;
+
+const text = v.pipe(v.string(), v.maxLength(500));
+const marked = v.pipe(v.string(), v.parseJson(), v.looseObject({ swarmscopeResult: v.number() }));
+
+export const itemResultSchema: v.GenericSchema<unknown, ItemResult> = v.object({
+  layout: v.string(),
+  work: workSchema,
+  guesses: v.exactOptional(v.array(text)),
+  recordings: v.record(
+    v.string(),
+    v.object({ link: v.string(), metAt: v.exactOptional(v.pipe(v.number(), v.safeInteger())), seal: text }),
+  ),
+});
+
+const fields = v.object({
+  assignment: v.object({ id: text, title: text }),
+  id: text,
+  name: v.pipe(v.string(), v.trim(), v.nonEmpty(), v.maxLength(MAX_NAME)),
+  formerNames: v.exactOptional(v.array(text)),
+  date: v.pipe(
+    v.string(),
+    v.isoTimestamp(),
+    v.check((date) => !Number.isNaN(Date.parse(date))),
+  ),
+  percent: v.number(),
+  items: v.record(v.string(), itemResultSchema),
+});
+
+export function writeResult(result: Result): string {
+  return `${JSON.stringify({ swarmscopeResult: FORMAT, ...result, items: forFile(result.items) }, null, 2)}\n`;
+}
+
+/** Throws `BadResult`. */
+export function readResult(source: string): Result {
+  if (source.length > MAX_RESULT) throw new BadResult(t`This file is too large to be a result.`);
+  const file = v.safeParse(marked, source);
+  if (!file.success) {
+    if (source.includes('"swarmscopeResult"')) throw new BadResult(t`This result is damaged or incomplete.`);
+    if (source.includes('"swarmscopeProgress"'))
+      throw new BadResult(t`This is a progress file, which cannot be graded. The result comes from “Hand in”.`);
+    throw new BadResult(t`This is not a result file.`);
+  }
+  if (file.output.swarmscopeResult !== FORMAT)
+    throw new BadResult(t`This result was made with a later version of Swarmscope.`);
+  const result = v.safeParse(fields, file.output);
+  if (result.success) return result.output;
+  const field = v.getDotPath(result.issues[0]) ?? '';
+  throw new BadResult(t`This result is damaged: “${field}” is missing or invalid.`);
+}

@@ -1,0 +1,57 @@
+/** The learner's answers and use of help, as progress and result files store them. */
+
+import * as v from 'valibot';
+import { sha256 } from '../../lib/sha256.ts';
+import { type Lesson, rightAnswers, type Step } from '../format/lesson.ts';
+
+const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const flag = v.exactOptional(v.literal(true));
+
+export const workSchema = v.record(
+  v.string(),
+  v.object({ answer: v.exactOptional(v.array(count)), hints: v.exactOptional(count), shown: flag, solved: flag }),
+);
+
+const layouts = new WeakMap<Lesson, string>();
+
+/**
+ * Sums up what the indexes of saved work refer to, so that an edited lesson does not get old answers. A step is its kind, and a
+ * question is `RIGHT/COUNT:HASH:HASH…`, with a hash of each answer's text. Compare layouts with `isSameLayout`.
+ */
+export function layoutOf(lesson: Lesson): string {
+  const layout = layouts.get(lesson) ?? lesson.steps.map(stepLayout).join();
+  layouts.set(lesson, layout);
+  return layout;
+}
+
+function stepLayout({ predict, kind }: Step): string {
+  if (!predict) return kind ?? '';
+  const hashes = predict.answers.map((text) => sha256(text).slice(0, 6));
+  return [`${rightAnswers(predict).join('+')}/${hashes.length}`, ...hashes].join(':');
+}
+
+/** A hash would not hide the right answers, because their few combinations are quickly tried. */
+export const withoutRightAnswers = (layout: string): string => layout.replace(/(^|,)[\d+]+\//g, '$1?/');
+
+/** Returns what is the same in every language and wording. */
+export const withoutHashes = (layout: string): string => layout.replace(/:\w+/g, '');
+
+/** Returns the work on each lesson as a file holds it, which students can read and pass on. */
+export function forFile<Saved extends { layout: string }>(all: Readonly<Record<string, Saved>>): Record<string, Saved> {
+  return Object.fromEntries(
+    Object.entries(all).map(([id, saved]) => [id, { ...saved, layout: withoutRightAnswers(saved.layout) }]),
+  );
+}
+
+/** Compares only what both state. An answer may be reworded or translated, but must not move. */
+export function isSameLayout(a: string, b: string): boolean {
+  const [ours, theirs] = [a.split(','), b.split(',')];
+  return ours.length === theirs.length && ours.every((step, index) => isSameStep(step, theirs[index]!));
+}
+
+function isSameStep(a: string, b: string): boolean {
+  const isFromFile = a.startsWith('?') || b.startsWith('?');
+  const partsOf = (step: string): string[] => (isFromFile ? withoutRightAnswers(step) : step).split(':');
+  const [[ourShape, ...ours], [theirShape, ...theirs]] = [partsOf(a), partsOf(b)];
+  return ourShape === theirShape && ours.every((hash, index) => hash === theirs[index] || !theirs.includes(hash));
+}

@@ -1,0 +1,59 @@
+/** The definition of a kind of incident. */
+import type { LessonCluster } from '../../content/scenarios/lesson-scenario.ts';
+import type { Goal, Hint } from '../format/lesson.ts';
+import type { CauseId } from './causes.ts';
+import type { Assessment, Outcome } from './review.ts';
+import type { Rng } from './rng.ts';
+import type { FalseLeadId } from './surroundings.ts';
+
+export interface Kind {
+  id: string;
+  /** 1 to 3. */
+  level: number;
+  draw(rng: Rng): Exercise;
+}
+
+export interface Exercise {
+  cluster: LessonCluster;
+  /** The actions that inject the fault. */
+  setup: readonly string[];
+  /** The host whose terminal opens. It must be running. The default is node1. */
+  host?: string;
+  /** The problem as a user would report it. */
+  symptom: string;
+  /** The causes that count as correct. The first is the most exact. */
+  causes: readonly [CauseId, ...CauseId[]];
+  /** The first hint, which says where to look. The commands of `findings` follow it. */
+  clue: string;
+  findings: readonly Finding[];
+  /** The repair step's reminder of any resources that the report mentioned. */
+  reminder?: string;
+  /** A hint for the repair. */
+  remedy: string;
+  /** A last hint with the commands of the repair, if the course does not teach them. */
+  commands?: string;
+  /** Buttons that the repair needs. */
+  buttons?: readonly string[];
+  goals: readonly Goal[];
+  /** Hints that appear by themselves, free of charge, where the goals would not explain a mistake. */
+  hints?: readonly Hint[];
+  solution: readonly string[];
+  /** Mistakes and cheats, none of which may meet the goals. */
+  wrong: readonly (readonly string[])[];
+  /** Judges the learner's own fix. */
+  assess(outcome: Outcome): Assessment;
+  /** The oddities that suit it, of which one is drawn. With any, the incident has other services too. */
+  falseLeads?: readonly FalseLeadId[];
+  /** The host that has the oddity. The default is the one whose terminal opens. */
+  oddHost?: string;
+  /** The setup creates the swarm, and the solution creates it again, without its services. */
+  createsSwarm?: true;
+  /** The explanation of the fault and of Swarm's behaviour. */
+  debrief: readonly string[];
+}
+
+/** A command that leads to the cause, and the part of its output that matters. */
+export type Finding = readonly [host: string, command: string, output: string];
+
+export const SERVICE_NAMES = ['shop', 'orders', 'mail', 'search', 'blog', 'tickets'];
+export const FIVE_NODES = { managers: 3, workers: 2 };

@@ -1,0 +1,91 @@
+/**
+ * Reduces a snapshot to symptoms: which nodes respond and which tasks run. Fields are copied by name, so one that is
+ * added to the snapshot later stays hidden. Hosts look like those of a watched swarm, of which little is known.
+ */
+import type { MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
+
+export function maskSnapshot(truth: Snapshot): Snapshot {
+  const { now, epochMs, seed, eventCount, error } = truth;
+  return {
+    now,
+    epochMs,
+    seed,
+    eventCount,
+    error,
+    machines: maskMachines(truth.machines),
+    nodes: maskNodes(truth.nodes),
+    services: maskServices(truth.services),
+    tasks: maskTasks(truth.tasks),
+    messages: NO_MESSAGES,
+    quorum: null,
+  };
+}
+
+const NO_MESSAGES: Snapshot['messages'] = [];
+
+/** Masks a list, leaving out the rows for which `mask` returns null. Unchanged lists and rows keep their identity, so views do not redraw them. */
+function listMask<Row extends object>(mask: (row: Row) => Row | null): (rows: Row[]) => Row[] {
+  const maskRow = memoised(mask);
+  return memoised((rows: Row[]) => rows.map(maskRow).filter((row) => row !== null));
+}
+
+function memoised<Key extends object, Value>(compute: (key: Key) => Value): (key: Key) => Value {
+  const results = new WeakMap<Key, Value>();
+  return (key) => {
+    if (!results.has(key)) results.set(key, compute(key));
+    return results.get(key) as Value;
+  };
+}
+
+const maskMachines = listMask<MachineView>(({ name, address, cpus, memoryBytes, nodeId, role }) => ({
+  name,
+  known: 'node',
+  address,
+  cpus,
+  memoryBytes,
+  nodeId,
+  role,
+  swarm: nodeId === null ? 'inactive' : 'active',
+  power: true,
+  daemon: 'running',
+  cable: true,
+  closedPorts: [],
+  isLeader: false,
+  raft: null,
+  sessionWith: null,
+  containers: [],
+  downSince: null,
+}));
+
+const maskNodes = listMask<NodeView>(({ id, machine, role, state }) => ({
+  id,
+  machine,
+  role,
+  state,
+  availability: 'active',
+  message: '',
+  address: '',
+  labels: {},
+  manager: null,
+}));
+
+/** A service that wants no tasks is left out, because its count would be the answer. */
+const maskServices = listMask<ServiceView>(({ id, name, mode, desired, running, hueIndex }) =>
+  desired === 0 ? null : { id, name, mode, desired, running, hueIndex, image: '', ports: [], updateStatus: null },
+);
+
+/** The state in which a task is stuck, or ended, points to the cause, so only running tasks remain. */
+const maskTasks = listMask<TaskView>((task) => {
+  const { id, serviceId, serviceName, slot, nodeId, machine, state, desiredState, since, createdAt } = task;
+  if (state !== 'running' || desiredState !== 'running') return null;
+  return {
+    ...{ id, serviceId, serviceName, slot, nodeId, machine, state, desiredState, since, createdAt },
+    message: '',
+    err: '',
+    image: '',
+    containerId: null,
+    exitCode: null,
+    lastEvent: 0,
+    successor: null,
+  };
+});

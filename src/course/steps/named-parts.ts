@@ -1,0 +1,63 @@
+/** Finds the parts of the page that a step's text names, in English or German. A false match only shows more. */
+import { plainText, textsOf } from '../format/blocks.ts';
+import { blocksOf, buttonsOf, type Lesson, type Step } from '../format/lesson.ts';
+import { PAGE_PARTS, type PagePart } from '../format/page-parts.ts';
+
+/** Labels match with their capital letter, so that the same words in a sentence do not. */
+const NAMES: Readonly<Record<PagePart, readonly RegExp[]>> = {
+  tasks: [/task|container|service|repli[ck]|stack|dienst/i],
+  managers: [/manager|worker|leader|follower|raft|quorum|crown|krone|\belect|\bwahl/i],
+  network: [/network|netz|ingress|overlay|\bports?\b|request|anfrage|client|\bmesh|packet|paket/i, /visitor|besuch/i],
+  faults: [
+    /(power|kill|start)\W+button|(power|ein|aus)\W*(schalt)?(knopf|taste|schalter)/i,
+    /\*\*(Kill|Start|Abschalten|Starten)\b/,
+  ],
+  // A text that names Start shows all of `faults`.
+  start: [],
+  scale: [/(^|[\s*`])[+−]([\s*`.,]|$)/, /\*\*(Scale (up|down)|\w+skalieren)/],
+  add: [/Add (service|node)|(Service|Knoten) hinzufügen/],
+  filter: [/\bFilter\b/],
+  clients: [/req\/s|requests per second|Anfragen pro Sekunde/i],
+  story: [/Replay|Step by step|Caption options|Wiederholen|Schrittweise/],
+  history: [/Timeline|\bEvents\b|Zeitleiste|Ereignisse/],
+  suggestions: [/suggest|vorschl[aä]g|vorgeschlagen/i],
+  views: [
+    /\b(views?|tabs)\b|ansicht/i,
+    /Overview|Übersicht|\*\*(Application|Anwendung|Raft|Net(work|zwerk)|Scheduler)\*\*/,
+  ],
+  tools: [/\bTools\b|Werkzeuge|Invariant/],
+  scenario: [/s[cz]enario/i],
+  share: [/\*\*(Share|Teilen)\*\*/],
+};
+
+/** The text tells the learner to cause a fault, which needs a control unless the step has a button for it. */
+const FAULT_VERBS = /(^|[.,:] |\b(then|now|and) )(kill|(turn|switch|power)\b[^.]*\b(on|off))\b|\b(schalte|beende)\b/im;
+
+/** Returns false if the lesson seems to be in another language, in which no name would be found. */
+export function hasKnownLanguage({ steps }: Lesson): boolean {
+  return steps.some((step) => /\b(the|und|ist)\b/i.test(textOf(step)));
+}
+
+/** `networks` are the names of the cluster's networks. Any other name that is not a host's counts as a service or task. */
+export function namedParts(step: Step, networks: readonly string[]): PagePart[] {
+  const text = textOf(step);
+  const named = PAGE_PARTS.filter((part) => NAMES[part].some((words) => words.test(text)));
+  const hasFaultButton = buttonsOf(step).some(({ kind }) => kind === 'fault');
+  if (!hasFaultButton && step.kind !== 'recap' && FAULT_VERBS.test(text)) named.push('faults');
+  const bold = [...text.matchAll(/\*\*([^*]+)\*\*/g)].map(([, name]) => name!);
+  for (const name of [...bold, ...(step.spotlight ?? [])]) {
+    if (networks.includes(name)) named.push('network');
+    else if (!/^(node\d+|\{\{\w+\}\})$/.test(name)) named.push('tasks');
+  }
+  return named;
+}
+
+/** Returns all that a learner can read in the step, with bold text in asterisks. */
+function textOf(step: Step): string {
+  const { title, goals = [], hints = [], clues = [], predict } = step;
+  const prose = blocksOf(step)
+    .flatMap(textsOf)
+    .map((text) => plainText(text.map((one) => (one.kind === 'strong' ? { ...one, text: `**${one.text}**` } : one))));
+  const question = predict ? [predict.question, ...predict.answers, predict.because, ...(predict.feedback ?? [])] : [];
+  return [title, ...prose, ...question, ...[...goals, ...hints].map(({ say }) => say), ...clues].join('\n');
+}

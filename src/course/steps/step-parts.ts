@@ -1,0 +1,140 @@
+/**
+ * Decides which parts of the page a step hides. A control is shown in the steps that need it. A layer appears in the first
+ * step that needs it, and stays. A step needs what its text names, what its actions and goals are about, and the controls
+ * for whatever the learner must do without a button.
+ */
+import { type Check, leavesOf } from '../format/check.ts';
+import { buttonsOf, type Lesson, type Step } from '../format/lesson.ts';
+import { type Move, moveOf } from '../format/move.ts';
+import { DRAWING_LAYERS, DRAWINGS, LAYERS, PAGE_PARTS, type PagePart } from '../format/page-parts.ts';
+import { hasKnownLanguage, namedParts } from './named-parts.ts';
+
+/** A challenge may be solved in any way, so the learner can look at everything, and start a node that is off. */
+const CHALLENGE_PARTS: readonly PagePart[] = [...LAYERS, 'views', 'history', 'start'];
+
+/** A control brings along the layer that it is drawn in, and Kill brings along Start. */
+const COMES_WITH: Partial<Record<PagePart, PagePart>> = {
+  faults: 'start',
+  scale: 'tasks',
+  add: 'tasks',
+  filter: 'tasks',
+  clients: 'network',
+};
+
+/** `networks` are the names of the cluster's networks. The closing screen, one past the last step, hides nothing. */
+export function hiddenParts(lesson: Lesson, index: number, networks: readonly string[] = []): PagePart[] {
+  const step = lesson.steps[index];
+  if (!step || !hasKnownLanguage(lesson)) return [];
+  const soFar = lesson.steps.slice(0, index + 1);
+  const views = new Set(soFar.map(({ lens }, at) => lens ?? (at === 0 ? (lesson.lens ?? 'cluster') : null)));
+  views.delete(null);
+  const earlier = soFar.flatMap((one) => neededParts(one, networks));
+  const offered: PagePart[] = [
+    ...LAYERS.filter((layer) => earlier.includes(layer)),
+    ...(views.size > 1 ? (['views'] as const) : []),
+    ...(step.kind === 'challenge' ? CHALLENGE_PARTS : []),
+    ...(soFar.some(({ kind }) => kind === 'challenge') ? LAYERS : []),
+  ];
+  const shown = new Set([...neededParts(step, networks), ...offered.filter((part) => !step.hide?.includes(part))]);
+  return PAGE_PARTS.filter((part) => !shown.has(part));
+}
+
+/** Returns every action that the step foresees. */
+export function movesOf(step: Step): Move[] {
+  return [
+    ...buttonsOf(step),
+    ...[step.run, step.solution, step.alternative].flatMap((moves = []) => moves.map(moveOf)),
+  ];
+}
+
+function neededParts(step: Step, networks: readonly string[]): PagePart[] {
+  const ownMoves = [...(step.solution ?? []), ...(step.alternative ?? [])].map(moveOf);
+  const checks = (step.goals ?? []).flatMap(({ check }) => leavesOf(check));
+  const isUnaided = step.solution !== undefined || buttonsOf(step).length === 0;
+  const parts = [
+    ...(step.show ?? []),
+    ...namedParts(step, networks),
+    ...settingParts(step),
+    ...movesOf(step).flatMap(moveLayers),
+    ...checks.flatMap(checkLayers),
+    ...(isUnaided ? [...ownMoves.flatMap(moveControls), ...checks.flatMap(checkControls)] : []),
+  ];
+  return parts.flatMap((part) => [part, COMES_WITH[part] ?? part]);
+}
+
+const when = (condition: boolean, ...parts: PagePart[]): PagePart[] => (condition ? parts : []);
+
+function settingParts({ panels = [], url, time, draw = {} }: Step): PagePart[] {
+  return [
+    ...DRAWINGS.flatMap((name) => (name in draw ? DRAWING_LAYERS[name] : [])),
+    ...when(panels.includes('events') || panels.includes('timeline'), 'history'),
+    ...when(panels.includes('terminal'), 'tasks', 'managers'),
+    ...when(panels.includes('browser') || url !== undefined, 'tasks', 'network'),
+    ...when(time === 'steps', 'story'),
+  ];
+}
+
+const LINK_FAULT = /^(link|partition|port|mtu)/;
+
+function moveLayers(move: Move): PagePart[] {
+  switch (move.kind) {
+    case 'wait':
+      return [];
+    case 'clients':
+      return ['network'];
+    case 'fault':
+      return ['tasks', ...when(move.fault.kind !== 'container-crash', 'managers')];
+    case 'command':
+      // Most commands work only on a manager, so whoever has a terminal must see the roles.
+      return [
+        'tasks',
+        'managers',
+        ...when(/network|publish| -p |curl|wget|ping|nslookup|stack|compose/.test(move.command), 'network'),
+      ];
+  }
+}
+
+function moveControls(move: Move): PagePart[] {
+  switch (move.kind) {
+    case 'wait':
+      return [];
+    case 'clients':
+      return ['clients'];
+    case 'fault':
+      if (move.fault.kind === 'machine-create') return ['add'];
+      return [LINK_FAULT.test(move.fault.kind) ? 'tools' : 'faults'];
+    case 'command':
+      return [
+        ...when(/service (scale|update.*--replicas)/.test(move.command), 'scale'),
+        ...when(/(service|machine) create/.test(move.command), 'add'),
+        ...when(/docker(-machine| container)? (kill|stop|start|restart)/.test(move.command), 'faults'),
+      ];
+  }
+}
+
+const hasAny = (check: Check, ...fields: string[]): boolean => fields.some((field) => field in check);
+const isEvent = (check: Check, kinds: RegExp): boolean => 'happened' in check && kinds.test(check.happened);
+
+function checkLayers(check: Check): PagePart[] {
+  return [
+    'tasks',
+    ...when(
+      hasAny(check, 'node', 'nodes', 'leader', 'managers', 'swarm', 'log') || isEvent(check, /^(raft|node)/),
+      'managers',
+    ),
+    ...when(
+      hasAny(check, 'overlay', 'network', 'port', 'ports', 'mtu', 'answerers', 'failedRequests', 'request'),
+      'network',
+    ),
+    ...when(isEvent(check, /^(packet|net|dns|gossip)/), 'network'),
+  ];
+}
+
+function checkControls(check: Check): PagePart[] {
+  return [
+    ...when(hasAny(check, 'power', 'leader') || ('node' in check && hasAny(check, 'state', 'reachability')), 'faults'),
+    ...when(isEvent(check, /^(container\.exited|machine|raft|input\.fault)/), 'faults'),
+    ...when('service' in check && hasAny(check, 'desired', 'running'), 'scale'),
+    ...when(hasAny(check, 'failedRequests', 'answerers'), 'clients'),
+  ];
+}

@@ -1,0 +1,71 @@
+/** A talk is a list of stops that a clicker walks through. This file also says where each press leads. */
+import type { Block } from '../format/blocks.ts';
+import type { Prediction } from '../format/lesson.ts';
+import { type Scene, sceneMoves } from './scene.ts';
+
+/** The talks that come with Swarmscope. */
+export const TALK_IDS = ['class-45', 'class-90'] as const;
+
+export interface Talk {
+  id: string;
+  title: string;
+  about: string;
+  /** The page at which students open the lessons. The default is the page that shows the talk. */
+  address?: string;
+  stops: readonly Stop[];
+}
+
+export type Stop = {
+  title: string;
+  minutes?: number;
+  /** The class sees these, except at a scene, whose picture needs the room. */
+  blocks: readonly Block[];
+  /** Only the speaker sees these. */
+  notes: readonly Block[];
+} & (
+  | { kind: 'scene'; scene: Scene }
+  /** `lesson` is a value for `?lesson=`: the id of a lesson or an incident, or the address of a file. */
+  | { kind: 'lesson'; lesson: string }
+  | { kind: 'question'; predict: Prediction }
+  | { kind: 'statement' | 'break' }
+);
+
+/** A place at which a talk waits for a press. */
+export interface Position {
+  stop: number;
+  /** The step of a scene. Any other stop has only step 0. */
+  step: number;
+  /** `before`: the step has not been played, and its question is open. */
+  phase: 'before' | 'after';
+}
+
+export const sceneStop = (scene: Scene): Stop => ({ kind: 'scene', title: scene.title, scene, blocks: [], notes: [] });
+
+/** A scene that is presented alone is a talk with one stop. */
+export function talkOfScene(scene: Scene): Talk {
+  return { id: scene.id, title: scene.title, about: scene.about, stops: [sceneStop(scene)] };
+}
+
+/** Returns all positions in order. A talk waits before each question, and before the first action of a scene. */
+export function positionsOf({ stops }: Talk): Position[] {
+  return stops.flatMap((one, stop) => {
+    const waitsBefore =
+      one.kind === 'scene'
+        ? one.scene.steps.map(
+            (step, index) => step.predict !== undefined || (index === 0 && sceneMoves(step).length > 0),
+          )
+        : [one.kind === 'question'];
+    return waitsBefore.flatMap((waits, step) =>
+      (waits ? (['before', 'after'] as const) : (['after'] as const)).map((phase) => ({ stop, step, phase })),
+    );
+  });
+}
+
+/** Returns the question that is open or answered at a position. */
+export function questionAt({ stops }: Talk, { stop, step }: Position): Prediction | undefined {
+  const one = stops[stop]!;
+  if (one.kind === 'scene') return one.scene.steps[step]!.predict;
+  return one.kind === 'question' ? one.predict : undefined;
+}
+
+export const minutesOf = ({ stops }: Talk): number => stops.reduce((sum, { minutes = 0 }) => sum + minutes, 0);

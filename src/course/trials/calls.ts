@@ -1,0 +1,52 @@
+/** Makes calls in a copy of the cluster, and lets its time pass until they are answered. */
+import { t } from '@lingui/core/macro';
+import { type ApiRequest, type ApiResponse, ConnectionError } from '../../protocol/api.ts';
+import type { CallOrigin, CallResult, ConnectCall } from '../../protocol/network-call.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import { SECOND } from '../../sandbox/copy/trial.ts';
+import { type LiveTask, standingsOf } from '../../stacks/failure-test/standing.ts';
+import { missingServiceText } from '../goals/state-checks.ts';
+import type { Sandbox } from './move-player.ts';
+
+const TIMEOUT_MS = 3000;
+const API_TIMEOUT = 30 * SECOND;
+
+/** A trial cannot be carried out. It then does not hold, and the message says why. */
+export class TrialError extends Error {}
+
+export async function connect(
+  { runner: { driver } }: Sandbox,
+  origin: CallOrigin,
+  call: Pick<ConnectCall, 'target' | 'request'>,
+): Promise<CallResult> {
+  const { result } = driver.network(origin).connect({ kind: 'connect', timeoutMs: TIMEOUT_MS, ...call });
+  if (await driver.settle(result, driver.world.now + TIMEOUT_MS * 1000 + SECOND)) return result;
+  // A call gets no reply at all if its container exits meanwhile.
+  return { ok: false, reason: 'timed out', remote: null, connected: false, flow: 0, tookMs: TIMEOUT_MS };
+}
+
+/** Throws `TrialError` if the daemon does not answer. */
+export async function askDaemon(
+  { runner: { driver } }: Sandbox,
+  host: string,
+  request: ApiRequest,
+): Promise<ApiResponse> {
+  const response = driver.client(host).request(request);
+  const silence = new TrialError(host ? t`The daemon on ${host} does not answer.` : t`No manager is running.`);
+  if (!(await driver.settle(response, driver.world.now + API_TIMEOUT))) throw silence;
+  return response.catch((error: unknown) => {
+    throw error instanceof ConnectionError ? silence : error;
+  });
+}
+
+export function liveTasks(name: string, snapshot: Snapshot): LiveTask[] {
+  return [...standingsOf(snapshot).values()].find(({ service }) => service.name === name)?.live ?? [];
+}
+
+/** Throws `TrialError` if the service has no task that really runs. */
+export function requireTasks(name: string, snapshot: Snapshot): [LiveTask, ...LiveTask[]] {
+  const [first, ...others] = liveTasks(name, snapshot);
+  if (first) return [first, ...others];
+  const exists = snapshot.services.some((service) => service.name === name);
+  throw new TrialError(exists ? t`No task of ${name} is running.` : missingServiceText(name, snapshot));
+}

@@ -1,0 +1,37 @@
+/** The trial that reads one field of an answer of the Engine API. */
+import { t } from '@lingui/core/macro';
+import { fieldsOf, text } from '../../protocol/untrusted.ts';
+import type { Verdict } from '../../protocol/verdict.ts';
+import { managerOf } from '../../stacks/failure-test/standing.ts';
+import { fits } from '../format/check.ts';
+import { askDaemon, TrialError } from './calls.ts';
+import { type InspectCheck, inspectText, textOf } from './inspect-text.ts';
+import type { Sandbox } from './move-player.ts';
+
+export async function tryInspect(check: InspectCheck, sandbox: Sandbox): Promise<Verdict> {
+  const { pathname: path, searchParams } = new URL(check.inspect, 'http://daemon');
+  const request = { method: 'GET', path, query: Object.fromEntries(searchParams) } as const;
+  const { status, body } = await askDaemon(sandbox, check.on ?? managerOf(sandbox.world.snapshot()), request);
+  if (status >= 400) {
+    const message = text(fieldsOf(body), 'message');
+    throw new TrialError(t`Docker answers: ${message}`);
+  }
+  const values = valuesAt(body, check.field);
+  return { holds: values.some((one) => matches(check, one)), saw: inspectText(check, values) };
+}
+
+/** Follows a path through objects and through every item of a list. A key may contain dots, as labels do. */
+function valuesAt(value: unknown, path: string): unknown[] {
+  if (Array.isArray(value)) return value.flatMap((item) => valuesAt(item, path));
+  if (value === null || value === undefined) return [];
+  if (path === '') return [value];
+  return Object.entries(typeof value === 'object' ? value : {}).flatMap(([key, inner]) =>
+    `${path}.`.startsWith(`${key}.`) ? valuesAt(inner, path.slice(key.length + 1)) : [],
+  );
+}
+
+function matches({ is, contains }: InspectCheck, value: unknown): boolean {
+  if (contains !== undefined && !textOf(value).includes(contains)) return false;
+  if (is === undefined) return !['', '{}', '0', 'false'].includes(textOf(value));
+  return typeof is === 'object' ? typeof value === 'number' && fits(is, value) : textOf(is) === textOf(value);
+}

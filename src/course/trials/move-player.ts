@@ -1,0 +1,145 @@
+/** Plays a lesson's actions in a simulation of its own, and watches a step's goals meanwhile. */
+
+import { ambientOrder } from '../../protocol/network-call.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import type { CommandResult, CommandRunner } from '../../sandbox/commands/command-runner.ts';
+import { Laboratory, type TrialPlatform } from '../../sandbox/copy/trial.ts';
+import { applyInput, type SessionInput } from '../../sandbox/simulation/recording.ts';
+import type { World } from '../../sandbox/simulation/world.ts';
+import { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
+import { resolveFault } from '../format/fault-text.ts';
+import type { Step } from '../format/lesson.ts';
+import { joinTokens, type Move, withRoles } from '../format/move.ts';
+import { type StepState, StepWatch } from '../goals/step-watch.ts';
+
+/** A command gets Ctrl-C after this many virtual seconds. */
+const COMMAND_SECONDS = 90;
+const COLUMNS = 120;
+/** The interval between snapshots. Goals that depend on events are exact regardless. */
+const SNAPSHOT_INTERVAL = 200_000;
+
+/** A simulation, its hosts' shells and files, and the means to copy it. */
+export interface Sandbox<Simulation extends World = World> {
+  world: Simulation;
+  runner: CommandRunner;
+  platform: TrialPlatform;
+  /** Records the inputs that do not pass through the runner's driver. */
+  note?(input: SessionInput): void;
+}
+
+export function copySandbox({ world, runner, platform }: Sandbox, { keepsShells = false } = {}): Sandbox {
+  const copy = new Laboratory(platform, () => false).copyOf(world).world;
+  const driver = new WorldDriver(copy, { turn: () => platform.turn() });
+  return { world: copy, runner: runner.fork(driver, { keepsShells }), platform };
+}
+
+/** An action is not possible in this cluster, such as a fault of a host that does not exist. */
+export class ImpossibleMove extends Error {}
+
+export class MovePlayer<Simulation extends World = World> {
+  readonly sandbox: Sandbox<Simulation>;
+  readonly world: Simulation;
+  /** The commands' output, for failure messages. */
+  readonly log: string[] = [];
+  protected stepWatch: StepWatch | null = null;
+  #stepBegan: Snapshot | null = null;
+
+  constructor(sandbox: Sandbox<Simulation>) {
+    this.sandbox = sandbox;
+    this.world = sandbox.world;
+  }
+
+  watch(step: Step): StepState {
+    this.world.takeEvents();
+    this.#stepBegan = this.world.snapshot();
+    this.stepWatch = new StepWatch(step, this.#stepBegan);
+    return this.stepWatch.state;
+  }
+
+  /** Returns the result of a command, and null for any other action. Throws `ImpossibleMove`. */
+  async play(written: Move): Promise<CommandResult | null> {
+    const move = withRoles(written, this.#stepBegan ?? this.world.snapshot());
+    if (move.kind === 'wait') await this.pass(move.seconds);
+    else if (move.kind === 'clients') this.setClientRate(move.perSecond);
+    else {
+      const result = move.kind === 'fault' ? this.#cause(move) : await this.#type(move);
+      await this.pass(0.1);
+      return result;
+    }
+    return null;
+  }
+
+  async pass(seconds: number): Promise<void> {
+    const until = this.world.now + Math.round(seconds * 1e6);
+    while (this.world.now < until) {
+      await this.sandbox.runner.driver.advance(Math.min(until, this.world.now + SNAPSHOT_INTERVAL));
+      this.observe();
+      await this.betweenSlices();
+    }
+  }
+
+  /** Is called whenever time stands still and no command runs. */
+  protected betweenSlices(): Promise<void> {
+    return Promise.resolve();
+  }
+
+  protected observe(): void {
+    const events = this.world.takeEvents();
+    this.stepWatch?.observe(this.world.snapshot(), events);
+  }
+
+  protected setClientRate(perSecond: number): void {
+    const load = this.world.snapshot().network?.loads.find(({ ambient }) => ambient);
+    if (perSecond > 0) this.#apply({ kind: 'load-start', order: ambientOrder(perSecond) });
+    else if (load) this.#apply({ kind: 'load-stop', id: load.id });
+    this.sandbox.runner.driver.touch();
+  }
+
+  #apply(input: SessionInput): void {
+    applyInput(this.world, input);
+    this.sandbox.note?.(input);
+  }
+
+  #cause({ fault, words }: Extract<Move, { kind: 'fault' }>): null {
+    const { runner } = this.sandbox;
+    const result = runner.driver.fault(resolveFault(fault, this.world.snapshot()));
+    if (!result.ok) throw new ImpossibleMove(`${words}: ${result.error.message}`);
+    if (fault.kind === 'machine-create') runner.machineCreated(fault.machine, fault.address);
+    return null;
+  }
+
+  async #type({ host, command: written }: Extract<Move, { kind: 'command' }>): Promise<CommandResult> {
+    const { runner, platform } = this.sandbox;
+    if (!runner.host(host)) throw new ImpossibleMove(`no host named ${host}`);
+    const command = await this.#withTokens(written);
+    this.stepWatch?.noteCommand(host, command);
+    let isOver = false;
+    const running = runner.run(host, command, COLUMNS, COMMAND_SECONDS).finally(() => {
+      isOver = true;
+    });
+    const watching = async (): Promise<void> => {
+      while (!isOver) {
+        await platform.turn();
+        this.observe();
+      }
+    };
+    const [result] = await Promise.all([running, watching()]);
+    this.stepWatch?.noteOutput(host, `${result.screen.join('\n')}\n`);
+    this.log.push(`${host}$ ${written}  (${result.exit})`, ...result.screen);
+    return result;
+  }
+
+  /** Fills in the swarm's join tokens, which it gets from the leader. */
+  async #withTokens(command: string): Promise<string> {
+    let filled = command;
+    for (const [mark, role] of Object.entries(joinTokens)) {
+      if (!command.includes(mark)) continue;
+      const leader = this.world.snapshot().quorum?.leader;
+      if (!leader) throw new ImpossibleMove('nobody leads: there is no token');
+      const ask = `docker swarm join-token -q ${role.toLowerCase()}`;
+      const { screen } = await this.sandbox.runner.run(leader, ask, COLUMNS, COMMAND_SECONDS);
+      filled = filled.replaceAll(mark, screen[0] ?? '');
+    }
+    return filled;
+  }
+}

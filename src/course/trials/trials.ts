@@ -1,0 +1,149 @@
+/** Tries the checks of a lesson that need more than a look. Each gets its own copy, so the learner's cluster stays as it is. */
+import { plural, t } from '@lingui/core/macro';
+import * as v from 'valibot';
+import { CallError } from '../../protocol/call-error.ts';
+import type { Verdict } from '../../protocol/verdict.ts';
+import { runFailureTest } from '../../stacks/failure-test/failure-test.ts';
+import { isTrial, type TrialCheck } from '../format/check.ts';
+import { faultLabel } from '../format/fault-text.ts';
+import { checkSchema } from '../format/lesson-schema.ts';
+import { type Move, moveOf, withRoles } from '../format/move.ts';
+import type { StepState } from '../goals/step-watch.ts';
+import { askDaemon, liveTasks, requireTasks, TrialError } from './calls.ts';
+import { tryInspect } from './inspect-trial.ts';
+import { copySandbox, ImpossibleMove, MovePlayer, type Sandbox } from './move-player.ts';
+import { tryConnection, tryIsolation, tryRequest } from './network-trials.ts';
+
+/** A task that has been ended gets this long to be replaced. */
+const REPLACEMENT_SECONDS = 90;
+/** The learner is told of this many actions. More are a script, which means nothing to them. */
+const MOST_ACTIONS = 2;
+const MARKER = '.swarmscope-marker';
+/** A copy is computed for this long before other work gets a turn. */
+const TURN_MS = 30;
+
+/** Throws `CallError`. */
+export function readTrial(check: unknown): TrialCheck {
+  if (v.is(checkSchema, check) && isTrial(check)) return check;
+  throw new CallError(t`This is not a check that runs on a copy of the cluster.`);
+}
+
+/** The copy is taken before this returns. */
+export async function runTrial(check: TrialCheck, original: Sandbox): Promise<Verdict> {
+  const sandbox = copySandbox(original);
+  try {
+    if ('connects' in check) return await tryConnection(check, sandbox);
+    if ('isolated' in check) return await tryIsolation(check, sandbox);
+    if ('request' in check) return await tryRequest(check, sandbox);
+    if ('inspect' in check) return await tryInspect(check, sandbox);
+    if ('keepsData' in check) return await tryData(check, sandbox);
+    return await ('after' in check ? tryActions(check, sandbox) : tryFailures(sandbox));
+  } catch (error) {
+    const isExpected = error instanceof TrialError || error instanceof ImpossibleMove || error instanceof CallError;
+    if (isExpected) return { holds: false, saw: error.message };
+    throw error;
+  }
+}
+
+export class TrialPlayer extends MovePlayer {
+  #turnedAt = this.sandbox.platform.wallNow();
+
+  /** Returns the words for what was done. Throws `TrialError` if a command fails. */
+  async playAll(actions: readonly string[]): Promise<string> {
+    const start = this.world.snapshot();
+    for (const [, service] of actions.join().matchAll(/\{\{host:([\w.-]+)\}\}/g)) requireTasks(service!, start);
+    const moves = actions.map((text) => withRoles(moveOf(text), start));
+    for (const move of moves) {
+      const result = await this.play(move);
+      if (!result || result.exit === 0) continue;
+      const [command, message] = [actionText(move), result.screen.findLast(isMessage) ?? ''];
+      throw new TrialError(t`Tried on a copy: ${command} fails. ${message}`);
+    }
+    const texts = moves.flatMap((move) => actionText(move) || []);
+    return [...new Set(texts.length > MOST_ACTIONS ? [texts[0], t`and further steps`] : texts)].join(', ');
+  }
+
+  async finish(): Promise<StepState> {
+    this.observe();
+    return this.stepWatch!.runTrials((check) => runTrial(check, this.sandbox));
+  }
+
+  protected override async betweenSlices(): Promise<void> {
+    const { platform } = this.sandbox;
+    if (platform.wallNow() - this.#turnedAt < TURN_MS) return;
+    await platform.turn();
+    this.#turnedAt = platform.wallNow();
+  }
+}
+
+/** Docker ends some errors with a line that only points to its help. */
+const isMessage = (line: string): boolean => line.trim() !== '' && !/^(Run|See) '.* --help'/.test(line);
+
+/** A longer command line is not quoted, because neither all of it nor a part would help the learner. */
+const LONGEST_COMMAND = 100;
+
+function actionText(move: Move): string {
+  if (move.kind === 'fault') return faultLabel(move.fault);
+  if (move.kind !== 'command') return '';
+  const { host, command } = move;
+  return command.length > LONGEST_COMMAND ? t`a script on ${host}` : `“${command}”`;
+}
+
+const onCopy = (actions: string, saw: string): string =>
+  actions ? t`Tried on a copy: ${actions}. ${saw}` : t`Tried on a copy, a little later: ${saw}`;
+
+async function tryActions({ after, then }: Extract<TrialCheck, { then: unknown }>, sandbox: Sandbox): Promise<Verdict> {
+  const player = new TrialPlayer(sandbox);
+  player.watch({ title: '', text: [], goals: [{ say: '', check: then }], solution: after });
+  const actions = await player.playAll(after);
+  const { done, seen } = await player.finish();
+  const wanted = 'printed' in then && after.length <= MOST_ACTIONS ? then.printed : null;
+  const otherwise = wanted === null ? t`The goal is not met there.` : t`The output does not contain “${wanted}”.`;
+  return { holds: done, saw: done ? '' : onCopy(actions, seen?.[0] || otherwise) };
+}
+
+async function tryData(check: Extract<TrialCheck, { keepsData: string }>, sandbox: Sandbox): Promise<Verdict> {
+  const { keepsData: name, path } = check;
+  const [first] = requireTasks(name, sandbox.world.snapshot());
+  const archiveOf = ({ container }: typeof first): string => `/containers/${container.id}/archive`;
+  // A simulated image lacks most folders of the real one.
+  const folder = path.slice(1);
+  const entries = [
+    { path: folder, text: null, mode: 0o755 },
+    { path: `${folder}/${MARKER}`, text: '', mode: 0o644 },
+  ];
+  const written = await askDaemon(sandbox, first.machine, {
+    method: 'PUT',
+    path: archiveOf(first),
+    query: { path: '/' },
+    body: { entries },
+  });
+  if (written.status >= 400) return { holds: false, saw: t`${name} cannot write to a folder ${path}.` };
+  const player = new TrialPlayer(sandbox);
+  const crash = `!container-crash ${first.machine} ${name}.${first.task.slot || first.task.nodeId} 137`;
+  const actions = await player.playAll(check.after ?? [crash]);
+  const successor = (): typeof first | undefined =>
+    liveTasks(name, sandbox.world.snapshot()).find(({ task }) => task.slot === first.task.slot);
+  for (let left = REPLACEMENT_SECONDS; left > 0 && !successor(); left--) await player.pass(1);
+  const next = successor();
+  if (!next) return { holds: false, saw: onCopy(actions, t`${name} does not come back.`) };
+  const { machine } = next;
+  const read = await askDaemon(sandbox, machine, {
+    method: 'HEAD',
+    path: archiveOf(next),
+    query: { path: `${path}/${MARKER}` },
+  });
+  if (read.status === 200) return { holds: true, saw: onCopy(actions, t`${name} keeps its files in ${path}.`) };
+  return { holds: false, saw: onCopy(actions, t`${name} comes back on ${machine} without its files in ${path}.`) };
+}
+
+async function tryFailures({ world, runner, platform }: Sandbox): Promise<Verdict> {
+  const start = world.start!;
+  const disk = runner.host(start.hosts[0]!.name)?.files;
+  const result = await runFailureTest({ world, start, disk, platform, onProgress: () => {}, isCancelled: () => false });
+  const failed = result!.report.experiments.filter(({ passed }) => !passed);
+  if (failed.length === 0) return { holds: true, saw: t`The failure test passes.` };
+  const [{ title, failures }] = failed as [(typeof failed)[number]];
+  const count = plural(failed.length, { one: '# experiment fails.', other: '# experiments fail.' });
+  return { holds: false, saw: `${count} ${title}: ${failures[0]?.symptom ?? ''}` };
+}
