@@ -44,9 +44,9 @@ export async function startAutosave(): Promise<void> {
   useBookmarks.subscribe(sendView);
   useClusterOwner.subscribe(sendView);
   const [{ useLesson }, { useObstacle }, { useIncident }] = await Promise.all([
-    import('../features/lessons/lesson-store.ts'),
-    import('../features/lessons/obstacle-store.ts'),
-    import('../features/lessons/incident-store.ts'),
+    import('../player/store/lesson-store.ts'),
+    import('../player/play/obstacle-store.ts'),
+    import('../player/play/incident-store.ts'),
   ]);
   useObstacle.subscribe(sendView);
   useLesson.subscribe(sendView);
@@ -79,14 +79,12 @@ async function resumeSavedLesson(view: SavedView): Promise<void> {
   if (typeof lesson !== 'string' && !assigned) return;
   const { sessionNumber } = useCluster.getState();
   const [{ lessonToResume }, { beginLesson, resumeLesson }, { resumeIncident }] = await Promise.all([
-    import('../features/lessons/lesson-lookup.ts'),
-    import('../features/lessons/lesson-state.ts'),
-    import('../features/lessons/incident-state.ts'),
+    import('../player/store/lesson-lookup.ts'),
+    import('../player/play/lesson-state.ts'),
+    import('../player/play/incident-state.ts'),
   ]);
   const step = typeof view.step === 'number' ? view.step : 0;
-  const item = assigned
-    ? (await import('../features/lessons/homework-ui/take-item.ts')).itemToResume(assigned)
-    : undefined;
+  const item = assigned ? (await import('../player/assigned-ui/take-item.ts')).itemToResume(assigned) : undefined;
   const found = typeof lesson === 'string' ? lessonToResume(lesson, attempt, step) : item?.lesson;
   // A linked stack may have replaced the lesson's cluster meanwhile, or another lesson may have begun.
   if (!found || useGuide.getState().lesson !== null || useCluster.getState().sessionNumber !== sessionNumber) return;

@@ -4,12 +4,12 @@ import { click, type Direction } from '../actions/clicker.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { useGuide } from '../state/guide.ts';
 
-let presenter: typeof import('../features/lessons/presenter/presenter-state.ts') | null = null;
+let presenter: typeof import('../features/presenting/presenter-state.ts') | null = null;
 
 /** Only a page that presents needs the presenter's code. */
 export function loadSteps(): void {
   if (!useGuide.getState().presenting) return;
-  retrying(() => import('../features/lessons/presenter/presenter-state.ts')).then(
+  retrying(() => import('../features/presenting/presenter-state.ts')).then(
     (loaded) => {
       presenter = loaded;
     },

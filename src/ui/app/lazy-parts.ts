@@ -57,19 +57,19 @@ export const RescuedTexts = lazyWithRetry(loaders.rescuedTexts);
 export const Tour = lazyWithRetry(loaders.tour);
 
 // These are not prefetched. The course is large, and many visitors never open it.
-export const LessonsDialog = lazyDialog(() => import('../features/lessons/chooser-dialog.tsx'));
-export const TeachDialog = lazyDialog(() => import('../features/lessons/teach-dialog.tsx'));
-export const AssignmentLinkDialog = lazyDialog(() => import('../features/lessons/assignment-link-dialog.tsx'));
+export const LessonsDialog = lazyDialog(() => import('./course/chooser-dialog.tsx'));
+export const TeachDialog = lazyDialog(() => import('./course/teach-dialog.tsx'));
+export const AssignmentLinkDialog = lazyDialog(() => import('../features/homework/assignment-link-dialog.tsx'));
 export const LessonPanel = lazyWithRetry(() => import('./lesson-column.tsx'));
-export const Presenter = lazyWithRetry(() => import('../features/lessons/presenter/presenter.tsx'));
-export const SceneBand = lazyWithRetry(() => import('../features/lessons/presenter/scene-band.tsx'));
-export const Slide = lazyWithRetry(() => import('../features/lessons/presenter/slide.tsx'));
+export const Presenter = lazyWithRetry(() => import('../features/presenting/presenter.tsx'));
+export const SceneBand = lazyWithRetry(() => import('../features/presenting/scene-band.tsx'));
+export const Slide = lazyWithRetry(() => import('../features/presenting/slide.tsx'));
 export const ReviewDialog = lazyDialog(() => import('../features/lessons/review/review-dialog.tsx'));
-export const ClassResults = lazyDialog(() => import('../features/lessons/class-results/results-page.tsx'));
-export const WatchedRunBar = lazyWithRetry(() => import('../features/lessons/class-results/watched-run-bar.tsx'));
-export const HomeworkDialog = lazyDialog(() => import('../features/lessons/homework-ui/homework-dialog.tsx'));
-export const GlossaryDialog = lazyDialog(() => import('../features/lessons/glossary/glossary-dialog.tsx'));
-export const PlatformLink = lazyWithRetry(() => import('../features/lessons/scorm/platform-link.tsx'));
+export const ClassResults = lazyDialog(() => import('../features/grading/results-page.tsx'));
+export const WatchedRunBar = lazyWithRetry(() => import('../features/grading/watched-run-bar.tsx'));
+export const HomeworkDialog = lazyDialog(() => import('../features/homework/homework-dialog.tsx'));
+export const GlossaryDialog = lazyDialog(() => import('../player/text/glossary/glossary-dialog.tsx'));
+export const PlatformLink = lazyWithRetry(() => import('../features/homework/scorm/platform-link.tsx'));
 export const CastPlayer = lazyDialog(() => import('../features/sharing/asciicast/cast-player.tsx'));
 
 /** From now on the page reports a worker that does not answer. */

@@ -140,7 +140,7 @@ function showing(): Entry[] {
 }
 
 async function present(): Promise<void> {
-  const { startPresenting } = await import('../../features/lessons/presenter/presenter-state.ts');
+  const { startPresenting } = await import('../../features/presenting/presenter-state.ts');
   startPresenting();
 }
 

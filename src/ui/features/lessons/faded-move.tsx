@@ -4,9 +4,9 @@ import { CornerDownLeft, SquareTerminal } from 'lucide-react';
 import { type FormEvent, type JSX, type ReactNode, useId, useState } from 'react';
 import { type FadedCommand, wrongGaps } from '../../../course/steps/fading.ts';
 import { Button } from '../../components/button.tsx';
+import { InlineText } from '../../player/text/lesson-text.tsx';
 import { showTerminal } from '../../state/dock.ts';
 import { requestTerminalFocus } from '../../state/terminal-sessions.ts';
-import { InlineText } from './lesson-text.tsx';
 
 interface FadedProps {
   host: string;

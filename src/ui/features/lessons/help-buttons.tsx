@@ -5,11 +5,11 @@ import { flushSync } from 'react-dom';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
-import { openChallenge } from './homework/graded-challenge.ts';
-import { hintLabel } from './incident-state.ts';
-import { showNextClue } from './lesson-record.ts';
-import { type LessonState, stepOf, useLesson, visitOf, workOf } from './lesson-store.ts';
-import { singlePress } from './single-press.ts';
+import { openChallenge } from '../../player/assigned/graded-challenge.ts';
+import { singlePress } from '../../player/controls/single-press.ts';
+import { hintLabel } from '../../player/play/incident-state.ts';
+import { showNextClue } from '../../player/play/lesson-record.ts';
+import { type LessonState, stepOf, useLesson, visitOf, workOf } from '../../player/store/lesson-store.ts';
 
 interface HelpButtonsProps {
   isBusy: boolean;

@@ -8,12 +8,12 @@ import { isIncident } from '../../../course/incidents/incident.ts';
 import { wrongGuessCost } from '../../../course/incidents/points.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
+import { nameCause, showCause } from '../../player/play/incident-state.ts';
+import { useIncident } from '../../player/play/incident-store.ts';
+import { nextStep } from '../../player/play/lesson-state.ts';
+import { useLesson } from '../../player/store/lesson-store.ts';
+import { InlineText } from '../../player/text/lesson-text.tsx';
 import { HelpButtons } from './help-buttons.tsx';
-import { nameCause, showCause } from './incident-state.ts';
-import { useIncident } from './incident-store.ts';
-import { nextStep } from './lesson-state.ts';
-import { useLesson } from './lesson-store.ts';
-import { InlineText } from './lesson-text.tsx';
 
 async function continueIf(isNamed: Promise<boolean>): Promise<void> {
   if (await isNamed) nextStep();

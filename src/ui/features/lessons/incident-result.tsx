@@ -4,10 +4,10 @@ import { Link } from 'lucide-react';
 import { type JSX, useState } from 'react';
 import { Button } from '../../components/button.tsx';
 import { copyText } from '../../components/copy-text.ts';
+import { useIncident } from '../../player/play/incident-store.ts';
+import { useLesson } from '../../player/store/lesson-store.ts';
 import { urlWithLesson } from '../../state/requested-session.ts';
 import { IncidentReview } from './incident-review.tsx';
-import { useIncident } from './incident-store.ts';
-import { useLesson } from './lesson-store.ts';
 
 export function IncidentResult(): JSX.Element | null {
   const { result, wasShown, wrongGuesses, hints } = useIncident();

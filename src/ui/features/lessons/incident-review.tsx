@@ -4,9 +4,9 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import type { Judgement } from '../../../course/incidents/review.ts';
-import { useIncident } from './incident-store.ts';
-import { useLesson } from './lesson-store.ts';
-import { InlineText } from './lesson-text.tsx';
+import { useIncident } from '../../player/play/incident-store.ts';
+import { useLesson } from '../../player/store/lesson-store.ts';
+import { InlineText } from '../../player/text/lesson-text.tsx';
 
 const headings: Record<Judgement, string> = {
   fix: t`Fixed the cause`,

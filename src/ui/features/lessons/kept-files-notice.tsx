@@ -1,7 +1,7 @@
 /** Says where the learner finds the files that the lesson has replaced. */
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { useKeptFiles } from './learner-files.ts';
+import { useKeptFiles } from '../../player/play/learner-files.ts';
 
 const MOST_LISTED = 3;
 

@@ -5,13 +5,20 @@ import { ChevronUp } from 'lucide-react';
 import type { JSX } from 'react';
 import { plainText } from '../../../course/format/blocks.ts';
 import { readInline } from '../../../course/format/markdown/read-inline.ts';
+import { nextStep } from '../../player/play/lesson-state.ts';
+import { useObstacle } from '../../player/play/obstacle-store.ts';
+import {
+  awaitsAnswer,
+  canContinue,
+  type LessonState,
+  stepOf,
+  useLesson,
+  visitOf,
+} from '../../player/store/lesson-store.ts';
 import { useDock } from '../../state/dock.ts';
 import { useGuide } from '../../state/guide.ts';
 import { endTitle } from './end-title.ts';
-import { nextStep } from './lesson-state.ts';
-import { awaitsAnswer, canContinue, type LessonState, stepOf, useLesson, visitOf } from './lesson-store.ts';
 import { ObstacleTitle } from './obstacle-notice.tsx';
-import { useObstacle } from './obstacle-store.ts';
 import { useRequestedLesson } from './requested-lesson.ts';
 
 export default function LessonBar(): JSX.Element {

@@ -9,18 +9,18 @@ import type { Lesson } from '../../../course/format/lesson.ts';
 import { scoreOf } from '../../../course/grading/score.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import { Button } from '../../components/button.tsx';
+import { useRunningHomework } from '../../player/assigned/assigned-work.ts';
+import { ItemEnd } from '../../player/assigned-ui/assigned-parts.tsx';
+import { singlePress } from '../../player/controls/single-press.ts';
+import { beginIncident, beginLesson, enterStep } from '../../player/play/lesson-state.ts';
+import { openLesson } from '../../player/play/open-lesson.ts';
+import { chapterOf, lessonAfter, lessonWithId } from '../../player/store/lesson-lookup.ts';
+import { useLesson } from '../../player/store/lesson-store.ts';
 import { openDialog } from '../../state/dialog.ts';
-import { openLesson } from './course-map/open-lesson.ts';
 import { endTitle } from './end-title.ts';
-import { useRunningHomework } from './homework/assigned-work.ts';
-import { ItemEnd } from './homework-ui/assigned-parts.tsx';
 import { IncidentResult } from './incident-result.tsx';
-import { chapterOf, lessonAfter, lessonWithId } from './lesson-lookup.ts';
-import { beginIncident, beginLesson, enterStep } from './lesson-state.ts';
 import { padding } from './lesson-step.tsx';
-import { useLesson } from './lesson-store.ts';
 import { ReviewButton, ReviewScope } from './review/review-button.tsx';
-import { singlePress } from './single-press.ts';
 import { HelpUsed, TestScore } from './test-score.tsx';
 
 export function LessonEnd({ lesson }: { lesson: Lesson }): JSX.Element {

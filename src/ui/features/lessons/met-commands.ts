@@ -1,8 +1,8 @@
 /** Knows which commands the learner has met in the course. */
 import { patternsIn } from '../../../course/steps/fading.ts';
-import { courseChapters, lessonSources } from './course.ts';
-import { statusOf } from './course-map/standing.ts';
-import type { Progress } from './progress.ts';
+import { courseChapters, lessonSources } from '../../player/store/course.ts';
+import type { Progress } from '../../player/store/progress.ts';
+import { statusOf } from '../../player/store/standing.ts';
 
 const course = courseChapters.flatMap(({ lessons }) => lessons.map(({ id }) => id));
 const patterns = new Map<string, ReadonlySet<string>>();

@@ -4,15 +4,15 @@ import { Check, Clock3, CornerDownLeft, Users, X, Zap } from 'lucide-react';
 import { type JSX, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { type Move, withRoles } from '../../../course/format/move.ts';
 import { fadedCommand, formOf } from '../../../course/steps/fading.ts';
+import { type Outcome, perform } from '../../player/play/lesson-moves.ts';
+import { releaseTime } from '../../player/play/step-scene.ts';
+import { type LessonState, stepOf, useLesson, visitOf } from '../../player/store/lesson-store.ts';
+import { Words } from '../../player/text/lesson-text.tsx';
 import { PHONE } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { GapCommand, TypedCommand } from './faded-move.tsx';
-import { type Outcome, perform } from './lesson-moves.ts';
-import { type LessonState, stepOf, useLesson, visitOf } from './lesson-store.ts';
-import { Words } from './lesson-text.tsx';
 import { metBefore } from './met-commands.ts';
-import { releaseTime } from './step-scene.ts';
 
 const icons = { command: CornerDownLeft, fault: Zap, wait: Clock3, clients: Users };
 

@@ -5,11 +5,11 @@ import { History, TriangleAlert } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Obstacle } from '../../../course/dead-ends/obstacle.ts';
 import { Button } from '../../components/button.tsx';
-import { restoreCluster } from './lesson-state.ts';
-import { useLesson, visitOf } from './lesson-store.ts';
-import { type RestoreReason, useObstacle } from './obstacle-store.ts';
-import { hidesRemedies } from './remedy-rule.ts';
-import { singlePress } from './single-press.ts';
+import { singlePress } from '../../player/controls/single-press.ts';
+import { restoreCluster } from '../../player/play/lesson-state.ts';
+import { type RestoreReason, useObstacle } from '../../player/play/obstacle-store.ts';
+import { hidesRemedies } from '../../player/play/remedy-rule.ts';
+import { useLesson, visitOf } from '../../player/store/lesson-store.ts';
 
 export function ObstacleNotice({ className }: { className: string }): JSX.Element {
   const obstacle = useObstacle((state) => state.obstacle);

@@ -1,10 +1,10 @@
 /** Starts the lesson that the page has asked for by its id, before the course was loaded. */
 import { useEffect } from 'react';
+import { beginLesson, leaveLesson } from '../../player/play/lesson-state.ts';
+import { lessonWithId } from '../../player/store/lesson-lookup.ts';
+import { useLesson } from '../../player/store/lesson-store.ts';
 import { openDialog } from '../../state/dialog.ts';
 import { useGuide } from '../../state/guide.ts';
-import { lessonWithId } from './lesson-lookup.ts';
-import { beginLesson, leaveLesson } from './lesson-state.ts';
-import { useLesson } from './lesson-store.ts';
 
 /** Every component that stands for the lesson calls this, because a phone shows only one of them. */
 export function useRequestedLesson(): void {

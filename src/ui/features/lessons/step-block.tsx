@@ -2,7 +2,7 @@
 import type { JSX } from 'react';
 import type { Block } from '../../../course/format/blocks.ts';
 import type { Step } from '../../../course/format/lesson.ts';
-import { ContentBlock } from './content-block.tsx';
+import { ContentBlock } from '../../player/text/content-block.tsx';
 import { MoveButton } from './move-button.tsx';
 import { Question } from './step-question.tsx';
 

@@ -6,11 +6,11 @@ import { type JSX, useId } from 'react';
 import { isInvariant } from '../../../course/format/check.ts';
 import type { Goal } from '../../../course/format/lesson.ts';
 import { Button } from '../../components/button.tsx';
-import { skipTime } from './lesson-moves.ts';
-import { beginStepAgain } from './lesson-state.ts';
-import { stepOf, useLesson, visitOf } from './lesson-store.ts';
-import { InlineText } from './lesson-text.tsx';
-import { singlePress } from './single-press.ts';
+import { singlePress } from '../../player/controls/single-press.ts';
+import { skipTime } from '../../player/play/lesson-moves.ts';
+import { beginStepAgain } from '../../player/play/lesson-state.ts';
+import { stepOf, useLesson, visitOf } from '../../player/store/lesson-store.ts';
+import { InlineText } from '../../player/text/lesson-text.tsx';
 import { Proof } from './step-proof.tsx';
 
 export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {

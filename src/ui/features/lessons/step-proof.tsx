@@ -7,8 +7,8 @@ import { withRoles } from '../../../course/format/move.ts';
 import { proofOf } from '../../../course/goals/proof.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
-import { latestSnapshot, performAll } from './lesson-moves.ts';
-import { useLesson } from './lesson-store.ts';
+import { latestSnapshot, performAll } from '../../player/play/lesson-moves.ts';
+import { useLesson } from '../../player/store/lesson-store.ts';
 
 export function Proof({ goals }: { goals: readonly Goal[] }): JSX.Element | null {
   const [wasShown, setShown] = useState(false);

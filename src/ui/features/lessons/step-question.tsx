@@ -3,9 +3,9 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Prediction } from '../../../course/format/lesson.ts';
-import { shownOrder } from './lesson-lookup.ts';
-import { answerWith, askedQuestion } from './lesson-record.ts';
-import { awaitsAnswer, stepOf, useLesson, visitOf, workOf } from './lesson-store.ts';
+import { answerWith, askedQuestion } from '../../player/play/lesson-record.ts';
+import { shownOrder } from '../../player/store/lesson-lookup.ts';
+import { awaitsAnswer, stepOf, useLesson, visitOf, workOf } from '../../player/store/lesson-store.ts';
 import { QuestionCard } from './question-card.tsx';
 
 export function Question({ predict }: { predict: Prediction }): JSX.Element {

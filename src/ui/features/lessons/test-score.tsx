@@ -6,7 +6,7 @@ import type { JSX } from 'react';
 import { i18n } from '#i18n';
 import type { Lesson, Step } from '../../../course/format/lesson.ts';
 import { helpIn, POINTS, pointsOf, scoreOf, worthOf } from '../../../course/grading/score.ts';
-import { useLesson } from './lesson-store.ts';
+import { useLesson } from '../../player/store/lesson-store.ts';
 
 const numberText = (value: number): string => value.toLocaleString(i18n.locale);
 

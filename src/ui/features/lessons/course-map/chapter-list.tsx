@@ -5,14 +5,14 @@ import { Circle, CircleCheck, CircleDotDashed, Flag } from 'lucide-react';
 import type { LessonSummary } from '../../../../course/format/markdown/read-summary.ts';
 import { isChapterTest } from '../../../../course/outline.ts';
 import { useTooltip } from '../../../components/tooltip.tsx';
+import { openLesson, useRunningLesson } from '../../../player/play/open-lesson.ts';
+import type { CourseChapter } from '../../../player/store/course.ts';
+import type { Progress } from '../../../player/store/progress.ts';
+import { type LessonStatus, standingIn, statusOf } from '../../../player/store/standing.ts';
 import { PHONE } from '../../../state/breakpoints.ts';
 import { useMedia } from '../../../state/hooks.ts';
-import type { CourseChapter } from '../course.ts';
-import type { Progress } from '../progress.ts';
 import { durationText } from './duration-text.ts';
-import { openLesson, useRunningLesson } from './open-lesson.ts';
 import { ProgressBar } from './progress-bar.tsx';
-import { type LessonStatus, standingIn, statusOf } from './standing.ts';
 
 export function ChapterList({
   chapter,

@@ -3,12 +3,12 @@ import { t } from '@lingui/core/macro';
 import { Play } from 'lucide-react';
 import { useId } from 'react';
 import { Button } from '../../../components/button.tsx';
-import { courseChapters } from '../course.ts';
-import type { Progress } from '../progress.ts';
+import { continueLesson, returnToLesson, useRunningLesson } from '../../../player/play/open-lesson.ts';
+import { courseChapters } from '../../../player/store/course.ts';
+import type { Progress } from '../../../player/store/progress.ts';
+import { lessonToContinue, standingIn, statusOf } from '../../../player/store/standing.ts';
 import { durationText } from './duration-text.ts';
-import { continueLesson, returnToLesson, useRunningLesson } from './open-lesson.ts';
 import { ProgressBar } from './progress-bar.tsx';
-import { lessonToContinue, standingIn, statusOf } from './standing.ts';
 
 export function ContinueCard({ progress }: { progress: Progress }) {
   const titleId = useId();

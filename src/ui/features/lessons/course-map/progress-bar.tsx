@@ -1,5 +1,5 @@
 /** A thin bar for the share of completed lessons. The figures stand beside it, so it is decorative. */
-import type { Standing } from './standing.ts';
+import type { Standing } from '../../../player/store/standing.ts';
 
 export function ProgressBar({ standing: { done, total } }: { standing: Standing }) {
   return (

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { Progress } from '../progress.ts';
+import type { Progress } from '../../../player/store/progress.ts';
 import { mergeProgress, readProgressFile, writeProgressFile } from './progress-file.ts';
 
 const school: Progress = { done: ['stack', 'incident-1-a'], steps: { drain: 3, health: 1 }, points: 80, last: 'drain' };

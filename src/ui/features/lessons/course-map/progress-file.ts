@@ -4,8 +4,8 @@ import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { forFile } from '../../../../course/grading/work.ts';
 import { decodeTextOrNull } from '../../../../lib/decode-text.ts';
-import type { Progress } from '../progress.ts';
-import { isSameQuestion, mergeResults, missedSchema, resultSchema } from '../results.ts';
+import type { Progress } from '../../../player/store/progress.ts';
+import { isSameQuestion, mergeResults, missedSchema, resultSchema } from '../../../player/store/results.ts';
 
 export const MAX_PROGRESS_FILE = 1_000_000;
 

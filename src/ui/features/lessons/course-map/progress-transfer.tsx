@@ -4,8 +4,9 @@ import { Download, Upload } from 'lucide-react';
 import { type ChangeEvent, useRef, useState } from 'react';
 import { Button } from '../../../components/button.tsx';
 import { downloadText } from '../../../components/download.ts';
-import { courseChapters } from '../course.ts';
-import { saveProgress, useLesson } from '../lesson-store.ts';
+import { courseChapters } from '../../../player/store/course.ts';
+import { saveProgress, useLesson } from '../../../player/store/lesson-store.ts';
+import { standingIn } from '../../../player/store/standing.ts';
 import {
   BadProgressFile,
   MAX_PROGRESS_FILE,
@@ -13,7 +14,6 @@ import {
   readProgressFile,
   writeProgressFile,
 } from './progress-file.ts';
-import { standingIn } from './standing.ts';
 
 function exportProgress(): void {
   downloadText('swarmscope-progress.json', writeProgressFile(useLesson.getState().progress), 'application/json');

@@ -2,7 +2,7 @@
 
 import type { Lesson, Prediction, Step } from '../../../../course/format/lesson.ts';
 import type { AskedQuestion } from '../../../../course/steps/answer-order.ts';
-import { lessonWithId } from '../lesson-lookup.ts';
+import { lessonWithId } from '../../../player/store/lesson-lookup.ts';
 
 /** The most questions in one review. */
 export const REVIEW_LENGTH = 5;

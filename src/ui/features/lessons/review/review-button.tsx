@@ -3,8 +3,8 @@ import { plural } from '@lingui/core/macro';
 import { Repeat } from 'lucide-react';
 import { type JSX, useMemo } from 'react';
 import { Button } from '../../../components/button.tsx';
+import { useLesson } from '../../../player/store/lesson-store.ts';
 import { openDialog } from '../../../state/dialog.ts';
-import { useLesson } from '../lesson-store.ts';
 import { type MissedQuestion, questionsToReview } from './missed-questions.ts';
 
 function useReview(): MissedQuestion[] {

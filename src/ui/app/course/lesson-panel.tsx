@@ -1,0 +1,81 @@
+/** The column of the current lesson: its title and progress, then the current step or the closing screen. */
+
+import { t } from '@lingui/core/macro';
+import { ChevronDown, Pencil, X } from 'lucide-react';
+import type { JSX } from 'react';
+import { Button } from '../../components/button.tsx';
+import { LessonEditor } from '../../features/authoring/lesson-editor.tsx';
+import { editUserLesson, useRecorder } from '../../features/authoring/lesson-recorder.ts';
+import { LessonEnd } from '../../features/lessons/lesson-end.tsx';
+import { LessonStep } from '../../features/lessons/lesson-step.tsx';
+import { useRequestedLesson } from '../../features/lessons/requested-lesson.ts';
+import { useRunningHomework } from '../../player/assigned/assigned-work.ts';
+import { AssignmentButton, AssignmentNotes } from '../../player/assigned-ui/assigned-parts.tsx';
+import { leaveLesson } from '../../player/play/lesson-state.ts';
+import { chapterOf } from '../../player/store/lesson-lookup.ts';
+import { useLesson } from '../../player/store/lesson-store.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useDock } from '../../state/dock.ts';
+import { useGuide } from '../../state/guide.ts';
+
+export default function LessonPanel(): JSX.Element {
+  const lesson = useLesson((state) => state.lesson);
+  const stepIndex = useLesson((state) => state.stepIndex);
+  const previewed = useRecorder((state) => state.previewed);
+  // The buttons of a step forget their ticks when the cluster is restored.
+  const sessionNumber = useCluster((state) => state.sessionNumber);
+  const homework = useRunningHomework();
+  useRequestedLesson();
+  const isEditing = useGuide((state) => state.editingLesson);
+  if (isEditing) return <LessonEditor />;
+  if (!lesson) return <p role="status" className="px-5 py-3 text-t2">{t`Loading`}</p>;
+  const step = lesson.steps[stepIndex];
+  const group = homework?.assignment ?? chapterOf(lesson);
+  const [number, total] = [stepIndex + 1, lesson.steps.length];
+  return (
+    <section aria-label={t`Lesson`} data-lesson={lesson.id} className="flex min-h-0 flex-1 flex-col">
+      <header className="flex flex-none items-center gap-1 px-5 pt-2 pb-1.5 phone:px-3.5 phone:py-0">
+        <div className="min-w-0 flex-1 text-small">
+          <h2 className="truncate font-semibold">{lesson.title}</h2>
+          <p className="flex whitespace-pre text-t2">
+            {group && (
+              <>
+                <span className="truncate">{group.title}</span>
+                {' · '}
+              </>
+            )}
+            <span>{step ? t`Step ${number} of ${total}` : t`All steps completed`}</span>
+          </p>
+        </div>
+        {homework && <AssignmentButton homework={homework} />}
+        {previewed === lesson.id && !homework && (
+          <Button
+            variant="quiet"
+            icon={Pencil}
+            aria-label={t`Edit this lesson`}
+            onClick={() => editUserLesson(lesson.id)}
+          />
+        )}
+        <Button
+          variant="quiet"
+          icon={ChevronDown}
+          aria-label={t`Collapse the panel`}
+          onClick={() => useDock.setState({ sheetUp: false })}
+          className="desktop:hidden"
+        />
+        <Button variant="quiet" icon={X} aria-label={t`Leave the lesson`} onClick={leaveLesson} className="-mr-2" />
+      </header>
+      <div aria-hidden="true" className="mx-5 flex flex-none gap-1 phone:mx-3.5">
+        {[...lesson.steps.keys()].map((index) => (
+          <span key={index} className={`h-1 flex-1 rounded-full ${index <= stepIndex ? 'bg-accent' : 'bg-line'}`} />
+        ))}
+      </div>
+      {homework && <AssignmentNotes homework={homework} />}
+      {step ? (
+        <LessonStep key={`${lesson.id} ${stepIndex} ${sessionNumber}`} step={step} />
+      ) : (
+        <LessonEnd lesson={lesson} />
+      )}
+    </section>
+  );
+}

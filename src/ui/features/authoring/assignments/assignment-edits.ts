@@ -1,0 +1,98 @@
+/** Builds assignments and their items, and says what an edit means for work that students have done. */
+import { t } from '@lingui/core/macro';
+import type { Lesson } from '../../../../course/format/lesson.ts';
+import { fileOf } from '../../../../course/format/lesson-formats.ts';
+import { BadLesson } from '../../../../course/format/markdown/mistake.ts';
+import { type Assignment, type AssignmentItem, lessonOfItem } from '../../../../course/grading/assignment.ts';
+import { slugOf } from '../../../../course/grading/assignment-file.ts';
+import { gradedSteps } from '../../../../course/grading/challenge.ts';
+import { statedGrade } from '../../../../course/grading/grade.ts';
+import { isSameLayout, layoutOf, withoutRightAnswers } from '../../../../course/grading/work.ts';
+import { incidentWithId } from '../../../../course/incidents/incident.ts';
+import { lessonSources } from '../../../player/store/course.ts';
+import { draftProblem, tidied } from '../../../player/store/user-lessons.ts';
+
+const RANDOM_LETTERS = 6;
+
+/** The random letters keep two teachers' "Homework 1" apart. */
+export function newAssignment(title: string, items: readonly AssignmentItem[] = []): Assignment {
+  const letters = Array.from({ length: RANDOM_LETTERS }, () => (10 + Math.floor(Math.random() * 26)).toString(36));
+  return { id: `${slugOf(title)}-${letters.join('')}`, title, items };
+}
+
+/** Returns the item for a lesson of the course or an own lesson as it is now. A lesson with a mistake has none. */
+export function currentItem(id: string, ownLessons: readonly Lesson[]): AssignmentItem | undefined {
+  const own = ownLessons.find((lesson) => lesson.id === id && draftProblem(lesson) === null);
+  // An assignment's file changes line ends in this way, and its items must compare equal afterwards.
+  const source = own ? fileOf(tidied(own)).text.replace(/\r\n?/g, '\n').replace(/\n?$/, '\n') : lessonSources.get(id);
+  return source === undefined ? undefined : { id, source };
+}
+
+/** Returns the lesson's present version if the item holds another. */
+export function updateOf(item: AssignmentItem, ownLessons: readonly Lesson[]): AssignmentItem | undefined {
+  const current = currentItem(item.id, ownLessons);
+  return current?.source === item.source ? undefined : current;
+}
+
+/** Reads an incident's id, its number or a link to it. The item's id does not name the fault. */
+export function incidentItem(typed: string): AssignmentItem | undefined {
+  const incident = incidentWithId(/incident-[\w-]+/.exec(typed)?.[0] ?? `incident-${typed.trim()}`);
+  return incident && { id: incident.id };
+}
+
+/** Adds the sources that a link leaves out. */
+export function withSources(assignment: Assignment): Assignment {
+  const items = assignment.items.map((item) => (item.source === undefined ? (currentItem(item.id, []) ?? item) : item));
+  return { ...assignment, items };
+}
+
+export type ItemFacts = { title: string; points: number } & ({ lesson: Lesson } | { lesson?: never; failure: string });
+
+/** The item that was read last, by id. The editor asks for every item on each keystroke. */
+const known = new Map<string, { source: string | undefined; facts: ItemFacts }>();
+
+export function factsOf(item: AssignmentItem): ItemFacts {
+  const last = known.get(item.id);
+  const facts = last && last.source === item.source ? last.facts : readFacts(item);
+  known.set(item.id, { source: item.source, facts });
+  return facts;
+}
+
+function readFacts(item: AssignmentItem): ItemFacts {
+  try {
+    const lesson = lessonOfItem(item, (id) => lessonSources.get(id));
+    return { title: lesson.title, points: statedGrade([{ id: item.id, lesson }], { items: {} }).total, lesson };
+  } catch (error) {
+    if (!(error instanceof BadLesson)) throw error;
+    return { title: item.id, points: 0, failure: error.message };
+  }
+}
+
+/** Says what the edit does to students who have the earlier items. Their order does not matter. */
+export function editWarnings(before: readonly AssignmentItem[], after: readonly AssignmentItem[]): string[] {
+  const removed = before.filter(({ id }) => !after.some((item) => item.id === id)).map(factsOf);
+  return [
+    ...removed.map(({ title }) => t`Work on “${title}” will no longer count.`),
+    ...after.flatMap(
+      (item) =>
+        itemWarning(
+          before.find(({ id }) => id === item.id),
+          item,
+        ) ?? [],
+    ),
+  ];
+}
+
+function itemWarning(before: AssignmentItem | undefined, after: AssignmentItem): string | null {
+  if (before && before.source === after.source) return null;
+  const { title, lesson } = factsOf(after);
+  if (!before) return t`Students with the earlier link or file do not get “${title}”, and earn no points for it.`;
+  const earlier = factsOf(before).lesson;
+  if (!lesson || !earlier || !isSameLayout(layoutOf(lesson), withoutRightAnswers(layoutOf(earlier))))
+    return t`“${title}” now has other steps or answers, so work on the earlier version will not count.`;
+  if (!isSameLayout(layoutOf(lesson), layoutOf(earlier)))
+    return t`“${title}” now has other right answers. Results are graded by the new ones, and students who open the new version begin it anew.`;
+  return gradedSteps(lesson).length > 0
+    ? t`Challenges are replayed against the new version of “${title}”. If its cluster or goals changed, earlier work may fail.`
+    : null;
+}

@@ -1,0 +1,88 @@
+/** Offers what can be added to an assignment: lessons and tests of the course, own lessons and incidents. */
+import { t } from '@lingui/core/macro';
+import { type FormEvent, type JSX, useState } from 'react';
+import type { AssignmentItem } from '../../../../course/grading/assignment.ts';
+import { MAX_ITEMS } from '../../../../course/grading/assignment-file.ts';
+import { INCIDENTS, incident } from '../../../../course/incidents/incident.ts';
+import { Button } from '../../../components/button.tsx';
+import { lineField } from '../../../player/controls/editor-fields.tsx';
+import { Failure } from '../../../player/controls/file-controls.tsx';
+import { courseChapters } from '../../../player/store/course.ts';
+import { levelNames } from '../../../player/store/incident-levels.ts';
+import { draftProblem, tidied, useUserLessons } from '../../../player/store/user-lessons.ts';
+import { currentItem, incidentItem } from './assignment-edits.ts';
+
+interface Props {
+  items: readonly AssignmentItem[];
+  onAdd: (item: AssignmentItem) => void;
+}
+
+export function ItemPicker({ items, onAdd }: Props): JSX.Element {
+  const own = useUserLessons((state) => state.lessons);
+  const [chosen, setChosen] = useState('');
+  const [typed, setTyped] = useState('');
+  const [failure, setFailure] = useState('');
+  if (items.length >= MAX_ITEMS) return <p className="text-t2">{t`An assignment has at most ${MAX_ITEMS} items.`}</p>;
+  const isAdded = (id: string): boolean => items.some((item) => item.id === id);
+  const add = (item: AssignmentItem | undefined): void => {
+    if (!item) setFailure(t`There is no such incident. An id looks like incident-18-easy.`);
+    else if (isAdded(item.id)) setFailure(t`The assignment has this already.`);
+    else {
+      setFailure('');
+      setChosen('');
+      setTyped('');
+      onAdd(item);
+    }
+  };
+  const adding = (find: () => AssignmentItem | undefined) => (event: FormEvent) => {
+    event.preventDefault();
+    add(find());
+  };
+  const groups = [
+    { id: 'own', title: t`Your lessons`, lessons: own.filter((lesson) => draftProblem(lesson) === null).map(tidied) },
+    ...courseChapters,
+  ].filter(({ lessons }) => lessons.length > 0);
+  return (
+    <div className="space-y-2">
+      <form onSubmit={adding(() => currentItem(chosen, own))} className="flex gap-2">
+        <select
+          aria-label={t`Lesson or test to add`}
+          value={chosen}
+          onChange={({ target }) => setChosen(target.value)}
+          className={`${lineField} flex-1`}
+        >
+          <option value="">{t`Choose a lesson or test`}</option>
+          {groups.map(({ id, title, lessons }) => (
+            <optgroup key={id} label={title}>
+              {lessons.map((lesson) => (
+                <option key={lesson.id} value={lesson.id} disabled={isAdded(lesson.id)}>
+                  {lesson.title}
+                </option>
+              ))}
+            </optgroup>
+          ))}
+        </select>
+        <Button type="submit" disabled={chosen === ''}>{t`Add`}</Button>
+      </form>
+      <div className="flex flex-wrap items-center gap-2">
+        <span className="text-t2">{t`Add a random one:`}</span>
+        {levelNames.map((name, index) => (
+          <Button key={name} onClick={() => add({ id: incident(Math.floor(Math.random() * INCIDENTS), index + 1).id })}>
+            {name}
+          </Button>
+        ))}
+      </div>
+      <form onSubmit={adding(() => incidentItem(typed))} className="flex gap-2">
+        <input
+          aria-label={t`Id of an incident`}
+          placeholder={t`Id of an incident, such as incident-18-easy`}
+          value={typed}
+          onChange={({ target }) => setTyped(target.value)}
+          className={`${lineField} flex-1`}
+        />
+        <Button type="submit" disabled={typed.trim() === ''}>{t`Add the incident`}</Button>
+      </form>
+      <Failure message={failure} />
+    </div>
+  );
+}

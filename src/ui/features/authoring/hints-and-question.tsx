@@ -1,0 +1,137 @@
+/** The lesson editor's fields for hints and for the prediction question. */
+import { t } from '@lingui/core/macro';
+import { Trash2 } from 'lucide-react';
+import type { Hint, Prediction } from '../../../course/format/lesson.ts';
+import { Button } from '../../components/button.tsx';
+import { CheckField, field, Labelled } from '../../player/controls/editor-fields.tsx';
+import { addHint, changeStep, useRecorder } from './lesson-recorder.ts';
+
+const useStep = () => useRecorder(({ lesson, stepIndex }) => lesson?.steps[stepIndex]);
+
+/** The author makes a mistake while recording, and can then select it as the condition of a hint. */
+export function Hints() {
+  const hints = useStep()?.hints ?? [];
+  const proposed = useRecorder((state) => state.proposed);
+  const change = (at: number, one: Partial<Hint>) =>
+    changeStep({ hints: hints.map((hint, index) => (index === at ? { ...hint, ...one } : hint)) });
+  return (
+    <details open={hints.length > 0 || undefined}>
+      <summary className="cursor-pointer text-caption text-t2 phone:min-h-11">{t`Hints for mistakes`}</summary>
+      {hints.map((hint, index) => {
+        // Two hints may have the same condition, and hints are never reordered.
+        const key = index;
+        return (
+          <div key={key} className="mt-1 flex items-start gap-1">
+            <div className="min-w-0 flex-1">
+              <textarea
+                aria-label={t`Hint text`}
+                rows={2}
+                maxLength={4000}
+                placeholder={t`Shown while the condition is true`}
+                value={hint.say}
+                onChange={(event) => change(index, { say: event.target.value })}
+                className={`${field} block`}
+              />
+              <CheckField check={hint.when} onChange={(when) => change(index, { when })} />
+            </div>
+            <Button
+              variant="quiet"
+              icon={Trash2}
+              aria-label={t`Remove this hint`}
+              onClick={() => changeStep({ hints: hints.filter((_, at) => at !== index) })}
+            />
+          </div>
+        );
+      })}
+      {proposed.length === 0 ? (
+        <p className="mt-1 text-small text-t3">{t`Make the mistake yourself, then select it here.`}</p>
+      ) : (
+        <select
+          aria-label={t`Condition for a new hint`}
+          value=""
+          onChange={({ target }) => addHint(proposed[Number(target.value)]!)}
+          className="mt-1 h-9 w-full rounded-control border border-line2 bg-stage px-2 phone:h-11"
+        >
+          <option value="" disabled>
+            {t`Add a hint for when…`}
+          </option>
+          {proposed.map(({ say }, index) => (
+            <option key={say} value={index}>
+              {say}
+            </option>
+          ))}
+        </select>
+      )}
+    </details>
+  );
+}
+
+const blank: Prediction = { question: '', answers: ['', ''], right: 0, because: '' };
+const MOST_ANSWERS = 6;
+
+export function Question() {
+  const predict = useStep()?.predict;
+  if (!predict) return <Button onClick={() => changeStep({ predict: blank })}>{t`Add a prediction question`}</Button>;
+  const change = (one: Partial<Prediction>) => changeStep({ predict: { ...predict, ...one } });
+  return (
+    <fieldset className="border border-line p-3">
+      <legend className="px-1 text-caption text-t2">{t`Prediction question: select the correct answer`}</legend>
+      <div className="mb-2 flex items-start gap-1">
+        <input
+          aria-label={t`Question`}
+          maxLength={4000}
+          placeholder={t`Question`}
+          value={predict.question}
+          onChange={(event) => change({ question: event.target.value })}
+          className={field}
+        />
+        <Button
+          variant="quiet"
+          icon={Trash2}
+          aria-label={t`Remove the question`}
+          onClick={() => changeStep({ predict: undefined })}
+        />
+      </div>
+      {predict.answers.map((answer, index) => {
+        // Two answers may be equal while they are being written.
+        const number = index + 1;
+        return (
+          <div key={number} className="mb-1 flex items-center gap-2">
+            <input
+              type="radio"
+              name="right-answer"
+              aria-label={t`Answer ${number} is correct`}
+              checked={predict.right === index}
+              onChange={() => change({ right: index })}
+              className="size-4 flex-none accent-accent"
+            />
+            <input
+              aria-label={t`Answer ${number}`}
+              maxLength={200}
+              value={answer}
+              onChange={({ target }) => change({ answers: predict.answers.with(index, target.value) })}
+              className={field}
+            />
+          </div>
+        );
+      })}
+      {predict.answers.length < MOST_ANSWERS && (
+        <Button onClick={() => change({ answers: [...predict.answers, ''] })}>{t`Add an answer`}</Button>
+      )}
+      <div className="mt-2">
+        <Labelled name={t`Explanation, shown when the step is completed`}>
+          {(id) => (
+            <textarea
+              id={id}
+              rows={2}
+              maxLength={4000}
+              value={predict.because}
+              onChange={(event) => change({ because: event.target.value })}
+              className={`${field} block`}
+            />
+          )}
+        </Labelled>
+      </div>
+    </fieldset>
+  );
+}

@@ -1,0 +1,201 @@
+/** Edits a lesson's title, texts and goals, step by step, in the column in which it will be shown. */
+import { t } from '@lingui/core/macro';
+import { FileText, Trash2, X } from 'lucide-react';
+import type { Goal } from '../../../course/format/lesson.ts';
+import { Button } from '../../components/button.tsx';
+import { CheckField, field, Labelled } from '../../player/controls/editor-fields.tsx';
+import { saveAsFile } from '../../player/store/lesson-files.ts';
+import { draftProblem, useUserLessons } from '../../player/store/user-lessons.ts';
+import { Hints, Question } from './hints-and-question.tsx';
+import {
+  changeGoal,
+  changeLesson,
+  changeStep,
+  closeRecorder,
+  goToStep,
+  isSame,
+  removeStep,
+  setRecording,
+  switchToMarkdown,
+  tickGoal,
+  tryLesson,
+  useRecorder,
+} from './lesson-recorder.ts';
+import { SourceEditor } from './source-editor.tsx';
+
+export function LessonEditor() {
+  const { lesson, stepIndex, isRecording, notice } = useRecorder();
+  const isLost = useUserLessons((state) => state.isLost);
+  const step = lesson?.steps[stepIndex];
+  if (lesson?.source !== undefined) return <SourceEditor lesson={lesson} source={lesson.source} />;
+  if (!lesson || !step) return null;
+  const lacks = draftProblem(lesson);
+  const [number, total] = [stepIndex + 1, lesson.steps.length];
+  return (
+    <section aria-label={t`Lesson editor`} className="flex min-h-0 flex-1 flex-col">
+      <header className="flex items-center gap-3 px-5 pt-3 pb-2 phone:px-[14px] phone:pt-0">
+        <p className="min-w-0 flex-1 text-caption text-t3">{t`Step ${number} of ${total}`}</p>
+        <label className="flex items-center gap-2 text-small phone:min-h-11">
+          <input
+            type="checkbox"
+            checked={isRecording}
+            onChange={(event) => setRecording(event.target.checked)}
+            className="size-4 accent-accent"
+          />
+          {t`Record my actions`}
+        </label>
+        <Button variant="quiet" icon={X} aria-label={t`Save and close the editor`} onClick={closeRecorder} />
+      </header>
+      <div className="min-h-0 flex-1 space-y-2 overflow-y-auto px-5 pb-3 text-t2 phone:px-[14px]">
+        {stepIndex === 0 && (
+          <>
+            <Labelled name={t`Lesson title`}>
+              {(id) => (
+                <input
+                  id={id}
+                  maxLength={200}
+                  value={lesson.title}
+                  onChange={(event) => changeLesson({ title: event.target.value })}
+                  className={`${field} font-[650]`}
+                />
+              )}
+            </Labelled>
+            <Labelled name={t`One-line summary`}>
+              {(id) => (
+                <input
+                  id={id}
+                  maxLength={200}
+                  value={lesson.about}
+                  onChange={(event) => changeLesson({ about: event.target.value })}
+                  className={field}
+                />
+              )}
+            </Labelled>
+          </>
+        )}
+        <Labelled name={t`Step title`}>
+          {(id) => (
+            <input
+              id={id}
+              maxLength={200}
+              value={step.title}
+              onChange={(event) => changeStep({ title: event.target.value })}
+              className={`${field} font-[650]`}
+            />
+          )}
+        </Labelled>
+        <Labelled name={t`Text, with buttons in square brackets`}>
+          {(id) => (
+            <textarea
+              id={id}
+              rows={Math.min(12, Math.max(3, step.text.length + 1))}
+              value={step.text.join('\n')}
+              onChange={(event) => changeStep({ text: event.target.value.split('\n') })}
+              placeholder={t`Write the instructions, then carry them out. Each command or fault is added here as a button.`}
+              className={`${field} block leading-[21px]`}
+            />
+          )}
+        </Labelled>
+        <Goals />
+        <ChallengeBox isChallenge={step.kind === 'challenge'} />
+        <Hints />
+        <Question />
+        <Button variant="quiet" icon={FileText} disabled={lacks !== null} onClick={switchToMarkdown}>
+          {t`Edit as Markdown`}
+        </Button>
+        <p role="status" className={notice || isLost ? 'border-l-2 border-t1 pl-3 text-t1' : 'sr-only'}>
+          {notice || (isLost && t`This browser cannot store the lesson. Save it as a file.`)}
+        </p>
+      </div>
+      <footer className="flex flex-none flex-wrap items-center gap-2 border-t border-line px-5 py-[10px] phone:px-[14px]">
+        <Button variant="primary" onClick={() => goToStep(stepIndex + 1)}>
+          {t`Next step`}
+        </Button>
+        <Button disabled={lacks !== null} onClick={() => void tryLesson()}>
+          {t`Preview`}
+        </Button>
+        <Button disabled={lacks !== null} onClick={() => saveAsFile(lesson)}>
+          {t`Save as a file`}
+        </Button>
+        <span className="ml-auto flex">
+          {stepIndex > 0 && (
+            <Button variant="quiet" onClick={() => goToStep(stepIndex - 1)}>
+              {t`Back`}
+            </Button>
+          )}
+          <Button variant="quiet" icon={Trash2} aria-label={t`Remove this step`} onClick={removeStep} />
+        </span>
+        {lacks && <p className="basis-full text-small text-t2">{lacks}</p>}
+      </footer>
+    </section>
+  );
+}
+
+function ChallengeBox({ isChallenge }: { isChallenge: boolean }) {
+  return (
+    <div>
+      <label className="flex items-center gap-2 text-t1 phone:min-h-11">
+        <input
+          type="checkbox"
+          checked={isChallenge}
+          onChange={({ target }) => changeStep({ kind: target.checked ? 'challenge' : undefined })}
+          className="size-4 flex-none accent-accent"
+        />
+        {t`Challenge, graded in an assignment`}
+      </label>
+      {isChallenge && (
+        <p className="pl-6 text-small">{t`Students see the text and the goals, but not the buttons. Show me runs those.`}</p>
+      )}
+    </div>
+  );
+}
+
+/** Lists the step's goals and the proposed ones in a fixed order, so that ticking one does not move it. */
+function Goals() {
+  const { lesson, stepIndex, proposed } = useRecorder();
+  const goals = lesson?.steps[stepIndex]?.goals ?? [];
+  const others = proposed.filter(({ check }) => !goals.some((goal) => isSame(goal.check, check)));
+  const all = [...goals, ...others].toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+  return (
+    <fieldset>
+      <legend className="mb-1 text-caption text-t2">{t`Goals: changes since the step started`}</legend>
+      {all.length === 0 && (
+        <p className="text-small text-t3">{t`Change the cluster to get suggestions. A step without goals is text only.`}</p>
+      )}
+      {all.map((goal) => (
+        <GoalLine key={keyOf(goal)} goal={goal} isGoal={goals.includes(goal)} />
+      ))}
+    </fieldset>
+  );
+}
+
+const keyOf = ({ check }: Goal): string => JSON.stringify(check);
+
+function GoalLine({ goal, isGoal }: { goal: Goal; isGoal: boolean }) {
+  const { say } = goal;
+  return (
+    <div className="flex items-start gap-2 py-[3px] phone:min-h-11">
+      <input
+        type="checkbox"
+        aria-label={t`Goal: ${say}`}
+        checked={isGoal}
+        onChange={(event) => tickGoal(goal, event.target.checked)}
+        className={`size-4 flex-none accent-accent ${isGoal ? 'mt-[9px]' : 'mt-[2px]'}`}
+      />
+      {isGoal ? (
+        <div className="min-w-0 flex-1">
+          <input
+            aria-label={t`Goal text`}
+            maxLength={200}
+            value={goal.say}
+            onChange={(event) => changeGoal(goal, { say: event.target.value })}
+            className={field}
+          />
+          <CheckField check={goal.check} onChange={(check) => changeGoal(goal, { check })} />
+        </div>
+      ) : (
+        <span className="min-w-0">{goal.say}</span>
+      )}
+    </div>
+  );
+}

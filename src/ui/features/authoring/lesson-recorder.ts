@@ -1,0 +1,325 @@
+/**
+ * Records a lesson. Commands and faults become buttons of the current step, and changes since the step began are proposed as
+ * goals. Every edit is saved at once.
+ */
+
+import { t } from '@lingui/core/macro';
+import { create } from 'zustand';
+import { scenarios } from '../../../content/scenarios/scenarios.ts';
+import type { Check } from '../../../course/format/check.ts';
+import { portableFault } from '../../../course/format/fault-text.ts';
+import type { Goal, Lesson, Step } from '../../../course/format/lesson.ts';
+import { asForm, markdownOf } from '../../../course/format/lesson-formats.ts';
+import { MAX_LESSON } from '../../../course/format/lesson-schema.ts';
+import { joinTokens } from '../../../course/format/move.ts';
+import { proposeGoals } from '../../../course/goals/propose-goals.ts';
+import { readFault, writeFault } from '../../../protocol/fault-syntax.ts';
+import type { Fault } from '../../../protocol/faults.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import type { Start } from '../../../protocol/start.ts';
+import { exportBookmarks } from '../../actions/bookmarks.ts';
+import { promptOf, tokensNow } from '../../player/play/lesson-moves.ts';
+import { forgetResult } from '../../player/play/lesson-record.ts';
+import { beginLesson, leaveLesson } from '../../player/play/lesson-state.ts';
+import { withSolutionAsButtons } from '../../player/store/form-challenge.ts';
+import { markdownDraft, newId, saveUserLesson, tidied, useUserLessons } from '../../player/store/user-lessons.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { closeDialog } from '../../state/dialog.ts';
+import { useDock } from '../../state/dock.ts';
+import { eventsAfter } from '../../state/event-log.ts';
+import { useGuide } from '../../state/guide.ts';
+import { throttled } from '../../state/throttle.ts';
+import { call, loadScenario, onCommandRun, onFaultCaused } from '../../state/worker-client.ts';
+import { prolonged, type Wait, waitedSeconds } from './recorded-wait.ts';
+
+interface RecorderState {
+  /** Null while no lesson is being edited. */
+  lesson: Lesson | null;
+  stepIndex: number;
+  /** Actions are added to the current step. */
+  isRecording: boolean;
+  /** The proposed goals, including those that were unticked. */
+  proposed: readonly Goal[];
+  /** Explains an action that could not be recorded. */
+  notice: string;
+  /** The id of the lesson that its author is trying out. Only that lesson offers a way back to the editor. */
+  previewed: string | null;
+}
+
+const nothing: RecorderState = {
+  lesson: null,
+  stepIndex: 0,
+  isRecording: false,
+  proposed: [],
+  notice: '',
+  previewed: null,
+};
+
+export const useRecorder = create<RecorderState>()(() => nothing);
+
+const get = useRecorder.getState;
+const set = useRecorder.setState;
+
+/** The snapshot at the start of the step, and the commands run since. */
+let before: Snapshot | null = null;
+let commands: string[] = [];
+
+const emptyStep: Step = { title: '', text: [] };
+
+/** Starts recording from the given scenario, or from the current cluster. Rejects with the reason if that fails. */
+export async function recordLesson(start: Start | null): Promise<void> {
+  const { view } = useCluster.getState();
+  const from = start ?? scenarios[0]!;
+  const moment = start
+    ? undefined
+    : (await call<'share'>({ call: 'share', lens: view, marks: exportBookmarks() })).link;
+  if (moment && moment.length > MAX_LESSON / 2)
+    throw new Error(t`This cluster's history is too long for a lesson. Start from a scenario instead.`);
+  if (start) await loadScenario(start);
+  const isLessonView = view === 'cluster' || view === 'raft' || view === 'network';
+  const lesson: Lesson = {
+    id: newId(),
+    title: '',
+    about: '',
+    start: from,
+    ...(moment !== undefined && { moment }),
+    ...(isLessonView && { lens: view }),
+    steps: [emptyStep],
+  };
+  open(lesson, true);
+}
+
+/** Opens a stored lesson in the form if that can hold all of it, and otherwise as Markdown. */
+export function editUserLesson(id: string): void {
+  const lesson = useUserLessons.getState().lessons.find((one) => one.id === id);
+  if (!lesson) return;
+  const form = asForm(lesson);
+  open(form ? { ...form, steps: form.steps.map(withSolutionAsButtons) } : lesson, false);
+}
+
+/** Stores this Markdown as a new lesson and opens it in the editor. */
+export function editMarkdown(source: string): void {
+  const lesson = markdownDraft(source, newId());
+  saveUserLesson(lesson);
+  open(lesson, false);
+}
+
+/** Leaves the form for the lesson's Markdown, which has more kinds of blocks. */
+export function switchToMarkdown(): void {
+  const { lesson } = get();
+  const source = lesson && markdownOf(tidied(lesson));
+  if (source) changeSource(source);
+  else set({ notice: t`This lesson has an action that cannot be written in Markdown.` });
+}
+
+export function changeSource(source: string): void {
+  const id = get().lesson?.id;
+  if (id === undefined) return;
+  const lesson = markdownDraft(source, id);
+  set({ lesson, isRecording: false });
+  saveUserLesson(lesson);
+}
+
+function open(lesson: Lesson, isRecording: boolean): void {
+  leaveLesson();
+  closeDialog();
+  useGuide.setState({ editingLesson: true });
+  useDock.getState().set({ sheet: 'lesson', sheetUp: true, tab: 'terminal' });
+  set({ ...nothing, lesson, isRecording });
+  beginStep();
+}
+
+export function closeRecorder(): void {
+  set(nothing);
+  before = null;
+  const { sheet } = useDock.getState();
+  useGuide.setState({ editingLesson: false });
+  useDock.getState().set({ ...(sheet === 'lesson' && { sheet: 'inspector' }) });
+}
+
+/** Takes the lesson from its beginning, as a learner would. */
+export async function tryLesson(): Promise<void> {
+  const { lesson } = get();
+  if (!lesson) return;
+  closeRecorder();
+  set({ previewed: lesson.id });
+  forgetResult(lesson.id);
+  await beginLesson(tidied(lesson));
+}
+
+export function setRecording(isRecording: boolean): void {
+  set({ isRecording });
+  beginStep();
+}
+
+export function changeLesson(change: Partial<Pick<Lesson, 'title' | 'about' | 'steps'>>): void {
+  const { lesson } = get();
+  if (!lesson) return;
+  const changed = { ...lesson, ...change };
+  set({ lesson: changed });
+  saveUserLesson(changed);
+}
+
+export function changeStep(change: Partial<Step>): void {
+  const { lesson, stepIndex } = get();
+  if (lesson)
+    changeLesson({ steps: lesson.steps.map((step, at) => (at === stepIndex ? { ...step, ...change } : step)) });
+}
+
+/** Shows a step. An index past the last step adds a new one. */
+export function goToStep(index: number): void {
+  const { lesson } = get();
+  if (!lesson || index < 0) return;
+  keepLastWait();
+  if (index >= lesson.steps.length) changeLesson({ steps: [...lesson.steps, emptyStep] });
+  set({ stepIndex: Math.min(index, lesson.steps.length) });
+  beginStep();
+}
+
+/** If no goal waits for the effects of the last action, a wait button is added. */
+function keepLastWait(): void {
+  const { lesson, stepIndex, isRecording } = get();
+  const step = lesson?.steps[stepIndex];
+  const waited = waitedSeconds(wait);
+  if (isRecording && step && !step.goals?.length && step.text.length > 0 && waited > 0)
+    changeStep({ text: [...step.text, `[wait ${waited}]`] });
+}
+
+export function removeStep(): void {
+  const { lesson, stepIndex } = get();
+  if (!lesson) return;
+  const steps = lesson.steps.filter((_, at) => at !== stepIndex);
+  changeLesson({ steps: steps.length > 0 ? steps : [emptyStep] });
+  set({ stepIndex: Math.max(0, stepIndex - 1) });
+  beginStep();
+}
+
+/** Adds a hint whose condition is a proposed goal. */
+export function addHint({ check }: Goal): void {
+  const { lesson, stepIndex } = get();
+  changeStep({ hints: [...(lesson?.steps[stepIndex]?.hints ?? []), { when: check, say: '' }] });
+}
+
+/** Adds a proposed goal to the step, or removes it. */
+export function tickGoal(goal: Goal, isGoal: boolean): void {
+  const { lesson, stepIndex, proposed } = get();
+  const others = (lesson?.steps[stepIndex]?.goals ?? []).filter(({ check }) => !isSame(check, goal.check));
+  changeStep({ goals: isGoal ? [...others, goal] : others });
+  if (!isGoal && !proposed.some(({ check }) => isSame(check, goal.check))) set({ proposed: [...proposed, goal] });
+}
+
+export function changeGoal(goal: Goal, change: Partial<Goal>): void {
+  const { lesson, stepIndex } = get();
+  const goals = lesson?.steps[stepIndex]?.goals ?? [];
+  changeStep({ goals: goals.map((one) => (isSame(one.check, goal.check) ? { ...one, ...change } : one)) });
+}
+
+export function isSame(one: Check, other: Check): boolean {
+  return JSON.stringify(one) === JSON.stringify(other);
+}
+
+function beginStep(): void {
+  before = useCluster.getState().snapshot;
+  commands = [];
+  beginWait();
+  set({ proposed: [], notice: '' });
+}
+
+/** Appends the action to the step's text as a button. */
+function record(text: string | null, what: string, waited: number): void {
+  const { lesson, stepIndex } = get();
+  const step = lesson?.steps[stepIndex];
+  if (!step) return;
+  if (text === null || /[\]\n]/.test(text)) {
+    set({ notice: t`This action cannot be recorded in a lesson: ${what}` });
+    return;
+  }
+  const paragraphs = step.text.at(-1) === '' ? step.text.slice(0, -1) : step.text;
+  set({ notice: '' });
+  changeStep({ text: withButton([...paragraphs, ...(waited > 0 ? [`[wait ${waited}]`] : [])], text) });
+}
+
+/** Dragging a slider changes one link many times, so only its final value is kept. */
+function withButton(paragraphs: readonly string[], text: string): string[] {
+  const link = /^!link-quality \S+ \S+ /.exec(text)?.[0];
+  const first = paragraphs.findLastIndex((paragraph) => !paragraph.startsWith('[!link-quality ')) + 1;
+  const at = link ? paragraphs.findIndex((paragraph, index) => index >= first && paragraph.startsWith(`[${link}`)) : -1;
+  if (at < 0) return [...paragraphs, `[${text}]`];
+  const before = readFault(paragraphs[at]!.slice(2, -1));
+  const merged = writeFault({ ...before, ...readFault(text.slice(1)) } as Fault);
+  return paragraphs.with(at, `[!${merged}]`);
+}
+
+// --- waits ------------------------------------------------------------------------------------------------------------------
+
+/** The virtual times at which the last action and its effects ended. */
+let wait: Wait = { since: 0, until: 0 };
+
+function beginWait(): void {
+  const now = useCluster.getState().snapshot?.now ?? 0;
+  wait = { since: now, until: now };
+}
+
+/** Records the wait before the next action. */
+function takeWait(): number {
+  const waited = waitedSeconds(wait);
+  beginWait();
+  return waited;
+}
+
+function noteChange(now: Snapshot, last: Snapshot | null): void {
+  if (now.now < wait.since) return beginWait();
+  const news = eventsAfter(useCluster.getState().events.list, last?.eventCount ?? 0);
+  wait = prolonged(wait, news, now.now);
+}
+
+/** Replaces this swarm's join tokens with their placeholders. */
+async function withoutTokens(command: string): Promise<string> {
+  const tokens = command.includes('SWMTKN-') ? await tokensNow() : null;
+  if (!tokens) return command;
+  return Object.entries(joinTokens).reduce((text, [mark, role]) => text.replaceAll(tokens[role], mark), command);
+}
+
+/** Keeps recorded commands in the order in which they ran. */
+let written: Promise<void> = Promise.resolve();
+
+/** Another lesson may have taken the place of the editor. */
+const isRecordingNow = (): boolean => get().isRecording && useGuide.getState().editingLesson;
+
+onCommandRun((host, command) => {
+  if (!isRecordingNow()) return;
+  const waited = takeWait();
+  commands.push(command);
+  const begun = commands.length;
+  // Time that passes during the command passes again on replay, so it needs no wait.
+  void promptOf(host).then((isBack) => isBack && begun === commands.length && beginWait());
+  written = written.then(async () => record(`${host}: ${await withoutTokens(command)}`, command, waited));
+});
+
+onFaultCaused((fault: Fault) => {
+  const { snapshot } = useCluster.getState();
+  if (!isRecordingNow() || !snapshot) return;
+  const waited = takeWait();
+  const text = writeFault(portableFault(fault, snapshot));
+  written = written.then(() => record(text && `!${text}`, fault.kind, waited));
+});
+
+/** The interval at which goals are proposed. */
+const PROPOSE_MS = 400;
+
+const updateProposals = throttled((now: Snapshot) => {
+  if (!before || !isRecordingNow()) return;
+  const { proposed } = get();
+  // After a jump back in time, changes are measured from that moment.
+  if (now.eventCount < before.eventCount) before = now;
+  const goals = proposeGoals(before, now, commands);
+  if (JSON.stringify(goals) !== JSON.stringify(proposed)) set({ proposed: goals });
+}, PROPOSE_MS);
+
+useCluster.subscribe((state, last) => {
+  if (!isRecordingNow()) return;
+  if (state.sessionNumber !== last.sessionNumber) return beginStep();
+  if (!state.snapshot || state.snapshot === last.snapshot) return;
+  noteChange(state.snapshot, last.snapshot);
+  updateProposals(state.snapshot);
+});

@@ -1,0 +1,81 @@
+/** Edits a lesson's Markdown. Each change is saved and checked at once, and a mistake leads to its line. */
+import { plural, t } from '@lingui/core/macro';
+import { X } from 'lucide-react';
+import { type JSX, useMemo, useRef } from 'react';
+import type { Lesson } from '../../../course/format/lesson.ts';
+import { mistakeLine } from '../../../course/format/lesson-formats.ts';
+import { Button } from '../../components/button.tsx';
+import { saveAsFile } from '../../player/store/lesson-files.ts';
+import { draftProblem, useUserLessons } from '../../player/store/user-lessons.ts';
+import { changeSource, closeRecorder, tryLesson } from './lesson-recorder.ts';
+
+/** The text area and the numbered copy beneath it must wrap alike. */
+const wrapping = 'font-mono text-small leading-5 whitespace-pre-wrap wrap-anywhere';
+
+export function SourceEditor({ lesson, source }: { lesson: Lesson; source: string }): JSX.Element {
+  const isLost = useUserLessons((state) => state.isLost);
+  const area = useRef<HTMLTextAreaElement>(null);
+  const faultyRow = useRef<HTMLDivElement>(null);
+  const problem = draftProblem(lesson);
+  const faulty = useMemo(() => (problem === null ? null : mistakeLine(source)), [problem, source]);
+  const lines = source.split(/\r\n?|\n/);
+  const stepCount = lesson.steps.length;
+  const goToMistake = (line: number): void => {
+    const start = lines.slice(0, line - 1).reduce((offset, text) => offset + text.length + 1, 0);
+    area.current?.focus({ preventScroll: true });
+    area.current?.setSelectionRange(start, start);
+    faultyRow.current?.scrollIntoView({ block: 'center' });
+  };
+  return (
+    <section aria-label={t`Lesson editor`} className="flex min-h-0 flex-1 flex-col">
+      <header className="flex flex-none items-center gap-3 px-5 py-2 phone:px-3.5 phone:py-0">
+        <h2 className="min-w-0 flex-1 truncate font-semibold">{lesson.title}</h2>
+        <Button variant="quiet" icon={X} aria-label={t`Save and close the editor`} onClick={closeRecorder} />
+      </header>
+      <div className="min-h-0 flex-1 overflow-y-auto border-y border-line bg-stage focus-within:border-accent">
+        <div className="relative min-h-full py-2">
+          <div aria-hidden="true" className={wrapping}>
+            {lines.map((text, index) => {
+              const number = index + 1;
+              const isFaulty = number === faulty;
+              return (
+                <div
+                  key={number}
+                  ref={isFaulty ? faultyRow : null}
+                  className={`flex ${isFaulty ? 'bg-danger/15' : ''}`}
+                >
+                  <span className="w-10 flex-none pr-2 text-right whitespace-nowrap text-t3">{number}</span>
+                  <span className="invisible min-w-0 flex-1 pr-2">{text}</span>
+                </div>
+              );
+            })}
+          </div>
+          <textarea
+            ref={area}
+            aria-label={t`Markdown of the lesson`}
+            aria-invalid={problem !== null}
+            spellCheck={false}
+            autoCapitalize="off"
+            value={source}
+            onChange={({ target }) => changeSource(target.value)}
+            className={`absolute inset-0 size-full resize-none overflow-hidden bg-transparent py-2 pr-2 pl-10 text-t1 outline-none ${wrapping}`}
+          />
+        </div>
+      </div>
+      <footer className="flex flex-none flex-wrap items-center gap-2 px-5 py-2.5 phone:px-3.5">
+        <p role="status" className={`basis-full text-small wrap-anywhere ${problem ? 'text-danger' : 'text-t2'}`}>
+          {problem ?? plural(stepCount, { one: '# step, no mistakes.', other: '# steps, no mistakes.' })}{' '}
+          {isLost && t`This browser cannot store the lesson. Save it as a file.`}
+        </p>
+        {faulty === null ? (
+          <Button variant="primary" disabled={problem !== null} onClick={() => void tryLesson()}>
+            {t`Preview`}
+          </Button>
+        ) : (
+          <Button onClick={() => goToMistake(faulty)}>{t`Go to line ${faulty}`}</Button>
+        )}
+        <Button onClick={() => saveAsFile(lesson)}>{t`Save as a file`}</Button>
+      </footer>
+    </section>
+  );
+}

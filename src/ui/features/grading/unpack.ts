@@ -1,0 +1,96 @@
+/** Lists chosen files together with those inside zip files, within limits that a whole class stays far below. */
+import { t } from '@lingui/core/macro';
+import type { UnzipFileInfo } from 'fflate';
+import type { RejectedFile } from '../../../course/grading/roster.ts';
+import { isSystemFile } from '../../../course/grading/system-file.ts';
+import { retrying } from '../../../lib/retry.ts';
+import { bytesOf, type ChosenFile } from '../../components/chosen-files.ts';
+
+export interface Limits {
+  files: number;
+  fileBytes: number;
+  /** The size of one zip file, and also that of all files together once they are unpacked. */
+  totalBytes: number;
+}
+
+const LIMITS: Limits = { files: 2000, fileBytes: 40_000_000, totalBytes: 300_000_000 };
+/** A student may have zipped the file that the platform's zip holds. */
+const MAX_DEPTH = 2;
+
+export type Unpacked = { file: string; blob: Blob } | RejectedFile;
+
+/** A file whose content is unpacked only once its size has been accepted. */
+interface Entry {
+  path: string;
+  size: number;
+  /** Returns null if the file cannot be read. */
+  open(): Blob | null;
+}
+
+/** A file in a zip has the zip's path as its folder. A rejected file does not stop the others. */
+export async function* unpacked(chosen: readonly ChosenFile[], limits: Limits = LIMITS): AsyncGenerator<Unpacked> {
+  const queue = chosen.map(({ path, file }) => ({ path, size: file?.size ?? 0, open: () => file, depth: 0 }));
+  let files = 0;
+  let bytes = 0;
+  for (const { path: file, size, open, depth } of queue) {
+    if (file.endsWith('/') || file.split('/').some(isSystemFile)) continue;
+    const isZip = /\.zip$/i.test(file) && depth < MAX_DEPTH;
+    if (size > (isZip ? limits.totalBytes : limits.fileBytes)) {
+      yield { file, reason: t`This file is too large.` };
+      continue;
+    }
+    files += 1;
+    if (!isZip || depth > 0) bytes += size;
+    if (files > limits.files || bytes > limits.totalBytes) {
+      const megabytes = limits.totalBytes / 1_000_000;
+      const most = limits.files;
+      yield {
+        file,
+        reason: t`This file and those after it were not read. Add at most ${most} files and ${megabytes} MB at a time.`,
+      };
+      return;
+    }
+    const blob = open();
+    if (!blob) yield { file, reason: t`This file cannot be read.` };
+    else if (!isZip) yield { file, blob };
+    else {
+      const entries = await entriesIn(blob, limits.files);
+      if (typeof entries === 'string') yield { file, reason: entries };
+      else queue.push(...entries.map((entry) => ({ ...entry, path: `${file}/${entry.path}`, depth: depth + 1 })));
+    }
+  }
+}
+
+/** Resolves to the reason if the zip cannot be opened. fflate never unpacks more than the size that an entry states. */
+async function entriesIn(zip: Blob, most: number): Promise<Entry[] | string> {
+  const { unzipSync } = await retrying(() => import('./unzip.ts'));
+  const bytes = (await bytesOf(zip)) ?? new Uint8Array();
+  const unzip = (isWanted: (info: UnzipFileInfo, index: number) => boolean): Uint8Array<ArrayBuffer>[] | null => {
+    let index = 0;
+    try {
+      return Object.values(
+        unzipSync(bytes, { filter: (info) => isWanted(info, index++) }),
+      ) as Uint8Array<ArrayBuffer>[];
+    } catch {
+      // The caller reports the file. fflate's messages, such as "invalid distance", would not help a teacher.
+      return null;
+    }
+  };
+  const listed: UnzipFileInfo[] = [];
+  // A platform adds an entry for each student's folder, and macOS one for each file's attributes.
+  const maxEntries = 4 * most;
+  const isListed = unzip((info) => {
+    if (listed.push(info) > maxEntries) throw new RangeError('too many entries');
+    return false;
+  });
+  if (listed.length > maxEntries) return t`This zip holds too many files.`;
+  if (!isListed) return t`This zip is damaged or incomplete.`;
+  return listed.map(({ name, size, originalSize }, wanted) => ({
+    path: name.replaceAll('\\', '/').replace(/^(\.?\/)+/, ''),
+    size: Math.max(size, originalSize),
+    open() {
+      const content = unzip((_, index) => index === wanted);
+      return content && new Blob(content);
+    },
+  }));
+}

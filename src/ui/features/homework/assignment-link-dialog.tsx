@@ -1,0 +1,66 @@
+/** Opens the assignment that the page's URL holds or names, and reports a failure. The current cluster stays as it is. */
+import { t } from '@lingui/core/macro';
+import { type JSX, useEffect, useState } from 'react';
+import { Button } from '../../components/button.tsx';
+import { Dialog } from '../../components/dialog.tsx';
+import { openAssignment } from '../../player/assigned/open-assignment.ts';
+import { readLinked } from '../../player/assignments/assignment-transfer.ts';
+import { openAssignmentFile, whyNoAssignments } from '../../player/assignments/received-assignment.ts';
+import { Failure, OpenButton } from '../../player/controls/file-controls.tsx';
+import { closeDialog } from '../../state/dialog.ts';
+import { assignmentInUrl, urlWithoutAssignment } from '../../state/requested-session.ts';
+
+/** A reload then continues the student's work, and the same link can be pasted again. */
+function forgetLink(): void {
+  history.replaceState(history.state, '', urlWithoutAssignment(location.href));
+}
+
+function close(): void {
+  forgetLink();
+  closeDialog();
+}
+
+export default function AssignmentLinkDialog(): JSX.Element {
+  const [linked, setLinked] = useState(() => assignmentInUrl(location));
+  const [failure, setFailure] = useState<string | null>(null);
+  const refusal = whyNoAssignments();
+  const readUrl = (): void => {
+    setFailure(null);
+    setLinked(assignmentInUrl(location));
+  };
+  useEffect(() => {
+    addEventListener('hashchange', readUrl);
+    return () => removeEventListener('hashchange', readUrl);
+  });
+  useEffect(() => {
+    if (!linked) return closeDialog();
+    if (refusal) return;
+    const request = new AbortController();
+    readLinked(linked, location.href, request.signal).then(
+      ({ assignment, origin }) => {
+        if (request.signal.aborted) return;
+        close();
+        openAssignment(assignment, origin);
+      },
+      (error: Error) => request.signal.aborted || setFailure(error.message),
+    );
+    return () => request.abort();
+  }, [linked, refusal]);
+  const openFile = async (file: Blob, name: string): Promise<void> => {
+    const reason = await openAssignmentFile(file, name);
+    if (reason === null) forgetLink();
+    else setFailure(reason);
+  };
+  const message = refusal ?? failure;
+  return (
+    <Dialog title={message ? t`The assignment could not be opened` : t`Opening the assignment…`} onClose={close}>
+      <Failure message={message} />
+      {failure && (
+        <div className="flex flex-wrap gap-2">
+          {linked && 'address' in linked && <Button onClick={readUrl}>{t`Try again`}</Button>}
+          <OpenButton onFile={openFile}>{t`Open an assignment file`}</OpenButton>
+        </div>
+      )}
+    </Dialog>
+  );
+}

@@ -1,0 +1,61 @@
+/** Writes a student's result file. */
+import { slugOf } from '../../../course/grading/assignment-file.ts';
+import { writeResult } from '../../../course/grading/result.ts';
+import { downloadText } from '../../components/download.ts';
+import { judge, recordingsStored, recordUnsolved } from '../../player/assigned/graded-challenge.ts';
+import { isSettled, itemsToHandIn, readableItems, resultIn, standingOf } from '../../player/assigned/homework-items.ts';
+import { type Homework, homeworkOf, useHomework } from '../../player/assigned/homework-store.ts';
+import { assignedItem } from '../../player/assigned-ui/take-item.ts';
+
+export interface HandedIn {
+  file: string;
+  /** The reason why the unsolved challenges could not be replayed first. */
+  failure: string | null;
+}
+
+/** Downloads the result as it stands. */
+export async function handIn({ assignment: { id: assignmentId }, ...given }: Homework): Promise<HandedIn | null> {
+  const latest = (): Homework | undefined => {
+    const homework = homeworkOf(useHomework.getState(), assignmentId);
+    return homework?.id === given.id ? homework : undefined;
+  };
+  await recordUnsolved();
+  await recordingsStored();
+  const failure = await judgeUnsolved(latest()).catch((error: unknown) =>
+    error instanceof Error ? error.message : String(error),
+  );
+  const homework = latest();
+  if (!homework) return null;
+  const { assignment, id, name, formerNames } = homework;
+  const items = itemsToHandIn(homework);
+  const { title } = assignment;
+  const { percent } = standingOf(homework).grade;
+  const date = new Date().toISOString();
+  const file = `${slugOf(title)}-${slugOf(name)}.result.json`;
+  const result = {
+    assignment: { id: assignmentId, title },
+    id,
+    name,
+    ...(formerNames.length > 0 && { formerNames }),
+    date,
+    percent,
+    items,
+  };
+  downloadText(file, writeResult(result), 'application/json');
+  return { file, failure };
+}
+
+/** The teacher's replay can find goals met that the page has missed, as it does across a reload. They count here too. */
+async function judgeUnsolved(homework: Homework | undefined): Promise<null> {
+  if (!homework) return null;
+  for (const item of readableItems(homework.assignment)) {
+    const { lesson } = item;
+    const { work = {}, recordings = {} } = resultIn(homework, item) ?? {};
+    for (const [index, recording] of Object.entries(recordings)) {
+      const step = Number(index);
+      if (!isSettled(lesson, step, { work }))
+        await judge({ assigned: assignedItem(homework, item), lesson, step }, recording);
+    }
+  }
+  return null;
+}

@@ -1,0 +1,114 @@
+/** An assignment as the student sees it: their name, the items, the score, and handing in. */
+
+import { t } from '@lingui/core/macro';
+import { Download } from 'lucide-react';
+import { type JSX, useState } from 'react';
+import { BadLesson } from '../../../course/format/markdown/mistake.ts';
+import { Button } from '../../components/button.tsx';
+import { Dialog } from '../../components/dialog.tsx';
+import { itemsOf, type Standing, standingOf } from '../../player/assigned/homework-items.ts';
+import { type Homework, homeworkOf, useHomework } from '../../player/assigned/homework-store.ts';
+import { originText, pointsText } from '../../player/assigned-ui/homework-texts.ts';
+import { StorageAlert } from '../../player/assigned-ui/storage-alert.tsx';
+import { singlePress } from '../../player/controls/single-press.ts';
+import { useCapability } from '../../state/capabilities.ts';
+import { closeDialog } from '../../state/dialog.ts';
+import { type HandedIn, handIn } from './hand-in.ts';
+import { ItemList } from './item-list.tsx';
+import { useVisit } from './scorm/platform-visit.ts';
+import { StudentForm } from './student-form.tsx';
+
+export default function HomeworkDialog(): JSX.Element | null {
+  const homework = useHomework((state) => homeworkOf(state, state.shown));
+  const isSimulated = useCapability('scenarios');
+  const [draft, setDraft] = useState<string | null>(null);
+  if (!homework || !isSimulated) return null;
+  const { assignment, id, name, isOnPlatform } = homework;
+  const standing = standingOf(homework);
+  const items = itemsOf(assignment);
+  const isRenaming = name !== '' && draft !== null && draft.trim() !== name;
+  return (
+    <Dialog title={assignment.title} onClose={closeDialog} width="w-[680px] wrap-anywhere">
+      <div {...singlePress} className="-mt-2 space-y-3">
+        <p className="text-t2">
+          {originText(homework)}{' '}
+          {assignment.items.some(({ source }) => source !== undefined) &&
+            homework.origin !== null &&
+            t`It brings its own lessons, whose commands run only in the simulation.`}
+        </p>
+        <StorageAlert homework={homework} />
+        {isOnPlatform ? (
+          <p className="font-semibold">{name}</p>
+        ) : (
+          <StudentForm key={id} homework={homework} draft={draft} setDraft={setDraft} />
+        )}
+        {items instanceof BadLesson ? (
+          <p role="alert" className="text-danger">
+            {items.message}
+          </p>
+        ) : (
+          <fieldset disabled={isRenaming} className="min-w-0">
+            <ItemList homework={homework} items={standing.items} />
+          </fieldset>
+        )}
+        <p className="text-small text-t2">{t`Each item has one attempt: your first answer counts, and Hint and Show me cannot be taken back. Opening an item replaces the current cluster.`}</p>
+        <Summary key={`result ${id}`} homework={homework} standing={standing} isRenaming={isRenaming} />
+      </div>
+    </Dialog>
+  );
+}
+
+function Summary(props: { homework: Homework; standing: Standing; isRenaming: boolean }): JSX.Element {
+  const { homework, standing, isRenaming } = props;
+  const isRecorded = useVisit((visit) => visit.isRecorded);
+  const [handedIn, setHandedIn] = useState<HandedIn | 'writing' | null>(null);
+  const { grade, isComplete } = standing;
+  const { percent } = grade;
+  const write = async (): Promise<void> => {
+    if (handedIn === 'writing') return;
+    setHandedIn('writing');
+    setHandedIn(await handIn(homework));
+  };
+  return (
+    <div className="sticky bottom-0 -mb-5 space-y-1.5 border-t border-line bg-chrome py-3">
+      <div className="flex items-center gap-3">
+        <p className="flex-1 text-large font-[650]">
+          {pointsText(grade)} {grade.total > 0 && t`(${percent}%)`}
+        </p>
+        {!homework.isOnPlatform && (
+          <Button
+            variant={isComplete ? 'primary' : 'default'}
+            size="large"
+            icon={Download}
+            disabled={homework.name === '' || isRenaming}
+            aria-busy={handedIn === 'writing'}
+            onClick={() => void write()}
+          >
+            {t`Hand in`}
+          </Button>
+        )}
+      </div>
+      <div role="status" className="empty:hidden">
+        {isRenaming && <p>{t`Confirm or undo the changed name before you hand in.`}</p>}
+        {handedIn === 'writing' ? t`Writing the result…` : handedIn && <Receipt {...handedIn} />}
+      </div>
+      <p className="text-small text-t2">
+        {homework.isOnPlatform
+          ? isRecorded
+            ? t`Your score goes to the learning platform. You do not need to hand in a file.`
+            : t`This visit is not recorded, so the platform gets no score.`
+          : t`Hand in downloads a file for your teacher, also if you have not finished. It contains your name, the date, your score and answers, the help that you used, and a recording of each challenge with your commands and the files on its hosts.`}
+      </p>
+    </div>
+  );
+}
+
+function Receipt({ file, failure }: HandedIn): JSX.Element {
+  return (
+    <p className="rounded-control bg-accent-soft px-2.5 py-1.5">
+      <b>{t`Send the file ${file} from your downloads to your teacher.`}</b>{' '}
+      {t`Swarmscope sends nothing itself. If you work on, hand in again.`}{' '}
+      {failure !== null && t`Unsolved challenges could not be checked first: ${failure}`}
+    </p>
+  );
+}

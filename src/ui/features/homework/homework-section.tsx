@@ -1,0 +1,69 @@
+/** The student's assignments, in the Learn dialog. */
+
+import { t } from '@lingui/core/macro';
+import { Trash2 } from 'lucide-react';
+import { type JSX, useId, useState } from 'react';
+import { Button } from '../../components/button.tsx';
+import { standingOf } from '../../player/assigned/homework-items.ts';
+import { type Homework, removeHomework, useHomework } from '../../player/assigned/homework-store.ts';
+import { showHomework } from '../../player/assigned/open-assignment.ts';
+import { originText, pointsText } from '../../player/assigned-ui/homework-texts.ts';
+import { singlePress } from '../../player/controls/single-press.ts';
+import { deleteFilesOf } from '../../player/store/stored-files.ts';
+import { deleteClustersOf } from '../../state/cluster-owner.ts';
+
+export function HomeworkSection(): JSX.Element | null {
+  const all = useHomework((state) => state.homework);
+  const titleId = useId();
+  if (all.length === 0) return null;
+  return (
+    <section aria-labelledby={titleId} className="mb-3">
+      <h3 id={titleId} className="mb-1 font-[650]">{t`Your assignments`}</h3>
+      <ul {...singlePress} className="divide-y divide-line rounded-card border border-line bg-stage">
+        {all.map((homework) => (
+          <Row key={homework.assignment.id} homework={homework} />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function Row({ homework }: { homework: Homework }): JSX.Element {
+  const { assignment, name, others, isOnPlatform } = homework;
+  const [isRemoving, setRemoving] = useState(false);
+  const { items, grade } = standingOf(homework);
+  const { title } = assignment;
+  const [done, total] = [items.filter(({ state }) => state === 'done').length, assignment.items.length];
+  const names = [name, ...others.map((other) => other.name)].filter(Boolean).join(', ');
+  const facts = [name, t`Finished: ${done} of ${total}`, pointsText(grade), originText(homework)];
+  const deleteWork = (): void => {
+    removeHomework(assignment.id);
+    const students = [homework, ...others].map(({ id }) => id);
+    deleteFilesOf(students);
+    void deleteClustersOf(students);
+  };
+  return (
+    <li className="flex flex-wrap items-center gap-x-2 gap-y-1 px-3 py-1.5 wrap-anywhere">
+      <p className="min-w-0 flex-1 basis-56">
+        <b className="mr-2 font-semibold">{title}</b>{' '}
+        <span className="text-small text-t2">{facts.filter(Boolean).join(' · ')}</span>
+      </p>
+      <Button aria-label={t`Open ${title}`} onClick={() => showHomework(assignment.id)}>{t`Open`}</Button>
+      {!isOnPlatform && (
+        <Button
+          variant="quiet"
+          icon={Trash2}
+          aria-label={t`Remove ${title}`}
+          onClick={() => (names === '' ? removeHomework(assignment.id) : setRemoving(true))}
+        />
+      )}
+      {isRemoving && (
+        <div role="alert" className="flex w-full flex-wrap items-center gap-2">
+          <p className="flex-1 basis-56">{t`This deletes the work of ${names} on this assignment for good.`}</p>
+          <Button variant="danger" onClick={deleteWork}>{t`Delete the work`}</Button>
+          <Button onClick={() => setRemoving(false)}>{t`Cancel`}</Button>
+        </div>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,94 @@
+/** Says what a SCORM package does and does not prove, and downloads it. */
+import { t } from '@lingui/core/macro';
+import { Download } from 'lucide-react';
+import { useId, useState } from 'react';
+import type { Assignment } from '../../../../course/grading/assignment.ts';
+import { slugOf } from '../../../../course/grading/assignment-file.ts';
+import { Button } from '../../../components/button.tsx';
+import { Dialog } from '../../../components/dialog.tsx';
+import { downloadBlob } from '../../../components/download.ts';
+import { lessonSources } from '../../../player/store/course.ts';
+import { fetchPageFiles, whyNoPageFiles } from './page-files.ts';
+import { buildPackage } from './scorm-package.ts';
+
+export default function ExportDialog({ assignment, onClose }: { assignment: Assignment; onClose: () => void }) {
+  const obstacle = whyNoPageFiles();
+  return (
+    <Dialog title={t`SCORM package`} onClose={onClose} width="w-[560px]">
+      {obstacle === null ? <ExportForm assignment={assignment} /> : <p role="alert">{obstacle}</p>}
+    </Dialog>
+  );
+}
+
+type Progress = { is: 'idle' | 'packing' } | { is: 'done'; file: string } | { is: 'failed'; why: string };
+
+function ExportForm({ assignment }: { assignment: Assignment }) {
+  const [mastery, setMastery] = useState('');
+  const [progress, setProgress] = useState<Progress>({ is: 'idle' });
+  const noteId = useId();
+  const { title } = assignment;
+  const download = async (): Promise<void> => {
+    setProgress({ is: 'packing' });
+    try {
+      const masteryScore = mastery === '' ? null : Number(mastery);
+      const zip = buildPackage(assignment, (id) => lessonSources.get(id), await fetchPageFiles(), masteryScore);
+      const file = `${slugOf(title)}-scorm.zip`;
+      downloadBlob(file, new Blob([zip], { type: 'application/zip' }));
+      setProgress({ is: 'done', file });
+    } catch (error) {
+      setProgress({ is: 'failed', why: error instanceof Error ? error.message : String(error) });
+    }
+  };
+  return (
+    <form
+      className="flex flex-col gap-3"
+      onSubmit={(event) => {
+        event.preventDefault();
+        event.stopPropagation();
+        if (progress.is !== 'packing') void download();
+      }}
+    >
+      <p>{t`A SCORM 1.2 package holds “${title}” and a copy of Swarmscope. Upload it to a learning platform such as Moodle, which then keeps each student's progress and score.`}</p>
+      <p className="rounded-control border border-line2 bg-stage p-3">
+        <strong>{t`The score is not checked by replay.`}</strong>{' '}
+        {t`The platform gets the score that the student's page computes, because recordings do not fit into what SCORM stores. A student who knows the browser's developer tools can report any score. For a grade that matters, collect result files instead.`}
+      </p>
+      <div>
+        <label className="flex flex-wrap items-center gap-2">
+          {t`Pass mark in percent (optional)`}
+          <input
+            type="number"
+            min={1}
+            max={100}
+            value={mastery}
+            onChange={(event) => setMastery(event.target.value)}
+            aria-describedby={noteId}
+            className="h-8 w-20 rounded-control border border-line2 bg-stage px-2 phone:h-11"
+          />
+        </label>
+        <p id={noteId} className="mt-1 text-small text-t2">
+          {mastery === ''
+            ? t`Without a pass mark, the platform gets the score so far after each answer.`
+            : t`With a pass mark, the platform gets the score, and passed or failed, only when a student has finished.`}
+        </p>
+      </div>
+      <div className="flex flex-wrap items-center gap-3">
+        <Button type="submit" variant="primary" icon={Download}>{t`Download package`}</Button>
+        <p role="status" className="min-w-0 break-words text-t2">
+          {statusText(progress)}
+        </p>
+      </div>
+      {progress.is === 'failed' && (
+        <p role="alert" className="text-danger">
+          {progress.why}
+        </p>
+      )}
+    </form>
+  );
+}
+
+function statusText(progress: Progress): string {
+  if (progress.is !== 'done') return progress.is === 'packing' ? t`Packing…` : '';
+  const { file } = progress;
+  return t`Upload ${file} without unpacking it.`;
+}

@@ -1,0 +1,118 @@
+/** Runs the assignment of a SCORM package: restores the student's work from the platform, and reports every change to it. */
+import { t } from '@lingui/core/macro';
+import { create } from 'zustand';
+import type { Assignment } from '../../../../course/grading/assignment.ts';
+import type { MarkingScheme } from '../../../../course/grading/roster.ts';
+import { readableItems, standingOf } from '../../../player/assigned/homework-items.ts';
+import { changeStudent, homeworkOf, restoreHomework, useHomework } from '../../../player/assigned/homework-store.ts';
+import { openAssignment, showHomework } from '../../../player/assigned/open-assignment.ts';
+import { packagedAssignment } from './packaged-assignment.ts';
+import { findApi, Platform, PlatformError } from './platform-api.ts';
+import { PlatformSession } from './platform-session.ts';
+import { BadSuspendData, packWork, type SuspendedWork, unpackWork } from './suspend-data.ts';
+
+/** A notice that the student must read before the assignment opens. `proceed` opens it. */
+export type Obstacle =
+  | { is: 'no assignment'; why: string }
+  | { is: 'no platform' | 'bad work'; why: string; proceed(): void }
+  | { is: 'not recorded'; proceed(): void };
+
+interface VisitState {
+  obstacle: Obstacle | null;
+  /** False in a preview or a review. */
+  isRecorded: boolean;
+  /** The platform has refused the latest work. */
+  unsaved: { why: string; retry(): void } | null;
+}
+
+export const useVisit = create<VisitState>()(() => ({ obstacle: null, isRecorded: true, unsaved: null }));
+
+const noWork: SuspendedWork = { items: {}, reached: {} };
+
+const stopAt = (obstacle: Obstacle): void => useVisit.setState({ obstacle });
+
+function failureText({ message: detail }: PlatformError): string {
+  return t`The platform reported an error: ${detail}`;
+}
+
+let hasBegun = false;
+
+/** Further calls do nothing. */
+export function beginVisit(): void {
+  if (hasBegun) return;
+  hasBegun = true;
+  packagedAssignment()
+    .then(connect)
+    .catch((error: unknown) =>
+      stopAt({ is: 'no assignment', why: error instanceof Error ? error.message : `${error}` }),
+    );
+}
+
+function connect(assignment: Assignment): void {
+  const proceed = (): void => openAssignment(assignment, location.host);
+  const api = findApi(window);
+  if (!api) {
+    const why = t`This page was not opened by a learning platform, or the platform does not let it connect.`;
+    return stopAt({ is: 'no platform', why, proceed });
+  }
+  try {
+    const session = new PlatformSession(new Platform(api), () => performance.now());
+    addEventListener('pagehide', () => session.finish());
+    // A page that comes back from the browser's cache has finished its session.
+    addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
+    resume(assignment, session);
+  } catch (error) {
+    if (!(error instanceof PlatformError)) throw error;
+    stopAt({ is: 'no platform', why: failureText(error), proceed });
+  }
+}
+
+/** Saved work that cannot be read stays on the platform until the student chooses to start over. */
+function resume(assignment: Assignment, session: PlatformSession): void {
+  const scheme = { ...assignment, items: readableItems(assignment) };
+  useVisit.setState({ isRecorded: session.isRecorded });
+  const open = (work: SuspendedWork): void => {
+    const proceed = (): void => startWork(assignment, scheme, session, work);
+    if (session.isRecorded) proceed();
+    else stopAt({ is: 'not recorded', proceed });
+  };
+  try {
+    open(savedWork(scheme, session));
+  } catch (error) {
+    if (!(error instanceof BadSuspendData)) throw error;
+    stopAt({ is: 'bad work', why: error.message, proceed: () => open(noWork) });
+  }
+}
+
+function savedWork(scheme: MarkingScheme, { suspendData, wasFinished, isRecorded }: PlatformSession): SuspendedWork {
+  if (suspendData !== '') return unpackWork(scheme, suspendData);
+  if (wasFinished && isRecorded)
+    throw new BadSuspendData(t`The platform has a final result for you, but no longer has your answers.`);
+  return noWork;
+}
+
+function startWork(
+  assignment: Assignment,
+  scheme: MarkingScheme,
+  session: PlatformSession,
+  saved: SuspendedWork,
+): void {
+  const current = () => homeworkOf(useHomework.getState(), assignment.id);
+  restoreHomework(assignment, session.studentName || t`Unnamed student`, saved.items);
+  changeStudent(assignment.id, current()!.id, () => ({ reached: saved.reached }));
+  const save = (): void => {
+    const homework = current();
+    if (!homework) return;
+    const { grade, isComplete } = standingOf(homework);
+    try {
+      session.report({ suspendData: packWork(scheme, homework), percent: grade.percent, isFinished: isComplete });
+      useVisit.setState({ unsaved: null });
+    } catch (error) {
+      if (!(error instanceof PlatformError)) throw error;
+      useVisit.setState({ unsaved: { why: failureText(error), retry: save } });
+    }
+  };
+  save();
+  useHomework.subscribe((state, before) => state.homework !== before.homework && save());
+  showHomework(assignment.id);
+}

@@ -1,0 +1,180 @@
+/**
+ * Packs a student's work into `cmi.suspend_data`, which holds 4,096 characters.
+ *
+ * The text is the form (1 character), a hash of the assignment's layout (6), a checksum (6), and one number in base 64. That number is a
+ * list of digits with mixed radixes, which the assignment determines. The full form keeps everything but recordings. If it is too long,
+ * the brief form keeps every answer and the score, and of the help only what costs points. It fits the largest assignment:
+ * 30 × 60 steps × log2(1024 choices × 11 outcomes) take 4,038 characters, and the rest 48.
+ *
+ * Platforms keep this text across exports, so a change needs new letters for the forms.
+ */
+import { t } from '@lingui/core/macro';
+import type { Lesson } from '../../../../course/format/lesson.ts';
+import { gradedSteps } from '../../../../course/grading/challenge.ts';
+import type { ItemResult } from '../../../../course/grading/result.ts';
+import type { MarkingScheme } from '../../../../course/grading/roster.ts';
+import type { StepWork } from '../../../../course/grading/score.ts';
+import { layoutOf, withoutHashes } from '../../../../course/grading/work.ts';
+import { causes } from '../../../../course/incidents/causes.ts';
+import { isIncident } from '../../../../course/incidents/incident.ts';
+import { sha256 } from '../../../../lib/sha256.ts';
+import type { StudentWork } from '../../../player/assigned/homework-storage.ts';
+
+export const MAX_SUSPEND_DATA = 4096;
+
+export type SuspendedWork = Pick<StudentWork, 'items' | 'reached'>;
+
+export class BadSuspendData extends Error {}
+
+const FULL = 'F';
+const BRIEF = 'B';
+type Form = typeof FULL | typeof BRIEF;
+
+/** No platform escapes these characters. */
+const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
+const PARTS = /^([FB])([0-9a-f]{6})([0-9a-f]{6})([\w-]*)$/;
+const CAUSES = Object.keys(causes);
+/** A step cannot have more. */
+const MAX_HINTS = 40;
+/** Further hints cost nothing. */
+const COSTLY_HINTS = 4;
+
+type Help = Omit<StepWork, 'answer'>;
+
+const helpOf = (hints: number, solved: boolean, shown: boolean): Help => ({
+  ...(hints > 0 && { hints }),
+  ...(shown && { shown }),
+  ...(solved && { solved }),
+});
+
+/** Converts the help in one step to a digit and back. */
+interface HelpCode {
+  radix: number;
+  write(help: Help): number;
+  read(digit: number): Help;
+}
+
+const allHelp: HelpCode = {
+  radix: 4 * (MAX_HINTS + 1),
+  write: ({ hints = 0, solved, shown }) => 4 * Math.min(hints, MAX_HINTS) + (shown ? 2 : 0) + (solved ? 1 : 0),
+  read: (digit) => helpOf(digit >> 2, (digit & 1) > 0, (digit & 2) > 0),
+};
+
+const SHOWN = 2 * (COSTLY_HINTS + 1);
+
+const costlyHelp: HelpCode = {
+  radix: SHOWN + 1,
+  write: ({ hints = 0, solved, shown }) => (shown ? SHOWN : 2 * Math.min(hints, COSTLY_HINTS) + (solved ? 1 : 0)),
+  read: (digit) => (digit === SHOWN ? helpOf(0, true, true) : helpOf(digit >> 1, (digit & 1) > 0, false)),
+};
+
+const noHelp: HelpCode = { radix: 1, write: () => 0, read: () => ({}) };
+
+/** Returns the radix of the answer and the code of the help for each step. An answer is a bit mask of the choices. */
+function codesOf(lesson: Lesson, form: Form): { choices: number; help: HelpCode }[] {
+  const graded = gradedSteps(lesson);
+  return lesson.steps.map(({ predict }, step) => ({
+    choices: 2 ** (predict?.answers.length ?? 0),
+    help: form === FULL || isIncident(lesson) ? allHelp : graded.includes(step) ? costlyHelp : noHelp,
+  }));
+}
+
+/** A stream of digits, each with its own radix, the least significant first. */
+class Digits {
+  value = 0n;
+  #weight = 1n;
+
+  push(digit: number, radix: number): void {
+    if (!(digit >= 0 && digit < radix)) throw new RangeError(`${digit} is not a digit of radix ${radix}`);
+    this.value += BigInt(digit) * this.#weight;
+    this.#weight *= BigInt(radix);
+  }
+
+  shift(radix: number): number {
+    const digit = this.value % BigInt(radix);
+    this.value /= BigInt(radix);
+    return Number(digit);
+  }
+}
+
+const shortHash = (text: string): string => sha256(text).slice(0, 6);
+
+/** Sums up all that the digits depend on. Texts, goals and hints may change, and so may the language. */
+function fingerprintOf({ id, items }: MarkingScheme): string {
+  const layouts = items.map(({ id, lesson }) => [
+    id,
+    withoutHashes(layoutOf(lesson)),
+    gradedSteps(lesson),
+    isIncident(lesson) && CAUSES,
+  ]);
+  return shortHash(JSON.stringify([id, layouts]));
+}
+
+export function packWork(scheme: MarkingScheme, work: SuspendedWork): string {
+  const full = pack(scheme, work, FULL);
+  return full.length <= MAX_SUSPEND_DATA ? full : pack(scheme, work, BRIEF);
+}
+
+function pack(scheme: MarkingScheme, { items, reached }: SuspendedWork, form: Form): string {
+  const digits = new Digits();
+  for (const { id, lesson } of scheme.items) {
+    const item = Object.hasOwn(items, id) ? items[id] : undefined;
+    const steps = lesson.steps.length;
+    digits.push(Object.hasOwn(reached, id) ? Math.min(reached[id]!, steps) + 1 : 0, steps + 2);
+    digits.push(item ? 1 : 0, 2);
+    if (item) writeItem(digits, lesson, item, form);
+  }
+  let number = '';
+  while (digits.value > 0n) number += ALPHABET[digits.shift(ALPHABET.length)];
+  const head = form + fingerprintOf(scheme);
+  return head + shortHash(head + number) + number;
+}
+
+function writeItem(digits: Digits, lesson: Lesson, { work, guesses = [] }: ItemResult, form: Form): void {
+  for (const [step, { choices, help }] of codesOf(lesson, form).entries()) {
+    const { answer = [], ...used } = work[step] ?? {};
+    const mask = answer.reduce((bits, choice) => bits | (1 << choice), 0);
+    digits.push(mask, choices);
+    digits.push(help.write(used), help.radix);
+  }
+  if (!isIncident(lesson)) return;
+  const named = new Set(guesses);
+  digits.push(named.size, CAUSES.length + 1);
+  for (const cause of named) digits.push(CAUSES.indexOf(cause), CAUSES.length);
+}
+
+/** Throws `BadSuspendData` with a message for the student. */
+export function unpackWork(scheme: MarkingScheme, text: string): SuspendedWork {
+  const [, form, fingerprint = '', checksum, number = ''] = PARTS.exec(text.trim()) ?? [];
+  if ((form !== FULL && form !== BRIEF) || checksum !== shortHash(form + fingerprint + number))
+    throw new BadSuspendData(
+      t`The work that the platform has saved for you is damaged, or comes from another activity.`,
+    );
+  if (fingerprint !== fingerprintOf(scheme))
+    throw new BadSuspendData(
+      t`The work that the platform has saved for you belongs to another assignment, or to a version of this one with other steps or answers.`,
+    );
+  const digits = new Digits();
+  for (const character of number) digits.push(ALPHABET.indexOf(character), ALPHABET.length);
+  const items: Record<string, ItemResult> = {};
+  const reached: Record<string, number> = {};
+  for (const { id, lesson } of scheme.items) {
+    const step = digits.shift(lesson.steps.length + 2) - 1;
+    if (step >= 0) reached[id] = step;
+    if (digits.shift(2)) items[id] = readItem(digits, lesson, form);
+  }
+  return { items, reached };
+}
+
+function readItem(digits: Digits, lesson: Lesson, form: Form): ItemResult {
+  const work: Record<string, StepWork> = {};
+  for (const [step, { choices, help }] of codesOf(lesson, form).entries()) {
+    const mask = digits.shift(choices);
+    const answer = [...(lesson.steps[step]!.predict?.answers.keys() ?? [])].filter((choice) => mask & (1 << choice));
+    const done = { ...(answer.length > 0 && { answer }), ...help.read(digits.shift(help.radix)) };
+    if (Object.keys(done).length > 0) work[step] = done;
+  }
+  const length = isIncident(lesson) ? digits.shift(CAUSES.length + 1) : 0;
+  const guesses = Array.from({ length }, () => CAUSES[digits.shift(CAUSES.length)]!);
+  return { layout: layoutOf(lesson), work, recordings: {}, ...(length > 0 && { guesses }) };
+}

@@ -1,0 +1,124 @@
+/** Asks for the student's name, and lets several students share a browser. */
+
+import { t } from '@lingui/core/macro';
+import { type JSX, useEffect, useId, useRef } from 'react';
+import { areSimilarNames, nameKey } from '../../../course/grading/assignment.ts';
+import { MAX_NAME } from '../../../course/grading/result.ts';
+import { Button } from '../../components/button.tsx';
+import { recordingsStored, recordUnsolved } from '../../player/assigned/graded-challenge.ts';
+import {
+  type Homework,
+  hasBegun,
+  nameStudent,
+  studentNamed,
+  switchStudent,
+} from '../../player/assigned/homework-store.ts';
+import { field } from '../../player/controls/editor-fields.tsx';
+import { copyFiles } from '../../player/play/learner-files.ts';
+import { endLesson } from '../../player/play/lesson-state.ts';
+import { putClusterAway } from '../../state/cluster-owner.ts';
+
+interface StudentFormProps {
+  homework: Homework;
+  /** The text of the field while it is not confirmed. */
+  draft: string | null;
+  setDraft(draft: string | null): void;
+}
+
+export function StudentForm({ homework, draft, setDraft }: StudentFormProps): JSX.Element {
+  const { assignment, id, name, others } = homework;
+  const input = useRef<HTMLInputElement>(null);
+  const question = useRef<HTMLParagraphElement>(null);
+  // The button that has changed the student or the name is gone.
+  useEffect(() => {
+    if (document.activeElement === document.body) input.current?.focus();
+  });
+  const fieldId = useId();
+  const entered = (draft ?? name).trim();
+  const isChanged = entered !== '' && entered !== name;
+  const isOtherName = isChanged && nameKey(entered) !== nameKey(name);
+  const earlier = isOtherName ? studentNamed(others, entered) : undefined;
+  const leavesWork = isOtherName && hasBegun(homework);
+  const canCorrect = leavesWork && !(earlier && hasBegun(earlier));
+  const mayBeTypo = canCorrect && areSimilarNames(name, entered);
+  const changeTo = async (next?: string): Promise<void> => {
+    await recordUnsolved();
+    await recordingsStored();
+    await copyFiles();
+    setDraft(null);
+    switchStudent(assignment.id, next);
+    if (name === '') return;
+    endLesson();
+    await putClusterAway();
+  };
+  const rename = (): void => {
+    setDraft(null);
+    nameStudent(assignment.id, id, entered);
+  };
+  // Enter never gives one student's work to another name, and leaves the choice open if that may be a correction.
+  const save = (): void => {
+    if (mayBeTypo) question.current?.focus();
+    else if (leavesWork || earlier) void changeTo(entered);
+    else rename();
+  };
+  return (
+    <form
+      className="space-y-1.5"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (isChanged) save();
+      }}
+    >
+      <div className="flex flex-wrap items-center gap-2">
+        <label htmlFor={fieldId} className="font-semibold">{t`Your name`}</label>
+        <div className="min-w-40 flex-1">
+          <input
+            ref={input}
+            id={fieldId}
+            data-begin-here={name === '' ? '' : undefined}
+            autoComplete="name"
+            maxLength={MAX_NAME}
+            value={draft ?? name}
+            onChange={(event) => setDraft(event.target.value)}
+            className={`${field} phone:min-h-11`}
+          />
+        </div>
+        {(name === '' || isChanged) && !leavesWork && (
+          <Button type="submit" variant="primary" disabled={!isChanged}>
+            {name === '' ? t`Save the name` : t`Change the name`}
+          </Button>
+        )}
+        {name !== '' && (
+          <Button tooltip={t`Start afresh. The work of ${name} is kept.`} onClick={() => void changeTo()}>
+            {t`Another student`}
+          </Button>
+        )}
+      </div>
+      {name === '' && (
+        <p className="text-small text-t2">{t`Enter your name as your teacher knows it. It is needed first, because the clusters of your challenges are made from it.`}</p>
+      )}
+      {draft?.length === MAX_NAME && (
+        <p role="alert" className="text-small text-danger">{t`A name ends after ${MAX_NAME} characters.`}</p>
+      )}
+      {leavesWork && (
+        <div className="flex flex-wrap gap-2 rounded-control bg-accent-soft p-2.5">
+          <p ref={question} role="alert" tabIndex={-1} className="w-full text-small">
+            {t`The work below belongs to ${name}. It is kept for them if you are someone else.`}{' '}
+            {canCorrect && t`If you correct your own name, your teacher sees both names.`}
+          </p>
+          <Button onClick={() => void changeTo(entered)}>{t`I am someone else`}</Button>
+          {canCorrect && <Button onClick={rename}>{t`Correct my name`}</Button>}
+        </div>
+      )}
+      {others.length > 0 && (
+        <div className="flex flex-wrap gap-2">
+          {others.map(({ id: other, name }) => (
+            <Button key={other} size="small" className="max-w-full" onClick={() => void changeTo(name)}>
+              <span className="truncate">{t`Continue as ${name}`}</span>
+            </Button>
+          ))}
+        </div>
+      )}
+    </form>
+  );
+}

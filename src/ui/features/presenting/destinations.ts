@@ -1,0 +1,35 @@
+/** The places that the speaker can jump to. The bar's menu and the notes window list the same. */
+import { t } from '@lingui/core/macro';
+import type { MenuSection } from '../../components/menu.tsx';
+import { sceneSummaries, shippedTalks } from './catalogue.ts';
+import { beginScene, beginTalk, type PresenterState } from './presenter-state.ts';
+
+export const sceneShortcut = (index: number): string | undefined => (index < 9 ? `Shift+${index + 1}` : undefined);
+
+export function destinations({ talk, positions, at }: PresenterState): MenuSection[] {
+  const current = positions[at]?.stop;
+  const isLong = talk !== null && talk.stops.length > 1;
+  const scenes = sceneSummaries.map(({ id, title }, index) => ({
+    id: `scene ${id}`,
+    label: title,
+    shortcut: sceneShortcut(index),
+    checked: !isLong && talk?.id === id,
+    onAction: () => beginScene(id),
+  }));
+  const sceneSection: MenuSection = { title: t`Scenes`, selection: 'single', items: scenes };
+  if (!isLong) {
+    const talks = shippedTalks().map((one) => ({
+      id: `talk ${one.id}`,
+      label: one.title,
+      onAction: () => beginTalk(one),
+    }));
+    return [sceneSection, { title: t`Talks`, items: talks }];
+  }
+  const stops = talk.stops.map(({ title }, index) => ({
+    id: `stop ${index}`,
+    label: `${index + 1}. ${title}`,
+    checked: index === current,
+    onAction: () => beginTalk(talk, index),
+  }));
+  return [{ title: talk.title, selection: 'single', items: stops }, sceneSection];
+}

@@ -1,0 +1,95 @@
+/** The part of the Teach dialog that starts a presentation: a talk, a scene, or the teacher's own file. */
+import { t } from '@lingui/core/macro';
+import { Download } from 'lucide-react';
+import { type JSX, useState } from 'react';
+import { MAX_LESSON } from '../../../course/format/lesson-schema.ts';
+import { BadLesson } from '../../../course/format/markdown/mistake.ts';
+import { readTalk } from '../../../course/talks/read-talk.ts';
+import { talkOfScene } from '../../../course/talks/talk.ts';
+import { decodeTextOrNull } from '../../../lib/decode-text.ts';
+import { Button } from '../../components/button.tsx';
+import { downloadText } from '../../components/download.ts';
+import { Failure, OpenButton } from '../../player/controls/file-controls.tsx';
+import { sceneSource, sceneSummaries, sceneWithId, shippedTalks, talkSource } from './catalogue.ts';
+import { beginTalk, startPresenting } from './presenter-state.ts';
+
+/** Presents the file, or returns why it cannot. */
+async function presentFile(file: Blob): Promise<string | null> {
+  if (file.size > MAX_LESSON * 4) return t`This file is too large.`;
+  const source = decodeTextOrNull(new Uint8Array(await file.arrayBuffer()));
+  if (source === null) return t`This file is not UTF-8 text. Save it with the encoding UTF-8.`;
+  try {
+    beginTalk(readTalk(source, 'own', sceneWithId));
+    return null;
+  } catch (error) {
+    if (error instanceof BadLesson) return error.message;
+    throw error;
+  }
+}
+
+export function PresenterSection(): JSX.Element {
+  const [failure, setFailure] = useState<string | null>(null);
+  return (
+    <section aria-labelledby="presenting">
+      <h3 id="presenting" className="mb-1 font-[650]">{t`Talks and scenes`}</h3>
+      <p className="mb-2 text-t2">{t`Page Down asks the class a question, plays the step and shows the answer. To write your own, download one and edit it.`}</p>
+      <ul aria-label={t`Talks`} className="mb-2 border-t border-line">
+        {shippedTalks().map((talk) => (
+          <Entry
+            key={talk.id}
+            {...talk}
+            file={`${talk.id}.talk.md`}
+            source={talkSource(talk.id)!}
+            onOpen={() => beginTalk(talk)}
+          />
+        ))}
+      </ul>
+      <div className="mb-2 flex flex-wrap gap-2">
+        <OpenButton onFile={async (file) => setFailure(await presentFile(file))}>{t`Present your own file`}</OpenButton>
+        <Button onClick={startPresenting}>{t`Present to a class`}</Button>
+        <Failure message={failure} />
+      </div>
+      <ul aria-label={t`Scenes`} className="border-t border-line">
+        {sceneSummaries.map(({ id, title }) => (
+          <Entry
+            key={id}
+            title={title}
+            file={`${id}.scene.md`}
+            source={sceneSource(id)!}
+            onOpen={() => beginTalk(talkOfScene(sceneWithId(id)!))}
+          />
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+interface EntryProps {
+  title: string;
+  about?: string;
+  file: string;
+  source: string;
+  onOpen: () => void;
+}
+
+function Entry({ title, about, file, source, onOpen }: EntryProps): JSX.Element {
+  return (
+    <li className="flex items-center gap-1 border-b border-line">
+      <button
+        type="button"
+        onClick={onOpen}
+        className="min-w-0 flex-1 px-3 py-1 text-left hover:bg-raise phone:min-h-11"
+      >
+        <span className="block font-semibold">{title}</span>
+        {about && <span className="block text-small text-t2">{about}</span>}
+      </button>
+      <Button
+        variant="quiet"
+        size="small"
+        icon={Download}
+        aria-label={t`Save ${title} as a file`}
+        onClick={() => downloadText(file, source, 'text/markdown')}
+      />
+    </li>
+  );
+}

@@ -1,0 +1,272 @@
+/** The presenter's state: the position in a talk, the blank screen and the spotlight. The clicker keys and the notes window share it. */
+
+import { t } from '@lingui/core/macro';
+import { create } from 'zustand';
+import { SCENE_IDS, type Scene, sceneMoves, sceneView } from '../../../course/talks/scene.ts';
+import { type Position, positionsOf, sceneStop, type Talk, talkOfScene } from '../../../course/talks/talk.ts';
+import { type Direction, onClicker } from '../../actions/clicker.ts';
+import { type LastCommand, useLastCommand } from '../../actions/last-command.tsx';
+import { playNextCaption, showPreviousCaption } from '../../actions/step-by-step.ts';
+import { setPlaying } from '../../actions/time-control.ts';
+import { isPast, useCluster } from '../../state/cluster-store.ts';
+import { closeDialog } from '../../state/dialog.ts';
+import { showDrawings } from '../../state/drawings.ts';
+import { useGuide } from '../../state/guide.ts';
+import { useRaftPanel } from '../../state/raft-panel.ts';
+import { parameterIn } from '../../state/requested-session.ts';
+import { changeSettings } from '../../state/settings.ts';
+import { useSpotlight } from '../../state/spotlight.ts';
+import { useStories } from '../../state/stories.ts';
+import { sceneWithId, shippedTalks } from './catalogue.ts';
+import { onOtherAction, playStep, reachStep, type Take } from './scene-player.ts';
+
+export interface PresenterState {
+  on: boolean;
+  talk: Talk | null;
+  positions: readonly Position[];
+  /** The index of the position that is shown, or that the cluster is on its way to. */
+  at: number;
+  /** `improvising`: the speaker has taken over the cluster, so the scene's questions and answers may not hold for it. */
+  status: 'waiting' | 'loading' | 'playing' | 'improvising';
+  /** The last command of each step of the scene that has one. */
+  commands: Readonly<Record<number, LastCommand>>;
+  /** Why a link or a scene could not be followed. */
+  failure: string | null;
+  blank: boolean;
+  spotlight: boolean;
+}
+
+const begun: PresenterState = {
+  on: false,
+  talk: null,
+  positions: [],
+  at: 0,
+  status: 'waiting',
+  commands: {},
+  failure: null,
+  blank: false,
+  spotlight: false,
+};
+
+export const usePresenter = create<PresenterState>()(() => begun);
+
+const get = usePresenter.getState;
+const set = usePresenter.setState;
+
+export const isBusy = ({ status }: PresenterState): boolean => status === 'loading' || status === 'playing';
+
+let abandon = new AbortController();
+let skip = new AbortController();
+/** Runs of the player wait for each other, so that an abandoned one cannot touch the next one's cluster. */
+let runs: Promise<void> = Promise.resolve();
+/** The step whose actions ran last, and the virtual time at which it began. */
+let acting = { step: 0, since: 0 };
+let stopListening: (() => void)[] = [];
+
+export function startPresenting(): void {
+  leaveTalk();
+  set({ ...begun, on: true });
+  changeSettings({ presentationMode: true });
+  useGuide.setState({ presenting: true });
+  closeDialog();
+  document.addEventListener('keydown', onKey, true);
+  stopListening = [
+    () => document.removeEventListener('keydown', onKey, true),
+    onClicker('scene', onClick),
+    onOtherAction(onSpeakerActs),
+    // A lesson needs the room of the slide, and the clicker's keys.
+    useGuide.subscribe(({ lesson }, before) => lesson !== null && lesson !== before.lesson && stopPresenting()),
+    useLastCommand.subscribe(({ last }) => {
+      if (last && get().status !== 'improvising') set({ commands: { ...get().commands, [acting.step]: last } });
+    }),
+    useCluster.subscribe((state, before) => {
+      const isReplaced = state.sessionNumber !== before.sessionNumber;
+      const hasMoved = (state.time.playing && !before.time.playing) || (isPast(state) && !isPast(before));
+      if (isReplaced || (hasMoved && get().status === 'waiting')) improvise();
+    }),
+  ];
+}
+
+export function stopPresenting(): void {
+  leaveTalk();
+  set(begun);
+  forgetTalk();
+  changeSettings({ presentationMode: false });
+  useGuide.setState({ presenting: false });
+}
+
+function leaveTalk(): void {
+  abandon.abort();
+  for (const stop of stopListening.splice(0)) stop();
+  useGuide.setState({ stage: null });
+  useSpotlight.setState({ names: [] });
+  showDrawings();
+}
+
+/** Opens what `?talk=ID` or `?scene=ID` names, unless the presenter was started from the page. */
+export function presentLinked(): void {
+  if (get().on) return;
+  startPresenting();
+  const wanted = new URLSearchParams(location.search);
+  const id = parameterIn(location.search, 'talk') ?? parameterIn(location.search, 'scene');
+  if (!id) return;
+  const scene = wanted.has('talk') ? undefined : sceneWithId(id);
+  const talk = wanted.has('talk') ? shippedTalks().find((one) => one.id === id) : scene && talkOfScene(scene);
+  if (talk) beginTalk(talk, Number(parameterIn(location.search, 'stop')) - 1);
+  else set({ failure: wanted.has('talk') ? t`There is no talk “${id}”.` : t`There is no scene “${id}”.` });
+}
+
+/** Begins at the stop with this index, or at the first if there is none. */
+export function beginTalk(talk: Talk, stop = 0): void {
+  if (!get().on) startPresenting();
+  closeDialog();
+  const positions = positionsOf(talk);
+  goTo(
+    Math.max(
+      0,
+      positions.findIndex((position) => position.stop === stop),
+    ),
+    { talk, positions },
+  );
+}
+
+export function restartTalk(): void {
+  if (get().talk) goTo(0);
+}
+
+/** In a longer talk, the scene is a detour: it becomes the next stop, and the talk goes on after it. */
+export function beginScene(id: string): void {
+  const { talk, positions, at } = get();
+  const scene = sceneWithId(id)!;
+  if (!talk || talk.stops.length === 1) beginTalk(talkOfScene(scene));
+  else {
+    const next = positions[at]!.stop + 1;
+    // Without its id, the changed talk leaves the address at the stop before the detour.
+    beginTalk({ ...talk, id: '', stops: talk.stops.toSpliced(next, 0, sceneStop(scene)) }, next);
+  }
+}
+
+/** Returns true if a press in this direction would do anything. */
+export function hasStep(direction: Direction): boolean {
+  const { talk, positions, at, status } = get();
+  if (!talk) return false;
+  if (status === 'improvising') return true;
+  return direction === 'next' ? status === 'playing' || at < positions.length - 1 : at > 0;
+}
+
+function onClick(direction: Direction): boolean {
+  const { talk, at, status } = get();
+  if (!talk) return false;
+  const { time, snapshot } = useCluster.getState();
+  const waitsAtCaption = useStories.getState().stepByStep && !time.playing && Boolean(snapshot?.story);
+  if (status === 'improvising') {
+    if (waitsAtCaption && snapshot?.story?.phase.is !== 'recap') return false;
+    goTo(at);
+  } else if (status === 'playing' && direction === 'next') {
+    if (waitsAtCaption) playNextCaption();
+    else skip.abort();
+  } else if (status === 'playing' && waitsAtCaption && showPreviousCaption(acting.since)) return true;
+  else if (hasStep(direction)) goTo(direction === 'next' ? at + 1 : at - 1, {}, direction === 'next');
+  return true;
+}
+
+/** With `isWatched`, the step that ends at the position is played at the pace of its story. */
+function goTo(at: number, change: Partial<PresenterState> = {}, isWatched = false): void {
+  const { talk, positions } = { ...get(), ...change };
+  const { stop: index, step, phase } = positions[at]!;
+  const stop = talk!.stops[index]!;
+  const plays =
+    stop.kind === 'scene' && isWatched && phase === 'after' && sceneMoves(stop.scene.steps[step]!).length > 0;
+  abandon.abort();
+  [abandon, skip] = [new AbortController(), new AbortController()];
+  set({ ...change, at, status: plays ? 'playing' : stop.kind === 'scene' ? 'loading' : 'waiting', failure: null });
+  useGuide.setState({ stage: stop.kind === 'scene' ? 'scene' : 'slide' });
+  rememberStop(talk!, index);
+  setPlaying(false);
+  if (stop.kind !== 'scene') return;
+  showView(stop.scene, step);
+  const take: Take = { abandon: abandon.signal, skip: skip.signal, onStep };
+  runs = runs.then(() => run(stop.scene, phase === 'after' && !plays ? step + 1 : step, plays, take));
+}
+
+/** The player is loading or fast-forwarding a cluster, so what happens to it is not the speaker's doing. */
+let isBuilding = false;
+
+async function run(scene: Scene, steps: number, playsNext: boolean, take: Take): Promise<void> {
+  if (take.abandon.aborted) return;
+  try {
+    isBuilding = true;
+    await reachStep(scene, steps, take).finally(() => {
+      isBuilding = false;
+    });
+    if (take.abandon.aborted) return;
+    // Loading a cluster can change the view.
+    showView(scene, get().positions[get().at]!.step);
+    if (playsNext) await playStep(scene, steps, take);
+    if (!take.abandon.aborted) set({ status: 'waiting' });
+  } catch (error) {
+    if (take.abandon.aborted) return;
+    const reason = error instanceof Error ? error.message : String(error);
+    set({ status: 'waiting', failure: t`The scene could not be played. ${reason}` });
+  }
+}
+
+function onStep(step: number): void {
+  acting = { step, since: useCluster.getState().snapshot?.now ?? 0 };
+  useLastCommand.setState({ last: null });
+  const { [step]: _, ...commands } = get().commands;
+  set({ commands });
+}
+
+function showView(scene: Scene, step: number): void {
+  const { view, raftPanel } = sceneView(scene, step);
+  useCluster.getState().setView(view);
+  useRaftPanel.setState({ raftPanel });
+  useSpotlight.setState({ names: scene.steps[step]!.spotlight ?? [] });
+  showDrawings(scene.steps[step]!.draw);
+}
+
+/** A reload returns to the same stop of a talk that was opened by its link. */
+function rememberStop({ id }: Talk, stop: number): void {
+  const address = new URL(location.href);
+  if (parameterIn(address.search, 'talk') !== id) return;
+  address.searchParams.set('stop', String(stop + 1));
+  history.replaceState(history.state, '', address);
+}
+
+/** After the talk, a reload restores the cluster again. */
+function forgetTalk(): void {
+  const address = new URL(location.href);
+  if (!address.searchParams.has('talk')) return;
+  for (const name of ['talk', 'stop']) address.searchParams.delete(name);
+  history.replaceState(history.state, '', address);
+}
+
+/** Returns false if no scene is shown, or if the change was the player's own. */
+function improvise(): boolean {
+  if (isBuilding || useGuide.getState().stage !== 'scene') return false;
+  abandon.abort();
+  set({ status: 'improvising' });
+  return true;
+}
+
+/** A scene waits with time paused, in which the speaker's action would have no effect. */
+function onSpeakerActs(): void {
+  if (improvise()) setPlaying(true);
+}
+
+/** Handles the keys for the blank screen and the spotlight, and Shift with a digit for the scenes. */
+function onKey(event: KeyboardEvent): void {
+  if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector('dialog[open]')) return;
+  const isTyping =
+    event.target instanceof HTMLElement && event.target.closest('input, textarea, select, .xterm, [contenteditable]');
+  const digit = /^Digit([1-9])$/.exec(event.code)?.[1];
+  if (isTyping) return;
+  if (event.key === 'b' || event.key === '.') set({ blank: !get().blank });
+  else if (event.key === 's') set({ spotlight: !get().spotlight });
+  else if (event.shiftKey && digit) beginScene(SCENE_IDS[Number(digit) - 1]!);
+  else if (event.key === 'Escape' && (get().blank || get().spotlight)) set({ blank: false, spotlight: false });
+  else return;
+  event.preventDefault();
+  event.stopPropagation();
+}

@@ -1,0 +1,82 @@
+/** The presenter's overlays: the bar with the current stop, the blank screen, the spotlight and the window with the speaker notes. */
+import { t } from '@lingui/core/macro';
+import { ChevronLeft, ChevronRight } from 'lucide-react';
+import { type JSX, useEffect, useState } from 'react';
+import { createPortal } from 'react-dom';
+import { click } from '../../actions/clicker.ts';
+import { embeddedIn } from '../../actions/requested-view.ts';
+import { Button } from '../../components/button.tsx';
+import { Menu } from '../../components/menu.tsx';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useSettings } from '../../state/settings.ts';
+import { destinations } from './destinations.ts';
+import { isBusy, presentLinked, stopPresenting, usePresenter } from './presenter-state.ts';
+import { prepareWindow, SpeakerNotes } from './speaker-notes.tsx';
+import { Spotlight } from './spotlight.tsx';
+
+/** The bar floats over the header of presentation mode, which has room for it. Otherwise it is the last row of the page. */
+const FLOATING = 'md:fixed md:top-0 md:right-12 md:z-20 md:rounded-card md:border md:py-[3px]';
+
+const isEmbedded = embeddedIn(location.search) !== null;
+
+export default function Presenter(): JSX.Element {
+  const state = usePresenter();
+  const { talk, positions, at, blank, spotlight, failure } = state;
+  const floats = useSettings(({ presentationMode }) => presentationMode) && !isEmbedded;
+  const hasCluster = useCluster(({ snapshot }) => snapshot !== null);
+  useEffect(() => {
+    if (hasCluster) presentLinked();
+  }, [hasCluster]);
+  const [notes, setNotes] = useState<Window | null>(null);
+  const [isBlocked, setBlocked] = useState(false);
+  useEffect(() => () => notes?.close(), [notes]);
+  const openNotes = () => {
+    const opened = window.open('', 'swarmscope-notes', 'width=560,height=640');
+    setBlocked(opened === null);
+    if (opened) setNotes(prepareWindow(opened, () => setNotes(null)));
+  };
+  return (
+    <>
+      <aside
+        aria-label={t`Presenter`}
+        aria-busy={isBusy(state)}
+        className={`flex flex-none flex-wrap items-center justify-end gap-1.5 border-t border-line2 bg-chrome p-1 ${floats ? FLOATING : ''}`}
+      >
+        {!talk && failure && (
+          <p role="alert" className="max-w-64 truncate px-2 text-danger">
+            {failure}
+          </p>
+        )}
+        <Menu variant={talk ? 'quiet' : 'primary'} sections={() => destinations(state)}>
+          {talk ? (
+            <>
+              <span className="max-w-40 truncate xl:max-w-72">{talk.stops[positions[at]!.stop]!.title}</span>{' '}
+              {`${at + 1}/${positions.length}${isBusy(state) ? ' …' : ''}`}
+            </>
+          ) : (
+            t`Choose a scene`
+          )}
+        </Menu>
+        {talk && (
+          <>
+            <Button icon={ChevronLeft} aria-label={t`Previous step`} shortcut="PageUp" onClick={() => click('back')} />
+            <Button icon={ChevronRight} aria-label={t`Next step`} shortcut="PageDown" onClick={() => click('next')} />
+          </>
+        )}
+        {!notes && <Button onClick={openNotes}>{isBlocked ? t`Pop-up blocked. Try again` : t`Speaker notes`}</Button>}
+        <Button variant="quiet" onClick={stopPresenting}>
+          {t`End`}
+        </Button>
+      </aside>
+      {spotlight && <Spotlight />}
+      {blank && (
+        <div
+          role="img"
+          aria-label={t`Blank screen. Press B to show the page.`}
+          className="fixed inset-0 z-50 bg-[#000]"
+        />
+      )}
+      {notes && createPortal(<SpeakerNotes />, notes.document.body)}
+    </>
+  );
+}

@@ -1,0 +1,90 @@
+/**
+ * Takes the caption's place during a scene: the question, the caption while the step plays, and then the answer with the step's
+ * command. Its height is fixed, so the picture below holds still.
+ */
+import { t } from '@lingui/core/macro';
+import type { JSX, ReactNode } from 'react';
+import { CommandLine, type LastCommand, resultOf, useLastCommand } from '../../actions/last-command.tsx';
+import { useFittedType } from '../../components/use-fitted-type.ts';
+import { OpenQuestion, RightAnswer } from './answers.tsx';
+import { usePresenter } from './presenter-state.ts';
+
+const SIZES = [21, 20, 19, 18, 17, 16, 15, 14, 13];
+
+export default function SceneBand({ caption }: { caption: ReactNode }): JSX.Element | null {
+  const { talk, positions, at, status, commands, failure } = usePresenter();
+  const last = useLastCommand((state) => state.last);
+  const position = positions[at];
+  const stop = position && talk?.stops[position.stop];
+  if (!position || stop?.kind !== 'scene') return null;
+  const { title, predict } = stop.scene.steps[position.step]!;
+  const command = position.phase === 'after' ? commands[position.step] : undefined;
+  const content = (): JSX.Element => {
+    if (status === 'playing' || status === 'improvising')
+      return (
+        <>
+          {caption}
+          <Fitted>
+            {last && <Command last={last} />}
+            {status === 'improvising' && <p className="text-[0.7em] text-t2">{t`Page Down returns to the scene.`}</p>}
+          </Fitted>
+        </>
+      );
+    if (failure)
+      return (
+        <Fitted>
+          <p role="alert" className="text-danger">
+            {failure}
+          </p>
+        </Fitted>
+      );
+    if (!predict)
+      return (
+        <>
+          <Fitted>
+            <h2 className="font-bold text-accent">{title}</h2>
+            {command && <Command last={command} />}
+          </Fitted>
+          {!command && status === 'waiting' && caption}
+        </>
+      );
+    return (
+      <Fitted>
+        {position.phase === 'before' ? (
+          <OpenQuestion predict={predict} className="@min-[560px]:grid-cols-[repeat(auto-fit,minmax(150px,1fr))]" />
+        ) : (
+          <RightAnswer predict={predict} />
+        )}
+        {command && <Command last={command} />}
+      </Fitted>
+    );
+  };
+  return (
+    <section aria-label={t`Scene`} className="@container flex-none border-b border-line">
+      <div className="flex h-[124px] flex-col @max-[640px]:h-[196px]">{content()}</div>
+    </section>
+  );
+}
+
+function Fitted({ children }: { children: ReactNode }): JSX.Element {
+  return (
+    <div
+      ref={useFittedType(SIZES, children)}
+      aria-live="polite"
+      className="flex min-h-0 flex-1 flex-col justify-center-safe gap-[0.2em] overflow-y-auto px-3 py-1 leading-[1.15] wrap-anywhere transition-none *:flex-none **:transition-none"
+    >
+      {children}
+    </div>
+  );
+}
+
+function Command({ last }: { last: LastCommand }): JSX.Element {
+  return (
+    <div className="font-mono text-[max(12px,0.74em)] leading-[1.15]">
+      <p className="line-clamp-2">
+        <CommandLine {...last} />
+      </p>
+      <p className="line-clamp-2">{resultOf(last)}</p>
+    </div>
+  );
+}

@@ -1,0 +1,131 @@
+/**
+ * Brings the cluster to a step of a scene, and plays it. Commands and faults happen at the same virtual times in every run, whether
+ * a step is watched or skipped. A cluster that anything else has touched is built anew, so that a scene's answers stay true.
+ */
+import { t } from '@lingui/core/macro';
+import { resolveFault } from '../../../course/format/fault-text.ts';
+import { type Move, moveOf, withRoles } from '../../../course/format/move.ts';
+import { type Scene, sceneMoves } from '../../../course/talks/scene.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import type { Fault } from '../../../protocol/faults.ts';
+import { setClientRate } from '../../actions/quick-actions.ts';
+import { openSession } from '../../actions/share-link.ts';
+import { latestSnapshot, performQuietly, withTokens } from '../../player/play/lesson-moves.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useDock } from '../../state/dock.ts';
+import { typeCommand } from '../../state/terminal-sessions.ts';
+import { call, causeFault, onCommandRun, onFaultCaused, send } from '../../state/worker-client.ts';
+
+/** One run of the player. */
+export interface Take {
+  /** Ends the run where it is. */
+  abandon: AbortSignal;
+  /** Lets the rest of the run happen at once. */
+  skip: AbortSignal;
+  /** Called before each step's first action. */
+  onStep(index: number): void;
+}
+
+/** The state of the cluster after the last step. Null while a step plays, and after one that was abandoned. */
+let reached: { scene: Scene; steps: number; state: string } | null = null;
+
+const ownFaults = new WeakSet<Fault>();
+/** The scene's commands that have yet to start. The speaker may type one of them again later. */
+const ownCommands: string[] = [];
+
+function takeOwn(command: string): boolean {
+  const index = ownCommands.indexOf(command);
+  if (index >= 0) ownCommands.splice(index, 1);
+  return index >= 0;
+}
+
+/** Listens for commands and faults that are not a scene's. Returns a function that unsubscribes. */
+export function onOtherAction(listener: () => void): () => void {
+  const stops = [
+    onCommandRun((_host, command) => takeOwn(command) || listener()),
+    onFaultCaused((fault) => ownFaults.has(fault) || listener()),
+  ];
+  return () => {
+    for (const stop of stops) stop();
+  };
+}
+
+const now = async (): Promise<Micros> => (await call<'moment'>({ call: 'moment' })).now;
+
+async function clusterState(): Promise<string> {
+  const { now, eventCount } = await call<'moment'>({ call: 'moment' });
+  return `${useCluster.getState().sessionNumber} ${now} ${eventCount}`;
+}
+
+/** Leaves the cluster paused, with the scene's first `steps` steps played. */
+export async function reachStep(scene: Scene, steps: number, take: Take): Promise<void> {
+  if (reached?.scene === scene && reached.steps === steps && reached.state === (await clusterState())) return;
+  reached = null;
+  ownCommands.length = 0;
+  if (scene.moment === undefined) await call<'load'>({ call: 'load', start: scene.start, paused: true });
+  else if (!(await openSession({ link: scene.moment }))) throw new Error(t`The saved cluster could not be opened.`);
+  send({ type: 'time', playing: false });
+  for (const text of scene.setup ?? []) {
+    if (take.abandon.aborted) return;
+    await performQuietly(text.includes('{{') ? withRoles(moveOf(text), await latestSnapshot()) : moveOf(text));
+  }
+  reached = { scene, steps: 0, state: await clusterState() };
+  for (let index = 0; index < steps && !take.abandon.aborted; index++)
+    await playStep(scene, index, { ...take, skip: AbortSignal.abort() });
+}
+
+/** Plays a step, which must have been reached. Throws if the cluster refuses one of its faults. */
+export async function playStep(scene: Scene, index: number, take: Take): Promise<void> {
+  reached = null;
+  take.onStep(index);
+  const start = await latestSnapshot();
+  for (const move of sceneMoves(scene.steps[index]!)) {
+    if (take.abandon.aborted) return;
+    await perform(withRoles(move, start), take);
+  }
+  if (!take.abandon.aborted) reached = { scene, steps: index + 1, state: await clusterState() };
+}
+
+async function perform(move: Move, take: Take): Promise<void> {
+  if (move.kind === 'wait') return waitFor(move.seconds, take);
+  if (move.kind === 'clients') return setClientRate(move.perSecond);
+  if (move.kind === 'fault') {
+    const fault = resolveFault(move.fault, await latestSnapshot());
+    ownFaults.add(fault);
+    const result = await causeFault(fault);
+    if (!result.ok) throw new Error(`${move.words}: ${result.error.message}`);
+    return;
+  }
+  const command = await withTokens(move.command);
+  ownCommands.push(command);
+  useDock.getState().set({ terminalHost: move.host });
+  typeCommand(move.host, command);
+  // The command starts before the next action, and before any time passes.
+  await call<'advance'>({ call: 'advance', seconds: 0 });
+}
+
+/** Lets exactly `seconds` of virtual time pass. A story sets the pace, unless the step is skipped. */
+async function waitFor(seconds: number, { abandon, skip }: Take): Promise<void> {
+  const until = (await now()) + Math.round(seconds * 1e6);
+  if (seconds > 0) await playUntil(until, AbortSignal.any([abandon, skip]));
+  // A pause lets the worker finish its frame, and an advance waits for that. Only then does the clock stand still.
+  await call<'advance'>({ call: 'advance', seconds: 0 });
+  // A breakpoint ends an advance early.
+  for (let left = until - (await now()); left > 0 && !abandon.aborted; left = until - (await now()))
+    await call<'advance'>({ call: 'advance', seconds: left / 1e6 });
+}
+
+function playUntil(until: Micros, signal: AbortSignal): Promise<void> {
+  if (signal.aborted) return Promise.resolve();
+  send({ type: 'time', pauseAt: until, playing: true });
+  return new Promise((resolve) => {
+    const end = (): void => {
+      stopWatching();
+      signal.removeEventListener('abort', end);
+      send({ type: 'time', pauseAt: null, playing: false });
+      resolve();
+    };
+    const stopWatching = useCluster.subscribe(({ snapshot }) => (snapshot?.now ?? 0) >= until && end());
+    signal.addEventListener('abort', end);
+  });
+}

@@ -1,0 +1,114 @@
+/** The window with the speaker notes: what to say now, what the next press does, and the stops to jump to. */
+import { plural, t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import { plainText, textsOf } from '../../../course/format/blocks.ts';
+import { blocksOf } from '../../../course/format/lesson.ts';
+import { type Position, questionAt, type Talk } from '../../../course/talks/talk.ts';
+import { click, onClickerKey } from '../../actions/clicker.ts';
+import { Button } from '../../components/button.tsx';
+import { InlineText } from '../../player/text/lesson-text.tsx';
+import { RightAnswer } from './answers.tsx';
+import { destinations } from './destinations.ts';
+import { hasStep, usePresenter } from './presenter-state.ts';
+
+/** A scene's own note comes with its first step. */
+function notesAt({ stops }: Talk, { stop: index, step }: Position): string[] {
+  const stop = stops[index]!;
+  const blocks = [
+    ...(step === 0 ? stop.notes : []),
+    ...(stop.kind === 'scene' ? blocksOf(stop.scene.steps[step]!) : []),
+  ];
+  return blocks.flatMap(textsOf).map(plainText);
+}
+
+function nextText(talk: Talk, now: Position, next: Position | undefined): string {
+  if (!next) return t`That was the last step.`;
+  const stop = talk.stops[next.stop]!;
+  if (next.stop === now.stop && stop.kind !== 'scene') return t`Next: the answer`;
+  const note = next.stop === now.stop && stop.kind === 'scene' ? stop.scene.steps[next.step]!.title : stop.title;
+  return t`Next: ${note}`;
+}
+
+export function SpeakerNotes(): JSX.Element {
+  const state = usePresenter();
+  const { talk, positions, at } = state;
+  const position = positions[at];
+  return (
+    <main className="min-h-dvh bg-chrome p-5 text-[20px] leading-[28px] text-t1">
+      {talk && position ? (
+        <CurrentNotes talk={talk} position={position} next={positions[at + 1]} />
+      ) : (
+        <h1 className="mb-3 text-heading font-[650]">{t`Choose a scene`}</h1>
+      )}
+      {destinations(state).map(({ title, items }) => (
+        <section key={title} className="mb-4 text-body">
+          <h2 className="border-b border-line pb-1 font-[650]">{title}</h2>
+          {items.map(({ id, label, shortcut, checked, onAction }) => (
+            <button
+              key={id}
+              type="button"
+              aria-current={checked ? 'true' : undefined}
+              onClick={onAction}
+              className="flex w-full justify-between gap-2 border-b border-line px-2 py-2 text-left hover:bg-raise aria-[current]:font-[650]"
+            >
+              {label} <span className="font-mono text-t3">{shortcut}</span>
+            </button>
+          ))}
+        </section>
+      ))}
+      <p className="text-small text-t2">
+        {t`PageDown: next step. PageUp: previous step. B or period: blank screen. S: spotlight on the selection or the pointer.`}
+      </p>
+    </main>
+  );
+}
+
+function CurrentNotes({ talk, position, next }: { talk: Talk; position: Position; next?: Position }): JSX.Element {
+  const { title, minutes } = talk.stops[position.stop]!;
+  // The notes and the answer are about the scene's own cluster.
+  const isImprovising = usePresenter(({ status }) => status === 'improvising');
+  const predict = !isImprovising && questionAt(talk, position);
+  const notes = isImprovising ? [] : notesAt(talk, position);
+  return (
+    <div className="mb-5 space-y-3">
+      <h1 className="text-heading font-[650]">{title}</h1>
+      {minutes !== undefined && (
+        <p className="text-body text-t2">{plural(minutes, { one: '# minute', other: '# minutes' })}</p>
+      )}
+      {predict && (
+        <>
+          <p className="font-semibold">
+            <InlineText text={predict.question} />
+          </p>
+          <RightAnswer predict={predict} />
+        </>
+      )}
+      {[...notes.entries()].map(([index, note]) => (
+        <p key={index}>{note}</p>
+      ))}
+      <p className="text-t2">{isImprovising ? t`Page Down returns to the scene.` : nextText(talk, position, next)}</p>
+      <p className="flex gap-3">
+        <Button size="large" disabled={!hasStep('back')} onClick={() => click('back')}>{t`Back`}</Button>
+        <Button size="large" disabled={!hasStep('next')} onClick={() => click('next')}>{t`Next step`}</Button>
+      </p>
+    </div>
+  );
+}
+
+/** Gives the notes window the page's styles and theme. */
+export function prepareWindow(other: Window, onClosed: () => void): Window {
+  const { document: its } = other;
+  its.title = t`Swarmscope: speaker notes`;
+  its.head.replaceChildren(
+    ...[...document.querySelectorAll('link[rel="stylesheet"], style')].map((style) => {
+      const copy = its.importNode(style, true);
+      if (style instanceof HTMLLinkElement) (copy as HTMLLinkElement).href = style.href;
+      return copy;
+    }),
+  );
+  its.documentElement.dataset.theme = document.documentElement.dataset.theme;
+  its.body.replaceChildren();
+  other.addEventListener('keydown', onClickerKey, true);
+  other.addEventListener('pagehide', onClosed);
+  return other;
+}

@@ -1,0 +1,73 @@
+/** The presenter's spotlight. */
+import { type JSX, useLayoutEffect, useRef } from 'react';
+import { useCluster } from '../../state/cluster-store.ts';
+import { unzoomedSize } from '../../state/element-scale.ts';
+import type { Box } from '../../state/geometry.ts';
+import { type ObjectBoxes, watchObjectBoxes } from '../../views/canvas/objects/object-boxes.ts';
+
+/** The radius of the spotlight around the pointer, in pixels. */
+const SPOT = 150;
+/** The margin of the spotlight around an object. */
+const MARGIN = 14;
+
+/** Dims everything but the selected object, else the hovered one, else a circle around the pointer. */
+export function Spotlight(): JSX.Element {
+  const spot = useRef<HTMLDivElement>(null);
+  // A layout effect stops the loop before a frame can run without the element.
+  useLayoutEffect(() => {
+    let pointer = { x: innerWidth / 2, y: innerHeight / 3 };
+    let frame = 0;
+    let boxes: ObjectBoxes = new Map();
+    const stopWatching = watchObjectBoxes((next) => {
+      boxes = next;
+    });
+    const follow = () => {
+      const { selection, hover } = useCluster.getState();
+      const ref = selection ?? hover;
+      const place = (ref && spotAround(boxes.get(ref))) || {
+        x: pointer.x - SPOT,
+        y: pointer.y - SPOT,
+        w: 2 * SPOT,
+        h: 2 * SPOT,
+        round: SPOT,
+      };
+      Object.assign(spot.current!.style, {
+        transform: `translate(${place.x}px, ${place.y}px)`,
+        width: `${place.w}px`,
+        height: `${place.h}px`,
+        borderRadius: `${place.round}px`,
+      });
+      frame = requestAnimationFrame(follow);
+    };
+    const move = (event: PointerEvent) => {
+      pointer = { x: event.clientX, y: event.clientY };
+    };
+    document.addEventListener('pointermove', move);
+    follow();
+    return () => {
+      stopWatching();
+      cancelAnimationFrame(frame);
+      document.removeEventListener('pointermove', move);
+    };
+  }, []);
+  return (
+    <div aria-hidden="true" className="pointer-events-none fixed inset-0 z-30 overflow-hidden">
+      <div ref={spot} data-spot className="absolute top-0 left-0 shadow-[0_0_0_200vmax_#000c]" />
+    </div>
+  );
+}
+
+/** Converts an object's box in the view to the spotlight's place on the page. */
+function spotAround(box: Box | undefined): (Box & { round: number }) | null {
+  const stage = document.getElementById('stage');
+  if (!box || !stage) return null;
+  const { left, top } = stage.getBoundingClientRect();
+  const { scale } = unzoomedSize(stage);
+  return {
+    x: left + box.x * scale - MARGIN,
+    y: top + box.y * scale - MARGIN,
+    w: box.w * scale + 2 * MARGIN,
+    h: box.h * scale + 2 * MARGIN,
+    round: MARGIN,
+  };
+}

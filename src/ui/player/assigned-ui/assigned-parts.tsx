@@ -1,0 +1,90 @@
+/** The parts that the lesson's panel adds while the lesson is an item of an assignment. */
+
+import { t } from '@lingui/core/macro';
+import { ClipboardList } from 'lucide-react';
+import type { JSX } from 'react';
+import { i18n } from '#i18n';
+import { POINTS } from '../../../course/grading/score.ts';
+import { isIncident, STEPS } from '../../../course/incidents/incident.ts';
+import { Button } from '../../components/button.tsx';
+import { useRunningHomework } from '../assigned/assigned-work.ts';
+import { type AssignedChallenge, challengeAt } from '../assigned/graded-challenge.ts';
+import { isSettled, standingOf } from '../assigned/homework-items.ts';
+import type { Homework } from '../assigned/homework-store.ts';
+import { showHomework } from '../assigned/open-assignment.ts';
+import { useLesson } from '../store/lesson-store.ts';
+import { originText, pointsText } from './homework-texts.ts';
+import { StorageAlert } from './storage-alert.tsx';
+
+export function AssignmentButton({ homework }: { homework: Homework }): JSX.Element {
+  return (
+    <Button
+      variant="quiet"
+      icon={ClipboardList}
+      aria-label={t`Show the assignment`}
+      onClick={() => showHomework(homework.assignment.id)}
+    />
+  );
+}
+
+/** Names the source of a foreign lesson, and reports work that is not stored. */
+export function AssignmentNotes({ homework }: { homework: Homework }): JSX.Element {
+  const id = useLesson((state) => state.assigned?.item);
+  const hasOwnText = homework.assignment.items.some((item) => item.id === id && item.source !== undefined);
+  return (
+    <div className="flex-none px-5 wrap-anywhere phone:px-3.5">
+      {hasOwnText && homework.origin !== null && <p className="mt-1 text-caption text-t2">{originText(homework)}</p>}
+      <StorageAlert homework={homework} />
+    </div>
+  );
+}
+
+/** Tells the student the rules before they apply. */
+export function AssignedRules(): JSX.Element | null {
+  const state = useLesson();
+  const homework = useRunningHomework();
+  const { lesson, stepIndex } = state;
+  const challenge = challengeAt(state, stepIndex);
+  const [worth, cost, forCause] = [POINTS.challenge, POINTS.hint.toLocaleString(i18n.locale), POINTS.question];
+  const isRepair = lesson !== null && isIncident(lesson) && stepIndex === STEPS.repair;
+  const isDiagnosis = challenge !== null && challenge.step !== stepIndex;
+  const isOpen = challenge !== null && !isSettled(challenge.lesson, challenge.step, state);
+  const earned = challenge && homework && earnedBy(homework, challenge);
+  const rules = [
+    lesson?.steps[stepIndex]?.predict && t`Your first answer counts.`,
+    isOpen && !isRepair && t`A graded challenge starts from a prepared cluster.`,
+    isDiagnosis && t`The right cause at your first try is worth ${forCause} point.`,
+    earned && !isOpen && t`This challenge has earned ${earned} of ${worth} points.`,
+    isOpen && (isRepair || isDiagnosis ? t`The repair is worth ${worth} points.` : t`It is worth ${worth} points.`),
+    isOpen && lesson?.steps[stepIndex]?.clues?.length && t`Each Hint costs ${cost}.`,
+    isOpen && t`Show me costs all points.`,
+  ].filter(Boolean);
+  return rules.length > 0 ? <p className="-mt-1.5 text-small text-t2">{rules.join(' ')}</p> : null;
+}
+
+function earnedBy(homework: Homework, { assigned, step }: AssignedChallenge): string | undefined {
+  const item = standingOf(homework).items.find(({ id }) => id === assigned.item);
+  return item?.grade.challenges.find((one) => one.step === step)?.points.toLocaleString(i18n.locale);
+}
+
+/** The points of the item that has just ended, and the way back to its assignment. */
+export function ItemEnd({ homework }: { homework: Homework }): JSX.Element {
+  const id = useLesson((state) => state.assigned?.item);
+  const { items, isComplete } = standingOf(homework);
+  const item = items.find((one) => one.id === id);
+  return (
+    <div className="space-y-2 rounded-card border border-line bg-stage p-3">
+      {item && <p className="font-bold">{pointsText(item.grade)}</p>}
+      {!homework.isOnPlatform && (
+        <p className="text-lens">
+          {isComplete
+            ? t`You have finished every item. Your teacher gets nothing until you hand in.`
+            : t`The assignment has more items.`}
+        </p>
+      )}
+      <Button variant="primary" size="large" className="w-full" onClick={() => showHomework(homework.assignment.id)}>
+        {t`Back to the assignment`}
+      </Button>
+    </div>
+  );
+}

@@ -1,0 +1,43 @@
+/** Begins and resumes the items of an assignment. */
+import * as v from 'valibot';
+import type { Lesson } from '../../../course/format/lesson.ts';
+import type { GradedItem } from '../../../course/grading/grade.ts';
+import { isSameLayout, layoutOf } from '../../../course/grading/work.ts';
+import { changeSettings } from '../../state/settings.ts';
+import { type ItemStanding, readableItems } from '../assigned/homework-items.ts';
+import { type Homework, homeworkOf, useHomework } from '../assigned/homework-store.ts';
+import { beginLesson, endLesson } from '../play/lesson-state.ts';
+import { type AssignedItem, useLesson } from '../store/lesson-store.ts';
+
+export function assignedItem({ assignment, id: student }: Homework, { id, lesson }: GradedItem): AssignedItem {
+  return { assignment: assignment.id, student, item: id, layout: layoutOf(lesson) };
+}
+
+/** Continues an item where it was left. A finished one is shown from its start, with its answers. */
+export function takeItem(homework: Homework, item: ItemStanding): void {
+  // Presentation mode has no room for a lesson.
+  changeSettings({ presentationMode: false });
+  void beginLesson(item.lesson, item.step < item.lesson.steps.length ? item.step : 0, assignedItem(homework, item));
+}
+
+/** Returns nothing if another student is at work now, or if the item is gone or has other steps. */
+function lessonOf(assigned: AssignedItem): Lesson | undefined {
+  const homework = homeworkOf(useHomework.getState(), assigned.assignment);
+  if (homework?.id !== assigned.student) return undefined;
+  const lesson = readableItems(homework.assignment).find(({ id }) => id === assigned.item)?.lesson;
+  return lesson && isSameLayout(layoutOf(lesson), assigned.layout) ? lesson : undefined;
+}
+
+const savedItem = v.object({ assignment: v.string(), student: v.string(), item: v.string(), layout: v.string() });
+
+/** Returns the item that was saved with a cluster, if it can continue. */
+export function itemToResume(saved: unknown): { lesson: Lesson; assigned: AssignedItem } | undefined {
+  if (!v.is(savedItem, saved)) return undefined;
+  const lesson = lessonOf(saved);
+  return lesson && { lesson, assigned: saved };
+}
+
+useHomework.subscribe(() => {
+  const { assigned } = useLesson.getState();
+  if (assigned && !lessonOf(assigned)) endLesson();
+});

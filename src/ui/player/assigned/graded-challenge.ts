@@ -1,0 +1,215 @@
+/**
+ * Runs the graded challenges of an assignment. Each starts from a prepared cluster, and is solved only when the replay
+ * of its recording says so, because the teacher's page will do the same.
+ */
+import { create } from 'zustand';
+import type { Lesson } from '../../../course/format/lesson.ts';
+import { studentSeed } from '../../../course/grading/assignment.ts';
+import { challengeOf, gradedSteps } from '../../../course/grading/challenge.ts';
+import { statedHints } from '../../../course/grading/grade.ts';
+import { addWork } from '../../../course/grading/score.ts';
+import { isIncident, STEPS } from '../../../course/incidents/incident.ts';
+import type { ChallengeRecording, ChallengeReplay } from '../../../protocol/challenge.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import { isPast, useCluster } from '../../state/cluster-store.ts';
+import { call, onCommandRun } from '../../state/worker-client.ts';
+import { type AssignedItem, type LessonState, updateVisit, useLesson } from '../store/lesson-store.ts';
+import { changeResult, resultOf } from './assigned-work.ts';
+import { isSettled } from './homework-items.ts';
+import { homeworkOf, useHomework } from './homework-store.ts';
+
+export type ChallengeNotice =
+  | { is: 'checking' }
+  /** `isFirst`: the replay may only lag behind the page, which the next one will show. */
+  | { is: 'unconfirmed'; goals: ChallengeReplay['goals']; isFirst: boolean }
+  | { is: 'unrecorded' }
+  | { is: 'failed'; why: string };
+
+export const useChallenge = create<{ notice: ChallengeNotice | null }>()(() => ({ notice: null }));
+
+const notify = (notice: ChallengeNotice | null): void => useChallenge.setState({ notice });
+const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+export interface AssignedChallenge {
+  assigned: AssignedItem;
+  lesson: Lesson;
+  /** The graded step. */
+  step: number;
+}
+
+/** Returns the challenge whose recording covers a step. That of an incident begins with the diagnosis. */
+export function challengeAt({ assigned, lesson }: LessonState, index: number): AssignedChallenge | null {
+  if (!assigned || !lesson) return null;
+  const step = isIncident(lesson) && index === STEPS.diagnosis ? STEPS.repair : index;
+  return gradedSteps(lesson).includes(step) ? { assigned, lesson, step } : null;
+}
+
+/** Returns the challenge that runs in the current cluster, unless its points are decided. */
+export function openChallenge(state = useLesson.getState()): AssignedChallenge | null {
+  const isRunning = state.busy !== 'beginning' && state.visits[state.reached]?.start;
+  const challenge = isRunning ? challengeAt(state, state.reached) : null;
+  return challenge && !isSettled(challenge.lesson, challenge.step, state) ? challenge : null;
+}
+
+/** Replaces the current cluster by that of the challenge. Returns false, with a notice, if that fails. */
+export async function openPreparedCluster(
+  { assigned, lesson, step }: AssignedChallenge,
+  isWanted: () => boolean,
+): Promise<boolean> {
+  const seed = studentSeed(assigned.assignment, homeworkOf(useHomework.getState(), assigned.assignment)?.name ?? '');
+  const open = async (): Promise<string | null> => {
+    const challenge = challengeOf(lesson, step);
+    const { file } = await call<'prepare-challenge'>({ call: 'prepare-challenge', challenge, seed });
+    return isWanted() ? (await call<'open'>({ call: 'open', moment: { file } })).failure : null;
+  };
+  const why = await open().catch(reasonOf);
+  if (why !== null && isWanted()) notify({ is: 'failed', why });
+  return why === null;
+}
+
+/** Returns null if the shown moment does not belong to the challenge. */
+async function record(
+  { assigned, lesson, step }: AssignedChallenge,
+  metAt?: Micros,
+): Promise<ChallengeRecording | null> {
+  const { sessionNumber } = useCluster.getState();
+  const hints = statedHints(lesson, step, resultOf(assigned));
+  const request = { call: 'record-challenge', hints, ...(metAt !== undefined && { metAt }) } as const;
+  const { recording } = await call<'record-challenge'>(request);
+  return useCluster.getState().sessionNumber === sessionNumber ? recording : null;
+}
+
+function keep({ assigned, lesson, step }: AssignedChallenge, recording: ChallengeRecording, isSolved: boolean): void {
+  const { metAt: _, ...unsolved } = recording;
+  changeResult(assigned, ({ work, recordings }) => {
+    if (isSettled(lesson, step, { work })) return {};
+    if (!isSolved) return { recordings: { ...recordings, [step]: unsolved } };
+    return { recordings: { ...recordings, [step]: recording }, work: addWork(work, { [step]: { solved: true } }) };
+  });
+}
+
+/** Keeps the recording, as solved if its replay meets the goals. Resolves to the reason if it cannot be replayed. */
+export async function judge(
+  challenge: AssignedChallenge,
+  recording: ChallengeRecording,
+): Promise<ChallengeReplay | string> {
+  const request = { challenge: challengeOf(challenge.lesson, challenge.step), recording };
+  const { replay } = await call<'replay-challenge'>({ call: 'replay-challenge', ...request });
+  // A pass that only the replay has seen is claimed too, so that a later release looks for it as closely.
+  if (typeof replay !== 'string' && replay.isSolved) keep(challenge, { metAt: replay.recordedAt, ...recording }, true);
+  return replay;
+}
+
+/** The recordings and replays that are under way. None of them rejects. */
+const jobs = new Set<Promise<void>>();
+
+function track(job: Promise<void>): Promise<void> {
+  const tracked = job.catch((error: unknown) => notify({ is: 'failed', why: reasonOf(error) }));
+  jobs.add(tracked);
+  return tracked.then(() => void jobs.delete(tracked));
+}
+
+/** Resolves when every recording that has been begun is stored. The cluster must not be replaced before. */
+export async function recordingsStored(): Promise<void> {
+  await Promise.all(jobs);
+}
+
+/** The student has acted, or the goals have changed, since the latest recording. */
+let hasNews = false;
+
+/** Records the open challenge as it stands, so that the teacher sees which goals were missed. */
+export async function recordUnsolved(): Promise<void> {
+  const challenge = openChallenge();
+  if (!challenge) return;
+  hasNews = false;
+  await track(record(challenge).then((recording) => void (recording && keep(challenge, recording, false))));
+}
+
+/** The latest replay that has not confirmed the goals. The next is due after `wait`, or as soon as the student acts. */
+let refusal: { at: Micros; wait: Micros; commands: number } | null = null;
+let commands = 0;
+/** Counts the starts and ends of challenges, so that a late replay says nothing about another run. */
+let runs = 0;
+
+const FIRST_WAIT: Micros = 1_000_000;
+
+export function forgetVerdict(): void {
+  runs++;
+  refusal = null;
+  notify(null);
+}
+
+/** Has the goals confirmed once the page sees them met. `onVerdict` is called after a replay that has not solved the step. */
+export function confirmGoals(challenge: AssignedChallenge, areMet: boolean, now: Micros, onVerdict: () => void): void {
+  if (useChallenge.getState().notice?.is === 'checking') return;
+  if (!areMet) return void (refusal && forgetVerdict());
+  if (refusal?.commands === commands && now >= refusal.at && now < refusal.at + refusal.wait) return;
+  const isFirst = refusal === null;
+  refusal = { at: now, wait: refusal ? 2 * refusal.wait : FIRST_WAIT, commands };
+  const run = runs;
+  notify({ is: 'checking' });
+  const check = async (): Promise<void> => {
+    const recording = await record(challenge, now);
+    if (recording) keep(challenge, recording, false);
+    const replay = recording && (await judge(challenge, recording));
+    if (run !== runs) return;
+    notify(noticeOf(replay, isFirst));
+    onVerdict();
+  };
+  void track(check());
+}
+
+function noticeOf(replay: ChallengeReplay | string | null, isFirst: boolean): ChallengeNotice | null {
+  if (replay === null) return { is: 'unrecorded' };
+  if (typeof replay === 'string') return { is: 'failed', why: replay };
+  return replay.isSolved ? null : { is: 'unconfirmed', goals: replay.goals, isFirst };
+}
+
+/** A closed tab loses at most this much of an unsolved challenge's recording. */
+const RECORDING_MS = 5000;
+let timer: ReturnType<typeof setTimeout> | undefined;
+
+/** The `sessionNumber` of a cluster whose challenge began before this page did. */
+let resumedSession: number | null = null;
+
+/** The page has not seen what happened before a reload, so replays look for the goals too from now on. */
+export function resumeChallenge(): void {
+  resumedSession = useCluster.getState().sessionNumber;
+  noteNews();
+}
+
+async function recordNews(): Promise<void> {
+  clearTimeout(timer);
+  timer = undefined;
+  const challenge = openChallenge();
+  const cluster = useCluster.getState();
+  if (!challenge || !hasNews || isPast(cluster)) return;
+  await recordUnsolved();
+  const recording = resultOf(challenge.assigned).recordings[challenge.step];
+  if (recording && cluster.sessionNumber === resumedSession && openChallenge())
+    await track(judge(challenge, recording).then(() => {}));
+}
+
+function noteNews(): void {
+  if (!openChallenge()) return;
+  hasNews = true;
+  timer ??= setTimeout(recordNews, RECORDING_MS);
+}
+
+onCommandRun(() => {
+  commands++;
+  noteNews();
+});
+
+useLesson.subscribe(({ watched, work, assigned, reached, visits }, before) => {
+  if (!assigned) return;
+  if (work[reached]?.solved && !before.work[reached]?.solved && visits[reached]?.start) {
+    forgetVerdict();
+    updateVisit(reached, { isDone: true });
+  }
+  // A recording is sealed with the number of hints.
+  const hasNewHint = Object.entries(work).some(([step, { hints }]) => hints !== before.work[step]?.hints);
+  if (hasNewHint || watched.goals.join() !== before.watched.goals.join()) noteNews();
+});
+
+globalThis.addEventListener?.('visibilitychange', recordNews);

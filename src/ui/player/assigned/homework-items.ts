@@ -1,0 +1,123 @@
+/** The lessons of an assignment, and where a student stands in each. */
+
+import type { Lesson } from '../../../course/format/lesson.ts';
+import { BadLesson } from '../../../course/format/markdown/mistake.ts';
+import type { Assignment } from '../../../course/grading/assignment.ts';
+import { gradedSteps } from '../../../course/grading/challenge.ts';
+import { type Grade, type GradedItem, type ItemGrade, statedGrade } from '../../../course/grading/grade.ts';
+import type { ItemResult } from '../../../course/grading/result.ts';
+import { schemeOf } from '../../../course/grading/roster.ts';
+import { isSameLayout, layoutOf } from '../../../course/grading/work.ts';
+import { isIncident, STEPS, withoutPointRules } from '../../../course/incidents/incident.ts';
+import { lessonSources } from '../store/course.ts';
+import type { ItemVersion, StudentWork } from './homework-storage.ts';
+import type { Homework } from './homework-store.ts';
+
+const read = new WeakMap<Assignment, readonly GradedItem[] | BadLesson>();
+
+/** Returns the error if an item cannot be read, as when a later release has stored it. */
+export function itemsOf(assignment: Assignment): readonly GradedItem[] | BadLesson {
+  const items = read.get(assignment) ?? readItems(assignment);
+  read.set(assignment, items);
+  return items;
+}
+
+function readItems(assignment: Assignment): readonly GradedItem[] | BadLesson {
+  try {
+    const { items } = schemeOf(assignment, (id) => lessonSources.get(id));
+    return items.map(({ id, lesson }) => ({ id, lesson: isIncident(lesson) ? withoutPointRules(lesson) : lesson }));
+  } catch (error) {
+    if (error instanceof BadLesson) return error;
+    throw error;
+  }
+}
+
+export function readableItems(assignment: Assignment): readonly GradedItem[] {
+  const items = itemsOf(assignment);
+  return items instanceof BadLesson ? [] : items;
+}
+
+/** Returns the student's work on one version of an item, and what `otherVersions` must hold when that goes into `items`. */
+export function versionOf(
+  student: StudentWork,
+  item: string,
+  layout: string,
+): { found: ItemVersion | undefined; others: ItemVersion[] } {
+  const { items, reached, otherVersions = [] } = student;
+  const step = Object.hasOwn(reached, item) ? reached[item]! : 0;
+  const all = Object.hasOwn(items, item)
+    ? [{ item, result: items[item]!, reached: step }, ...otherVersions]
+    : otherVersions;
+  const found = all.find((version) => version.item === item && isSameLayout(version.result.layout, layout));
+  return { found, others: all.filter((version) => version !== found) };
+}
+
+/** Returns nothing if the student has not opened the item, or only when it had other steps or answers. */
+export function resultIn(student: StudentWork, { id, lesson }: GradedItem): ItemResult | undefined {
+  return versionOf(student, id, layoutOf(lesson)).found?.result;
+}
+
+/** Work that no longer counts here gets a layout that fits no lesson, because a file cannot show that the right answers have changed. */
+export function itemsToHandIn(homework: Homework): StudentWork['items'] {
+  const { assignment, items } = homework;
+  const begun = readableItems(assignment).filter(({ id }) => Object.hasOwn(items, id));
+  const results = begun.map((item) => [
+    item.id,
+    resultIn(homework, item) ?? { ...items[item.id]!, layout: 'outdated' },
+  ]);
+  return { ...items, ...Object.fromEntries(results) };
+}
+
+/** Returns true if the points of a graded step are decided, so that its recording must stay as it is. */
+export function isSettled(lesson: Lesson, step: number, { work }: Pick<ItemResult, 'work'>): boolean {
+  const wasCauseShown = isIncident(lesson) && work[STEPS.diagnosis]?.shown;
+  return Boolean(work[step]?.solved || work[step]?.shown || wasCauseShown);
+}
+
+/** Returns true if the student has named the cause of an incident, or has had it shown. */
+export function isDiagnosed(lesson: Lesson, { work, guesses = [] }: ItemResult): boolean {
+  if (!isIncident(lesson)) return false;
+  return work[STEPS.diagnosis]?.shown === true || lesson.causes.some((cause) => guesses.includes(cause));
+}
+
+export interface ItemStanding extends GradedItem {
+  /** `changed`: the work was done on an earlier version of the item, and does not count. */
+  state: 'new' | 'changed' | 'started' | 'done';
+  /** The step at which the student continues. One past the last means that none is left. */
+  step: number;
+  grade: ItemGrade;
+}
+
+export interface Standing {
+  items: ItemStanding[];
+  grade: Grade;
+  isComplete: boolean;
+}
+
+export function standingOf(homework: Homework): Standing {
+  const readable = readableItems(homework.assignment);
+  const grade = statedGrade(readable, { items: itemsToHandIn(homework) });
+  const items = readable.map((item, index) => itemStanding(homework, item, grade.items[index]!));
+  return { items, grade, isComplete: items.length > 0 && items.every(({ state }) => state === 'done') };
+}
+
+function itemStanding(student: StudentWork, item: GradedItem, grade: ItemGrade): ItemStanding {
+  const { found } = versionOf(student, item.id, layoutOf(item.lesson));
+  if (!found) return { ...item, grade, step: 0, state: grade.failure ? 'changed' : 'new' };
+  const { lesson } = item;
+  const { result, reached } = found;
+  const { work } = result;
+  const { length } = lesson.steps;
+  const diagnosed = isDiagnosed(lesson, result);
+  const open = [
+    ...grade.questions.filter(({ answer }) => answer === null && !diagnosed).map(({ step }) => step),
+    ...gradedSteps(lesson).filter((step) => !isSettled(lesson, step, result)),
+  ];
+  // A learning platform keeps only the work, which shows how far the student has come at least.
+  const passed = [...lesson.steps.keys()].map((step) => (work[step]?.solved ? step + 1 : work[step] ? step : 0));
+  const furthest = Math.max(reached, diagnosed ? STEPS.repair : 0, ...passed);
+  const mustDiagnose = isIncident(lesson) && !diagnosed && !work[STEPS.repair]?.solved;
+  const step = mustDiagnose ? STEPS.diagnosis : Math.min(furthest, length, ...open);
+  const isDone = open.length === 0 && (grade.total > 0 || step === length);
+  return { ...item, grade, step, state: isDone ? 'done' : 'started' };
+}

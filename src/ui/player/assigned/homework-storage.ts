@@ -1,0 +1,116 @@
+/**
+ * Keeps assignments and the work on them in local storage, apart from the learner's own progress. An assignment can be
+ * large and rarely changes, so it has another key than its work.
+ */
+import * as v from 'valibot';
+import type { Assignment } from '../../../course/grading/assignment.ts';
+import { type ItemResult, itemResultSchema, type Result } from '../../../course/grading/result.ts';
+import { readSetting } from '../../state/settings.ts';
+
+export interface Received {
+  assignment: Assignment;
+  /** The host that served it, `link`, or the name of its file. Null for the teacher's own. */
+  origin: string | null;
+}
+
+export interface ItemVersion {
+  item: string;
+  result: ItemResult;
+  reached: number;
+}
+
+/** One student's work on an assignment. `id` is that of their result files, and `name` is empty until it is entered. */
+export interface StudentWork extends Required<Pick<Result, 'id' | 'name' | 'formerNames' | 'items'>> {
+  /** The furthest step of each item. One past the last means that the item is finished. */
+  reached: Readonly<Record<string, number>>;
+  /** The work on other versions of the items than those in `items`. */
+  otherVersions?: readonly ItemVersion[] | undefined;
+}
+
+const ASSIGNMENT = 'swarmscope.homework.assignment.';
+const WORK = 'swarmscope.homework.work.';
+
+const json = v.pipe(v.string(), v.parseJson());
+const step = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+
+const receivedSchema = v.pipe(
+  json,
+  v.object({
+    assignment: v.object({
+      id: v.string(),
+      title: v.string(),
+      items: v.array(v.object({ id: v.string(), source: v.exactOptional(v.string()) })),
+    }),
+    origin: v.nullable(v.string()),
+  }),
+);
+
+/** A damaged item is dropped, so that the others survive. */
+const studentsSchema = v.pipe(
+  json,
+  v.array(
+    v.object({
+      id: v.string(),
+      name: v.string(),
+      formerNames: v.fallback(v.array(v.string()), []),
+      items: v.pipe(
+        v.record(v.string(), v.fallback(v.nullable(itemResultSchema), null)),
+        v.transform((items) =>
+          Object.fromEntries(Object.entries(items).flatMap(([id, item]) => (item ? [[id, item] as const] : []))),
+        ),
+      ),
+      reached: v.fallback(v.record(v.string(), step), {}),
+      otherVersions: v.fallback(
+        v.optional(v.array(v.object({ item: v.string(), result: itemResultSchema, reached: step }))),
+        undefined,
+      ),
+    }),
+  ),
+);
+
+export const readReceived = (id: string): Received | null =>
+  v.parse(v.fallback(v.nullable(receivedSchema), null), readSetting(ASSIGNMENT + id));
+
+/** The student who is at work comes first. */
+export const readStudents = (id: string): StudentWork[] =>
+  v.parse(v.fallback(studentsSchema, []), readSetting(WORK + id));
+
+/** Returns false if the storage is full or blocked. */
+export const writeReceived = ({ assignment, origin }: Received): boolean =>
+  write(ASSIGNMENT + assignment.id, { assignment, origin });
+
+/** Returns false if the storage is full or blocked. */
+export const writeStudents = (id: string, students: readonly StudentWork[]): boolean => write(WORK + id, students);
+
+function write(key: string, value: unknown): boolean {
+  try {
+    localStorage.setItem(key, JSON.stringify(value));
+    return true;
+  } catch (error) {
+    if (error instanceof DOMException) return false;
+    throw error;
+  }
+}
+
+export function removeStored(id: string): void {
+  for (const key of [WORK + id, ASSIGNMENT + id]) if (readSetting(key) !== null) localStorage.removeItem(key);
+}
+
+export function storedIds(): string[] {
+  try {
+    const keys = Object.keys(globalThis.localStorage ?? {}).filter((key) => key.startsWith(ASSIGNMENT));
+    return keys.map((key) => key.slice(ASSIGNMENT.length)).sort();
+  } catch (error) {
+    // Blocked storage holds nothing. The first write reports it.
+    if (error instanceof DOMException) return [];
+    throw error;
+  }
+}
+
+/** Reports the id of each assignment that another tab changes. */
+export function onChangeInOtherTab(listener: (id: string, part: 'assignment' | 'work' | 'removed') => void): void {
+  globalThis.addEventListener?.('storage', ({ key, newValue }) => {
+    if (key?.startsWith(ASSIGNMENT)) listener(key.slice(ASSIGNMENT.length), newValue ? 'assignment' : 'removed');
+    else if (key?.startsWith(WORK) && newValue) listener(key.slice(WORK.length), 'work');
+  });
+}

@@ -1,0 +1,179 @@
+/**
+ * The assignments that this browser has received, and the students' work on them. Every change starts from what is
+ * stored and is stored at once, so that two tabs do not overwrite each other.
+ */
+
+import { create } from 'zustand';
+import { type Assignment, nameKey } from '../../../course/grading/assignment.ts';
+import type { Result } from '../../../course/grading/result.ts';
+import { setAbsentStudents } from '../../state/cluster-owner.ts';
+import { askForPersistentStorage } from '../../state/persistent-storage.ts';
+import {
+  onChangeInOtherTab,
+  type Received,
+  readReceived,
+  readStudents,
+  removeStored,
+  type StudentWork,
+  storedIds,
+  writeReceived,
+  writeStudents,
+} from './homework-storage.ts';
+
+/** An assignment with the work of the student who is taking it. */
+export interface Homework extends Received, StudentWork {
+  /** The work of the other students who have used this browser. */
+  others: readonly StudentWork[];
+  /** A learning platform names the student and keeps the work. The browser stores none of it. */
+  isOnPlatform: boolean;
+  /** The data that the browser has refused to store. */
+  unsaved: { assignment: boolean; work: boolean };
+}
+
+export interface HomeworkState {
+  homework: readonly Homework[];
+  /** The id of the assignment that the dialog shows. */
+  shown: string | null;
+}
+
+const allSaved: Homework['unsaved'] = { assignment: false, work: false };
+
+export const useHomework = create<HomeworkState>()(() => ({
+  homework: storedIds().flatMap((id) => stored(id) ?? []),
+  shown: null,
+}));
+
+export function homeworkOf({ homework }: HomeworkState, assignmentId: string | null): Homework | undefined {
+  return homework.find(({ assignment }) => assignment.id === assignmentId);
+}
+
+const known = (assignmentId: string): Homework | undefined => homeworkOf(useHomework.getState(), assignmentId);
+
+function newStudent(name = ''): StudentWork {
+  const id = [...crypto.getRandomValues(new Uint32Array(3))].map((part) => part.toString(36)).join('');
+  return { id, name, formerNames: [], items: {}, reached: {} };
+}
+
+function studentsOf({ id, name, formerNames, items, reached, otherVersions, others }: Homework): StudentWork[] {
+  return [{ id, name, formerNames, items, reached, otherVersions }, ...others];
+}
+
+function withStudents([current = newStudent(), ...others]: readonly StudentWork[]): StudentWork &
+  Pick<Homework, 'others'> {
+  // The field is named, so that it replaces that of the previous student.
+  return { ...current, otherVersions: current.otherVersions, others };
+}
+
+function stored(id: string): Homework | null {
+  const received = readReceived(id);
+  return received && { ...received, ...withStudents(readStudents(id)), isOnPlatform: false, unsaved: allSaved };
+}
+
+function put(changed: Homework): void {
+  const before = known(changed.assignment.id);
+  useHomework.setState(({ homework }) => ({
+    homework: before ? homework.map((one) => (one === before ? changed : one)) : [...homework, changed],
+  }));
+}
+
+/** Returns the stored work, together with what this tab could not store. */
+function latestStudents(homework: Homework): StudentWork[] {
+  const own = studentsOf(homework);
+  const saved = homework.isOnPlatform ? [] : readStudents(homework.assignment.id);
+  if (saved.length > 0 && !homework.unsaved.work) return saved;
+  const merged = own.map((student) => {
+    const { items, reached } = saved.find(({ id }) => id === student.id) ?? student;
+    return { ...student, items: { ...items, ...student.items }, reached: { ...reached, ...student.reached } };
+  });
+  return [...merged, ...saved.filter(({ id }) => !own.some((student) => student.id === id))];
+}
+
+function changeStudents(assignmentId: string, change: (students: StudentWork[]) => StudentWork[]): void {
+  const homework = known(assignmentId);
+  if (!homework) return;
+  const changed = { ...homework, ...withStudents(change(latestStudents(homework))) };
+  if (homework.isOnPlatform) return put(changed);
+  if (changed.name !== '') void askForPersistentStorage();
+  // The work comes first, because the assignment can be opened again.
+  const work = !writeStudents(assignmentId, studentsOf(changed));
+  put({ ...changed, unsaved: { work, assignment: homework.unsaved.assignment && !writeReceived(homework) } });
+}
+
+/** Adds an assignment, or updates the one with its id. The work on it stays. */
+export function receiveAssignment(assignment: Assignment, origin: string | null): void {
+  const before = known(assignment.id) ?? { ...withStudents([]), isOnPlatform: false, unsaved: allSaved };
+  put({ ...before, assignment, origin, unsaved: { ...before.unsaved, assignment: !before.isOnPlatform } });
+  changeStudents(assignment.id, (students) => students);
+}
+
+/** Takes over the work that a learning platform has kept. The name is then fixed, and no file has to be handed in. */
+export function restoreHomework(assignment: Assignment, name: string, items: Result['items']): void {
+  const student = { id: `platform ${nameKey(name)}`, name, formerNames: [], items, reached: {} };
+  put({ assignment, origin: null, ...student, others: [], isOnPlatform: true, unsaved: allSaved });
+}
+
+export function changeStudent(
+  assignmentId: string,
+  studentId: string,
+  change: (student: StudentWork) => Partial<StudentWork>,
+): void {
+  changeStudents(assignmentId, (students) =>
+    students.map((student) => (student.id === studentId ? { ...student, ...change(student) } : student)),
+  );
+}
+
+export const hasBegun = ({ items }: StudentWork): boolean => Object.keys(items).length > 0;
+
+export function studentNamed(students: readonly StudentWork[], name: string): StudentWork | undefined {
+  return students.find((student) => nameKey(student.name) === nameKey(name));
+}
+
+/** Enters or corrects a student's name. They keep their work, and replace a namesake who has none. */
+export function nameStudent(assignmentId: string, studentId: string, name: string): void {
+  const isOtherName = (other: string): boolean => nameKey(other) !== nameKey(name);
+  const named = (student: StudentWork): StudentWork => {
+    const formerNames = [...student.formerNames, student.name].filter(isOtherName);
+    // Two results with one id look like a copy, and somebody else may have handed in an empty one.
+    return hasBegun(student) || formerNames.length === 0 ? { ...student, name, formerNames } : newStudent(name);
+  };
+  changeStudents(assignmentId, (students) =>
+    students
+      .filter((student) => student.id === studentId || hasBegun(student) || isOtherName(student.name))
+      .map((student) => (student.id === studentId ? named(student) : student)),
+  );
+}
+
+/** Puts the current work aside, and continues that of the earlier student with this name or begins afresh. */
+export function switchStudent(assignmentId: string, name = ''): void {
+  changeStudents(assignmentId, (students) => {
+    // An earlier release allowed namesakes, who take turns.
+    const next = studentNamed(students.toReversed(), name) ?? newStudent(name);
+    return [next, ...students.filter((student) => student !== next && student.name !== '')];
+  });
+}
+
+/** Deletes an assignment with the work of all its students. */
+export function removeHomework(assignmentId: string): void {
+  removeStored(assignmentId);
+  useHomework.setState(({ homework }) => ({
+    homework: homework.filter(({ assignment }) => assignment.id !== assignmentId),
+  }));
+}
+
+function reportAbsent({ homework }: HomeworkState): void {
+  setAbsentStudents(homework.flatMap(({ others }) => others.map(({ id }) => id)));
+}
+
+reportAbsent(useHomework.getState());
+useHomework.subscribe(reportAbsent);
+
+onChangeInOtherTab((id, part) => {
+  const homework = known(id);
+  if (homework?.isOnPlatform) return;
+  if (part === 'removed')
+    return useHomework.setState((state) => ({ homework: state.homework.filter((one) => one !== homework) }));
+  const changed = homework
+    ? { ...homework, ...(part === 'assignment' && readReceived(id)), ...withStudents(latestStudents(homework)) }
+    : stored(id);
+  if (changed) put(changed);
+});

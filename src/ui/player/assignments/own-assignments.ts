@@ -1,0 +1,91 @@
+/**
+ * Persists the teacher's assignments in local storage. Each holds the source of every lesson, so that results are graded
+ * against what was handed out, whatever happens to the course or to the teacher's own lessons.
+ */
+import * as v from 'valibot';
+import { create } from 'zustand';
+import type { Assignment } from '../../../course/grading/assignment.ts';
+import { askForPersistentStorage } from '../../state/persistent-storage.ts';
+import { readSetting } from '../../state/settings.ts';
+import { lessonSources } from '../store/course.ts';
+
+interface OwnAssignments {
+  assignments: Assignment[];
+  /** These can be restored until they are deleted for good. */
+  deleted: Assignment[];
+  /** The ids of the assignments that students may have. */
+  shared: string[];
+  /** The browser's storage is full or blocked, so only a file outlives the page. */
+  isLost: boolean;
+}
+
+const setting = 'swarmscope.own-assignments';
+
+const entrySchema = v.looseObject({
+  title: v.string(),
+  items: v.array(v.object({ id: v.string(), source: v.exactOptional(v.string()) })),
+  isShared: v.optional(v.boolean()),
+  isDeleted: v.optional(v.boolean()),
+});
+type Entry = v.InferOutput<typeof entrySchema>;
+
+/** Entries by id. A corrupt value counts as empty. An entry that this version cannot read is kept for another. */
+const storedSchema = v.fallback(v.pipe(v.string(), v.parseJson(), v.record(v.string(), v.unknown())), {});
+
+/** The changes that the storage has refused. `undefined` stands for a deletion. */
+let unsaved: Record<string, Entry | undefined> = {};
+
+/** Reads the storage anew, because another tab may have written to it. */
+const entries = (): Record<string, unknown> => ({ ...v.parse(storedSchema, readSetting(setting)), ...unsaved });
+
+function currentState(): OwnAssignments {
+  const readable = Object.entries(entries()).flatMap(([id, entry]) =>
+    v.is(entrySchema, entry) ? [{ ...entry, id }] : [],
+  );
+  const plain = ({ id, title, items }: Assignment): Assignment => ({ id, title, items });
+  return {
+    assignments: readable.filter(({ isDeleted }) => !isDeleted).map(plain),
+    deleted: readable.filter(({ isDeleted }) => isDeleted).map(plain),
+    shared: readable.filter(({ isShared }) => isShared).map(({ id }) => id),
+    isLost: Object.keys(unsaved).length > 0,
+  };
+}
+
+export const useOwnAssignments = create<OwnAssignments>()(currentState);
+
+globalThis.addEventListener?.('storage', ({ key }) => {
+  if (key === setting) useOwnAssignments.setState(currentState());
+});
+
+function write(id: string, entry: Entry | undefined): void {
+  unsaved[id] = entry;
+  try {
+    localStorage.setItem(setting, JSON.stringify(entries()));
+    unsaved = {};
+  } catch (error) {
+    // The Teach dialog reports `isLost`.
+    console.warn('The assignments could not be stored:', error);
+  }
+  useOwnAssignments.setState(currentState());
+}
+
+function change(id: string, changes: Partial<Entry>): void {
+  const entry = entries()[id];
+  write(id, { ...(v.is(entrySchema, entry) ? entry : { title: '', items: [] }), ...changes });
+}
+
+/** Stores an assignment, replacing the one with the same id. */
+export function saveAssignment({ id, title, items }: Assignment): void {
+  void askForPersistentStorage();
+  change(id, { title, items: [...items], isDeleted: false });
+}
+
+export const markShared = (id: string): void => change(id, { isShared: true });
+export const deleteAssignment = (id: string): void => change(id, { isDeleted: true });
+export const deleteForGood = (id: string): void => write(id, undefined);
+
+/** Leaves out each source that the student's page has too. A lesson that differs from the course's keeps its source. */
+export function forSharing(assignment: Assignment): Assignment {
+  const items = assignment.items.map((item) => (item.source === lessonSources.get(item.id) ? { id: item.id } : item));
+  return { ...assignment, items };
+}

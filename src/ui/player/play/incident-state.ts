@@ -1,0 +1,160 @@
+/** The state of an incident: its fault is hidden until the learner names the cause, and fixing it earns points. */
+
+import { t } from '@lingui/core/macro';
+import { type CauseId, causes } from '../../../course/incidents/causes.ts';
+import { changesBetween } from '../../../course/incidents/changes.ts';
+import { type Incident, isIncident, STEPS } from '../../../course/incidents/incident.ts';
+import { maskSnapshot } from '../../../course/incidents/mask.ts';
+import { hintCost, pointsFor } from '../../../course/incidents/points.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import type { Inventory } from '../../../protocol/inventory.ts';
+import type { BranchView } from '../../../protocol/worker-messages.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useDock } from '../../state/dock.ts';
+import { dismissRecaps } from '../../state/stories.ts';
+import { call, fetchEvents, revealWithheld } from '../../state/worker-client.ts';
+import { noteGuess, resultOf } from '../assigned/assigned-work.ts';
+import { recordUnsolved } from '../assigned/graded-challenge.ts';
+import { type LessonState, saveProgress, stepOf, updateVisit, useLesson, visitOf } from '../store/lesson-store.ts';
+import { type Attempt, newAttempt, useIncident } from './incident-store.ts';
+import { noteSolutionShown } from './lesson-record.ts';
+
+/** Returns true while the learner has yet to name the cause of an incident. */
+export function isDiagnosing({ lesson, reached }: LessonState): boolean {
+  return lesson !== null && isIncident(lesson) && reached === STEPS.diagnosis;
+}
+
+/** Masks the cluster if the current lesson is an incident whose cause has not been named. */
+export function hideFault(): void {
+  const state = useLesson.getState();
+  if (!isDiagnosing(state)) return;
+  // An open terminal would announce that its host goes down.
+  useDock.getState().set({ terminalHost: stepOf(state)?.host ?? null });
+  useCluster.getState().withhold(maskSnapshot);
+}
+
+/** Checks a guess. A correct one reveals the cluster, and resolves to true if the incident is still open by then. */
+export async function nameCause(cause: CauseId): Promise<boolean> {
+  const { lesson, assigned } = useLesson.getState();
+  if (!lesson || !isIncident(lesson)) return false;
+  if (assigned) noteGuess(assigned, lesson, cause);
+  if (lesson.causes.includes(cause)) return revealCause(lesson);
+  useIncident.setState(({ wrongGuesses }) => ({ wrongGuesses: [...new Set([...wrongGuesses, cause])] }));
+  return false;
+}
+
+async function revealCause(lesson: Incident): Promise<boolean> {
+  useIncident.setState({ diagnosisSeconds: elapsedSeconds() });
+  await revealWithheld();
+  const state = useLesson.getState();
+  if (state.lesson !== lesson || visitOf(state, 0).isDone) return false;
+  dismissRecaps(useCluster.getState().snapshot?.eventCount ?? 0);
+  updateVisit(0, { isDone: true });
+  return true;
+}
+
+/** Names the cause for the learner, who then earns no points. */
+export async function showCause(lesson: Incident): Promise<boolean> {
+  await recordUnsolved();
+  const state = useLesson.getState();
+  if (state.lesson !== lesson || !isDiagnosing(state)) return false;
+  noteSolutionShown();
+  return revealCause(lesson);
+}
+
+/** Returns the label of the Hint button, with the cost of a hint if it has one. */
+export function hintLabel({ lesson, assigned }: LessonState): string {
+  const cost = lesson && isIncident(lesson) && !assigned ? hintCost(lesson.level) : 0;
+  return cost > 0 ? t`Hint (−${cost})` : t`Hint`;
+}
+
+/** Continues the attempt that was saved with the cluster. The lesson must have been resumed. */
+export function resumeIncident(saved: unknown): void {
+  const { lesson, reached, assigned } = useLesson.getState();
+  if (!lesson || !isIncident(lesson) || typeof saved !== 'object') return;
+  const attempt: Attempt = { ...newAttempt, ...saved };
+  useIncident.setState(attempt);
+  if (attempt.wasShown) useLesson.setState({ wasSolutionShown: true });
+  if (!assigned) updateVisit(reached, { cluesShown: attempt.hints[reached] ?? 0 });
+  if (reached >= STEPS.debrief && !attempt.fix) void recordFix();
+}
+
+function elapsedSeconds(): number {
+  const began = useIncident.getState().before?.now ?? Object.values(useLesson.getState().visits)[0]?.start?.now ?? 0;
+  return Math.max(0, (useCluster.getState().snapshot?.now ?? began) - began) / 1e6;
+}
+
+async function takeInventory(): Promise<Inventory> {
+  return (await call<'inventory'>({ call: 'inventory' })).inventory;
+}
+
+async function recordStart(): Promise<void> {
+  const { lesson } = useLesson.getState();
+  const before = await takeInventory();
+  const now = useLesson.getState();
+  if (now.lesson === lesson && now.busy !== 'beginning') useIncident.setState({ before });
+}
+
+async function recordFix(): Promise<void> {
+  const { before } = useIncident.getState();
+  if (!before) return;
+  const after = await takeInventory();
+  const all = await fetchEvents({ from: before.eventCount + 1, limit: after.eventCount });
+  const events = all.filter(({ id }) => id <= after.eventCount);
+  if (useIncident.getState().before !== before) return;
+  useIncident.setState({ fix: { began: before.now, changes: changesBetween(before, after, events), after } });
+}
+
+/** Restarting a step goes back to the last event before it, which can be a moment before the report. */
+const RESTART_MARGIN: Micros = 2_000_000;
+
+/** Returns true if the shown cluster does not descend from the one that was reported. */
+function isRewound({ now, eventCount }: Inventory): boolean {
+  const { snapshot, branches, branch } = useCluster.getState();
+  const originOf = (id: number): BranchView['from'] | undefined => branches.find((one) => one.id === id)?.from;
+  for (let from = originOf(branch); from; from = originOf(from.branch)) if (from.at < now - RESTART_MARGIN) return true;
+  return snapshot !== null && (snapshot.eventCount < eventCount || snapshot.now < now - RESTART_MARGIN);
+}
+
+function awardPoints({ id, formerId, level }: Incident): void {
+  const { progress, assigned } = useLesson.getState();
+  const { diagnosisSeconds, wrongGuesses, hints, wasShown, before } = useIncident.getState();
+  const hintCount = hints.reduce((sum, count) => sum + count, 0);
+  const earned = pointsFor(level, diagnosisSeconds ?? Number.POSITIVE_INFINITY, wrongGuesses.length, hintCount);
+  const wasRewound = before !== null && isRewound(before);
+  const wasFixedBefore = progress.done.some((done) => done === id || done === formerId);
+  const points = assigned || wasShown || wasRewound || wasFixedBefore ? 0 : earned;
+  useIncident.setState({ result: { seconds: elapsedSeconds(), points, wasRewound } });
+  if (points > 0) saveProgress({ points: progress.points + points });
+}
+
+/** Copies the help that was used into the attempt. Restarting a step takes none of it back. */
+function noteHelp(state: LessonState): void {
+  const attempt = useIncident.getState();
+  const hints = [STEPS.diagnosis, STEPS.repair].map((step) =>
+    Math.max(attempt.hints[step] ?? 0, visitOf(state, step).cluesShown),
+  );
+  if (hints.some((count, step) => count !== attempt.hints[step])) useIncident.setState({ hints });
+  if (state.wasSolutionShown && !attempt.wasShown) useIncident.setState({ wasShown: true });
+}
+
+/** An assignment has one attempt, so its wrong guesses and its help outlast the cluster. */
+function attemptToBegin({ lesson, assigned }: LessonState): Attempt {
+  if (!assigned || !lesson || !isIncident(lesson)) return newAttempt;
+  const { guesses = [], work } = resultOf(assigned);
+  const named = guesses.filter((guess): guess is CauseId => Object.hasOwn(causes, guess));
+  const wrongGuesses = named.filter((guess) => !lesson.causes.includes(guess));
+  const hints = [STEPS.diagnosis, STEPS.repair].map((step) => work[step]?.hints ?? 0);
+  return { ...newAttempt, wrongGuesses, hints, wasShown: Object.values(work).some(({ shown }) => shown) };
+}
+
+useLesson.subscribe((state, before) => {
+  const { lesson, reached, busy } = state;
+  if (lesson !== before.lesson || busy === 'beginning') return useIncident.setState(attemptToBegin(state));
+  if (!lesson || !isIncident(lesson)) return;
+  if (before.busy === 'beginning' && reached < STEPS.debrief) void recordStart();
+  if (reached === STEPS.debrief && before.reached < reached) void recordFix();
+  if (useIncident.getState().result) return;
+  noteHelp(state);
+  if (reached === STEPS.repair && visitOf(state, reached).isDone) awardPoints(lesson);
+});

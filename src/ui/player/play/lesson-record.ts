@@ -1,0 +1,120 @@
+/**
+ * Records the learner's answers, the help that they use, and the lessons that they complete. Each is saved at once, so
+ * that neither a reload nor opening a test again takes it back.
+ */
+
+import type { Lesson } from '../../../course/format/lesson.ts';
+import { addWork, helpIn, isRight, type StepWork, scoreOf } from '../../../course/grading/score.ts';
+import { layoutOf } from '../../../course/grading/work.ts';
+import type { AskedQuestion } from '../../../course/steps/answer-order.ts';
+import { noteAssignedWork } from '../assigned/assigned-work.ts';
+import {
+  type LessonState,
+  notStarted,
+  saveProgress,
+  stepOf,
+  updateVisit,
+  useLesson,
+  visitOf,
+  workOf,
+} from '../store/lesson-store.ts';
+import { type LessonResult, missedAfter, savedWork } from '../store/results.ts';
+
+const get = useLesson.getState;
+
+/** An incident keeps its own account, and each has another id. The work on an assignment is not part of the progress. */
+const hasResults = (lesson: Lesson | null): lesson is Lesson =>
+  lesson !== null && !('causes' in lesson) && !get().assigned;
+
+/** Names the question of the step that is shown. */
+export function askedQuestion(state: LessonState): AskedQuestion {
+  return { lesson: state.lesson?.id ?? '', attempt: state.attempt, step: stepOf(state)?.position ?? state.stepIndex };
+}
+
+export function answerWith(answer: readonly number[]): void {
+  const state = get();
+  const predict = stepOf(state)?.predict;
+  if (!predict || workOf(state).answer) return;
+  noteWork(state.stepIndex, { answer });
+  if (hasResults(state.lesson)) noteAnswer(askedQuestion(state), isRight(predict, answer));
+}
+
+/** Keeps the list of missed questions, for an answer in a lesson or in the review. */
+export function noteAnswer(question: AskedQuestion, wasRight: boolean): void {
+  saveProgress({ missed: missedAfter(get().progress.missed ?? [], question, wasRight) });
+}
+
+export function showNextClue(): void {
+  const cluesShown = visitOf(get()).cluesShown + 1;
+  updateVisit(get().stepIndex, { cluesShown });
+  noteWork(get().stepIndex, { hints: cluesShown });
+}
+
+export function noteSolutionShown(): void {
+  useLesson.setState({ wasSolutionShown: true });
+  noteWork(get().stepIndex, { shown: true });
+}
+
+/** A test is done only if it was passed. A later attempt that fails takes nothing away. */
+export function noteCompletion(lesson: Lesson): void {
+  const { progress, work, assigned } = get();
+  if (assigned) return;
+  const { percent, isPassed } = scoreOf(lesson, work);
+  if (isPassed) saveProgress({ done: [...new Set([...progress.done, lesson.id])] });
+  updateResult((result) => ({
+    ...(result.attempt === get().attempt && { finished: true }),
+    ...(lesson.pass !== undefined && { best: Math.max(percent, result.best ?? 0) }),
+  }));
+}
+
+/** Lets an author try their lesson as a new learner would. */
+export function forgetResult(id: string): void {
+  const { [id]: _, ...results } = get().progress.results ?? {};
+  saveProgress({ results });
+}
+
+function noteWork(index: number, change: StepWork): void {
+  const { assigned, lesson } = get();
+  if (assigned && lesson) return noteAssignedWork(assigned, lesson, index, change);
+  const before = helpIn(get().work);
+  const work = addWork(get().work, { [index]: change });
+  const after = helpIn(work);
+  useLesson.setState({ work });
+  updateResult(({ hints, solutions }) => ({
+    hints: hints + after.hints - before.hints,
+    solutions: solutions + after.solutions - before.solutions,
+  }));
+}
+
+/** Saves the current attempt with a change. If another tab has begun a later attempt, that one stays. */
+function updateResult(change: (result: LessonResult) => Partial<LessonResult>): void {
+  const { lesson, attempt, work, progress } = get();
+  if (!hasResults(lesson)) return;
+  const saved = progress.results?.[lesson.id] ?? { attempt, work, layout: '', hints: 0, solutions: 0 };
+  const { finished: _, ...unfinished } = saved;
+  const current = { ...(saved.attempt === attempt ? saved : unfinished), attempt, work, layout: layoutOf(lesson) };
+  const result = saved.attempt > attempt ? saved : current;
+  saveProgress({ results: { ...progress.results, [lesson.id]: { ...result, ...change(result) } } });
+}
+
+/** A lesson without attempts of its own starts afresh from its first step. In any other case the saved work continues. */
+function loadWork(lesson: Lesson, { progress, busy, stepIndex }: LessonState): void {
+  const result = progress.results?.[lesson.id];
+  const startsOver = result !== undefined && busy === 'beginning' && stepIndex === 0;
+  const attempt = lesson.attempt ?? (result?.attempt ?? 0) + (startsOver ? 1 : 0);
+  useLesson.setState({ attempt, work: { ...savedWork(result, lesson, attempt) } });
+  if (startsOver) updateResult(() => ({}));
+}
+
+useLesson.subscribe((state, before) => {
+  const { lesson, work, attempt, progress, reached, visits } = state;
+  if (!hasResults(lesson)) return;
+  if (work === notStarted.work) return loadWork(lesson, state);
+  // Another tab may work on the same attempt.
+  if (progress.results !== before.progress.results) {
+    const saved = savedWork(progress.results?.[lesson.id], lesson, attempt);
+    if (saved !== work) useLesson.setState({ work: addWork(work, saved) });
+  }
+  const isSolved = lesson.steps[reached]?.kind === 'challenge' && visits[reached]?.isDone === true;
+  if (isSolved && !workOf(get(), reached).solved) noteWork(reached, { solved: true });
+});

@@ -1,0 +1,107 @@
+/**
+ * Raises the notice of a dead end. That takes two things: the cluster differs from what the lesson expects, and the step's
+ * solution, tried on a copy, no longer works. So harmless exploring raises none.
+ */
+
+import { type Drift, DriftWatch, driftAt } from '../../../course/dead-ends/drift.ts';
+import { obstacleOf } from '../../../course/dead-ends/obstacle.ts';
+import { type Lesson, type Step, solutionOf } from '../../../course/format/lesson.ts';
+import { isIncident } from '../../../course/incidents/incident.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { isPast, useCluster } from '../../state/cluster-store.ts';
+import { useLesson, visitOf } from '../store/lesson-store.ts';
+import { useObstacle } from './obstacle-store.ts';
+import { wouldComplete } from './step-rehearsal.ts';
+
+interface Watching {
+  step: Step;
+  watch: DriftWatch;
+  /** The step was done at the previous snapshot. */
+  wasDone: boolean;
+  /** The situation of the latest rehearsal, and whether the solution failed in it. */
+  rehearsed: { situation: string; fails: boolean } | null;
+  isRehearsing: boolean;
+}
+
+let watching: Watching | null = null;
+
+/** The least real time between two rehearsals, because a cluster in trouble changes all the time. */
+const REHEARSAL_PAUSE_MS = 1000;
+
+/** Forgets the cluster, because the lesson ends or loads another one. */
+export function stopWatchingObstacles(): void {
+  watching = null;
+  useObstacle.setState({ obstacle: null, differs: false, restored: null, drifts: {} });
+}
+
+/** A step that begins again takes up the drift that it first began with. */
+export function watchObstacles(lesson: Lesson, index: number, start: Snapshot): void {
+  const step = lesson.steps[index];
+  if (!step || isIncident(lesson)) return;
+  const { drifts } = useObstacle.getState();
+  const drift = drifts[index] ?? watching?.watch.drift ?? driftAt(start);
+  const watch = new DriftWatch(lesson, index, start, drift);
+  watch.observe(start, false);
+  watching = { step, watch, wasDone: false, rehearsed: null, isRehearsing: false };
+  useObstacle.setState({ obstacle: null, restored: null, drifts: { ...drifts, [index]: drift } });
+}
+
+export function resumeDrift(index: number, drift: Drift | null): void {
+  useObstacle.setState({ drifts: drift ? { [index]: drift } : {} });
+}
+
+export const hasDrifted = (): boolean => (watching?.watch.differences.length ?? 0) > 0;
+
+function observe(): void {
+  const cluster = useCluster.getState();
+  if (!watching || !cluster.snapshot || isPast(cluster)) return publish();
+  watching.watch.observe(cluster.snapshot, watching.wasDone);
+  const state = useLesson.getState();
+  watching.wasDone = visitOf(state, state.reached).isDone;
+  publish();
+}
+
+function publish(): void {
+  const obstacle = currentObstacle();
+  const known = useObstacle.getState();
+  if (JSON.stringify(obstacle) !== JSON.stringify(known.obstacle)) useObstacle.setState({ obstacle });
+  const differs = watching?.step.kind !== 'challenge' && !isPast(useCluster.getState()) && hasDrifted();
+  if (differs !== known.differs) useObstacle.setState({ differs });
+}
+
+/** Also starts a rehearsal if the latest is out of date. Its verdict holds until the next has one. */
+function currentObstacle(): ReturnType<typeof obstacleOf> {
+  const cluster = useCluster.getState();
+  const state = useLesson.getState();
+  const { snapshot } = cluster;
+  if (!watching || !snapshot || isPast(cluster) || state.busy || visitOf(state, state.reached).isDone) return null;
+  const { differences } = watching.watch;
+  const obstacle = obstacleOf(watching.step, state.watched.goals, differences, snapshot);
+  if (!obstacle) {
+    watching.rehearsed = null;
+    return null;
+  }
+  const situation = JSON.stringify([watching.watch.drift.actual, state.watched.goals, state.watched.broken]);
+  if (situation !== watching.rehearsed?.situation && !watching.isRehearsing) void rehearse(watching, situation);
+  return watching.rehearsed?.fails ? obstacle : null;
+}
+
+async function rehearse(mine: Watching, situation: string): Promise<void> {
+  mine.isRehearsing = true;
+  try {
+    mine.rehearsed = { situation, fails: !(await wouldComplete(solutionOf(mine.step))) };
+  } catch (error) {
+    // The worker refuses a rehearsal whose cluster has been replaced, and nobody needs its verdict then.
+    if (mine === watching) throw error;
+  }
+  publish();
+  await new Promise((resolve) => setTimeout(resolve, REHEARSAL_PAUSE_MS));
+  mine.isRehearsing = false;
+  publish();
+}
+
+useLesson.subscribe(publish);
+
+useCluster.subscribe((state, before) => {
+  if (state.snapshot !== before.snapshot && state.sessionNumber === before.sessionNumber) observe();
+});

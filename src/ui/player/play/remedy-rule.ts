@@ -1,0 +1,13 @@
+/** Decides when a remedy in the problem list or in Why would do the learner's task for them. */
+import { isIncident } from '../../../course/incidents/incident.ts';
+import { isChapterTest } from '../../../course/outline.ts';
+import { type LessonState, visitOf } from '../store/lesson-store.ts';
+
+/** The furthest step counts, so that going back a step reveals nothing. */
+export function hidesRemedies(state: LessonState): boolean {
+  const { lesson, reached } = state;
+  const step = lesson?.steps[reached];
+  if (!lesson || !step || step.kind === 'recap') return false;
+  if (isChapterTest(lesson.id)) return true;
+  return (step.kind === 'challenge' || isIncident(lesson)) && !visitOf(state, reached).isDone;
+}

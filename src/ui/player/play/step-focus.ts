@@ -1,0 +1,65 @@
+/** Keeps out of the learner's way what the current step does not need: layers, controls and the recaps of earlier steps. */
+
+import { LAYERS, type PagePart } from '../../../course/format/page-parts.ts';
+import { isIncident } from '../../../course/incidents/incident.ts';
+import { hiddenParts, movesOf } from '../../../course/steps/step-parts.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useHiddenParts } from '../../state/hidden-parts.ts';
+import { useSettings } from '../../state/settings.ts';
+import { dismissRecaps } from '../../state/stories.ts';
+import { onCommandRun } from '../../state/worker-client.ts';
+import { stepOf, useLesson, visitOf } from '../store/lesson-store.ts';
+import { viewOf } from './step-settings.ts';
+
+/** The learner has typed a command of their own in this lesson, and its effect can be in any layer, or a node that is off. */
+let hasExplored = false;
+
+function partsToHide(): PagePart[] {
+  const { lesson, stepIndex } = useLesson.getState();
+  // An incident can need any tool, and presentation mode does not show the lesson.
+  if (!lesson || isIncident(lesson) || useSettings.getState().presentationMode) return [];
+  const { snapshot, view } = useCluster.getState();
+  const hidden = hiddenParts(
+    lesson,
+    stepIndex,
+    snapshot?.networks?.map(({ name }) => name),
+  );
+  const revealed: PagePart[] = hasExplored ? [...LAYERS, 'start'] : [];
+  // A link or a shortcut has opened another view, and the tabs lead back.
+  if (view !== viewOf(lesson, stepIndex)) revealed.push('views');
+  return hidden.filter((part) => !revealed.includes(part));
+}
+
+function noteCommand(_host: string, command: string): void {
+  const step = stepOf(useLesson.getState());
+  if (!step || movesOf(step).some((move) => move.kind === 'command' && move.command === command.trim())) return;
+  hasExplored = true;
+  hideParts();
+}
+
+function hideParts(): void {
+  useHiddenParts.setState({ hidden: partsToHide() });
+}
+
+function dismissEarlierRecaps(): void {
+  const state = useLesson.getState();
+  const { start } = visitOf(state, state.reached);
+  if (start) dismissRecaps(start.eventCount);
+}
+
+/** Follows the lesson from now on. */
+export function startStepFocus(): void {
+  useLesson.subscribe((state, before) => {
+    if (state.lesson !== before.lesson || state.busy === 'beginning') hasExplored = false;
+    const isNewVisit = visitOf(state, state.reached).start !== visitOf(before, before.reached).start;
+    if (isNewVisit || state.lesson !== before.lesson || state.stepIndex !== before.stepIndex) hideParts();
+    if (isNewVisit) dismissEarlierRecaps();
+  });
+  useCluster.subscribe((state, before) => {
+    if (state.view !== before.view) hideParts();
+    // A dismissal holds for one branch, and restarting a step begins another.
+    if (state.branch !== before.branch) dismissEarlierRecaps();
+  });
+  useSettings.subscribe(hideParts);
+  onCommandRun(noteCommand);
+}

@@ -1,0 +1,74 @@
+/** Arranges the page for a step: its view, panels, spotlight and time. */
+
+import type { Step } from '../../../course/format/lesson.ts';
+import { setStepByStep } from '../../actions/step-by-step.ts';
+import { setPlaying } from '../../actions/time-control.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { setStepLayout } from '../../state/dock.ts';
+import { showDrawings } from '../../state/drawings.ts';
+import { eventsAfter } from '../../state/event-log.ts';
+import { useSpotlight } from '../../state/spotlight.ts';
+import { useStories } from '../../state/stories.ts';
+import { onCommandRun } from '../../state/worker-client.ts';
+import { useLesson } from '../store/lesson-store.ts';
+import { openStepPanels } from './step-panels.ts';
+import type { StepSettings } from './step-settings.ts';
+
+/** Time is paused until the learner does something after this event. */
+let heldAfter: number | null = null;
+/** The lesson, and not the learner, has turned on pausing at each step of a story. */
+let isStepping = false;
+
+export function showScene(settings: StepSettings): void {
+  const { view, url, spotlight } = settings;
+  const cluster = useCluster.getState();
+  // The inspector takes room from a picture that the step is about to explain.
+  if (cluster.view !== view || spotlight.length > 0) cluster.select(null);
+  cluster.setView(view);
+  useSpotlight.setState({ names: spotlight, pointed: null });
+  showDrawings(settings.draw);
+  openStepPanels(settings);
+  if (url !== null) useLesson.setState({ browserRequest: { url } });
+}
+
+/** Lets time run, story step by story step if the lesson's step asks for that. */
+export function runTime(time: Step['time']): void {
+  heldAfter = null;
+  setStepping(time === 'steps');
+  setPlaying(true);
+}
+
+/** Pauses until the learner acts. */
+export function holdTime(): void {
+  heldAfter = useCluster.getState().snapshot?.eventCount ?? 0;
+  setPlaying(false);
+}
+
+export function releaseTime(): void {
+  if (heldAfter === null) return;
+  heldAfter = null;
+  setPlaying(true);
+}
+
+/** Undoes what a step has set, when the lesson ends. */
+export function clearScene(): void {
+  useSpotlight.setState({ names: [], pointed: null });
+  showDrawings();
+  setStepLayout(null);
+  setStepping(false);
+  releaseTime();
+}
+
+function setStepping(isWanted: boolean): void {
+  if (isWanted === isStepping || (isWanted && useStories.getState().stepByStep)) return;
+  isStepping = isWanted;
+  setStepByStep(isWanted);
+}
+
+onCommandRun(releaseTime);
+
+useCluster.subscribe(({ events, eventsVersion, snapshot }, before) => {
+  if (heldAfter === null || !snapshot || eventsVersion === before.eventsVersion) return;
+  const fresh = eventsAfter(events.list, heldAfter);
+  if (fresh.some(({ id, kind }) => id <= snapshot.eventCount && kind.startsWith('input.'))) releaseTime();
+});

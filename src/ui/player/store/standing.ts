@@ -1,0 +1,51 @@
+/** Where a learner stands in the course. */
+import type { LessonSummary } from '../../../course/format/markdown/read-summary.ts';
+import { MERGED_LESSONS } from '../../../course/outline.ts';
+import type { Progress } from './progress.ts';
+
+export type LessonStatus = 'new' | 'started' | 'done';
+
+const currentId = (id: string): string => MERGED_LESSONS.get(id) ?? id;
+
+/** Progress in a merged lesson counts for the lesson that it is now part of. */
+export function statusOf(id: string, { done, steps, results }: Progress): LessonStatus {
+  if (done.some((other) => currentId(other) === id)) return 'done';
+  if (results?.[id]?.best !== undefined) return 'started';
+  return Object.entries(steps).some(([other, step]) => currentId(other) === id && step > 0) ? 'started' : 'new';
+}
+
+export interface Standing {
+  done: number;
+  total: number;
+  minutes: number;
+  minutesLeft: number;
+}
+
+export function standingIn(lessons: readonly LessonSummary[], progress: Progress): Standing {
+  const left = lessons.filter(({ id }) => statusOf(id, progress) !== 'done');
+  const minutesOf = (some: readonly LessonSummary[]): number => some.reduce((sum, { minutes = 0 }) => sum + minutes, 0);
+  return {
+    done: lessons.length - left.length,
+    total: lessons.length,
+    minutes: minutesOf(lessons),
+    minutesLeft: minutesOf(left),
+  };
+}
+
+/** Returns the first unfinished lesson from the one opened last, then any that was skipped, or null if all are done. */
+export function lessonToContinue(lessons: readonly LessonSummary[], progress: Progress): LessonSummary | null {
+  const last = Math.max(
+    0,
+    lessons.findIndex(({ id }) => id === progress.last),
+  );
+  return [...lessons.slice(last), ...lessons].find(({ id }) => statusOf(id, progress) !== 'done') ?? null;
+}
+
+/**
+ * Returns the index of the step at which a lesson with `length` steps was left. Only the lesson opened last continues:
+ * progress in format 1 names none, and its step numbers belong to lessons that have been rewritten since.
+ */
+export function stepToContinue(id: string, length: number, progress: Progress): number {
+  const step = progress.steps[id] ?? 0;
+  return progress.last === id && statusOf(id, progress) === 'started' && step > 0 && step < length ? step : 0;
+}
