@@ -2,18 +2,17 @@
  * The services that a session needs from its environment: a Web Worker, `npm run serve`, or a test with its own clock.
  */
 import type { Start } from '../protocol/start.ts';
-import type { TrialPlatform } from '../sandbox/copy/trial.ts';
+import type { SandboxPlatform } from '../sandbox/simulation/platform.ts';
 import type { World } from '../sandbox/simulation/world.ts';
 import type { AutosavePlatform } from './persistence/autosave/autosave-api.ts';
 
-export interface SessionPlatform extends AutosavePlatform, TrialPlatform {
+export interface SessionPlatform extends AutosavePlatform, SandboxPlatform {
   later(callback: () => void, ms: number): void;
   /**
    * Unix time in milliseconds. If present, the hosts' clocks follow it, because real clients compute ages from their
    * own clock.
    */
   unixNow?(): number;
-  createWorld(start: Start): World;
   /** Creates a cluster in steps that yield the progress from 0 to 1. Without it, forming cannot be cancelled. */
   formWorld?(start: Start): Iterator<number, World>;
   startNamed(name: string): Start | null;

@@ -4,6 +4,7 @@ import type { Micros } from '../../protocol/events.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { LoadOrder } from '../../protocol/network-call.ts';
 import { applyInput, type RecordedInput, type SessionInput } from '../simulation/recording.ts';
+import type { SandboxPlatform } from '../simulation/platform.ts';
 import type { World, WorldCheckpoint } from '../simulation/world.ts';
 
 export const SECOND: Micros = 1_000_000;
@@ -11,13 +12,7 @@ export const SECOND: Micros = 1_000_000;
 /** A test computes for this long before it lets other messages in, such as Cancel. */
 const TURN_MS = 30;
 
-export interface TrialPlatform {
-  /** Wall time in milliseconds; only differences count. */
-  wallNow(): number;
-  /** Resolves after one turn of the event loop. */
-  turn(): Promise<void>;
-  restoreWorld(checkpoint: WorldCheckpoint): World;
-}
+export type TrialPlatform = Omit<SandboxPlatform, 'createWorld'>;
 
 export class Cancelled extends Error {}
 

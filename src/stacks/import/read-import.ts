@@ -12,7 +12,7 @@ import type { ImportPlan } from '../../protocol/worker-messages.ts';
 import { CommandRunner } from '../../sandbox/commands/command-runner.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
-import type { SessionPlatform } from '../../worker/platform.ts';
+import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
 import { problemsInCopy } from '../docker-output/problems-in-copy.ts';
 import { readDockerOutput } from '../docker-output/read-docker-output.ts';
 import { scenarioFromDocker } from '../docker-output/scenario-from-docker.ts';
@@ -29,7 +29,7 @@ const COLUMNS = 2000;
 /** The lines that every deployment prints. */
 export const WORDS_OF_PROGRESS = /^(Creating |Since --detach=false |In a future release|$)/;
 
-type Platform = Pick<SessionPlatform, 'createWorld' | 'turn'>;
+type Platform = Pick<SandboxPlatform, 'createWorld' | 'turn'>;
 
 /** A plan, and the cluster on which it was tried. A stack has been deployed there for 15 seconds. */
 export interface ImportTrial {

@@ -1,0 +1,12 @@
+/** The services that running a simulation needs from its environment. */
+import type { Start } from '../../protocol/start.ts';
+import type { World, WorldCheckpoint } from './world.ts';
+
+export interface SandboxPlatform {
+  /** Wall time in milliseconds; only differences count. */
+  wallNow(): number;
+  /** Resolves after one turn of the event loop. */
+  turn(): Promise<void>;
+  createWorld(start: Start): World;
+  restoreWorld(checkpoint: WorldCheckpoint): World;
+}
