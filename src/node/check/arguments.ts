@@ -1,7 +1,7 @@
 /** Parses the arguments of `swarmscope check`. */
 import { parseArgs } from 'node:util';
-import { REPORT_FORMATS, type ReportFormat } from '../../diagnosis/words/report-formats.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
+import { REPORT_FORMATS, type ReportFormat } from '../../stacks/report/report-formats.ts';
 import { InputError } from '../library/read-stack-files.ts';
 import { readOptions } from '../serve/report-command.ts';
 

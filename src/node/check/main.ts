@@ -1,7 +1,7 @@
 /** `swarmscope check`: the failure test for a terminal or a CI job. Only the report goes to standard output. */
 
-import { formatReport, junitError } from '../../diagnosis/words/report-formats.ts';
 import type { FailureTestProgress } from '../../protocol/failure-test.ts';
+import { formatReport, junitError } from '../../stacks/report/report-formats.ts';
 import { InputError } from '../library/read-stack-files.ts';
 import { runReportCommand, showStatus } from '../serve/report-command.ts';
 import { asksForJunit, readArguments, USAGE } from './arguments.ts';

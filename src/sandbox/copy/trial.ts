@@ -3,8 +3,8 @@ import type { ApiMethod, ApiResponse } from '../../protocol/api.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { LoadOrder } from '../../protocol/network-call.ts';
-import { applyInput, type RecordedInput, type SessionInput } from '../simulation/recording.ts';
 import type { SandboxPlatform } from '../simulation/platform.ts';
+import { applyInput, type RecordedInput, type SessionInput } from '../simulation/recording.ts';
 import type { World, WorldCheckpoint } from '../simulation/world.ts';
 
 export const SECOND: Micros = 1_000_000;

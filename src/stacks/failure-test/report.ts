@@ -1,11 +1,11 @@
 /** Puts the results of a failure test, and what they rest on, into words. */
 import { plural, t } from '@lingui/core/macro';
-import { describeAssumption } from '../../diagnosis/words/assumption-words.ts';
-import { describeSource } from '../../diagnosis/words/inferred-calls.ts';
 import { duration, listOf } from '../../diagnosis/words/wording.ts';
 import type { Experiment, ExperimentKind, FailureReport } from '../../protocol/failure-test.ts';
 import type { Assumption, AssumptionKind } from '../../protocol/import.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
+import { describeAssumption } from '../report/assumption-words.ts';
+import { describeSource } from '../report/inferred-calls.ts';
 import type { Marker } from './data-markers.ts';
 import { ASSUMED_STARTUP_SECONDS, startsAtOnce } from './experiments.ts';
 import { type Route, routeText } from './routes.ts';

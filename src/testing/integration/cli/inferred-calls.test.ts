@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { describeSource, exportBlocks, switchCommand } from '../../../diagnosis/words/inferred-calls.ts';
+import { describeSource, exportBlocks, switchCommand } from '../../../stacks/report/inferred-calls.ts';
 import { swarmOf, type User } from '../../fixtures/cli-user.ts';
 
 const STORE = '{image: "postgres:16", environment: [POSTGRES_PASSWORD=example]}';

@@ -1,8 +1,8 @@
 /** The assumptions of an import, grouped by kind, each with a field that changes it. */
 import { t } from '@lingui/core/macro';
 import { type JSX, type ReactNode, useId, useState } from 'react';
-import { describeAssumption } from '../../../diagnosis/words/assumption-words.ts';
 import type { Assumption, AssumptionKind } from '../../../protocol/import.ts';
+import { describeAssumption } from '../../../stacks/report/assumption-words.ts';
 
 /** The user's values by assumption id. */
 export type Choices = Readonly<Record<string, string>>;

@@ -2,8 +2,8 @@
 import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
 import { type JSX, useState } from 'react';
-import { describeSource, exportBlocks, switchCommand } from '../../../diagnosis/words/inferred-calls.ts';
 import type { InferredCall } from '../../../protocol/inferred-call.ts';
+import { describeSource, exportBlocks, switchCommand } from '../../../stacks/report/inferred-calls.ts';
 import { perform } from '../../actions/effects.ts';
 import { Button } from '../../components/button.tsx';
 import { downloadText } from '../../components/download.ts';

@@ -2,8 +2,8 @@
 
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { formatReport } from '../../../diagnosis/words/report-formats.ts';
 import type { FailureReport } from '../../../protocol/failure-test.ts';
+import { formatReport } from '../../../stacks/report/report-formats.ts';
 import { reportingErrors } from '../../actions/failure-test.ts';
 import { masked } from '../../actions/masked.ts';
 import { downloadText } from '../../components/download.ts';

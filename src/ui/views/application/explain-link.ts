@@ -1,9 +1,9 @@
 /** Says in words what a link carries and, if it fails, why. */
 import { plural, t } from '@lingui/core/macro';
-import { describeSource } from '../../../diagnosis/words/inferred-calls.ts';
 import type { ConnectionFailure, ConnectionView } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { FlowGoal } from '../../../protocol/network-view.ts';
+import { describeSource } from '../../../stacks/report/inferred-calls.ts';
 import { inferredCallsOf, type Link, shareNetwork, worstPort } from './diagram.ts';
 import { isProblem } from './link-status.ts';
 

@@ -1,7 +1,7 @@
 /** Switches the inferred calls of an arrow off and on. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { switchCommand } from '../../../diagnosis/words/inferred-calls.ts';
+import { switchCommand } from '../../../stacks/report/inferred-calls.ts';
 import { perform } from '../../actions/effects.ts';
 import { useCanChange } from '../../actions/quick-actions.ts';
 import { Button } from '../../components/button.tsx';
