@@ -2,6 +2,7 @@
 
 import { wordsOf } from '../diagnosis/words/findings/finding-words.ts';
 import { quoted } from '../protocol/fault-checks.ts';
+import { confirmedCounts } from '../protocol/really-running.ts';
 import type { Snapshot } from '../protocol/snapshot.ts';
 import { maskedReport } from './masked-report.ts';
 import { checkOptions, checkSeconds } from './options.ts';
@@ -40,7 +41,7 @@ export async function waitFor(call: ScriptingPort['call'], given: Condition, opt
 }
 
 function isConverged(snapshot: Snapshot): boolean {
-  const running = runningTasks(snapshot);
+  const running = confirmedCounts(snapshot);
   return snapshot.services.every(
     ({ id, mode, desired, completed, updateStatus }) =>
       (mode.endsWith('-job') ? (completed ?? 0) >= desired : (running.get(id) ?? 0) === desired) &&
@@ -48,21 +49,10 @@ function isConverged(snapshot: Snapshot): boolean {
   );
 }
 
-/** By service id. The managers count the tasks of a dead node as running until they miss it, so the hosts are asked too. */
-function runningTasks({ machines, tasks }: Snapshot): Map<string | null, number> {
-  const containers = machines.flatMap((machine) => (machine.power ? machine.containers : []));
-  const alive = new Set(containers.filter(({ state }) => state === 'running').map(({ taskId }) => taskId));
-  const counts = new Map<string | null, number>();
-  for (const { id, serviceId, state, desiredState } of tasks)
-    if (state === 'running' && desiredState === 'running' && alive.has(id))
-      counts.set(serviceId, (counts.get(serviceId) ?? 0) + 1);
-  return counts;
-}
-
 function timeoutText(condition: Condition, within: number, snapshot: Snapshot): string {
   const { findings = [], services } = snapshot;
   const awaited = typeof condition === 'string' ? quoted(condition) : String(condition).replace(/\s+/g, ' ');
-  const running = runningTasks(snapshot);
+  const running = confirmedCounts(snapshot);
   const counts = services.map(({ id, name, desired }) => `${name} ${running.get(id) ?? 0}/${desired}`);
   const troubles = findings
     .filter(({ severity, code }) => severity !== 'note' || code === 'scaled-to-zero')

@@ -18,8 +18,6 @@ export interface SessionPlatform extends AutosavePlatform, SandboxPlatform {
   startNamed(name: string): Start | null;
   /** Loads the code that runs commands. It is lazy, so that the first snapshot does not wait for it. */
   loadCommands(): Promise<CommandModule>;
-  /** Present where the images' programs load lazily. Returns null once they are all there. */
-  loadPrograms?(): Promise<unknown> | null;
   /** Where present, a violated invariant is reported here and time goes on: real clients would hang on a stopped clock. */
   logViolation?(message: string): void;
   /** Called after a cluster has been loaded. */

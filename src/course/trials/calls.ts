@@ -3,10 +3,10 @@ import { t } from '@lingui/core/macro';
 import { type ApiRequest, type ApiResponse, ConnectionError } from '../../protocol/api.ts';
 import type { CallOrigin, CallResult, ConnectCall } from '../../protocol/network-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
+import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
 import { SECOND } from '../../sandbox/copy/trial.ts';
 import { type LiveTask, standingsOf } from '../../stacks/failure-test/standing.ts';
 import { missingServiceText } from '../goals/state-checks.ts';
-import type { Sandbox } from './move-player.ts';
 
 const TIMEOUT_MS = 3000;
 const API_TIMEOUT = 30 * SECOND;

@@ -2,11 +2,11 @@
 import { t } from '@lingui/core/macro';
 import { fieldsOf, text } from '../../protocol/untrusted.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
+import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
 import { managerOf } from '../../stacks/failure-test/standing.ts';
 import { fits } from '../format/check.ts';
 import { askDaemon, TrialError } from './calls.ts';
 import { type InspectCheck, inspectText, textOf } from './inspect-text.ts';
-import type { Sandbox } from './move-player.ts';
 
 export async function tryInspect(check: InspectCheck, sandbox: Sandbox): Promise<Verdict> {
   const { pathname: path, searchParams } = new URL(check.inspect, 'http://daemon');

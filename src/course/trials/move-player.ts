@@ -2,11 +2,10 @@
 
 import { ambientOrder } from '../../protocol/network-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import type { CommandResult, CommandRunner } from '../../sandbox/commands/command-runner.ts';
-import { Laboratory, type TrialPlatform } from '../../sandbox/copy/trial.ts';
+import type { CommandResult } from '../../sandbox/commands/command-runner.ts';
+import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
 import { applyInput, type SessionInput } from '../../sandbox/simulation/recording.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
-import { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
 import { resolveFault } from '../format/fault-text.ts';
 import type { Step } from '../format/lesson.ts';
 import { joinTokens, type Move, withRoles } from '../format/move.ts';
@@ -17,21 +16,6 @@ const COMMAND_SECONDS = 90;
 const COLUMNS = 120;
 /** The interval between snapshots. Goals that depend on events are exact regardless. */
 const SNAPSHOT_INTERVAL = 200_000;
-
-/** A simulation, its hosts' shells and files, and the means to copy it. */
-export interface Sandbox<Simulation extends World = World> {
-  world: Simulation;
-  runner: CommandRunner;
-  platform: TrialPlatform;
-  /** Records the inputs that do not pass through the runner's driver. */
-  note?(input: SessionInput): void;
-}
-
-export function copySandbox({ world, runner, platform }: Sandbox, { keepsShells = false } = {}): Sandbox {
-  const copy = new Laboratory(platform, () => false).copyOf(world).world;
-  const driver = new WorldDriver(copy, { turn: () => platform.turn() });
-  return { world: copy, runner: runner.fork(driver, { keepsShells }), platform };
-}
 
 /** An action is not possible in this cluster, such as a fault of a host that does not exist. */
 export class ImpossibleMove extends Error {}

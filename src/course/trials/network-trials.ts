@@ -3,11 +3,11 @@ import { t } from '@lingui/core/macro';
 import type { CallFailure, CallOrigin, CallRequest, CallResult } from '../../protocol/network-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
+import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
 import { reachedBy } from '../../stacks/failure-test/routes.ts';
 import type { LiveTask } from '../../stacks/failure-test/standing.ts';
 import { fits, type TrialCheck } from '../format/check.ts';
 import { connect, requireTasks } from './calls.ts';
-import type { Sandbox } from './move-player.ts';
 
 type With<Field extends string> = Extract<TrialCheck, Record<Field, unknown>>;
 

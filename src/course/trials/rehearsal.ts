@@ -2,10 +2,11 @@
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { CallError } from '../../protocol/call-error.ts';
+import { copySandbox, type Sandbox } from '../../sandbox/copy/sandbox.ts';
 import type { Check } from '../format/check.ts';
 import { checkSchema } from '../format/lesson-schema.ts';
 import { isMove, moveOf } from '../format/move.ts';
-import { copySandbox, ImpossibleMove, type Sandbox } from './move-player.ts';
+import { ImpossibleMove } from './move-player.ts';
 import { TrialPlayer } from './trials.ts';
 
 /** Virtual seconds that the goals may take after the last action. */

@@ -3,6 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { CallError } from '../../protocol/call-error.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
+import { copySandbox, type Sandbox } from '../../sandbox/copy/sandbox.ts';
 import { runFailureTest } from '../../stacks/failure-test/failure-test.ts';
 import { isTrial, type TrialCheck } from '../format/check.ts';
 import { faultLabel } from '../format/fault-text.ts';
@@ -11,7 +12,7 @@ import { type Move, moveOf, withRoles } from '../format/move.ts';
 import type { StepState } from '../goals/step-watch.ts';
 import { askDaemon, liveTasks, requireTasks, TrialError } from './calls.ts';
 import { tryInspect } from './inspect-trial.ts';
-import { copySandbox, ImpossibleMove, MovePlayer, type Sandbox } from './move-player.ts';
+import { ImpossibleMove, MovePlayer } from './move-player.ts';
 import { tryConnection, tryIsolation, tryRequest } from './network-trials.ts';
 
 /** A task that has been ended gets this long to be replaced. */

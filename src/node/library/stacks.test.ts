@@ -65,6 +65,14 @@ describe('deploy', () => {
     expect(nodes.find(({ machine }) => machine === 'node5')?.labels).toEqual({ zone: 'a' });
   });
 
+  test('a container that was restarted by hand does not make its service converged', async () => {
+    const swarm = await createSwarm({ start: '1+1' });
+    await swarm.run('node1', 'docker service create --name web --constraint node.role==worker nginx');
+    await swarm.fault('cable-cut', 'node2');
+    await swarm.run('node2', 'docker restart -t 0 $(docker ps -q)');
+    await expect(swarm.waitFor('converged', { within: 1 })).rejects.toThrow('web 0/1');
+  });
+
   test('names the file and line of an error, and leaves the swarm usable', async () => {
     const files = { 'bad.yml': `${WEB}    replicas: 2\n`, 'a.yml': WEB, 'b.yml': WEB };
     const swarm = await createSwarm({ start: '1+0', files });

@@ -9,4 +9,6 @@ export interface SandboxPlatform {
   turn(): Promise<void>;
   createWorld(start: Start): World;
   restoreWorld(checkpoint: WorldCheckpoint): World;
+  /** Present where the images' programs load lazily. Returns null once they are all there. */
+  loadPrograms?(): Promise<unknown> | null;
 }

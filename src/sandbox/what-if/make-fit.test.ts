@@ -11,7 +11,7 @@ import { makeFit } from './make-fit.ts';
 
 const start = scenarioNamed('first-swarm')!;
 const turn = createMessageTurn();
-const platform = { restoreWorld: (kept: unknown) => restoreCluster(kept as Checkpoint), turn };
+const platform = { wallNow: () => 0, restoreWorld: (kept: unknown) => restoreCluster(kept as Checkpoint), turn };
 
 class Ground {
   readonly world = createCluster(start);

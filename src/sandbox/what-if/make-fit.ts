@@ -9,8 +9,10 @@ import { outageOf, reachabilityOf } from '../../protocol/reachability.ts';
 import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import { nameOf } from '../../protocol/task-slot.ts';
 import type { CommandRunner } from '../commands/command-runner.ts';
-import type { World, WorldCheckpoint } from '../simulation/world.ts';
-import { WorldDriver } from '../simulation/world-driver.ts';
+import { copySandbox } from '../copy/sandbox.ts';
+import type { TrialPlatform } from '../copy/trial.ts';
+import type { World } from '../simulation/world.ts';
+import type { WorldDriver } from '../simulation/world-driver.ts';
 import { type Change, changesFor } from './fit-remedies.ts';
 
 /** Long enough for a node to boot and register, and for the task to be assigned. */
@@ -19,18 +21,13 @@ const SAMPLE = 250_000;
 const COLUMNS = 200;
 const COMMAND_SECONDS = 30;
 
-export interface FitPlatform {
-  restoreWorld(checkpoint: WorldCheckpoint): World;
-  turn(): Promise<void>;
-}
-
 /** Returns null if the task or the node does not exist. */
 export async function makeFit(
   world: World,
   runner: CommandRunner,
   taskId: string,
   machine: string,
-  platform: FitPlatform,
+  platform: TrialPlatform,
 ): Promise<Fit | null> {
   const snapshot = world.snapshot();
   const task = snapshot.tasks.find(({ id }) => id === taskId);
@@ -64,12 +61,9 @@ async function tried(
   task: TaskView,
   machine: string,
   { words, commands, faults }: Change,
-  platform: FitPlatform,
+  platform: TrialPlatform,
 ): Promise<TriedChange> {
-  const copy = platform.restoreWorld(world.checkpoint());
-  copy.abandonClients();
-  const driver = new WorldDriver(copy, { turn: () => platform.turn() });
-  const shell = runner.fork(driver);
+  const { world: copy, runner: shell } = copySandbox({ world, runner, platform });
   const from = copy.now;
   const lastEvent = copy.lastEventId;
   const host = copy.snapshot().quorum?.leader;
@@ -80,7 +74,7 @@ async function tried(
     if (exit !== 0)
       return { words, commands, faults, result: 'not', machine: null, seconds: 0, error: screen.join(' ').trim() };
   }
-  await until(driver, () => decisionOf(copy, task, lastEvent) !== undefined);
+  await until(shell.driver, () => decisionOf(copy, task, lastEvent) !== undefined);
   const decision = decisionOf(copy, task, lastEvent);
   const seconds = (copy.now - from) / 1e6;
   if (!decision) return { words, commands, faults, result: 'not', machine: null, seconds };

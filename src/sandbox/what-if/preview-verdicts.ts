@@ -1,10 +1,12 @@
 /** Describes what a command would change: quorum and leadership, nodes, services, containers and volumes. */
+
 import { plural, t } from '@lingui/core/macro';
 import { listOf } from '../../diagnosis/words/wording.ts';
 import type { PreviewVerdict } from '../../protocol/preview.ts';
 import { reachabilityOf } from '../../protocol/reachability.ts';
+import { confirmedCounts, isAlive } from '../../protocol/really-running.ts';
 import type { NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
-import { type Low, runningByService, type Trial } from './trial.ts';
+import type { Low, Trial } from './trial.ts';
 
 const MOST_ERROR_LINES = 4;
 
@@ -141,7 +143,7 @@ function availabilityText(name: string, { availability, state }: NodeView): stri
 
 /** Returns the services with the count of tasks that really run. */
 function servicesOf(snapshot: Snapshot): ServiceView[] {
-  const counts = runningByService(snapshot);
+  const counts = confirmedCounts(snapshot, isAlive);
   return snapshot.services.map((service) => ({ ...service, running: counts.get(service.id) ?? 0 }));
 }
 

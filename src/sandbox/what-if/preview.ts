@@ -5,16 +5,18 @@
  */
 
 import type { Preview, PreviewVerdict } from '../../protocol/preview.ts';
+import { liveContainers } from '../../protocol/really-running.ts';
 import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import { CancelSource } from '../../shell/os/cancel.ts';
 import type { InputStream } from '../../shell/process.ts';
 import { Screen } from '../../shell/text/screen.ts';
 import type { CommandRunner, TypedCommand } from '../commands/command-runner.ts';
-import type { World, WorldCheckpoint } from '../simulation/world.ts';
+import { copySandbox } from '../copy/sandbox.ts';
+import type { TrialPlatform } from '../copy/trial.ts';
+import type { World } from '../simulation/world.ts';
 import { diagnose } from '../simulation/world-diagnosis.ts';
-import { WorldDriver } from '../simulation/world-driver.ts';
 import { failureVerdict, harmlessVerdict, stopVerdicts, unfinishedVerdict, verdictsOf } from './preview-verdicts.ts';
-import { Trial, tasksWithContainer } from './trial.ts';
+import { Trial } from './trial.ts';
 
 /** An election takes up to twenty seconds, and a dead node is detected after fifteen. */
 const HORIZON_SECONDS = 30;
@@ -22,31 +24,19 @@ const HORIZON_SECONDS = 30;
 const MOST_WALL_MS = 2500;
 const COLUMNS = 400;
 
-export interface PreviewPlatform {
-  restoreWorld(checkpoint: WorldCheckpoint): World;
-  wallNow(): number;
-  turn(): Promise<void>;
-  loadPrograms?(): Promise<unknown> | null;
-}
-
 export async function previewCommand(
   world: World,
   runner: CommandRunner,
   { host, command, shell }: TypedCommand,
-  platform: PreviewPlatform,
+  platform: TrialPlatform,
 ): Promise<Preview> {
   const before = world.snapshot();
-  const checkpoint = world.checkpoint();
-  const begin = (): Trial => {
-    const copy = platform.restoreWorld(checkpoint);
-    const loadPrograms = (): Promise<unknown> | null => platform.loadPrograms?.() ?? null;
-    return new Trial(before, copy, new WorldDriver(copy, { turn: () => platform.turn(), loadPrograms }));
-  };
+  const begin = (): Trial => new Trial(before, copySandbox({ world, runner, platform }));
   const trial = begin();
   // A cluster that is not at rest changes without the command too, which a second copy shows.
   const control = diagnose(world, before).findings.some(({ severity }) => severity !== 'note') ? begin() : null;
-  const { driver } = trial;
-  const ownShell = runner.fork(driver).createShell(host, shell);
+  const { driver } = trial.copy.runner;
+  const ownShell = trial.copy.runner.createShell(host, shell);
   if (!ownShell) throw new Error(`no host is named ${host}`);
   const screen = new Screen(COLUMNS);
   const stderr = { closed: false, terminal: null, write: (text: string) => screen.write(text) };
@@ -112,8 +102,8 @@ function alwaysYes(): InputStream {
 const cancelled = (exit: number): boolean => exit === 130;
 
 function goingTasks({ before, after }: Trial): string[] {
-  const left = tasksWithContainer(after);
-  return [...tasksWithContainer(before)].filter((id) => !left.has(id));
+  const left = liveContainers(after);
+  return [...liveContainers(before).keys()].filter((id) => !left.has(id));
 }
 
 /** Includes tasks that are still pending. */

@@ -1,7 +1,7 @@
 /** Runs a copy of the simulation, and counts the tasks whose containers really run, whatever the managers believe. */
+import { confirmedCounts, isAlive } from '../../protocol/really-running.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import type { World } from '../simulation/world.ts';
-import type { WorldDriver } from '../simulation/world-driver.ts';
+import type { Sandbox } from '../copy/sandbox.ts';
 
 /** The interval at which running tasks are counted. */
 const SAMPLE = 250_000;
@@ -18,16 +18,14 @@ export class Trial {
   /** The ids of the services whose update Swarm has begun to roll back by itself. */
   readonly failedUpdates = new Set<string>();
   readonly before: Snapshot;
-  readonly driver: WorldDriver;
+  readonly copy: Sandbox;
   after: Snapshot;
-  readonly #copy: World;
 
-  constructor(before: Snapshot, copy: World, driver: WorldDriver) {
+  constructor(before: Snapshot, copy: Sandbox) {
     this.before = before;
     this.after = before;
-    this.#copy = copy;
-    this.driver = driver;
-    const counts = runningByService(before);
+    this.copy = copy;
+    const counts = confirmedCounts(before, isAlive);
     for (const { id } of before.services) this.lows.set(id, { running: counts.get(id) ?? 0, noneFor: 0 });
   }
 
@@ -36,9 +34,9 @@ export class Trial {
   }
 
   async step(): Promise<void> {
-    await this.driver.advance(this.#copy.now + SAMPLE);
-    this.after = this.#copy.snapshot();
-    const counts = runningByService(this.after);
+    await this.copy.runner.driver.advance(this.copy.world.now + SAMPLE);
+    this.after = this.copy.world.snapshot();
+    const counts = confirmedCounts(this.after, isAlive);
     for (const { id, updateStatus } of this.after.services) {
       if (updateStatus?.message.startsWith('update rolled back')) this.failedUpdates.add(id);
       const [low, running] = [this.lows.get(id), counts.get(id) ?? 0];
@@ -47,21 +45,4 @@ export class Trial {
       if (running === 0) low.noneFor += SAMPLE / 1e6;
     }
   }
-}
-
-/** The ids of the tasks whose container runs or is paused. */
-export function tasksWithContainer({ machines }: Snapshot): Set<string> {
-  const ids = new Set<string>();
-  for (const { power, containers } of machines)
-    for (const { taskId, state } of power ? containers : [])
-      if (taskId !== null && (state === 'running' || state === 'paused')) ids.add(taskId);
-  return ids;
-}
-
-export function runningByService(snapshot: Snapshot): Map<string | null, number> {
-  const [real, counts] = [tasksWithContainer(snapshot), new Map<string | null, number>()];
-  for (const { id, serviceId, state, desiredState } of snapshot.tasks)
-    if (state === 'running' && desiredState === 'running' && real.has(id))
-      counts.set(serviceId, (counts.get(serviceId) ?? 0) + 1);
-  return counts;
 }

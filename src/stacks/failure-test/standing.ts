@@ -1,4 +1,5 @@
 /** Counts the tasks that really serve, which after a failure are fewer than the managers believe. */
+import { confirmedTasks } from '../../protocol/really-running.ts';
 import type { ContainerView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 
 export interface LiveTask {
@@ -20,17 +21,14 @@ export function standingsOf({ services, tasks, machines }: Snapshot): Map<string
   for (const service of services)
     if (service.mode === 'replicated' || service.mode === 'global')
       standings.set(service.id, { service, live: [], wanted: service.desired });
-  const containers = new Map(
-    machines.flatMap(({ power, containers }) => (power ? containers.map((one) => [one.id, one] as const) : [])),
-  );
+  const confirmed = confirmedTasks({ machines, tasks });
   const finished = new Map<Standing, number>();
   for (const task of tasks) {
     const standing = standings.get(task.serviceId ?? '');
     if (!standing) continue;
     if (task.state === 'complete' && task.successor === null) finished.set(standing, (finished.get(standing) ?? 0) + 1);
-    const container = containers.get(task.containerId ?? '');
-    const isLive = task.state === 'running' && task.desiredState === 'running' && container?.state === 'running';
-    if (isLive && task.machine && container.health !== 'unhealthy')
+    const container = confirmed.get(task);
+    if (container && task.machine && container.health !== 'unhealthy')
       standing.live.push({ task, machine: task.machine, container });
   }
   // The desired count of a global service already leaves them out.

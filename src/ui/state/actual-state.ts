@@ -2,7 +2,9 @@
  * Compares what the managers have recorded about a node or a task with what is true on its host. The record lags: a host that dies or
  * leaves reports nothing, and nothing is recorded without a quorum.
  */
+
 import { outageOf, reachabilityOf } from '../../protocol/reachability.ts';
+import { isAlive } from '../../protocol/really-running.ts';
 import type { ContainerView, MachineView, NodeView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 
 /** Returns true if the host is no longer the node with this id: it is in no swarm, or has another identity by now. */
@@ -37,9 +39,7 @@ function outOfContact(snapshot: Snapshot): ReadonlySet<string> {
 /** Returns the task's container if its first run goes on, even if it is paused. */
 export function liveContainer(task: TaskView, machine: MachineView | undefined): ContainerView | undefined {
   const container = machine?.power ? machine.containers.find(({ taskId }) => taskId === task.id) : undefined;
-  return !container?.isRerun && (container?.state === 'running' || container?.state === 'paused')
-    ? container
-    : undefined;
+  return container && isAlive(container) ? container : undefined;
 }
 
 /** Returns true for a host that believes it is in a swarm, although the managers that are shown have no `node` for it. */

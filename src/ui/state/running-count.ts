@@ -1,6 +1,7 @@
 /** Counts the tasks that really run. After a failure this differs from the managers' count until they notice. */
 
 import { changedRows } from '../../lib/row-changes.ts';
+import { isReliedOn, isUp } from '../../protocol/really-running.ts';
 import { rowWith } from '../../protocol/row-positions.ts';
 import {
   type MachineView,
@@ -139,9 +140,10 @@ function add(total: Counts, counts: Counts, sign: 1 | -1): void {
 function countContainers(snapshot: Snapshot, containers: MachineView['containers'], isOutOfReach: boolean): Counts {
   const counts: Counts = new Map();
   const endpoints = snapshot.network?.endpoints ?? [];
-  for (const { id, state, health, taskId, stopping, isRerun } of containers) {
-    if (state !== 'running' || isRerun || health === 'starting' || taskId === null) continue;
+  for (const container of containers) {
+    const { id, taskId, stopping } = container;
     const task = taskWithId(snapshot, taskId);
+    if (taskId === null || !isUp(container, task)) continue;
     if ((!task || isStopping(task)) && (!isOutOfReach || stopping)) continue;
     // A container can outlive the record of its task.
     const service = task ? task.serviceId : rowWith(endpoints, networkKeys.endpoints, id)?.service;
@@ -152,9 +154,9 @@ function countContainers(snapshot: Snapshot, containers: MachineView['containers
 
 function countConfirmed(snapshot: Snapshot, containers: MachineView['containers']): Counts {
   const counts: Counts = new Map();
-  for (const { state, taskId, isRerun } of containers) {
-    const task = state === 'running' && !isRerun ? taskWithId(snapshot, taskId) : undefined;
-    if (!task?.serviceId || task.state !== 'running' || task.desiredState !== 'running') continue;
+  for (const container of containers) {
+    const task = taskWithId(snapshot, container.taskId);
+    if (!task?.serviceId || !isReliedOn(task) || !isUp(container, task)) continue;
     if (nodeWithId(snapshot, task.nodeId)?.state !== 'down') countOne(counts, task.serviceId);
   }
   return counts;

@@ -2,10 +2,10 @@
 import { type Check, operandsOf } from '../../course/format/check.ts';
 import type { Step } from '../../course/format/lesson.ts';
 import { type StepState, StepWatch } from '../../course/goals/step-watch.ts';
-import { copySandbox, type Sandbox } from '../../course/trials/move-player.ts';
 import { runTrial } from '../../course/trials/trials.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
+import { copySandbox, type Sandbox } from '../../sandbox/copy/sandbox.ts';
 import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
 import { type OnProgress, Slices } from '../replay/slices.ts';
 

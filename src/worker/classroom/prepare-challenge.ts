@@ -3,11 +3,12 @@
 import { type Step, solutionOf } from '../../course/format/lesson.ts';
 import { type Move, moveOf } from '../../course/format/move.ts';
 import type { Challenge } from '../../course/grading/challenge.ts';
-import { ImpossibleMove, type Sandbox } from '../../course/trials/move-player.ts';
+import { ImpossibleMove } from '../../course/trials/move-player.ts';
 import { TrialPlayer } from '../../course/trials/trials.ts';
 import type { Decisions } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
 import { CommandRunner } from '../../sandbox/commands/command-runner.ts';
+import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
 import type { RecordedInput, SessionInput } from '../../sandbox/simulation/recording.ts';
 import type { World, WorldCheckpoint } from '../../sandbox/simulation/world.ts';
 import { WorldDriver } from '../../sandbox/simulation/world-driver.ts';

@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { NO_SERVICE } from '../../../ui/look/identity.ts';
+import { taskCounts } from '../../../ui/state/running-count.ts';
 import { statusIn } from '../../../ui/state/service-status.ts';
 import { workingQuorum } from '../../../ui/state/working-quorum.ts';
 import { diagramOf, linksOf } from '../../../ui/views/application/diagram.ts';
@@ -12,6 +13,7 @@ import { nodeProblems } from '../../../ui/views/canvas/node-problems.ts';
 import { cutsOf } from '../../../ui/views/canvas/tools/cuts.ts';
 import { MapModeller } from '../../../ui/views/overview/map/map-model.ts';
 import { overviewModel } from '../../../ui/views/overview/model.ts';
+import { slotsOf } from '../../../ui/views/overview/sidebar/slots.ts';
 import { placeTray } from '../../../ui/views/overview/tray.ts';
 import { heartbeatRows } from '../../../ui/views/scheduler/heartbeats.ts';
 import { after } from '../../fixtures/ui/after-moves.ts';
@@ -250,4 +252,13 @@ test('a waiting command does not deny the winner of an election', async () => {
   while (!hasWon()) world.advance(world.now + 1000);
   await reader.play('wait 0.0001');
   expect(reader.caption).toMatch(/^node\d is the new leader(?!.*No leader has taken over)/);
+});
+
+test('slots and counts follow the containers, and a task that never passed its check is in neither', async () => {
+  const snapshot = await after('1+0', 'node1: docker service create -d --name web nginx; 20');
+  const tasks = snapshot.tasks.map((task) => ({ ...task, state: 'starting' }));
+  const [[web], [host]] = [snapshot.services, snapshot.machines];
+  expect.soft(slotsOf({ ...snapshot, tasks }, web).get(1)).toBe('running');
+  const machines = [{ ...host, containers: host.containers.map((one) => ({ ...one, health: 'unhealthy' })) }];
+  expect(taskCounts({ ...snapshot, tasks, machines }, web).running).toBe(0);
 });

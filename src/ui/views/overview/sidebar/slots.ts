@@ -1,6 +1,7 @@
 /** Desired against actual: one slot for each replica that a service should have. */
+import { isUp } from '../../../../protocol/really-running.ts';
 import type { ServiceView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
-import { stopCause } from '../../../state/actual-state.ts';
+import { liveContainer, stopCause } from '../../../state/actual-state.ts';
 import { machineNamed, nodeWithId } from '../../../state/rows.ts';
 import { taskCounts } from '../../../state/running-count.ts';
 import { hasEnded, isWantedDown } from '../../canvas/task-states.ts';
@@ -38,5 +39,6 @@ function stateOf(task: TaskView, snapshot: Snapshot): SlotState {
     nodeWithId(snapshot, task.nodeId)?.state === 'down'
   )
     return 'empty';
-  return task.state === 'running' ? 'running' : 'starting';
+  const container = liveContainer(task, machine);
+  return (container ? isUp(container, task) : task.state === 'running') ? 'running' : 'starting';
 }
