@@ -1,4 +1,4 @@
-/** Says whether a lesson or a scene leads the page. Their own state is in `features/lessons`, which loads later. */
+/** Says whether a lesson or a scene leads the page. Their own state is in `player` and `features/presenting`, which load later. */
 import { create } from 'zustand';
 
 interface GuideState {

@@ -149,6 +149,7 @@ export class Flights {
       travelMs: (to - from) * COMPONENT_MS,
       after: earlier.at(-1) ?? null,
     };
+    if (!move(flight, (now - since) / 1000, now, this.list)) return;
     for (const other of this.list)
       if (other.kind === 'assignment' && 'to' in other.source && other.source.newTasks?.includes(task))
         Object.assign(other, { after: flight, progress: 0 });

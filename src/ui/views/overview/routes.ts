@@ -89,14 +89,19 @@ export function sessionRoute(layout: Layout, from: string, to: string): Polyline
   const trunk = a.row === b.row ? [] : [a, b].map(({ row }) => ({ x: layout.right + 11, y: row.sessionLine }));
   const stubOf = (card: Card): Polyline => {
     const dispatcher = card.node.name === layout.model.leader && passageRoute(layout, 0, COMPONENTS - 1)?.at(-1);
-    return dispatcher ? [dispatcher, { x: dispatcher.x, y: card.row.sessionLine }] : sessionStub(card);
+    return dispatcher
+      ? [
+          { x: dispatcher.x, y: dispatcher.y - 8 },
+          { x: dispatcher.x, y: card.row.sessionLine },
+        ]
+      : sessionStub(card);
   };
   return [...stubOf(a), ...trunk, ...stubOf(b).toReversed()];
 }
 
 /** Returns the way through the open leader, from one of its components to a later one. */
 export function passageRoute({ openLeader: box }: Layout, from: number, to: number): Polyline | null {
-  return box && [from, to].map((at) => ({ x: box.x + (box.w * (at + 0.5)) / COMPONENTS, y: box.y + box.h - 10 }));
+  return box && [from, to].map((at) => ({ x: box.x + (box.w * (at + 0.5)) / COMPONENTS, y: box.y + box.h + 6 }));
 }
 
 export const CROSS_RADIUS = 4;

@@ -1,7 +1,7 @@
 /** Each node's session with the leader's dispatcher. A follower may relay it, which the picture leaves out. */
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { isOutOfContact } from '../../state/actual-state.ts';
-import { machineNamed, nodeWithId } from '../../state/rows.ts';
+import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
 import { workingQuorum } from '../../state/working-quorum.ts';
 import { missedHeartbeats } from '../canvas/node-problems.ts';
 import { isAlive, type NodeStatus } from './node-status.ts';
@@ -26,7 +26,7 @@ export function sessionOf(
   leader: string | null,
   snapshot: Snapshot,
 ): Session | null {
-  const node = nodeWithId(snapshot, machine.nodeId);
+  const node = nodeOfMachine(snapshot, machine.name);
   if (!node || !snapshot.quorum || snapshot.stale || machine.name === leader) return null;
   const { silence, state } = node;
   if (silence && notes.some(({ countdown }) => countdown === 'down'))
@@ -34,6 +34,8 @@ export function sessionOf(
       state: 'broken',
       missed: { count: missedHeartbeats(silence, snapshot.now).length, limit: silence.periods },
     };
+  // A host that has left is missed like any other, but has no session.
+  if (node.id !== machine.nodeId) return null;
   if (!isAlive(machine) || state === 'down') return { state: 'broken' };
   if (leader === null) return { state: 'seeking' };
   if (isOutOfContact(machine, snapshot)) return { state: 'broken' };

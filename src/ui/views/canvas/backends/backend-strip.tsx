@@ -1,10 +1,13 @@
 /** One node's load balancer as a strip under the nodes. Its frame holds the list; tasks that are not listed stand beside it. */
+
 import { t } from '@lingui/core/macro';
 import { type JSX, type ReactNode, useMemo } from 'react';
 import { keep } from '../../../../lib/keep-rows.ts';
 import type { BalancerView } from '../../../../protocol/network-view.ts';
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useThrottled } from '../../../state/hooks.ts';
+import { serviceWithId } from '../../../state/rows.ts';
 import { useElementSize } from '../element-size.ts';
 import { nameLines, useShortNames } from '../task-names.ts';
 import { BackendList, callMarksWidth, fitting } from './backend-list.tsx';
@@ -89,6 +92,13 @@ function widthOf({ name, calls = [], gossip, note, sent = 0, failed }: Backend):
   return 24 + Math.max(38, name.length * 7.4 + callMarksWidth(calls), second);
 }
 
+/** A service without backends has no load balancer to name its ports. */
+const portsOf = (snapshot: Snapshot, id: string): string =>
+  (serviceWithId(snapshot, id)?.ports ?? [])
+    .slice(0, 2)
+    .map(({ published }) => `:${published}`)
+    .join(' ');
+
 /** Renders again only when the list has changed. */
 function useBackends({ name, service, machine, network }: ListId): { rows: Backend[]; address: string } {
   const read = useMemo(() => {
@@ -100,7 +110,7 @@ function useBackends({ name, service, machine, network }: ListId): { rows: Backe
       const balancer = balancerOf(snapshot, id);
       known = keep(known, {
         rows: backendsOf(snapshot, events.list, id),
-        address: balancer ? addressText(balancer) : '',
+        address: balancer ? addressText(balancer) : portsOf(snapshot, service),
       });
       return known;
     };

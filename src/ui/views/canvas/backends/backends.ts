@@ -92,7 +92,7 @@ function unlisted(snapshot: Snapshot, id: ListId, known: ReadonlyMap<string, Bac
     if (!host?.power || !interfaces.some(({ network }) => network === id.network)) return [];
     const health = host.containers.find(({ taskId }) => taskId === task)?.health;
     const unready = health === 'unhealthy' ? t`unhealthy` : health ? t`not healthy yet` : t`starting`;
-    return { ...identify(snapshot, name), state: 'waiting', note: binding === 'enabled' ? t`not heard of` : unready };
+    return { ...identify(snapshot, name), state: 'waiting', note: binding === 'enabled' ? t`no gossip` : unready };
   });
 }
 

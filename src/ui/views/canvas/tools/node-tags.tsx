@@ -4,6 +4,8 @@ import type { ObjectBoxes } from '../objects/object-boxes.ts';
 
 /** A smaller node would disappear under its tag. */
 const MIN_WIDTH = 36;
+/** A larger majority goes without tags, so that the nodes which are cut off stand out. */
+const MOST_TAGGED = 12;
 
 /** A letter in a square stands for a partition, a number in a circle for a link. */
 export function Tag({ text }: { text: string }): JSX.Element {
@@ -23,7 +25,11 @@ interface Props {
 /** The list above the view gives screen readers the same information. */
 export function NodeTags({ boxes, tags }: Props): JSX.Element {
   const byMachine = new Map<string, string[]>();
-  for (const [machine, text] of tags) byMachine.set(machine, [...(byMachine.get(machine) ?? []), text]);
+  const counts = new Map<string, number>();
+  for (const [, text] of tags) counts.set(text, (counts.get(text) ?? 0) + 1);
+  const most = Math.max(MOST_TAGGED, tags.length / 2);
+  for (const [machine, text] of tags)
+    if (counts.get(text)! <= most) byMachine.set(machine, [...(byMachine.get(machine) ?? []), text]);
   return (
     <div aria-hidden="true" className="pointer-events-none absolute inset-0 overflow-hidden">
       {[...byMachine].map(([machine, texts]) => {
