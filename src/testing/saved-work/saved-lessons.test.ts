@@ -61,3 +61,7 @@ test('a scored test has its pass mark, its share of the questions, its values, i
     ],
   });
 });
+
+test('a step keeps the drawings that it asks for', () => {
+  expect(sample('saved-v2/drawings.lesson.md').steps[0].draw).toEqual({ backends: 'web node2', requests: '' });
+});
