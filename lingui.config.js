@@ -1,9 +1,10 @@
 // Tells `npm run texts` (lingui extract) where the page's texts are. See docs/contributing.md.
 import { formatter } from '@lingui/format-po';
+import { translations } from './src/tooling/site/build-page.mjs';
 
 export default {
   sourceLocale: 'en',
-  locales: ['de'],
+  locales: translations,
   catalogs: [
     {
       path: '<rootDir>/src/content/locales/{locale}',

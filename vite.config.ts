@@ -8,10 +8,10 @@ import react from '@vitejs/plugin-react';
 import { rolldown } from 'rolldown';
 import { normalizePath, type Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
-import { languages } from './src/content/locales/catalog.ts';
 import { inLanguage } from './src/content/locales/plugin.ts';
 import { supportedV8Flags } from './src/testing/v8-flags.ts';
 import { englishMacros } from './src/tooling/english-macros.mjs';
+import { translations } from './src/tooling/site/build-page.mjs';
 import { linkPreview, PREVIEW_FILE } from './src/tooling/site/link-preview.mjs';
 import { createNotices, NOTICES_FILE, STYLE_PACKAGES } from './src/tooling/site/notices.mjs';
 
@@ -98,7 +98,7 @@ const offline: Plugin = {
 };
 
 /** `SWARMSCOPE_LANGUAGE=de`: the page in German, in a folder of its own below the English one. */
-const language = languages.find((name) => name === process.env.SWARMSCOPE_LANGUAGE);
+const language = translations.find((name) => name === process.env.SWARMSCOPE_LANGUAGE);
 const translate = (): Plugin[] => [language ? inLanguage(language, import.meta.dirname) : englishMacros];
 
 /** Embeds the default scenario's first snapshot in the page, computed by this build's engine. */
@@ -149,12 +149,17 @@ const initialChunks = [chunkOf('first', 'src/ui/app/boot.ts'), { name: 'page', t
 /** Makes one chunk each of the engine and the shell. A worker cannot preload, so it would find their parts only one after the other. */
 const workerChunks = [chunkOf('engine', 'src/worker/worker-session.ts'), chunkOf('commands', 'src/worker/commands.ts')];
 
-/** React Aria ships its own texts in over thirty languages, and skips those that are undefined. The page needs two. */
+/** React Aria ships its own texts in over thirty languages, and skips those that are undefined. The page needs only its own. */
 const ariaLocales: Plugin = {
   name: 'aria-locales',
   enforce: 'pre',
   load: {
-    filter: { id: /node_modules\/react-(?:aria|stately)[^/]*\/.*\/intl\/(?:.*\/)?(?!en-|de-)[a-z]{2}-[A-Z]{2}\.mjs$/ },
+    filter: {
+      id: {
+        include: /node_modules\/react-(?:aria|stately)[^/]*\/.*\/intl\/(?:.*\/)?[a-z]{2}-[A-Z]{2}\.mjs$/,
+        exclude: new RegExp(`/(${['en', ...translations].join('|')})(-[A-Z]{2})?\\.mjs$`),
+      },
+    },
     handler: () => 'export default undefined;',
   },
 };

@@ -4,10 +4,11 @@ import { getCatalogs } from '@lingui/cli/api';
 import { getConfig } from '@lingui/conf';
 import { compileMessageOrThrow } from '@lingui/message-utils/compileMessage';
 import { describe, expect, test } from 'vitest';
-import { languages, readTranslations } from './catalog.ts';
+import { completeLanguages, readTranslations } from './catalog.ts';
 
 const root = join(import.meta.dirname, '../../..');
-const [catalog] = await getCatalogs(getConfig({ cwd: root }));
+const config = getConfig({ cwd: root });
+const [catalog] = await getCatalogs(config);
 const messages = Object.entries(await catalog.collect());
 
 /** The placeholders and markup tags of compiled message tokens, including those inside plural forms. */
@@ -25,10 +26,10 @@ test('the messages of the page are found', () => {
   expect(messages.map(([, { message }]) => message)).toContain('Kill the leader');
 });
 
-describe.each(languages)('the catalogue "%s"', (language) => {
+describe.each(config.locales)('the catalogue "%s"', (language) => {
   const translations = readTranslations(root, language);
 
-  test('translates every message', () => {
+  test.runIf(completeLanguages.includes(language))('translates every message', () => {
     expect(messages.filter(([id]) => !translations.has(id)).map(([, { message }]) => message)).toEqual([]);
   });
 

@@ -4,7 +4,8 @@ import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from '
 import { join } from 'node:path';
 import { generateMessageId } from '@lingui/message-utils/generateMessageId';
 import type { Plugin } from 'vite';
-import { type Language, readTranslations } from './catalog.ts';
+import { readTranslations } from './catalog.ts';
+import { catalogFileOf, readDocument } from './documents.ts';
 
 /** The title, description and no-script notice of `index.html`; `html-texts.ts` lists them for extraction. */
 export const HTML_TEXT = /(?<=<title>|name="description"\s+content="|<noscript>)[^<"]+/g;
@@ -12,7 +13,7 @@ export const HTML_TEXT = /(?<=<title>|name="description"\s+content="|<noscript>)
 const digest = (text: string): string => createHash('sha256').update(text).digest('hex');
 
 /** `root` is the project's folder. */
-export function inLanguage(language: Language, root: string): Plugin {
+export function inLanguage(language: string, root: string): Plugin {
   const translations = readTranslations(root, language);
   const compiler = ['package-lock.json', 'src/content/locales/compile.ts'].map((file) =>
     readFileSync(join(root, file)),
@@ -35,12 +36,13 @@ export function inLanguage(language: Language, root: string): Plugin {
   return {
     name: 'in-language',
     enforce: 'pre',
-    // Lessons, scenes and talks are translated as whole files.
     load: {
       filter: { id: /\/(lessons\/course|talks\/\w+)\/en\/[\w-]+\.md\?raw$/ },
       handler(id) {
-        const file = id.replace(/\/en\/([\w-]+\.md)\?raw$/, `/${language}/$1`);
-        return `export default ${JSON.stringify(readFileSync(file, 'utf8'))};`;
+        const file = id.replace(/\?raw$/, '');
+        const catalog = catalogFileOf(file, language);
+        if (existsSync(catalog)) this.addWatchFile(catalog);
+        return `export default ${JSON.stringify(readDocument(file, language))};`;
       },
     },
     transform: {

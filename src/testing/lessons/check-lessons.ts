@@ -1,15 +1,15 @@
 /**
  * `npm run lesson -- [--print] FILE.md ...`: parses lessons and plays them three ways, and with their wrong solutions.
  * `--print` shows the commands' output and the feedback.
- * A lesson of the course is also checked for its shape, and a translation against the English file.
+ * A lesson of the course is also checked for its shape.
  */
 import { readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { isDeepStrictEqual, parseArgs } from 'node:util';
+import { parseArgs } from 'node:util';
 import type { Lesson } from '../../course/format/lesson.ts';
 import { BadLesson } from '../../course/format/markdown/mistake.ts';
 import { readAttempts } from '../../course/format/markdown/read-markdown.ts';
-import { mechanicsOf, shapeProblems, wordCount } from './course-rules.ts';
+import { shapeProblems, wordCount } from './course-rules.ts';
 import { solve, tryWrongSolutions } from './solve.ts';
 
 const { values, positionals } = parseArgs({ allowPositionals: true, options: { print: { type: 'boolean' } } });
@@ -21,30 +21,10 @@ if (positionals.length === 0) {
 /** A test can have several attempts, with other questions and values. */
 const read = (path: string): Lesson[] => readAttempts(readFileSync(path, 'utf8'), basename(path, '.md'));
 
-function translationProblems(lesson: Lesson, english: Lesson): string[] {
-  const differs = (steps: (one: Lesson) => Lesson['steps']): boolean =>
-    !isDeepStrictEqual(
-      mechanicsOf({ ...lesson, steps: steps(lesson) }),
-      mechanicsOf({ ...english, steps: steps(english) }),
-    );
-  if (differs(() => []) || lesson.steps.length !== english.steps.length)
-    return ['its settings, files or number of steps differ from the English lesson'];
-  return lesson.steps.flatMap(({ title }, index) =>
-    differs(({ steps }) => [steps[index]!])
-      ? [`${title}: its blocks, terms or checks differ from the English step`]
-      : [],
-  );
-}
-
 async function problemsOf(path: string): Promise<string[]> {
-  const attempts = read(path);
-  const language = /[/\\]course[/\\](\w\w)[/\\][^/\\]+$/.exec(path)?.[1];
-  const english = language && language !== 'en' ? read(resolve(path, '../../en', basename(path))) : null;
-  if (english && english.length !== attempts.length) return ['its number of attempts differs from the English lesson'];
-  for (const [index, lesson] of attempts.entries()) {
-    const problems = english
-      ? translationProblems(lesson, english[index]!)
-      : await playProblems(lesson, language !== undefined);
+  const isOfCourse = /[/\\]course[/\\]en[/\\][^/\\]+$/.test(path);
+  for (const [index, lesson] of read(path).entries()) {
+    const problems = await playProblems(lesson, isOfCourse);
     if (problems.length > 0)
       return problems.map((problem) => (index > 0 ? `attempt ${index + 1}: ${problem}` : problem));
   }

@@ -1,6 +1,6 @@
 /** Reads the course from disk, for tests and tools. They run in the project's folder. */
-import { readdirSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename } from 'node:path';
+import { documentsIn, readDocument } from '../../content/locales/documents.ts';
 import type { Lesson } from '../../course/format/lesson.ts';
 import { readAttempts, readMarkdownLesson } from '../../course/format/markdown/read-markdown.ts';
 import { outline } from '../../course/outline.ts';
@@ -8,8 +8,7 @@ import { outline } from '../../course/outline.ts';
 const COURSE = 'src/content/lessons/course';
 
 export function courseFiles(language: string): Map<string, string> {
-  const folder = join(COURSE, language);
-  return new Map(readdirSync(folder).map((name) => [basename(name, '.md'), readFileSync(join(folder, name), 'utf8')]));
+  return new Map(documentsIn(COURSE).map((file) => [basename(file, '.md'), readDocument(file, language)]));
 }
 
 /** The attempts that together have every question and every set of values. Most lessons have one. */

@@ -1,5 +1,5 @@
-/** The shape that the lessons of the built-in course keep to, and that their translations share. */
-import { type Block, plainText, textsOf } from '../../course/format/blocks.ts';
+/** The shape that the lessons of the built-in course keep to. */
+import { plainText, textsOf } from '../../course/format/blocks.ts';
 import {
   blocksOf,
   type Lesson,
@@ -82,30 +82,4 @@ function standsOutByLength(predict: Prediction): boolean {
   const isFarAbove = (long: number[], short: number[]): boolean =>
     Math.min(...long) > Math.max(1.5 * Math.max(...short), Math.max(...short) + 10);
   return wrong.length > 0 && (isFarAbove(right, wrong) || isFarAbove(wrong, right));
-}
-
-/** Returns everything of a lesson that is not language. It is equal in all translations. */
-export function mechanicsOf({ start, setup, lens, minutes, pass, steps }: Lesson): unknown {
-  return {
-    start: { ...start, title: '' },
-    setup,
-    lens,
-    minutes,
-    pass,
-    steps: steps.map(({ title: _, blocks = [], goals, hints, clues, predict, ...settings }) => ({
-      ...settings,
-      blocks: blocks.map(blockMechanics),
-      goals: goals?.map(({ check }) => check),
-      hints: hints?.map(({ when }) => when),
-      clues: clues?.length,
-      predict: predict && [predict.answers.length, predict.right],
-    })),
-  };
-}
-
-function blockMechanics(block: Block): unknown {
-  if (block.kind === 'code' && block.language === 'text') return block.kind;
-  const texts = textsOf(block);
-  const terms = texts.flat().flatMap((inline) => (inline.kind === 'term' ? [inline.term] : []));
-  return texts.length > 0 ? [block.kind, texts.length, ...terms.toSorted()] : block;
 }

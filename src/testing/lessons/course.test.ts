@@ -1,19 +1,16 @@
 /** Every lesson of the course can be solved in two ways, is not solved by waiting or by a wrong solution, and has the course's shape. */
 import { describe, expect, test } from 'vitest';
-import { languages } from '../../content/locales/catalog.ts';
 import { MERGED_LESSONS } from '../../course/outline.ts';
 import { courseFiles, courseLessons, lessonVariants } from './course-files.ts';
-import { mechanicsOf, shapeProblems } from './course-rules.ts';
+import { shapeProblems } from './course-rules.ts';
 import { solve, tryWrongSolutions } from './solve.ts';
 
 const table = courseLessons().map((lesson) => [lesson.id, lesson]);
 
 /** Each attempt at each lesson, by the lesson's id and the attempt's number. */
-const attemptsIn = (language) =>
-  [...courseFiles(language)].flatMap(([id, source]) =>
-    lessonVariants(source, id).map((lesson, index) => [`${id} (${index + 1})`, lesson]),
-  );
-const attempts = attemptsIn('en');
+const attempts = [...courseFiles('en')].flatMap(([id, source]) =>
+  lessonVariants(source, id).map((lesson, index) => [`${id} (${index + 1})`, lesson]),
+);
 
 async function expectSolved(lesson, way) {
   const { problem, log } = await solve(lesson, way);
@@ -32,8 +29,8 @@ test('every lesson id of the first release still names a lesson', () => {
   expect(RELEASED_IDS.filter((id) => !ids.includes(MERGED_LESSONS.get(id) ?? id))).toEqual([]);
 });
 
-test.each(['en', ...languages])('the files in "%s" are the lessons of the outline', (language) => {
-  expect([...courseFiles(language).keys()].sort()).toEqual(table.map(([id]) => id).sort());
+test('the files are the lessons of the outline', () => {
+  expect([...courseFiles('en').keys()].sort()).toEqual(table.map(([id]) => id).sort());
 });
 
 describe.each(attempts)('%s', (name, lesson) => {
@@ -49,13 +46,4 @@ describe.each(attempts)('%s', (name, lesson) => {
   });
   test('accepts a second solution', { tags: ['long'] }, () => expectSolved(lesson, 'alternative'));
   test('waits for a slow reader', { tags: ['long'] }, () => expectSolved(lesson, 'slow'));
-});
-
-describe.each(languages)('the course in "%s"', (language) => {
-  const translated = new Map(attemptsIn(language));
-
-  test.each(attempts)('%s differs from the English lesson only in its language', (id, lesson) => {
-    expect(mechanicsOf(translated.get(id))).toEqual(mechanicsOf(lesson));
-    expect(translated.get(id).about).not.toBe(lesson.about);
-  });
 });

@@ -1,6 +1,6 @@
 /** A learner who looks only at the length, the position or the punctuation of the answers scores about as chance does. */
 import { describe, expect, test } from 'vitest';
-import { languages } from '../../content/locales/catalog.ts';
+import { completeLanguages } from '../../content/locales/catalog.ts';
 import { plainText } from '../../course/format/blocks.ts';
 import { rightAnswers } from '../../course/format/lesson.ts';
 import { readInline } from '../../course/format/markdown/read-inline.ts';
@@ -63,7 +63,7 @@ const guessers = [
   ['the third answer', ({ position }) => Number(position === 2)],
 ];
 
-describe.each(['en', ...languages])('guessing in "%s"', (language) => {
+describe.each(['en', ...completeLanguages])('guessing in "%s"', (language) => {
   const questions = questionsIn(language);
   const chance = scoreBy(() => 0, questions);
 

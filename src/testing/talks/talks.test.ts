@@ -1,10 +1,12 @@
 /** Checks the scenes and talks that come with Swarmscope in both languages, and the reading of a teacher's own. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { completeLanguages } from '../../content/locales/catalog.ts';
+import { readDocument } from '../../content/locales/documents.ts';
 import type { Prediction } from '../../course/format/lesson.ts';
 import { readSummary } from '../../course/format/markdown/read-summary.ts';
 import { readTalk } from '../../course/talks/read-talk.ts';
-import { SCENE_IDS, type Scene, sceneMoves, sceneView } from '../../course/talks/scene.ts';
+import { SCENE_IDS, sceneMoves } from '../../course/talks/scene.ts';
 import { minutesOf, positionsOf, TALK_IDS, type Talk } from '../../course/talks/talk.ts';
 import { playScene } from './play-scene.ts';
 import { shippedScenes, shippedTalks } from './shipped.ts';
@@ -12,7 +14,7 @@ import { shippedScenes, shippedTalks } from './shipped.ts';
 const scenes = shippedScenes();
 const read = (source: string): Talk => readTalk(source, 'own', (id) => scenes.find((scene) => scene.id === id));
 
-describe.each(['en', 'de'])('in %s', (language) => {
+describe.each(['en', ...completeLanguages])('in %s', (language) => {
   const steps = shippedScenes(language).flatMap((scene) => scene.steps);
   const talks = shippedTalks(language);
   const questions: Prediction[] = [
@@ -26,12 +28,6 @@ describe.each(['en', 'de'])('in %s', (language) => {
       const best = scores.flatMap((one, index) => (one === Math.max(...scores) ? [index] : []));
       return sum + (best.includes(right as number) ? 1 / best.length : 0);
     }, 0) / questions.length;
-
-  test('every file is listed', () => {
-    const files = (folder: string) => readdirSync(`src/content/talks/${folder}/${language}`).sort();
-    expect(files('scenes')).toEqual(SCENE_IDS.map((id) => `${id}.md`).sort());
-    expect(files('plans')).toEqual(TALK_IDS.map((id) => `${id}.md`).sort());
-  });
 
   test('a question comes before every action', () => {
     expect(steps.filter((step) => sceneMoves(step).length > 0 && !step.predict)).toEqual([]);
@@ -62,28 +58,16 @@ describe.each(['en', 'de'])('in %s', (language) => {
   test('a timed lesson stop has the title that students find on their laptops', () => {
     for (const stop of talks.flatMap(({ stops }) => stops)) {
       if (stop.kind !== 'lesson' || !stop.minutes || stop.lesson.startsWith('incident-')) continue;
-      const file = readFileSync(`src/content/lessons/course/${language}/${stop.lesson}.md`, 'utf8');
+      const file = readDocument(`src/content/lessons/course/en/${stop.lesson}.md`, language);
       expect(stop.title).toBe(readSummary(file, stop.lesson).title);
     }
   });
 });
 
-test('the German scenes and talks differ from the English ones only in their words', () => {
-  const ofScene = (scene: Scene) => ({
-    start: { ...scene.start, title: '' },
-    setup: scene.setup,
-    steps: scene.steps.map((step, index) => [sceneMoves(step), sceneView(scene, index), step.predict?.right]),
-  });
-  const ofTalk = ({ stops }: Talk) =>
-    stops.map((stop) => [
-      stop.kind,
-      stop.minutes,
-      'scene' in stop && ofScene(stop.scene),
-      'lesson' in stop && stop.lesson,
-      'predict' in stop && stop.predict.right,
-    ]);
-  expect(shippedScenes('de').map(ofScene)).toEqual(scenes.map(ofScene));
-  expect(shippedTalks('de').map(ofTalk)).toEqual(shippedTalks().map(ofTalk));
+test('every file is listed', () => {
+  const files = (folder: string) => readdirSync(`src/content/talks/${folder}/en`).sort();
+  expect(files('scenes')).toEqual(SCENE_IDS.map((id) => `${id}.md`).sort());
+  expect(files('plans')).toEqual(TALK_IDS.map((id) => `${id}.md`).sort());
 });
 
 test('the clusters that open the two plans are as their titles say', async () => {

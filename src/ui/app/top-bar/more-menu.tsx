@@ -76,7 +76,7 @@ function sections(hasTeach: boolean): MenuSection[] {
         theme === 'dark'
           ? { label: t`Light theme`, icon: Sun, onAction: () => chooseTheme('light') }
           : { label: t`Dark theme`, icon: Moon, onAction: () => chooseTheme('dark') },
-        ...otherLanguage(),
+        ...otherLanguages(),
       ],
     },
     {
@@ -97,12 +97,24 @@ function openFailureTest(): void {
   void retrying(() => import('../../actions/failure-test.ts')).then((actions) => actions.openFailureTest());
 }
 
+/** Only the names of the catalogues reach the page. */
+const translations = Object.keys(import.meta.glob('../../../content/locales/*.po')).map((path) =>
+  path.slice(path.lastIndexOf('/') + 1, -'.po'.length),
+);
+
 /** Each language is a build in its own folder. The development server, a served cluster, the single file and a SCORM package have only one. */
-function otherLanguage(): MenuItem[] {
+function otherLanguages(): MenuItem[] {
   if (!import.meta.env.PROD || servedSession() !== null || !location.protocol.startsWith('http')) return [];
   if (isScormPackage()) return [];
-  const [folder, label] = document.documentElement.lang === 'de' ? ['../', 'English'] : ['./de/', 'Deutsch'];
-  return [{ label, icon: Languages, onAction: () => void openLanguage(new URL(folder, location.href).href) }];
+  const current = document.documentElement.lang;
+  const site = new URL(current === 'en' ? './' : '../', location.href).href;
+  return ['en', ...translations]
+    .filter((language) => language !== current)
+    .map((language) => ({
+      label: new Intl.DisplayNames(language, { type: 'language' }).of(language) ?? language,
+      icon: Languages,
+      onAction: () => void openLanguage(language === 'en' ? site : `${site}${language}/`),
+    }));
 }
 
 /** Without a connection, a language that was never visited would replace the page by the browser's error. */

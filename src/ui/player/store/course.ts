@@ -1,5 +1,5 @@
 /**
- * The course in the page's language. The German build swaps the files (`content/locales/plugin.ts`). Listing the course
+ * The course in the page's language. The build translates the files (`content/locales/plugin.ts`). Listing the course
  * reads only the front matter; a lesson's steps are parsed when it is opened.
  */
 import type { Lesson } from '../../../course/format/lesson.ts';
