@@ -12,7 +12,7 @@ const mayImport = {
   shell: ['lib', 'protocol'],
   cli: ['shell', 'lib', 'protocol'],
   content: ['lib', 'protocol'],
-  diagnosis: ['images', 'lib', 'protocol'],
+  diagnosis: ['content/locales', 'images', 'lib', 'protocol'],
   sandbox: belowSandbox,
   stacks: ['sandbox', ...belowSandbox],
   course: ['stacks', 'sandbox', ...belowSandbox],
