@@ -7,16 +7,16 @@ import { keep, keepRows } from '../lib/keep-rows.ts';
 import type { TraceEvent } from '../protocol/events.ts';
 import type { Finding } from '../protocol/finding.ts';
 import type { MachineView, QuorumView, Snapshot } from '../protocol/snapshot.ts';
+import type { EventRef } from './facts/history/event-ref.ts';
+import { History } from './facts/history/history.ts';
+import { type SwarmId, Swarms } from './facts/history/swarms.ts';
+import { withoutFormerManagers } from './facts/situation/former-managers.ts';
+import { Selections } from './facts/situation/selections.ts';
+import { Situation } from './facts/situation/situation.ts';
+import { TaskIndex } from './facts/situation/task-index.ts';
 import { findingOf, ranked, runRules } from './find.ts';
-import type { EventRef } from './history/event-ref.ts';
-import { History } from './history/history.ts';
-import { type SwarmId, Swarms } from './history/swarms.ts';
-import { severalSwarms } from './rules/cluster/several-swarms.ts';
-import { Found } from './rules/rule.ts';
-import { withoutFormerManagers } from './situation/former-managers.ts';
-import { Selections } from './situation/selections.ts';
-import { Situation } from './situation/situation.ts';
-import { TaskIndex } from './situation/task-index.ts';
+import { Found } from './findings/rule.ts';
+import { severalSwarms } from './findings/several-swarms/rule.ts';
 import { type RequestCounter, type Told, tell } from './tell.ts';
 
 export interface Verdict extends Told {

@@ -1,10 +1,10 @@
 /** Runs the rules on a situation, links each finding to its cause, and puts the findings in order of importance. */
 import type { Micros } from '../protocol/events.ts';
 import type { Finding, FindingCode, Severity } from '../protocol/finding.ts';
-import { type EventRef, isAfter, refOf, SECOND } from './history/event-ref.ts';
-import { type Entry, Found, isEntry, isUnheard, type Report, type Rule } from './rules/rule.ts';
-import { RULES } from './rules/rules.ts';
-import type { Situation } from './situation/situation.ts';
+import { type EventRef, isAfter, refOf, SECOND } from './facts/history/event-ref.ts';
+import type { Situation } from './facts/situation/situation.ts';
+import { type Entry, Found, isEntry, isUnheard, type Report, type Rule } from './findings/rule.ts';
+import { RULES } from './findings/rules.ts';
 
 /** While a watched swarm cannot be read, its last known state proves nothing. */
 const WHILE_STALE: ReadonlySet<string> = new Set<FindingCode>(['swarm-unreadable', 'quorum-lost']);

@@ -3,9 +3,9 @@
 import type { EventId } from '../protocol/events.ts';
 import type { ServiceView } from '../protocol/snapshot.ts';
 import type { RequestCount, StoryView } from '../protocol/story.ts';
-import { isAfter, SECOND, toSeconds } from './history/event-ref.ts';
-import { CLUSTER, type Entry, type Found, isEntry } from './rules/rule.ts';
-import type { Situation } from './situation/situation.ts';
+import { isAfter, SECOND, toSeconds } from './facts/history/event-ref.ts';
+import type { Situation } from './facts/situation/situation.ts';
+import { CLUSTER, type Entry, type Found, isEntry } from './findings/rule.ts';
 import { drainStories } from './stories/drain-story.ts';
 import { exitStories } from './stories/exit-story.ts';
 import { jobStories } from './stories/job-story.ts';

@@ -1,6 +1,6 @@
 /** A script's `waitFor(...)`: advances virtual time until a condition holds, or says what is wrong. */
 
-import { wordsOf } from '../diagnosis/words/findings/finding-words.ts';
+import { wordsOf } from '../diagnosis/findings/finding-words.ts';
 import { quoted } from '../protocol/fault-checks.ts';
 import type { Snapshot } from '../protocol/snapshot.ts';
 import { maskedReport } from './masked-report.ts';

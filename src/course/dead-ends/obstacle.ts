@@ -1,6 +1,6 @@
 /** Says what is in a step's way, in the words of the diagnosis wherever it has a finding for that. */
 import { t } from '@lingui/core/macro';
-import { wordsOf } from '../../diagnosis/words/findings/finding-words.ts';
+import { wordsOf } from '../../diagnosis/findings/finding-words.ts';
 import { outageRemedy, outageText } from '../../diagnosis/words/findings/outage-text.ts';
 import { sentences } from '../../diagnosis/words/findings/words.ts';
 import type { Finding, FindingCode, NodeOutage } from '../../protocol/finding.ts';

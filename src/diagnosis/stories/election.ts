@@ -3,10 +3,10 @@ import type { Micros } from '../../protocol/events.ts';
 import { type Reachability, votesInFlight } from '../../protocol/reachability.ts';
 import type { MachineView } from '../../protocol/snapshot.ts';
 import type { Election } from '../../protocol/story.ts';
-import { type EventRef, isAfter, SECOND, toSeconds } from '../history/event-ref.ts';
-import { type Campaign, type Leadership, MOST_CAMPAIGNS } from '../history/raft-history.ts';
-import { decidingStranger, knows } from '../situation/known-members.ts';
-import type { Situation } from '../situation/situation.ts';
+import { type EventRef, isAfter, SECOND, toSeconds } from '../facts/history/event-ref.ts';
+import { type Campaign, type Leadership, MOST_CAMPAIGNS } from '../facts/history/raft-history.ts';
+import { decidingStranger, knows } from '../facts/situation/known-members.ts';
+import type { Situation } from '../facts/situation/situation.ts';
 import { type Moving, PATIENCE, timed } from './telling.ts';
 
 /** A manager syncs its disk before it asks or votes. A longer silence means that the round is over. */

@@ -3,7 +3,7 @@
 import type { TaskView } from '../../protocol/snapshot.ts';
 import type { StoryStep } from '../../protocol/story.ts';
 import { nameOf } from '../../protocol/task-slot.ts';
-import type { Situation } from '../situation/situation.ts';
+import type { Situation } from '../facts/situation/situation.ts';
 import { sorted } from './slot-progress.ts';
 import { type Moving, scheduling } from './telling.ts';
 

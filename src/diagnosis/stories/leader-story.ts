@@ -3,7 +3,7 @@
  * new cluster is forced.
  */
 import type { StoryStep } from '../../protocol/story.ts';
-import { isAfter } from '../history/event-ref.ts';
+import { isAfter } from '../facts/history/event-ref.ts';
 import { electionOf, takingOver, voting, waiting } from './election.ts';
 import { type Ended, isTold, type Moving, type Teller } from './telling.ts';
 

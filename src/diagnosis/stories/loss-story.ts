@@ -4,14 +4,14 @@
  */
 import type { Micros } from '../../protocol/events.ts';
 import type { StoryStep } from '../../protocol/story.ts';
-import { type EventRef, isAfter, latest, SECOND, toSeconds } from '../history/event-ref.ts';
-import type { Leadership } from '../history/raft-history.ts';
-import type { TaskRecord } from '../history/task-record.ts';
-import { hasBadLink } from '../rules/network/link-degraded.ts';
-import { silencingClock } from '../rules/nodes/clock-wrong.ts';
-import { CLUSTER, type Found } from '../rules/rule.ts';
-import { type AbsentNode, hasDeparted, hasNewEntry } from '../situation/absent-nodes.ts';
-import type { Situation } from '../situation/situation.ts';
+import { type EventRef, isAfter, latest, SECOND, toSeconds } from '../facts/history/event-ref.ts';
+import type { Leadership } from '../facts/history/raft-history.ts';
+import type { TaskRecord } from '../facts/history/task-record.ts';
+import { type AbsentNode, hasDeparted, hasNewEntry } from '../facts/situation/absent-nodes.ts';
+import type { Situation } from '../facts/situation/situation.ts';
+import { silencingClock } from '../findings/clock-wrong/rule.ts';
+import { hasBadLink } from '../findings/link-degraded/rule.ts';
+import { CLUSTER, type Found } from '../findings/rule.ts';
 import { electionOf, isLatestElection, nextTimeout, REGISTRATION, takingOver, voting, waiting } from './election.ts';
 import { type Replacement, replacementOf, rescheduling, staysStuck } from './replacement.ts';
 import { nameOfRecord, placementsOf, problemOf, sorted } from './slot-progress.ts';

@@ -1,7 +1,7 @@
 /** Picks the services whose last change may still be told. */
-import { isAfter } from '../history/event-ref.ts';
-import type { ServiceRecord } from '../history/service-history.ts';
-import type { Situation } from '../situation/situation.ts';
+import { isAfter } from '../facts/history/event-ref.ts';
+import type { ServiceRecord } from '../facts/history/service-history.ts';
+import type { Situation } from '../facts/situation/situation.ts';
 import { PATIENCE } from './telling.ts';
 
 /** A story about any other service has stopped moving, and its recap has been overtaken. Without a leader, all of them wait. */

@@ -2,11 +2,11 @@
 import type { Micros } from '../../protocol/events.ts';
 import type { TaskView } from '../../protocol/snapshot.ts';
 import type { StoryStep } from '../../protocol/story.ts';
-import { type EventRef, isAfter, SECOND } from '../history/event-ref.ts';
-import type { TaskRecord } from '../history/task-record.ts';
-import type { Found } from '../rules/rule.ts';
-import type { Situation } from '../situation/situation.ts';
-import { isJob } from '../situation/slot-failures.ts';
+import { type EventRef, isAfter, SECOND } from '../facts/history/event-ref.ts';
+import type { TaskRecord } from '../facts/history/task-record.ts';
+import type { Situation } from '../facts/situation/situation.ts';
+import { isJob } from '../facts/situation/slot-failures.ts';
+import type { Found } from '../findings/rule.ts';
 import { healthWait } from './health-wait.ts';
 import { isDelayed, placedTogether, type SlotProgress, slotProgress, sorted } from './slot-progress.ts';
 import { type Moving, scheduling } from './telling.ts';

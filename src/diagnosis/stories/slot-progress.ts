@@ -1,13 +1,13 @@
 /** Follows slots from an empty state to a running task. The history gives the milestones, and the snapshot the present state. */
 import type { TaskView } from '../../protocol/snapshot.ts';
 import type { Placement, TaskProblem } from '../../protocol/story.ts';
-import { type EventRef, earliest, isAfter, latest, SECOND } from '../history/event-ref.ts';
-import type { TaskRecord } from '../history/task-record.ts';
-import { type Entry, type Found, isUnheard } from '../rules/rule.ts';
-import { lackOfNode } from '../rules/services/unallocated.ts';
-import type { Situation } from '../situation/situation.ts';
-import { SETTLES_WITHIN } from '../situation/slot-failures.ts';
-import { byName, hasEnded, isWanted, placementOf } from '../situation/task-index.ts';
+import { type EventRef, earliest, isAfter, latest, SECOND } from '../facts/history/event-ref.ts';
+import type { TaskRecord } from '../facts/history/task-record.ts';
+import type { Situation } from '../facts/situation/situation.ts';
+import { SETTLES_WITHIN } from '../facts/situation/slot-failures.ts';
+import { byName, hasEnded, isWanted, placementOf } from '../facts/situation/task-index.ts';
+import { type Entry, type Found, isUnheard } from '../findings/rule.ts';
+import { lackOfNode } from '../findings/unallocated/rule.ts';
 
 export interface SlotProgress {
   /** The orchestrator has yet to create their tasks. */

@@ -2,9 +2,9 @@
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { StoryOutcome, StoryPhase, StoryStep } from '../../protocol/story.ts';
 import type { PaceChange } from '../../protocol/worker-messages.ts';
-import { type EventRef, SECOND } from '../history/event-ref.ts';
-import type { Entry, Found } from '../rules/rule.ts';
-import type { Situation } from '../situation/situation.ts';
+import { type EventRef, SECOND } from '../facts/history/event-ref.ts';
+import type { Situation } from '../facts/situation/situation.ts';
+import type { Entry, Found } from '../findings/rule.ts';
 
 /** Returns the stories of one kind that are moving or have ended. A story that waits for another one is left out. */
 export type Teller = (situation: Situation, found: Found) => Telling[];

@@ -1,6 +1,6 @@
 /** Says why an experiment has failed. The run gives the symptoms, and the diagnosis their causes and remedies. */
 import { plural, t } from '@lingui/core/macro';
-import { causeOf, wordsOf } from '../../diagnosis/words/findings/finding-words.ts';
+import { causeOf, wordsOf } from '../../diagnosis/findings/finding-words.ts';
 import { type Prevention, preventionOf, shareStorage } from '../../diagnosis/words/findings/prevention.ts';
 import { sentences } from '../../diagnosis/words/findings/words.ts';
 import { listOf } from '../../diagnosis/words/wording.ts';

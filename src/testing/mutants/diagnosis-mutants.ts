@@ -4,12 +4,12 @@ import type { Mutant } from './mutant.ts';
 export const diagnosisMutants: readonly Mutant[] = [
   {
     name: 'a worker is blamed for a lost quorum',
-    file: 'src/diagnosis/rules/cluster/quorum-lost.ts',
+    file: 'src/diagnosis/findings/quorum-lost/rule.ts',
     find: 'since, causes: [fault], figures',
     replace: 'since: last, causes: [last], figures',
     also: [
       {
-        file: 'src/diagnosis/rules/cluster/quorum-lost.ts',
+        file: 'src/diagnosis/findings/quorum-lost/rule.ts',
         find: 'const since = wasReduced ? memberRemoved : lost;',
         replace:
           'const since = wasReduced ? memberRemoved : lost; const last = latest([since, ...situation.absent.map((node) => node.since)]);',
@@ -21,7 +21,7 @@ export const diagnosisMutants: readonly Mutant[] = [
   },
   {
     name: 'a shortage of tasks is blamed on any absent node',
-    file: 'src/diagnosis/rules/services/tasks-missing.ts',
+    file: 'src/diagnosis/findings/tasks-missing/rule.ts',
     find: 'causes: gaps.map(({ cause }) => cause),',
     replace: 'causes: situation.absent.map(({ id }) => found.absenceOf(id)),',
     invariants: ['E4'],
@@ -30,7 +30,7 @@ export const diagnosisMutants: readonly Mutant[] = [
   },
   {
     name: 'tasks that died with their node are counted as running',
-    file: 'src/diagnosis/situation/dead-tasks.ts',
+    file: 'src/diagnosis/facts/situation/dead-tasks.ts',
     find: 'machine?.power ? machine.containers : NO_CONTAINERS',
     replace: 'machine?.containers ?? NO_CONTAINERS',
     invariants: ['E1', 'E2', 'E3'],
@@ -57,7 +57,7 @@ export const diagnosisMutants: readonly Mutant[] = [
   },
   {
     name: 'a node that is Down has no finding',
-    file: 'src/diagnosis/rules/nodes/node-down.ts',
+    file: 'src/diagnosis/findings/node-down/rule.ts',
     find: "if (node?.state !== 'down') return [];",
     replace: "if (node?.state !== 'down' || outage === 'power') return [];",
     invariants: ['E3'],
@@ -66,7 +66,7 @@ export const diagnosisMutants: readonly Mutant[] = [
   },
   {
     name: 'a failed task is never found to be replaced',
-    file: 'src/diagnosis/situation/slot-failures.ts',
+    file: 'src/diagnosis/facts/situation/slot-failures.ts',
     find: 'if (!hasRecovered) found.push',
     replace: "if (!hasRecovered || failure.kind === 'killed') found.push",
     invariants: ['E5'],
@@ -80,7 +80,7 @@ export const diagnosisMutants: readonly Mutant[] = [
     replace: 'true ? (seen.get(id)',
     also: [
       {
-        file: 'src/diagnosis/rules/nodes/node-down.ts',
+        file: 'src/diagnosis/findings/node-down/rule.ts',
         find: 'subject: nodeSubject(id, name),\n        since,',
         replace: 'subject: nodeSubject(id, name), since: null, event: down?.id,',
       },
@@ -91,7 +91,7 @@ export const diagnosisMutants: readonly Mutant[] = [
   },
   {
     name: 'each restart of a crash loop is a new finding',
-    file: 'src/diagnosis/rules/services/crash-loop.ts',
+    file: 'src/diagnosis/findings/crash-loop/rule.ts',
     find: "severity: 'problem',",
     replace: "severity: 'problem', key: record.id,",
     invariants: ['E7'],

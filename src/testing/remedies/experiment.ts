@@ -7,7 +7,7 @@ import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Lesson } from '../../course/format/lesson.ts';
 import { moveOf } from '../../course/format/move.ts';
 import { ImpossibleMove } from '../../course/trials/move-player.ts';
-import { causeOf, wordsOf } from '../../diagnosis/words/findings/finding-words.ts';
+import { causeOf, wordsOf } from '../../diagnosis/findings/finding-words.ts';
 import { Random, seedStream } from '../../engine/kernel/random.ts';
 import type { Finding } from '../../protocol/finding.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';

@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { type JSX, type ReactNode, useEffect, useState } from 'react';
-import { subjectOf, wordsOf } from '../../diagnosis/words/findings/finding-words.ts';
+import { subjectOf, wordsOf } from '../../diagnosis/findings/finding-words.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Finding, FindingCode, Severity } from '../../protocol/finding.ts';
 import { Button } from '../components/button.tsx';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { wordsOf } from '../../../diagnosis/words/findings/finding-words.ts';
+import { wordsOf } from '../../../diagnosis/findings/finding-words.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import { faultCommand } from '../../../ui/actions/fault-command.ts';
 import { decodeLink } from '../../../worker/sharing/decode-link.ts';

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { lessonScenario } from '../../../content/scenarios/lesson-scenario.ts';
 import { scenarioNamed, scenarioOfSize } from '../../../content/scenarios/scenarios.ts';
-import { wordsOf } from '../../../diagnosis/words/findings/finding-words.ts';
+import { wordsOf } from '../../../diagnosis/findings/finding-words.ts';
 import { cutsOf } from '../../../ui/views/canvas/tools/cuts.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 

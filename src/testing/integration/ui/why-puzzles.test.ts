@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { wordsOf } from '../../../diagnosis/words/findings/finding-words.ts';
+import { wordsOf } from '../../../diagnosis/findings/finding-words.ts';
 import { diagnose } from '../../../sandbox/simulation/world-diagnosis.ts';
 import { questionsOf } from '../../../ui/features/inspector/questions.ts';
 import { findingsAbout } from '../../../ui/features/inspector/subject.ts';

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { wordsOf } from '../../../diagnosis/words/findings/finding-words.ts';
+import { wordsOf } from '../../../diagnosis/findings/finding-words.ts';
 import type { Cluster } from '../../../engine/cluster.ts';
 import { createCluster } from '../../../images/clusters.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';

@@ -1,7 +1,7 @@
 /** The findings about the selected object, with which its Why tab begins. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { causeOf, subjectOf, wordsOf } from '../../../diagnosis/words/findings/finding-words.ts';
+import { causeOf, subjectOf, wordsOf } from '../../../diagnosis/findings/finding-words.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import { FindingEntry } from '../../actions/finding-entry.tsx';
 import { ObjectLink } from './object-link.tsx';

@@ -1,6 +1,6 @@
 /** Resolves the selection to rows of the snapshot, and to the events and the API request that belong to it. */
 import { t } from '@lingui/core/macro';
-import { subjectOf } from '../../../diagnosis/words/findings/finding-words.ts';
+import { subjectOf } from '../../../diagnosis/findings/finding-words.ts';
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import type {

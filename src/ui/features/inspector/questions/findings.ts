@@ -1,7 +1,7 @@
 /** The questions that trace findings back to their causes. */
 
 import { plural, t } from '@lingui/core/macro';
-import { causeOf, subjectOf } from '../../../../diagnosis/words/findings/finding-words.ts';
+import { causeOf, subjectOf } from '../../../../diagnosis/findings/finding-words.ts';
 import type { EventId, ObjectRef, TraceEvent } from '../../../../protocol/events.ts';
 import type { FaultKind } from '../../../../protocol/faults.ts';
 import type { Finding, FindingCode } from '../../../../protocol/finding.ts';

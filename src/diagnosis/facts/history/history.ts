@@ -1,0 +1,128 @@
+/**
+ * The recent history that a snapshot lacks: when things began, and why. It is a fold over the events and nothing else, so it
+ * is the same however time was sliced. Its size is bounded by the number of machines, slots and named volumes.
+ */
+
+import type { EventId, TraceEvent } from '../../../protocol/events.ts';
+import type { AllocationFailure } from '../../../protocol/reasons.ts';
+import type { TaskView } from '../../../protocol/snapshot.ts';
+import { append, type EventRef, objectId, refOf } from './event-ref.ts';
+import { LinkHistory, SLOW_FROM_MS } from './link-history.ts';
+import { NodeHistory } from './node-history.ts';
+import { Proposals } from './proposals.ts';
+import { RaftHistory } from './raft-history.ts';
+import { ServiceHistory } from './service-history.ts';
+
+const RECENT_INPUTS = 32;
+
+/** Most events are of these kinds, and none of them matters here. */
+const ROUTINE = /^(gossip|packet|net|store|endpoint)\./;
+
+function isRepair({ kind, data }: TraceEvent): boolean {
+  if (kind === 'input.request') return /\/containers\/[^/]+\/unpause/.test(data.path);
+  if (kind !== 'input.fault') return kind === 'input.firewall';
+  return data.kind === 'link-quality'
+    ? !data.loss && (data.delayMs ?? 0) + (data.jitterMs ?? 0) < SLOW_FROM_MS
+    : ['port-open', 'link-mend', 'links-mend', 'link-unclog'].includes(data.kind);
+}
+
+export class History {
+  readonly nodes = new NodeHistory();
+  readonly links = new LinkHistory();
+  readonly raft = new RaftHistory();
+  readonly proposals = new Proposals();
+  readonly services = new ServiceHistory(this.nodes, this.proposals);
+  /** When each network was created, by id, and why the allocator could not give it a subnet. */
+  readonly networks = new Map<string, EventRef & { unallocated?: AllocationFailure }>();
+  /** The nodes that have joined another swarm on the same hosts, by id. */
+  readonly strangers = new Map<string, EventRef & { admittedBy: string }>();
+  /** When each named volume was first created, by `MACHINE NAME`. */
+  readonly volumes = new Map<string, EventRef>();
+  /** The latest value to which autolock has been changed, for times when no manager shows the setting. */
+  autoLock: boolean | undefined;
+  /** The beginning of the latest rotation of the root certificate. */
+  rotation: EventRef | null = null;
+  /** The first event that it has seen. */
+  first: EventRef = { id: 0, at: 0 };
+  lastId: EventId = 0;
+  /** Events up to this one start no story: they formed the scenario, or happened while a watched swarm was out of reach. */
+  quietUpTo: EventId = 0;
+  /** The latest input that may have repaired the way to a task on a working host. */
+  lastRepair: EventRef | null = null;
+  readonly #inputs: EventRef[] = [];
+
+  /** The latest command or fault. */
+  get lastInput(): EventRef | null {
+    return this.#inputs.at(-1) ?? null;
+  }
+
+  note(event: TraceEvent): void {
+    if (this.lastId === 0) this.first = refOf(event);
+    this.lastId = event.id;
+    this.proposals.note(event);
+    if (ROUTINE.test(event.kind)) return;
+    if (event.kind === 'input.fault' || event.kind === 'input.request')
+      append(this.#inputs, refOf(event), RECENT_INPUTS);
+    if (isRepair(event)) this.lastRepair = refOf(event);
+    if (event.kind === 'watch.began' || event.kind === 'watch.returned') this.quietUpTo = event.id;
+    const input = this.#inputs.findLast(({ id }) => id === event.cause);
+    this.nodes.note(event, input ?? refOf(event));
+    this.links.note(event);
+    if (event.kind === 'network.created') this.networks.set(objectId(event, 'network') ?? '', refOf(event));
+    if (event.kind === 'network.removed') this.networks.delete(objectId(event, 'network') ?? '');
+    if (event.kind === 'volume.created' && !event.data.anonymous) {
+      const key = `${event.machine} ${event.data.volume}`;
+      if (!this.volumes.has(key)) this.volumes.set(key, refOf(event));
+    }
+    if (event.kind === 'ca.rotation.started') this.rotation = refOf(event);
+    if (event.kind === 'swarm.init') this.autoLock = undefined;
+    if (event.kind === 'cluster.updated') this.autoLock = event.data.autoLock?.to ?? this.autoLock;
+    const waiting = event.kind === 'allocator.waiting' && this.networks.get(objectId(event, 'network') ?? '');
+    if (waiting) waiting.unallocated = event.data.reasonCode;
+    this.raft.note(event);
+    if (event.kind === 'manager.leader.started' && this.raft.leaderships.at(-1)?.forced && event.data.knownUpTo)
+      this.services.forgetDecisionsAfter(event.data.knownUpTo);
+    this.services.note(event, input !== undefined);
+  }
+
+  /** Takes an event of another swarm on the same hosts, of which only the effect on its host matters. */
+  noteOfRival(event: TraceEvent): void {
+    this.lastId = event.id;
+    if (event.kind === 'swarm.init') this.nodes.note(event, refOf(event));
+    if (event.kind === 'node.joined')
+      this.strangers.set(objectId(event, 'node') ?? '', { ...refOf(event), admittedBy: event.machine ?? '' });
+    this.services.noteOfRival(event);
+  }
+
+  /** Takes in the tasks that existed before the first event, `next`, as if their events had been seen. */
+  adopt(tasks: readonly TaskView[], next?: EventRef): void {
+    for (const task of tasks.toSorted((a, b) => a.createdAt - b.createdAt)) {
+      const {
+        id,
+        serviceId,
+        serviceName: service,
+        slot,
+        nodeId,
+        machine: hostname,
+        state,
+        message,
+        err,
+        exitCode,
+      } = task;
+      if (!serviceId || this.services.tasks.has(id) || (next && task.createdAt >= next.at)) continue;
+      const objects: TraceEvent['objects'] = [
+        `task:${id}`,
+        `service:${serviceId}`,
+        ...(nodeId ? [`node:${nodeId}` as const] : []),
+      ];
+      const base = { id: 0, cause: 0, objects };
+      this.services.note(
+        { ...base, at: task.createdAt, kind: 'task.created', data: { service, slot, desired: 'running' } },
+        false,
+      );
+      if (next && task.lastEvent >= next.id) continue;
+      const data = { service, slot, hostname, state, from: 'new', message, err, exitCode } as const;
+      this.services.note({ ...base, at: task.since, kind: 'task.state', data }, false);
+    }
+  }
+}

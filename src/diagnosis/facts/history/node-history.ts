@@ -1,0 +1,393 @@
+/** Remembers when machines failed and returned, and when the leader changed its view of their nodes. */
+import type { EventKind, EventOf, Micros, TraceEvent } from '../../../protocol/events.ts';
+import type { AllocationFailure } from '../../../protocol/reasons.ts';
+import { MANAGER_PORT } from '../../../protocol/swarm-ports.ts';
+import { append, type EventRef, earliest, isAfter, objectId, refOf, SECOND } from './event-ref.ts';
+
+export type Condition = 'power' | 'daemon' | 'paused' | 'cable';
+
+export interface Departure extends EventRef {
+  how: 'left' | 'state-lost';
+  /** The host has entered a swarm since, so no power cut can have undone it. */
+  isFinal?: true;
+  /** The fault that had stopped its daemon before its state was lost. */
+  stopped?: EventRef | null;
+}
+
+export interface MachineRecord {
+  /** The faults that are in force, each with the input that began it. */
+  conditions: Partial<Record<Condition, EventRef>>;
+  /** When it last failed, even if it has returned since. */
+  failed: EventRef | null;
+  /** The latest input that ended a fault. */
+  repaired: EventRef | null;
+  /** The latest input that plugged its cable in. */
+  reconnected: EventRef | null;
+  /** Since when, and with which error, the managers refuse its agent's certificate. */
+  refused: (EventRef & { error: string }) | null;
+  /** When its containers were last ended from outside. */
+  halted: EventRef | null;
+  /** When its daemon last started. */
+  started: EventRef | null;
+  departures: Departure[];
+  /** Its latest `docker swarm init` or `docker swarm join`. */
+  entered: EventRef | null;
+  /** It has left, and has not joined a swarm since. */
+  hasDeparted: boolean;
+  /** The first session that its agent opened after `repaired`. */
+  firstSession: EventRef | null;
+  /** `isRetrying`: it has started again on the full disk, and has not failed since. */
+  managerFailed: (EventRef & { error: string; isRetrying: boolean }) | null;
+  /** When its Raft log was lost, if it has not run a manager since. */
+  logLost: EventRef | null;
+  /** The part of its swarm folder that was deleted under the running daemon, which misses it only after a restart. */
+  deleted: 'identity' | 'raft' | null;
+  /** When its manager last started with an empty log in place of the lost one. */
+  logRenewed: EventRef | null;
+  /** The latest input that may have opened a port. */
+  portOpened: EventRef | null;
+  raftPortOpened: EventRef | null;
+  /** The latest fault of each other kind, by kind, and for a port by `port-close PORT/PROTOCOL`. */
+  faults: Map<string, EventRef>;
+  /** The keys of the ports that a fault has closed, and that no input can have opened since. Closing one again changes nothing. */
+  closedPorts: Set<string>;
+}
+
+export interface NodeRecord {
+  /** Empty until its state has changed once. */
+  name: string;
+  down: EventRef | null;
+  /** When the leader last gave up on it. If the next leader commits that, no other event tells of it. */
+  givenUp: EventRef | null;
+  /** When the first heartbeat that the leader then missed was overdue. Null after an election. */
+  overdueAt: Micros | null;
+  joined: EventRef | null;
+  /** When it joined, or became Ready after being Down. */
+  ready: EventRef | null;
+  /** Its latest change of state. */
+  changed: EventRef | null;
+  /** Like `givenUp`, it precedes the commit. */
+  drainAsked: EventRef | null;
+  drained: EventRef | null;
+  /** When its desired role last changed. */
+  roleAsked: EventRef | null;
+  paused: EventRef | null;
+  activated: EventRef | null;
+  removed: EventRef | null;
+  /** Why the allocator has no address for it on a network, until its addresses next change. */
+  unallocated: (EventRef & { reason: AllocationFailure }) | null;
+}
+
+const MOST_DEPARTURES = 8;
+const ENDS_SESSION: ReadonlySet<EventKind> = new Set(['agent.session.closed', 'machine.power-off', 'daemon.stopped']);
+const ENDS_JOIN: ReadonlySet<EventKind> = new Set([
+  'swarm.leave',
+  'swarm.init',
+  'swarm.force-new-cluster',
+  'swarm.locked',
+  'daemon.started',
+]);
+
+export class NodeHistory {
+  /** By host name. Only machines to which something has happened are listed. */
+  readonly machines = new Map<string, MachineRecord>();
+  /** By node id. */
+  readonly nodes = new Map<string, NodeRecord>();
+  /** Since when an agent has been without a session, by host name. */
+  readonly sessionless = new Map<string, EventRef>();
+  /** By host name: its latest join, until it leaves, restarts or creates a swarm. */
+  readonly joining = new Map<string, EventRef & { remotes: readonly string[] }>();
+  /** When a new leader last marked the nodes Unknown. */
+  markedUnknown: EventRef | null = null;
+
+  /** `origin` is the command or fault that directly caused the event, or else the event itself. */
+  note(event: TraceEvent, origin: EventRef): void {
+    const machine = (): MachineRecord => this.#machine(event.machine ?? '');
+    this.#noteSession(event);
+    if (event.kind === 'swarm.join') this.joining.set(event.machine ?? '', { ...refOf(event), ...event.data });
+    else if (ENDS_JOIN.has(event.kind)) this.joining.delete(event.machine ?? '');
+    switch (event.kind) {
+      case 'input.fault':
+        return noteFault(machine(), event.data, origin);
+      case 'input.firewall':
+        machine().portOpened = origin;
+        machine().closedPorts.clear();
+        for (const port of [...event.data.closed, ...(event.data.filtered ?? [])])
+          machine().faults.set(`port-close ${port}`, origin);
+        return;
+      case 'input.request':
+        if (/^(\/v[\d.]+)?\/containers\/[^/]+\/pause/.test(event.data.path))
+          machine().faults.set('container-pause', origin);
+        return;
+      case 'machine.power-off':
+      case 'daemon.stopped':
+        machine().halted = refOf(event);
+        loseDeleted(machine(), origin);
+        return fail(machine(), event.kind === 'daemon.stopped' ? 'daemon' : 'power', origin);
+      case 'daemon.paused':
+        return fail(machine(), 'paused', origin);
+      case 'daemon.started': {
+        const record = this.machines.get(event.machine ?? '');
+        if (!record) return;
+        end(record, 'power', 'daemon', 'paused');
+        record.started = refOf(event);
+        return;
+      }
+      case 'swarm.leave':
+        machine().halted = refOf(event);
+        machine().deleted = null;
+        return depart(machine(), { ...origin, how: 'left' });
+      case 'disk.lost':
+        return lose(machine(), event.data.what, origin);
+      case 'disk.swarm-deleted': {
+        const record = machine();
+        if (record.deleted !== 'identity') record.deleted = event.data.part;
+        if (record.conditions.daemon || record.conditions.power) loseDeleted(record, origin);
+        return;
+      }
+      case 'swarm.init':
+      case 'swarm.join':
+      case 'disk.swarm-restored': {
+        const record = this.machines.get(event.machine ?? '');
+        if (!record) return;
+        if (event.kind !== 'disk.swarm-restored') record.entered = refOf(event);
+        const departure = record.departures.at(-1);
+        if (departure && record.hasDeparted && event.kind !== 'disk.swarm-restored') departure.isFinal = true;
+        record.hasDeparted = false;
+        record.logLost = null;
+        record.deleted = null;
+        return;
+      }
+      case 'swarm.locked':
+        // A lock that no command causes follows a restart, and continues that outage.
+        if (origin.id !== event.id) machine().failed = origin;
+        return;
+      case 'swarm.unlock':
+        return repair(machine(), origin);
+      case 'agent.session': {
+        const record = this.machines.get(event.machine ?? '');
+        if (!record) return;
+        record.hasDeparted = false;
+        record.firstSession ??= refOf(event);
+        record.refused = null;
+        return;
+      }
+      case 'agent.session.closed':
+        if (/\bcertificate\b/.test(event.data.reason))
+          machine().refused ??= { ...refOf(event), error: event.data.reason };
+        return;
+      case 'manager.failed': {
+        const record = machine();
+        // The retries on one full disk are one failure.
+        const first = isAfter(record.managerFailed, record.faults.get('disk-full')) ? record.managerFailed : null;
+        record.managerFailed = { ...refOf(event), error: event.data.error, ...first, isRetrying: false };
+        return;
+      }
+      case 'manager.started': {
+        const record = this.machines.get(event.machine ?? '');
+        if (!record) return;
+        // A power cut can undo a departure that had not reached the disk.
+        record.hasDeparted = false;
+        if (record.logLost) record.logRenewed = refOf(event);
+        record.logLost = null;
+        if (!record.faults.has('disk-full')) record.managerFailed = null;
+        if (record.managerFailed) record.managerFailed.isRetrying = true;
+        return;
+      }
+      default:
+        return this.#noteNode(event);
+    }
+  }
+
+  #noteSession(event: TraceEvent): void {
+    const { kind, machine = '' } = event;
+    if (kind === 'agent.session') this.sessionless.delete(machine);
+    else if (ENDS_SESSION.has(kind) && !this.sessionless.has(machine)) this.sessionless.set(machine, refOf(event));
+  }
+
+  #noteNode(event: TraceEvent): void {
+    const ref = refOf(event);
+    switch (event.kind) {
+      case 'node.state':
+        return this.#noteState(this.#node(event), event);
+      case 'node.silent': {
+        const { waited, periods, afterElection } = event.data;
+        this.#node(event).givenUp = ref;
+        this.#node(event).overdueAt = afterElection ? null : event.at - waited + waited / periods + SECOND;
+        return;
+      }
+      case 'node.joined':
+        this.#node(event).joined = ref;
+        this.#node(event).ready = ref;
+        return;
+      case 'allocator.waiting':
+        if (objectId(event, 'node') && !objectId(event, 'task'))
+          this.#node(event).unallocated = { ...ref, reason: event.data.reasonCode };
+        return;
+      case 'node.attached': {
+        const record = this.nodes.get(objectId(event, 'node') ?? '');
+        if (record) record.unallocated = null;
+        return;
+      }
+      case 'node.removed':
+        this.#node(event).removed = ref;
+        return;
+      case 'node.updated':
+        if (event.data.role) this.#node(event).roleAsked = ref;
+        if (event.data.availability?.to === 'drain') this.#node(event).drainAsked = ref;
+        if (event.data.availability?.to === 'pause') this.#node(event).paused = ref;
+        return;
+      case 'node.availability':
+        if (event.data.availability === 'pause') this.#node(event).paused = ref;
+        if (event.data.availability === 'drain') this.#node(event).drained = ref;
+        if (event.data.availability === 'active') this.#node(event).activated = ref;
+    }
+  }
+
+  #noteState(node: NodeRecord, event: EventOf<'node.state'>): void {
+    const { state, from } = event.data;
+    const ref = refOf(event);
+    node.changed = ref;
+    node.name = event.data.hostname || node.name;
+    if (state === 'unknown') this.markedUnknown = ref;
+    if (state === 'down') node.down = ref;
+    // No event reports a change that one leader wrote and only its successor committed.
+    if (from === 'down' && !isAfter(node.down, node.ready) && isAfter(this.markedUnknown, node.ready))
+      node.down = this.markedUnknown;
+    if (state === 'ready' && (from === 'down' || isAfter(node.down, node.ready))) node.ready = ref;
+  }
+
+  #machine(name: string): MachineRecord {
+    let record = this.machines.get(name);
+    if (!record) {
+      record = {
+        conditions: {},
+        failed: null,
+        repaired: null,
+        reconnected: null,
+        refused: null,
+        halted: null,
+        started: null,
+        departures: [],
+        entered: null,
+        hasDeparted: false,
+        firstSession: null,
+        managerFailed: null,
+        logLost: null,
+        deleted: null,
+        logRenewed: null,
+        portOpened: null,
+        raftPortOpened: null,
+        faults: new Map(),
+        closedPorts: new Set(),
+      };
+      this.machines.set(name, record);
+    }
+    return record;
+  }
+
+  #node(event: TraceEvent): NodeRecord {
+    const id = objectId(event, 'node') ?? '';
+    let record = this.nodes.get(id);
+    if (!record) {
+      record = {
+        name: '',
+        down: null,
+        givenUp: null,
+        overdueAt: null,
+        joined: null,
+        ready: null,
+        changed: null,
+        drainAsked: null,
+        drained: null,
+        roleAsked: null,
+        paused: null,
+        activated: null,
+        removed: null,
+        unallocated: null,
+      };
+      this.nodes.set(id, record);
+    }
+    return record;
+  }
+}
+
+function noteFault(
+  machine: MachineRecord,
+  fault: Extract<TraceEvent, { kind: 'input.fault' }>['data'],
+  ref: EventRef,
+): void {
+  switch (fault.kind) {
+    case 'cable-cut':
+      return fail(machine, 'cable', ref);
+    case 'cable-mend':
+      machine.reconnected = ref;
+      return repair(machine, ref, 'cable');
+    case 'daemon-resume':
+      return repair(machine, ref, 'paused');
+    // The machine stays out until its daemon has started.
+    case 'power-on':
+    case 'daemon-start':
+    case 'daemon-restart':
+      return repair(machine, ref);
+    case 'disk-mend':
+      if (machine.managerFailed?.isRetrying) machine.managerFailed = null;
+      return void machine.faults.delete('disk-full');
+    case 'port-open':
+      machine.portOpened = ref;
+      machine.closedPorts.delete(`port-close ${fault.port}/${fault.protocol}`);
+      if (fault.port === MANAGER_PORT) machine.raftPortOpened = ref;
+      return;
+    case 'port-close': {
+      const key = `port-close ${fault.port}/${fault.protocol}`;
+      if (!machine.closedPorts.has(key)) machine.faults.set(key, ref);
+      return void machine.closedPorts.add(key);
+    }
+    case 'disk-full':
+      return void machine.faults.set(fault.kind, machine.faults.get(fault.kind) ?? ref);
+    default:
+      machine.faults.set(fault.kind, ref);
+  }
+}
+
+function fail(machine: MachineRecord, condition: Condition, ref: EventRef): void {
+  // A failure during a boot is a new one, although the earlier conditions have not been cleared yet.
+  if (machine.repaired && machine.repaired.id > (machine.conditions[condition]?.id ?? 0))
+    delete machine.conditions[condition];
+  machine.conditions[condition] ??= ref;
+  machine.failed = ref;
+}
+
+/** The outage goes on under the faults that remain, so they take over its beginning. */
+function end({ conditions }: MachineRecord, ...ended: Condition[]): void {
+  const began = earliest(Object.values(conditions));
+  for (const condition of ended) delete conditions[condition];
+  for (const left of Object.keys(conditions) as Condition[]) if (began) conditions[left] = began;
+}
+
+function repair(machine: MachineRecord, ref: EventRef, condition?: Condition): void {
+  if (condition) end(machine, condition);
+  machine.repaired = ref;
+  machine.firstSession = null;
+  machine.refused = null;
+}
+
+function lose(machine: MachineRecord, part: 'everything' | 'identity' | 'raft', ref: EventRef): void {
+  const { power, daemon } = machine.conditions;
+  if (part === 'raft') machine.logLost = ref;
+  else depart(machine, { ...ref, how: 'state-lost', stopped: earliest([power, daemon]) });
+}
+
+function loseDeleted(machine: MachineRecord, ref: EventRef): void {
+  if (machine.deleted) lose(machine, machine.deleted, ref);
+  machine.deleted = null;
+}
+
+/** When a host's firewall last began to drop the managers' port. */
+export const raftPortClosed = (machine: MachineRecord | undefined): EventRef | undefined =>
+  machine?.faults.get(`port-close ${MANAGER_PORT}/tcp`);
+
+function depart(machine: MachineRecord, departure: Departure): void {
+  if (!machine.hasDeparted) append(machine.departures, departure, MOST_DEPARTURES);
+  machine.hasDeparted = true;
+}

@@ -1,0 +1,140 @@
+/** Remembers the recent elections and leaders. */
+import type { Micros, TraceEvent } from '../../../protocol/events.ts';
+import { append, type EventRef, objectId, refOf } from './event-ref.ts';
+
+export interface Campaign extends EventRef {
+  candidate: string;
+  term: number;
+  /** The leader asked it to take over, so no timer ran out. */
+  isHandover: boolean;
+  lastVoteAt: Micros;
+}
+
+/** One manager's time as leader. It begins with the event of its victory. */
+export interface Leadership extends EventRef {
+  leader: string;
+  term: number;
+  votes: number;
+  members: number;
+  ended: EventRef | null;
+  /** Set if it stepped down while it ran: the term that it then had. */
+  steppedDownTo: number | null;
+  /** Set if its manager stopped because it could not write to its disk. */
+  hasFailed: boolean;
+  /** The `--force-new-cluster` that made it the only manager. */
+  forced: EventRef | null;
+}
+
+export const MOST_CAMPAIGNS = 256;
+const MOST_LEADERSHIPS = 64;
+
+export class RaftHistory {
+  readonly campaigns: Campaign[] = [];
+  readonly leaderships: Leadership[] = [];
+  /** The latest `docker swarm init`, and the latest change of the Raft group's members. */
+  founded: EventRef | null = null;
+  membersChanged: EventRef | null = null;
+  /** When the removal of a member was last committed. */
+  memberRemoved: EventRef | null = null;
+  /** The host of that `docker swarm init`, unless it was the first. */
+  founder: string | null = null;
+  /** When a node last became a member of the Raft group, by its id. */
+  readonly admitted = new Map<string, EventRef & { raftId: string }>();
+  /** The Raft ids that have left the group. A manager that replays its log reports their admission again. */
+  readonly #former = new Set<string>();
+  #forced: (EventRef & { machine: string; nodeId: string | undefined }) | null = null;
+
+  note(event: TraceEvent): void {
+    const machine = event.machine ?? '';
+    switch (event.kind) {
+      case 'raft.election.started': {
+        const { term, isHandover = false } = event.data;
+        const campaign = { ...refOf(event), candidate: machine, term, isHandover, lastVoteAt: event.at };
+        return append(this.campaigns, campaign, MOST_CAMPAIGNS);
+      }
+      case 'raft.vote.asked':
+      case 'raft.vote': {
+        const campaign = this.campaigns.findLast(({ candidate }) => candidate === event.data.candidate);
+        if (campaign) campaign.lastVoteAt = event.at;
+        return;
+      }
+      case 'raft.leader': {
+        const { term, votes, members } = event.data;
+        const won = { ...refOf(event), leader: machine, term, votes: votes.length, members };
+        const forced = this.#forced?.machine === machine ? refOf(this.#forced) : null;
+        if (forced && members === 1) this.#dropAllBut(this.#forced?.nodeId);
+        this.#forced = null;
+        return append(
+          this.leaderships,
+          { ...won, ended: null, steppedDownTo: null, hasFailed: false, forced },
+          MOST_LEADERSHIPS,
+        );
+      }
+      case 'swarm.init':
+        this.founder = this.leaderships.length > 0 ? machine : null;
+        this.founded = refOf(event);
+        return this.#dropAllBut(undefined);
+      case 'raft.member.add': {
+        const { nodeId, raftId } = event.data;
+        // Every member applies the entry, and the first of them tells when it was committed.
+        if (nodeId && this.admitted.get(nodeId)?.raftId !== raftId)
+          this.admitted.set(nodeId, { ...refOf(event), raftId });
+        this.membersChanged = refOf(event);
+        return;
+      }
+      case 'raft.member.remove':
+        if (!this.#former.has(event.data.raftId)) this.memberRemoved = refOf(event);
+        this.#former.add(event.data.raftId);
+        this.membersChanged = refOf(event);
+        return;
+      case 'swarm.force-new-cluster':
+        this.#forced = { ...refOf(event), machine, nodeId: objectId(event, 'node') };
+        return;
+      case 'raft.stepped-down':
+        return event.data.was === 'leader' ? this.#end(event, event.data.term) : undefined;
+      case 'swarm.leave':
+      case 'machine.power-off':
+      case 'daemon.stopped':
+      case 'manager.failed':
+      case 'manager.stopped':
+        return this.#end(event, null);
+    }
+  }
+
+  /** The `--force-new-cluster` that no election has followed yet. */
+  get forcing(): (EventRef & { machine: string }) | null {
+    return this.#forced;
+  }
+
+  /** The ids of the nodes that are members of the Raft group, as far as the events tell. */
+  get members(): string[] {
+    return [...this.admitted].filter(([, { raftId }]) => !this.#former.has(raftId)).map(([nodeId]) => nodeId);
+  }
+
+  /** Returns true if the node's latest membership has ended. `raftId` is that of its manager, if one runs. */
+  isFormer(nodeId: string, raftId = this.admitted.get(nodeId)?.raftId): boolean {
+    return this.#former.has(raftId ?? '');
+  }
+
+  /** Returns the newest leadership that had begun before an event. */
+  before(ref: EventRef): Leadership | undefined {
+    return this.leaderships.findLast(({ id }) => id < ref.id);
+  }
+
+  /** Returns the first leadership that began after an event. */
+  after(ref: EventRef): Leadership | undefined {
+    return this.leaderships.find(({ id }) => id > ref.id);
+  }
+
+  #dropAllBut(kept: string | undefined): void {
+    for (const [nodeId, { raftId }] of this.admitted) if (nodeId !== kept) this.#former.add(raftId);
+  }
+
+  #end(event: TraceEvent, term: number | null): void {
+    const own = this.leaderships.findLast(({ leader }) => leader === event.machine);
+    if (!own || own.ended) return;
+    own.ended = refOf(event);
+    own.steppedDownTo = term;
+    own.hasFailed = event.kind === 'manager.failed';
+  }
+}

@@ -1,0 +1,508 @@
+/** Remembers the latest changes of each service, and the recent tasks of each of its slots. */
+import type { SpecChanges, UpdateStateName } from '../../../protocol/event-payloads.ts';
+import type { EventId, EventOf, Micros, TraceEvent } from '../../../protocol/events.ts';
+import type { AllocationFailure } from '../../../protocol/reasons.ts';
+import type { QuietEnd, ServiceChange } from '../../../protocol/story.ts';
+import { imageMeantIn } from '../similar-image.ts';
+import { append, type EventRef, isAfter, latest, objectId, refOf } from './event-ref.ts';
+import type { NodeHistory } from './node-history.ts';
+import type { Proposals } from './proposals.ts';
+import {
+  type Displacement,
+  type Failure,
+  failureOf,
+  isOfSpec,
+  JUST_BEFORE,
+  quietEndOf,
+  type TaskRecord,
+} from './task-record.ts';
+
+export interface ServiceRecord {
+  id: string;
+  created: EventRef | null;
+  /** Its creation or latest change of replicas. Scaling up again before the new tasks run extends the change. */
+  scaled: (EventRef & ServiceChange & { extended: EventRef }) | null;
+  /** Its creation or latest change of any kind. */
+  changed: (EventRef & { changes: SpecChanges | null }) | null;
+  /** The latest change of its task template. */
+  specChanged: EventRef | null;
+  /** The latest change to no replicas. */
+  emptied: EventRef | null;
+  /** The latest request to remove it. */
+  removed: EventRef | null;
+  update: Update | null;
+  /** When the scheduler last found no node for one of its tasks. A slot soon forgets that. */
+  unfit: EventRef | null;
+  unallocated: AllocationFailure | null;
+  /** Its published ports, and when they last changed. */
+  published: (EventRef & { ports: string }) | null;
+  /** The latest event about it or its tasks. */
+  lastEvent: EventRef;
+  slots: Map<string, TaskRecord[]>;
+  /** The slots whose recent tasks include a failure, or one that was not restarted. */
+  troubled: Set<TaskRecord[]>;
+  /** For each slot, the first task that ran on each node, if that is no longer among its recent ones. */
+  earlier: Map<TaskRecord[], TaskRecord[]>;
+  /** The creation of the newest task that opened a slot, and is no longer among its recent ones. */
+  forgotten: EventRef | null;
+}
+
+/** A rolling update or a rollback. It begins with the change of the spec. */
+export interface Update extends EventRef {
+  changes: SpecChanges;
+  isManualRollback: boolean;
+  state: UpdateStateName;
+  stateSet: EventRef;
+  /** Its duration by Docker's own clock, once a watched swarm has completed it. */
+  took?: Micros | undefined;
+  /** The unfinished update or rollback to the same template that it continues. */
+  resumes?: EventRef | undefined;
+  /** The failure that paused it or rolled it back, or else the first of a task that it created. */
+  failure: Failure | null;
+  /** Another command had followed it, so its automatic rollback undoes that one instead. */
+  isKept?: boolean;
+  /** The `failure` of its automatic rollback. */
+  rollbackFailure?: Failure;
+  /** A task that it created was stopped because its node had changed, which Swarm counts as a failure too. */
+  displaced?: Displacement | undefined;
+  /** The same for the task that paused its rollback. */
+  rollbackDisplaced?: Displacement | undefined;
+  /** A task that it still waited for when newer ones pushed it out of its slot. */
+  outlived?: TaskRecord;
+}
+
+/** Returns how the first task that an update or its rollback lost has ended, if Docker's error does not tell. */
+export function quietEndIn(update: Update | null | undefined, failure = update?.failure): { end?: QuietEnd } {
+  return !failure && update?.displaced ? { end: update.displaced } : quietEndOf(failure);
+}
+
+/** A command asks for these changes, and the leader traces them before it commits them. */
+const REQUESTED: ReadonlySet<string> = new Set([
+  'service.created',
+  'service.updated',
+  'service.rolled-back',
+  'service.removed',
+]);
+const TASKS_PER_SLOT = 6;
+/** A manager with an outdated store still lists a removed service. Its record is small once its tasks have been dropped. */
+const REMOVED_WITH_TASKS = 4;
+const REMOVED_KEPT = 64;
+/** The constraint enforcer's error. Such a task has not failed; its node has changed. */
+const EVICTED = 'assigned node no longer meets constraints';
+
+export class ServiceHistory {
+  /** By id. */
+  readonly services = new Map<string, ServiceRecord>();
+  readonly tasks = new Map<string, TaskRecord>();
+  readonly #byNode = new Map<string | null, Set<TaskRecord>>();
+  /** By node: the latest stop of a task that had not failed, and is no longer in its slot's history. */
+  readonly forgottenStops = new Map<string, EventRef | null>();
+  readonly #removed = new Set<string>();
+  /** The latest exit of a container that the leader, a command or a fault had asked for. */
+  #lastStop: { at: Micros; serviceId: string } | null = null;
+  /** Unwanted tasks that newer ones have pushed out of their slot before they ended, or that only another swarm has. Their events would count as the newest task's. */
+  readonly #outlived = new Set<string>();
+  readonly #nodes: NodeHistory;
+  readonly #proposals: Proposals;
+
+  constructor(nodes: NodeHistory, proposals: Proposals) {
+    this.#proposals = proposals;
+    this.#nodes = nodes;
+  }
+
+  /** The recent tasks that were assigned to a node. */
+  on(nodeId: string): TaskRecord[] {
+    return [...(this.#byNode.get(nodeId) ?? [])];
+  }
+
+  /** `isRequested`: a command or fault caused the event directly. */
+  note(event: TraceEvent, isRequested: boolean): void {
+    const taskId = objectId(event, 'task');
+    if (taskId !== undefined && this.#outlived.has(taskId) && !event.kind.startsWith('service.')) {
+      if (event.kind === 'task.removed') this.#outlived.delete(taskId);
+      return;
+    }
+    if (event.kind === 'container.exited') return this.#noteExit(event, isRequested);
+    const serviceId = objectId(event, 'service');
+    if (event.kind === 'service.removed') this.#noteRemoval(serviceId ?? '');
+    if (serviceId !== undefined && event.kind.startsWith('service.')) {
+      const service = this.#service(serviceId, event);
+      const change = (): void => noteService(service, event);
+      return REQUESTED.has(event.kind) ? this.#proposals.propose(event, service, change) : change();
+    }
+    if (taskId !== undefined) return this.#noteTask(event, taskId, serviceId);
+    if (event.kind === 'allocator.waiting' && serviceId)
+      this.#service(serviceId, event).unallocated = event.data.reasonCode;
+  }
+
+  /** A swarm that was split off gives its tasks the same service and slots. */
+  noteOfRival(event: TraceEvent): void {
+    if (event.kind === 'task.created') this.#outlived.add(objectId(event, 'task') ?? '');
+  }
+
+  /** A cluster was forced on a log that ends at this event, so it has none of the tasks that later leaders created or stopped. */
+  forgetDecisionsAfter(last: EventId): void {
+    for (const task of [...this.tasks.values()]) {
+      if (task.stopped && task.stopped.id > last) task.stopped = null;
+      if (!task.created || task.created.id <= last) continue;
+      task.slot.splice(task.slot.indexOf(task), 1);
+      this.#drop(task);
+      this.#outlived.add(task.id);
+    }
+  }
+
+  #noteTask(event: TraceEvent, id: string, serviceId: string | undefined): void {
+    const isOfSlot = event.kind === 'task.created' || event.kind === 'task.desired' || event.kind === 'task.state';
+    // The tasks of a removed service are still being stopped, and have no service name.
+    const service = serviceId && isOfSlot && event.data.service ? this.#service(serviceId, event) : undefined;
+    const nodeId = objectId(event, 'node');
+    const task =
+      this.tasks.get(id) ??
+      (service && isOfSlot && this.#addTask(service, id, String(event.data.slot || (nodeId ?? 0))));
+    if (!task) return;
+    const ref = refOf(event);
+    if (nodeId && isOfSlot && !task.nodeId) {
+      task.nodeId = nodeId;
+      this.#byNode.set(nodeId, (this.#byNode.get(nodeId) ?? new Set<TaskRecord>()).add(task));
+    }
+    switch (event.kind) {
+      case 'task.created':
+        task.created = ref;
+        task.isOfUpdate = event.data.reasonCode?.code === 'update' || event.data.reasonCode?.code === 'rollback';
+        task.opensSlot = opensSlot(task, event.data.reasonCode?.code);
+        return;
+      case 'task.desired':
+        if (event.data.to === 'shutdown') task.stopped ??= { ...ref, isRemoved: false };
+        if (event.data.to === 'remove') task.stopped = { ...ref, isRemoved: true };
+        return;
+      case 'task.state':
+        return service && this.#noteState(service, task, event);
+      case 'task.removed':
+        task.ended ??= ref;
+        return;
+      case 'task.left':
+        task.left = { ...ref, condition: event.data.condition, maxAttempts: event.data.maxAttempts };
+        return void this.services.get(serviceId ?? '')?.troubled.add(task.slot);
+      case 'scheduler.unfit':
+        this.#noteUnfit(task, ref);
+        task.unfit = { ...(task.unfit ?? ref), last: ref, detail: event.data.refused ? event.data : null };
+        return;
+      case 'allocator.waiting':
+        task.unallocated = { ...ref, reason: event.data.reasonCode };
+        return;
+      case 'agent.task':
+        task.wasOnFullDisk = this.#nodes.machines.get(event.machine ?? '')?.faults.has('disk-full') === true;
+        return;
+      case 'image.refused':
+        task.pullRefusal = event.data.reason;
+        return;
+      case 'container.health':
+        if (event.data.status === 'unhealthy') task.wasUnhealthy = true;
+        return;
+      case 'container.out-of-memory':
+        task.exitReason = {
+          is: 'out-of-memory',
+          limitBytes: event.data.limitBytes,
+          neededBytes: event.data.neededBytes,
+        };
+        return;
+      case 'container.wrong-platform':
+        task.exitReason = {
+          is: 'wrong-platform',
+          platform: event.data.platform,
+          architecture: event.data.architecture,
+        };
+    }
+  }
+
+  #noteState(service: ServiceRecord, task: TaskRecord, event: EventOf<'task.state'>): void {
+    const { state, err: error, exitCode, hostname } = event.data;
+    const ref = refOf(event);
+    task.node = hostname ?? task.node;
+    if (state === 'running') task.running ??= ref;
+    if (state === 'pending' && error) {
+      this.#noteUnfit(task, ref);
+      task.unfit ??= { ...ref, last: ref, detail: null };
+    }
+    if (!['complete', 'shutdown', 'failed', 'rejected', 'orphaned'].includes(state)) return;
+    task.ended ??= ref;
+    if (task.failure) task.failure.error = error;
+    const { update } = service;
+    const displaced = error === EVICTED ? 'evicted' : this.#displacementOf(task);
+    if (displaced) task.displaced ??= displaced;
+    if (error === EVICTED && update && !update.state.endsWith('completed') && isAfter(task.created, update))
+      update.displaced ??= 'evicted';
+    if (task.failure || state === 'shutdown' || state === 'orphaned' || error === EVICTED) return;
+    // A watched swarm may report the end of a task and the decision to replace it at the same time.
+    if ((task.stopped && task.stopped.at < ref.at) || this.#wasLostWithNode(task)) return;
+    const hasRun = state !== 'rejected' && !error.startsWith('starting container failed');
+    const kind = !hasRun ? 'rejected' : error.includes('unhealthy container') ? 'unhealthy' : 'exited';
+    const wasDiskFull =
+      task.wasOnFullDisk && !hasRun && /No such image|no space left/.test(error) && !imageMeantIn(error);
+    this.#fail(service, task, ref, {
+      kind,
+      exitCode: hasRun ? exitCode : null,
+      error,
+      log: [],
+      checkOutput: '',
+      wasDiskFull,
+    });
+  }
+
+  #noteUnfit({ serviceId, unfit }: TaskRecord, ref: EventRef): void {
+    const service = this.services.get(serviceId);
+    if (service && !unfit) service.unfit = ref;
+  }
+
+  #noteExit(event: EventOf<'container.exited'>, isRequested: boolean): void {
+    const { name, serviceId, exitCode, log = [], failedCheck } = event.data;
+    const id = objectId(event, 'task');
+    if (!serviceId || !id) return;
+    const service = this.#service(serviceId, event);
+    // A task's container is named SERVICE.SLOT.TASK.
+    const task = this.tasks.get(id) ?? this.#addTask(service, id, name.split('.').at(-2) ?? '');
+    task.node = event.machine ?? null;
+    task.exited ??= refOf(event);
+    if (task.stopped || isRequested) this.#lastStop = { at: event.at, serviceId };
+    const machine = this.#nodes.machines.get(task.node ?? '');
+    if (task.stopped || task.failure || machine?.hasDeparted || machine?.conditions.daemon) return;
+    const kind = failedCheck !== undefined || task.wasUnhealthy ? 'unhealthy' : isRequested ? 'killed' : 'exited';
+    this.#fail(service, task, refOf(event), { kind, exitCode, error: '', log, checkOutput: failedCheck ?? '' });
+  }
+
+  #displacementOf({ nodeId, created, stopped, isOfUpdate }: TaskRecord): Displacement | undefined {
+    const { drainAsked, givenUp, down } = this.#nodes.nodes.get(nodeId ?? '') ?? {};
+    const hasStopped = (change: EventRef | null | undefined): boolean =>
+      isOfUpdate && isAfter(change, created) && isAfter(stopped, change);
+    return hasStopped(drainAsked) ? 'drained' : hasStopped(givenUp ?? down) ? 'down' : undefined;
+  }
+
+  /** A node that returns reports the end of the tasks that it had when it failed. */
+  #wasLostWithNode({ node, nodeId, running, created }: TaskRecord): boolean {
+    const began = running ?? created;
+    const { halted = null } = this.#nodes.machines.get(node ?? '') ?? {};
+    const { down = null } = this.#nodes.nodes.get(nodeId ?? '') ?? {};
+    return isAfter(halted, began) || isAfter(down, began);
+  }
+
+  #fail(service: ServiceRecord, task: TaskRecord, ref: EventRef, details: Parameters<typeof failureOf>[2]): void {
+    const stop = this.#lastStop;
+    const followsStop = stop !== null && stop.serviceId !== service.id && ref.at - stop.at < JUST_BEFORE;
+    task.failure = failureOf(task, ref, details, service.specChanged, followsStop);
+    service.troubled.add(task.slot);
+    const { update, specChanged } = service;
+    if (!update || !isAfter(task.created, update)) return;
+    update.failure ??= task.failure;
+    if (update.state === 'rollback_started' && isOfSpec(task, specChanged)) update.rollbackFailure ??= task.failure;
+  }
+
+  #addTask(service: ServiceRecord, id: string, key: string): TaskRecord {
+    const slot = service.slots.get(key) ?? [];
+    service.slots.set(key, slot);
+    const task: TaskRecord = {
+      id,
+      serviceId: service.id,
+      slotNumber: Number(key) || 0,
+      slot,
+      created: null,
+      opensSlot: false,
+      isOfUpdate: false,
+      node: null,
+      nodeId: null,
+      running: null,
+      stopped: null,
+      exited: null,
+      ended: null,
+      failure: null,
+      unfit: null,
+      unallocated: null,
+      pullRefusal: null,
+      wasOnFullDisk: false,
+      exitReason: null,
+      left: null,
+    };
+    const oldest = slot.length >= TASKS_PER_SLOT ? slot[0] : undefined;
+    if (oldest) this.#drop(oldest);
+    const earlier = service.earlier.get(slot) ?? [];
+    if (oldest?.running && !earlier.some(({ node }) => node === oldest.node))
+      service.earlier.set(slot, [...earlier, oldest].slice(0, TASKS_PER_SLOT));
+    if (oldest?.opensSlot) service.forgotten = latest([service.forgotten, oldest.created]);
+    if (oldest?.nodeId && !oldest.failure)
+      this.forgottenStops.set(oldest.nodeId, latest([this.forgottenStops.get(oldest.nodeId), oldest.stopped]));
+    if (oldest?.stopped && !oldest.ended) this.#outlived.add(oldest.id);
+    if (service.update && oldest?.isOfUpdate && !oldest.running && !oldest.ended) service.update.outlived = oldest;
+    append(slot, task, TASKS_PER_SLOT);
+    if (!slot.some(({ failure, left }) => failure || left)) service.troubled.delete(slot);
+    this.tasks.set(id, task);
+    return task;
+  }
+
+  #service(id: string, event: TraceEvent): ServiceRecord {
+    let service = this.services.get(id);
+    if (!service) {
+      service = {
+        id,
+        created: null,
+        scaled: null,
+        changed: null,
+        specChanged: null,
+        emptied: null,
+        removed: null,
+        update: null,
+        unfit: null,
+        unallocated: null,
+        published: null,
+        lastEvent: event,
+        slots: new Map(),
+        troubled: new Set(),
+        earlier: new Map(),
+        forgotten: null,
+      };
+      this.services.set(id, service);
+    }
+    service.lastEvent = refOf(event);
+    return service;
+  }
+
+  /** The event precedes its commit, which may be slow or never come. Until then the service is still there. */
+  #noteRemoval(id: string): void {
+    // The request to remove one may have been lost.
+    for (const other of this.#removed) if (this.services.get(other)?.removed === null) this.#removed.delete(other);
+    this.#removed.add(id);
+    const ids = [...this.#removed];
+    const old = this.services.get(ids.at(-1 - REMOVED_WITH_TASKS) ?? '');
+    for (const slot of old?.slots.values() ?? []) for (const task of slot) this.#drop(task);
+    old?.slots.clear();
+    old?.troubled.clear();
+    old?.earlier.clear();
+    for (const oldest of ids.slice(0, -REMOVED_KEPT)) {
+      this.#removed.delete(oldest);
+      this.services.delete(oldest);
+    }
+  }
+
+  #drop(task: TaskRecord): void {
+    this.tasks.delete(task.id);
+    this.#byNode.get(task.nodeId)?.delete(task);
+  }
+}
+
+/** A watched swarm gives no reason, so there the slot's earlier tasks decide. */
+function opensSlot(task: TaskRecord, reason: string | undefined): boolean {
+  const before = task.slot.at(-2);
+  // A node that returns during an update gets this reason even if it has no task to replace.
+  if (reason === 'global-task-outdated')
+    return !before || (before.stopped?.at ?? Number.POSITIVE_INFINITY) < (task.created?.at ?? 0);
+  if (reason) return reason === 'replica-missing' || reason === 'global-task-missing';
+  return before === undefined || before.stopped?.isRemoved === true || (before.ended !== null && !before.stopped);
+}
+
+function noteService(service: ServiceRecord, event: TraceEvent): void {
+  const ref = refOf(event);
+  switch (event.kind) {
+    case 'service.created':
+      service.scaled = { ...ref, name: event.data.name, from: null, to: event.data.replicas ?? null, extended: ref };
+      service.created = ref;
+      service.changed = { ...ref, changes: null };
+      if (event.data.replicas === 0) service.emptied = ref;
+      return;
+    case 'service.allocated': {
+      const ports = event.data.ports.join();
+      if (ports === service.published?.ports) return;
+      service.published = { ...ref, ports };
+      // Other ports outdate every task, like a new template, and the allocator may report them after the updater has started.
+      const { update, changed } = service;
+      if (update?.state === 'updating' && changed && isAfter(changed, update))
+        service.update = {
+          ...update,
+          ...refOf(changed),
+          changes: changed.changes ?? {},
+          resumes: undefined,
+          failure: null,
+        };
+      return;
+    }
+    case 'service.removed':
+      service.removed = ref;
+      return;
+    case 'service.updated':
+    case 'service.rolled-back': {
+      const { name, ...changes } = event.data;
+      service.changed = { ...ref, changes };
+      if (changes.replicas) service.scaled = scaledAgain(service, { ...ref, name, ...changes.replicas, extended: ref });
+      if (changes.replicas?.to === 0) service.emptied = ref;
+      if (changes.newTemplate) service.specChanged = ref;
+      if (event.kind === 'service.rolled-back' || (changes.rollback && service.update?.state !== 'updating'))
+        service.update = {
+          ...ref,
+          changes,
+          isManualRollback: true,
+          state: 'rollback_started',
+          stateSet: ref,
+          failure: null,
+        };
+      return;
+    }
+    case 'service.update.started':
+      return beginUpdate(service, ref);
+    case 'service.update-status': {
+      const { state } = event.data;
+      // A watched swarm shows only the status, and a short update can be over before it is read.
+      if (
+        state === 'updating' ||
+        (service.specChanged && isAfter(service.specChanged, service.update) && !state.startsWith('rollback'))
+      )
+        beginUpdate(service, ref);
+      const { update } = service;
+      if (!update) return;
+      if (state === 'rollback_started' && !update.isManualRollback) {
+        service.specChanged = ref;
+        if (update.state === 'updating')
+          update.isKept =
+            Boolean(update.resumes) || (isAfter(service.changed, update) && !service.changed?.changes?.rollback);
+      }
+      // An update may tolerate some failures, so the first need not be the one that stopped it.
+      const decisive = [...service.slots.values()].flat().find(({ id }) => id === event.data.failedTask);
+      if (decisive?.failure && update.state === 'updating') update.failure = decisive.failure;
+      if (decisive && update.state === 'updating') update.displaced = decisive.displaced;
+      if (state === 'rollback_paused' && !decisive?.failure) update.rollbackDisplaced = decisive?.displaced;
+      update.state = state;
+      update.stateSet = ref;
+      update.took = event.data.took;
+    }
+  }
+}
+
+/** A change of replicas interrupts an update, which then goes on. Only a new template begins another one. */
+function beginUpdate(service: ServiceRecord, ref: EventRef): void {
+  const { update, changed, specChanged } = service;
+  if (update?.state === 'updating' && !isAfter(specChanged, update)) return;
+  const change = changed && isAfter(changed, update) ? changed : { ...ref, changes: null };
+  service.update = {
+    ...refOf(change),
+    changes: change.changes ?? {},
+    isManualRollback: false,
+    resumes:
+      update &&
+      !update.state.endsWith('completed') &&
+      !isAfter(specChanged, update) &&
+      !isAfter(service.published, update)
+        ? (update.resumes ?? refOf(update))
+        : undefined,
+    state: 'updating',
+    stateSet: ref,
+    failure: null,
+  };
+}
+
+function scaledAgain(
+  { scaled, slots }: ServiceRecord,
+  change: NonNullable<ServiceRecord['scaled']>,
+): ServiceRecord['scaled'] {
+  const grows = ({ from, to }: ServiceChange): boolean => from !== null && to !== null && to > from;
+  if (!scaled || !grows(scaled) || !grows(change)) return change;
+  const added = [...slots.values()].flat().filter((task) => task.opensSlot && isAfter(task.created, scaled));
+  const isStarting =
+    added.length === 0 || added.some(({ running, unfit, ended, stopped }) => !running && !unfit && !ended && !stopped);
+  return isStarting && scaled.to === change.from ? { ...scaled, to: change.to, extended: change.extended } : change;
+}

@@ -1,0 +1,74 @@
+/** Tells apart the swarms that `docker swarm init` founds on a set of hosts, with or without `--force-new-cluster`. */
+import type { EventId, TraceEvent } from '../../../protocol/events.ts';
+import { objectId } from './event-ref.ts';
+
+/** The id of the event that founded a swarm, or 0 for the one that is older than the history. */
+export type SwarmId = EventId;
+
+/** These tell of one swarm's Raft group or store, and not of a host. */
+const OF_SWARM =
+  /^((raft|store|service|task|node|scheduler|allocator|network|manager\.leader)\.|swarm\.(init|force-new-cluster)$)/;
+const ENDS_OFFICE = /^(raft\.stepped-down|manager\.(stopped|failed)|machine\.power-off|daemon\.(stopped|paused))$/;
+const MOST_CHANGES = 16;
+
+export class Swarms {
+  /** By host: the swarms that it has managed, oldest first. */
+  readonly #changes = new Map<string, { since: EventId; swarm: SwarmId }[]>();
+  /** By node id. */
+  readonly #hosts = new Map<string, string>();
+  readonly #raftIds = new Set<string>();
+  readonly #inOffice = new Set<string>();
+  /** The latest commit of each swarm. */
+  readonly #lastCommit = new Map<SwarmId, EventId>();
+  /** A cluster was forced on these while no other manager led them, and they have committed nothing since. */
+  readonly #superseded = new Set<SwarmId>();
+
+  /** Takes every event. */
+  note(event: TraceEvent): void {
+    const { id, machine = '' } = event;
+    switch (event.kind) {
+      case 'store.commit':
+        this.#lastCommit.set(this.of(machine), id);
+        return void this.#superseded.delete(this.of(machine));
+      case 'swarm.force-new-cluster': {
+        const old = this.of(machine);
+        if (![...this.#inOffice].some((host) => host !== machine && this.of(host) === old)) this.#superseded.add(old);
+        return this.#enter(machine, id, id);
+      }
+      case 'swarm.init':
+        return this.#enter(machine, id, id);
+      case 'node.joined':
+      case 'node.state':
+        if (event.data.hostname) this.#hosts.set(objectId(event, 'node') ?? '', event.data.hostname);
+        return;
+      case 'raft.member.add': {
+        // Every member applies the entry, and the first is one that was there before.
+        const host = !this.#raftIds.has(event.data.raftId) && this.#hosts.get(event.data.nodeId ?? '');
+        this.#raftIds.add(event.data.raftId);
+        return host ? this.#enter(host, id, this.of(machine)) : undefined;
+      }
+      case 'raft.leader':
+        return void this.#inOffice.add(machine);
+      default:
+        if (this.#inOffice.has(machine) && ENDS_OFFICE.test(event.kind)) this.#inOffice.delete(machine);
+    }
+  }
+
+  /** Returns the swarm that a host managed last, up to an event. */
+  of(host: string, upTo: EventId = Number.POSITIVE_INFINITY): SwarmId {
+    return this.#changes.get(host)?.findLast(({ since }) => since <= upTo)?.swarm ?? 0;
+  }
+
+  /** Returns true if another swarm has made decisions during this one's life, without having taken its place. */
+  hadRival(swarm: SwarmId): boolean {
+    return !this.#superseded.has(swarm) && [...this.#lastCommit].some(([other, id]) => other !== swarm && id > swarm);
+  }
+
+  isOfRival({ id, kind, machine }: TraceEvent, swarm: SwarmId): boolean {
+    return id > swarm && machine !== undefined && OF_SWARM.test(kind) && this.of(machine, id) !== swarm;
+  }
+
+  #enter(host: string, since: EventId, swarm: SwarmId): void {
+    this.#changes.set(host, [...(this.#changes.get(host) ?? []), { since, swarm }].slice(-MOST_CHANGES));
+  }
+}

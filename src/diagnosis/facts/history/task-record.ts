@@ -1,0 +1,158 @@
+/** The milestones of one task, which outlive its row. Their times are those of events, which no host's clock can skew. */
+import type { EventPayloads, PullRefusal } from '../../../protocol/event-payloads.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import type { ExitFigures } from '../../../protocol/finding.ts';
+import type { AllocationFailure } from '../../../protocol/reasons.ts';
+import type { QuietEnd } from '../../../protocol/story.ts';
+import { type EventRef, isAfter, refOf, SECOND } from './event-ref.ts';
+
+export interface TaskRecord {
+  id: string;
+  serviceId: string;
+  /** 0 for a task of a global service. */
+  slotNumber: number;
+  /** The recent tasks of its slot, oldest first, including itself. */
+  slot: TaskRecord[];
+  /** Null if the history began later. */
+  created: EventRef | null;
+  /** It is the first task of a slot that was empty or had been scaled away. */
+  opensSlot: boolean;
+  /** The updater created it, and waits until it runs or has ended. */
+  isOfUpdate: boolean;
+  node: string | null;
+  nodeId: string | null;
+  running: EventRef | null;
+  /** When the leader decided to stop it. `isRemoved`: its slot was scaled away. */
+  stopped: (EventRef & { isRemoved: boolean }) | null;
+  /** When its container exited, for whatever reason. */
+  exited: EventRef | null;
+  /** When the leader learned that it had ended. */
+  ended: EventRef | null;
+  failure: Failure | null;
+  /** Its agent has begun to stop it for that, even if a later check has passed. */
+  wasUnhealthy?: true;
+  /** It ended because its node was drained, was marked Down or no longer met its constraints. */
+  displaced?: Displacement;
+  /** The first time that the scheduler found no node for it, and its latest working. */
+  unfit: (EventRef & { last: EventRef; detail: EventPayloads['scheduler.unfit'] | null }) | null;
+  unallocated: (EventRef & { reason: AllocationFailure }) | null;
+  pullRefusal: PullRefusal | null;
+  /** Its node's disk was full when its agent last reported on it. */
+  wasOnFullDisk: boolean;
+  /** The reason for its container's coming exit, if an event has given one. */
+  exitReason: ExitFigures['reason'] | null;
+  /** The restart policy allowed no replacement. */
+  left: (EventRef & { condition: 'none' | 'on-failure' | 'any'; maxAttempts: number }) | null;
+}
+
+export type Displacement = Extract<QuietEnd, 'evicted' | 'drained' | 'down'>;
+
+/** The end of a task that the swarm wanted to keep running, on a node that was working. */
+export interface Failure extends EventRef {
+  /** `rejected`: its container never ran. `killed`: a command or fault ended it. */
+  kind: 'rejected' | 'exited' | 'unhealthy' | 'killed';
+  exitCode: number | null;
+  error: string;
+  log: readonly string[];
+  checkOutput: string;
+  /** Its node's disk was full, for which Docker reports a missing image. */
+  wasDiskFull?: boolean;
+  /** How long after its creation or start it ended. */
+  lifetime: Micros;
+  /** How many tasks in a row have failed in its slot, and when the first of them did. */
+  streak: number;
+  streakSince: EventRef;
+  /** Every task of the streak was rejected. */
+  isNeverStarted: boolean;
+}
+
+/** After repeated failures, a task must run for at least this long to have ended them. */
+export const STABLE_AFTER = 10 * SECOND;
+/** Two failures make a loop if the second came this soon. Otherwise it takes three. */
+export const SHORT_LIFE = 15 * SECOND;
+/** A task that has run for longer than this has ended its slot's streak of failures. */
+const LONGEST_IN_STREAK = 300 * SECOND;
+/** So has one that has run for this long, if the one before it failed much sooner. */
+const OUTLIVES_STREAK = 60 * SECOND;
+/** A task that exits this soon after another one may have depended on it. */
+export const JUST_BEFORE = 5 * SECOND;
+
+/**
+ * `specChanged` is the service's latest new template. Tasks of different templates share no streak, and scaling a slot away ends it.
+ * So does the first task that starts after all were rejected, and one that was stable until a task of another service was stopped,
+ * which `followsStop` says.
+ */
+export function failureOf(
+  task: TaskRecord,
+  ref: EventRef,
+  details: Pick<Failure, 'kind' | 'exitCode' | 'error' | 'log' | 'checkOutput' | 'wasDiskFull'>,
+  specChanged: EventRef | null,
+  followsStop: boolean,
+): Failure {
+  const lifetime = ref.at - (task.running ?? task.created ?? ref).at;
+
+  const earlier = task.slot.slice(0, task.slot.indexOf(task));
+  const before = earlier.findLast(
+    (one) => one.failure || (one.stopped?.isRemoved && !isSurplus(one)) || hasStayedUp(one),
+  );
+  const hasStartedSince = earlier.some(({ running }) => isAfter(running, before?.failure));
+  const kept = before && !before.stopped?.isRemoved && isOfSpec(before, specChanged) ? before.failure : null;
+  const previous = !before && earlier.some(isSurplus) ? crowdedOut(task.slot, specChanged) : kept;
+  const isRejected = details.kind === 'rejected';
+  const continues =
+    previous &&
+    ((isRejected && !hasStartedSince) || !previous.isNeverStarted) &&
+    previous.kind !== 'killed' &&
+    details.kind !== 'killed' &&
+    !(followsStop && details.kind === 'exited' && lifetime > 2 * SHORT_LIFE) &&
+    lifetime <= Math.min(LONGEST_IN_STREAK, Math.max(OUTLIVES_STREAK, 3 * previous.lifetime));
+  // Two exits far apart are no loop, so a much quicker third one has nothing to do with the first.
+  const isNewLoop =
+    continues &&
+    previous.kind === 'exited' &&
+    previous.streak === 2 &&
+    previous.lifetime > 2 * Math.max(lifetime, SHORT_LIFE);
+  const failure: Failure = {
+    ...ref,
+    ...details,
+    lifetime,
+    streak: isNewLoop ? 2 : continues ? previous.streak + 1 : 1,
+    streakSince: isNewLoop ? refOf(previous) : continues ? previous.streakSince : ref,
+    isNeverStarted: isRejected && (!continues || previous.isNeverStarted),
+  };
+  lastFailures.set(task.slot, failure);
+  return failure;
+}
+
+/** A global job can get several tasks for one node at once. Removing the spare ones scales nothing away. */
+const isSurplus = ({ slotNumber, running, stopped }: TaskRecord): boolean =>
+  slotNumber === 0 && !running && stopped?.isRemoved === true;
+
+const lastFailures = new WeakMap<readonly TaskRecord[], Failure>();
+
+/** Returns the slot's latest failure, whose task the surplus ones have pushed out. */
+function crowdedOut(slot: readonly TaskRecord[], specChanged: EventRef | null): Failure | null {
+  const last = lastFailures.get(slot);
+  return last && !isAfter(specChanged, last) ? last : null;
+}
+
+/** A task that was stopped or lost with its node before it had proved itself neither continues a streak nor ends it. */
+function hasStayedUp({ running, exited, stopped }: TaskRecord): boolean {
+  const end = exited ?? stopped;
+  return running !== null && (!end || end.at - running.at >= STABLE_AFTER);
+}
+
+/** Docker reports no error for a task that exits with code 0, even if it was stopped as unhealthy. */
+export function quietEndOf(failure: Failure | null | undefined): { end?: QuietEnd } {
+  if (failure?.wasDiskFull) return { end: 'disk-full' };
+  if (failure?.kind === 'killed') return { end: 'killed' };
+  if (!failure || failure.error || failure.exitCode !== 0) return {};
+  return { end: failure.kind === 'unhealthy' ? 'unhealthy' : 'finished' };
+}
+
+/** Returns the task before this one in its slot. */
+export const predecessorOf = (task: TaskRecord): TaskRecord | undefined => task.slot[task.slot.indexOf(task) - 1];
+
+/** Returns true if the task was created from the template that this change introduced. */
+export const isOfSpec = ({ created }: TaskRecord, specChanged: EventRef | null): boolean =>
+  specChanged === null || (created !== null && created.id > specChanged.id);

@@ -1,0 +1,13 @@
+/** Finds the well-known image that a reference may be a typo of. */
+import { meantImage } from '../../images/catalogue/spelling.ts';
+import { familiarRepository, parseImageReference } from '../../lib/image-reference.ts';
+
+export function similarImage(text: string): string | undefined {
+  const reference = parseImageReference(text);
+  const meant = reference && meantImage({ repository: familiarRepository(reference), tag: reference.tag ?? 'latest' });
+  return meant?.replace(/:latest$/, '');
+}
+
+/** Does the same for the image that a task's error calls missing. */
+export const imageMeantIn = (error: string): string | undefined =>
+  similarImage(/^No such image: (\S+)/.exec(error)?.[1] ?? '');

@@ -1,0 +1,156 @@
+/** Finds the nodes that take no part in the swarm, with the reason and the time. The snapshot says which; the history says since when. */
+import type { NodeOutage } from '../../../protocol/finding.ts';
+import { outageOf, type Reachability } from '../../../protocol/reachability.ts';
+import type { MachineView, NodeView, QuorumView, Snapshot } from '../../../protocol/snapshot.ts';
+import { type EventRef, earliest, isAfter, latest, refOf } from '../history/event-ref.ts';
+import type { History } from '../history/history.ts';
+
+export interface AbsentNode {
+  name: string;
+  id: string;
+  /** `manager` only for a member of the Raft group. A node can have the role without being one. */
+  role: NodeView['role'];
+  /** Undefined while no manager runs. */
+  node: NodeView | undefined;
+  /** Undefined if the machine was removed. After a departure it is no longer this node. */
+  machine: MachineView | undefined;
+  /** Null if only the managers' view shows the absence: the cause is unknown, or the node is on its way back. */
+  outage: NodeOutage | null;
+  /** The command or fault that began the outage. */
+  since: EventRef | null;
+  /** It had stopped reporting before it lost its state. */
+  silentSince?: EventRef | null | undefined;
+  /** A partition had cut it off before it failed. */
+  wasCutOff?: boolean;
+}
+
+export const hasDeparted = (outage: NodeOutage | null): outage is 'left' | 'state-lost' =>
+  outage === 'left' || outage === 'state-lost';
+
+/** Returns true if the node's host has joined the swarm again, under another id. */
+export const hasNewEntry = ({ id, machine }: AbsentNode, nodeWithId: (id: string) => NodeView | undefined): boolean =>
+  Boolean(machine?.nodeId && machine.nodeId !== id && nodeWithId(machine.nodeId));
+
+export function absentNodes(
+  snapshot: Snapshot,
+  reach: Reachability,
+  history: History,
+  machineNamed: (name: string) => MachineView | undefined,
+): AbsentNode[] {
+  const absent: AbsentNode[] = [];
+  const add = (name: string, id: string, role: NodeView['role'], node?: NodeView): void => {
+    const machine = machineNamed(name);
+    const found = outageSince(name, id, machine, node, snapshot, reach, history);
+    if (found || isUnheard(node, machine))
+      absent.push({ name, id, role, node, machine, outage: null, since: null, ...found });
+  };
+  // A node has no host name until its agent has connected once.
+  for (const node of snapshot.nodes)
+    if (node.machine !== '') add(node.machine, node.id, node.manager ? 'manager' : 'worker', node);
+  if (!snapshot.quorum)
+    for (const { name, nodeId, role } of snapshot.machines) if (nodeId && role) add(name, nodeId, role);
+  for (const { name, id } of lostMembers(snapshot, history)) add(name, id, 'manager');
+  return absent;
+}
+
+/** While no manager runs, no snapshot lists the members whose host is gone or has lost its identity. They count for the others' quorum. */
+export function lostMembers({ quorum, machines }: Snapshot, { raft, nodes }: History): { id: string; name: string }[] {
+  if (quorum) return [];
+  const { members } = raft;
+  const isHeld = (id: string): boolean => machines.some(({ nodeId }) => nodeId === id);
+  if (!members.some(isHeld)) return [];
+  return members.flatMap((id) => {
+    const name = nodes.nodes.get(id)?.name;
+    return name && !isHeld(id) ? { id, name } : [];
+  });
+}
+
+function isUnheard(node: NodeView | undefined, machine: MachineView | undefined): boolean {
+  if (!node) return false;
+  if (node.state === 'down' || node.silence) return true;
+  return machine?.known === 'node' && (node.state !== 'ready' || node.manager?.reachability === 'unreachable');
+}
+
+function outageSince(
+  name: string,
+  id: string,
+  machine: MachineView | undefined,
+  node: NodeView | undefined,
+  { links, quorum, nodes }: Snapshot,
+  reach: Reachability,
+  history: History,
+): Pick<AbsentNode, 'outage' | 'since' | 'silentSince' | 'wasCutOff'> | null {
+  if (machine?.known === 'node') return null;
+  const isSame = machine !== undefined && machine.nodeId === id;
+  const isLocked = machine?.swarm === 'locked' || machine?.startsLocked === true;
+  const isStopped = isLocked || machine?.swarm === 'error';
+  const found = machine && outageOf(machine, reach, links);
+  // Nothing has happened to a node whose only manager is disconnected.
+  const outage = found === 'partition' && disconnectedManager(reach) ? null : found;
+  const record = history.nodes.machines.get(name);
+  // A power cut can undo a departure that had not reached the disk.
+  const isGone = record?.hasDeparted && !(isSame && isAfter(record.started, record.departures.at(-1)));
+  if (isSame && !isStopped && !outage && !isGone) return null;
+  const failed = earliest(Object.values(record?.conditions ?? {}));
+  // A locked host does not tell its id, which is that of its newest entry.
+  const joined = (nodeId: string): EventRef | null | undefined => history.nodes.nodes.get(nodeId)?.joined;
+  const isSuperseded = (): boolean =>
+    nodes.some((other) => other.machine === name && isAfter(joined(other.id), joined(id)));
+  if (!machine && !isSuperseded()) return { outage: 'machine-removed', since: failed };
+  if (isGone || (!isSame && (!isStopped || isSuperseded()))) {
+    // A host can leave several times, and each time leaves a node behind.
+    const down = node?.state === 'down' ? history.nodes.nodes.get(id)?.down : null;
+    const earlier = record?.departures.filter((one) => !down || one.id < down.id) ?? [];
+    // The founder of a swarm has never joined it.
+    const entered = joined(id) ?? history.raft.founded;
+    const own = entered && earlier.find((one) => one.isFinal && isAfter(one, entered));
+    const departure = own ?? earlier.at(-1) ?? record?.departures[0];
+    return {
+      outage: departure?.how ?? 'left',
+      since: departure ? refOf(departure) : null,
+      silentSince: departure?.stopped,
+    };
+  }
+  if (!outage) return { outage: isLocked ? 'locked' : 'error', since: record?.failed ?? null };
+  const isCut = outage === 'partition' || (reach.hasQuorum && links?.length);
+  const cut = isCut ? cutOffSince(name, quorum?.members ?? [], reach, history) : null;
+  const since = outage === 'partition' ? cut : earliest([failed, cut]);
+  return { outage, since, wasCutOff: cut !== null && since === cut };
+}
+
+/** Returns the only manager of a swarm if its cable is out. It keeps its quorum, and loses all other nodes. */
+export function disconnectedManager({ group, total }: Reachability): MachineView | undefined {
+  return total === 1 ? group.find(({ cable }) => !cable) : undefined;
+}
+
+/** Returns the fault that took a machine's last way to the largest group of managers, if its links to all of them are cut. */
+function cutOffSince(
+  name: string,
+  members: QuorumView['members'],
+  { group }: Reachability,
+  { links, nodes }: History,
+): EventRef | null {
+  const cutsOf = (host: string): (EventRef | null)[] =>
+    group.map((manager) => (manager.name === host ? null : links.cutSince(host, manager.name)));
+  const cuts = cutsOf(name);
+  if (cuts.includes(null)) return null;
+  // A manager that both sides reach relays the node's heartbeats until it fails.
+  const relays = members.filter(
+    ({ machine }) => machine !== name && !links.cutSince(name, machine) && cutsOf(machine).includes(null),
+  );
+  return latest([
+    ...cuts,
+    ...relays.map(({ machine }) => earliest(Object.values(nodes.machines.get(machine)?.conditions ?? {}))),
+  ]);
+}
+
+/** Returns the leader if a manager's link to it is cut. A worker can turn to any manager, but a manager needs the leader itself. */
+export function cutLeader(
+  machine: MachineView | undefined,
+  { leader }: Reachability,
+  { links }: History,
+): string | null {
+  return machine?.raft && leader !== null && links.cutSince(machine.name, leader) && leader !== machine.name
+    ? leader
+    : null;
+}

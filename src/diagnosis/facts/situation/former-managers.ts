@@ -1,0 +1,28 @@
+/** Corrects a snapshot for managers that have been dropped from the Raft group, and have not learned of it, or that were never in it. */
+import { reachabilityOf } from '../../../protocol/reachability.ts';
+import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
+import type { History } from '../history/history.ts';
+
+/** Without a current manager, a snapshot counts the former ones, or shows the outdated store of one of them. */
+export function withoutFormerManagers(snapshot: Snapshot, { raft, nodes }: History): Snapshot {
+  const isOutsider = ({ nodeId }: MachineView): boolean =>
+    !snapshot.quorum &&
+    raft.founded !== null &&
+    raft.members.length > 0 &&
+    nodeId !== null &&
+    !raft.admitted.has(nodeId);
+  const isFormer = (machine: MachineView): boolean =>
+    machine.role === 'manager' && (raft.isFormer(machine.nodeId ?? '', machine.raft?.raftId) || isOutsider(machine));
+  if (snapshot.machines.some((machine) => machine.raft && !isFormer(machine))) return snapshot;
+  const former = snapshot.machines.filter(isFormer);
+  // The managers that a forced cluster has dropped can go on as the old swarm.
+  const leader = raft.leaderships.at(-1)?.leader;
+  if (former.length === 0 || former.some(({ name }) => name === leader) || reachabilityOf(snapshot).hasQuorum)
+    return snapshot;
+  const machines = snapshot.machines.map((machine): MachineView => {
+    if (!isFormer(machine)) return machine;
+    const role = nodes.nodes.get(machine.nodeId ?? '')?.removed ? null : 'worker';
+    return { ...machine, role, raft: null, isLeader: false };
+  });
+  return { ...snapshot, machines, quorum: null, nodes: [], services: [], tasks: [], networks: [] };
+}

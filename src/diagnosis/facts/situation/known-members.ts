@@ -1,0 +1,23 @@
+/** Compares the managers' own lists of members, which differ if one has missed a change. */
+import type { FindingFigures } from '../../../protocol/finding.ts';
+import type { Reachability } from '../../../protocol/reachability.ts';
+import type { MachineView } from '../../../protocol/snapshot.ts';
+
+/** A manager ignores the vote requests of one that is not in its own list of members, unless it has no list yet. */
+export const knows = ({ raft }: MachineView, { name }: MachineView): boolean =>
+  raft !== null && (raft.members.length === 0 || raft.members.includes(name));
+
+/** Returns a manager that does not know some of the others, if no candidate has a majority of its own members that know it. */
+export function decidingStranger({ group }: Reachability): FindingFigures['no-leader']['outdated'] {
+  const canWin = (candidate: MachineView): boolean =>
+    2 * group.filter((voter) => knows(voter, candidate) && knows(candidate, voter)).length >
+    (candidate.raft?.members.length ?? 0);
+  if (group.some(({ raft }) => !raft) || group.some(canWin)) return undefined;
+  const [first] = group
+    .map((manager) => ({
+      node: manager.name,
+      unknown: group.filter((peer) => !knows(manager, peer)).map(({ name }) => name),
+    }))
+    .filter(({ node, unknown }) => unknown.length > 0 && !unknown.includes(node));
+  return first;
+}

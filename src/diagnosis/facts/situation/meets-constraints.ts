@@ -1,0 +1,19 @@
+/** Tests placement constraints against a node as it is now. The scheduler reports nothing new while its message stays the same. */
+import { acceptedConstraints, nodeMatches } from '../../../lib/constraints.ts';
+import type { NodeView } from '../../../protocol/snapshot.ts';
+import type { Situation } from './situation.ts';
+
+/** A watched swarm's snapshot names no operating system, so there a constraint on it counts as met. */
+export function meetsConstraints(
+  expressions: readonly string[] | undefined,
+  { id, machine: hostname, role, address, labels, engineLabels }: NodeView,
+  { isWatched, machineNamed }: Situation,
+): boolean {
+  if (!expressions?.length) return true;
+  const constraints = acceptedConstraints(expressions).filter(
+    ({ key }) => !isWatched || key.toLowerCase() !== 'node.platform.os',
+  );
+  const platform = { os: 'linux', architecture: machineNamed(hostname)?.architecture ?? 'x86_64' };
+  const description = { hostname, platform, engineLabels };
+  return nodeMatches(constraints, { id, role, spec: { annotations: { labels } }, status: { address }, description });
+}

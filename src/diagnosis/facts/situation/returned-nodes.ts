@@ -1,0 +1,204 @@
+/** Finds the nodes whose fault has been repaired recently, and tells whether they have rejoined the swarm. */
+import { blockTowards, type Reachability } from '../../../protocol/reachability.ts';
+import type { MachineView, NodeView, Snapshot } from '../../../protocol/snapshot.ts';
+import { type EventRef, isAfter, latest, SECOND } from '../history/event-ref.ts';
+import type { History } from '../history/history.ts';
+import { type AbsentNode, cutLeader, disconnectedManager } from './absent-nodes.ts';
+
+export interface ReturnedMachine {
+  machine: MachineView;
+  /** Undefined while no manager runs. */
+  node: NodeView | undefined;
+  repaired: EventRef;
+  /** A partition has healed, and the machine itself never stopped. */
+  isHealed: boolean;
+  /** Null until it has rejoined. */
+  rejoined: EventRef | null;
+}
+
+/** A daemon takes at least this long to boot. */
+export const BOOT = 0.6 * SECOND;
+/** A node that has not rejoined by then has a problem. It covers an election and TCP's longest backoff in practice. */
+export const REJOINS_WITHIN = 120 * SECOND;
+
+/** A broken session is closed within this time: a heartbeat is due, and then times out. */
+const SESSION_PROVED_AFTER = 11 * SECOND;
+
+interface Input {
+  now: number;
+  history: History;
+  reach: Reachability;
+  managers: readonly string[];
+  machines: readonly MachineView[];
+  links: Snapshot['links'];
+  absent: readonly AbsentNode[];
+  machineNamed(name: string): MachineView | undefined;
+  nodeWithId(id: string): NodeView | undefined;
+  hasNodes: boolean;
+}
+
+export function returnedMachines(input: Input): ReturnedMachine[] {
+  const { history, now } = input;
+  if (input.machines[0]?.known === 'node') return readyAgain(input);
+  // No node can rejoin while the only manager is disconnected.
+  if (disconnectedManager(input.reach)) return [];
+  const repairs = new Map<string, Pick<ReturnedMachine, 'repaired' | 'isHealed'>>();
+  const isRelevant = (ref: EventRef): boolean => now - ref.at < REJOINS_WITHIN || !isAfter(history.lastInput, ref);
+  const leaderless = input.reach.hasQuorum ? null : history.raft.leaderships.at(-1)?.ended;
+  const awaitsQuorum = (name: string, repaired: EventRef): boolean =>
+    Boolean(leaderless) && isAfter(repaired, leaderless) && input.machineNamed(name)?.role === 'worker';
+  const { restored } = history.links;
+  if (restored && isRelevant(restored))
+    for (const name of healedBy(restored, input)) repairs.set(name, { repaired: restored, isHealed: true });
+  const add = (name: string, repaired: EventRef, isHealed: boolean): void => {
+    if (isAfter(repaired, repairs.get(name)?.repaired)) repairs.set(name, { repaired, isHealed });
+  };
+  for (const [name, { repaired, reconnected }] of history.nodes.machines) {
+    if (!repaired || !(isRelevant(repaired) || awaitsQuorum(name, repaired))) continue;
+    // The only manager has led all along without its cable, so it is the others that return.
+    const [only, second] = repaired === reconnected ? managersAt(repaired, input) : [];
+    const hasLed = only === name && second === undefined;
+    if (!hasLed) add(name, repaired, false);
+    else for (const other of input.machines) if (other.name !== name) add(other.name, repaired, true);
+  }
+  const out = new Set(input.absent.filter(({ outage }) => outage).map(({ id }) => id));
+  return [...repairs].flatMap(([name, repair]) => {
+    const machine = input.machineNamed(name);
+    const node = input.nodeWithId(machine?.nodeId ?? '');
+    if (!machine?.nodeId || out.has(machine.nodeId) || (input.hasNodes && !node)) return [];
+    const { removed, joined } = history.nodes.nodes.get(machine.nodeId) ?? {};
+    const { departures = [], refused, entered } = history.nodes.machines.get(name) ?? {};
+    if (removed || isAfter(latest([joined, entered]), repair.repaired)) return [];
+    if (departures.some((departure) => isAfter(departure, repair.repaired))) return [];
+    if (isKeptOut(machine, input) || wasLostAgain(machine, repair.repaired, input)) return [];
+    const rejoined = rejoinedAt(machine, node, repair.repaired, input);
+    if (!rejoined && hasLostLeaderSince(machine, node, repair.repaired, input)) return [];
+    // A rotation of the root CA can refuse a working node for a moment.
+    return refused && !(rejoined && isAfter(refused, rejoined)) ? [] : { machine, node, ...repair, rejoined };
+  });
+}
+
+/** Returns true if another fault stops every connection of a node to the managers. */
+function isKeptOut(machine: MachineView, { reach, links, history }: Input): boolean {
+  if (cutLeader(machine, reach, history)) return true;
+  const isBlocked = (manager: MachineView): boolean =>
+    manager !== machine && blockTowards(machine, manager, links) !== null;
+  // A manager that drops replies still registers, so it is not marked Down, and only `node-rejoining` tells of it.
+  return (
+    (machine.dropsReplies === true && machine.role !== 'manager') || (reach.hasQuorum && reach.group.every(isBlocked))
+  );
+}
+
+/** After a short outage, an agent goes on with its old session. */
+const hasKeptSession = (name: string, repaired: EventRef, { history, now }: Input): boolean =>
+  (history.nodes.sessionless.get(name)?.at ?? now) - repaired.at >= SESSION_PROVED_AFTER;
+
+/** The session of a worker outlasted its fault, so it is the leader's loss that keeps it from being heard. */
+function hasLostLeaderSince(
+  { name, role }: MachineView,
+  node: NodeView | undefined,
+  repaired: EventRef,
+  { history }: Input,
+): boolean {
+  const { sessionless, nodes } = history.nodes;
+  const { down, ready } = nodes.get(node?.id ?? '') ?? {};
+  const { ended } = history.raft.before(repaired) ?? {};
+  const closed = sessionless.get(name);
+  return role === 'worker' && isAfter(ended, repaired) && !isAfter(down, ready) && (!closed || isAfter(closed, ended));
+}
+
+/** Returns true if a node has been marked Down since it rejoined. */
+function wasLostAgain({ name, nodeId }: MachineView, repaired: EventRef, input: Input): boolean {
+  const { nodes, machines } = input.history.nodes;
+  const { down, ready } = nodes.get(nodeId ?? '') ?? {};
+  if (!down || input.nodeWithId(nodeId ?? '')?.state !== 'down') return false;
+  const heard = latest([ready, machines.get(name)?.firstSession]);
+  const back = isAfter(heard, repaired) ? heard : hasKeptSession(name, repaired, input) ? repaired : null;
+  return back !== null && down.at - back.at >= SESSION_PROVED_AFTER;
+}
+
+/** A watched swarm shows no repair, only a node that is Ready after it was Down. */
+function readyAgain({ history, now, machineNamed, nodeWithId }: Input): ReturnedMachine[] {
+  return [...history.nodes.nodes].flatMap(([id, { down, ready }]) => {
+    if (!down || !ready || !isAfter(ready, down) || now - ready.at >= REJOINS_WITHIN) return [];
+    const node = nodeWithId(id);
+    const machine = machineNamed(node?.machine ?? '');
+    return machine && node?.state === 'ready'
+      ? { machine, node, repaired: ready, isHealed: false, rejoined: ready }
+      : [];
+  });
+}
+
+/** Leaves out the managers that were admitted after this event. */
+const managersAt = (event: EventRef, { managers, history, machineNamed }: Input): string[] =>
+  managers.filter((name) => !isAfter(history.raft.admitted.get(machineNamed(name)?.nodeId ?? ''), event));
+
+/** Returns the machines that were cut off from the largest group of managers before this event, and are not now. */
+function healedBy(restored: EventRef, input: Input): string[] {
+  const { machines } = input;
+  const { links } = input.history;
+  const managers = managersAt(restored, input);
+  const talks = (a: string, b: string, event: number): boolean => a === b || !links.cutSince(a, b, event);
+  const groupBefore = (event: number): string[] => {
+    const groups = managers
+      .map((one) => managers.filter((other) => talks(one, other, event)))
+      .sort((a, b) => b.length - a.length);
+    const contacts = ([one = '']: string[]): number => machines.filter(({ name }) => talks(one, name, event)).length;
+    // Of managers that are each alone, the one that reaches the most hosts stands for the swarm.
+    return (groups[0]?.length === 1 ? groups.sort((a, b) => contacts(b) - contacts(a)) : groups)[0] ?? [];
+  };
+  const reaches = (name: string, group: readonly string[], event: number): boolean =>
+    group.some((manager) => talks(name, manager, event));
+  const after = groupBefore(restored.id + 1);
+  // That another lone manager stands for the swarm now brings nobody back.
+  const before = after.length === 1 ? after : groupBefore(restored.id);
+  const isHealed = ({ name }: MachineView): boolean =>
+    !reaches(name, before, restored.id) && reaches(name, after, restored.id + 1);
+  return machines.filter((one) => isHealed(one) || regainsLeader(one, restored, input)).map(({ name }) => name);
+}
+
+/** Returns true if a manager was Down for a cut link to the leader, which this event restored. */
+function regainsLeader({ name, nodeId, role }: MachineView, restored: EventRef, { history }: Input): boolean {
+  if (role !== 'manager') return false;
+  const { leader = name, ended } = history.raft.before(restored) ?? {};
+  const { down, ready } = history.nodes.nodes.get(nodeId ?? '') ?? {};
+  const wasDown = Boolean(down) && isAfter(restored, down) && (!isAfter(ready, down) || isAfter(ready, restored));
+  const isCutAt = (event: number): boolean => history.links.cutSince(name, leader, event) !== null;
+  return wasDown && (!ended || isAfter(ended, restored)) && isCutAt(restored.id) && !isCutAt(restored.id + 1);
+}
+
+function rejoinedAt(
+  machine: MachineView,
+  node: NodeView | undefined,
+  repaired: EventRef,
+  input: Input,
+): EventRef | null {
+  const { now, history, reach } = input;
+  if (now < repaired.at + BOOT || machine.daemon !== 'running') return null;
+  const { firstSession = null, managerFailed } = history.nodes.machines.get(machine.name) ?? {};
+  const { ready = null } = history.nodes.nodes.get(machine.nodeId ?? '') ?? {};
+  const after = (ref: EventRef | null | undefined): EventRef | null => (ref && isAfter(ref, repaired) ? ref : null);
+  // A registration that was on its way can make a node Ready long before its agent has a session.
+  const moment = latest([{ id: repaired.id, at: repaired.at + BOOT }, after(ready) ?? after(firstSession)]);
+  // No manager runs any more, so only the history tells.
+  if (!node) return after(firstSession) && moment;
+  // A session is all that a worker needs. A manager may still cause an election, but not one that follows a later input.
+  const wasMember = machine.role === 'manager' && node.manager !== null && !after(history.raft.admitted.get(node.id));
+  const isSettled =
+    !wasMember || Boolean(managerFailed && machine.troubles?.diskFull) || isAfter(history.lastInput, moment);
+  const hasSession =
+    Boolean(after(firstSession) || after(ready) || hasKeptSession(machine.name, repaired, input)) &&
+    node.state !== 'down';
+  if (hasSession && isSettled) return moment;
+  // Its log proves that it has followed a leader since, even if a bad link makes it lose that one now and then.
+  const elected = history.raft.after(repaired);
+  if (hasSession && elected && (machine.raft?.entries.at(-1)?.term ?? 0) >= elected.term)
+    return latest([moment, elected]);
+  const term = reach.group.find(({ name }) => name === reach.leader)?.raft?.term;
+  // A manager that was removed from the Raft group while it was away has no leader to follow.
+  const follows =
+    machine.raft === null || node.manager === null || (machine.raft.leader !== null && machine.raft.term === term);
+  const isBack =
+    reach.leader !== null && follows && machine.sessionWith !== null && node.state === 'ready' && !node.silence;
+  return isBack ? latest([moment, machine.raft && after(history.raft.leaderships.at(-1))]) : null;
+}

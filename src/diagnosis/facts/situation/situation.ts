@@ -1,0 +1,279 @@
+/** One snapshot with its history, and the views of them that several rules and stories share. Each view is computed on first use. */
+import type { Micros } from '../../../protocol/events.ts';
+import type { QuorumFigures } from '../../../protocol/finding.ts';
+import { type Reachability, reachabilityOf } from '../../../protocol/reachability.ts';
+import type {
+  ContainerView,
+  MachineView,
+  NodeView,
+  ServiceView,
+  Snapshot,
+  TaskView,
+} from '../../../protocol/snapshot.ts';
+
+import { isAfter } from '../history/event-ref.ts';
+import type { History } from '../history/history.ts';
+import type { ServiceRecord } from '../history/service-history.ts';
+import { predecessorOf, type TaskRecord } from '../history/task-record.ts';
+import { type AbsentNode, absentNodes, hasDeparted, lostMembers } from './absent-nodes.ts';
+import { type DeadTask, deadTasks } from './dead-tasks.ts';
+import { type ReturnedMachine, returnedMachines } from './returned-nodes.ts';
+import type { Selections } from './selections.ts';
+import { type SlotFailure, slotFailures } from './slot-failures.ts';
+import { isRunning, isWanted, type TaskIndex } from './task-index.ts';
+
+/** A wanted task whose container runs and has failed its latest health check. */
+export interface FailingCheck {
+  task: TaskView;
+  since: Micros;
+  output: string;
+}
+
+/** A task that the managers count as running, while its container is paused. */
+export interface PausedTask {
+  task: TaskView;
+  container: ContainerView;
+}
+
+export class Situation {
+  readonly snapshot: Snapshot;
+  readonly history: History;
+  readonly tasks: TaskIndex;
+  readonly now: Micros;
+  readonly reach: Reachability;
+  /** Only the Engine API is known, not the machines behind it. */
+  readonly isWatched: boolean;
+  readonly #selections: Selections;
+  #absent?: AbsentNode[];
+  #returned?: ReturnedMachine[];
+  #dead?: DeadTask[];
+  #withUnknownTasks?: Set<string>;
+  #withStaleCount?: Set<string | null>;
+  #paused?: PausedTask[];
+  #failingChecks?: FailingCheck[];
+  readonly #failures = new Map<string, SlotFailure[]>();
+
+  /** `tasks` must have followed the snapshot. */
+  constructor(snapshot: Snapshot, history: History, tasks: TaskIndex, selections: Selections) {
+    this.snapshot = snapshot;
+    this.history = history;
+    this.tasks = tasks;
+    this.now = snapshot.now;
+    this.#selections = selections;
+    this.isWatched = snapshot.machines[0]?.known === 'node' || Boolean(snapshot.stale);
+    // A watched manager that is being demoted has the role of a worker, and is still a member.
+    const machines = this.isWatched ? snapshot.machines : this.managers.map((one) => asVoter(one, history));
+    this.reach = reachabilityOf({ ...snapshot, machines }, lostMembers(snapshot, history).length);
+  }
+
+  get quorum(): QuorumFigures {
+    const { group, total, needed } = this.reach;
+    return { reachable: group.length, total, needed };
+  }
+
+  /** A leader reaches a majority, so the swarm can react. */
+  get hasLeader(): boolean {
+    return this.reach.leader !== null;
+  }
+
+  readonly machineNamed = (name: string): MachineView | undefined => lookUp(this.snapshot.machines, 'name', name);
+
+  readonly nodeWithId = (id: string): NodeView | undefined => lookUp(this.snapshot.nodes, 'id', id);
+
+  get managers(): readonly MachineView[] {
+    return this.#selections.managers(this.snapshot);
+  }
+
+  get faultyMachines(): readonly MachineView[] {
+    return this.#selections.faulty(this.snapshot);
+  }
+
+  get withAilingContainers(): readonly MachineView[] {
+    return this.#selections.withAilingContainers(this.snapshot);
+  }
+
+  get strays(): readonly MachineView[] {
+    return this.#selections.strays(this.snapshot, this.nodeWithId);
+  }
+
+  get inactiveNodes(): readonly NodeView[] {
+    return this.#selections.inactive(this.snapshot);
+  }
+
+  get emptyNodes(): readonly NodeView[] {
+    return this.#selections.empty(this.snapshot, ({ id }) => this.tasks.countOn(id) === 0);
+  }
+
+  serviceWithId(id: string): ServiceView | undefined {
+    return lookUp(this.snapshot.services, 'id', id);
+  }
+
+  historyOf({ id }: ServiceView): ServiceRecord | undefined {
+    return this.history.services.services.get(id);
+  }
+
+  recordOf({ id }: TaskView): TaskRecord | undefined {
+    return this.history.services.tasks.get(id);
+  }
+
+  get absent(): AbsentNode[] {
+    this.#absent ??= absentNodes(this.snapshot, this.reach, this.history, this.machineNamed);
+    return this.#absent;
+  }
+
+  /** Returns true if only the node's entry is left, so that it can never take a task again. */
+  isGone(nodeId: string): boolean {
+    return this.absent.some(({ id, outage }) => id === nodeId && (hasDeparted(outage) || outage === 'machine-removed'));
+  }
+
+  /** Returns true if the task's container runs, and the task waits for its first health check to pass. */
+  readonly awaitsCheck = (task: TaskView): boolean => this.#healthOfStarting(task) === 'starting';
+
+  /** Returns true if the task is held for the restart delay, which neither a drain nor the updater applies. */
+  readonly awaitsDelay = (task: TaskView): boolean => {
+    const record = this.recordOf(task);
+    const isDrained = this.nodeWithId((record && predecessorOf(record)?.nodeId) ?? '')?.availability === 'drain';
+    return task.desiredState === 'ready' && !record?.isOfUpdate && !isDrained;
+  };
+
+  /** Returns true if its first health check has passed, which the leader does not know yet. */
+  readonly hasPassedCheck = (task: TaskView): boolean => this.#healthOfStarting(task) === 'healthy';
+
+  /** Returns true if the task is being stopped, because its health check has never passed. */
+  readonly hasFailedCheck = (task: TaskView): boolean => this.#healthOfStarting(task) === 'unhealthy';
+
+  #healthOfStarting({ id, state, machine }: TaskView): ContainerView['health'] {
+    if (state !== 'starting') return undefined;
+    const container = this.machineNamed(machine ?? '')?.containers.find(({ taskId }) => taskId === id);
+    return container?.state === 'running' ? container.health : undefined;
+  }
+
+  get returned(): ReturnedMachine[] {
+    const { now, history, reach, absent, machineNamed, nodeWithId } = this;
+    const { machines, quorum } = this.snapshot;
+    const managers = quorum?.members.map(({ machine }) => machine) ?? [];
+    this.#returned ??= returnedMachines({
+      now,
+      history,
+      reach,
+      managers,
+      machines,
+      links: this.snapshot.links,
+      absent,
+      machineNamed,
+      nodeWithId,
+      hasNodes: quorum !== null,
+    });
+    return this.#returned;
+  }
+
+  failuresOf(service: ServiceView): SlotFailure[] {
+    const found =
+      this.#failures.get(service.id) ?? slotFailures(service, this.historyOf(service), this.tasks, this.now);
+    this.#failures.set(service.id, found);
+    return found;
+  }
+
+  get deadTasks(): DeadTask[] {
+    const { snapshot, absent, history, tasks, machineNamed } = this;
+    this.#dead ??= this.isWatched
+      ? []
+      : deadTasks({ snapshot, absent, history, tasks, machineNamed }, this.#selections);
+    return this.#dead;
+  }
+
+  /** Counts a service's tasks that the managers count as running, and that do. */
+  runningOf({ id, live, running }: ServiceView): number {
+    return (live ?? running) - this.deadTasks.filter(({ task }) => task.serviceId === id).length;
+  }
+
+  /** Returns true if the managers count the task as running, and nothing shows that they are wrong. */
+  readonly runs = (task: TaskView): boolean => isRunning(task) && !this.deadTasks.some((dead) => dead.task === task);
+
+  /** Counts the task containers on machines that are Down. The managers still wait for those of jobs. */
+  oldContainers(machines: readonly MachineView[]): number {
+    const isOld = ({ state, taskId }: ContainerView): boolean => {
+      const task = this.tasks.get(taskId ?? '');
+      return state === 'running' && taskId !== null && task?.desiredState !== 'complete';
+    };
+    return machines.reduce((sum, { power, containers }) => sum + (power ? containers.filter(isOld).length : 0), 0);
+  }
+
+  /** The ids of the services for which `docker service ls` also counts tasks that an absent node last reported as running, and that are unwanted or on a node that is Down. */
+  get withStaleCount(): ReadonlySet<string | null> {
+    this.#withStaleCount ??= new Set(
+      this.absent.flatMap(({ id, node }) =>
+        this.tasks
+          .on(id)
+          .flatMap((task) =>
+            task.state === 'running' && (!isWanted(task) || (node?.state === 'down' && task.desiredState === 'running'))
+              ? task.serviceId
+              : [],
+          ),
+      ),
+    );
+    return this.#withStaleCount;
+  }
+
+  /** Returns true if the task's container is known to run. */
+  hasContainer({ id, machine: name }: TaskView): boolean {
+    const machine = this.machineNamed(name ?? '');
+    return Boolean(
+      machine?.power && machine.containers.some(({ taskId, state }) => taskId === id && state === 'running'),
+    );
+  }
+
+  /** The names of the services with a running container whose task the managers' store lacks. It reads every container. */
+  get withUnknownTasks(): ReadonlySet<string> {
+    if (this.#withUnknownTasks) return this.#withUnknownTasks;
+    this.#withUnknownTasks = new Set();
+    for (const { power, containers } of this.snapshot.machines)
+      for (const { name, state, taskId } of power ? containers : [])
+        if (state === 'running' && taskId !== null && !this.tasks.get(taskId))
+          this.#withUnknownTasks.add(name.slice(0, name.indexOf('.')));
+    return this.#withUnknownTasks;
+  }
+
+  get pausedTasks(): PausedTask[] {
+    this.#paused ??= this.withAilingContainers.flatMap(({ power, containers }) =>
+      containers.flatMap((container) => {
+        const task = power && container.state === 'paused' ? this.tasks.get(container.taskId ?? '') : undefined;
+        return task && isRunning(task) ? { task, container } : [];
+      }),
+    );
+    return this.#paused;
+  }
+
+  get failingChecks(): FailingCheck[] {
+    this.#failingChecks ??= this.withAilingContainers.flatMap(({ power, containers }) =>
+      containers.flatMap(({ state, taskId, failedCheck }) => {
+        const task = this.tasks.get(taskId ?? '');
+        return power && state === 'running' && failedCheck && task && isWanted(task) ? { task, ...failedCheck } : [];
+      }),
+    );
+    return this.#failingChecks;
+  }
+}
+
+/** A manager that has failed on a full disk keeps restarting, but cannot store a vote or an entry. It adds nothing to a majority. */
+function asVoter(machine: MachineView, { nodes }: History): MachineView {
+  const record = machine.troubles?.diskFull ? nodes.machines.get(machine.name) : undefined;
+  return isAfter(record?.managerFailed, record?.faults.get('disk-full')) ? { ...machine, raft: null } : machine;
+}
+
+const indexes = new WeakMap<readonly object[], Map<unknown, object>>();
+
+/** Each list is always looked up by the same field. */
+function lookUp<Row extends object, Field extends keyof Row>(
+  rows: readonly Row[],
+  field: Field,
+  key: Row[Field],
+): Row | undefined {
+  let index = indexes.get(rows);
+  if (!index) {
+    index = new Map();
+    for (const row of rows) index.set(row[field], row);
+    indexes.set(rows, index);
+  }
+  return index.get(key) as Row | undefined;
+}

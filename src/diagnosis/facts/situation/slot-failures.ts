@@ -1,0 +1,120 @@
+/** Finds the slots of a service whose latest failure is not over yet. */
+import type { Micros } from '../../../protocol/events.ts';
+import type { ExitFigures } from '../../../protocol/finding.ts';
+import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
+import { SECOND } from '../history/event-ref.ts';
+import type { ServiceRecord } from '../history/service-history.ts';
+import { type Failure, isOfSpec, SHORT_LIFE, STABLE_AFTER, type TaskRecord } from '../history/task-record.ts';
+import { isWanted, type TaskIndex } from './task-index.ts';
+
+export interface SlotFailure {
+  /** The task that failed last. */
+  record: TaskRecord;
+  failure: Failure;
+  /** The slot's task now. It is the failed one until the leader has replaced it. */
+  current: TaskView;
+  /** Enough tasks in a row have failed that the next one will too. */
+  isRepeating: boolean;
+}
+
+/** A replacement that has run for this long has not failed at once. */
+export const SETTLES_WITHIN = 3 * SECOND;
+
+export const isJob = ({ mode }: ServiceView): boolean => mode.endsWith('job');
+
+/** The longest streak comes first, and of equal ones the oldest, so that the same slot stays in front. */
+export function slotFailures(
+  service: ServiceView,
+  history: ServiceRecord | undefined,
+  tasks: TaskIndex,
+  now: Micros,
+): SlotFailure[] {
+  const found: SlotFailure[] = [];
+  for (const slot of history?.troubled ?? []) {
+    const record = tellingFailure(slot);
+    const failure = record?.failure;
+    if (!record || !failure || (isJob(service) && failure.exitCode === 0)) continue;
+    const later = slot.slice(slot.indexOf(record));
+    const current = later.map(({ id }) => tasks.get(id)).findLast((task) => task && isWanted(task));
+    const isNewSpec = !isOfSpec(record, history?.specChanged ?? null) && failure.id < (history?.specChanged?.id ?? 0);
+    if (!current || isNewSpec || later.some(({ stopped }) => stopped?.isRemoved)) continue;
+    // A task of an update can be rejected after the rollback has begun.
+    if (failure.kind === 'rejected' && (tasks.get(record.id)?.image ?? current.image) !== current.image) continue;
+    if (isJob(service) && current.state === 'complete' && current.id !== record.id) continue;
+    // No event reports a start that one leader wrote and only its successor committed.
+    if (current.state === 'running' && later.slice(1).some(({ id, running }) => id === current.id && !running))
+      continue;
+    if (hasPassedRejection(record, current, tasks)) continue;
+    const isRepeating = failure.streak >= (failure.lifetime <= SHORT_LIFE || failure.kind === 'unhealthy' ? 2 : 3);
+    const needed = timeToRecover(failure, isRepeating);
+    // Once a replacement has been evicted, a single failure is no longer what keeps the slot empty.
+    const hasRecovered = later
+      .slice(1)
+      .some(({ running, stopped, ended, failure: rejection }) =>
+        running
+          ? (stopped?.at ?? now) - running.at >= needed
+          : ended && !rejection && (!stopped || (!isRepeating && ended.id < stopped.id)),
+      );
+    if (!hasRecovered) found.push({ record, failure, current, isRepeating });
+  }
+  return found.sort(
+    (a, b) =>
+      Number(b.isRepeating) - Number(a.isRepeating) ||
+      a.failure.streakSince.at - b.failure.streakSince.at ||
+      a.current.slot - b.current.slot,
+  );
+}
+
+/**
+ * A task that is Ready has its image and its container, which is all that a Rejected one lacked. That proves nothing if another of
+ * the streak got as far, and then failed to start.
+ */
+function hasPassedRejection({ slot, failure }: TaskRecord, { state }: TaskView, tasks: TaskIndex): boolean {
+  if (failure?.kind !== 'rejected' || (state !== 'ready' && state !== 'starting')) return false;
+  const failedToStart = (one: TaskRecord): boolean =>
+    one.failure?.kind === 'rejected' &&
+    one.failure.streakSince === failure.streakSince &&
+    tasks.get(one.id)?.state === 'failed';
+  return !slot.some(failedToStart);
+}
+
+/** The latest failure, unless it is a rejection in the middle of a crash loop: tasks that land on different nodes can fail in turns. */
+function tellingFailure(slot: readonly TaskRecord[]): TaskRecord | undefined {
+  const last = slot.findLast(({ failure }) => failure !== null);
+  if (last?.failure?.kind !== 'rejected') return last;
+  const streak = last.failure.streakSince;
+  return (
+    slot.findLast(
+      ({ failure }) => failure?.kind === 'exited' && failure.streak > 1 && failure.streakSince === streak,
+    ) ?? last
+  );
+}
+
+function timeToRecover({ kind, lifetime }: Failure, isRepeating: boolean): Micros {
+  if (kind === 'killed' || kind === 'rejected') return 0;
+  // The new task has to live well beyond the age at which the last one failed.
+  if (isRepeating) return Math.max(STABLE_AFTER, 1.5 * lifetime);
+  return SETTLES_WITHIN;
+}
+
+/** `task` is the name of the failed task. */
+export function exitFigures({ id, node, exited, exitReason }: TaskRecord, failure: Failure, task: string): ExitFigures {
+  const { kind, exitCode, streak: count, log } = failure;
+  // The leader's report follows the exit and only repeats its code, so it would change the explanation with every restart.
+  const error = exited && log.length === 0 && failure.error.includes('non-zero exit') ? '' : failure.error;
+  // The kernel also kills a process of `docker exec`, which the task survives.
+  const known =
+    exitCode !== 0 && (exitReason?.is !== 'out-of-memory' || exitCode === 137 || exitCode === 1) ? exitReason : null;
+  const reason =
+    kind === 'killed' || kind === 'unhealthy' ? { is: kind } : (known ?? { is: exitCode === 0 ? 'finished' : 'error' });
+  return { task, taskId: id, node, count, exitCode, error, log: tellingLine(log), reason };
+}
+
+const ERROR_WORDS =
+  /\b(error|fatal|emerg|panic|exception|denied|refused|not found|no such|cannot|can't|could not|failed)\b/i;
+
+/** Programs often print advice after their error, so the last line with an error beats the very last. */
+function tellingLine(log: readonly string[]): string {
+  const lines = log.map((line) => line.trim()).filter(Boolean);
+  return lines.findLast((line) => ERROR_WORDS.test(line)) ?? lines.at(-1) ?? '';
+}

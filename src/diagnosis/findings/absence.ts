@@ -1,0 +1,94 @@
+/** Selects the failed and the rejoining nodes, and finds the causes of an absence. */
+import type { NodeFigures } from '../../protocol/finding.ts';
+import { blockTowards, dropsRaft } from '../../protocol/reachability.ts';
+import type { EventRef } from '../facts/history/event-ref.ts';
+import { type AbsentNode, cutLeader, hasDeparted } from '../facts/situation/absent-nodes.ts';
+import { REJOINS_WITHIN, type ReturnedMachine } from '../facts/situation/returned-nodes.ts';
+import type { Situation } from '../facts/situation/situation.ts';
+import { silencingClock } from './clock-wrong/rule.ts';
+import { hasBadLink } from './link-degraded/rule.ts';
+import { CLUSTER, type Entry, type Found } from './rule.ts';
+
+export function rejoining({ returned, now, reach }: Situation, found: Found): ReturnedMachine[] {
+  // A node may work in the other swarm, and never return to this one.
+  if (found.get(CLUSTER.id, 'several-swarms')) return [];
+  // Without a quorum, a worker cannot rejoin however long it waits.
+  const isInTime = ({ machine, repaired }: ReturnedMachine): boolean =>
+    now - repaired.at < REJOINS_WITHIN || (!reach.hasQuorum && machine.role === 'worker');
+  return returned.filter((one) => one.rejoined === null && isInTime(one));
+}
+
+/** The absent nodes that have neither left nor been repaired. */
+export function failedNodes(situation: Situation, found: Found): AbsentNode[] {
+  const returning = new Set(rejoining(situation, found).map(({ machine }) => machine.nodeId));
+  return situation.absent.filter(({ id, outage }) => !hasDeparted(outage) && !returning.has(id));
+}
+
+/** Returns the figure that tells of the agent of a node that runs and is not heard. */
+export function agentOf(
+  { name, machine, outage }: AbsentNode,
+  { history, isWatched, reach }: Situation,
+): Pick<NodeFigures, 'agent'> {
+  if (outage || isWatched) return {};
+  const error = history.nodes.machines.get(name)?.refused?.error ?? null;
+  const cutFrom = cutLeader(machine, reach, history);
+  return { agent: { error, ...(machine?.dropsReplies && { dropsReplies: true }), ...(cutFrom && { cutFrom }) } };
+}
+
+/** Returns the figure that names a node's further faults. */
+export function alsoOf({ name, machine, outage }: AbsentNode, situation: Situation): Pick<NodeFigures, 'also'> {
+  if (!machine || !outage) return {};
+  const { reach, history, snapshot } = situation;
+  // Without a quorum, it could form a majority with any of the managers.
+  const managers = reach.hasQuorum ? reach.group : snapshot.machines.filter(({ role }) => role === 'manager');
+  const others = managers.filter((manager) => manager.name !== name);
+  const isCut = others.length > 0 && others.every((manager) => history.links.cutSince(name, manager.name));
+  const also = (['cable', 'partition'] as const).filter(
+    (fault) => fault !== outage && (fault === 'cable' ? !machine.cable : isCut),
+  );
+  return also.length > 0 ? { also } : {};
+}
+
+export function causesOf(
+  { id, name, outage, since, wasCutOff }: AbsentNode,
+  found: Found,
+  situation: Situation,
+): (Entry | EventRef | null | undefined)[] {
+  const { reach, history } = situation;
+  if (outage === 'partition' || wasCutOff) return [found.get(CLUSTER.id, 'partition'), since];
+  if (outage === 'error') return [found.get(id, 'manager-stopped', 'disk-full'), since];
+  if (outage) return [since];
+  if (history.nodes.machines.get(name)?.refused) {
+    const hosts = [history.raft.leaderships.at(-1)?.leader, name];
+    return hosts.map((host) =>
+      found.withCode('clock-wrong').find(({ subject, figures }) => subject.name === host && figures.rate === 1),
+    );
+  }
+  const isCutFromManager = reach.group.some((manager) => history.links.cutSince(name, manager.name));
+  const links = found.get(CLUSTER.id, 'link-degraded');
+  const own = situation.machineNamed(name);
+  const hasBadLinkToManager = reach.group.some(
+    (manager) => own && hasBadLink([own, manager], situation.snapshot.links),
+  );
+  // The node's own firewall is the likeliest cause, then the leader's. An agent can avoid any other manager.
+  const leader = history.raft.leaderships.at(-1)?.leader;
+  const weight = ({ subject }: Entry): number => [leader, name].indexOf(subject.name);
+  const firewalls = found
+    .withCode('port-blocked')
+    .filter(
+      ({ subject, figures: { carries, from } }) =>
+        carries === 'management' && (from?.includes(subject.name === name ? (leader ?? '') : name) ?? true),
+    )
+    .sort((a, b) => weight(b) - weight(a));
+  // Rules that leave a node no manager to turn to are certain to silence it, and a bad link is not.
+  const isLockedOut =
+    own && (own.raft !== null || reach.group.every((manager) => blockTowards(own, manager, undefined)));
+  return [
+    found.withCode('partition').find(({ figures }) => figures.disconnected || isCutFromManager),
+    found.get(id, 'manager-stopped'),
+    silencingClock(name, situation, found),
+    isLockedOut ? firewalls.find((entry) => entry.figures.from && weight(entry) >= 0) : null,
+    hasBadLinkToManager && !reach.group.every(dropsRaft) ? links : null,
+    ...firewalls,
+  ];
+}

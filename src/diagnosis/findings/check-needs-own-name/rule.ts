@@ -1,0 +1,29 @@
+/** A health check looks up its own service, whose name enters DNS only with the first healthy task. */
+import type { ServiceView } from '../../../protocol/snapshot.ts';
+import { SECOND } from '../../facts/history/event-ref.ts';
+import { serviceRule } from '../rule.ts';
+
+/** A check ends at most this long after its lookup has failed. */
+const CHECK_TIME = 30 * SECOND;
+
+export const checkNeedsOwnName = serviceRule<'check-needs-own-name'>('simulator', (service, { snapshot }, found) => {
+  const unhealthy = found.get(service.id, 'unhealthy');
+  if (!unhealthy || service.running > 0 || !service.networks) return null;
+  // The program may look up its own name as well, so the check has to mention it. Of an image's check, only the output is known.
+  const check = `${service.healthCheck ?? ''} ${unhealthy.figures.output}`;
+  const hosts = check.split(/:\/\/|[\s'"@=]/).map((word) => word.split(/[:/;]/)[0]);
+  const lookup = snapshot.network?.connections.find(
+    ({ from, target, lastFailure }) =>
+      from?.id === service.id &&
+      lastFailure?.reason === 'name not found' &&
+      lastFailure.at >= unhealthy.since.at - CHECK_TIME &&
+      isOwnName(target.host, service) &&
+      hosts.includes(target.host),
+  );
+  return lookup ? { severity: 'note', since: unhealthy.since, figures: { name: lookup.target.host } } : null;
+});
+
+function isOwnName(host: string, { name, networks = [] }: ServiceView): boolean {
+  const bare = host.replace(/^tasks\./, '');
+  return bare === name || networks.some(({ aliases }) => aliases.includes(bare));
+}

@@ -1,0 +1,127 @@
+/** The latest command failed with a well-known error. The finding ends with the next command or fault, or after a while. */
+import type { Refusal } from '../../../protocol/finding.ts';
+import type { MachineView } from '../../../protocol/snapshot.ts';
+import { isLaptop } from '../../../protocol/start.ts';
+import { nameOf } from '../../../protocol/task-slot.ts';
+import { SECOND } from '../../facts/history/event-ref.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { CLUSTER, type Found, machineSubject, type Rule } from '../rule.ts';
+import { refusalOf } from './refusals.ts';
+import { similarName } from './similar-name.ts';
+
+const SHOWN_FOR = 20 * SECOND;
+/** A shorter name may be the beginning of an ID by chance. */
+const SHORT_ID = 6;
+
+/** These reasons compare a manager with those of the swarm that is shown. */
+const ABOUT_MANAGERS: readonly Refusal[] = [
+  'removed-manager-leaves',
+  'cut-off-manager-leaves',
+  'needed-manager-leaves',
+  'out-of-contact',
+];
+
+/** The snapshot shows only one of several swarms, and says nothing about the nodes of another. */
+export const isInOtherSwarm = ({ nodeId }: MachineView, situation: Situation, found: Found): boolean =>
+  nodeId !== null && !situation.nodeWithId(nodeId) && found.get(CLUSTER.id, 'several-swarms') !== undefined;
+
+export const commandRefused: Rule<'command-refused'> = {
+  needs: 'simulator',
+  find(situation, found) {
+    const { snapshot, history, now } = situation;
+    const failed = snapshot.commands?.failed;
+    if (!failed || now - failed.at >= SHOWN_FOR || (history.lastInput?.id ?? 0) > failed.after) return [];
+    const { command, host, at } = failed;
+    const machine = situation.machineNamed(host);
+    const refusal = refusalOf(command, failed);
+    if (!machine || !refusal) return [];
+    const isElsewhere = isInOtherSwarm(machine, situation, found);
+    const reason = currentReason(refusal.reason, machine, situation);
+    if (!reason || (isElsewhere && ABOUT_MANAGERS.includes(reason))) return [];
+    // A host that has joined again has two entries, which only their IDs tell apart.
+    const hostOf = (id: string): string | undefined => {
+      const entries = snapshot.nodes.filter((node) => node.machine === situation.nodeWithId(id)?.machine);
+      return entries.length === 1 ? entries[0]?.machine : undefined;
+    };
+    const spelled = (name: string): string | undefined =>
+      reason === 'service-name' && !isElsewhere
+        ? snapshot.services.find((one) => one.name.toLowerCase() === name.toLowerCase())?.name
+        : undefined;
+    const names = refusal.names.map(
+      (name) => spelled(name) ?? hostOf(name) ?? snapshot.networks?.find(({ id }) => id === name)?.name ?? name,
+    );
+    const isService =
+      !isElsewhere && reason === 'no-container' && snapshot.services.some(({ name }) => name === names[0]);
+    const similar = !isElsewhere && similarName(reason, names[0] ?? '', machine, snapshot);
+    const manager = reason === 'no-swarm' && anyManager(situation);
+    return [
+      {
+        severity: 'note',
+        subject: machineSubject(machine),
+        since: { id: 0, at },
+        figures: {
+          command,
+          reason: isService ? 'service-as-container' : reason,
+          names,
+          user: userOf(reason, refusal.user, names[0] ?? '', situation),
+          ...(snapshot.cluster?.settings.autoLock && { hasAutolock: true }),
+          ...(isElsewhere && { isElsewhere }),
+          ...(similar && { similar }),
+          ...(failed.isPartial && { isPartial: true }),
+          ...(manager && { manager }),
+          ...(manager && isLaptop(machine) && { isOnLaptop: true }),
+        },
+      },
+    ];
+  },
+};
+
+/** Returns the service behind the ID in Docker's error, or the task whose ID was taken for a container's. */
+function userOf(reason: Refusal, user: string, name: string, situation: Situation): string {
+  const { snapshot, tasks } = situation;
+  if (reason === 'network-in-use') return situation.serviceWithId(tasks.get(user)?.serviceId ?? user)?.name ?? '';
+  const task =
+    reason === 'no-container' && name.length >= SHORT_ID && snapshot.tasks.find(({ id }) => id.startsWith(name));
+  return task ? nameOf(task) : user;
+}
+
+const anyManager = ({ reach, snapshot }: Situation): string | undefined =>
+  reach.leader ??
+  (reach.group[0] ?? snapshot.machines.find(({ role, swarm }) => role === 'manager' || swarm === 'locked'))?.name;
+
+/** Some reasons describe the node, which can change without a command. Returns null once the reason has ceased to hold. */
+function currentReason(
+  reason: Refusal,
+  machine: MachineView,
+  { reach, hasLeader, nodeWithId }: Situation,
+): Refusal | null {
+  const { swarm, role, raft } = machine;
+  const standing = swarm === 'locked' ? 'locked' : swarm === 'inactive' ? 'no-swarm' : role === 'worker' && 'worker';
+  const isApart = hasLeader && !reach.group.includes(machine);
+  switch (reason) {
+    case 'no-manager-here':
+      return standing || null;
+    case 'nothing-to-leave':
+      return standing === 'no-swarm' ? reason : null;
+    case 'worker':
+    case 'no-swarm':
+    case 'locked':
+      return standing === reason ? reason : null;
+    case 'in-swarm':
+      if (standing === 'no-swarm') return null;
+      return swarm === 'pending' && !role ? 'joining' : reason;
+    case 'no-leader':
+      if (isApart || (hasLeader && raft && !raft.leader)) return 'out-of-contact';
+      return raft?.leader && hasLeader ? null : reason;
+    case 'timed-out':
+      return isApart ? 'out-of-contact' : reason;
+    case 'manager-leaves': {
+      if (hasLeader && !nodeWithId(machine.nodeId ?? '') && !machine.isLeader) return 'removed-manager-leaves';
+      if (isApart) return 'cut-off-manager-leaves';
+      const isNeeded = reach.group.length - 1 <= (reach.total - 1) / 2;
+      return isNeeded ? 'needed-manager-leaves' : reason;
+    }
+    default:
+      return reason;
+  }
+}

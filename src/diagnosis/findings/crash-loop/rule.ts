@@ -1,0 +1,44 @@
+/** Task after task of one slot exits by itself. The loop is one finding, from its first exit until a task stays up. */
+import { nameOf } from '../../../protocol/task-slot.ts';
+import { exitFigures, isJob } from '../../facts/situation/slot-failures.ts';
+import { exitCauses, lackedBy, regainedBy, stillFailingFor, unreachedBy } from '../exit-causes.ts';
+import { serviceRule } from '../rule.ts';
+
+export const crashLoop = serviceRule<'crash-loop'>('api', (service, situation, found) => {
+  const loops = situation
+    .failuresOf(service)
+    .filter(({ failure, isRepeating }) => isRepeating && failure.kind === 'exited');
+  const [loop] = loops;
+  if (!loop) return null;
+  const { record, failure, current } = loop;
+  const slots = loops.filter((one) => one.failure.exitCode === failure.exitCode).length;
+  const nearly = [...(situation.historyOf(service)?.troubled ?? [])].filter((slot) => {
+    const last = slot.findLast((task) => task.failure)?.failure;
+    const isLooping = loops.some((one) => one.record.slot === slot);
+    return (
+      !isLooping &&
+      !slot.at(-1)?.stopped &&
+      last?.kind === 'exited' &&
+      last.streak === 2 &&
+      last.at >= failure.streakSince.at
+    );
+  }).length;
+  return {
+    severity: 'problem',
+    since: failure.streakSince,
+    event: failure.id,
+    causes: exitCauses(service, failure, situation, found),
+    figures: {
+      ...exitFigures(record, failure, nameOf(current)),
+      slots,
+      ...(loops.length > slots && !isJob(service) && { others: loops.length - slots }),
+      ...(nearly > 0 && !isJob(service) && { nearly }),
+      ...(situation.runs(current) && regainedBy(service, failure.at, situation)),
+      ...lackedBy(service, situation),
+      ...stillFailingFor(service, situation),
+      ...unreachedBy(service, failure.at, situation),
+      ...(isJob(service) && { isJob: true }),
+      ...(service.mode === 'global' && { isGlobal: true }),
+    },
+  };
+});

@@ -1,0 +1,27 @@
+/** A demotion was accepted, but without that manager too few reachable ones would be left for a quorum. */
+import { SECOND } from '../../facts/history/event-ref.ts';
+import { nodeSubject, type Rule } from '../rule.ts';
+
+/** The leader tries again every 5 s, and a leader that is demoted hands over first. */
+const DONE_WITHIN = 10 * SECOND;
+
+export const demotionBlocked: Rule<'demotion-blocked'> = {
+  needs: 'simulator',
+  find({ snapshot: { nodes }, history, now, hasLeader }) {
+    const managers = hasLeader ? nodes.filter(({ manager }) => manager) : [];
+    return managers.flatMap(({ id, machine, becomes }) => {
+      const since = history.nodes.nodes.get(id)?.roleAsked;
+      if (becomes !== 'worker' || !since || now - since.at < DONE_WITHIN) return [];
+      const rest = managers.filter((other) => other.id !== id);
+      const unreachable = rest.filter(({ manager }) => manager?.reachability === 'unreachable');
+      if (unreachable.length === 0 || unreachable.length < rest.length / 2) return [];
+      return {
+        severity: 'note',
+        subject: nodeSubject(id, machine),
+        since,
+        causes: [since],
+        figures: { unreachable: unreachable.map((other) => other.machine).sort() },
+      };
+    });
+  },
+};

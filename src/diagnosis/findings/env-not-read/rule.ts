@@ -1,0 +1,7 @@
+/** A service's definition uses variables that only `.env` sets. Any later change of its tasks may have supplied the values. */
+import { deployedRule } from '../deployed-rule.ts';
+
+export const envNotRead = deployedRule<'env-not-read'>(({ variables, after }, service, situation) => {
+  const isChanged = (situation.historyOf(service)?.specChanged?.id ?? 0) > after;
+  return variables.length > 0 && !isChanged ? { variables } : null;
+});

@@ -1,0 +1,120 @@
+/** Finds the network trouble that a service's own connections met just before its task exited. */
+
+import type { ConnectionView, FailureRun } from '../../protocol/connection-view.ts';
+import type { Micros } from '../../protocol/events.ts';
+import type { Unreached } from '../../protocol/finding.ts';
+import type { ServiceView } from '../../protocol/snapshot.ts';
+import { SECOND } from '../facts/history/event-ref.ts';
+import { type Failure, JUST_BEFORE } from '../facts/history/task-record.ts';
+import type { Situation } from '../facts/situation/situation.ts';
+import { GOSSIP, RECENT } from './failure-causes.ts';
+import type { Entry, Found } from './rule.ts';
+
+/** A few attempts of a crash loop fit into this time. */
+const USED_WITHIN = 45 * SECOND;
+
+/** The service's requests that failed just before a time, each with the name that it dialled, and when one last succeeded. */
+function failedCalls(
+  service: ServiceView,
+  at: Micros,
+  { snapshot }: Situation,
+  from = at,
+): { host: string; run: FailureRun; lastSuccessAt: Micros }[] {
+  return (snapshot.network?.connections ?? [])
+    .filter(({ from }) => from?.id === service.id)
+    .flatMap(({ target: { host }, failures = [], lastSuccessAt }) =>
+      failures.map((run) => ({ host, run, lastSuccessAt: lastSuccessAt ?? 0 })),
+    )
+    .filter(({ run }) => run.since <= at && run.at >= from - JUST_BEFORE);
+}
+
+/** Returns the figures that name whom a service failed to reach just before a time or a span, and tell whether it has reached them since. */
+export function unreachedBy(service: ServiceView, at: Micros, situation: Situation, from = at): Unreached {
+  const calls = failedCalls(service, at, situation, from)
+    .filter(({ host }) => !isOwnName(host, service))
+    .sort((a, b) => b.run.at - a.run.at);
+  const open = calls.find(({ run, lastSuccessAt }) => lastSuccessAt <= run.at);
+  // The end of another service's task breaks its connections without a failed request, and may be the reason instead.
+  const isRival = ({ from, to, target }: ConnectionView): boolean =>
+    from?.id === service.id &&
+    target.host !== open?.host &&
+    to !== null &&
+    to.id !== service.id &&
+    hasJustEnded(to.id, at, situation);
+  if (open) return situation.snapshot.network?.connections.some(isRival) ? {} : { unreached: open.host };
+  const recovered = calls.find(({ lastSuccessAt }) => lastSuccessAt > from);
+  if (!recovered) return {};
+  return {
+    unreached: recovered.host,
+    ...(hasStoppedFailing(service, recovered.host, situation) && { isReached: true }),
+  };
+}
+
+/** All containers of a service share a connection's record, so the success of one proves nothing while another's requests fail. */
+function hasStoppedFailing({ id }: ServiceView, host: string, situation: Situation): boolean {
+  const { network, now } = situation.snapshot;
+  const containers = network?.endpoints.filter(({ service }) => service === id).length ?? 0;
+  if (containers <= 1 && !hasJustEnded(id, now, situation)) return true;
+  // A request that hangs shows its failure late.
+  const isFresh = ({ at, reason }: FailureRun): boolean => now - at < (reason === 'timed out' ? RECENT : GOSSIP);
+  return !network?.connections.some(
+    ({ from, target, failures = [] }) => from?.id === id && target.host === host && failures.some(isFresh),
+  );
+}
+
+/** Returns the figure that names the services whose task ended just before this one's, and which this one has reached since. */
+export function regainedBy(service: ServiceView, at: Micros, situation: Situation): { regained?: string[] } {
+  const names = (situation.snapshot.network?.connections ?? []).flatMap(({ from, to, target, lastSuccessAt }) =>
+    from?.id === service.id &&
+    to &&
+    to.id !== service.id &&
+    (lastSuccessAt ?? 0) > at &&
+    hasStoppedFailing(service, target.host, situation) &&
+    hasJustEnded(to.id, at, situation)
+      ? to.name
+      : [],
+  );
+  return names.length > 0 ? { regained: [...new Set(names)].sort() } : {};
+}
+
+/** Returns the figure that names a service which this one has called lately, and which runs no task now. */
+export function lackedBy(service: ServiceView, situation: Situation): { lacks?: string } {
+  const since = Math.max(situation.now - USED_WITHIN, situation.historyOf(service)?.specChanged?.at ?? 0);
+  for (const { from, to, lastSuccessAt, failures = [] } of situation.snapshot.network?.connections ?? []) {
+    const target = from?.id === service.id && to && to.id !== service.id && situation.serviceWithId(to.id);
+    const calledAt = Math.max(lastSuccessAt ?? 0, ...failures.map(({ at }) => at));
+    if (target && calledAt >= since && situation.runningOf(target) <= 0) return { lacks: target.name };
+  }
+  return {};
+}
+
+/** Returns the figure that names a host to which the service's last request has failed. */
+export function stillFailingFor(service: ServiceView, situation: Situation): { stillFailing?: string } {
+  const since = Math.max(situation.now - USED_WITHIN, situation.historyOf(service)?.specChanged?.at ?? 0);
+  const call = failedCalls(service, situation.now, situation, since).find(
+    ({ host, run, lastSuccessAt }) => !isOwnName(host, service) && run.at >= since && lastSuccessAt <= run.at,
+  );
+  return call ? { stillFailing: call.host } : {};
+}
+
+const hasJustEnded = (serviceId: string, at: Micros, { history }: Situation): boolean =>
+  [...(history.services.services.get(serviceId)?.slots.values() ?? [])].some((slot) =>
+    slot.some(({ exited }) => exited && exited.at <= at && at - exited.at < JUST_BEFORE),
+  );
+
+const isOwnName = (host: string, { name, networks = [] }: ServiceView): boolean =>
+  [name, 'localhost', '127.0.0.1', ...networks.flatMap(({ aliases }) => aliases)].includes(host);
+
+export function exitCauses(
+  service: ServiceView,
+  failure: Failure,
+  situation: Situation,
+  found: Found,
+): (Entry | undefined)[] {
+  if (failure.kind !== 'exited' || failure.exitCode === 0) return [];
+  return failedCalls(service, failure.at, situation).map(({ run: { detail } }) => {
+    if (detail?.code === 'idle-timeout') return found.get(service.id, 'idle-timeout');
+    if (detail?.code !== 'subnet-overlap') return undefined;
+    return found.withCode('subnet-overlap').find(({ subject }) => subject.name === detail.network);
+  });
+}

@@ -1,0 +1,331 @@
+/** Finds the finding behind a run of failed requests. */
+
+import type { ConnectionView, FailureRun } from '../../protocol/connection-view.ts';
+import type { FindingCode } from '../../protocol/finding.ts';
+import type { ContainerView, ServiceView } from '../../protocol/snapshot.ts';
+import { earliest, isAfter, SECOND } from '../facts/history/event-ref.ts';
+import type { TaskRecord } from '../facts/history/task-record.ts';
+import type { ReturnedMachine } from '../facts/situation/returned-nodes.ts';
+import type { Situation } from '../facts/situation/situation.ts';
+import { CLUSTER, type Entry, type Found } from './rule.ts';
+
+/** A failure counts for this long, which covers a client's timeout and the pause before its next request. */
+export const RECENT = 15 * SECOND;
+
+/** The load balancers learn of a task's change within this time. */
+export const GOSSIP = 2 * SECOND;
+
+export interface Failing {
+  run: FailureRun;
+  /** Null if it is unknown, and undefined if it is known and gone. */
+  cause: Entry | null | undefined;
+  /** The cause strikes a request for which the target waits. */
+  isPassedOn: boolean;
+}
+
+export function explain(
+  run: FailureRun,
+  port: number,
+  caller: ServiceView | undefined,
+  target: ServiceView | undefined,
+  situation: Situation,
+  found: Found,
+): Failing {
+  if (run.reason === 'name not found' && !shareNetwork(caller, target)) return { run, cause: null, isPassedOn: false };
+  const direct = causeOf(run, port, target, situation, found);
+  if (direct !== null) return { run, cause: direct, isPassedOn: false };
+  const behind = target && isSilent(run) ? causeBehind(target, situation, found) : undefined;
+  return {
+    run,
+    cause:
+      behind ??
+      blockedGossip(run, caller, target, situation, found) ??
+      frozenCaller(run, caller, target, situation, found) ??
+      null,
+    isPassedOn: behind !== undefined,
+  };
+}
+
+export function targetOf({ from, to, target }: ConnectionView, situation: Situation): ServiceView | undefined {
+  const { services } = situation.snapshot;
+  if (!from)
+    return services.find(({ ports }) =>
+      ports.some(({ published, protocol }) => published === target.port && protocol === target.protocol),
+    );
+  const [caller, host] = [situation.serviceWithId(from.id), target.host.replace(/^tasks\./, '')];
+  return (
+    situation.serviceWithId(to?.id ?? '') ??
+    services.find((service) => caller && resolves(caller, service, host)) ??
+    services.find((service) => isNamed(service, host))
+  );
+}
+
+export const isNamed = ({ name, networks = [] }: ServiceView, host: string): boolean =>
+  name === host || networks.some(({ aliases }) => aliases.includes(host));
+
+/** An alias belongs to one network. */
+export const resolves = (caller: ServiceView, { name, networks = [] }: ServiceView, host: string): boolean =>
+  networks.some(
+    ({ id, aliases }) => (name === host || aliases.includes(host)) && caller.networks?.some((own) => own.id === id),
+  );
+
+/** Counts the containers of a service that were started with a published port, and those that were started before it. */
+function containersByPort(
+  { id }: ServiceView,
+  port: number,
+  { snapshot }: Situation,
+): { current: number; old: number } {
+  const own = (snapshot.network?.endpoints ?? []).filter(
+    ({ service, binding }) => service === id && binding !== 'none',
+  );
+  const current = own.filter(({ ports }) => ports.some(({ published }) => published === port)).length;
+  return { current, old: own.length - current };
+}
+
+/** A locked manager opens no published port. `via` is null if the requests entered at several nodes. */
+const lockedEntry = (via: FailureRun['via'], found: Found): Entry | undefined =>
+  [...found.withCode('node-silent'), ...found.withCode('node-down')].find(
+    ({ subject, figures }) => figures.outage === 'locked' && (via === null || via === subject.name),
+  );
+
+function causeOf(
+  run: FailureRun,
+  port: number,
+  service: ServiceView | undefined,
+  situation: Situation,
+  found: Found,
+): Entry | null | undefined {
+  const { detail, drop, via } = run;
+  const update = found.get(service?.id, 'update-running', 'update-paused');
+  const byPort = service && update && containersByPort(service, port, situation);
+  if (run.refusal?.is === 'old-task') return byPort?.old ? update : undefined;
+  const { refusal } = run;
+  const mapping = service?.ports.find(({ published }) => published === port);
+  // The tasks of a removed service answer on its port for a few seconds more.
+  if (refusal?.is === 'other-port' && mapping && refusal.port !== port && refusal.port !== mapping.target && !update)
+    return undefined;
+  // A rule with the target REJECT refuses a connection as a closed port does.
+  const rejecting = found
+    .withCode('port-blocked')
+    .find(({ subject, figures }) => figures.carries === 'published' && figures.port === port && subject.name === via);
+  if (rejecting && run.reason === 'connection refused' && !refusal && !detail && run.at >= rejecting.since.at)
+    return rejecting;
+  if (isRefusedByProgram(run)) return null;
+  const idOf = (node: string): string | undefined => situation.machineNamed(node)?.nodeId ?? undefined;
+  switch (detail?.code) {
+    case 'powered-off':
+    case 'disconnected':
+    case 'daemon-down':
+      return (
+        found.get(idOf(detail.node), 'node-down', 'node-silent', 'node-left') ??
+        found
+          .withCode('partition')
+          .find(({ figures }) => detail.code === 'disconnected' && figures.disconnected === detail.node)
+      );
+    case 'port-closed':
+      return found
+        .about(idOf(detail.node))
+        .find(
+          (entry) =>
+            (entry.code === 'port-blocked' || entry.code === 'vxlan-blocked') && entry.figures.port === detail.port,
+        );
+    case 'link-cut':
+      return found.withCode('partition').find(({ figures }) => !figures.disconnected);
+    case 'link-congested':
+    case 'packet-loss':
+    case 'backoff':
+      return found.get(CLUSTER.id, 'link-degraded');
+    case 'mtu-exceeded':
+      return found.get(idOf(detail.node), 'mtu-mismatch');
+    case 'subnet-overlap':
+      return found.withCode('subnet-overlap').find(({ subject }) => subject.name === detail.network);
+    case 'idle-timeout':
+      return undefined;
+    case 'no-reply':
+    case 'server-silent': {
+      const links = found.get(CLUSTER.id, 'link-degraded');
+      // A paused task may also hang behind the service that was called.
+      if (links)
+        return (
+          found.get(service?.id, 'task-paused') ??
+          (found.withCode('task-paused').length > 0 && links.severity !== 'problem' ? undefined : links)
+        );
+    }
+  }
+  const booted = drop === 'network not here' && situation.returned.find((one) => isWithoutNetworks(one, situation));
+  if (booted) return found.get(booted.machine.nodeId, 'node-rejoining');
+  const isEmpty = service !== undefined && situation.runningOf(service) <= 0;
+  const empty = isEmpty
+    ? found.get(
+        service.id,
+        'scaled-to-zero',
+        'no-eligible-node',
+        'unschedulable',
+        'unallocated',
+        'task-rejected',
+        'not-restarted',
+        'service-finished',
+      )
+    : undefined;
+  if (drop === 'port not published' && !isEmpty && byPort?.old && !byPort.current) return update;
+  // A node opens a port of the routing mesh only once it has heard of a task.
+  if (
+    drop === 'port not published' &&
+    !isEmpty &&
+    service?.ports.some((one) => one.published === port && one.mode === 'ingress')
+  )
+    return (
+      found
+        .withCode('port-blocked')
+        .findLast(({ subject, figures }) => figures.carries === 'gossip' && !figures.from && subject.name === via) ??
+      lockedEntry(via, found)
+    );
+  // A host outside the swarm, or without a task in host mode, is not meant to answer.
+  if (drop === 'port not published')
+    return (
+      empty ??
+      (isEmpty ? (found.get(service.id, 'crash-loop', 'unhealthy') ?? afterLoss(service, situation, found)) : undefined)
+    );
+  // A name resolves as long as one task runs.
+  const isUnknown = (drop ?? run.reason) === 'name not found' && !isEmpty;
+  const isFrozen =
+    service &&
+    (isUninformed(run) || detail?.code === 'no-reply') &&
+    situation.machineNamed(via ?? '')?.troubles?.paused;
+  return (
+    empty ??
+    (isFrozen ? found.absenceOf(idOf(via ?? '')) : undefined) ??
+    (isEmpty && found.get(service.id, 'update-running') ? lostHost(service, situation, found) : undefined) ??
+    found.get(isUnknown ? undefined : service?.id, ...taskTroublesBehind(run, isEmpty)) ??
+    (service && onlyHost(service, situation, found)) ??
+    null
+  );
+}
+
+/** Returns the shortage of a service that has run before. A new one is merely starting. */
+function afterLoss(service: ServiceView, situation: Situation, found: Found): Entry | undefined {
+  const slots = [...(situation.historyOf(service)?.slots.values() ?? [])];
+  return slots.some((slot) => slot.length > 1)
+    ? found.get(service.id, 'task-failed', 'tasks-missing', 'update-running')
+    : undefined;
+}
+
+/** The troubles of the target's tasks that can make a request fail in this way. */
+function taskTroublesBehind({ drop, detail }: FailureRun, isEmpty: boolean): FindingCode[] {
+  // One running task is enough for a load balancer.
+  if (drop === 'no backend' && !isEmpty) return ['crash-loop', 'unhealthy', 'task-failed'];
+  if (drop === 'does not answer') return ['task-paused'];
+  if (drop === 'not on this network' || detail?.code === 'overlay-address') return [];
+  return ['crash-loop', 'unhealthy', 'task-failed', 'tasks-missing', 'update-running'];
+}
+
+/** A program that has had time to start does not listen on the port. No fault and no other task explains that. */
+export const isRefusedByProgram = ({ refusal }: FailureRun): boolean =>
+  refusal?.is === 'other-port' || refusal?.is === 'idle';
+
+export const isSilent = ({ detail }: FailureRun): boolean => detail?.code === 'server-silent';
+
+/** Returns the known cause of a service's own failed requests, or of those of the services that it waits for. */
+function causeBehind(
+  service: ServiceView,
+  situation: Situation,
+  found: Found,
+  seen = new Set<string>(),
+  isFar = false,
+): Entry | undefined {
+  seen.add(service.id);
+  const answering: ServiceView[] = [];
+  for (const connection of situation.snapshot.network?.connections ?? []) {
+    if (connection.from?.id !== service.id) continue;
+    const target = targetOf(connection, situation);
+    for (const run of connection.failures ?? []) {
+      if (situation.now - run.at >= RECENT || (isFar && run.reason !== 'timed out')) continue;
+      const isFurther = target && isSilent(run) && !seen.has(target.id);
+      const cause =
+        causeOf(run, connection.target.port, target, situation, found) ??
+        (isFurther ? causeBehind(target, situation, found, seen) : undefined);
+      if (cause && run.at >= cause.origin.at) return cause;
+    }
+    if (target && situation.now - (connection.lastSuccessAt ?? Number.NEGATIVE_INFINITY) < RECENT)
+      answering.push(target);
+  }
+  // A service that answers only after a timeout of its own is too late for the client.
+  for (const target of answering) {
+    const cause = seen.has(target.id) ? undefined : causeBehind(target, situation, found, seen, true);
+    if (cause) return cause;
+  }
+  return undefined;
+}
+
+/** Returns the absence of a node, if the service runs only on such nodes. Its containers still run there, so it lacks no task yet. */
+function onlyHost({ id, running }: ServiceView, { absent, tasks }: Situation, found: Found): Entry | undefined {
+  const hosts = absent.flatMap((node) => tasks.runningOn(node.id).filter(({ serviceId }) => serviceId === id));
+  return hosts.length >= running ? found.absenceOf(hosts[0]?.nodeId) : undefined;
+}
+
+/** Returns the absence of a node with a task that was last known to run. An update does not stop what has failed already. */
+function lostHost({ id }: ServiceView, { absent, tasks }: Situation, found: Found): Entry | undefined {
+  const host = absent.find((node) =>
+    tasks.on(node.id).some(({ serviceId, state }) => serviceId === id && state === 'running'),
+  );
+  return found.get(host?.id, 'node-silent');
+}
+
+/** The request failed because its node does not know the service's tasks. */
+const isUninformed = ({ drop, reason }: FailureRun): boolean =>
+  (drop ?? reason) === 'name not found' || drop === 'no backend' || drop === 'no such address';
+
+/** Clients reach a service through its published port. */
+export const shareNetwork = (caller: ServiceView | undefined, target: ServiceView | undefined): boolean =>
+  !caller || (caller.networks ?? []).some(({ id }) => target?.networks?.some((own) => own.id === id));
+
+/** Returns the absence of a node with a container of the caller, even a replaced one, that froze before the target's tasks last changed. */
+function frozenCaller(
+  run: FailureRun,
+  caller: ServiceView | undefined,
+  target: ServiceView | undefined,
+  { absent, history }: Situation,
+  found: Found,
+): Entry | undefined {
+  if (!caller || !target || run.via || !isUninformed(run)) return undefined;
+  const changed = history.services.services.get(target.id)?.lastEvent;
+  const calls = ({ state, taskId }: ContainerView): boolean =>
+    state === 'running' && history.services.tasks.get(taskId ?? '')?.serviceId === caller.id;
+  const frozen = absent.find(
+    ({ outage, since, machine }) => outage === 'paused' && isAfter(changed, since) && machine?.containers.some(calls),
+  );
+  return found.absenceOf(frozen?.id);
+}
+
+/** Gossip finds a way around a single cut link. Behind a firewall or a partition, a node does not learn the names and tasks of a service that it could otherwise reach. */
+function blockedGossip(
+  run: FailureRun,
+  caller: ServiceView | undefined,
+  target: ServiceView | undefined,
+  { machineNamed, tasks, history }: Situation,
+  found: Found,
+): Entry | undefined {
+  if (!isUninformed(run) || !shareNetwork(caller, target) || !target?.running) return undefined;
+  // Between two tasks there was nothing to know.
+  const wasServing = ({ running, stopped, exited }: TaskRecord): boolean =>
+    running !== null && running.at + GOSSIP <= run.at && (earliest([stopped, exited])?.at ?? run.at) >= run.at;
+  const records = [...(history.services.services.get(target.id)?.slots.values() ?? [])];
+  if (records.length > 0 && !records.some((slot) => slot.some(wasServing))) return undefined;
+  // Only the node that lacks the news, and one that has to send it, matter.
+  const hosts = (node: string, service: ServiceView): boolean =>
+    tasks.runningOn(machineNamed(node)?.nodeId ?? '').some(({ serviceId }) => serviceId === service.id);
+  const takesPart = (node: string): boolean =>
+    hosts(node, target) || (run.via ? node === run.via : !caller || hosts(node, caller));
+  return (
+    found
+      .withCode('port-blocked')
+      .findLast(({ subject, figures }) => figures.carries === 'gossip' && !figures.from && takesPart(subject.name)) ??
+    found.withCode('partition').find(({ figures }) => figures.cutOff.some(takesPart))
+  );
+}
+
+/** A daemon that has restarted gets its networks with its first session. */
+function isWithoutNetworks({ machine, rejoined, repaired }: ReturnedMachine, { history }: Situation): boolean {
+  const { started, firstSession } = history.nodes.machines.get(machine.name) ?? {};
+  return !rejoined && !firstSession && isAfter(started, repaired);
+}

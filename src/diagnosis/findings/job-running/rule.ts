@@ -1,0 +1,44 @@
+/** A job has tasks left to complete. It is stuck once all that are under way are on nodes that are Down or removed, because nothing replaces them. */
+
+import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
+import { nameOf } from '../../../protocol/task-slot.ts';
+import { type EventRef, latest } from '../../facts/history/event-ref.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { isJob } from '../../facts/situation/slot-failures.ts';
+import { openTasks } from '../left-slots.ts';
+import { serviceRule } from '../rule.ts';
+
+/** Docker's total for a global job leaves out a task that has completed on a node that was drained meanwhile. */
+export function totalOf(job: ServiceView, situation: Situation): number {
+  const { mode, desired, completed = 0 } = job;
+  return mode === 'global-job' ? Math.max(desired, completed + openTasks(job, situation).length) : desired;
+}
+
+export const jobRunning = serviceRule<'job-running'>('api', (service, situation, found) => {
+  if (!isJob(service)) return null;
+  const { completed = 0, left = 0 } = service;
+  const total = totalOf(service, situation);
+  if (completed >= total) return null;
+  const since = situation.historyOf(service)?.changed;
+  const open = openTasks(service, situation);
+  if (left > 0 && open.length === 0) return null;
+  const isUp = ({ nodeId }: TaskView): boolean => (situation.nodeWithId(nodeId ?? '')?.state ?? 'down') !== 'down';
+  const running = open.filter((task) => situation.runs(task) && (isUp(task) || situation.hasContainer(task))).length;
+  const figures = { completed, running, total };
+  const [task] = open;
+  // A global job's task is bound to its node, even after that has been removed.
+  const removalOf = ({ nodeId, state }: TaskView): EventRef | undefined =>
+    (state === 'pending' && situation.history.nodes.nodes.get(nodeId ?? '')?.removed) || undefined;
+  const isLost = (one: TaskView): boolean =>
+    situation.nodeWithId(one.nodeId ?? '')?.state === 'down' || removalOf(one) !== undefined;
+  if (task && open.every(isLost)) {
+    const removed = removalOf(task);
+    const down = removed ? undefined : found.get(task.nodeId, 'node-down', 'node-left');
+    const awaits = { task: nameOf(task), node: down?.subject.name ?? null };
+    // The job went on for as long as its other tasks did.
+    const ends = [...(situation.historyOf(service)?.slots.values() ?? [])].map((slot) => slot.at(-1)?.ended);
+    if (down || removed)
+      return { severity: 'problem', since: latest([down?.since, removed, ...ends]), figures: { ...figures, awaits } };
+  }
+  return { severity: 'progress', since, causes: [since], figures: { ...figures, awaits: null } };
+});

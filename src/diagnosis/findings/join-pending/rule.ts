@@ -1,0 +1,53 @@
+/** A `docker swarm join` has timed out, and its node keeps trying. */
+import type { MachineView } from '../../../protocol/snapshot.ts';
+import { SECOND } from '../../facts/history/event-ref.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { type Entry, type Found, machineSubject, type Rule } from '../rule.ts';
+
+/** The command gives up waiting after this time. */
+const JOINS_WITHIN = 20 * SECOND;
+
+export const joinPending: Rule<'join-pending'> = {
+  needs: 'simulator',
+  find: (situation, found) =>
+    [...situation.history.nodes.joining].flatMap(([name, join]) => {
+      const machine = situation.machineNamed(name);
+      if (machine?.swarm !== 'pending' || !machine.power || machine.daemon !== 'running') return [];
+      // A node with a certificate and its place in Raft lacks only a session, like any silent node.
+      if (machine.role === 'worker' || machine.raft || machine.troubles?.paused) return [];
+      const { removed } = situation.history.nodes.nodes.get(machine.nodeId ?? '') ?? {};
+      if (removed || situation.now - join.at < JOINS_WITHIN) return [];
+      const isAlone = !situation.snapshot.machines.some(
+        ({ name: other, role, swarm }) => other !== name && (role === 'manager' || swarm === 'locked'),
+      );
+      return {
+        severity: 'problem',
+        subject: machineSubject(machine),
+        since: join,
+        causes: isAlone ? [] : [obstacleTo(machine, join.remotes, situation, found)],
+        figures: { remotes: [...join.remotes], isManager: machine.role === 'manager', ...(isAlone && { isAlone }) },
+      };
+    }),
+};
+
+function obstacleTo(
+  { name, role }: MachineView,
+  remotes: readonly string[],
+  { machineNamed }: Situation,
+  found: Found,
+): Entry | undefined {
+  const hosts = remotes.map((remote) => remote.replace(/:\d+$/, ''));
+  const isTarget = (host: string): boolean => hosts.includes(host) || hosts.includes(machineNamed(host)?.address ?? '');
+  const firewall = found
+    .withCode('port-blocked')
+    .find(
+      ({ subject, figures: { carries, from } }) =>
+        carries === 'management' && !from && (role ? subject.name === name : isTarget(subject.name)),
+    );
+  return (
+    firewall ??
+    found
+      .withCode('address-unreachable')
+      .find(({ subject, figures }) => hosts.includes(figures.address) || (role && isTarget(subject.name)))
+  );
+}

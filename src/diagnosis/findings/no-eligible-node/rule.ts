@@ -1,0 +1,40 @@
+/** A global service has no task. Its orchestrator creates tasks only for eligible nodes, so none is even Pending. */
+import { isAfter, SECOND } from '../../facts/history/event-ref.ts';
+import { meetsConstraints } from '../../facts/situation/meets-constraints.ts';
+import { isJob } from '../../facts/situation/slot-failures.ts';
+import { serviceRule } from '../rule.ts';
+
+/** The orchestrator has created its tasks within this time. */
+const RECONCILED_WITHIN = SECOND;
+
+export const noEligibleNode = serviceRule<'no-eligible-node'>('api', (service, situation, found) => {
+  const { mode, desired, completed } = service;
+  const hasEnded = found.get(service.id, 'not-restarted', 'service-finished');
+  if (!mode.startsWith('global') || desired > 0 || hasEnded || completed || !situation.hasLeader) return null;
+  const since = situation.historyOf(service)?.lastEvent;
+  const changed = Math.max(since?.at ?? 0, situation.history.nodes.markedUnknown?.at ?? 0);
+  if (situation.now - changed < RECONCILED_WITHIN || situation.tasks.waiting(service.id).length > 0) return null;
+  // It has its desired state, 0/0. If something needs it, the failing requests are the problem.
+  const nodes = [...(situation.historyOf(service)?.slots.values() ?? [])]
+    .map((slot) => slot.at(-1))
+    .filter(
+      (task) =>
+        task && !situation.isGone(task.nodeId ?? '') && isAfter(task.stopped, situation.historyOf(service)?.changed),
+    );
+  const causes = nodes.map((task) => {
+    const loss = found.get(task?.nodeId, 'node-down', 'node-drained');
+    const node = situation.nodeWithId(task?.nodeId ?? '');
+    if (!node || !meetsConstraints(service.constraints, node, situation)) return undefined;
+    // A task that was stopped before its node was lost had another reason, such as a removed label.
+    return loss && (task?.stopped?.at ?? 0) > loss.since.at - RECONCILED_WITHIN ? loss : undefined;
+  });
+  const suitable = situation.snapshot.nodes.filter(
+    (node) =>
+      (node.state !== 'ready' || node.availability !== 'active') &&
+      !situation.isGone(node.id) &&
+      meetsConstraints(service.constraints, node, situation),
+  );
+  const unavailable = (suitable.find(({ id }) => id === causes.find(Boolean)?.subject.id) ?? suitable[0])?.machine;
+  const figures = { ...(isJob(service) && { isJob: true as const }), ...(unavailable && { unavailable }) };
+  return { severity: 'note', since, causes, figures };
+});

@@ -1,0 +1,67 @@
+/** A majority of the managers is there, but has no leader. */
+import { allRunningContainers, electedManager } from '../../../protocol/reachability.ts';
+import { type EventRef, earliest, latest, SECOND } from '../../facts/history/event-ref.ts';
+import { raftPortClosed } from '../../facts/history/node-history.ts';
+import { decidingStranger } from '../../facts/situation/known-members.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { CLUSTER, type Rule } from '../rule.ts';
+
+/** Several rounds of voting fit into this time. */
+const ELECTED_WITHIN = 75 * SECOND;
+
+export const noLeader: Rule<'no-leader'> = {
+  needs: 'api',
+  find(situation, found) {
+    const { snapshot, reach, history, isWatched, now } = situation;
+    if (!reach.hasQuorum || reach.leader !== null) return [];
+    const last = history.raft.leaderships.at(-1);
+    const members = new Set(snapshot.quorum?.members.map(({ machine }) => machine));
+    const gone = situation.absent.find(({ name, outage }) => members.has(name) && name === last?.leader && outage);
+    const returns = situation.returned
+      .filter(({ machine }) => machine.role === 'manager')
+      .map(({ repaired }) => repaired);
+    const lost = latest([last, earliest([gone?.since, last?.ended]) ?? lostMajority(last?.leader, situation)]);
+    const since = latest([
+      lost,
+      ...returns,
+      ...[...members].map((name) => history.nodes.machines.get(name)?.portOpened),
+    ]);
+    const obstacles = found.all.filter(
+      (entry) =>
+        (entry.code === 'port-blocked' &&
+          entry.figures.carries === 'management' &&
+          members.has(entry.subject.name) &&
+          (entry.figures.from?.some((name) => members.has(name)) ?? true)) ||
+        (entry.code === 'disk-slow' && entry.severity === 'problem' && members.has(entry.subject.name)) ||
+        (entry.code === 'link-degraded' &&
+          entry.severity === 'problem' &&
+          entry.figures.nodes.some((name) => members.has(name))),
+    );
+    const elected = electedManager(reach);
+    const outdated = elected ? undefined : decidingStranger(reach);
+    return [
+      {
+        severity: outdated || (since && now - since.at > ELECTED_WITHIN) ? 'problem' : 'progress',
+        subject: CLUSTER,
+        since,
+        causes: [...obstacles, found.absenceOf(gone?.id)],
+        figures: {
+          quorum: situation.quorum,
+          containers: isWatched ? null : allRunningContainers(snapshot),
+          ...(elected && { elected }),
+          ...(since !== lost && { isAfterRepair: true }),
+          ...(reach.staleLeader && { staleLeader: reach.staleLeader }),
+          ...(outdated && { outdated }),
+        },
+      },
+    ];
+  },
+};
+
+/** A leader that has not stepped down lost its majority with the last manager that failed or was cut from it. */
+function lostMajority(leader: string | undefined, { snapshot, history, absent }: Situation): EventRef | null {
+  const members = snapshot.quorum?.members ?? [];
+  const cuts = members.map(({ machine }) => history.links.cutSince(leader ?? '', machine));
+  const closed = members.map(({ machine }) => raftPortClosed(history.nodes.machines.get(machine)));
+  return latest([...cuts, ...closed, ...absent.filter(({ role }) => role === 'manager').map(({ since }) => since)]);
+}

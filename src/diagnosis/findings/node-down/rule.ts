@@ -1,0 +1,60 @@
+/** The leader has given up on a node that is still a member of the swarm. */
+import type { TaskView } from '../../../protocol/snapshot.ts';
+import { isAfter, latest } from '../../facts/history/event-ref.ts';
+import { REJOINS_WITHIN } from '../../facts/situation/returned-nodes.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { agentOf, alsoOf, causesOf, failedNodes } from '../absence.ts';
+import { CLUSTER, nodeSubject, type Rule } from '../rule.ts';
+
+export const nodeDown: Rule<'node-down'> = {
+  needs: 'api',
+  find: (situation, found) =>
+    failedNodes(situation, found).flatMap((absent) => {
+      const { id, name, role, node, machine, outage } = absent;
+      if (node?.state !== 'down') return [];
+      const listed = situation.hasLeader
+        ? situation.tasks.on(id).filter((task) => isListed(task, situation)).length
+        : 0;
+      const { down, givenUp, ready } = situation.history.nodes.nodes.get(id) ?? {};
+      const several = found.get(CLUSTER.id, 'several-swarms');
+      const leader = situation.machineNamed(machine?.sessionWith ?? '')?.raft?.leaderMachine;
+      const otherLeader = several?.figures.leaders.find((one) => one === leader && one !== several.figures.shown);
+      const stillRunning = situation.oldContainers(machine ? [machine] : []);
+      const isVoting = !outage && situation.reach.group.some((manager) => manager.name === name);
+      // No event reports a decision that one leader made and only the next one committed.
+      // A frozen leader that resumes gives up on nodes that have long been Down.
+      const since =
+        givenUp && isAfter(givenUp, down) && !isAfter(down, ready)
+          ? (situation.history.raft.after(givenUp) ?? givenUp)
+          : down;
+      const causes = [otherLeader ? several : null, ...causesOf(absent, found, situation)];
+      const repair = latest([situation.history.lastRepair, situation.history.nodes.machines.get(name)?.repaired]);
+      const isRecent = repair !== null && isAfter(repair, since) && situation.now - repair.at < 2 * REJOINS_WITHIN;
+      const agent = agentOf(absent, situation);
+      const isRepaired =
+        isRecent && !outage && !causes.some(Boolean) && !agent.agent?.error && !agent.agent?.dropsReplies;
+      return {
+        severity: 'problem',
+        subject: nodeSubject(id, name),
+        since,
+        causes,
+        figures: {
+          role,
+          outage,
+          listed,
+          ...agent,
+          ...alsoOf(absent, situation),
+          stillRunning,
+          ...(otherLeader && { otherLeader }),
+          ...(isVoting && { isVoting }),
+          ...(isRepaired && { isRepaired }),
+        },
+      };
+    }),
+};
+
+/** Of a job, `docker service ls` counts only the latest run. */
+function isListed({ state, serviceId, jobIteration }: TaskView, situation: Situation): boolean {
+  const service = situation.serviceWithId(serviceId ?? '');
+  return state === 'running' && service !== undefined && service.jobIteration === jobIteration;
+}

@@ -1,0 +1,36 @@
+/** A host has left the swarm or lost its identity, and its node is still listed. A manager's node still counts for the quorum. */
+import { hasDeparted, hasNewEntry } from '../../facts/situation/absent-nodes.ts';
+import { nodeSubject, type Rule } from '../rule.ts';
+
+export const nodeLeft: Rule<'node-left'> = {
+  needs: 'simulator',
+  find: ({ absent, nodeWithId, snapshot }) =>
+    absent.flatMap((lost) => {
+      const { id, name, role, node, machine, outage, since } = lost;
+      if (!hasDeparted(outage)) return [];
+      const isDown = node?.state === 'down';
+      const hasRejoined = hasNewEntry(lost, nodeWithId);
+      const twin = snapshot.nodes.find((other) => other.machine === name && other.id !== id);
+      const isUnwanted = role === 'manager' || (outage === 'state-lost' && !hasRejoined);
+      return {
+        severity: isUnwanted ? 'problem' : isDown ? 'note' : 'progress',
+        subject: nodeSubject(id, name),
+        since,
+        causes: [since],
+        figures: {
+          role,
+          outage,
+          isDown,
+          hasRejoined,
+          ...(role === 'manager' && (node?.becomes ?? node?.role) === 'worker' && { isBeingDemoted: true }),
+          ...(!snapshot.machines.some(
+            (one) => (one !== machine || hasRejoined) && (one.role === 'manager' || one.swarm === 'locked'),
+          ) && {
+            hasNoManager: true,
+          }),
+          ...(twin && { twin: (hasRejoined && machine?.nodeId) || twin.id }),
+          ...(machine?.power === false && { isOff: true }),
+        },
+      };
+    }),
+};

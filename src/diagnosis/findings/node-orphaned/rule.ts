@@ -1,0 +1,34 @@
+/** A worker joined a swarm whose managers are gone, and the swarm that was created since does not know it. */
+import { type EventRef, isAfter, latest } from '../../facts/history/event-ref.ts';
+import type { History } from '../../facts/history/history.ts';
+import { CLUSTER, machineSubject, type Rule } from '../rule.ts';
+
+export const nodeOrphaned: Rule<'node-orphaned'> = {
+  needs: 'simulator',
+  find({ managers, strays, history, hasLeader, nodeWithId }, found) {
+    if (!hasLeader || found.get(CLUSTER.id, 'several-swarms')) return [];
+    return strays.flatMap((machine) => {
+      const { nodeId, role, power, daemon, sessionWith } = machine;
+      if (!nodeId || role !== 'worker' || !power || daemon !== 'running' || sessionWith) return [];
+      const hasOldManager = managers.some((other) => other.role === 'manager' && !nodeWithId(other.nodeId ?? ''));
+      const since = hasOldManager ? null : orphanedSince(nodeId, history);
+      return since ? { severity: 'problem', subject: machineSubject(machine), since, figures: {} } : [];
+    });
+  },
+};
+
+function orphanedSince(nodeId: string, { raft, nodes, strangers }: History): EventRef | null {
+  const departureOf = (host: string): EventRef | undefined => nodes.machines.get(host)?.departures.at(-1);
+  const stranger = strangers.get(nodeId);
+  if (stranger) {
+    const left = departureOf(stranger.admittedBy) ?? null;
+    return isAfter(left, stranger) ? left : null;
+  }
+  const { ready, changed, removed } = nodes.nodes.get(nodeId) ?? {};
+  // The founder of a swarm has never joined it.
+  const known = ready ?? changed;
+  // The other swarm may have been created while its own still existed.
+  const left = latest(raft.leaderships.map(({ leader }) => departureOf(leader)));
+  const isOrphaned = isAfter(raft.founded, known) || (raft.founder && isAfter(left, known));
+  return known && !removed && isOrphaned ? latest([raft.founded, left]) : null;
+}

@@ -1,0 +1,20 @@
+/** A node's fault has been repaired, and it is not part of the swarm again yet. */
+
+import { rejoining } from '../absence.ts';
+import { machineSubject, type Rule } from '../rule.ts';
+
+export const nodeRejoining: Rule<'node-rejoining'> = {
+  needs: 'simulator',
+  find: (situation, found) =>
+    rejoining(situation, found).map(({ machine, node, repaired, isHealed }) => ({
+      severity: 'progress',
+      subject: machineSubject(machine),
+      since: repaired,
+      causes: [repaired],
+      figures: {
+        role: node?.role === 'worker' ? 'worker' : (machine.role ?? 'worker'),
+        ...(isHealed && { isHealed }),
+        ...(node?.state === 'down' && { isDown: true as const }),
+      },
+    })),
+};

@@ -1,0 +1,37 @@
+/** A task has failed or was lost with its node, and the restart policy allows no other. */
+import { isOfSpec } from '../../facts/history/task-record.ts';
+import { exitFigures } from '../../facts/situation/slot-failures.ts';
+import { exitCauses } from '../exit-causes.ts';
+import { leftSlots } from '../left-slots.ts';
+import { serviceRule } from '../rule.ts';
+
+export const notRestarted = serviceRule<'not-restarted'>('api', (service, situation, found) => {
+  const slots = leftSlots(service, situation).filter(({ isFinished }) => !isFinished);
+  const [first] = slots;
+  if (!first) return null;
+  const { record, task } = first;
+  const { left, failure } = record;
+  const isAlike = slots.every((one) =>
+    failure ? one.record.failure : !one.record.failure && one.record.nodeId === record.nodeId,
+  );
+  const isMixed = slots.some(
+    ({ record: other }) => other.failure?.kind !== failure?.kind || other.failure?.exitCode !== failure?.exitCode,
+  );
+  const causes = failure
+    ? exitCauses(service, failure, situation, found)
+    : [found.absenceOf(record.nodeId), found.get(record.nodeId, 'node-drained')];
+  return {
+    severity: 'problem',
+    since: left ?? failure,
+    causes: isAlike && !isMixed ? causes : [],
+    figures: {
+      task,
+      count: slots.length,
+      policy: left && { condition: left.condition, maxAttempts: left.maxAttempts },
+      exit: failure && !isMixed ? exitFigures(record, failure, task) : null,
+      ...(isMixed && { isMixed }),
+      ...(!isMixed && failure?.kind === 'rejected' && { isRejected: true }),
+      ...(!isOfSpec(record, situation.historyOf(service)?.specChanged ?? null) && { isOutdated: true }),
+    },
+  };
+});

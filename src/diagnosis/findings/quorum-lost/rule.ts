@@ -1,0 +1,220 @@
+/** Fewer than a majority of the managers can reach each other, whether they failed, were cut off or left. */
+
+import type { MissingManager, NodeOutage } from '../../../protocol/finding.ts';
+import { allRunningContainers, dropsRaft, type RaftBlock, raftBlockOf } from '../../../protocol/reachability.ts';
+import type { MachineView } from '../../../protocol/snapshot.ts';
+import { type EventRef, earliest, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
+import { raftPortClosed } from '../../facts/history/node-history.ts';
+import { hasDeparted, lostMembers } from '../../facts/situation/absent-nodes.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { CLUSTER, type Report, type Rule } from '../rule.ts';
+
+interface Missing extends MissingManager {
+  since: EventRef | null;
+  isStarting: boolean;
+}
+
+/** A new member of the Raft group runs within this time, unless the answer to its request is lost. */
+const STARTS_WITHIN = 2 * SECOND;
+
+export const quorumLost: Rule<'quorum-lost'> = {
+  needs: 'api',
+  find(situation) {
+    const { snapshot, reach, isWatched } = situation;
+    if (snapshot.stale)
+      return snapshot.stale.cause === 'lost-quorum' ? [reportedLoss(situation, snapshot.stale.since)] : [];
+    if (reach.total === 0) return withoutMembers(situation);
+    if (reach.hasQuorum) return [];
+    const missing = missingManagers(situation);
+    const starting = missing.filter(({ isStarting }) => isStarting);
+    const isReturning = reach.group.length + starting.length >= reach.needed;
+    // The first manager of a new swarm is starting, or one that has just been added.
+    const { membersChanged } = situation.history.raft;
+    const isNew = reach.total === 1 || !membersChanged || situation.now - membersChanged.at < STARTS_WITHIN;
+    if (isNew && isReturning && missing.every(({ since }) => since === null)) return [];
+    const lost = lostSince(missing, situation);
+    // It took a quorum to commit the removal.
+    const { memberRemoved } = situation.history.raft;
+    const outdated = outdatedManager(situation);
+    const wasReduced = !isWatched && !outdated && lost !== null && isAfter(memberRemoved, lost);
+    const since = wasReduced ? memberRemoved : lost;
+    const fault = latest(missing.map((manager) => (isAfter(manager.since, since) ? null : manager.since)));
+    const forcing = forcingHost(situation);
+    const figures = {
+      quorum: situation.quorum,
+      missing: missing.map(({ since: _, isStarting: __, ...manager }) => manager),
+      ...(reach.group[0]?.cable === false && { disconnected: reach.group[0].name }),
+      ...(reach.group[0] && dropsRaft(reach.group[0]) && { firewalled: reach.group[0].name }),
+      ...(forcing && { forcing }),
+      ...(wasReduced && { wasReduced }),
+      ...(outdated && { outdated }),
+      ...((snapshot.cluster?.settings.autoLock ?? areAutolocked(missing, situation)) && { hasAutolock: true as const }),
+      containers: isWatched ? null : allRunningContainers(snapshot),
+    };
+    return [{ severity: isReturning ? 'progress' : 'problem', subject: CLUSTER, since, causes: [fault], figures }];
+  },
+};
+
+/** A manager that was off can have missed a change of the setting, so its keys tell only if there has been none. */
+function areAutolocked(missing: readonly Missing[], { history, machineNamed }: Situation): boolean {
+  return (
+    history.autoLock ?? missing.some(({ node, outage }) => outage === 'locked' || machineNamed(node)?.hasLockedKeys)
+  );
+}
+
+/** A manager stops before it starts the cluster that was forced on it. */
+function forcingHost({ history, machineNamed }: Situation): string | undefined {
+  const { forcing } = history.raft;
+  const machine = machineNamed(forcing?.machine ?? '');
+  const { failed, managerFailed } = history.nodes.machines.get(machine?.name ?? '') ?? {};
+  const isInterrupted = isAfter(latest([failed, managerFailed]), forcing);
+  return machine?.role === 'manager' && !isInterrupted ? machine.name : undefined;
+}
+
+/** The only managers that run were added to the Raft group and never received its log, so they know of no member. */
+function withoutMembers({ snapshot, history, quorum }: Situation): Report<'quorum-lost'>[] {
+  const last = history.raft.leaderships.at(-1);
+  if (!snapshot.quorum || !last?.ended) return [];
+  const figures = { quorum, missing: [], containers: allRunningContainers(snapshot) };
+  return [{ severity: 'problem', subject: CLUSTER, since: last.ended, figures }];
+}
+
+/** Stand-ins for the end of a contact that has not ended, and for one whose end is unknown. */
+const NEVER: EventRef = { id: 0, at: Number.POSITIVE_INFINITY };
+const UNKNOWN: EventRef = { id: 0, at: -1 };
+
+/** The quorum went when the last manager that reached a majority lost the contact that was one too many. */
+function lostSince(missing: readonly Missing[], { reach, history }: Situation): EventRef | null {
+  const lossWith = (members: readonly { node: string; out: EventRef }[]): EventRef | null => {
+    const ends = members.map((one) =>
+      members
+        .map((other) => earliest([one.out, other.out, history.links.cutSince(one.node, other.node)]) ?? NEVER)
+        .sort((a, b) => Number(isAfter(b, a)) - Number(isAfter(a, b)))
+        .at(reach.needed - 1),
+    );
+    return latest(ends.filter((end) => end !== NEVER && end !== UNKNOWN));
+  };
+  const gone = missing.map(({ node, outage, since }) => ({
+    node,
+    out: outage === 'partition' ? NEVER : (since ?? UNKNOWN),
+  }));
+  // A manager that counts as in contact may itself be disconnected, or behind a firewall.
+  const present = reach.group.map((machine) => {
+    const record = reach.total > 1 ? history.nodes.machines.get(machine.name) : undefined;
+    const ends = [machine.cable ? null : record?.conditions.cable, dropsRaft(machine) ? raftPortClosed(record) : null];
+    return { node: machine.name, out: earliest(ends) ?? NEVER };
+  });
+  const last = lossWith([...gone, ...present]);
+  // A manager that has returned since then was missing too.
+  const earlier = present.map(({ node, out }) => {
+    const { failed, repaired } = history.nodes.machines.get(node) ?? {};
+    return { node, out: failed && last && isAfter(last, failed) && isAfter(repaired, last) ? failed : out };
+  });
+  const losses = missing.map(({ since }) => since);
+  const loss = lossWith([...gone, ...earlier]) ?? latest(losses);
+  // An election since then proves that there was a quorum, until a later fault or a change of the members.
+  const elected = history.raft.leaderships.at(-1);
+  return isAfter(elected, loss)
+    ? latest([...losses, elected, history.links.lastCut, history.raft.membersChanged])
+    : loss;
+}
+
+/** A manager has said so. Which managers are missing was last known before that. */
+function reportedLoss({ snapshot }: Situation, at: number): Report<'quorum-lost'> {
+  const unreachable = snapshot.nodes.filter(({ manager }) => manager?.reachability === 'unreachable');
+  const missing = unreachable.map(({ machine }) => ({ node: machine, outage: null }));
+  return {
+    severity: 'problem',
+    subject: CLUSTER,
+    since: { id: 0, at },
+    figures: { quorum: null, missing, containers: null },
+  };
+}
+
+function missingManagers(situation: Situation): Missing[] {
+  const { snapshot, reach, history, absent } = situation;
+  const members =
+    snapshot.quorum?.members ??
+    [...snapshot.machines.filter(({ role }) => role === 'manager'), ...lostMembers(snapshot, history)].map(
+      ({ name }) => ({ machine: name, raftId: undefined }),
+    );
+  return members.flatMap(({ machine: node, raftId }): Missing | [] => {
+    if (reach.group.some(({ name, raft }) => name === node && (raftId ?? raft?.raftId) === raft?.raftId)) return [];
+    // The only manager needs no cable for its quorum.
+    const counts = (outage: NodeOutage | null): boolean => outage !== null && (outage !== 'cable' || reach.total > 1);
+    // A host that has joined again is two members.
+    const isOwn = (id: string): boolean => !raftId || (history.raft.admitted.get(id)?.raftId ?? raftId) === raftId;
+    const out = absent.find(
+      ({ id, name, role, outage }) => name === node && isOwn(id) && role === 'manager' && counts(outage),
+    );
+    const machine = situation.machineNamed(node);
+    const record = history.nodes.machines.get(node);
+    const logLost = machine?.role === 'manager' && !machine.raft ? record?.logLost : null;
+    const isOnFullDisk = machine?.troubles?.diskFull && isAfter(record?.managerFailed, record?.faults.get('disk-full'));
+    const obstacle = logLost ? 'no-log' : isOnFullDisk ? 'disk-full' : null;
+    const hasRejoined =
+      out && hasDeparted(out.outage) && machine?.nodeId !== out.id && situation.nodeWithId(machine?.nodeId ?? '');
+    const known: Omit<Missing, 'outage' | 'since'> = {
+      node,
+      isStarting: false,
+      ...(obstacle && { obstacle }),
+      ...(hasRejoined && { hasRejoined: true }),
+      ...(out?.since && isAfter(history.raft.membersChanged, out.since) && { hasMissedChange: true }),
+      ...(machine && faultCount(machine, members, situation) > 1 && { hasSeveralFaults: true }),
+    };
+    // A manager that leaves may have been out of contact before.
+    const earlier = out && hasDeparted(out.outage) && !hasRejoined ? Object.values(record?.conditions ?? {}) : [];
+    if (out) return { ...known, outage: out.outage, since: out.since && earliest([out.since, ...earlier]) };
+    if (logLost) return { ...known, outage: null, since: logLost };
+    const failed = (!machine?.raft || isOnFullDisk) && record?.managerFailed;
+    if (failed) return { ...known, outage: 'error', since: failed };
+    const cut = machine?.raft && latest(reach.group.map(({ name }) => history.links.cutSince(node, name)));
+    if (cut) return { ...known, outage: 'partition', since: cut };
+    if (machine && dropsRaft(machine))
+      return { ...known, outage: null, obstacle: 'firewall', since: raftPortClosed(record) ?? null };
+    const block = machine?.raft && reach.group.map((peer) => raftBlockOf(peer, machine, snapshot.links)).find(Boolean);
+    // A manager in contact that drops the port from everyone is named on its own.
+    if (block && !reach.group.some(dropsRaft))
+      return { ...known, outage: null, block, since: blockedSince(block, situation) };
+    return {
+      node,
+      outage: null,
+      since: node === forcingHost(situation) ? history.raft.forcing : (record?.failed ?? null),
+      isStarting: machine?.role === 'manager' && !machine.known && !history.raft.isFormer('', raftId),
+    };
+  });
+}
+
+function blockedSince({ by, from, to }: RaftBlock, { history }: Situation): EventRef | null {
+  return by === 'loss'
+    ? history.links.degradedSince(from, to)
+    : (raftPortClosed(history.nodes.machines.get(to)) ?? null);
+}
+
+/** Returns the manager in contact whose list of members lacks a change that has been committed. */
+function outdatedManager({ snapshot, reach, history: { raft } }: Situation): string | undefined {
+  const listed = snapshot.quorum?.members.map(({ raftId }) => raftId) ?? [];
+  const [speaker] = reach.group;
+  if (!speaker?.raft || raft.isFormer('', speaker.raft.raftId)) return undefined;
+  const hasMissed =
+    listed.some((raftId) => raft.isFormer('', raftId)) ||
+    raft.members.some((nodeId) => !listed.includes(raft.admitted.get(nodeId)?.raftId));
+  return hasMissed && speaker.raft.members.length === listed.length ? speaker.name : undefined;
+}
+
+/** Counts the repairs that a manager needs before it reaches those that are in contact, or else all the others. */
+function faultCount(
+  machine: MachineView,
+  members: readonly { machine: string }[],
+  { reach, history }: Situation,
+): number {
+  const { name, power, daemon, cable, troubles, swarm } = machine;
+  const peers = reach.group.length > 0 ? reach.group.map((one) => one.name) : members.map((one) => one.machine);
+  return [
+    !power || daemon === 'stopped' || troubles?.paused || swarm === 'locked',
+    !cable,
+    dropsRaft(machine),
+    troubles?.diskFull,
+    peers.some((peer) => peer !== name && history.links.cutSince(name, peer)),
+  ].filter(Boolean).length;
+}

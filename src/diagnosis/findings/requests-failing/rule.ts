@@ -1,0 +1,214 @@
+/** Requests have failed just now, and whatever made them fail is still there. */
+import type { ConnectionView, FailureRun } from '../../../protocol/connection-view.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import type { FindingCode, Severity } from '../../../protocol/finding.ts';
+import type { EndpointView } from '../../../protocol/network-view.ts';
+import type { ServiceView } from '../../../protocol/snapshot.ts';
+import { latest, SECOND } from '../../facts/history/event-ref.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import {
+  explain,
+  type Failing,
+  GOSSIP,
+  isNamed,
+  isRefusedByProgram,
+  isSilent,
+  RECENT,
+  resolves,
+  shareNetwork,
+  targetOf,
+} from '../failure-causes.ts';
+import { type Entry, type Found, type Rule, serviceSubject } from '../rule.ts';
+
+/** Without a known cause, it takes this many failures, and they count for less time once a request has succeeded. */
+const UNEXPLAINED_FROM = 3;
+const UNEXPLAINED_FOR = 5 * SECOND;
+
+/** These make a request wait for its timeout. */
+const SILENT_FAULTS: ReadonlySet<FindingCode> = new Set([
+  'partition',
+  'vxlan-blocked',
+  'mtu-mismatch',
+  'node-silent',
+  'node-down',
+  'task-paused',
+]);
+
+export const requestsFailing: Rule<'requests-failing'> = {
+  needs: 'simulator',
+  find: (situation, found) =>
+    (situation.snapshot.network?.connections ?? []).flatMap((connection) => {
+      const { key, from, target, failures = [], lastFailure } = connection;
+      if (!lastFailure) return [];
+      const caller = situation.serviceWithId(from?.id ?? '');
+      const restart = caller && restartAfter(connection, caller, situation);
+      const isRecent = ({ at }: { at: Micros }): boolean =>
+        situation.now - at < RECENT || (restart !== undefined && at >= restart.from);
+      if (!isRecent(lastFailure)) return [];
+      const service = targetOf(connection, situation);
+      const subject = service ?? caller;
+      if (!subject || (from?.kind === 'service' && !caller)) return [];
+      const current = failures.filter(isRecent).flatMap((run) => {
+        const failing = explain(run, target.port, caller, service, situation, found);
+        const { cause } = failing;
+        const isCurrent = cause
+          ? run.at >= cause.origin.at
+          : cause === null &&
+            !mayWaitForNetwork(run, found, situation) &&
+            isUnexplained(run, connection, service, restart, situation);
+        return isCurrent ? failing : [];
+      });
+      const removedAt = restart || !service ? removalOf(connection, caller, situation) : 0;
+      const loopSince = restart?.loopSince && Math.max(restart.loopSince, removedAt);
+      const isUnlearned = (run: FailureRun): boolean | undefined =>
+        run.reason === 'name not found' &&
+        caller &&
+        service &&
+        situation.runningOf(service) > 0 &&
+        resolves(caller, service, target.host) &&
+        !mayLackNetwork(caller, run, situation, found);
+      return toReport(current).map(({ run, cause, isPassedOn }) => ({
+        severity: severityOf(cause, situation),
+        // Nothing is known against the target, so the caller may have the wrong name, network or port.
+        subject: serviceSubject(cause ? subject : (caller ?? subject)),
+        key: cause?.subject.id === subject.id ? key : `${key}:${cause ? keyOf(cause) : 'own'}`,
+        since: { id: 0, at: Math.max(Math.min(run.since, loopSince ?? run.since), cause?.origin.at ?? 0) },
+        causes: [cause],
+        figures: {
+          from: from?.name ?? null,
+          target: target.host,
+          port: target.port,
+          count: run.count,
+          reason: run.drop ?? run.reason,
+          detail: run.detail,
+          ...(run.refusal && { refusal: run.refusal }),
+          ...(isUnlearned(run) && { isUnlearned: true as const }),
+          ...(run.refusal &&
+            service &&
+            isNamed(service, target.host) &&
+            (isPublished(service, target.port) ? { isByName: true as const } : { isUnpublished: true as const })),
+          ...(!service && removedAt > 0 && { isRemoved: true as const }),
+          ...(isPassedOn && { isPassedOn }),
+          ...(!from && otherHost(run, situation)),
+          ...(!from && run.via && { via: run.via }),
+          ...(service && situation.withStaleCount.has(service.id) && { hasStaleTasks: true as const }),
+          ...(run.drop === 'port not published' &&
+            service &&
+            situation.runningOf(service) > 0 && { hasOnlyOldTasks: true as const }),
+        },
+      }));
+    }),
+};
+
+/** The request may have come from a task that an update has yet to replace or has just replaced, and that is on other networks. */
+function mayLackNetwork(caller: ServiceView, run: FailureRun, situation: Situation, found: Found): boolean {
+  if (!found.get(caller.id, 'update-running', 'update-paused')) return false;
+  const lacksOne = ({ service, interfaces }: EndpointView): boolean =>
+    service === caller.id && !caller.networks?.every(({ id }) => interfaces.some(({ network }) => network === id));
+  const tasks = [...(situation.historyOf(caller)?.slots.values() ?? [])].flat();
+  return (
+    tasks.some(({ ended }) => ended && ended.at >= run.at) ||
+    (situation.snapshot.network?.endpoints ?? []).some(lacksOne)
+  );
+}
+
+function otherHost({ detail }: FailureRun, { snapshot }: Situation): { tryFrom: string } | undefined {
+  if (detail?.code !== 'port-closed') return undefined;
+  const host = snapshot.machines.find(({ name, power, cable }) => name !== detail.node && power && cable);
+  return host && { tryFrom: host.name };
+}
+
+const isPublished = ({ ports }: ServiceView, port: number): boolean =>
+  ports.some(({ published }) => published === port);
+
+/** Returns when a service of the dialled name was last removed, or 0. Within its stack, the name needs no prefix. */
+function removalOf(
+  { to, target: { host } }: ConnectionView,
+  caller: ServiceView | undefined,
+  { history }: Situation,
+): Micros {
+  if (to?.kind === 'container') return 0;
+  const names = caller?.stack ? [host, `${caller.stack}_${host}`] : [host];
+  const records = [...history.services.services.values()].filter(({ scaled }) => names.includes(scaled?.name ?? ''));
+  return latest(records.map(({ removed }) => removed))?.at ?? 0;
+}
+
+/** A server may be waiting for a request of its own, which shows its cause only when it times out. */
+const mayWaitForNetwork = (run: FailureRun, found: Found, { now }: Situation): boolean =>
+  isSilent(run) && now - run.since < 3 * RECENT && found.all.some(({ code }) => SILENT_FAULTS.has(code));
+
+/** Keeps the oldest run of each cause. */
+function toReport(current: readonly Failing[]): Failing[] {
+  const runs = current.toSorted((a, b) => a.run.since - b.run.since);
+  // A service without tasks fails every request, whatever else is wrong.
+  const total = runs.find(({ run, cause }) => cause?.subject.kind === 'service' && run.drop === 'port not published');
+  if (total) return [total];
+  const known = runs.filter(
+    ({ cause }, at) => cause && runs.findIndex((one) => one.cause && keyOf(one.cause) === keyOf(cause)) === at,
+  );
+  const refused = runs.find(({ run }) => isRefusedByProgram(run));
+  // A new task that does not listen yet would refuse the request later too.
+  if (refused) return [...known.filter(({ run }) => run.refusal?.is !== 'starting'), refused];
+  // A fault makes requests fail in many ways, not all of which show it.
+  return known.length > 0 ? known : runs.slice(0, 1);
+}
+
+/** It stays the same while a silent node is marked Down. */
+const keyOf = ({ code, subject }: Entry): string => subject.id || code;
+
+interface Restart {
+  /** When the task that failed last was created. */
+  from: Micros;
+  /** Set once task after task has failed. */
+  loopSince: Micros | undefined;
+}
+
+/**
+ * A caller sends nothing while it is being restarted, so the failures that its last task met still count. Returns undefined unless
+ * it is being restarted and has had no answer since that task was created.
+ */
+function restartAfter(
+  { lastSuccessAt }: ConnectionView,
+  caller: ServiceView,
+  situation: Situation,
+): Restart | undefined {
+  const slot = situation
+    .failuresOf(caller)
+    .find(({ failure }) => failure.kind === 'exited' || failure.kind === 'unhealthy');
+  const from = slot?.record.created?.at;
+  if (!slot || from === undefined || (lastSuccessAt ?? 0) >= from) return undefined;
+  return { from, loopSince: slot.isRepeating ? slot.failure.streakSince.at : undefined };
+}
+
+function isUnexplained(
+  run: FailureRun,
+  { from, lastSuccessAt, failed }: ConnectionView,
+  target: ServiceView | undefined,
+  restart: Restart | undefined,
+  situation: Situation,
+): boolean {
+  const { now, history, returned } = situation;
+  const isOver = (lastSuccessAt ?? 0) > run.at && now - run.at >= UNEXPLAINED_FOR;
+  const { services } = history.services;
+  // A long restart delay breaks the failures up into short runs.
+  const count = restart?.loopSince === undefined ? run.count : failed;
+  if (count < UNEXPLAINED_FROM || isOver) return false;
+  if (isRefusedByProgram(run))
+    return [target?.id, from?.id].every((id) => run.at > (services.get(id ?? '')?.changed?.at ?? 0));
+  // The caller's restarts change nothing about a target that is missing, or that is the caller itself.
+  const change =
+    target && target.id !== from?.id ? services.get(target.id)?.lastEvent : services.get(from?.id ?? '')?.changed;
+  // No fault and no repair changes that a name is on another network.
+  const isLasting = run.reason === 'name not found' && !shareNetwork(situation.serviceWithId(from?.id ?? ''), target);
+  // Other requests go on failing for a while after their fault has been repaired.
+  const isNew = lastSuccessAt === null && !isSilent(run);
+  const repair = isNew || isLasting ? null : latest([history.lastRepair, ...returned.map(({ repaired }) => repaired)]);
+  return run.at > Math.max((change?.at ?? 0) + GOSSIP, repair ? repair.at + RECENT : 0);
+}
+
+/** Requests that were on their way to a node fail for a while after it has been marked Down. */
+function severityOf(cause: Entry | null | undefined, { now }: Situation): Severity {
+  const isPassing =
+    cause?.severity === 'progress' || (cause?.code === 'node-down' && now - cause.since.at < 2 * RECENT);
+  return isPassing ? 'progress' : 'problem';
+}

@@ -1,0 +1,122 @@
+/** All rules. A finding can name only findings of earlier rules as its cause, so causes never form a cycle. */
+import type { FindingCode } from '../../protocol/finding.ts';
+import { addressUnreachable } from './address-unreachable/rule.ts';
+import { checkNeedsOwnName } from './check-needs-own-name/rule.ts';
+import { clockWrong } from './clock-wrong/rule.ts';
+import { commandRefused } from './command-refused/rule.ts';
+import { commandWaiting } from './command-waiting/rule.ts';
+import { crashLoop } from './crash-loop/rule.ts';
+import { demotionBlocked } from './demotion-blocked/rule.ts';
+import { dependsOnIgnored } from './depends-on-ignored/rule.ts';
+import { diskFull } from './disk-full/rule.ts';
+import { diskSlow } from './disk-slow/rule.ts';
+import { envNotRead } from './env-not-read/rule.ts';
+import { idleTimeout } from './idle-timeout/rule.ts';
+import { imageRebuilt } from './image-rebuilt/rule.ts';
+import { jobRunning } from './job-running/rule.ts';
+import { joinPending } from './join-pending/rule.ts';
+import { linkDegraded } from './link-degraded/rule.ts';
+import { managerStopped } from './manager-stopped/rule.ts';
+import { mtuMismatch } from './mtu-mismatch/rule.ts';
+import { noEligibleNode } from './no-eligible-node/rule.ts';
+import { noLeader } from './no-leader/rule.ts';
+import { noManager } from './no-manager/rule.ts';
+import { nodeDown } from './node-down/rule.ts';
+import { nodeDrained } from './node-drained/rule.ts';
+import { nodeIdle } from './node-idle/rule.ts';
+import { nodeLeft } from './node-left/rule.ts';
+import { nodeOrphaned } from './node-orphaned/rule.ts';
+import { nodePaused } from './node-paused/rule.ts';
+import { nodeRejoining } from './node-rejoining/rule.ts';
+import { nodeRemoved } from './node-removed/rule.ts';
+import { nodeSilent } from './node-silent/rule.ts';
+import { notRestarted } from './not-restarted/rule.ts';
+import { partition } from './partition/rule.ts';
+import { portBlocked } from './port-blocked/rule.ts';
+import { portOpenToAll } from './port-open-to-all/rule.ts';
+import { quorumLost } from './quorum-lost/rule.ts';
+import { requestsFailing } from './requests-failing/rule.ts';
+import { rotationBlocked } from './rotation-blocked/rule.ts';
+import type { Rule } from './rule.ts';
+import { scaledToZero } from './scaled-to-zero/rule.ts';
+import { serverErrors } from './server-errors/rule.ts';
+import { serviceFinished } from './service-finished/rule.ts';
+import { severalSwarms } from './several-swarms/rule.ts';
+import { stopWaiting } from './stop-waiting/rule.ts';
+import { subnetOverlap } from './subnet-overlap/rule.ts';
+import { swarmUnreadable } from './swarm-unreadable/rule.ts';
+import { taskFailed } from './task-failed/rule.ts';
+import { taskPaused } from './task-paused/rule.ts';
+import { taskRejected } from './task-rejected/rule.ts';
+import { tasksMissing } from './tasks-missing/rule.ts';
+import { unallocated } from './unallocated/rule.ts';
+import { unhealthy } from './unhealthy/rule.ts';
+import { unschedulable } from './unschedulable/rule.ts';
+import { updateDropsRequests } from './update-drops-requests/rule.ts';
+import { updatePaused } from './update-paused/rule.ts';
+import { updateRolledBack } from './update-rolled-back/rule.ts';
+import { updateRunning } from './update-running/rule.ts';
+import { volumeLeftBehind } from './volume-left-behind/rule.ts';
+import { volumeNotReused } from './volume-not-reused/rule.ts';
+import { vxlanBlocked } from './vxlan-blocked/rule.ts';
+
+export const RULES: { [Code in FindingCode]: Rule<Code> } = {
+  'swarm-unreadable': swarmUnreadable,
+  'quorum-lost': quorumLost,
+  'no-manager': noManager,
+  'several-swarms': severalSwarms,
+  'disk-full': diskFull,
+  'disk-slow': diskSlow,
+  'clock-wrong': clockWrong,
+  'manager-stopped': managerStopped,
+  partition: partition,
+  'link-degraded': linkDegraded,
+  'vxlan-blocked': vxlanBlocked,
+  'port-blocked': portBlocked,
+  'mtu-mismatch': mtuMismatch,
+  'subnet-overlap': subnetOverlap,
+  'address-unreachable': addressUnreachable,
+  'join-pending': joinPending,
+  'node-left': nodeLeft,
+  'node-down': nodeDown,
+  'node-silent': nodeSilent,
+  'node-rejoining': nodeRejoining,
+  'node-removed': nodeRemoved,
+  'node-orphaned': nodeOrphaned,
+  'node-drained': nodeDrained,
+  'node-paused': nodePaused,
+  'rotation-blocked': rotationBlocked,
+  'demotion-blocked': demotionBlocked,
+  'no-leader': noLeader,
+  'idle-timeout': idleTimeout,
+  unschedulable: unschedulable,
+  unallocated: unallocated,
+  'task-rejected': taskRejected,
+  'crash-loop': crashLoop,
+  unhealthy: unhealthy,
+  'task-paused': taskPaused,
+  'task-failed': taskFailed,
+  'not-restarted': notRestarted,
+  'service-finished': serviceFinished,
+  'scaled-to-zero': scaledToZero,
+  'no-eligible-node': noEligibleNode,
+  'update-running': updateRunning,
+  'update-paused': updatePaused,
+  'update-rolled-back': updateRolledBack,
+  'job-running': jobRunning,
+  'tasks-missing': tasksMissing,
+  'volume-left-behind': volumeLeftBehind,
+  'volume-not-reused': volumeNotReused,
+  'requests-failing': requestsFailing,
+  'server-errors': serverErrors,
+  'node-idle': nodeIdle,
+  'check-needs-own-name': checkNeedsOwnName,
+  'env-not-read': envNotRead,
+  'port-open-to-all': portOpenToAll,
+  'depends-on-ignored': dependsOnIgnored,
+  'image-rebuilt': imageRebuilt,
+  'stop-waiting': stopWaiting,
+  'update-drops-requests': updateDropsRequests,
+  'command-waiting': commandWaiting,
+  'command-refused': commandRefused,
+};

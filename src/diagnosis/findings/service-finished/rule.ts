@@ -1,0 +1,14 @@
+/** Tasks have exited with code 0, and the restart policy asks for no more. `docker service ls` shows them as missing for ever. */
+import { earliest } from '../../facts/history/event-ref.ts';
+import { leftSlots } from '../left-slots.ts';
+import { serviceRule } from '../rule.ts';
+
+export const serviceFinished = serviceRule<'service-finished'>('api', (service, situation) => {
+  const slots = leftSlots(service, situation).filter(({ isFinished }) => isFinished);
+  if (slots.length === 0) return null;
+  return {
+    severity: 'note',
+    since: earliest(slots.map(({ record }) => record.left ?? record.ended)),
+    figures: { count: slots.length, ...(service.mode === 'global' && { isGlobal: true }) },
+  };
+});

@@ -1,0 +1,60 @@
+/**
+ * Managers lead separate swarms, after `docker swarm init` on two hosts or a new cluster that was forced beside the old one. A
+ * snapshot shows only one of them.
+ */
+import type { MachineView } from '../../../protocol/snapshot.ts';
+import { type EventRef, isAfter, latest } from '../../facts/history/event-ref.ts';
+import type { Leadership } from '../../facts/history/raft-history.ts';
+import { CLUSTER, type Rule } from '../rule.ts';
+
+export const severalSwarms: Rule<'several-swarms'> = {
+  needs: 'simulator',
+  find({ snapshot, managers, history, nodeWithId }) {
+    const leadershipOf = ({ name }: MachineView): Leadership | undefined =>
+      history.raft.leaderships.findLast(({ leader }) => leader === name);
+    const lacks = (a: MachineView, b: MachineView): boolean => !a.raft?.memberIds.includes(b.raft?.raftId ?? '');
+    // A restart of the manager does not undo the forcing.
+    const forcingOf = ({ name }: MachineView): EventRef | null | undefined =>
+      history.raft.leaderships.findLast(({ leader, forced }) => leader === name && forced)?.forced;
+    const wasForcedOut = (a: MachineView, b: MachineView): boolean =>
+      isAfter(forcingOf(a), history.raft.admitted.get(b.nodeId ?? ''));
+    // A leader that was removed while it was cut off still lists its successor, and soon steps down.
+    const hasDropped = (a: MachineView, b: MachineView): boolean => lacks(a, b) && (lacks(b, a) || wasForcedOut(a, b));
+    const isOwnMember = (one: MachineView): boolean => !lacks(one, one) && (one.raft?.memberIds.length ?? 0) > 1;
+    const isFounder = ({ name }: MachineView): boolean => history.raft.founder === name;
+    const leading = managers.filter(({ isLeader, raft }) => isLeader && raft);
+    const hasStrayWorker = (): boolean =>
+      snapshot.machines.some(
+        ({ role, nodeId }) =>
+          role === 'worker' &&
+          nodeId &&
+          !nodeWithId(nodeId) &&
+          isAfter(history.raft.founded, history.nodes.nodes.get(nodeId)?.joined),
+      );
+    // A swarm that was given up before the new one was founded matters only while it has workers.
+    const isStoppedRival = (one: MachineView): boolean =>
+      one.role === 'manager' &&
+      !one.raft &&
+      !nodeWithId(one.nodeId ?? '') &&
+      (isAfter(leadershipOf(one)?.ended, history.raft.founded) || hasStrayWorker());
+    // A swarm is still there between two leaders, and while the one that led beside the new swarm is out.
+    const waiting = managers.find(
+      (one) =>
+        leading.length > 0 &&
+        (isOwnMember(one) || isStoppedRival(one)) &&
+        leading.every((leader) => lacks(one, leader) && lacks(leader, one) && isFounder(leader)),
+    );
+    const heads = waiting ? [...leading, waiting] : leading;
+    const apart = heads.filter((a) => heads.some((b) => a !== b && (hasDropped(a, b) || hasDropped(b, a))));
+    if (apart.length < 2) return [];
+    const figures = {
+      leaders: apart.map(({ name }) => name),
+      ...(waiting && { isLeaderless: true as const }),
+      shown: snapshot.quorum?.leader ?? null,
+      forced: apart.find((a) => apart.some((b) => a !== b && wasForcedOut(a, b) && !lacks(b, a)))?.name ?? null,
+    };
+    const split = latest([...apart.map(forcingOf), history.raft.founder ? history.raft.founded : null]);
+    const since = split ?? latest(apart.map(leadershipOf));
+    return [{ severity: 'problem', subject: CLUSTER, since, figures }];
+  },
+};

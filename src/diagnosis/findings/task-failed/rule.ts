@@ -1,0 +1,26 @@
+/** A task has exited or was killed, and its replacement has not settled yet. */
+import { nameOf } from '../../../protocol/task-slot.ts';
+import { exitFigures } from '../../facts/situation/slot-failures.ts';
+import { exitCauses } from '../exit-causes.ts';
+import { serviceRule } from '../rule.ts';
+
+export const taskFailed = serviceRule<'task-failed'>('api', (service, situation, found) => {
+  if (found.get(service.id, 'crash-loop')) return null;
+  const [first, ...others] = situation
+    .failuresOf(service)
+    .filter(({ failure }) => failure.kind === 'exited' || failure.kind === 'killed');
+  if (!first) return null;
+  const { record, failure, current } = first;
+  const containers = situation.machineNamed(record.node ?? '')?.containers;
+  const isStartedAgain = containers?.some(({ taskId, state }) => taskId === record.id && state === 'running');
+  return {
+    severity: 'progress',
+    since: failure,
+    causes: exitCauses(service, failure, situation, found),
+    figures: {
+      ...exitFigures(record, failure, nameOf(current)),
+      ...(others.length > 0 && { others: others.length }),
+      ...(isStartedAgain && { isStartedAgain }),
+    },
+  };
+});

@@ -1,0 +1,93 @@
+/** A node cannot start a task's container. */
+
+import type { FindingFigures } from '../../../protocol/finding.ts';
+import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
+import { nameOf } from '../../../protocol/task-slot.ts';
+import { type EventRef, earliest, isAfter } from '../../facts/history/event-ref.ts';
+import { isOfSpec } from '../../facts/history/task-record.ts';
+import { similarImage } from '../../facts/similar-image.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { isJob, type SlotFailure } from '../../facts/situation/slot-failures.ts';
+import { serviceRule } from '../rule.ts';
+
+type Reason = FindingFigures['task-rejected']['reason'];
+
+const REASONS: [RegExp, Reason][] = [
+  [/bind source path does not exist/, 'bind-source'],
+  [/failed to mount local volume: .*\baddr=|network volume address|NFS option|not a simulated host/, 'nfs-mount'],
+  [/failed to mount local volume/, 'volume-mount'],
+  [/port is already allocated|address already in use/, 'port-taken'],
+  [/ip addresses may be exhausted/, 'no-address'],
+  [/no space left on device/, 'disk-full'],
+  [/No such image|manifest unknown|not found: manifest|repository does not exist/, 'no-image'],
+];
+
+export const taskRejected = serviceRule<'task-rejected'>('api', (service, situation, found) => {
+  // A slot whose next task waits for an address is counted there.
+  const isCounted = (task: TaskView): boolean =>
+    task.state === 'new' && found.get(service.id, 'unallocated') !== undefined;
+  const rejected = situation
+    .failuresOf(service)
+    .filter(({ failure, current }) => failure.kind === 'rejected' && !isCounted(current));
+  const [first] = rejected;
+  if (!first) return null;
+  const { current } = first;
+  const { record, failure } = onHealthyDisk(rejected, service, situation) ?? first;
+  const { error } = failure;
+  const known = record.pullRefusal ?? REASONS.find(([pattern]) => pattern.test(error))?.[1] ?? null;
+  const similar = known === 'no-image' && similarImage(current.image);
+  const reason = failure.wasDiskFull && known === 'no-image' ? 'disk-full' : known;
+  return {
+    severity: 'problem',
+    since: (isJob(service) && firstRejection(service, situation)) || first.failure.streakSince,
+    isUndated: !first.failure.isNeverStarted,
+    event: failure.id,
+    // Each attempt can land on another node, so a full disk is named in the figures and not linked as the cause.
+    figures: {
+      task: nameOf(current),
+      taskId: record.id,
+      node: record.node,
+      count: rejected.length,
+      error,
+      image: current.image,
+      reason,
+      ...(similar && { similar }),
+      ...(isJob(service) && { isJob: true }),
+    },
+  };
+});
+
+/** A full disk explains only the attempts on its node, so one that has failed elsewhere tells more. */
+function onHealthyDisk(
+  rejected: readonly SlotFailure[],
+  service: ServiceView,
+  situation: Situation,
+): Pick<SlotFailure, 'record' | 'failure'> | undefined {
+  if (!rejected[0]?.failure.wasDiskFull) return undefined;
+  const specChanged = situation.historyOf(service)?.specChanged ?? null;
+  for (const {
+    record: { slot },
+    failure: { streakSince },
+  } of rejected) {
+    const record = slot.findLast(
+      (one) =>
+        one.failure?.kind === 'rejected' &&
+        !one.failure.wasDiskFull &&
+        one.failure.streakSince === streakSince &&
+        isOfSpec(one, specChanged),
+    );
+    if (record?.failure) return { record, failure: record.failure };
+  }
+  return undefined;
+}
+
+/** A job tries its slots in turn, so its trouble is older than that of the slot in front. */
+function firstRejection(service: ServiceView, situation: Situation): EventRef | null {
+  const { troubled = [], changed } = situation.historyOf(service) ?? {};
+  const failures = [...troubled].map((slot) => slot.findLast(({ failure }) => failure)?.failure);
+  return earliest(
+    failures.map((failure) =>
+      failure?.kind === 'rejected' && isAfter(failure.streakSince, changed) ? failure.streakSince : null,
+    ),
+  );
+}

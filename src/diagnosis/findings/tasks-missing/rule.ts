@@ -1,0 +1,143 @@
+/** A service runs fewer tasks than it wants, beyond those that another finding accounts for. */
+import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
+import { type EventRef, earliest, isAfter, SECOND } from '../../facts/history/event-ref.ts';
+import { predecessorOf, type TaskRecord } from '../../facts/history/task-record.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { isJob } from '../../facts/situation/slot-failures.ts';
+import { hasEnded } from '../../facts/situation/task-index.ts';
+import { type Entry, type Found, serviceRule } from '../rule.ts';
+
+/** An election, the wait for a silent node, a pull and a health check fit into this time. */
+const STARTS_WITHIN = 180 * SECOND;
+/** A few of many waiting tasks tell when the shortage began, and why. */
+const SAMPLE = 32;
+
+interface Gap {
+  since: EventRef | null | undefined;
+  cause: Entry | undefined;
+  /** The host of a task that the managers still count, even if no finding is about it. */
+  node?: string | null;
+  /** The slot's last task never ran, so its node has taken nothing away. */
+  wasEmpty?: boolean;
+}
+
+export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situation, found) => {
+  const { id, desired } = service;
+  const counted = service.live ?? service.running;
+  const dead = situation.deadTasks.filter(({ task }) => task.serviceId === id);
+  const running = counted - dead.length;
+  if (isJob(service) || running >= desired) return null;
+  const lost = dead.filter(({ task }) => !situation.recordOf(task)?.failure);
+  const isUpdating = situation.reach.hasQuorum && found.get(id, 'update-running')?.severity === 'progress';
+  const accounted = accountedFor(service, situation, found);
+  const isExpected = desired - running <= accounted || isUpdating;
+  if (isExpected && lost.length === 0) return null;
+
+  const waiting = situation.tasks.waiting(id).slice(0, SAMPLE);
+  const gaps: Gap[] = [
+    ...lost.map(({ task, since }) => ({ since, cause: found.absenceOf(task.nodeId), node: task.machine })),
+    ...(isExpected ? [] : waiting.map((task) => gapBefore(task, situation, found))),
+  ];
+  const lostOn = [
+    ...new Set(gaps.flatMap(({ cause, node, wasEmpty }) => (!wasEmpty && (cause?.subject.name ?? node)) || [])),
+  ].sort();
+  const lastEvent = situation.historyOf(service)?.lastEvent;
+  const since = earliest(gaps.map((gap) => gap.since)) ?? lastEvent;
+  const needsNode = lost.length > 0 || waiting.some(({ nodeId }) => found.absenceOf(nodeId));
+  const awaited = [...lost.map(({ task }) => task), ...waiting].find(
+    ({ nodeId }) => found.absenceOf(nodeId) && situation.nodeWithId(nodeId ?? '')?.state !== 'down',
+  )?.machine;
+  const isStarting = waiting.some((task) => !hasEnded(task));
+  const step = waiting.every(situation.awaitsCheck) ? 'health' : 'start';
+  const waitsFor = !situation.hasLeader ? 'leader' : needsNode ? 'node' : isStarting ? step : null;
+  const isStopping = waiting.some((task) => isBehindRunning(task, situation, found));
+  const unreported = situation.hasLeader ? 0 : waiting.filter((task) => situation.hasContainer(task)).length;
+  const paused = situation.pausedTasks.filter(
+    ({ task }) => task.serviceId === id && situation.nodeWithId(task.nodeId ?? '')?.state !== 'down',
+  ).length;
+  const isOverdue = since && situation.now - Math.max(since.at, lastEvent?.at ?? 0) > STARTS_WITHIN;
+  // Each task keeps the restart policy of its own spec.
+  const isMixed = service.restarts && service.updateStatus?.state.endsWith('completed') === false;
+  const limit = service.mode === 'global' ? 'global' : isMixed ? 'limited' : service.restarts;
+  return {
+    severity: !situation.reach.hasQuorum || isOverdue ? 'problem' : 'progress',
+    since,
+    causes: gaps.map(({ cause }) => cause),
+    figures: {
+      running,
+      counted,
+      desired,
+      waitsFor,
+      ...(waitsFor === 'node' && awaited && { awaited }),
+      ...(lostOn.length > 1 && { lostOn }),
+      ...(paused > 0 && { paused }),
+      ...(isStopping && { isStopping }),
+      ...(waitsFor === 'start' && !isStopping && waiting.every(situation.awaitsDelay) && { isDelayed: true }),
+      ...(!situation.reach.hasQuorum && isOutdated(service, situation) && { isOutdated: true }),
+      ...(situation.withStaleCount.has(id) && { hasStaleCount: true }),
+      ...(accounted > 0 && { hasOtherReason: true }),
+      ...(unreported > 0 && { unreported }),
+      ...(limit && { limit }),
+    },
+  };
+});
+
+/** Without a quorum, the shown store may lack the tasks or the replica count that a later leader committed. */
+function isOutdated(service: ServiceView, situation: Situation): boolean {
+  const { scaled = null } = situation.historyOf(service) ?? {};
+  const isMissed =
+    scaled !== null &&
+    scaled.to !== null &&
+    scaled.to !== service.desired &&
+    !situation.history.proposals.has(scaled.extended.id);
+  return isMissed || situation.withUnknownTasks.has(service.name);
+}
+
+const COUNTED = ['unschedulable', 'unallocated', 'not-restarted', 'service-finished'] as const;
+
+function accountedFor(service: ServiceView, situation: Situation, found: Found): number {
+  const stuck = COUNTED.reduce((sum, code) => sum + (found.get(service.id, code)?.figures.count ?? 0), 0);
+  const unhealthy = situation.failingChecks.filter(
+    ({ task }) => task.serviceId === service.id && task.state !== 'running',
+  );
+  const failed = situation
+    .failuresOf(service)
+    .filter(({ record, current }) => current.id !== record.id || !situation.runs(current));
+  return stuck + failed.length + unhealthy.length;
+}
+
+function isBehindRunning(task: TaskView, situation: Situation, found: Found): boolean {
+  const record = situation.recordOf(task);
+  const before = record && predecessorOf(record);
+  return Boolean(
+    before?.running && before.stopped && !before.exited && !before.ended && !found.absenceOf(before.nodeId),
+  );
+}
+
+/** With `start-first`, an old task holds its slot beyond the failure of newer ones. */
+function lastHolder(record: TaskRecord): TaskRecord | undefined {
+  const before = predecessorOf(record);
+  const end = before?.failure ?? before?.stopped;
+  const older = record.slot.slice(0, Math.max(0, record.slot.indexOf(record) - 1));
+  const outlasts = ({ running, stopped, exited }: TaskRecord): boolean =>
+    Boolean(running && end && isAfter(earliest([stopped, exited]), end));
+  return older.findLast(outlasts) ?? before;
+}
+
+/** A slot is empty from the end of its previous container, or else from its new task's creation. */
+function gapBefore(task: TaskView, situation: Situation, found: Found): Gap {
+  const record = situation.recordOf(task);
+  if (!record) return { since: null, cause: undefined };
+  // The task has run, and the shown store is older than that.
+  if (record.running && !hasEnded(task))
+    return { since: record.exited ?? situation.history.lastInput, cause: found.absenceOf(record.nodeId) };
+  const before = hasEnded(task) ? record : record.opensSlot ? undefined : lastHolder(record);
+  if (!before) return { since: record.created, cause: undefined };
+  const cause = found.absenceOf(before.nodeId) ?? found.get(before.nodeId, 'node-drained');
+  const halted = situation.history.nodes.machines.get(before.node ?? '')?.halted;
+  const diedWithNode =
+    cause && halted && before.running && isAfter(halted, before.running) && halted.at >= cause.origin.at;
+  const ends = [diedWithNode ? halted : null, before.exited, before.stopped, before.ended];
+  const since = before.failure ?? earliest(before === record ? ends : [...ends, record.created]);
+  return { since, cause, wasEmpty: !before.running };
+}

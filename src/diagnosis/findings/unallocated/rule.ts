@@ -1,0 +1,59 @@
+/** The allocator cannot give an address or a port to a task, its service or its node. */
+import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
+import { nameOf } from '../../../protocol/task-slot.ts';
+import { earliest, SECOND } from '../../facts/history/event-ref.ts';
+import type { NodeRecord } from '../../facts/history/node-history.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { type Report, serviceRule } from '../rule.ts';
+
+const STUCK_AFTER = 3 * SECOND;
+
+export const unallocated = serviceRule<'unallocated'>('api', (service, situation) => {
+  const createdAt = (id: string, fallback: number): number =>
+    situation.history.services.tasks.get(id)?.created?.at ?? fallback;
+  const stuck = situation.tasks
+    .waiting(service.id)
+    .filter(({ id, state, since }) => state === 'new' && situation.now - createdAt(id, since) >= STUCK_AFTER);
+  const [task] = stuck;
+  if (!task) return ofNodes(service, situation);
+  const record = situation.recordOf(task);
+  const own = record?.unallocated?.reason;
+  const ofService = situation.historyOf(service)?.unallocated;
+  const reason = (own?.code === 'service-pending' ? (ofService ?? own) : own) ?? ofService ?? null;
+  // Without the allocator's word, the task may only be waiting for a leader.
+  if (!reason && !situation.isWatched) return null;
+  const network =
+    reason?.code === 'network-pending' && situation.snapshot.networks?.find(({ name }) => name === reason.network);
+  const ofNetwork = network && situation.history.networks.get(network.id)?.unallocated;
+  return {
+    severity: 'problem',
+    since: earliest(stuck.map((one) => situation.recordOf(one)?.created)) ?? situation.historyOf(service)?.changed,
+    event: record?.unallocated?.id,
+    figures: { task: nameOf(task), taskId: task.id, count: stuck.length, reason, ...(ofNetwork && { ofNetwork }) },
+  };
+});
+
+/** An agent waits for its node's address, and then rejects the task. From then on, the rejections tell of it. */
+function ofNodes(service: ServiceView, situation: Situation): Omit<Report<'unallocated'>, 'subject'> | null {
+  const stuck = situation.tasks.waiting(service.id).filter((task) => lackOfNode(task, situation));
+  const [task] = stuck;
+  const wait = task && lackOfNode(task, situation);
+  if (!task || !wait || situation.failuresOf(service).some(({ failure }) => failure.kind === 'rejected')) return null;
+  return {
+    severity: 'problem',
+    since: earliest(stuck.map((one) => situation.recordOf(one)?.created)) ?? wait,
+    event: wait.id,
+    figures: { task: nameOf(task), taskId: task.id, count: stuck.length, reason: wait.reason, isOfNode: true },
+  };
+}
+
+/** Returns the allocator's report if the task has been Preparing for seconds on a node without an address on one of its networks. */
+export function lackOfNode({ state, nodeId, serviceId }: TaskView, situation: Situation): NodeRecord['unallocated'] {
+  const { history, snapshot, now } = situation;
+  const wait = state === 'preparing' ? history.nodes.nodes.get(nodeId ?? '')?.unallocated : null;
+  if (wait?.reason.code !== 'subnet-full' || now - wait.at < STUCK_AFTER) return null;
+  const { network } = wait.reason;
+  const isOwn = ({ id }: { id: string }): boolean =>
+    Boolean(snapshot.networks?.some((one) => one.id === id && one.name === network));
+  return situation.serviceWithId(serviceId ?? '')?.networks?.some(isOwn) ? wait : null;
+}

@@ -1,0 +1,219 @@
+/** The scheduler finds no node for a task. */
+
+import type { FindingFigures } from '../../../protocol/finding.ts';
+import type { SchedulerFilter } from '../../../protocol/reasons.ts';
+import type { MachineView, ServiceView, TaskView } from '../../../protocol/snapshot.ts';
+import { nameOf } from '../../../protocol/task-slot.ts';
+import { earliest, isAfter, SECOND } from '../../facts/history/event-ref.ts';
+import { predecessorOf, type TaskRecord } from '../../facts/history/task-record.ts';
+import { meetsConstraints } from '../../facts/situation/meets-constraints.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { isRunning } from '../../facts/situation/task-index.ts';
+import { serviceRule } from '../rule.ts';
+
+const STUCK_AFTER = SECOND;
+/** A task may need the port or the resources of the one that it replaces, which has a grace period to stop. */
+const STUCK_BEHIND_ANOTHER_AFTER = 30 * SECOND;
+
+/** These filters may have refused a node only for a task that has stopped since. */
+const OF_ROOM: readonly SchedulerFilter[] = ['resources', 'host-ports', 'max-replicas'];
+
+/** How SwarmKit's filters explain a refusal. A watched swarm reports nothing else. */
+const PHRASES: Record<SchedulerFilter, string> = {
+  ready: 'not available for new tasks',
+  resources: 'insufficient resources',
+  plugins: 'missing plugin',
+  constraints: 'scheduling constraints not satisfied',
+  platform: 'unsupported platform',
+  'host-ports': 'host-mode port already in use',
+  'max-replicas': 'max replicas per node limit exceed',
+  volumes: 'CSI volume',
+};
+
+export const unschedulable = serviceRule<'unschedulable'>('api', (service, situation, found) => {
+  const waiting = situation.tasks.waiting(service.id);
+  const mayGetRoom = waiting.some(({ err }) => lacksRoom(err)) && isMakingRoom(service, situation);
+  const stuck = waiting.filter((task) => isStuck(task, mayGetRoom, situation));
+  const specChanged = situation.historyOf(service)?.specChanged ?? null;
+  const isCurrent = (one: TaskView): boolean => !isAfter(specChanged, situation.recordOf(one)?.created ?? specChanged);
+  const task = stuck.find(isCurrent) ?? stuck[0];
+  if (!task) return null;
+  const update = service.updateStatus?.state ?? 'completed';
+  const isOutdated = !isCurrent(task) && !update.endsWith('completed');
+  const outdated = isCurrent(task) ? stuck.filter((one) => !isCurrent(one)).length : 0;
+  const recent = waiting.filter(({ state, err }) => state === 'pending' && err).length - stuck.length;
+  const unfit = situation.recordOf(task)?.unfit;
+  if (awaitsUnknownNode(unfit?.detail, situation)) return null;
+  const unavailableBut = (ignored: readonly SchedulerFilter[]): Unavailable[] =>
+    unavailableNodes(unfit, ignored, situation).filter(({ id }) => !losesPortOn(id, service, situation));
+  const unavailable = unavailableBut([]);
+  const hasFreed = ({ id, is }: Unavailable): boolean =>
+    situation.history.services
+      .on(id)
+      .some(({ stopped, ended }) => isAfter(ended, unfit?.last) || (is === 'down' && stopped && !ended));
+  const crowded = unavailable.length > 0 ? [] : unavailableBut(OF_ROOM).filter(hasFreed);
+  const filters = (Object.keys(PHRASES) as SchedulerFilter[]).filter((filter) => task.err.includes(PHRASES[filter]));
+  const rival =
+    filters.includes('host-ports') && situation.snapshot.services.find((other) => sharesHostPort(service, other));
+  return {
+    severity: 'problem',
+    // Not every refusal has an event, and the history keeps only the newest tasks of a slot.
+    since:
+      earliest(stuck.map((one) => situation.recordOf(one)).map((record) => record?.unfit ?? record?.created)) ??
+      situation.historyOf(service)?.lastEvent,
+    isUndated: stuck.some((one) => situation.recordOf(one)?.slot.at(-2)?.unfit),
+    event: unfit?.last.id,
+    causes: unavailable.map(({ id, is }) => (is === 'drain' ? found.get(id, 'node-drained') : found.absenceOf(id))),
+    figures: {
+      task: nameOf(task),
+      taskId: task.id,
+      count: stuck.length,
+      error: task.err,
+      filters,
+      requirements: [...(unfit?.detail?.requirements ?? [])],
+      unavailable: unavailable.map(({ node, is }) => ({ node, is })),
+      ...(crowded.length > 0 && { crowded: [...new Set(crowded.map(({ node }) => node))] }),
+      ...(!filters.includes('constraints') && meetsNoConstraint(unfit, situation) && { isRuledOut: true }),
+      ...(!filters.includes('max-replicas') && isAtLimitEverywhere(unfit) && { isAtLimit: true }),
+      ...(service.isConstrained && { isConstrained: true }),
+      ...(isOutdated && { isOutdated }),
+      ...(outdated > 0 && { outdated }),
+      ...(recent > 0 && { recent }),
+      ...(isOutdated && update.endsWith('paused') && { isPaused: true }),
+      ...(stuck.every((one) => waitsForOwnPlace(one, service, filters, situation)) && { isBehindOld: true }),
+      ...(rival && { portRival: rival.name }),
+      ...(service.mode.startsWith('global') && { isGlobal: true }),
+    },
+  };
+});
+
+const sharesHostPort = (own: ServiceView, other: ServiceView): boolean =>
+  other !== own &&
+  other.desired > 0 &&
+  own.ports.some(
+    (port) =>
+      port.mode === 'host' &&
+      other.ports.some(
+        ({ mode, published, protocol }) =>
+          mode === 'host' && published === port.published && protocol === port.protocol,
+      ),
+  );
+
+/** A global service gets a node first when it becomes available. */
+function losesPortOn(nodeId: string, service: ServiceView, situation: Situation): boolean {
+  const node = situation.nodeWithId(nodeId);
+  return situation.snapshot.services.some(
+    (other) =>
+      node &&
+      other.mode === 'global' &&
+      sharesHostPort(service, other) &&
+      meetsConstraints(other.constraints, node, situation),
+  );
+}
+
+/** With `start-first`, the old task keeps its ports, its reservations and its place until the new one runs. */
+function waitsForOwnPlace(
+  task: TaskView,
+  { desired, constraints }: ServiceView,
+  filters: readonly SchedulerFilter[],
+  situation: Situation,
+): boolean {
+  const record = situation.recordOf(task);
+  const before = record?.isOfUpdate ? situation.tasks.get(predecessorOf(record)?.id ?? '') : undefined;
+  if (!before || !isRunning(before)) return false;
+  const suitable = situation.snapshot.nodes.filter(
+    (node) =>
+      node.state === 'ready' && node.availability === 'active' && meetsConstraints(constraints, node, situation),
+  );
+  if (!suitable.some(({ id }) => id === before.nodeId)) return false;
+  if (filters.includes('resources')) {
+    const [own, old] = [task.reservations, before.reservations];
+    return Boolean(own && old && own.nanoCpus <= old.nanoCpus && own.memoryBytes <= old.memoryBytes);
+  }
+  const limit = record?.unfit?.detail?.requirements?.find((need) => need.code === 'max-replicas')?.limit;
+  return (
+    filters.includes('host-ports') ||
+    (filters.includes('max-replicas') && (limit ?? desired) * suitable.length >= desired)
+  );
+}
+
+const lacksRoom = (error: string): boolean => OF_ROOM.some((filter) => error.includes(PHRASES[filter]));
+
+function isStuck(task: TaskView, mayGetRoom: boolean, situation: Situation): boolean {
+  if (task.state !== 'pending' || !task.err) return false;
+  const record = situation.recordOf(task);
+  const before = record && predecessorOf(record);
+  const isBehind =
+    lacksRoom(task.err) &&
+    before?.running &&
+    !before.ended &&
+    (before.stopped || mayGetRoom) &&
+    situation.nodeWithId(before.nodeId ?? '')?.state === 'ready';
+  // The scheduler tries again once the other one has ended.
+  const since = Math.max(record?.unfit?.at ?? task.since, before?.ended?.at ?? 0);
+  return situation.now - since >= (isBehind ? STUCK_BEHIND_ANOTHER_AFTER : STUCK_AFTER);
+}
+
+/** With `start-first`, room becomes free only after the new task of another slot has started. */
+function isMakingRoom(service: ServiceView, situation: Situation): boolean {
+  const isMoving = ({ nodeId, running, stopped, ended }: TaskRecord): boolean =>
+    nodeId !== null && !ended && (!running || stopped !== null);
+  const runsTwoTasks = (slot: readonly TaskRecord[]): boolean =>
+    slot.filter(({ running, ended }) => running && !ended).length > 1;
+  const { slots } = situation.historyOf(service) ?? {};
+  return [...(slots?.values() ?? [])].some((slot) => slot.some(isMoving) || runsTwoTasks(slot));
+}
+
+/** A node that is only Unknown suits the task as soon as a leader hears from it. */
+function awaitsUnknownNode(
+  detail: NonNullable<TaskRecord['unfit']>['detail'] | undefined,
+  { snapshot }: Situation,
+): boolean {
+  const unknown = new Set(
+    snapshot.nodes
+      .filter(({ state, availability }) => state === 'unknown' && availability === 'active')
+      .map(({ machine }) => machine),
+  );
+  return (detail?.refused ?? []).some(
+    ([name, filter, , also]) => filter === 'ready' && also.length === 0 && unknown.has(name),
+  );
+}
+
+/** Looks at the nodes that lack resources, because Docker's message names each node's first obstacle only. */
+function isAtLimitEverywhere(unfit: TaskRecord['unfit'] | undefined): boolean {
+  const short = (unfit?.detail?.refused ?? []).filter(([, filter]) => filter === 'resources');
+  return short.length > 0 && short.every(([, , , also]) => also.some(([other]) => other === 'max-replicas'));
+}
+
+const constraintsOf = (unfit: TaskRecord['unfit'] | undefined): string[] =>
+  (unfit?.detail?.requirements ?? []).flatMap((need) => (need.code === 'constraint' ? need.expression : []));
+
+const meetsNoConstraint = (unfit: TaskRecord['unfit'] | undefined, situation: Situation): boolean =>
+  !situation.snapshot.nodes.some((node) => meetsConstraints(constraintsOf(unfit), node, situation));
+
+type Unavailable = FindingFigures['unschedulable']['unavailable'][number] & { id: string };
+
+function unavailableNodes(
+  unfit: TaskRecord['unfit'] | undefined,
+  ignored: readonly SchedulerFilter[],
+  situation: Situation,
+): Unavailable[] {
+  const detail = unfit?.detail;
+  const refused = (detail?.refused ?? []).filter(
+    ([, filter, , also]) =>
+      filter === 'ready' && also.every(([other]) => other === 'constraints' || ignored.includes(other)),
+  );
+  const names = new Set(refused.map(([name]) => name));
+  if (names.size === 0) return [];
+  const isLargeEnough = ({ memoryBytes = 0, cpus = 0 }: Partial<MachineView> = {}): boolean =>
+    (detail?.requirements ?? []).every((need) =>
+      need.code === 'memory' ? need.bytes <= memoryBytes : need.code !== 'cpus' || need.nanoCpus <= cpus * 1e9,
+    );
+  return situation.snapshot.nodes.flatMap((row) => {
+    const { id, machine: node, state, availability } = row;
+    if (!meetsConstraints(constraintsOf(unfit), row, situation)) return [];
+    if (!names.has(node) || situation.isGone(id) || !isLargeEnough(situation.machineNamed(node))) return [];
+    const states = [availability, state].filter((is) => is === 'drain' || is === 'pause' || is === 'down');
+    return states.map((is) => ({ id, node, is }));
+  });
+}

@@ -1,0 +1,64 @@
+/** During the latest update, tasks without a health check refused connections that the load balancer had sent them. */
+import type { ConnectionView } from '../../../protocol/connection-view.ts';
+import type { ServiceView } from '../../../protocol/snapshot.ts';
+import { isAfter, SECOND } from '../../facts/history/event-ref.ts';
+import type { ServiceRecord, Update } from '../../facts/history/service-history.ts';
+import type { TaskRecord } from '../../facts/history/task-record.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { serviceRule } from '../rule.ts';
+
+/** Gossip carries the end of a task to every load balancer within this time. */
+const NEWS_SPREADS_WITHIN = 2 * SECOND;
+
+export const updateDropsRequests = serviceRule<'update-drops-requests'>('simulator', (service, situation) => {
+  const record = situation.historyOf(service);
+  const update = record?.update;
+  // A task that fails refuses connections with or without a check.
+  if (!record || !update || update.failure || service.healthCheck) return null;
+  const endedAt =
+    update.state === 'updating' || update.state === 'rollback_started' ? situation.now : update.stateSet.at;
+  const [run] = (situation.snapshot.network?.connections ?? [])
+    .filter((connection) => connection.failures && leadsTo(service, connection))
+    .flatMap(({ failures = [], lastSuccessAt }) =>
+      failures.filter(
+        ({ refusal, since, at }) =>
+          refusal?.is === 'starting' &&
+          at > update.at &&
+          since <= endedAt &&
+          !followsRestart(since, situation) &&
+          // A port on which nothing has ever listened is another trouble.
+          (lastSuccessAt ?? 0) > Math.max(since, update.at),
+      ),
+    );
+  const task = run && newTaskBy(run.at, record, update);
+  if (!run || !task || hasCheck(task, situation) !== false) return null;
+  return { severity: 'note', since: { id: 0, at: Math.max(run.since, update.at) }, causes: [update], figures: {} };
+});
+
+/** The load balancers go on sending requests to the containers that a restarted node has lost, until it has rejoined. */
+function followsRestart(at: number, { history }: Situation): boolean {
+  return [...history.nodes.machines.values()].some(
+    ({ halted, repaired, firstSession }) =>
+      halted && repaired && repaired.at <= at && at <= (firstSession?.at ?? at) + NEWS_SPREADS_WITHIN,
+  );
+}
+
+function leadsTo({ id, ports }: ServiceView, { from, to, target }: ConnectionView): boolean {
+  if (from) return to?.id === id;
+  return ports.some(({ published, mode }) => published === target.port && mode === 'ingress');
+}
+
+/** Returns a task of this update that had started by then and has not been stopped. */
+function newTaskBy(at: number, { slots }: ServiceRecord, update: Update): TaskRecord | undefined {
+  for (const slot of slots.values()) {
+    const task = slot.at(-1);
+    if (task?.running && task.running.at <= at && !task.stopped && isAfter(task.created, update)) return task;
+  }
+  return undefined;
+}
+
+/** The container also knows of its image's check. Returns undefined if it is gone. */
+function hasCheck({ id, node }: TaskRecord, situation: Situation): boolean | undefined {
+  const container = situation.machineNamed(node ?? '')?.containers.find(({ taskId }) => taskId === id);
+  return container && container.health !== undefined;
+}

@@ -1,0 +1,29 @@
+/** An update or a rollback has stopped at a failed task, and waits for a person. */
+
+import { quietEndIn } from '../../facts/history/service-history.ts';
+import { imageMeantIn } from '../../facts/similar-image.ts';
+import { serviceRule } from '../rule.ts';
+
+export const updatePaused = serviceRule<'update-paused'>('api', (service, situation, found) => {
+  const status = service.updateStatus;
+  if (!status?.state.endsWith('paused')) return null;
+  const update = situation.historyOf(service)?.update;
+  const end = status.state === 'rollback_paused' ? update?.rollbackDisplaced : undefined;
+  const failure = end ? null : (update?.rollbackFailure ?? update?.failure);
+  const error = failure?.error ?? '';
+  const similar = imageMeantIn(error);
+  // A later attempt on another disk shows that the full one was not the only obstacle.
+  const hasOtherReason = (found.get(service.id, 'task-rejected')?.figures.reason ?? 'disk-full') !== 'disk-full';
+  return {
+    severity: 'problem',
+    since: update?.stateSet,
+    causes: [found.get(service.id, 'task-rejected', 'crash-loop', 'unhealthy', 'not-restarted', 'task-failed')],
+    figures: {
+      isRollback: status.state === 'rollback_paused',
+      error,
+      ...(!(hasOtherReason && failure?.wasDiskFull) && quietEndIn(update, failure)),
+      ...(end && { end }),
+      ...(similar && { similar }),
+    },
+  };
+});

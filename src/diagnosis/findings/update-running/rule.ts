@@ -1,0 +1,92 @@
+/** A rolling update or a rollback is under way. It is stuck if it waits for a new task on a node that is Down. */
+import type { ServiceView } from '../../../protocol/snapshot.ts';
+import { nameOf } from '../../../protocol/task-slot.ts';
+import { earliest, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
+import { isOfSpec, type TaskRecord } from '../../facts/history/task-record.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { isJob } from '../../facts/situation/slot-failures.ts';
+import { hasEnded, isWanted } from '../../facts/situation/task-index.ts';
+import { serviceRule } from '../rule.ts';
+
+const RESUMES_WITHIN = 5 * SECOND;
+
+export const updateRunning = serviceRule<'update-running'>('api', (service, situation, found) => {
+  // No updater runs for a job, so the status of its rollback never changes.
+  if (isJob(service)) return null;
+  const { update: since, changed } = situation.historyOf(service) ?? {};
+  const isUnreported = hasLostStatus(service, situation);
+  const state = isUnreported ? since?.state : service.updateStatus?.state;
+  if (state !== 'updating' && state !== 'rollback_started') return null;
+  // A new leader and any change of the spec start the updater again, which forgets the task that it waited for.
+  const started = latest([since, situation.history.raft.leaderships.at(-1), isUnreported ? null : changed]);
+  const awaited = situation.absent
+    .filter(({ id }) => found.absenceOf(id))
+    .flatMap(({ id, name, node }) =>
+      situation.tasks.on(id).map((task) => ({ id, task, node: name, isDown: node?.state === 'down' })),
+    )
+    .find(({ task }) => {
+      if (task.serviceId !== service.id) return false;
+      const record = task.id === since?.outlived?.id ? since.outlived : situation.recordOf(task);
+      return record?.isOfUpdate && isAfter(record.created, started) && !record.running && !hasEnded(task);
+    });
+  const isIdle = state === 'rollback_started' && hasNothingToReplace(service, situation);
+  return {
+    severity: awaited?.isDown ? 'problem' : isUnreported || isIdle ? 'note' : 'progress',
+    // An update that has come to a halt is dated by that.
+    since: latest([
+      since,
+      state === 'rollback_started' && since?.state === state ? since.stateSet : null,
+      awaited?.isDown ? found.absenceOf(awaited.id)?.since : null,
+      situation.hasLeader
+        ? null
+        : earliest([situation.history.raft.leaderships.at(-1)?.ended, found.standstill?.since]),
+    ]),
+    causes: [since],
+    figures: {
+      isRollback: state === 'rollback_started',
+      hasLeader: situation.hasLeader,
+      ...(isUnreported && { isUnreported }),
+      ...(isIdle && { isIdle }),
+      awaits: awaited ? { task: nameOf(awaited.task), node: awaited.node } : null,
+    },
+  };
+});
+
+/** The global orchestrator starts no updater for a service without tasks, and creates its new tasks itself. */
+function hasNothingToReplace(service: ServiceView, situation: Situation): boolean {
+  const { update, slots } = situation.historyOf(service) ?? {};
+  if (service.mode !== 'global' || !update?.isManualRollback || situation.now - update.at < SECOND) return false;
+  const lastTasks = [...(slots?.values() ?? [])].map((slot) =>
+    slot.findLast(({ created }) => !isAfter(created, update)),
+  );
+  return service.desired > 0 && lastTasks.every((task) => !task || (task.stopped && !isAfter(task.stopped, update)));
+}
+
+/** A command that repeats the spec of a running update clears its status for good, while the updater goes on. */
+function hasLostStatus(service: ServiceView, situation: Situation): boolean {
+  const { update, changed, specChanged = null, slots, lastEvent } = situation.historyOf(service) ?? {};
+  const isOpen = update?.state === 'updating' || update?.state === 'rollback_started';
+  if (service.updateStatus || !isOpen || !changed || !isAfter(changed, update) || isAfter(specChanged, update))
+    return false;
+  // The status is also empty for a moment before the updater starts again.
+  if (situation.now - changed.at < SECOND || !situation.hasLeader) return false;
+  // Without a delay, the updater pauses only for a task that does not run yet.
+  const quiet = situation.now - (latest([lastEvent, situation.history.raft.leaderships.at(-1)])?.at ?? 0);
+  const isStranded = ({ isOfUpdate, created, running, nodeId }: TaskRecord): boolean =>
+    isOfUpdate &&
+    isAfter(created, update) &&
+    !running &&
+    nodeId !== null &&
+    (!situation.nodeWithId(nodeId) || situation.absent.some(({ id }) => id === nodeId));
+  const awaitsNode =
+    update.outlived !== undefined || [...(slots?.values() ?? [])].some((slot) => slot.some(isStranded));
+  const isAtRest = quiet >= RESUMES_WITHIN && !awaitsNode && situation.tasks.waiting(service.id).length === 0;
+  if (update.state === 'updating' && !service.hasUpdateDelay && isAtRest) return false;
+  // A new constraint leaves the tasks that meet it alone, and a rollback those that the update had not reached.
+  const isOld = (record: TaskRecord | undefined): boolean => {
+    const task = situation.tasks.get(record?.id ?? '');
+    if (!record || !task || !isWanted(task) || isOfSpec(record, specChanged)) return false;
+    return task.image !== service.image || (!service.isConstrained && update.state === 'updating');
+  };
+  return [...(slots?.values() ?? [])].some((slot) => isOld(slot.at(-1)));
+}

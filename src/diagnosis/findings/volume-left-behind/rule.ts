@@ -1,0 +1,87 @@
+/** A task runs on another node than its predecessor, and got a new volume of the same name there. The data stayed behind, or is lost. */
+
+import type { ServiceView, VolumeView } from '../../../protocol/snapshot.ts';
+import { nameOf } from '../../../protocol/task-slot.ts';
+import { isAfter } from '../../facts/history/event-ref.ts';
+import type { TaskRecord } from '../../facts/history/task-record.ts';
+import { serviceRule } from '../rule.ts';
+
+export const isLocal = ({ shared, mounts }: VolumeView): boolean =>
+  !shared && (mounts === undefined || mounts === 'bind');
+
+/** Only the tasks of a replicated service can move. */
+export const namedVolumesOf = ({ mode, mounts = [] }: ServiceView): string[] =>
+  mounts.filter(({ type, source }) => mode === 'replicated' && type === 'volume' && source).map(({ source }) => source);
+
+export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (service, situation) => {
+  const names = namedVolumesOf(service);
+  if (names.length === 0) return null;
+  const volumeOn = (node: string | null, name: string): VolumeView | undefined =>
+    situation.machineNamed(node ?? '')?.volumes?.find((volume) => volume.name === name);
+  const hasData = ({ node }: TaskRecord): boolean => names.some((name) => volumeOn(node, name)?.empty === false);
+  const history = situation.historyOf(service);
+  // A task of an earlier spec may not have mounted the volume. It did not if the volume was created after it, or for another container.
+  const mayHaveMounted = ({ id, node, created, running }: TaskRecord, name: string): boolean => {
+    if (!isAfter(history?.specChanged, created)) return true;
+    const container = situation.machineNamed(node ?? '')?.containers.find(({ taskId }) => taskId === id);
+    if (container) return volumeOn(node, name)?.containers.includes(container.id) ?? false;
+    const createdAt = situation.history.volumes.get(`${node} ${name}`)?.at ?? volumeOn(node, name)?.createdAt;
+    return createdAt !== undefined && createdAt <= (running?.at ?? 0);
+  };
+  for (const recent of history?.slots.values() ?? []) {
+    const slot = [...(history?.earlier.get(recent) ?? []), ...recent];
+    const record = slot.at(-1);
+    const task = record && situation.tasks.get(record.id);
+    const ran = slot.filter(
+      (one) => one.running && one.node !== record?.node && names.some((name) => mayHaveMounted(one, name)),
+    );
+    const before = ran.findLast(hasData) ?? ran.at(-1);
+    if (!record?.node || !task || !situation.runs(task) || !before?.node || !before.running) continue;
+    // A task that is back with the oldest data has left nothing behind.
+    const firstStart = (ran.find(hasData) ?? before).running;
+    const startedAt = firstStart?.at ?? 0;
+    const faults = situation.history.nodes.machines.get(before.node)?.faults;
+    const isWiped = !situation.machineNamed(before.node) || isAfter(faults?.get('disk-lost'), before.running);
+    const volume = names.find((name) => {
+      const [old, own] = [volumeOn(before.node, name), volumeOn(record.node, name)];
+      return (
+        mayHaveMounted(before, name) &&
+        own &&
+        isLocal(own) &&
+        own.createdAt > startedAt &&
+        (old ? isLocal(old) && !old.empty : isWiped)
+      );
+    });
+    if (!volume) continue;
+    const earlier = ran.flatMap(({ node }) => (node && node !== before.node ? node : []));
+    const createdOn = (node: string): number => volumeOn(node, volume)?.createdAt ?? Number.MAX_VALUE;
+    const also = [...new Set(earlier), before.node]
+      .filter((node) => node === before.node || volumeOn(node, volume)?.empty === false)
+      .sort((a, b) => createdOn(a) - createdOn(b));
+    const from = also.pop() ?? before.node;
+    const successors = slot.slice(slot.indexOf(before) + 1);
+    const since = successors.find(({ running }) => running)?.running;
+    const arrived = successors.find(({ node }) => node === record.node)?.created?.at ?? 0;
+    const hadOwn = (volumeOn(record.node, volume)?.createdAt ?? arrived) < arrived;
+    const isLost = !volumeOn(before.node, volume);
+    if (isLost && hadOwn) continue;
+    return {
+      severity: 'note',
+      since,
+      figures: {
+        task: nameOf(task),
+        volume,
+        from,
+        to: record.node,
+        ...(also.length > 0 && { also }),
+        ...(isLost && { isLost }),
+        ...(hadOwn && { hadOwn }),
+        ...(isAfter(history?.specChanged, firstStart) && { isUpdated: true }),
+        ...(service.desired > 1 && { hasSeveral: true }),
+        ...(service.stack !== undefined && { isInStack: true }),
+        ...(service.isConstrained && { isConstrained: true }),
+      },
+    };
+  }
+  return null;
+});

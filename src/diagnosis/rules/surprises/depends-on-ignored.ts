@@ -1,9 +1,0 @@
-/** The stack file gives a service a `depends_on`, which never reaches the swarm. */
-import { deployedRule } from './deployed-rule.ts';
-
-export const dependsOnIgnored = deployedRule<'depends-on-ignored'>(({ dependsOn }, { stack }, { snapshot }) => {
-  if (dependsOn.length === 0) return null;
-  const names = dependsOn.map((name) => `${stack}_${name}`);
-  const isAhead = snapshot.services.some(({ name, running }) => running === 0 && names.includes(name));
-  return { dependencies: dependsOn, isAhead };
-});
