@@ -1,27 +1,16 @@
-/** The one table of words: for each code its symptom, its cause, the command that shows it and its remedy. */
+/** Looks up a finding's words, and adapts them to the other findings of the moment. */
 
 import { t } from '@lingui/core/macro';
 import type { ObjectRef } from '../../protocol/events.ts';
 import { type Finding, type FindingCode, type FindingOf, isLostForGood } from '../../protocol/finding.ts';
 import { isNumbered } from '../../protocol/task-slot.ts';
-import { clusterWords } from '../words/findings/cluster-words.ts';
-import { networkWords } from '../words/findings/network-words.ts';
-import { nodeWords } from '../words/findings/node-words.ts';
 import { quorumRemedy } from '../words/findings/refusal-words.ts';
-import { serviceWords } from '../words/findings/service-words.ts';
-import { notesBeside, surpriseWords } from '../words/findings/surprise-words.ts';
-import { taskWords } from '../words/findings/task-words.ts';
-import { type FindingWords, sentences, type WordsTable } from '../words/findings/words.ts';
+import { type FindingWords, sentences, type Words } from '../words/findings/words.ts';
 import { type CaptionText, listOf, say } from '../words/wording.ts';
+import * as allWords from './all-words.ts';
+import { notesBeside } from './notes-beside.ts';
 
-const WORDS: WordsTable<FindingCode> = {
-  ...clusterWords,
-  ...nodeWords,
-  ...networkWords,
-  ...serviceWords,
-  ...taskWords,
-  ...surpriseWords,
-};
+const WORDS: { [Code in FindingCode]: Words<Code> } = allWords;
 
 /** The commands that only a swarm with a quorum carries out. They are the same in every language. */
 const NEEDS_QUORUM = /docker (service|node|stack) (?!ls|ps|logs|inspect)|docker swarm join|docker-machine env/;
@@ -33,7 +22,7 @@ const REPEATING: ReadonlySet<FindingCode> = new Set(['crash-loop', 'unhealthy', 
 
 /** `findings` are all current ones. */
 export function wordsOf(finding: Finding, findings: readonly Finding[]): FindingWords {
-  const describe = WORDS[finding.code] as (finding: Finding, cause: Finding | undefined) => FindingWords;
+  const describe = WORDS[finding.code] as Words<FindingCode>;
   const own = behindStuckUpdate(describe(finding, causeOf(finding, findings)), finding, findings);
   const words = withIds(withoutNode(own, finding, findings), findings);
   const loss = findings.find((one) => one.code === 'quorum-lost');

@@ -13,9 +13,7 @@ export interface FindingWords {
 }
 
 /** `cause` is the finding that this one follows from, if any. */
-export type WordsTable<Code extends FindingCode> = {
-  [One in Code]: (finding: FindingOf<One>, cause: Finding | undefined) => FindingWords;
-};
+export type Words<Code extends FindingCode> = (finding: FindingOf<Code>, cause: Finding | undefined) => FindingWords;
 
 export const sentences = (...parts: readonly (string | false | null | undefined)[]): string =>
   parts.filter(Boolean).join(' ');

@@ -1,0 +1,9 @@
+import { t } from '@lingui/core/macro';
+import type { Words } from '../../words/findings/words.ts';
+
+export const words: Words<'address-unreachable'> = ({ subject: { name: node }, figures: { address } }) => ({
+  symptom: t`${node} advertises ${address}, at which no other host reaches it.`,
+  cause: t`Other nodes use the advertised address to reach a manager, so they cannot join there.`,
+  command: 'docker swarm join-token worker',
+  remedy: t`If ${node} is the only manager, run docker swarm init --force-new-cluster there with another --advertise-addr. Otherwise it has to leave and join again.`,
+});

@@ -1,0 +1,21 @@
+import { t } from '@lingui/core/macro';
+import type { Words } from '../../words/findings/words.ts';
+
+export const words: Words<'clock-wrong'> = ({ subject: { name: node }, figures: { rate, aheadSeconds, silences } }) => {
+  const seconds = String(Math.round(Math.abs(aheadSeconds)));
+  const percent = String(Math.round(rate * 100));
+  const time =
+    aheadSeconds > 0 ? t`The clock of ${node} is ${seconds} s ahead.` : t`The clock of ${node} is ${seconds} s behind.`;
+  return {
+    symptom: rate === 1 ? time : t`The clock of ${node} runs at ${percent}% of the true speed.`,
+    cause:
+      rate === 1
+        ? t`Its timestamps are wrong, and a certificate can seem expired or not valid yet. Its timers are not affected.`
+        : silences
+          ? t`The leader expects heartbeats sooner than they are sent, so it can mark a working node Down.`
+          : t`Its heartbeats and timeouts follow that clock.`,
+    command: 'date',
+    host: node,
+    remedy: t`Correct the clock of ${node}.`,
+  };
+};

@@ -1,0 +1,14 @@
+import { t } from '@lingui/core/macro';
+import { dotEnvRemedy } from '../../words/findings/refusal-words.ts';
+import type { Words } from '../../words/findings/words.ts';
+import { listOf } from '../../words/wording.ts';
+
+export const words: Words<'env-not-read'> = ({ subject: { name: service }, figures }) => {
+  const variables = listOf(figures.variables);
+  return {
+    symptom: t`docker stack deploy did not read .env to fill in ${variables} for ${service}.`,
+    cause: t`Unlike docker compose, it uses only the variables that the shell has exported. Any other is empty, or takes its default.`,
+    command: `docker service inspect --pretty ${service}`,
+    remedy: dotEnvRemedy(),
+  };
+};

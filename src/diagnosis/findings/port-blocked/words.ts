@@ -1,0 +1,19 @@
+import { t } from '@lingui/core/macro';
+import { firewallText, listRules, openPort } from '../../words/findings/network-words.ts';
+import type { Words } from '../../words/findings/words.ts';
+
+export const words: Words<'port-blocked'> = ({ subject: { name: node }, figures }) => {
+  const port = `${figures.port}/${figures.protocol}`;
+  const uses = {
+    management: t`Other managers and agents need that port to reach this manager.`,
+    gossip: t`Gossip uses that port to tell the nodes where the tasks are.`,
+    published: t`A service publishes that port, so clients cannot enter at this node.`,
+  };
+  return {
+    symptom: firewallText(node, port, figures.from),
+    cause: uses[figures.carries],
+    command: listRules(figures.by ?? (figures.carries === 'published' ? 'DOCKER-USER' : 'INPUT')),
+    host: node,
+    remedy: openPort(node, port, figures.by),
+  };
+};

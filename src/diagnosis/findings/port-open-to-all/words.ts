@@ -1,0 +1,16 @@
+import { t } from '@lingui/core/macro';
+import { anyAddressCause, anyAddressRemedy } from '../../words/findings/refusal-words.ts';
+import type { Words } from '../../words/findings/words.ts';
+
+export const words: Words<'port-open-to-all'> = ({
+  subject: { name: service },
+  figures: { address, port: number },
+}) => {
+  const port = String(number);
+  return {
+    symptom: t`Port ${port} of ${service} is published on every node, not only on ${address}.`,
+    cause: anyAddressCause(),
+    command: 'docker service ls',
+    remedy: anyAddressRemedy(),
+  };
+};

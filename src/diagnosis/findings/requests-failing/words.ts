@@ -1,0 +1,129 @@
+import { plural, t } from '@lingui/core/macro';
+import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
+import type { Finding, FindingFigures } from '../../../protocol/finding.ts';
+import { degradedText } from '../../words/findings/network-words.ts';
+import { outageText } from '../../words/findings/outage-text.ts';
+import { sentences, type Words } from '../../words/findings/words.ts';
+import { dropDetailText, dropReasonText } from '../../words/reasons.ts';
+import { listOf } from '../../words/wording.ts';
+
+export const words: Words<'requests-failing'> = ({ subject: { name: service }, figures }, cause) => {
+  const { from, target, detail } = figures;
+  const port = String(figures.port);
+  const entry =
+    detail && 'node' in detail
+      ? detail.node
+      : (figures.via ?? ((detail && 'from' in detail && detail.from) || 'localhost'));
+  const address = figures.port > 0 ? `${target}:${port}` : target;
+  return {
+    symptom:
+      from === null
+        ? t`Client requests to ${service} on port ${port} fail.`
+        : t`Requests from ${from} to ${address} fail.`,
+    cause: figures.isPassedOn
+      ? t`${service} cannot answer in time, because a request between the services fails.`
+      : failureCause(figures, cause),
+    command: from === null ? `curl -m 2 ${entry}:${port}` : `docker service logs ${from}`,
+    ...(figures.tryFrom && { host: figures.tryFrom }),
+    remedy: cause ? '' : failureRemedy(service, figures),
+  };
+};
+
+function refusalText(refusal: ContainerRefusal): string {
+  if (refusal.is === 'old-task') return t`Some reach an old task, which was started before that port was published.`;
+  if (refusal.is !== 'other-port') return t`They arrive, but no program listens on the target port.`;
+  const [port, ports] = [String(refusal.port), listOf(refusal.listening.map(String))];
+  return plural(refusal.listening.length, {
+    one: `They arrive at port ${port} of a task, whose program listens on port ${ports}.`,
+    other: `They arrive at port ${port} of a task, whose program listens on ports ${ports}.`,
+  });
+}
+
+function failureRemedy(
+  service: string,
+  { reason, detail, refusal, isUnlearned, isByName, isUnpublished }: FindingFigures['requests-failing'],
+): string {
+  if (refusal?.is === 'other-port' && isByName)
+    return t`A published port does not apply to a call by service name. Call the port on which the program listens, and check that the image is the right one.`;
+  if (refusal?.is === 'other-port' && isUnpublished)
+    return t`Call the port on which the program listens, and check that the image is the right one.`;
+  if (refusal?.is === 'other-port')
+    return t`Check that the target port is the one on which the program listens, and that the image is the right one.`;
+  if (refusal)
+    return t`Check the command and the log of the service that is called. Its program may still be starting.`;
+  if (isUnlearned)
+    return t`Gossip carries that news, which can take a minute. If it lasts, check port 7946 between the nodes.`;
+  if (reason === 'name not found')
+    return t`Check that a service has that name and a running task, and that both are on the same overlay network.`;
+  if (detail?.code === 'firewall') {
+    const { node } = detail;
+    return t`Allow that traffic in the firewall of ${node}.`;
+  }
+  return detail?.code === 'server-silent'
+    ? t`Read the log of ${service}. It may be waiting for another service.`
+    : t`The Network view shows where a request ends.`;
+}
+
+function failureCause(
+  {
+    reason,
+    detail,
+    refusal,
+    isUnlearned,
+    isRemoved,
+    hasOnlyOldTasks,
+    hasStaleTasks,
+  }: FindingFigures['requests-failing'],
+  cause: Finding | undefined,
+): string {
+  if (isRemoved && !cause) return t`A service of that name has been removed.`;
+  if (refusal && cause?.code === 'update-running') {
+    const service = cause.subject.name;
+    return sentences(refusalText(refusal), t`An update of ${service} is unfinished.`);
+  }
+  if (refusal) return refusalText(refusal);
+  const result = dropReasonText(reason);
+  const seen = detail ? dropDetailText(detail) : t`Result: ${result}.`;
+  if (!cause && isUnlearned)
+    return t`The service runs on a shared network, but the caller's node has not learned of its tasks.`;
+  if (!cause && reason === 'name not found') return t`That name is unknown on the caller's networks.`;
+  if (!cause) return detail?.code === 'firewall' ? seen : sentences(seen, t`The cause is unknown.`);
+  const { name: service } = cause.subject;
+  const node = service;
+  if (cause.code === 'port-blocked' && cause.figures.carries === 'gossip')
+    return t`Gossip is blocked on ${node}, so some nodes do not know where the tasks are.`;
+  if (cause.code === 'partition' && !detail)
+    return t`Gossip does not cross a partition, so some nodes do not know where the tasks are.`;
+  if (cause.code === 'node-rejoining') return t`${node} is back, but has no overlay network until it has rejoined.`;
+  // The node may have failed in another way since the request.
+  const outage = 'outage' in cause.figures ? cause.figures.outage : null;
+  if (outage === 'paused' && (!detail || detail.code === 'no-reply'))
+    return sentences(
+      outageText(node, outage),
+      t`It takes no part in the gossip that tells the nodes where the tasks are.`,
+    );
+  if (cause.code === 'node-left' && cause.figures.isOff) return outageText(node, 'power');
+  if (outage) return outageText(node, outage);
+  if (cause.code === 'link-degraded' && detail && ['server-silent', 'no-reply'].includes(detail.code))
+    return sentences(
+      cause.figures.pairs > 1 ? t`Several links are degraded.` : degradedText(cause.figures),
+      t`No reply arrived in time.`,
+    );
+  if (cause.subject.kind !== 'service') return seen;
+  if (cause.code === 'task-paused') return t`A task of ${service} is paused, and does not answer.`;
+  if (cause.code === 'scaled-to-zero') return t`${service} is scaled to 0 replicas.`;
+  if (hasOnlyOldTasks)
+    return t`All running tasks of ${service} were started before that port was published, so no node accepts it.`;
+  if (reason === 'port not published' || cause.code === 'no-eligible-node' || cause.code === 'service-finished') {
+    if (hasStaleTasks) return t`${service} has no running task on a node that the managers reach.`;
+    return reason === 'port not published'
+      ? t`${service} has no running task, so no node accepts its port.`
+      : t`${service} has no running task.`;
+  }
+  return sentences(
+    cause.code === 'update-running'
+      ? t`An update of ${service} is unfinished.`
+      : t`${service} has fewer working tasks than it wants.`,
+    seen,
+  );
+}

@@ -1,0 +1,12 @@
+import { t } from '@lingui/core/macro';
+import type { Words } from '../../words/findings/words.ts';
+
+export const words: Words<'server-errors'> = ({ subject: { name: service }, figures }) => {
+  const [port, status] = [String(figures.port), String(figures.status)];
+  return {
+    symptom: t`${service} answers clients on port ${port} with HTTP ${status}.`,
+    cause: t`Their requests arrive, and the program reports an error. Swarm does not look at the replies.`,
+    command: `docker service logs --tail 20 ${service}`,
+    remedy: t`Read the reply and the log of ${service}. Check its settings and the services that it calls.`,
+  };
+};

@@ -1,0 +1,88 @@
+import { plural, t } from '@lingui/core/macro';
+import type { FindingFigures } from '../../../protocol/finding.ts';
+import { bindAdvice, loginAdvice, platformAdvice } from '../../words/container-remedies.ts';
+import { errorText, shortImageName } from '../../words/docker-terms.ts';
+import { servicePs, taskName } from '../../words/findings/service-words.ts';
+import { type Explanation, explanationOf } from '../../words/findings/task-words.ts';
+import { sentences, type Words } from '../../words/findings/words.ts';
+
+export const words: Words<'task-rejected'> = ({ subject: { name: service }, figures }) => {
+  const { count } = figures;
+  const task = taskName(figures.task, figures.node);
+  return {
+    symptom: figures.isJob
+      ? t`The tasks of the job ${service} cannot be started.`
+      : plural(count, { one: `${task} cannot be started.`, other: `# tasks of ${service} cannot be started.` }),
+    ...rejection(service, figures),
+    command: servicePs(service),
+  };
+};
+
+const keptOptions = (): string =>
+  t`A volume keeps the options that it was created with, so remove it from each node to change them.`;
+
+function nfsCheck(why: string): string {
+  if (/invalid argument|no such host|simulated/.test(why))
+    return t`Check the options: addr= names the server, and device is a colon and the exported folder.`;
+  return why.includes('timed out')
+    ? t`Check that no firewall drops port 2049/tcp of the NFS server.`
+    : t`Check that the NFS server runs and exports the folder to this node.`;
+}
+
+function rejection(
+  service: string,
+  { reason, node: host, error: message, image: pinned, similar }: FindingFigures['task-rejected'],
+): Explanation {
+  const [error, image, node] = [errorText(message), shortImageName(pinned), host ?? ''];
+  // The kernel's reason ends Docker's long error.
+  const why = error.replace(/^.*: /, '');
+  switch (reason) {
+    case 'no-image':
+      if (similar)
+        return {
+          cause: t`The node cannot pull ${image}. Did you mean ${similar}?`,
+          remedy: t`Correct the name with docker service update --image ${similar} ${service}, or in the stack file. An image that you built has to be pushed to a registry.`,
+        };
+      return {
+        cause: t`The node cannot pull its image. Last error: ${error}.`,
+        remedy: t`Check the name and the tag with docker pull ${image}. An image that you built has to be pushed to a registry.`,
+      };
+    case 'no-login':
+    case 'wrong-login':
+      return explanationOf(loginAdvice(reason, pinned));
+    case 'platform':
+      return explanationOf(platformAdvice());
+    case 'bind-source':
+      return explanationOf(bindAdvice(error, node));
+    case 'nfs-mount':
+      return {
+        cause: t`${node} cannot mount the NFS volume: ${why}.`,
+        remedy: sentences(nfsCheck(why), keptOptions()),
+      };
+    case 'volume-mount':
+      return {
+        cause: t`${node} cannot mount the volume: ${why}.`,
+        remedy: sentences(
+          t`Check the volume's options with docker volume inspect on ${node}. The folder of a bound volume must exist on every node that may run the task.`,
+          keptOptions(),
+        ),
+      };
+    case 'port-taken':
+      return {
+        cause: t`Something else on ${node} already uses its host-mode port.`,
+        remedy: t`Publish another port, or free this one. A container, another program or the routing mesh may hold it.`,
+      };
+    case 'no-address':
+      return {
+        cause: t`A node needs an address of its own on each overlay network of its tasks, and ${node} had none.`,
+        remedy: t`Run fewer tasks on that network, or move the service to one with a larger subnet.`,
+      };
+    case 'disk-full':
+      return {
+        cause: t`The disk of ${node} was full at the last attempt.`,
+        remedy: t`If it still is, free space on ${node}.`,
+      };
+    case null:
+      return { cause: t`Last error: ${error}.`, remedy: t`Correct what the error names with docker service update.` };
+  }
+}
