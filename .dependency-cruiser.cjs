@@ -56,6 +56,18 @@ module.exports = {
       to: { path: '^src/images/(?!catalogue/spelling\\.ts$)' },
     },
     {
+      name: 'rules-and-traits-load-no-words',
+      severity: 'error',
+      from: { path: '^src/diagnosis/(diagnosis|findings/finding-traits)\\.ts$' },
+      to: { path: '^src/diagnosis/(words/|findings/.*words\\.ts$)', reachable: true },
+    },
+    {
+      name: 'words-and-traits-load-no-rules',
+      severity: 'error',
+      from: { path: '^src/diagnosis/(caption-choice|findings/finding-(words|traits))\\.ts$' },
+      to: { path: '^src/diagnosis/(facts/|findings/.*rule\\.ts$)', reachable: true },
+    },
+    {
       name: 'raft-stands-alone',
       severity: 'error',
       from: { path: '^src/engine/raft/', pathNot: '\\.(test|bench)\\.ts$' },

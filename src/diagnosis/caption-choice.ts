@@ -1,6 +1,7 @@
 /** Decides what the caption is about. The story has already won against the problems, or it would not be in the snapshot. */
-import type { Finding, FindingCode } from '../protocol/finding.ts';
+import type { Finding } from '../protocol/finding.ts';
 import type { StoryView } from '../protocol/story.ts';
+import { TRAITS } from './findings/finding-traits.ts';
 
 export type CaptionChoice =
   /** `note` is a surprise that the story brought about and does not tell. */
@@ -8,19 +9,6 @@ export type CaptionChoice =
   /** `story` is the one that the finding holds up, if any. Its steps stay in view. */
   | { is: 'finding'; finding: Finding; story: StoryView | null }
   | { is: 'healthy' };
-
-/** Every recap that leads to one of these says so itself. */
-const TOLD_BY_RECAPS: ReadonlySet<FindingCode> = new Set([
-  'node-idle',
-  'node-drained',
-  'node-left',
-  'scaled-to-zero',
-  'link-degraded',
-  'update-rolled-back',
-]);
-
-/** These explain a story's delay or its failed requests, so they cannot wait for its recap. */
-const TOLD_AT_ONCE: ReadonlySet<FindingCode> = new Set(['stop-waiting', 'update-drops-requests']);
 
 export function chooseCaption(story: StoryView | null, findings: readonly Finding[]): CaptionChoice {
   const moving = story && story.phase.is !== 'recap' ? story : null;
@@ -32,7 +20,7 @@ export function chooseCaption(story: StoryView | null, findings: readonly Findin
   if (hang?.isNew && !moving) return { is: 'finding', finding: hang, story: null };
   const notes = findings.filter(({ severity, isNew }) => severity === 'note' && isNew);
   if (moving) {
-    const note = hang ?? notes.find(({ code, since }) => TOLD_AT_ONCE.has(code) && since >= moving.startedAt);
+    const note = hang ?? notes.find(({ code, since }) => TRAITS[code].told === 'at-once' && since >= moving.startedAt);
     return { is: 'story', story: moving, note: note ?? null };
   }
   if (story?.phase.is === 'recap') {
@@ -40,7 +28,7 @@ export function chooseCaption(story: StoryView | null, findings: readonly Findin
     const blocker = findings.find(({ id }) => id === blockedBy);
     if (blocker) return { is: 'finding', finding: blocker, story };
     const note = notes.find(
-      (one) => one.since >= story.startedAt && !TOLD_BY_RECAPS.has(one.code) && !isBesideThePoint(one, story),
+      (one) => one.since >= story.startedAt && TRAITS[one.code].told !== 'by-recap' && !isBesideThePoint(one, story),
     );
     return { is: 'story', story, note: note ?? null };
   }

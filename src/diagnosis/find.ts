@@ -3,38 +3,20 @@ import type { Micros } from '../protocol/events.ts';
 import type { Finding, FindingCode, Severity } from '../protocol/finding.ts';
 import { type EventRef, isAfter, refOf, SECOND } from './facts/history/event-ref.ts';
 import type { Situation } from './facts/situation/situation.ts';
+import { TRAITS } from './findings/finding-traits.ts';
 import { type Entry, Found, isEntry, isUnheard, type Report, type Rule } from './findings/rule.ts';
 import { RULES } from './findings/rules.ts';
-
-/** While a watched swarm cannot be read, its last known state proves nothing. */
-const WHILE_STALE: ReadonlySet<string> = new Set<FindingCode>(['swarm-unreadable', 'quorum-lost']);
 
 /** `firstSeen` supplies the beginning of a finding, by id, where the history does not. */
 export function runRules(situation: Situation, firstSeen: (id: string) => EventRef): Found {
   const found = new Found();
   for (const [code, rule] of Object.entries<Rule<FindingCode>>(RULES)) {
-    if (situation.isWatched && rule.needs !== 'api') continue;
-    if (situation.snapshot.stale && !WHILE_STALE.has(code)) continue;
+    if (situation.isWatched && rule.needs === 'simulator') continue;
+    if (situation.snapshot.stale && rule.needs !== 'nothing') continue;
     for (const report of rule.find(situation, found)) found.add(entryOf(code as FindingCode, report, firstSeen));
   }
   return found;
 }
-
-/** Only these begin with one event. The others are dated by a part of the trouble, which can be far from its beginning. */
-const DATED: ReadonlySet<FindingCode> = new Set([
-  'node-down',
-  'node-left',
-  'join-pending',
-  'node-drained',
-  'node-paused',
-  'disk-full',
-  'vxlan-blocked',
-  'port-blocked',
-  'unschedulable',
-  'task-rejected',
-  'crash-loop',
-  'update-paused',
-]);
 
 function entryOf(code: FindingCode, report: Report, firstSeen: (id: string) => EventRef): Entry {
   const { severity, subject, key, causes = [], figures } = report;
@@ -52,36 +34,16 @@ function entryOf(code: FindingCode, report: Report, firstSeen: (id: string) => E
     cause,
     origin,
     event: report.event || since.id || origin.id,
-    isUndated: report.isUndated === true || !DATED.has(code),
+    isUndated: report.isUndated === true || !TRAITS[code].isDated,
+    traits: TRAITS[code],
     figures,
   } as Entry;
 }
 
 const WEIGHT: Record<Severity, number> = { problem: 2, progress: 1, note: 0 };
 
-/** These effects come and go with each attempt. If they counted, two problems would take turns in the caption. */
-const FLEETING: ReadonlySet<FindingCode> = new Set([
-  'requests-failing',
-  'tasks-missing',
-  'task-failed',
-  'command-waiting',
-]);
-
-/** Any other finding about a service may do the same in a crowded cluster, unless it is this old. */
+/** Any finding about a service may be fleeting in a crowded cluster, unless it is this old. */
 const LASTING_FROM = 20 * SECOND;
-
-/** Nothing else can be repaired while one of these holds. */
-const FOREMOST: ReadonlySet<FindingCode> = new Set(['swarm-unreadable', 'quorum-lost', 'no-manager', 'several-swarms']);
-
-/** These only report a state that somebody asked for. */
-const REQUESTED: ReadonlySet<FindingCode> = new Set([
-  'scaled-to-zero',
-  'no-eligible-node',
-  'service-finished',
-  'node-drained',
-  'node-paused',
-  'node-removed',
-]);
 
 /**
  * Each root cause is followed by its effects. The root with the worst effects comes first, then the one that affects the most
@@ -92,7 +54,7 @@ export function ranked({ all }: Found, now: Micros): Entry[] {
   // The Pending tasks of a service in a crash loop keep being replaced by younger ones.
   const looping = new Set(all.filter(({ code }) => code === 'crash-loop').map(({ subject }) => subject.id));
   const isFleeting = ({ code, subject }: Entry): boolean =>
-    FLEETING.has(code) || (code === 'unschedulable' && looping.has(subject.id));
+    TRAITS[code].rank === 'fleeting' || (code === 'unschedulable' && looping.has(subject.id));
   const isLasting = (entry: Entry): boolean =>
     (entry.subject.kind === 'node' && !isUnheard(entry)) ||
     (!isFleeting(entry) && now - entry.since.at >= LASTING_FROM);
@@ -113,7 +75,7 @@ export function ranked({ all }: Found, now: Micros): Entry[] {
     .sort(
       (a, b) =>
         b.weight - a.weight ||
-        Number(FOREMOST.has(b.root.code)) - Number(FOREMOST.has(a.root.code)) ||
+        Number(b.root.traits.rank === 'foremost') - Number(a.root.traits.rank === 'foremost') ||
         Number(isHarmless(a.tree)) - Number(isHarmless(b.tree)) ||
         b.subjects - a.subjects ||
         b.root.origin.at - a.root.origin.at,
@@ -122,7 +84,7 @@ export function ranked({ all }: Found, now: Micros): Entry[] {
 }
 
 const isHarmless = (tree: readonly Entry[]): boolean =>
-  tree.every(({ code, severity }) => severity === 'note' && REQUESTED.has(code));
+  tree.every(({ code, severity }) => severity === 'note' && TRAITS[code].rank === 'requested');
 
 export function rootOf(entry: Entry): Entry {
   return isEntry(entry.cause) ? rootOf(entry.cause) : entry;

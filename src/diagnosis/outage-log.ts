@@ -1,28 +1,8 @@
 /** Turns the findings of successive moments into spans of time, for the simulator and `watch` alike. */
 import type { Micros } from '../protocol/events.ts';
-import type { Finding, FindingCode } from '../protocol/finding.ts';
+import type { Finding } from '../protocol/finding.ts';
 import { NO_OUTAGES, type OutageKind, type OutageSpan } from '../protocol/outage-span.ts';
-
-/** These are outages also while Swarm is dealing with them. Any other finding is one while it is a problem. */
-const KINDS: Partial<Record<FindingCode, OutageKind>> = {
-  'swarm-unreadable': 'unreadable',
-  'quorum-lost': 'quorum',
-  'no-leader': 'leader',
-  'no-manager': 'no-manager',
-  'several-swarms': 'several-swarms',
-  'node-silent': 'silent',
-  'node-down': 'down',
-  'tasks-missing': 'tasks',
-  'task-failed': 'tasks',
-  'task-rejected': 'tasks',
-  'crash-loop': 'tasks',
-  'not-restarted': 'tasks',
-  unschedulable: 'tasks',
-  unallocated: 'tasks',
-  unhealthy: 'tasks',
-  'requests-failing': 'requests',
-  'server-errors': 'requests',
-};
+import { TRAITS } from './findings/finding-traits.ts';
 
 const MOST_SPANS = 120;
 const MOST_NAMES = 3;
@@ -109,7 +89,7 @@ export class OutageLog {
     const { id, code, severity, cause } = finding;
     if (isStillDown(finding)) return true;
     if (severity !== 'progress') return severity === 'problem';
-    return code === 'tasks-missing' ? cause !== null || this.#ids.has(id) : code in KINDS;
+    return code === 'tasks-missing' ? cause !== null || this.#ids.has(id) : TRAITS[code].outage !== null;
   }
 
   #add(kind: OutageKind, from: Micros, seenAt: Micros): Span {
@@ -140,5 +120,5 @@ const isStillDown = ({ code, figures }: Finding): boolean => code === 'node-rejo
 
 function kindOf(finding: Finding): OutageKind {
   if (isStillDown(finding)) return 'down';
-  return KINDS[finding.code] ?? (finding.subject.kind === 'cluster' ? 'network' : 'other');
+  return TRAITS[finding.code].outage ?? (finding.subject.kind === 'cluster' ? 'network' : 'other');
 }

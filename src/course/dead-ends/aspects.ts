@@ -1,5 +1,7 @@
 /** Reduces a snapshot to the few values that a lesson's steps rely on, so that two moments can be compared. */
-import type { Finding, FindingCode } from '../../protocol/finding.ts';
+
+import { TRAITS } from '../../diagnosis/findings/finding-traits.ts';
+import type { Finding } from '../../protocol/finding.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 
 /** A command or a fault sets these at once. The most disruptive come first. */
@@ -54,18 +56,8 @@ export const isPresence = (kind: AspectKind): boolean => IN_STORE.includes(kind)
 export const isVisible = (kind: AspectKind, { nodes, machines }: Snapshot): boolean =>
   !IN_STORE.includes(kind) || nodes.length > 0 || machines.every(({ swarm }) => swarm === 'inactive');
 
-const FAILURES: readonly FindingCode[] = [
-  'unschedulable',
-  'unallocated',
-  'no-eligible-node',
-  'task-rejected',
-  'crash-loop',
-  'unhealthy',
-  'not-restarted',
-  'update-paused',
-];
-
-export const isFailure = ({ code, subject }: Finding): boolean => subject.kind === 'service' && FAILURES.includes(code);
+export const isFailure = ({ code, subject }: Finding): boolean =>
+  subject.kind === 'service' && TRAITS[code].failure !== null;
 
 type Entry = readonly [AspectKey, string];
 

@@ -1,13 +1,14 @@
 /** Says what is in a step's way, in the words of the diagnosis wherever it has a finding for that. */
 import { t } from '@lingui/core/macro';
+import { TRAITS } from '../../diagnosis/findings/finding-traits.ts';
 import { wordsOf } from '../../diagnosis/findings/finding-words.ts';
 import { outageRemedy, outageText } from '../../diagnosis/words/findings/outage-text.ts';
 import { sentences } from '../../diagnosis/words/findings/words.ts';
-import type { Finding, FindingCode, NodeOutage } from '../../protocol/finding.ts';
+import type { Finding, NodeOutage } from '../../protocol/finding.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { type Check, fits } from '../format/check.ts';
 import type { Step } from '../format/lesson.ts';
-import { type AspectKind, isFailure, NO, YES } from './aspects.ts';
+import { isFailure, NO, YES } from './aspects.ts';
 import type { Difference } from './drift.ts';
 
 export interface Obstacle {
@@ -90,16 +91,6 @@ function outageOf({ kind, actual }: Difference): NodeOutage | null {
   return kind === 'member' ? 'left' : kind === 'host' ? 'machine-removed' : null;
 }
 
-/** The findings that describe a difference of each kind. */
-const CODES: Partial<Record<AspectKind, readonly FindingCode[]>> = {
-  node: ['node-removed'],
-  availability: ['node-drained'],
-  firewall: ['port-blocked', 'vxlan-blocked'],
-  hardware: ['disk-full', 'disk-slow', 'mtu-mismatch'],
-  link: ['partition', 'link-degraded'],
-  replicas: ['scaled-to-zero'],
-};
-
 function symptomOf(difference: Difference, findings: readonly Finding[]): string {
   const { kind, names, expected } = difference;
   const outage = outageOf(difference);
@@ -108,7 +99,7 @@ function symptomOf(difference: Difference, findings: readonly Finding[]): string
   const isMixed = (kind === 'firewall' || kind === 'link') && expected !== NO;
   const finding = findings.find(
     (one) =>
-      (kind === 'failing' || kind === 'image' ? isFailure(one) : CODES[kind]?.includes(one.code)) &&
+      (kind === 'failing' || kind === 'image' ? isFailure(one) : TRAITS[one.code].aspect === kind) &&
       (kind === 'link' || one.subject.name === names[0]),
   );
   if (!finding || isMixed) return differenceText(difference);

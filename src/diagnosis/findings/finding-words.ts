@@ -8,6 +8,7 @@ import { quorumRemedy } from '../words/findings/refusal-words.ts';
 import { type FindingWords, sentences, type Words } from '../words/findings/words.ts';
 import { type CaptionText, listOf, say } from '../words/wording.ts';
 import * as allWords from './all-words.ts';
+import { TRAITS } from './finding-traits.ts';
 import { notesBeside } from './notes-beside.ts';
 
 const WORDS: { [Code in FindingCode]: Words<Code> } = allWords;
@@ -16,9 +17,6 @@ const WORDS: { [Code in FindingCode]: Words<Code> } = allWords;
 const NEEDS_QUORUM = /docker (service|node|stack) (?!ls|ps|logs|inspect)|docker swarm join|docker-machine env/;
 
 const NODE_COMMAND = /(docker node (?:update --availability active|demote|rm|ps)) ([\w-]+)/g;
-
-/** These tell of one attempt after another. */
-const REPEATING: ReadonlySet<FindingCode> = new Set(['crash-loop', 'unhealthy', 'task-rejected']);
 
 /** `findings` are all current ones. */
 export function wordsOf(finding: Finding, findings: readonly Finding[]): FindingWords {
@@ -70,7 +68,7 @@ function withoutNode(words: FindingWords, finding: Finding, findings: readonly F
     'task' in finding.figures &&
     other.figures.task === finding.figures.task &&
     isNumbered(other.figures.task);
-  if (!REPEATING.has(finding.code) || !findings.some(isPending)) return words;
+  if (TRAITS[finding.code].failure !== 'repeating' || !findings.some(isPending)) return words;
   return { ...words, cause: sentences(words.cause, t`No attempt is made while it has no node.`) };
 }
 
@@ -85,7 +83,7 @@ function withoutQuorum(words: FindingWords, { code }: Finding, { figures }: Find
       ...words,
       remedy: figures.hasAutolock ? '' : t`After a new cluster has been forced, remove its entry with docker node rm.`,
     };
-  const isHalted = REPEATING.has(code);
+  const isHalted = TRAITS[code].failure === 'repeating';
   const isBlocked = words.remedy !== '' && (isHalted || NEEDS_QUORUM.test(words.remedy));
   return {
     ...words,

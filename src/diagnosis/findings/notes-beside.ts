@@ -1,6 +1,5 @@
-import type { Finding, FindingCode } from '../../protocol/finding.ts';
-
-const FAILURES: ReadonlySet<FindingCode> = new Set(['crash-loop', 'task-rejected', 'unhealthy', 'not-restarted']);
+import type { Finding } from '../../protocol/finding.ts';
+import { TRAITS } from './finding-traits.ts';
 
 /** Returns the notes that belong in the caption of a service's problem: one that may be behind it, and the command that it holds up. */
 export function notesBeside({ id, code, subject }: Finding, findings: readonly Finding[]): Finding[] {
@@ -11,7 +10,9 @@ export function notesBeside({ id, code, subject }: Finding, findings: readonly F
     note.code === 'env-not-read' ||
     (note.code === 'check-needs-own-name' && code === 'unhealthy') ||
     (note.code === 'depends-on-ignored' && note.figures.isAhead && mayLackDependency);
-  const hints = FAILURES.has(code) ? findings.filter((note) => note.subject.id === subject.id && mayExplain(note)) : [];
+  const { failure } = TRAITS[code];
+  const hasFailedTasks = failure === 'repeating' || failure === 'final';
+  const hints = hasFailedTasks ? findings.filter((note) => note.subject.id === subject.id && mayExplain(note)) : [];
   const hint = hints.find((note) => note.code === 'check-needs-own-name') ?? hints[0];
   const waiting = findings.find(
     ({ code, cause }) => code === 'command-waiting' && cause && 'finding' in cause && cause.finding === id,

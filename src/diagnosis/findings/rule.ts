@@ -4,10 +4,14 @@ import type { FindingCode, FindingFigures, Severity, Subject } from '../../proto
 import type { MachineView, ServiceView } from '../../protocol/snapshot.ts';
 import type { EventRef } from '../facts/history/event-ref.ts';
 import type { Situation } from '../facts/situation/situation.ts';
+import type { Traits } from './traits.ts';
 
 export interface Rule<Code extends FindingCode> {
-  /** `api`: what the Engine API reports is enough, so the rule also runs on a watched swarm. */
-  needs: 'api' | 'simulator';
+  /**
+   * `api`: what the Engine API reports is enough, so the rule also runs on a watched swarm. `nothing`: it runs even while that
+   * swarm cannot be read, when its last known state proves nothing.
+   */
+  needs: 'nothing' | 'api' | 'simulator';
   find(situation: Situation, found: Found): Report<Code>[];
 }
 
@@ -33,6 +37,7 @@ export type Entry<Code extends FindingCode = FindingCode> = {
   [One in Code]: Pick<Report<One>, 'severity' | 'subject' | 'figures' | 'isUndated'> & {
     id: string;
     code: One;
+    traits: Traits;
     since: EventRef;
     cause: Entry | EventRef | null;
     /** The beginning of its chain of causes. */
@@ -79,21 +84,16 @@ export class Found {
     return this.get(nodeId, 'node-left', 'node-down', 'node-silent', 'node-rejoining');
   }
 
+  /** Why a slot of the service stays empty. */
+  obstacleOf(serviceId: string): Entry | undefined {
+    return this.about(serviceId).find(({ traits: { failure } }) => failure !== null && failure !== 'service');
+  }
+
   /** Why the swarm cannot react. */
   get standstill(): Entry | undefined {
     return this.get(CLUSTER.id, 'quorum-lost', 'no-manager', 'no-leader');
   }
 }
-
-/** The findings that keep a service's slot empty. */
-export const OBSTACLES = [
-  'unschedulable',
-  'unallocated',
-  'task-rejected',
-  'crash-loop',
-  'unhealthy',
-  'not-restarted',
-] as const;
 
 export const CLUSTER: Subject = { kind: 'cluster', id: '', name: '' };
 

@@ -7,9 +7,9 @@ test('the manual lists every code, and says which ones a watched swarm has', () 
   const [codes] = manual.split('## Codes')[1].split('\n## ');
   const listed = [...codes.matchAll(/^\| `([a-z-]+)` \|.*\|( yes | )\|$/gm)].map(([, code, watch]) => [
     code,
-    watch === ' yes ' ? 'api' : 'simulator',
+    watch === ' yes ',
   ]);
   expect(Object.fromEntries(listed)).toEqual(
-    Object.fromEntries(Object.entries(RULES).map(([code, { needs }]) => [code, needs])),
+    Object.fromEntries(Object.entries(RULES).map(([code, { needs }]) => [code, needs !== 'simulator'])),
   );
 });

@@ -5,7 +5,6 @@ import type { ServiceRecord } from '../facts/history/service-history.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import { isJob } from '../facts/situation/slot-failures.ts';
 import { totalOf } from '../findings/job-running/rule.ts';
-import { OBSTACLES } from '../findings/rule.ts';
 import { isStalled, recentServices } from './recent-changes.ts';
 import { problemOf } from './slot-progress.ts';
 import { isTold, type Teller, type Telling } from './telling.ts';
@@ -22,7 +21,7 @@ export const jobStories: Teller = (situation, found) =>
     const open = found.get(row.id, 'job-running');
     const isResumed = isAfter(record.unfit, trigger);
     const outline = { trigger, action: trigger, isResumed, steps: STEPS, findings: [open] };
-    const obstacle = found.get(row.id, ...OBSTACLES);
+    const obstacle = found.obstacleOf(row.id);
     if (obstacle?.severity === 'problem') {
       const outcome = { is: 'job', service, completed, problem: problemOf(obstacle) } as const;
       return { ...outline, ended: obstacle.since, stuck: { at: 'job-runs', finding: obstacle }, outcome };

@@ -1,10 +1,10 @@
 /** The failure test: each experiment runs on its own copy of a cluster, with traffic. See `docs/your-stack.md`. */
 
 import { t } from '@lingui/core/macro';
+import { TRAITS } from '../../diagnosis/findings/finding-traits.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Experiment, FailureReport, FailureTestProgress } from '../../protocol/failure-test.ts';
-import type { FindingCode } from '../../protocol/finding.ts';
 import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { Start } from '../../protocol/start.ts';
 import { fieldsOf, text } from '../../protocol/untrusted.ts';
@@ -58,13 +58,6 @@ interface Baseline {
 const RATE = 2;
 const UPDATE_RATE = 5;
 
-const NETWORK_TROUBLES: ReadonlySet<FindingCode> = new Set([
-  'vxlan-blocked',
-  'port-blocked',
-  'partition',
-  'link-degraded',
-]);
-
 /** Returns null if it was cancelled. Throws `CallError` if the cluster cannot be tested. */
 export async function runFailureTest(order: TestOrder): Promise<TestResult | null> {
   try {
@@ -106,7 +99,9 @@ async function runAll({ world, start, disk, platform, onProgress, isCancelled }:
     places,
   };
   // A fault in the network can spare a probe and fail the requests after it.
-  const isFaulty = diagnose(trial.world, snapshot).findings.some(({ code }) => NETWORK_TROUBLES.has(code));
+  const isFaulty = diagnose(trial.world, snapshot).findings.some(
+    ({ code }) => TRAITS[code].aspect === 'firewall' || TRAITS[code].aspect === 'link',
+  );
   const suspect = routes.filter((route) => isBroken(route) || (isFaulty && works(route)));
   const atStart: Baseline = { ...baseline, services: null, routes: suspect };
   const plans = [first, ...(sound.length > 0 ? plansFor(snapshot, sound, places.nameOf) : [])];

@@ -1,5 +1,6 @@
 /** Says why an experiment has failed. The run gives the symptoms, and the diagnosis their causes and remedies. */
 import { plural, t } from '@lingui/core/macro';
+import { SHORTAGES } from '../../diagnosis/findings/finding-traits.ts';
 import { causeOf, wordsOf } from '../../diagnosis/findings/finding-words.ts';
 import { type Prevention, preventionOf, shareStorage } from '../../diagnosis/words/findings/prevention.ts';
 import { sentences } from '../../diagnosis/words/findings/words.ts';
@@ -30,23 +31,6 @@ export interface Evidence extends Observation {
 }
 
 type Explanation = Pick<Failure, 'cause' | 'finding'> & Prevention;
-
-/** The findings that explain a shortage, the most telling first. */
-const SHORTAGES: readonly FindingCode[] = [
-  'unschedulable',
-  'unallocated',
-  'task-rejected',
-  'not-restarted',
-  'task-paused',
-  'unhealthy',
-  'crash-loop',
-  'no-eligible-node',
-  'update-paused',
-  'quorum-lost',
-  'no-manager',
-  'task-failed',
-  'update-running',
-];
 
 export function failuresOf(evidence: Evidence): Failure[] {
   const { short, brokenRoutes, lostMarkers, plan, lostRequests, snapshot } = evidence;

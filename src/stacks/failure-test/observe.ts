@@ -1,6 +1,8 @@
 /** Runs a copy until it has recovered, or until it is clear that it will not. */
+
+import { TRAITS } from '../../diagnosis/findings/finding-traits.ts';
 import type { Micros } from '../../protocol/events.ts';
-import type { Finding, FindingCode } from '../../protocol/finding.ts';
+import type { Finding } from '../../protocol/finding.ts';
 import type { LoadView } from '../../protocol/network-view.ts';
 import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
@@ -44,18 +46,6 @@ const STUCK_FOR = 20 * SECOND;
 const DIAGNOSE_EVERY = 5 * SECOND;
 /** A shortage without an explanation is final once no service has gained a task for this long. */
 export const TASK_PATIENCE = 900 * SECOND;
-
-/** Swarm does not get out of these by itself. */
-const DEAD_ENDS: ReadonlySet<FindingCode> = new Set([
-  'unschedulable',
-  'unallocated',
-  'task-rejected',
-  'crash-loop',
-  'not-restarted',
-  'no-eligible-node',
-  'update-paused',
-  'task-paused',
-]);
 
 export async function observe(trial: Trial, watch: Watch): Promise<Observation> {
   const { world } = trial;
@@ -146,6 +136,8 @@ function isStuck(serviceId: string, findings: readonly Finding[], now: Micros): 
   return findings.some(
     ({ code, subject, since }) =>
       now - since >= STUCK_FOR &&
-      (code === 'quorum-lost' || code === 'no-manager' || (subject.id === serviceId && DEAD_ENDS.has(code))),
+      (code === 'quorum-lost' ||
+        code === 'no-manager' ||
+        (subject.id === serviceId && TRAITS[code].shortage?.isDeadEnd)),
   );
 }

@@ -6,7 +6,7 @@ import type { MachineView, ServiceView, TaskView } from '../../../protocol/snaps
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isWanted } from '../../facts/situation/task-index.ts';
 import { isInOtherSwarm } from '../command-refused/rule.ts';
-import { type Entry, type Found, machineSubject, OBSTACLES, type Rule } from '../rule.ts';
+import { type Entry, type Found, machineSubject, type Rule } from '../rule.ts';
 
 type Blocked = { obstacle: Obstacle; cause: Entry | undefined } | null;
 
@@ -65,7 +65,7 @@ function missingLogs({ id, name: service }: ServiceView, situation: Situation, f
 }
 
 function missingTasks({ id, name: service }: ServiceView, { absent, tasks }: Situation, found: Found): Blocked {
-  const stuck = found.get(id, ...OBSTACLES);
+  const stuck = found.obstacleOf(id);
   if (stuck?.severity === 'problem') return { obstacle: { is: 'tasks', service }, cause: stuck };
   // A replacement waits until its predecessor is reported to have stopped.
   const holdsUp = (task: TaskView): boolean =>

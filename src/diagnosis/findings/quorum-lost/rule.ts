@@ -18,7 +18,7 @@ interface Missing extends MissingManager {
 const STARTS_WITHIN = 2 * SECOND;
 
 export const quorumLost: Rule<'quorum-lost'> = {
-  needs: 'api',
+  needs: 'nothing',
   find(situation) {
     const { snapshot, reach, isWatched } = situation;
     if (snapshot.stale)

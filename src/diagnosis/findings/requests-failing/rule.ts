@@ -1,7 +1,7 @@
 /** Requests have failed just now, and whatever made them fail is still there. */
 import type { ConnectionView, FailureRun } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
-import type { FindingCode, Severity } from '../../../protocol/finding.ts';
+import type { Severity } from '../../../protocol/finding.ts';
 import type { EndpointView } from '../../../protocol/network-view.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { latest, SECOND } from '../../facts/history/event-ref.ts';
@@ -23,16 +23,6 @@ import { type Entry, type Found, type Rule, serviceSubject } from '../rule.ts';
 /** Without a known cause, it takes this many failures, and they count for less time once a request has succeeded. */
 const UNEXPLAINED_FROM = 3;
 const UNEXPLAINED_FOR = 5 * SECOND;
-
-/** These make a request wait for its timeout. */
-const SILENT_FAULTS: ReadonlySet<FindingCode> = new Set([
-  'partition',
-  'vxlan-blocked',
-  'mtu-mismatch',
-  'node-silent',
-  'node-down',
-  'task-paused',
-]);
 
 export const requestsFailing: Rule<'requests-failing'> = {
   needs: 'simulator',
@@ -135,7 +125,7 @@ function removalOf(
 
 /** A server may be waiting for a request of its own, which shows its cause only when it times out. */
 const mayWaitForNetwork = (run: FailureRun, found: Found, { now }: Situation): boolean =>
-  isSilent(run) && now - run.since < 3 * RECENT && found.all.some(({ code }) => SILENT_FAULTS.has(code));
+  isSilent(run) && now - run.since < 3 * RECENT && found.all.some(({ traits }) => traits.silencesRequests);
 
 /** Keeps the oldest run of each cause. */
 function toReport(current: readonly Failing[]): Failing[] {

@@ -2,7 +2,7 @@
 import { CLUSTER, type Rule } from '../rule.ts';
 
 export const swarmUnreadable: Rule<'swarm-unreadable'> = {
-  needs: 'api',
+  needs: 'nothing',
   find({ snapshot: { stale } }) {
     if (!stale || stale.cause === 'lost-quorum') return [];
     const { cause, reason, manager, since, lastGoodAt } = stale;

@@ -1,6 +1,7 @@
 /** The questions that trace findings back to their causes. */
 
 import { plural, t } from '@lingui/core/macro';
+import { TRAITS } from '../../../../diagnosis/findings/finding-traits.ts';
 import { causeOf, subjectOf } from '../../../../diagnosis/findings/finding-words.ts';
 import type { EventId, ObjectRef, TraceEvent } from '../../../../protocol/events.ts';
 import type { FaultKind } from '../../../../protocol/faults.ts';
@@ -49,9 +50,7 @@ function furtherRoots({ code, subject, since, figures }: Finding, known: Known):
           kind === 'task.desired' && data.to === 'shutdown' && objects.includes(`node:${subject.id}`),
       );
     case 'tasks-missing':
-      return (figures.lostOn ?? []).flatMap((node) =>
-        rootsOfNode(node, [...ABSENCES, 'node-rejoining', 'node-drained'], known),
-      );
+      return (figures.lostOn ?? []).flatMap((node) => rootsOfNode(node, ['node-rejoining', 'node-drained'], known));
     case 'crash-loop':
       // Unless a request has failed, the program ends because of its own spec, wherever it runs.
       return figures.unreached || figures.regained
@@ -69,16 +68,15 @@ const takesOut = ({ kind, data, machine, objects }: TraceEvent, node: string): b
     ? CUTS.includes(data.kind) && objects.includes(`machine:${node}`)
     : machine === node && STOPS.includes(kind);
 
-const ABSENCES: readonly FindingCode[] = ['node-silent', 'node-down', 'node-left'];
-
-const rootsOfNode = (node: string, codes: readonly FindingCode[], known: Known): TraceEvent[] =>
+/** Returns the roots of a node's absence, and of its findings with the codes in `also`. */
+const rootsOfNode = (node: string, also: readonly FindingCode[], known: Known): TraceEvent[] =>
   rootsOf(
-    findingsOf(known, `machine:${node}`).filter(({ code }) => codes.includes(code)),
+    findingsOf(known, `machine:${node}`).filter(({ code }) => TRAITS[code].aspect === 'absence' || also.includes(code)),
     known,
   );
 
 /** Returns the roots of the findings that keep a node from being heard. */
-export const absenceOf = (node: string, known: Known): TraceEvent[] => rootsOfNode(node, ABSENCES, known);
+export const absenceOf = (node: string, known: Known): TraceEvent[] => rootsOfNode(node, [], known);
 
 /** A finding has said what is so. Its question adds only the chain of events, and findings with the same question share one. */
 export function findingQuestions(findings: readonly Finding[], known: Known): Question[] {

@@ -1,0 +1,12 @@
+/** The traits of every code. They import neither rules nor words, so both the worker and the page can read them. */
+import type { FindingCode } from '../../protocol/finding.ts';
+import * as allTraits from './all-traits.ts';
+import type { Traits } from './traits.ts';
+
+export const TRAITS: Readonly<Record<FindingCode, Traits>> = allTraits;
+
+/** The findings that explain a shortage, the most telling first. */
+export const SHORTAGES: readonly FindingCode[] = Object.entries(TRAITS)
+  .flatMap(([code, { shortage }]) => (shortage ? { code: code as FindingCode, order: shortage.order } : []))
+  .sort((a, b) => a.order - b.order)
+  .map(({ code }) => code);

@@ -1,0 +1,12 @@
+import type { Traits } from '../traits.ts';
+
+export const traits: Traits = {
+  isDated: false,
+  rank: 'ordinary',
+  told: 'by-recap',
+  outage: null,
+  aspect: 'link',
+  failure: null,
+  shortage: null,
+  silencesRequests: false,
+};

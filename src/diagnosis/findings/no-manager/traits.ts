@@ -1,0 +1,12 @@
+import type { Traits } from '../traits.ts';
+
+export const traits: Traits = {
+  isDated: false,
+  rank: 'foremost',
+  told: 'beside-recap',
+  outage: 'no-manager',
+  aspect: null,
+  failure: null,
+  shortage: { order: 110, isDeadEnd: false },
+  silencesRequests: false,
+};

@@ -1,0 +1,12 @@
+import type { Traits } from '../traits.ts';
+
+export const traits: Traits = {
+  isDated: false,
+  rank: 'foremost',
+  told: 'beside-recap',
+  outage: 'several-swarms',
+  aspect: null,
+  failure: null,
+  shortage: null,
+  silencesRequests: false,
+};

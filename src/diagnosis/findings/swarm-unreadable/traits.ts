@@ -1,0 +1,12 @@
+import type { Traits } from '../traits.ts';
+
+export const traits: Traits = {
+  isDated: false,
+  rank: 'foremost',
+  told: 'beside-recap',
+  outage: 'unreadable',
+  aspect: null,
+  failure: null,
+  shortage: null,
+  silencesRequests: false,
+};

@@ -1,0 +1,12 @@
+import type { Traits } from '../traits.ts';
+
+export const traits: Traits = {
+  isDated: false,
+  rank: 'fleeting',
+  told: 'beside-recap',
+  outage: 'tasks',
+  aspect: null,
+  failure: null,
+  shortage: null,
+  silencesRequests: false,
+};

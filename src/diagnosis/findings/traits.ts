@@ -1,0 +1,41 @@
+import type { OutageKind } from '../../protocol/outage-span.ts';
+
+/** How the rest of the program treats the findings of one code. Every field is required, so a new code has to decide each. */
+export interface Traits {
+  /** It begins with one event. Otherwise it is dated by a part of the trouble, which can be far from its beginning. */
+  isDated: boolean;
+  /**
+   * - `foremost`: nothing else can be repaired while it holds.
+   * - `fleeting`: it comes and goes with each attempt. If it counted as an effect, two problems would take turns in the caption.
+   * - `requested`: it only reports a state that somebody asked for.
+   */
+  rank: 'foremost' | 'ordinary' | 'fleeting' | 'requested';
+  /**
+   * When the caption mentions it, if it is a note that arises during a story.
+   * - `at-once`: it explains the story's delay or its failed requests, so it cannot wait for the recap.
+   * - `by-recap`: every recap that leads to it says so itself.
+   */
+  told: 'at-once' | 'beside-recap' | 'by-recap';
+  /** Its mark on the timeline, also while Swarm is dealing with it. With null, it is an outage only while it is a problem. */
+  outage: OutageKind | null;
+  /**
+   * The part of the setup whose change it describes, for a lesson that has gone astray, the failure test and Why.
+   * `node` is a node's entry in the swarm, and `absence` keeps a node from being heard.
+   */
+  aspect: 'node' | 'absence' | 'availability' | 'firewall' | 'hardware' | 'link' | 'replicas' | null;
+  /**
+   * How its service fails. The first three keep a slot empty.
+   * - `waiting`: the task cannot begin.
+   * - `repeating`: one attempt after another fails.
+   * - `final`: the task has ended, and no other follows.
+   * - `service`: the service is held up as a whole.
+   */
+  failure: 'waiting' | 'repeating' | 'final' | 'service' | null;
+  /**
+   * Set if the failure test may explain missing tasks by it. The lowest `order` is the most telling.
+   * `isDeadEnd`: it is about a service, which Swarm does not get out of it by itself.
+   */
+  shortage: { order: number; isDeadEnd: boolean } | null;
+  /** It makes a request wait for its timeout. */
+  silencesRequests: boolean;
+}

@@ -1,0 +1,12 @@
+import type { Traits } from '../traits.ts';
+
+export const traits: Traits = {
+  isDated: true,
+  rank: 'ordinary',
+  told: 'beside-recap',
+  outage: 'tasks',
+  aspect: null,
+  failure: 'waiting',
+  shortage: { order: 10, isDeadEnd: true },
+  silencesRequests: false,
+};

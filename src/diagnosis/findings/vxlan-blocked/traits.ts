@@ -1,0 +1,12 @@
+import type { Traits } from '../traits.ts';
+
+export const traits: Traits = {
+  isDated: true,
+  rank: 'ordinary',
+  told: 'beside-recap',
+  outage: null,
+  aspect: 'firewall',
+  failure: null,
+  shortage: null,
+  silencesRequests: true,
+};
