@@ -1,9 +1,13 @@
-/** E1: every claim and figure of a finding is true. A code without claims of its own below has only the common ones. */
+/** E1: every claim and figure of a finding is true. */
+
+import { hasAddress, isOnLink } from '../../../engine/hardware/host-interfaces.ts';
 import { TaskState } from '../../../engine/store/objects.ts';
+import { subnetsOverlap } from '../../../lib/subnets.ts';
+import type { DeployedService } from '../../../protocol/command-report.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { ExitFigures, Finding, FindingCode, FindingOf, NodeOutage } from '../../../protocol/finding.ts';
 import { idIn } from './full-trace.ts';
-import { type Claims, type Observation, requireClaims, SECOND } from './observation.ts';
+import { type Claims, isDuration, type Observation, requireClaims, SECOND } from './observation.ts';
 import { isWanted, raftOf } from './true-state.ts';
 
 type ClaimsOf<Code extends FindingCode> = (finding: FindingOf<Code>, observation: Observation) => Claims;
@@ -17,8 +21,8 @@ const BOOT = SECOND;
 
 export function checkFindings(observation: Observation): void {
   for (const finding of observation.findings) {
-    const own = CLAIMS[finding.code] as ClaimsOf<FindingCode> | undefined;
-    const claims = { ...commonClaims(finding, observation), ...own?.(finding, observation) };
+    const own = CLAIMS[finding.code] as ClaimsOf<FindingCode>;
+    const claims = { ...commonClaims(finding, observation), ...own(finding, observation) };
     requireClaims('E1 findings are true', finding.code, claims, finding);
   }
 }
@@ -88,7 +92,23 @@ function isLoneExit(last: string, tasks: readonly string[], { trace }: Observati
   return lifetime(last) > 90 * SECOND && tasks.every((id) => id === last || lifetime(id) < 15 * SECOND);
 }
 
-const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
+/** Only the client sees a stack file, so its report is the truth about it. */
+const deployedAs = ({ subject }: Finding, { truth }: Observation): DeployedService | undefined =>
+  truth.cluster.commands.deployed.find(({ id }) => id === subject.id);
+
+const CLAIMS: { [Code in FindingCode]: ClaimsOf<Code> } = {
+  'swarm-unreadable': () => ({ 'the swarm is watched, not simulated': false }),
+  'several-swarms': ({ figures: { leaders, isLeaderless, forced } }, { truth, trace }) => {
+    const machines = leaders.map((host) => truth.machine(host));
+    const groups = machines.map((one) => [...(raftOf(one)?.configuration.members.keys() ?? [])].sort().join());
+    return {
+      'their Raft groups differ': new Set(groups).size > 1,
+      'they lead, except for one if it says so':
+        machines.filter((one) => raftOf(one)?.role !== 'leader').length <= (isLeaderless ? 1 : 0),
+      'a new cluster was forced there':
+        !forced || trace.has(0, 'swarm.force-new-cluster', ({ machine }) => machine === forced),
+    };
+  },
   'quorum-lost': ({ since, figures: { quorum, missing, containers } }, observation) => {
     const { truth, trace } = observation;
     return {
@@ -200,6 +220,11 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
     'it leads alone': !figures.isOnlyManager || (truth.leader?.name === name && truth.members.length === 1),
     'its cable is out': !figures.isDisconnected || truth.hasOutage(name, 'cable'),
   }),
+  'node-orphaned': ({ subject: { id } }, { truth }) => ({
+    'its host still is that worker': truth.machineOf(id)?.swarm.state.identity?.role === 'worker',
+    'the swarm has no such node': !truth.node(id),
+    'it has no session': !truth.machineOf(id)?.swarm.agent?.sessionWith,
+  }),
   'node-rejoining': ({ subject: { id }, since }, { truth }) => {
     const machine = truth.machineOf(id);
     const [own, leaders] = [raftOf(machine), raftOf(truth.leader)];
@@ -274,17 +299,55 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
     ),
     'it was closed then': beganWith(finding, 'port-close', observation),
   }),
+  'mtu-mismatch': ({ subject, figures: { mtu, network, needed } }, { truth }) => {
+    const machine = truth.machine(subject.name);
+    const overlays = [...(machine?.network.state.present.values() ?? [])];
+    return {
+      'the host has that MTU': machine?.hardwareState.mtu === mtu,
+      'that overlay on it needs that much': overlays.some(
+        (one) => one.name === network && one.mtu + (one.encrypted ? 76 : 50) === needed,
+      ),
+      'that does not fit': needed > mtu,
+    };
+  },
+  'subnet-overlap': ({ subject, figures: { subnet, host, address, isIngress } }, { truth }) => {
+    const network = truth.manager?.store.get('network', subject.id);
+    const configs = (network?.allocated ?? network?.spec.ipam)?.configs ?? [];
+    return {
+      'the network has that subnet': configs.some((config) => config.subnet === subnet),
+      'it is the ingress network exactly if it says so': network?.spec.ingress === isIngress,
+      'the host has that address': truth.machine(host)?.hardwareState.address === address,
+      'the subnet contains it': subnetsOverlap(subnet, address),
+    };
+  },
+  'address-unreachable': ({ subject, figures: { address } }, { truth }) => {
+    const machine = truth.machine(subject.name);
+    const isOwn = machine !== undefined && hasAddress(machine.hardwareState, address);
+    return {
+      'it advertises that address': machine?.swarm.state.identity?.advertise.split(':')[0] === address,
+      'no other host reaches it there':
+        !isOwn || !truth.machines.some((other) => other !== machine && isOnLink(other.hardwareState, address)),
+    };
+  },
+  'idle-timeout': ({ subject, figures: { target, idleSeconds } }, { truth }) => ({
+    'its connection was dropped after that long': truth.connections.some(
+      ({ from, failures }) =>
+        from?.id === subject.id &&
+        failures?.some(
+          ({ detail }) =>
+            detail?.code === 'idle-timeout' && detail.service === target && detail.idleSeconds === idleSeconds,
+        ),
+    ),
+  }),
   'server-errors': ({ subject, figures: { port, status } }, { truth }) => ({
-    'its latest reply to a client has that status': [...truth.cluster.fabric.state.connections.values()].some(
+    'its latest reply to a client has that status': truth.connections.some(
       ({ from, to, target, lastStatus }) =>
         !from && to?.id === subject.id && target.port === port && lastStatus === status,
     ),
     'that is a server error': status >= 500,
   }),
   'requests-failing': ({ figures: { from, port, count } }, { truth, trace }) => ({
-    'such requests have just failed, or in a task that is being restarted': [
-      ...truth.cluster.fabric.state.connections.values(),
-    ].some(
+    'such requests have just failed, or in a task that is being restarted': truth.connections.some(
       ({ from: caller, target, failed, lastFailure, lastSuccessAt }) =>
         (caller?.name ?? null) === from &&
         target.port === port &&
@@ -372,6 +435,14 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
       'its slot still wants a task': observation.truth.tasksNamed(figures.task).some(isWanted),
       'that many tasks have ended since': figures.count >= 2 && figures.count <= ended.length,
       'its last exit continues the earlier ones': !isLoneExit(figures.taskId, ended, observation),
+    };
+  },
+  'task-paused': ({ subject, figures: { task, node, others } }, { truth }) => {
+    const ids = truth.containers(truth.machines, ['paused']).map(({ taskId }) => taskId);
+    const paused = truth.tasks.filter((one) => one.serviceId === subject.id && ids.includes(one.id));
+    return {
+      'its container on that node is paused': truth.tasksNamed(task, node).some((one) => paused.includes(one)),
+      'that many others are paused': others < paused.length,
     };
   },
   unhealthy: ({ figures: { taskId, stopped } }, { truth, trace }) => ({
@@ -462,6 +533,74 @@ const CLAIMS: { [Code in FindingCode]?: ClaimsOf<Code> } = {
       'the task runs on the second': truth.tasksNamed(task, to).some(truth.runs),
     };
   },
+
+  'command-refused': ({ subject, since, figures: { command } }, { truth }) => {
+    const { failed } = truth.cluster.commands;
+    return {
+      'that command was the latest, and failed': failed?.command === command,
+      'it failed there and then': failed?.host === subject.name && failed.at === since,
+    };
+  },
+  'command-waiting': ({ subject, figures: { command, obstacle } }, { truth }) => ({
+    'that command waits there': truth.cluster.commands.waiting.some(
+      (one) => one.host === subject.name && one.command === command,
+    ),
+    'the quorum is lost if it says so': obstacle.is !== 'quorum' || !truth.hasQuorum,
+    'that service exists': !('service' in obstacle) || truth.serviceNamed(obstacle.service) !== undefined,
+  }),
+  'check-needs-own-name': ({ subject, figures: { name } }, { truth }) => ({
+    'its lookup of that name has failed': truth.connections.some(
+      ({ from, target, lastFailure }) =>
+        from?.id === subject.id && target.host === name && lastFailure?.reason === 'name not found',
+    ),
+    'it runs no task': !truth.tasksOf(truth.service(subject.id)).some(truth.runs),
+  }),
+  'env-not-read': (finding, observation) => ({
+    'only .env set those variables':
+      deployedAs(finding, observation)?.variables.join() === finding.figures.variables.join(),
+  }),
+  'port-open-to-all': (finding, observation) => {
+    const { address, port } = finding.figures;
+    const bound = deployedAs(finding, observation)?.addresses ?? [];
+    const published = observation.truth.service(finding.subject.id)?.endpoint?.ports ?? [];
+    return {
+      'the file binds the port to that address': bound.some((one) => one.address === address && one.port === port),
+      'the routing mesh publishes it': published.some(
+        (one) => one.publishedPort === port && one.publishMode === 'ingress',
+      ),
+    };
+  },
+  'depends-on-ignored': (finding, observation) => ({
+    'the file names those dependencies':
+      deployedAs(finding, observation)?.dependsOn.join() === finding.figures.dependencies.join(),
+  }),
+  'image-rebuilt': ({ subject, figures: { image, node } }, { truth }) => {
+    const builds = truth.cluster.commands.rebuilt.filter((one) => one.image === image && one.host === node);
+    return {
+      'that image was built there': builds.length > 0,
+      'a task from before is still Running': truth
+        .tasksOf(truth.service(subject.id))
+        .some(({ id, status }) => status.state === TaskState.running && builds.some(({ tasks }) => tasks.includes(id))),
+    };
+  },
+  'stop-waiting': ({ since, figures: { node, isTask, signal, graceSeconds } }, { truth }) => {
+    const signalled = [...(truth.machine(node)?.runtime.state.containers.values() ?? [])].filter(
+      ({ state, stopping }) =>
+        (state === 'running' || state === 'paused') && stopping?.since === since && stopping.signal === signal,
+    );
+    return {
+      'a container got that signal then, and runs on': signalled.length > 0,
+      'it is a task exactly if it says so': signalled.some(({ taskId }) => isTask === (taskId !== null)),
+      'it has that grace period': signalled.some(({ stopping }) => isDuration(graceSeconds, since, stopping?.killAt)),
+    };
+  },
+  'update-drops-requests': ({ subject, since }, { truth }) => ({
+    'its spec has no health check':
+      (truth.service(subject.id)?.spec.task.container.health?.test[0] ?? 'NONE') === 'NONE',
+    'a starting task has refused a connection since': truth.connections.some(({ failures }) =>
+      failures?.some(({ refusal, at }) => refusal?.is === 'starting' && at >= since),
+    ),
+  }),
 };
 
 export function jobClaims(

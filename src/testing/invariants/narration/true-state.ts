@@ -2,6 +2,7 @@
 import type { Cluster } from '../../../engine/cluster.ts';
 import type { Machine } from '../../../engine/machine.ts';
 import type { Manager } from '../../../engine/manager/manager.ts';
+import type { ConnectionRecord } from '../../../engine/network/flows/connection-log.ts';
 import { lastTerm } from '../../../engine/raft/log.ts';
 import { swarmOf } from '../../../engine/reference-manager.ts';
 import type { Container } from '../../../engine/runtime/container.ts';
@@ -171,6 +172,10 @@ export class TrueState {
   get cutPairs(): number {
     const names = this.cluster.machines.map(({ name }) => name);
     return names.flatMap((a) => names.filter((b) => a < b && this.isCut(a, b))).length;
+  }
+
+  get connections(): ConnectionRecord[] {
+    return [...this.cluster.fabric.state.connections.values()];
   }
 
   isClosed(host: string, port: number, protocol: string): boolean {
