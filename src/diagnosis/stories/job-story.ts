@@ -1,11 +1,10 @@
 /** A job runs its tasks to completion, a few at a time. */
 import type { StoryStep } from '../../protocol/story.ts';
-import { type EventRef, isAfter, latest } from '../history/event-ref.ts';
-import type { ServiceRecord } from '../history/service-history.ts';
-import { OBSTACLES } from '../rules/rule.ts';
-import { totalOf } from '../rules/services/job-running.ts';
-import type { Situation } from '../situation/situation.ts';
-import { isJob } from '../situation/slot-failures.ts';
+import { type EventRef, isAfter, latest } from '../facts/history/event-ref.ts';
+import type { ServiceRecord } from '../facts/history/service-history.ts';
+import type { Situation } from '../facts/situation/situation.ts';
+import { isJob } from '../facts/situation/slot-failures.ts';
+import { totalOf } from '../findings/job-running/rule.ts';
 import { isStalled, recentServices } from './recent-changes.ts';
 import { problemOf } from './slot-progress.ts';
 import { isTold, type Teller, type Telling } from './telling.ts';
@@ -22,7 +21,7 @@ export const jobStories: Teller = (situation, found) =>
     const open = found.get(row.id, 'job-running');
     const isResumed = isAfter(record.unfit, trigger);
     const outline = { trigger, action: trigger, isResumed, steps: STEPS, findings: [open] };
-    const obstacle = found.get(row.id, ...OBSTACLES);
+    const obstacle = found.obstacleOf(row.id);
     if (obstacle?.severity === 'problem') {
       const outcome = { is: 'job', service, completed, problem: problemOf(obstacle) } as const;
       return { ...outline, ended: obstacle.since, stuck: { at: 'job-runs', finding: obstacle }, outcome };
