@@ -1,9 +1,10 @@
 /** Adds the remaining programs to the registry when it is imported. */
 import type { Program } from '../engine/runtime/program.ts';
 import { wrongPlatform } from '../engine/runtime/wrong-platform.ts';
+import { isExecutable } from './busybox/dispatch.ts';
 import { busyboxHttpd } from './busybox/httpd.ts';
 import { memoryHog } from './busybox/memory-hog.ts';
-import { isExecutable, script } from './busybox/script.ts';
+import { script } from './busybox/script.ts';
 import { waitingProgram } from './busybox/wait-for-it.ts';
 import { mysql, postgres } from './databases.ts';
 import { slowStart } from './defined-program.ts';

@@ -9,6 +9,7 @@ import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppRequest, type AppResponse, type IncomingRequest, textResponse } from '../../engine/runtime/sockets.ts';
 import { readOptions } from '../../lib/clients/options.ts';
 import type { Leniency } from '../../lib/text/getopt.ts';
+import { current, give, type ScriptState, write } from './script-state.ts';
 import type { Sinks } from './shell-state.ts';
 
 export interface Listener {
@@ -37,7 +38,7 @@ function splitProgram(args: readonly string[]): { own: string[]; program: string
 }
 
 /** Returns the settings of `nc -l`, or an error message. */
-export function listenerSettings(
+function listenerSettings(
   args: readonly string[],
   note: Leniency['note'],
 ): Omit<Listener, 'reply' | 'sinks' | 'background'> | string {
@@ -74,4 +75,38 @@ function parseResponse(text: string): AppResponse | null {
   if (status === undefined) return null;
   const headers = [...head.matchAll(/^([^:\n]+):\s*(.*)$/gm)].map(([, name, value]) => [name, value]);
   return { status: Number(status), headers: Object.fromEntries(headers), body };
+}
+
+export function listen(
+  context: ProgramContext,
+  state: ScriptState,
+  args: readonly string[],
+  reply: string,
+): 0 | 'wait' {
+  const settings = listenerSettings(args, (line) => context.write('stderr', line));
+  if (typeof settings === 'string' || listenerAt(state, settings)) {
+    give(context, state, {
+      code: 1,
+      out: '',
+      err: `${typeof settings === 'string' ? settings : 'nc: bind: Address in use'}\n`,
+    });
+    return 0;
+  }
+  const background = current(state).background === true;
+  state.listeners = [...state.listeners, { ...settings, reply, sinks: state.sinks, background }];
+  context.sockets.listen(settings.port, settings.protocol);
+  if (settings.verbose) write(context, state, 'stderr', `listening on [::]:${settings.port} ...\n`);
+  return background ? 0 : 'wait';
+}
+
+export function listenerAt(
+  state: ScriptState,
+  { port, protocol }: Pick<IncomingRequest, 'port' | 'protocol'>,
+): Listener | undefined {
+  return state.listeners.find((one) => one.port === port && one.protocol === protocol);
+}
+
+export function stopListening(context: ProgramContext, state: ScriptState, listener: Listener): void {
+  state.listeners = state.listeners.filter((other) => other !== listener);
+  context.sockets.unlisten(listener.port, listener.protocol);
 }

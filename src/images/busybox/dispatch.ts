@@ -1,0 +1,153 @@
+/** Finds the implementation of a command's name in a container, and runs it. */
+
+import type { ProgramContext } from '../../engine/runtime/program.ts';
+import { clientNamed } from '../../lib/clients/catalogue.ts';
+import { ownValue } from '../../lib/go-template/own-value.ts';
+import { noteIgnored, type Output, skipped } from './command.ts';
+import { isUnsimulatedFile } from './file-commands.ts';
+import { type MemoryDemand, memoryDemandOf, pipedDemandOf, STRESS_FAILURE } from './memory-hog.ts';
+import { listen, wantsToListen } from './netcat-listener.ts';
+import { awaitBackground, kill, sendToBackground, sleep, startTimeout } from './process-commands.ts';
+import { begin } from './script-client.ts';
+import { readLine, startReading, takeAllInput } from './script-input.ts';
+import { current, give, type ScriptState } from './script-state.ts';
+import { BUILTINS, type Call, isShell, scriptArguments, startShell, xargs } from './shell-builtins.ts';
+import { childContext, pushFrame } from './shell-state.ts';
+import { inputSource } from './shell-streams.ts';
+import { smallCommand } from './small-commands.ts';
+import { awaitFiles, startFollowing } from './tail-follow.ts';
+
+/** Runs a function, builtin, script or executable. */
+export function dispatch(call: Call, state: ScriptState, path: string): number | 'wait' {
+  const { args, streams } = call;
+  const name = path.slice(path.lastIndexOf('/') + 1);
+  const body = ownValue(state.scope.functions, path);
+  const builtin = ownValue(BUILTINS, path);
+  if (body) {
+    const { parameters } = state.scope;
+    pushFrame(call.context, state, 'function', body, { ...streams, caller: { parameters, variables: {} } });
+    state.scope.parameters = [parameters[0]!, ...args];
+  } else builtin?.(call);
+  if (body || builtin) return 0;
+  if (name === 'read') return readLine(call, state);
+  const context = childContext(call.context, state);
+  if (context.launcher?.admits(path) === false) {
+    give(context, state, notFound(state, path));
+    return 0;
+  }
+  const scriptFile = path.includes('/') || !isExecutable(path) ? scriptArguments(context, path) : null;
+  const source = inputSource(state, streams);
+  let stdin = source?.input ?? '';
+  const isBackground = current(state).background === true;
+  if (isBackground && (scriptFile || isShell(name) || (clientNamed(name) && !wantsToListen(args))))
+    noteIgnored(context, `& after ${name}`);
+  if (scriptFile) startShell({ ...call, args: [...scriptFile, ...args] }, 'sh', '');
+  else if (isShell(name)) startShell(call, name, streams.input ?? '');
+  if (scriptFile || isShell(name)) return 0;
+  if (name === 'cat' && !source && args.every((word) => word === '-' || word === '-u') && (state.input || context.tty))
+    return state.input ? startReading(context, state, 'stream') : 'wait';
+  if (name === 'xargs') xargs(call, stdin);
+  if (name === 'timeout') startTimeout(call);
+  if (name === 'xargs' || name === 'timeout') return 0;
+  if (name === 'nc' && wantsToListen(args)) return listen(context, state, args, stdin);
+  if (name === 'nc' && !source && state.input && state.direct && !args.some((word) => /^-\w*z/.test(word))) {
+    // It sends what is typed or piped into the container, once that has ended.
+    if (state.reading !== 'all') return startReading(context, state, 'all');
+    stdin = takeAllInput(context, state);
+  }
+  const isPiped = typeof streams.stdout === 'object' && 'buffer' in streams.stdout;
+  const readsZeros = state.zeros !== undefined;
+  const demand = memoryDemandOf([name, ...args]) ?? pipedDemandOf(state, [name, ...args], isPiped);
+  if (demand) return takeMemory(context, state, demand);
+  if (readsZeros) noteIgnored(context, 'the content of /dev/zero');
+  const special = executeSpecial(context, state, name, args);
+  if (special !== null) return special;
+  const client = clientNamed(name);
+  if (client) {
+    begin(context, state, client, args, stdin, !source && state.input !== null);
+    return 'wait';
+  }
+  const command = smallCommand(name);
+  if (!command) return launch(context, state, [path, ...args]);
+  if (name === 'tail' && args.some((word) => /^-\w*[fF]|^--follow/.test(word))) awaitFiles(context, args);
+  const unknown = READS_NO_FILES.test(name) ? undefined : args.find((word) => isUnsimulatedFile(context, word));
+  const hasAllInput = state.reading === 'all';
+  if (hasAllInput) stdin = takeAllInput(context, state);
+  const output = unknown === undefined ? command(context, args, stdin, name) : skipped(`${name} of ${unknown}`);
+  if (output.readInput && source) source.input = '';
+  // The command runs again when the process's own stdin has ended.
+  else if (output.readInput && state.input && !hasAllInput) return startReading(context, state, 'all');
+  give(context, state, output);
+  const { follows } = output;
+  if (follows && (follows.length > 0 || (output.readInput && !source)))
+    return startFollowing(context, state, follows, isPiped);
+  // Simplified: `top` prints one screen. It stays, unless it has a limit or a prompt waits for it.
+  return name === 'top' && !state.interactive && !args.some((word) => /^-\w*n/.test(word)) ? 'wait' : 0;
+}
+
+/** Commands whose arguments are only text. */
+const READS_NO_FILES = /^(:|echo|printf|basename|dirname|expr|tr|df|true|false)$/;
+
+/** Runs a command that the shell does not implement, such as the image's server. */
+function launch(context: ProgramContext, state: ScriptState, words: readonly string[]): number | 'wait' {
+  const isBackground = Boolean(current(state).background);
+  const result = context.launcher?.start({ words, env: context.config.env, isBackground }) ?? 'not found';
+  if (result === 'not found') give(context, state, notFound(state, words[0]!));
+  if (result === 'background' && isBackground) sendToBackground(context, state, 'wait');
+  return result === 'foreground' ? 'wait' : 0;
+}
+
+/** Runs a command that allocates memory. The kernel kills that command, and the shell goes on. */
+function takeMemory(
+  context: ProgramContext,
+  state: ScriptState,
+  { bytes, holds, parent }: MemoryDemand,
+): number | 'wait' {
+  if (context.allocate(bytes) || parent === 'stress-ng') return holds ?? 'wait';
+  const killed = { code: 137, out: '', err: state.direct ? '' : 'Killed\n' };
+  give(context, state, parent ? { code: 1, out: '', err: STRESS_FAILURE } : killed);
+  return 0;
+}
+
+function notFound(state: ScriptState, path: string): Output {
+  if (!state.direct || state.frames.length > 1) return { code: 127, out: '', err: `sh: ${path}: not found\n` };
+  return {
+    code: 127,
+    out: '',
+    err: `OCI runtime exec failed: exec failed: unable to start container process: exec: "${path}": executable file not found in $PATH\n`,
+  };
+}
+
+/** Executables that `executeSpecial` implements. Shell builtins such as `:` are not files, so they are not listed. */
+const SPECIAL = new Set('sleep watch kill sh bash ash dash time nohup nice timeout xargs'.split(' '));
+const SHELL_ONLY = new Set([':', '[[', 'cd', 'exit', 'read', 'wait', 'exec']);
+
+/** Returns true if an executable of this name exists. */
+export function isExecutable(path: string): boolean {
+  const name = path.slice(path.lastIndexOf('/') + 1);
+  if (SHELL_ONLY.has(name)) return false;
+  return SPECIAL.has(name) || smallCommand(name) !== undefined || clientNamed(name) !== undefined;
+}
+
+/** Runs shell builtins, and commands that take time without using the network. */
+function executeSpecial(
+  context: ProgramContext,
+  state: ScriptState,
+  name: string,
+  args: readonly string[],
+): number | 'wait' | null {
+  switch (name) {
+    case 'sleep':
+      return sleep(context, state, args);
+    case 'wait':
+      return awaitBackground(context, state);
+    case 'watch':
+      context.log('stderr', 'swarmscope: watch is not simulated in containers, and only waits.');
+      return 'wait';
+    case 'kill':
+      give(context, state, kill(context, args));
+      return 0;
+    default:
+      return null;
+  }
+}

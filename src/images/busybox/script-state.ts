@@ -1,0 +1,100 @@
+/** The state of a running script, which checkpoints hold as plain data, and its current command's output and timer. */
+
+import type { ProgramContext } from '../../engine/runtime/program.ts';
+import type { Output } from './command.ts';
+import type { ZeroStream } from './memory-hog.ts';
+import type { Listener } from './netcat-listener.ts';
+import { isShell, optionsOfShell, type Reader, shellOptions } from './shell-builtins.ts';
+import { initialShell, type ShellState, topFrame } from './shell-state.ts';
+import { writeTo } from './shell-streams.ts';
+import { compileCommand, compileScript, type SimpleCommand } from './shell-syntax.ts';
+import { type InputState, initialInput } from './terminal-input.ts';
+
+export interface ScriptState extends ShellState, ZeroStream {
+  /** Trap actions for signals that arrived while a command ran. */
+  pending: string[];
+  /** When the last background command ends. Null if there is none. */
+  background: number | null;
+  /** The running `nc -l` commands. */
+  listeners: Listener[];
+  /** The lines of an unfinished command at the prompt. */
+  typed: string;
+  /** The running network client. */
+  client: {
+    name: string;
+    state: unknown;
+    connections: Record<string, number>;
+    done: boolean;
+    /** True if its stdin is the process's own, which is open. */
+    readsLines: boolean;
+  } | null;
+  /** True while it is in `wait` or between two bursts, where a signal resumes it. */
+  waiting: boolean;
+  /** Numbers the wake-up timers, so that the timer of an interrupted wait is ignored. */
+  wakes: number;
+  /** The instructions since it last rested, and when it was last due to run one. */
+  work: { count: number; until: number };
+  /** Buffered stdin. Null if stdin is closed. */
+  input: InputState | null;
+  /** The current reader: the prompt, a streaming command, a command that needs all input, a client, or `read`. */
+  reading: null | 'prompt' | 'stream' | 'all' | 'client' | Reader;
+  /** The files that `tail -f` watches, with the length that it has printed. */
+  followed?: Record<string, number>;
+  /** True for `sh` without a script, which prompts if stdin is open. */
+  interactive: boolean;
+  /** True if it was run as a single command without a shell. A missing executable then fails with Docker's error. */
+  direct: boolean;
+}
+
+/** `['sh', '-c', TEXT]` is a script; anything else is one command. */
+export function initialState(context: ProgramContext, argv: readonly string[]): ScriptState {
+  const [name = '', ...args] = argv;
+  const shell = isShell(name) && context.launcher?.admits(name) !== false;
+  const { options, operands } = shellOptions(context, optionsOfShell(name), shell ? args : []);
+  const [text = '', ...parameters] = operands;
+  const isInline = options.includes('c');
+  const readsCommands = shell && !isInline && (operands.length === 0 || options.includes('s'));
+  const code = isInline ? compileScript(text) : readsCommands ? [] : compileCommand(argv);
+  return {
+    ...initialShell(code, isInline && parameters.length > 0 ? parameters : [name], options),
+    pending: [],
+    background: null,
+    listeners: [],
+    typed: '',
+    client: null,
+    waiting: false,
+    wakes: 0,
+    work: { count: 0, until: 0 },
+    input: context.stdin ? initialInput() : null,
+    reading: null,
+    interactive: readsCommands && (context.stdin || context.tty),
+    direct: !shell,
+  };
+}
+
+export const WAKE = 'wake/';
+
+/** Resumes the script after a delay. */
+export function wakeAfter(context: ProgramContext, state: ScriptState, delay: number): void {
+  state.wakes++;
+  context.schedule(delay, `${WAKE}${state.wakes}`);
+}
+
+/** Returns the running instruction. The program counter has already moved past it. */
+export function current(state: ScriptState): SimpleCommand {
+  const { code, at } = topFrame(state);
+  const instruction = code[at - 1];
+  if (instruction?.op !== 'run') throw new Error('script: no command runs');
+  return instruction;
+}
+
+export function give(context: ProgramContext, state: ScriptState, { code, out, err, notes }: Output): void {
+  state.status = code;
+  if (notes) context.write('stderr', notes);
+  if (out !== '') write(context, state, 'stdout', out);
+  if (err !== '') write(context, state, 'stderr', err);
+}
+
+export function write(context: ProgramContext, state: ScriptState, stream: 'stdout' | 'stderr', text: string): void {
+  writeTo(context, state, state.sinks[stream], text);
+}
