@@ -7,8 +7,7 @@
 
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppRequest, type AppResponse, type IncomingRequest, textResponse } from '../../engine/runtime/sockets.ts';
-import { readOptions } from '../../lib/clients/options.ts';
-import type { Leniency } from '../../lib/text/getopt.ts';
+import { type Leniency, readOptions } from '../../lib/text/getopt.ts';
 import { current, give, type ScriptState, write } from './script-state.ts';
 import type { Sinks } from './shell-state.ts';
 
@@ -43,7 +42,7 @@ function listenerSettings(
   note: Leniency['note'],
 ): Omit<Listener, 'reply' | 'sinks' | 'background'> | string {
   const { own, program } = splitProgram(args);
-  const read = readOptions(own, { flags: 'lkvun4N', valued: 'pq', unsimulated: '-w= -s= -i= -c= -o=' }, 'nc', {
+  const read = readOptions(own, { short: 'lkvun4Np:q:', unsimulated: '-w= -s= -i= -c= -o=' }, 'nc', {
     note,
     anyOption: true,
   });

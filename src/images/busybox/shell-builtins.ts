@@ -3,6 +3,7 @@
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { signalName } from '../../engine/runtime/signals.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
+import { takeFlags } from '../../lib/shell/flags.ts';
 import { type OptionSpec, type ParsedOptions, parseOptions } from '../../lib/text/getopt.ts';
 import { quoteForReading } from '../../lib/text/quoting.ts';
 import { pathOfTool } from '../catalogue/image-tools.ts';
@@ -261,16 +262,12 @@ export function shellOptions(
 ): { options: string; operands: string[] } {
   const options = new Set(current);
   const operands = [...args];
-  while (/^[-+]/.test(operands[0] ?? '')) {
-    const word = operands.shift()!;
-    if (word === '--') break;
-    for (const given of word.startsWith('--') ? [word.slice(1)] : word.slice(1)) {
-      const name = given === 'o' ? (operands.shift() ?? '') : '';
-      const letter = ownValue(NAMED_OPTIONS, name) ?? given;
-      if (word.startsWith('+')) options.delete(letter);
-      else if (/^[acefilsuxBP]$/.test(letter)) options.add(letter);
-      else if (letter !== '-login') noteIgnored(context, `the shell option ${`-${given} ${name}`.trim()}`);
-    }
+  for (const { sign, flag } of takeFlags(operands)) {
+    const name = flag === 'o' ? (operands.shift() ?? '') : '';
+    const letter = ownValue(NAMED_OPTIONS, name) ?? flag;
+    if (sign === '+') options.delete(letter);
+    else if (/^[acefilsuxBP]$/.test(letter)) options.add(letter);
+    else if (letter !== '-login') noteIgnored(context, `the shell option ${`-${flag} ${name}`.trim()}`);
   }
   return { options: [...options].join(''), operands };
 }

@@ -4,9 +4,9 @@
  * Simplified: each request has its own connection, also with `-k`. There is no HTTPS and no table of connection times.
  */
 import type { CallRequest, CallResult } from '../../protocol/network-call.ts';
+import { type ParsedOptions, readOptions } from '../text/getopt.ts';
 import { type Client, type ClientIo, leniencyOf, refuse } from './client.ts';
 import { parseUrl } from './http.ts';
-import { type Options, readOptions } from './options.ts';
 
 interface AbState {
   host: string;
@@ -49,7 +49,7 @@ export const ab: Client<AbState | null> = {
   start(io, args) {
     const unsimulated =
       '-d -h -i -I -r -S -V -w -A= -b= -B= -C= -e= -E= -f= -g= -m= -P= -t= -u= -v= -x= -X= -y= -z= -Z=';
-    const read = readOptions(args, { flags: 'klq', valued: 'ncspTH', unsimulated }, 'ab', leniencyOf(io));
+    const read = readOptions(args, { short: 'klqn:c:s:p:T:H:', unsimulated }, 'ab', leniencyOf(io));
     const state = read.ok ? initialState(io, read.options) : `invalid option ${read.error.option}`;
     if (typeof state === 'string') return refuse(io, `ab: ${state}\n${USAGE}`, INVALID);
     io.write('stdout', `This is ApacheBench, Version 2.3\n\nBenchmarking ${state.host} (be patient)\n`);
@@ -80,7 +80,7 @@ export const ab: Client<AbState | null> = {
 };
 
 /** Returns the state before the first request, or what is wrong with the arguments. */
-function initialState(io: ClientIo, options: Options): AbState | string {
+function initialState(io: ClientIo, options: ParsedOptions): AbState | string {
   const [text = ''] = options.operands;
   if (options.operands.length !== 1) return 'wrong number of arguments';
   const url = parseUrl(text);

@@ -7,13 +7,13 @@
 import type { CallResult, NetworkCall, TlsHello } from '../../protocol/network-call.ts';
 import { encodeBase64, utf8Bytes } from '../base64.ts';
 import { isIpv4 } from '../subnets.ts';
+import { type ParsedOptions, readOptions } from '../text/getopt.ts';
 import { readPem } from '../tls/pem.ts';
 import { type Client, type ClientIo, leniencyOf, noteIgnored, refuse } from './client.ts';
 import { type Cookie, cookiesFor, readJar, withSetCookie, writeJar } from './cookie-jar.ts';
 import { certificateLines, tlsError } from './curl-tls.ts';
 import { UNSIMULATED_OPTIONS } from './curl-unsimulated.ts';
 import { follow, parseUrl, statusText, type Url } from './http.ts';
-import { type Options, readOptions } from './options.ts';
 
 const VERSION = '8.5.0';
 
@@ -125,8 +125,7 @@ export const curl: Client<CurlState | null> = {
 };
 
 const OPTIONS = {
-  flags: 'sSivILfkgN04OGV#',
-  valued: 'mHXdowAebucFD',
+  short: 'sSivILfkgN04OGV#m:H:X:d:o:w:A:e:b:u:c:F:D:',
   unsimulated: UNSIMULATED_OPTIONS,
   long: {
     silent: 's',
@@ -194,7 +193,7 @@ function version(io: ClientIo): null {
   return null;
 }
 
-function settingsOf(io: ClientIo, options: Options): Settings | string {
+function settingsOf(io: ClientIo, options: ParsedOptions): Settings | string {
   const seconds = (name: string): number | null => {
     const text = options.value(name);
     return text === null ? null : Number(text) * 1000;

@@ -1,10 +1,10 @@
 /** `host` prints the addresses of a name, or the name of an address. Source of the layout: BIND 9.18. */
 import { isIpv4 } from '../subnets.ts';
+import { readOptions } from '../text/getopt.ts';
 import { type Client, leniencyOf, refuse, skip } from './client.ts';
 import { failureCode, noteOtherServer, query, replyTo, reverseName } from './nslookup.ts';
-import { readOptions } from './options.ts';
 
-const OPTIONS = { flags: '4', valued: 't', unsimulated: '-c= -m= -N= -p= -R= -W=' };
+const OPTIONS = { short: '4t:', unsimulated: '-c= -m= -N= -p= -R= -W=' };
 
 export const host: Client<{ name: string } | null> = {
   name: 'host',

@@ -5,8 +5,8 @@
 
 import type { CallResult } from '../../protocol/network-call.ts';
 import { isIpv4 } from '../subnets.ts';
+import { readOptions } from '../text/getopt.ts';
 import { type Client, type ClientIo, leniencyOf, refuse } from './client.ts';
-import { readOptions } from './options.ts';
 
 interface NcState {
   host: string;
@@ -22,8 +22,7 @@ interface NcState {
 const CONNECT_LIMIT_MS = 130_000;
 
 const OPTIONS = {
-  flags: 'zvun4lkNd',
-  valued: 'wq',
+  short: 'zvun4lkNdw:q:',
   unsimulated: '-6 -b -C -D -F -h -r -S -t -U -Z -e= -i= -I= -M= -m= -o= -O= -P= -p= -s= -T= -V= -W= -X= -x=',
 };
 

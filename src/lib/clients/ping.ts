@@ -2,8 +2,8 @@
 
 import { type CallResult, PING_SIZE_HEADER } from '../../protocol/network-call.ts';
 import { isIpv4, subnetsOverlap } from '../subnets.ts';
+import { readOptions } from '../text/getopt.ts';
 import { type Client, type ClientIo, leniencyOf, refuse } from './client.ts';
-import { readOptions } from './options.ts';
 
 interface PingState {
   host: string;
@@ -32,8 +32,7 @@ const MAX_SIZE = 65_507;
 const HEADER_BYTES = 28;
 
 const OPTIONS = {
-  flags: 'qn4v',
-  valued: 'cisWwM',
+  short: 'qn4vc:i:s:W:w:M:',
   unsimulated: '-6 -a -A -b -B -C -d -D -f -h -L -O -r -R -U -V -e= -F= -I= -l= -m= -N= -p= -Q= -S= -t= -T=',
 };
 

@@ -7,8 +7,8 @@
  */
 import type { CallResult } from '../../protocol/network-call.ts';
 import { identityOf } from '../accounts.ts';
+import { readOptions } from '../text/getopt.ts';
 import { type Client, type ClientIo, refuse } from './client.ts';
-import { readOptions } from './options.ts';
 
 export interface SqlResult {
   tag: string;
@@ -56,8 +56,7 @@ interface Session {
 }
 
 const OPTIONS = {
-  flags: 'tAqwWXlxaeb1',
-  valued: 'hpUdcfv',
+  short: 'tAqwWXlxaeb1h:p:U:d:c:f:v:',
   long: {
     'host=': 'h',
     'port=': 'p',
@@ -154,7 +153,7 @@ export const createdb: Client<PsqlState | null> = {
   name: 'createdb',
   start(io, args) {
     const long = { ...OPTIONS.long, 'owner=': 'O', 'template=': 'T', 'encoding=': 'E', 'locale=': 'E' };
-    const read = readOptions(args, { flags: 'ew', valued: 'hpUOTE', long });
+    const read = readOptions(args, { short: 'ewh:p:U:O:T:E:', long });
     if (!read.ok) return refuse(io, `swarmscope: createdb ${read.error.option} is not simulated.`, 1);
     const { value, values, operands } = read.options;
     const login = [...'hpU'].flatMap((flag) => values(flag).flatMap((one) => [`-${flag}`, one]));
@@ -232,8 +231,7 @@ export const pgIsReady: Client<PsqlState | null> = {
   name: 'pg_isready',
   start(io, args) {
     const read = readOptions(args, {
-      flags: 'q',
-      valued: 'hpUdt',
+      short: 'qh:p:U:d:t:',
       long: { ...OPTIONS.long, 'timeout=': 't' },
     });
     if (!read.ok) return refuse(io, `pg_isready: unrecognized option '${read.error.option}'`, 3);

@@ -1,7 +1,7 @@
 /** `redis-cli` sends one command, or repeats it with `-r`, and prints the RESP reply in readable form. Source: `redis: src/redis-cli.c`. */
 import type { CallResult } from '../../protocol/network-call.ts';
+import { readOptions } from '../text/getopt.ts';
 import { type Client, type ClientIo, refuse } from './client.ts';
-import { readOptions } from './options.ts';
 
 interface RedisState {
   host: string;
@@ -30,8 +30,7 @@ export const redisCli: Client<RedisState | null> = {
     // Options end where the command begins.
     const begin = commandAt(args);
     const read = readOptions(args.slice(0, begin), {
-      flags: 'ec',
-      valued: 'hpnauri',
+      short: 'ech:p:n:a:u:r:i:',
       long: { raw: 'raw', 'no-raw': 'no-raw', 'no-auth-warning': 'quiet', 'pass=': 'a', 'user=': 'user' },
     });
     if (!read.ok)

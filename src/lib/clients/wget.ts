@@ -7,10 +7,10 @@
 import type { CallResult, TlsHello } from '../../protocol/network-call.ts';
 import { isIpv4 } from '../subnets.ts';
 import { formatDate } from '../text/date-format.ts';
+import { readOptions } from '../text/getopt.ts';
 import { rejectionOf } from '../tls/verify.ts';
 import { type Client, type ClientIo, leniencyOf, noteIgnored, refuse } from './client.ts';
 import { follow, parseUrl, statusText, type Url } from './http.ts';
-import { readOptions } from './options.ts';
 
 interface WgetState {
   url: Url;
@@ -37,8 +37,7 @@ export const wget: Client<WgetState | null> = {
     const read = readOptions(
       args.map((word) => (word === '-nv' ? '--no-verbose' : word)),
       {
-        flags: 'qSv4',
-        valued: 'OTtUY',
+        short: 'qSv4O:T:t:U:Y:',
         unsimulated: `-P= -o= -a= -e= -i= -l= -n= -w= --directory-prefix= --output-file= --user= --password= --http-user=
         --http-password= --method= --body-data= --post-file= --connect-timeout= --read-timeout= --wait= --waitretry=
         --max-redirect= --progress=`,

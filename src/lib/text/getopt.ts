@@ -1,11 +1,12 @@
-import { unsimulatedOptionNote } from '../../lib/text/real-options.ts';
+import { unsimulatedOptionNote } from './real-options.ts';
 
 /**
  * Options as `getopt_long` reads them, with its error lines. `short` is getopt's own notation: a colon after a letter
- * means that it takes a value, two that it may have one, joined to it (`-i.bak`, `--color=always`). `long` maps long names to letters.
+ * means that it takes a value, two that it may have one, joined to it (`-i.bak`, `--color=always`).
  */
 export interface OptionSpec {
   short: string;
+  /** Maps long names to letters, or to keys of their own. For `readOptions`, one that takes a value ends with `=`. */
   long?: Readonly<Record<string, string>>;
   /** Options end at the first operand (`xargs`, `env`, `watch`), because what follows has options of its own. */
   stopAtOperand?: boolean;
@@ -24,7 +25,7 @@ export interface Leniency {
  * Skips an option that is not simulated, with a note. Returns null if it is an error instead, and otherwise whether it
  * takes a value.
  */
-export function skipOption(
+function skipOption(
   tool: string,
   option: string,
   unsimulated = '',
@@ -51,34 +52,53 @@ export type OptionsResult =
   | { ok: true; options: ParsedOptions }
   | { ok: false; error: { kind: 'usage'; message: string } };
 
-/** Parses arguments. The message of an error lacks the tool's name in front; it ends with GNU's hint. */
+/** A wrong option, which each program words in its own way. */
+export interface OptionError {
+  kind: 'unknown' | 'value missing';
+  /** `-x`, or a long option as it was typed. */
+  option: string;
+  /** getopt's words. */
+  message: string;
+}
+
+/** `isGnu`: a long option may be abbreviated, and is refused if it has a value that it does not take. */
+type Grammar = OptionSpec & { isGnu?: boolean };
+
+/** Parses a GNU tool's arguments. The message of an error lacks the tool's name in front; it ends with GNU's hint. */
 export function parseOptions(
   tool: string,
   args: readonly string[],
   spec: OptionSpec,
   leniency?: Leniency,
 ): OptionsResult {
+  const read = readOptions(args, { ...spec, isGnu: true }, tool, leniency);
+  if (read.ok) return read;
+  const problem = read.error.message;
+  const message = unsimulatedOptionNote(tool, problem) ?? `${problem}\nTry '${tool} --help' for more information.`;
+  return { ok: false, error: { kind: 'usage', message } };
+}
+
+/** Parses the arguments of a program that has its own words for errors. */
+export function readOptions(
+  args: readonly string[],
+  spec: Grammar,
+  tool = '',
+  leniency?: Leniency,
+): { ok: true; options: ParsedOptions } | { ok: false; error: OptionError } {
   const skip: Skip = (option) => skipOption(tool, option, spec.unsimulated, leniency);
   const given: [string, string][] = [];
   const operands: string[] = [];
   const rest = [...args];
-  const fail = (message: string): OptionsResult => ({
-    ok: false,
-    error: {
-      kind: 'usage',
-      message: unsimulatedOptionNote(tool, message) ?? `${message}\nTry '${tool} --help' for more information.`,
-    },
-  });
   while (rest.length > 0) {
     const argument = rest.shift()!;
     if (argument === '--') {
       operands.push(...rest.splice(0));
     } else if (argument.startsWith('--')) {
-      const problem = longOption(argument, rest, spec, given, skip);
-      if (problem) return fail(problem);
+      const error = longOption(argument, rest, spec, given, skip);
+      if (error) return { ok: false, error };
     } else if (argument.startsWith('-') && argument.length > 1) {
-      const problem = shortOptions(argument.slice(1), rest, spec, given, skip);
-      if (problem) return fail(problem);
+      const error = shortOptions(argument.slice(1), rest, spec, given, skip);
+      if (error) return { ok: false, error };
     } else {
       operands.push(argument);
       if (spec.stopAtOperand) operands.push(...rest.splice(0));
@@ -108,28 +128,35 @@ function takesValue(spec: OptionSpec, letter: string): boolean {
 function longOption(
   argument: string,
   rest: string[],
-  spec: OptionSpec,
+  spec: Grammar,
   given: [string, string][],
   skip: Skip,
-): string | null {
+): OptionError | null {
   const [name, inline] = splitOnce(argument.slice(2), '=');
-  const candidates = Object.keys(spec.long ?? {}).filter((long) => long === name || long.startsWith(name));
+  const unknown = (message: string): OptionError => ({ kind: 'unknown', option: argument, message });
+  const candidates = Object.keys(spec.long ?? {}).filter((long) =>
+    spec.isGnu ? long.startsWith(name) : long === name || long === `${name}=`,
+  );
   const exact = candidates.find((long) => long === name) ?? (candidates.length === 1 ? candidates[0] : undefined);
   if (exact === undefined) {
     const skipped = candidates.length === 0 ? skip(`--${name}`) : null;
     if (skipped?.takesValue && inline === null) rest.shift();
     if (skipped) return null;
-    if (candidates.length === 0) return `unrecognized option '${argument}'`;
-    return `option '--${name}' is ambiguous; possibilities: ${candidates.map((long) => `'--${long}'`).join(' ')}`;
+    if (candidates.length === 0) return unknown(`unrecognized option '${argument}'`);
+    return unknown(
+      `option '--${name}' is ambiguous; possibilities: ${candidates.map((long) => `'--${long}'`).join(' ')}`,
+    );
   }
   const letter = spec.long![exact]!;
-  if (!takesValue(spec, letter)) {
-    if (inline !== null) return `option '--${exact}' doesn't allow an argument`;
+  const isValued = spec.isGnu ? takesValue(spec, letter) : exact.endsWith('=');
+  if (!isValued) {
+    if (inline !== null && spec.isGnu) return unknown(`option '--${exact}' doesn't allow an argument`);
     given.push([letter, '']);
     return null;
   }
   const value = inline ?? (mayHaveValue(spec, letter) ? '' : rest.shift());
-  if (value === undefined) return `option '--${exact}' requires an argument`;
+  if (value === undefined)
+    return { kind: 'value missing', option: argument, message: `option '--${exact}' requires an argument` };
   given.push([letter, value]);
   return null;
 }
@@ -140,12 +167,12 @@ function shortOptions(
   spec: OptionSpec,
   given: [string, string][],
   skip: Skip,
-): string | null {
+): OptionError | null {
   for (let i = 0; i < letters.length; i++) {
     const letter = letters[i]!;
     if (letter === ':' || !spec.short.includes(letter)) {
       const skipped = skip(`-${letter}`);
-      if (!skipped) return `invalid option -- '${letter}'`;
+      if (!skipped) return { kind: 'unknown', option: `-${letter}`, message: `invalid option -- '${letter}'` };
       if (!skipped.takesValue) continue;
       if (i === letters.length - 1) rest.shift();
       return null;
@@ -156,7 +183,8 @@ function shortOptions(
     }
     const joined = letters.slice(i + 1);
     const value = joined !== '' || mayHaveValue(spec, letter) ? joined : rest.shift();
-    if (value === undefined) return `option requires an argument -- '${letter}'`;
+    if (value === undefined)
+      return { kind: 'value missing', option: `-${letter}`, message: `option requires an argument -- '${letter}'` };
     given.push([letter, value]);
     return null;
   }

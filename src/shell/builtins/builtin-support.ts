@@ -1,4 +1,5 @@
 /** Error reporting and option parsing that the builtins share. */
+import { type ParsedOptions, readOptions } from '../../lib/text/getopt.ts';
 import type { BuiltinCall } from '../interpreter/builtin.ts';
 import { scriptOnPath } from '../interpreter/invocation.ts';
 import { missingCommandNote } from '../os/missing-commands.ts';
@@ -25,34 +26,13 @@ export function isKnown(call: BuiltinCall, name: string): boolean {
   return canRun(call, name) || missingCommandNote(call.shell.services.host.files, name) !== null;
 }
 
-/**
- * Parses leading options. Reports an option that is not in `known` and returns null. A colon after a letter in `known`
- * means that it takes a value.
- */
-export function takeOptions(call: BuiltinCall, args: string[], known: string, usage = ''): Map<string, string> | null {
-  const given = new Map<string, string>();
-  while (/^-./.test(args[0] ?? '')) {
-    const option = args.shift()!;
-    if (option === '--') break;
-    for (let i = 1; i < option.length; i++) {
-      const letter = option[i]!;
-      const at = letter === ':' ? -1 : known.indexOf(letter);
-      if (at < 0) {
-        reportError(call, `-${letter}: invalid option${usage === '' ? '' : `\n${call.name}: usage: ${usage}`}`, 2);
-        return null;
-      }
-      if (known[at + 1] !== ':') {
-        given.set(letter, '');
-        continue;
-      }
-      const value = option.slice(i + 1) || args.shift();
-      if (value === undefined) {
-        reportError(call, `-${letter}: option requires an argument`, 2);
-        return null;
-      }
-      given.set(letter, value);
-      break;
-    }
-  }
-  return given;
+/** Parses leading options, given in getopt's notation. Returns null after a usage error. */
+export function builtinOptions(call: BuiltinCall, short: string, usage: string): ParsedOptions | null {
+  const read = readOptions(call.args, { short, stopAtOperand: true });
+  if (read.ok) return read.options;
+  const { kind, option } = read.error;
+  const problem = kind === 'unknown' ? `invalid option\n${call.name}: usage: ${usage}` : 'option requires an argument';
+  // Builtins have no long options, so bash blames the second dash.
+  reportError(call, `${option.slice(0, 2)}: ${problem}`, 2);
+  return null;
 }

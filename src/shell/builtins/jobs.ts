@@ -6,7 +6,7 @@ import { type Job, stateOf } from '../interpreter/jobs.ts';
 import { signalShell } from '../interpreter/traps.ts';
 import { signalList, signalName, signalNumber } from '../os/signals.ts';
 import { DAEMON_PID, signalDaemon } from '../tools/daemon-signals.ts';
-import { reportError, takeOptions } from './builtin-support.ts';
+import { builtinOptions, reportError } from './builtin-support.ts';
 
 const INTERRUPTED = 130;
 const NOT_FOUND = 127;
@@ -23,9 +23,9 @@ function jobOf(call: BuiltinCall, spec: string | undefined): Job | null {
 
 export const jobs: Builtin = (call) => {
   const table = tableOf(call);
-  const args = [...call.args];
-  const options = takeOptions(call, args, 'lpnrs', 'jobs [-lnprs] [jobspec ...] or jobs -x command [args]');
+  const options = builtinOptions(call, 'lpnrs', 'jobs [-lnprs] [jobspec ...] or jobs -x command [args]');
   if (!options) return 2;
+  const args = options.operands;
   let status = 0;
   const wanted: Job[] = [];
   for (const spec of args) {
@@ -83,10 +83,10 @@ export const bg: Builtin = (call) => {
 
 export const wait: Builtin = async (call) => {
   const table = tableOf(call);
-  const args = [...call.args];
-  const options = takeOptions(call, args, 'fnp:', 'wait [-fn] [-p var] [id ...]');
+  const options = builtinOptions(call, 'fnp:', 'wait [-fn] [-p var] [id ...]');
   if (!options) return 2;
-  if (options.has('n')) return waitForAny(call, args, options.get('p'));
+  const args = options.operands;
+  if (options.has('n')) return waitForAny(call, args, options.value('p'));
   if (args.length === 0) {
     for (const job of [...table.jobs]) {
       if (job.isStopped) continue;
@@ -124,7 +124,7 @@ async function waitFor(call: BuiltinCall, spec: string): Promise<number | null> 
   }
 }
 
-async function waitForAny(call: BuiltinCall, specs: readonly string[], variable: string | undefined): Promise<number> {
+async function waitForAny(call: BuiltinCall, specs: readonly string[], variable: string | null): Promise<number> {
   const table = tableOf(call);
   const chosen =
     specs.length > 0 ? specs.map((spec) => table.find(spec)).filter((job) => job !== undefined) : [...table.jobs];

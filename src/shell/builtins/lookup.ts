@@ -1,7 +1,7 @@
 /** Builtins that look up command names: `type`, `which`, `command`. */
 import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
 import { scriptOnPath } from '../interpreter/invocation.ts';
-import { reportError, takeOptions } from './builtin-support.ts';
+import { builtinOptions, reportError } from './builtin-support.ts';
 
 /** Commands that are files on a real host; the other builtins exist only in the shell. */
 const files = new Set([
@@ -68,9 +68,9 @@ function describe(call: BuiltinCall, name: string, kind: Kind): string {
 }
 
 export const type: Builtin = (call) => {
-  const args = [...call.args];
-  const options = takeOptions(call, args, 'afptP', 'type [-afptP] name [name ...]');
+  const options = builtinOptions(call, 'afptP', 'type [-afptP] name [name ...]');
   if (!options) return 2;
+  const args = options.operands;
   let status = 0;
   for (const name of args) {
     const kinds = kindsOf(call, name).filter((kind) => !options.has('f') || kind !== 'function');

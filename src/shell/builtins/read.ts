@@ -10,7 +10,7 @@ import { CancelSource } from '../os/cancel.ts';
 import { LineReader, readAll } from '../os/line-reader.ts';
 import type { ShellInput } from '../os/streams.ts';
 import type { InputStream } from '../process.ts';
-import { reportError, takeOptions } from './builtin-support.ts';
+import { builtinOptions, reportError } from './builtin-support.ts';
 
 /** The exit status when `-t` times out, which must be above 128. */
 const TIMED_OUT = 142;
@@ -24,40 +24,39 @@ interface ReadOptions {
 }
 
 export const read: Builtin = async (call) => {
-  const args = [...call.args];
-  const given = takeOptions(
+  const given = builtinOptions(
     call,
-    args,
     'ersa:d:i:n:N:p:t:u:',
     'read [-ers] [-a array] [-d delim] [-i text] [-n nchars] [-N nchars] [-p prompt] [-t timeout] [-u fd] [name ...]',
   );
   if (!given) return 2;
+  const args = given.operands;
   const bad = args.find((name) => !/^[A-Za-z_]\w*(\[.+\])?$/.test(name));
   if (bad !== undefined) return reportError(call, `\`${bad}': not a valid identifier`);
-  const input = inputFor(call, given.get('u'));
-  if (!input) return reportError(call, `${given.get('u')}: invalid file descriptor: Bad file descriptor`);
-  const prompt = given.get('p');
+  const input = inputFor(call, given.value('u'));
+  if (!input) return reportError(call, `${given.value('u')}: invalid file descriptor: Bad file descriptor`);
+  const prompt = given.value('p');
   if (prompt && input.isTerminal) call.io.stderr.write(prompt);
-  const exact = given.get('N');
-  const count = exact ?? given.get('n');
-  const delimiter = given.get('d');
+  const exact = given.value('N');
+  const count = exact ?? given.value('n');
+  const delimiter = given.value('d');
   const options: ReadOptions = {
     raw: given.has('r'),
-    delimiter: exact !== undefined ? '' : delimiter === undefined ? '\n' : delimiter.slice(0, 1) || '\0',
-    count: count === undefined ? null : Number(count),
-    exact: exact !== undefined,
+    delimiter: exact !== null ? '' : delimiter === null ? '\n' : delimiter.slice(0, 1) || '\0',
+    count: count === null ? null : Number(count),
+    exact: exact !== null,
   };
-  const timeout = given.get('t');
-  const seconds = timeout === undefined ? null : Number(timeout);
+  const timeout = given.value('t');
+  const seconds = timeout === null ? null : Number(timeout);
   if (seconds !== null && !(seconds >= 0)) return reportError(call, `${timeout}: invalid timeout specification`);
   const { text, isWhole, timedOut } = await withTimeout(call, seconds, (signal) => readRecord(input, options, signal));
   if (call.io.signal.aborted) return 130;
-  await store(call, given.get('a'), args, text, options);
+  await store(call, given.value('a'), args, text, options);
   return timedOut ? TIMED_OUT : isWhole ? 0 : 1;
 };
 
-function inputFor(call: BuiltinCall, number: string | undefined): InputStream | undefined {
-  return number === undefined ? call.io.stdin : descriptorOf(call.io, Number(number))?.input;
+function inputFor(call: BuiltinCall, number: string | null): InputStream | undefined {
+  return number === null ? call.io.stdin : descriptorOf(call.io, Number(number))?.input;
 }
 
 interface Reading {
@@ -127,7 +126,7 @@ async function readLine(input: InputStream, { raw }: ReadOptions, signal: Cancel
 
 async function store(
   call: BuiltinCall,
-  array: string | undefined,
+  array: string | null,
   names: readonly string[],
   text: string,
   { raw, exact }: ReadOptions,
@@ -136,7 +135,7 @@ async function store(
   const scope = call.shell.scope(call.io);
   const separators = state.get('IFS') ?? ' \t\n';
   const chars = raw ? [...text].map((char) => ({ char, isEscaped: false })) : unescaped(text);
-  if (array !== undefined) {
+  if (array !== null) {
     state.setArray(array, splitInto(chars, Number.POSITIVE_INFINITY, separators));
     return;
   }
@@ -205,30 +204,29 @@ function lastField(chars: readonly ReadChar[], isSeparator: (char: ReadChar) => 
 // --- mapfile ----------------------------------------------------------------------------------------------------------
 
 export const mapfile: Builtin = async (call) => {
-  const args = [...call.args];
-  const given = takeOptions(
+  const given = builtinOptions(
     call,
-    args,
     'td:n:O:s:u:C:c:',
     'mapfile [-d delim] [-n count] [-O origin] [-s count] [-t] [-u fd] [-C callback] [-c quantum] [array]',
   );
   if (!given) return 2;
-  const input = inputFor(call, given.get('u'));
-  if (!input) return reportError(call, `${given.get('u')}: invalid file descriptor: Bad file descriptor`);
-  const delimiter = given.has('d') ? given.get('d')!.slice(0, 1) || '\0' : '\n';
+  const args = given.operands;
+  const input = inputFor(call, given.value('u'));
+  if (!input) return reportError(call, `${given.value('u')}: invalid file descriptor: Bad file descriptor`);
+  const delimiter = given.has('d') ? given.value('d')!.slice(0, 1) || '\0' : '\n';
   const whole = await readAll(input, call.io.signal);
   const lines = whole
     .split(delimiter)
     .map((line, index, all) => (index < all.length - 1 && !given.has('t') ? line + delimiter : line));
   if (lines.at(-1) === '') lines.pop();
-  const skipped = Number(given.get('s') ?? '0');
-  const count = Number(given.get('n') ?? '0');
+  const skipped = Number(given.value('s') ?? '0');
+  const count = Number(given.value('n') ?? '0');
   const kept = lines.slice(skipped, count > 0 ? skipped + count : undefined);
   const name = args[0] ?? 'MAPFILE';
   if (!given.has('O')) call.shell.state.setArray(name, kept);
   else
     for (const [index, line] of kept.entries())
-      call.shell.state.setElement(name, String(index + Number(given.get('O'))), line);
+      call.shell.state.setElement(name, String(index + Number(given.value('O'))), line);
   return 0;
 };
 

@@ -1,5 +1,6 @@
 /** Commands that run other commands: `env`, `watch`, `time`, `timeout`, `sh`. */
 
+import { takeFlags } from '../../lib/shell/flags.ts';
 import { parseInterval } from '../../lib/sleep-interval.ts';
 import { formatDate } from '../../lib/text/date-format.ts';
 import { parseOptions } from '../../lib/text/getopt.ts';
@@ -128,23 +129,14 @@ export const shellProgram: Builtin = async (call) => {
   const shell = call.shell.forkShell(new JobTable(call.shell.services.jobs.pids));
   let inline = false;
   let fromInput = false;
-  while (/^[-+]./.test(args[0] ?? '')) {
-    const option = args.shift()!;
-    if (option === '--') break;
-    if (/^--(norc|noprofile|login)$/.test(option)) continue;
-    if (option.startsWith('--'))
-      return note(call.io, `${option} is not among the simulated options of ${call.name}.`, 2);
-    if (/^-[a-zA-Z]*o$/.test(option) || option === '-O' || option === '+O') {
-      await setOne(shell, call, option, args.shift() ?? '');
-      continue;
-    }
-    for (const letter of option.slice(1)) {
-      if (letter === 'c') inline = true;
-      else if (letter === 's') fromInput = true;
-      else if (!'il'.includes(letter)) await shell.runArguments(['set', `${option[0]}${letter}`], call.io, true);
-    }
+  for (const { sign, flag } of takeFlags(args)) {
+    if (['i', 'l', '-norc', '-noprofile', '-login'].includes(flag)) continue;
+    if (flag.startsWith('-')) return note(call.io, `-${flag} is not among the simulated options of ${call.name}.`, 2);
+    if (flag === 'c') inline = true;
+    else if (flag === 's') fromInput = true;
+    else if (flag === 'o' || flag === 'O') await setOne(shell, call, sign + flag, args.shift() ?? '');
+    else await shell.runArguments(['set', sign + flag], call.io, true);
   }
-  if (args[0] === '-') args.shift();
   const [first, ...parameters] = args;
   shell.state.isInteractive = false;
   if (inline) {

@@ -7,7 +7,7 @@ import { quoteForReading } from '../../lib/text/quoting.ts';
 import type { Builtin } from '../interpreter/builtin.ts';
 import { shoptNames } from '../interpreter/shell-state.ts';
 import { note } from '../tools/tool-input.ts';
-import { canRun, reportError, takeOptions } from './builtin-support.ts';
+import { builtinOptions, canRun, reportError } from './builtin-support.ts';
 
 /** Bash's `shopt` options that have no effect here. */
 const idle = new Set(
@@ -17,9 +17,9 @@ const idle = new Set(
 );
 
 export const shopt: Builtin = (call) => {
-  const args = [...call.args];
-  const options = takeOptions(call, args, 'supqo', 'shopt [-pqsu] [-o] [optname ...]');
+  const options = builtinOptions(call, 'supqo', 'shopt [-pqsu] [-o] [optname ...]');
   if (!options) return 2;
+  const args = options.operands;
   const { state } = call.shell;
   const known = (name: string): boolean => (shoptNames as readonly string[]).includes(name) || idle.has(name);
   const bad = args.find((name) => !known(name) && !options.has('o'));

@@ -1,5 +1,6 @@
 /** Builtins for variables and parameters: `declare`, `export`, `local`, `readonly`, `unset`, `set`, `shift`, `printenv`, `let`. */
 
+import { takeFlags } from '../../lib/shell/flags.ts';
 import { parseOptions } from '../../lib/text/getopt.ts';
 import { quoteForTrace } from '../../lib/text/quoting.ts';
 import { assign, assignText } from '../interpreter/assignments.ts';
@@ -8,7 +9,7 @@ import { arithmeticValue, parameterScope } from '../interpreter/expansion.ts';
 import { declaration, keyFor } from '../interpreter/parameters.ts';
 import type { ShellOptions } from '../interpreter/shell-state.ts';
 import { createVariable, makeArray, type Variable } from '../interpreter/variables.ts';
-import { printError, reportError, takeOptions } from './builtin-support.ts';
+import { builtinOptions, printError, reportError } from './builtin-support.ts';
 
 const namePattern = /^[A-Za-z_]\w*$/;
 
@@ -18,24 +19,20 @@ interface Attributes {
   off: ReadonlySet<string>;
 }
 
-function takeAttributes(call: BuiltinCall, args: string[], places: number[]): Attributes | null {
+function takeAttributes(call: BuiltinCall, args: string[]): Attributes | null {
   const on = new Set<string>();
   const off = new Set<string>();
-  while (/^[-+]./.test(args[0] ?? '')) {
-    const option = args.shift()!;
-    places.shift();
-    if (option === '--') break;
-    for (const letter of option.slice(1)) {
-      if (!'aAfFgiIlnprtux'.includes(letter)) {
-        reportError(
-          call,
-          `-${letter}: invalid option\n${call.name}: usage: ${call.name} [-aAfFgiIlnrtux] [name[=value] ...] or ${call.name} -p [-aAfFilnrtux] [name ...]`,
-          2,
-        );
-        return null;
-      }
-      (option.startsWith('-') ? on : off).add(letter);
+  for (const { sign, flag } of takeFlags(args)) {
+    const letter = flag[0]!;
+    if (!'aAfFgiIlnprtux'.includes(letter)) {
+      reportError(
+        call,
+        `-${letter}: invalid option\n${call.name}: usage: ${call.name} [-aAfFgiIlnrtux] [name[=value] ...] or ${call.name} -p [-aAfFilnrtux] [name ...]`,
+        2,
+      );
+      return null;
     }
+    (sign === '-' ? on : off).add(letter);
   }
   return { on, off };
 }
@@ -43,15 +40,15 @@ function takeAttributes(call: BuiltinCall, args: string[], places: number[]): At
 /** Declares each argument: makes the variable, gives it its value, then its attributes. */
 async function declareEach(call: BuiltinCall, extra: string, isLocal: boolean): Promise<number> {
   const args = [...call.args];
-  const places = args.map((_, index) => index);
-  const attributes = takeAttributes(call, args, places);
+  const attributes = takeAttributes(call, args);
   if (!attributes) return 2;
   const on = new Set([...attributes.on, ...extra]);
   if (on.has('f') || on.has('F')) return showFunctions(call, args, on);
   if (on.has('p') || args.length === 0) return showVariables(call, args, on);
   let status = 0;
   for (const [index, argument] of args.entries()) {
-    const failed = await declareOne(call, argument, places[index]!, { on, off: attributes.off }, isLocal);
+    const place = call.args.length - args.length + index;
+    const failed = await declareOne(call, argument, place, { on, off: attributes.off }, isLocal);
     if (failed !== 0) status = failed;
   }
   return status;
@@ -160,9 +157,9 @@ export const exportVariables: Builtin = (call) => {
 
 export const unset: Builtin = async (call) => {
   const { state } = call.shell;
-  const args = [...call.args];
-  const options = takeOptions(call, args, 'vfn', 'unset [-f] [-v] [-n] [name ...]');
+  const options = builtinOptions(call, 'vfn', 'unset [-f] [-v] [-n] [name ...]');
   if (!options) return 2;
+  const args = options.operands;
   let status = 0;
   for (const given of args) {
     const element = /^([A-Za-z_]\w*)\[([\s\S]+)\]$/.exec(given);
@@ -244,18 +241,11 @@ export const set: Builtin = (call) => {
     return 0;
   }
   const args = [...call.args];
-  while (args.length > 0) {
-    const argument = args[0]!;
-    if (argument === '--' || argument === '-' || !/^[-+]./.test(argument)) {
-      state.parameters = argument === '--' || argument === '-' ? args.slice(1) : args;
-      return 0;
-    }
-    args.shift();
-    for (const letter of argument.slice(1)) {
-      const status = setOption(call, letter, argument.startsWith('-'), args);
-      if (status !== 0) return status;
-    }
+  for (const { sign, flag } of takeFlags(args)) {
+    const status = setOption(call, flag[0]!, sign === '-', args);
+    if (status !== 0) return status;
   }
+  if (args.length > 0 || call.args.includes('--')) state.parameters = args;
   return 0;
 };
 

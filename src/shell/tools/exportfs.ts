@@ -4,7 +4,7 @@
  * Simplified: the server is installed on every host, and runs from the first `exportfs` or `systemctl start`. A reboot
  * keeps its table instead of reading `/etc/exports` again. Of the options, only `rw` and `fsid=0` have an effect.
  */
-import { readOptions } from '../../lib/clients/options.ts';
+import { readOptions } from '../../lib/text/getopt.ts';
 import type { NfsExport } from '../../protocol/host-files.ts';
 import { resolvePath } from '../os/paths.ts';
 import type { Process, Program } from '../process.ts';
@@ -21,7 +21,7 @@ export const NFS_UNIT = /^nfs(-kernel)?-server(\.service)?$/;
 export const NFS_VERB = /^(start|stop|restart|reload|status|is-active)$/;
 
 export const exportfs: Program = async (process) => {
-  const read = readOptions(process.args, { flags: 'afirsuv', valued: 'o' });
+  const read = readOptions(process.args, { short: 'afirsuvo:' });
   if (!read.ok) return fail(process, 'swarmscope', `exportfs ${read.error.option} is not simulated.`);
   const machine = localMachine(process, 'exportfs');
   if (!machine) return 1;

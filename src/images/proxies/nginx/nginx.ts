@@ -4,7 +4,7 @@
  */
 
 import type { Program, ProgramContext } from '../../../engine/runtime/program.ts';
-import { readOptions } from '../../../lib/clients/options.ts';
+import { readOptions } from '../../../lib/text/getopt.ts';
 import { endsOnSignal, variable } from '../../servers/http-server.ts';
 import { nginxVersion, nginx as staticNginx } from '../../servers/web.ts';
 import { durationOf, notModelled } from '../messages.ts';
@@ -44,7 +44,7 @@ export const nginx: Program<NginxState> = {
   isIdle: true,
   start(context, argv) {
     const state: NginxState = {};
-    const read = readOptions(argv.slice(1), { flags: 'tTqvV', valued: 'scgpe' });
+    const read = readOptions(argv.slice(1), { short: 'tTqvVs:c:g:p:e:' });
     const invalid = read.ok ? read.options.operands[0] : read.error.option;
     if (!read.ok || invalid !== undefined) return quit(context, `nginx: invalid option: "${invalid}"`, 1);
     const { options } = read;
