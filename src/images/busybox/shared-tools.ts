@@ -9,7 +9,7 @@ import { cut, nl, paste, rev, tac, uniq, wc } from '../../lib/text-tools/lines.t
 import { printf } from '../../lib/text-tools/printf.ts';
 import { sed } from '../../lib/text-tools/sed.ts';
 import { sort } from '../../lib/text-tools/sort.ts';
-import type { Tool, ToolInput, ToolProcess } from '../../lib/text-tools/tool.ts';
+import { finishNow, type Tool, type ToolInput, type ToolProcess } from '../../lib/text-tools/tool.ts';
 import { tr } from '../../lib/text-tools/tr.ts';
 import { unixMs } from '../servers/http-server.ts';
 import { type Command, type Output, Result } from './command.ts';
@@ -34,9 +34,8 @@ function inContainer(tool: Tool, ...options: string[]): Command {
     const result = new Result();
     try {
       const steps = tool(processOf(context, name, [...options, ...args], stdin, result));
-      const last = typeof steps === 'number' ? { done: true, value: steps } : steps.next();
-      if (typeof last.value !== 'number') throw new Error(`busybox: ${name} waits`);
-      result.code ||= last.value;
+      const status = typeof steps === 'number' ? steps : finishNow(steps);
+      result.code ||= status;
     } catch (error) {
       if (!(error instanceof TooLongError)) throw error;
       result.code = 1;

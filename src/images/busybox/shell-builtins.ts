@@ -49,7 +49,7 @@ export const BUILTINS: Readonly<Record<string, (call: Call) => void>> = {
     printVariables(call, 'export ', variablesOf(childContext(call.context, call.state)));
   }),
   let: ({ context, state, args }) => {
-    for (const expression of args) state.status = calculate(context, state, expression) === 0 ? 1 : 0;
+    for (const expression of args) state.status = calculate(context, state, expression) === 0n ? 1 : 0;
   },
   local: withOptions('local', '', ({ context, state }, { operands }) => {
     const hidden = state.frames.findLast(({ caller }) => caller)?.caller?.variables;

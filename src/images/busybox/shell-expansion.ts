@@ -2,7 +2,8 @@
 
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { escapePattern, type GlobPattern, globPattern } from '../../lib/regex/glob.ts';
-import { evaluateArithmetic } from './arithmetic.ts';
+import { type ArithmeticProblem, evaluateArithmetic } from '../../lib/shell/arithmetic.ts';
+import { finishNow } from '../../lib/text-tools/tool.ts';
 import { noteIgnored } from './command.ts';
 import { listFolder } from './file-commands.ts';
 import { ShellError, type ShellState, topFrame, variableOf } from './shell-state.ts';
@@ -94,11 +95,26 @@ function partValue(context: ProgramContext, state: ShellState, part: WordPart, i
   }
 }
 
-export function calculate(context: ProgramContext, state: ShellState, expression: string): number {
-  return evaluateArithmetic(expression, {
-    get: (name) => variableOf(context, state, name) ?? '',
-    set: (name, value) => void (state.scope.variables[name] = value),
-  });
+export function calculate(context: ProgramContext, state: ShellState, expression: string): bigint {
+  // This shell has no arrays.
+  const scalar = (name: string, subscript: string | null): string =>
+    subscript === null ? name : failArithmetic('syntax');
+  return finishNow(
+    evaluateArithmetic(expression, {
+      get: (name, subscript) => variableOf(context, state, scalar(name, subscript)) ?? '',
+      set: (name, subscript, value) => void (state.scope.variables[scalar(name, subscript)] = value),
+      fail: failArithmetic,
+    }),
+  );
+}
+
+function failArithmetic(problem: ArithmeticProblem): never {
+  const messages: Partial<Record<ArithmeticProblem, string>> = {
+    division: 'divide by zero',
+    exponent: 'exponent less than 0',
+    recursion: 'expression recursion loop detected',
+  };
+  throw new ShellError(messages[problem] ?? 'arithmetic syntax error');
 }
 
 /** Simplified: `$!` is this for every background command, and `$$` is 1 in every shell. */
@@ -141,7 +157,7 @@ function parameterValue(context: ProgramContext, state: ShellState, part: WordPa
     case ':': {
       const [start = 0, length] = text()
         .split(':')
-        .map((term) => calculate(context, state, term));
+        .map((term) => Number(calculate(context, state, term)));
       return value.slice(start).slice(0, length);
     }
     case '/':

@@ -68,6 +68,20 @@ export function* wait<T>(value: Later<T>): Steps<T> {
   return value instanceof Promise ? ((yield value) as T) : value;
 }
 
+/** Runs steps to their end on a host. */
+export async function finishLater<T>(steps: Steps<T>): Promise<T> {
+  let step = steps.next();
+  while (!step.done) step = steps.next(await step.value);
+  return step.value;
+}
+
+/** Runs steps to their end in a container. */
+export function finishNow<T>(steps: Steps<T>): T {
+  const step = steps.next();
+  if (!step.done) throw new Error('a container cannot wait for a promise');
+  return step.value;
+}
+
 export function standardInput(process: ToolProcess): ToolInput {
   return [...process.open([], () => undefined)][0]!;
 }

@@ -14,9 +14,11 @@ import type {
 } from 'unbash';
 import { parse } from 'unbash';
 import { hasWildcard } from '../../lib/regex/glob.ts';
+import { evaluateArithmetic } from '../../lib/shell/arithmetic.ts';
+import { finishLater } from '../../lib/text-tools/tool.ts';
 import { matchFiles } from '../os/glob.ts';
 import type { FileSystem } from '../process.ts';
-import { type ArithmeticScope, evaluateArithmetic, evaluateText } from './arithmetic.ts';
+import { arithmeticMessage, type ExpressionScope, writeOut } from './arithmetic.ts';
 import { expandBraces } from './braces.ts';
 import { type Field, type Fragment, patternOf, splitFields, textOf } from './fields.ts';
 import type { Descriptor } from './io.ts';
@@ -106,13 +108,13 @@ export async function expandQuoted(parts: readonly WordPart[], scope: ExpansionS
 }
 
 /** Value of an arithmetic expression in the shell's variables. */
-export function expandArithmetic(expression: ArithmeticExpression, scope: ExpansionScope): Promise<bigint> {
-  return evaluateArithmetic(expression, arithmeticScope(scope));
+export async function expandArithmetic(expression: ArithmeticExpression, scope: ExpansionScope): Promise<bigint> {
+  return arithmeticValue(await writeOut(expression, arithmeticScope(scope)), scope);
 }
 
 /** Value of a text as an arithmetic expression. */
 export function arithmeticValue(text: string, scope: ExpansionScope): Promise<bigint> {
-  return evaluateText(text, arithmeticScope(scope));
+  return finishLater(evaluateArithmetic(text, arithmeticScope(scope)));
 }
 
 /** Creates the scope for parameter expansion. */
@@ -131,7 +133,7 @@ function parameterFragments(use: ParameterUse, isQuoted: boolean, scope: Expansi
   return expandParameter(use, isQuoted, parameterScope(scope));
 }
 
-function arithmeticScope(scope: ExpansionScope): ArithmeticScope {
+function arithmeticScope(scope: ExpansionScope): ExpressionScope {
   return {
     get: async (name, subscript) => {
       const value =
@@ -150,7 +152,7 @@ function arithmeticScope(scope: ExpansionScope): ArithmeticScope {
     },
     substitute: scope.substitute,
     expand: async (parts) => textOf(await arithmeticFragments(parts, scope)),
-    fail: scope.fail,
+    fail: (problem, token) => scope.fail(arithmeticMessage(problem, token)),
   };
 }
 

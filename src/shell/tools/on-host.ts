@@ -1,6 +1,6 @@
 /** Runs the text tools of `lib` in a host's shell. */
 import { parseOptions } from '../../lib/text/getopt.ts';
-import type { Tool } from '../../lib/text-tools/tool.ts';
+import { finishLater, type Tool } from '../../lib/text-tools/tool.ts';
 import { resolvePath } from '../os/paths.ts';
 import type { Process, Program } from '../process.ts';
 import { createPacer } from './pacer.ts';
@@ -24,10 +24,7 @@ export function onHost(tool: Tool): Program {
       pace: createPacer(process),
       follow: (names) => follow(process, names),
     });
-    if (typeof steps === 'number') return steps;
-    let step = steps.next();
-    while (!step.done) step = steps.next(await step.value);
-    return step.value;
+    return typeof steps === 'number' ? steps : await finishLater(steps);
   };
 }
 
