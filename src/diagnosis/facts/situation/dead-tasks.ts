@@ -1,4 +1,5 @@
 /** Finds the tasks that the managers count as running, although their containers do not run. */
+import { isAlive } from '../../../protocol/really-running.ts';
 import type { ContainerView, MachineView, NodeView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { type EventRef, isAfter, refOf } from '../history/event-ref.ts';
 import type { History } from '../history/history.ts';
@@ -49,11 +50,7 @@ function withoutContainer(tasks: readonly TaskView[], containers: readonly Conta
   if (tasks.length === 0) return [];
   const known = compared.get(tasks);
   if (known?.containers === containers) return known.dead;
-  const alive = new Set(
-    containers
-      .filter(({ state, isRerun }) => !isRerun && (state === 'running' || state === 'paused'))
-      .map(({ taskId }) => taskId),
-  );
+  const alive = new Set(containers.filter(isAlive).map(({ taskId }) => taskId));
   const dead = tasks.filter(({ id }) => !alive.has(id));
   compared.set(tasks, { containers, dead });
   return dead;

@@ -1,15 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { MAX_ASSIGNMENT } from '../../../course/grading/assignment-file.ts';
-import { compress } from '../../../worker/sharing/link-packing.ts';
-import {
-  currentItem,
-  factsOf,
-  newAssignment,
-  withSources,
-} from '../../features/authoring/assignments/assignment-edits.ts';
-import { assignmentInUrl, lessonInUrl, urlWithoutAssignment } from '../../state/requested-session.ts';
-import { linkTo, readLinked } from './assignment-transfer.ts';
+import { MAX_ASSIGNMENT } from '../../../../course/grading/assignment-file.ts';
+import { compress } from '../../../../worker/sharing/link-packing.ts';
+import { linkTo, readLinked } from '../../../player/assignments/assignment-transfer.ts';
+import { assignmentInUrl, lessonInUrl, urlWithoutAssignment } from '../../../state/requested-session.ts';
+import { currentItem, factsOf, newAssignment, withSources } from './assignment-edits.ts';
 
 const page = 'https://example.org/swarm/';
 const open = async (link: string) =>

@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { readAssignment } from '../../../course/grading/assignment-file.ts';
 import { studentOf } from '../../../protocol/autosave.ts';
-import { readProgressFile } from '../../features/lessons/course-map/progress-file.ts';
-import { savedWork } from '../store/results.ts';
-import { readableItems, standingOf } from './homework-items.ts';
-import { receiveAssignment, useHomework } from './homework-store.ts';
+import { readableItems, standingOf } from '../../player/assigned/homework-items.ts';
+import { receiveAssignment, useHomework } from '../../player/assigned/homework-store.ts';
+import { savedWork } from '../../player/store/results.ts';
+import { readProgressFile } from './course-map/progress-file.ts';
 
 const sample = (name: string): Buffer => readFileSync(`src/testing/testdata/saved-results/${name}`);
 const assignment = readAssignment(String(sample('assignment.md')), () => undefined);

@@ -1,13 +1,13 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { forFile } from '../../../course/grading/work.ts';
-import { mergeProgress, readProgressFile, writeProgressFile } from '../../features/lessons/course-map/progress-file.ts';
-import { questionsToReview } from '../../features/lessons/review/missed-questions.ts';
-import { lessonToResume, lessonWithId, shownOrder } from '../store/lesson-lookup.ts';
-import { awaitsAnswer, notStarted, updateVisit, useLesson, visitOf } from '../store/lesson-store.ts';
-import { readProgress } from '../store/progress.ts';
-import { markdownDraft, useUserLessons } from '../store/user-lessons.ts';
-import { answerWith, noteCompletion, noteSolutionShown, showNextClue } from './lesson-record.ts';
+import { answerWith, noteCompletion, noteSolutionShown, showNextClue } from '../../player/play/lesson-record.ts';
+import { lessonToResume, lessonWithId, shownOrder } from '../../player/store/lesson-lookup.ts';
+import { awaitsAnswer, notStarted, updateVisit, useLesson, visitOf } from '../../player/store/lesson-store.ts';
+import { readProgress } from '../../player/store/progress.ts';
+import { markdownDraft, useUserLessons } from '../../player/store/user-lessons.ts';
+import { mergeProgress, readProgressFile, writeProgressFile } from './course-map/progress-file.ts';
+import { questionsToReview } from './review/missed-questions.ts';
 
 const question = (title: string, answers = '{ say: A, right: true, feedback: F }, { say: B, feedback: F }'): string =>
   `## ${title}\n\`\`\`predict\nquestion: Q\nanswers: [${answers}]\n\`\`\`\n`;
