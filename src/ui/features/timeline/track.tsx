@@ -49,7 +49,7 @@ export function Track({ hasLargeStrip, onDragging }: Props) {
   useCluster((state) => Math.round(Math.log(endOf(state)) * 32));
   const end = endOf(useCluster.getState());
   const placed = placeMilestones(milestones, end, width);
-  useEffect(() => (slider.current ? followTime(slider.current) : undefined), []);
+  useEffect(() => (slider.current ? followTime(slider.current, width) : undefined), [width]);
 
   const drag = useRef<{ from: number; target: EventTarget; hasMoved: boolean } | null>(null);
   const scrub = ({ clientX, currentTarget }: PointerEvent) => {
@@ -102,8 +102,8 @@ export function Track({ hasLargeStrip, onDragging }: Props) {
               data-event={id}
               title={`${timeText(at, 0)} ${label}`}
               data-at={at}
-              style={{ left: positionOf(at, end) }}
-              className={`absolute top-1/2 flex h-3.5 -translate-y-1/2 items-center gap-1.5 text-small whitespace-nowrap hover:text-t1 ${
+              style={{ transform: shiftOf(at, end, width) }}
+              className={`absolute top-1/2 left-0 will-change-transform flex h-3.5 -translate-y-1/2 items-center gap-1.5 text-small whitespace-nowrap hover:text-t1 ${
                 isFailure ? 'text-danger' : 'text-t2'
               } ${side === null ? '-translate-x-1/2' : 'bg-chrome px-1'} ${
                 side === 'left' ? 'ml-[9px] -translate-x-full flex-row-reverse' : side === 'right' ? '-ml-[9px]' : ''
@@ -125,8 +125,12 @@ export function Track({ hasLargeStrip, onDragging }: Props) {
   );
 }
 
+/** The milestones drift all the time. A transform moves them without a layout or a repaint. */
+const shiftOf = (at: Micros, end: Micros, width: number): string =>
+  `translateX(${Math.round(Math.min(1, at / end) * width)}px)`;
+
 /** Writes the shown moment and the session's length into the slider on every beat. Returns a function that stops it. */
-function followTime(slider: HTMLElement): () => void {
+function followTime(slider: HTMLElement, width: number): () => void {
   let written = '';
   const write = () => {
     const state = useCluster.getState();
@@ -136,8 +140,9 @@ function followTime(slider: HTMLElement): () => void {
     written = key;
     // A custom property on the slider would restyle everything inside it.
     for (const mark of slider.parentElement!.querySelectorAll<HTMLElement>('[data-at], [data-transient]')) {
-      const { at = shown, until } = mark.dataset;
-      mark.style.left = positionOf(Number(at), end);
+      const { at = shown, until, event } = mark.dataset;
+      if (event) mark.style.transform = shiftOf(Number(at), end, width);
+      else mark.style.left = positionOf(Number(at), end);
       if (until) mark.style.right = positionOf(Math.max(0, end - Number(until)), end);
     }
     slider.ariaValueMax = String(Math.floor(end / SECOND));
