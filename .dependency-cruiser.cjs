@@ -64,7 +64,7 @@ module.exports = {
     {
       name: 'words-and-traits-load-no-rules',
       severity: 'error',
-      from: { path: '^src/diagnosis/(caption-choice|findings/finding-(words|traits))\\.ts$' },
+      from: { path: '^src/diagnosis/(caption/[^./]+|findings/finding-(words|traits))\\.ts$' },
       to: { path: '^src/diagnosis/(facts/|findings/.*rule\\.ts$)', reachable: true },
     },
     {

@@ -297,7 +297,7 @@ const ENGINE_TESTS = [
   'src/worker/!(persistence)/**/*.test.ts',
 ];
 /** Simulations, recordings and whole scenarios, also without module state. `npm run test:fast` leaves them out. */
-const SIMULATION_TESTS = 'src/testing/**/*.test.ts';
+const SIMULATION_TESTS = ['src/testing/**/*.test.ts', 'src/diagnosis/**/cases.test.ts'];
 
 export default defineConfig({
   base: './',
@@ -305,10 +305,10 @@ export default defineConfig({
   test: {
     projects: [
       { extends: true, test: { name: 'engine', include: ENGINE_TESTS, isolate: false } },
-      { extends: true, test: { name: 'simulations', include: [SIMULATION_TESTS], isolate: false } },
+      { extends: true, test: { name: 'simulations', include: SIMULATION_TESTS, isolate: false } },
       {
         extends: true,
-        test: { name: 'page', include: ['src/**/*.test.{ts,tsx}'], exclude: [...ENGINE_TESTS, SIMULATION_TESTS] },
+        test: { name: 'page', include: ['src/**/*.test.{ts,tsx}'], exclude: [...ENGINE_TESTS, ...SIMULATION_TESTS] },
       },
     ],
     tags: [{ name: 'long', description: 'Runs in `npm run test:long` instead of `npm test`.', timeout: 600_000 }],

@@ -6,10 +6,8 @@ import { type Finding, type FindingCode, type FindingOf, isLostForGood } from '.
 import { isNumbered } from '../../protocol/task-slot.ts';
 import { quorumRemedy } from '../words/findings/refusal-words.ts';
 import { type FindingWords, sentences, type Words } from '../words/findings/words.ts';
-import { type CaptionText, listOf, say } from '../words/wording.ts';
 import * as allWords from './all-words.ts';
 import { TRAITS } from './finding-traits.ts';
-import { notesBeside } from './notes-beside.ts';
 
 const WORDS: { [Code in FindingCode]: Words<Code> } = allWords;
 
@@ -95,29 +93,6 @@ function withoutQuorum(words: FindingWords, { code }: Finding, { figures }: Find
 export function causeOf({ cause }: Finding, findings: readonly Finding[]): Finding | undefined {
   return cause && 'finding' in cause ? findings.find(({ id }) => id === cause.finding) : undefined;
 }
-
-/** The caption for a finding also names the effects that a user would notice first. */
-export function describeFinding(finding: Finding, findings: readonly Finding[]): CaptionText {
-  const { symptom, cause } = wordsOf(finding, findings);
-  const effects = findings.filter(
-    (other) => other.cause && 'finding' in other.cause && other.cause.finding === finding.id,
-  );
-  const named = (code: FindingCode): string =>
-    listOf([...new Set(effects.filter((one) => one.code === code).map(affectedName))]);
-  const [paused, services] = [named('update-paused'), named('requests-failing')];
-  const text = say(
-    symptom,
-    cause,
-    services && t`Requests to ${services} have failed as a result.`,
-    ...notesBeside(finding, findings).map((note) => wordsOf(note, findings).symptom),
-    paused && t`The update is paused.`,
-  );
-  return { ...text, why: subjectOf(finding), isAlarming: finding.severity === 'problem' };
-}
-
-/** Requests to a service that no longer exists have their caller as the subject. */
-const affectedName = ({ code, subject, figures }: Finding): string =>
-  code === 'requests-failing' && figures.from === subject.name ? figures.target : subject.name;
 
 /** The object whose page in the inspector explains the finding. */
 export function subjectOf({ code, subject, event }: Finding): ObjectRef {

@@ -1,5 +1,5 @@
 /** Drives the diagnosis as the page does. No other checker may import it, so that none can share a mistake with it. */
-import { chooseCaption } from '../../../diagnosis/caption-choice.ts';
+import { chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
 import { Diagnosis } from '../../../diagnosis/diagnosis.ts';
 import type { Cluster } from '../../../engine/cluster.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';

@@ -1,7 +1,7 @@
 /** The text of a caption that is about a story or a finding. */
 
-import type { CaptionChoice } from '../../../diagnosis/caption-choice.ts';
-import { describeFinding } from '../../../diagnosis/findings/finding-words.ts';
+import type { CaptionChoice } from '../../../diagnosis/caption/caption-choice.ts';
+import { describeFinding } from '../../../diagnosis/caption/finding-caption.ts';
 import type { CaptionText } from '../../../diagnosis/words/wording.ts';
 import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { Finding } from '../../../protocol/finding.ts';

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { chooseCaption } from '../../../diagnosis/caption-choice.ts';
+import { chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
 import { type CaptionText, say } from '../../../diagnosis/words/wording.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import type { StoryView } from '../../../protocol/story.ts';

@@ -1,7 +1,7 @@
 /** Decides what the caption is about. The story has already won against the problems, or it would not be in the snapshot. */
-import type { Finding } from '../protocol/finding.ts';
-import type { StoryView } from '../protocol/story.ts';
-import { TRAITS } from './findings/finding-traits.ts';
+import type { Finding } from '../../protocol/finding.ts';
+import type { StoryView } from '../../protocol/story.ts';
+import { TRAITS } from '../findings/finding-traits.ts';
 
 export type CaptionChoice =
   /** `note` is a surprise that the story brought about and does not tell. */

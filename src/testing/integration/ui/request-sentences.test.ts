@@ -1,17 +1,17 @@
 /** The Network view's sentences stay true beside several faults, and after the fault behind a request is gone. */
 import { expect, test } from 'vitest';
-import { scenarioNamed } from '../../../../content/scenarios/scenarios.ts';
-import { moveOf } from '../../../../course/format/move.ts';
-import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import { examplesFor } from '../../../../ui/views/network/examples.ts';
-import { gapSentences, membershipSentences } from '../../../../ui/views/network/gossip-text.ts';
-import { invitation } from '../../../../ui/views/network/invitation.ts';
-import { publishedPorts } from '../../../../ui/views/network/published-ports.ts';
-import { routeOf } from '../../../../ui/views/network/route.ts';
-import { routeText } from '../../../../ui/views/network/route-text.ts';
-import { newestFirst } from '../../../../ui/views/network/shown-request.ts';
-import { LessonPlayer } from '../../../fixtures/lesson-player.ts';
-import { docker } from '../../../fixtures/ui/sentence-cases.ts';
+import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { moveOf } from '../../../course/format/move.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { examplesFor } from '../../../ui/views/network/examples.ts';
+import { gapSentences, membershipSentences } from '../../../ui/views/network/gossip-text.ts';
+import { invitation } from '../../../ui/views/network/invitation.ts';
+import { publishedPorts } from '../../../ui/views/network/published-ports.ts';
+import { routeOf } from '../../../ui/views/network/route.ts';
+import { routeText } from '../../../ui/views/network/route-text.ts';
+import { newestFirst } from '../../../ui/views/network/shown-request.ts';
+import { LessonPlayer } from '../../fixtures/lesson-player.ts';
+import { docker } from '../../fixtures/ui/sentence-cases.ts';
 
 /** Plays moves on three managers and two workers with six tasks of `web` on port 80. */
 async function after(moves: readonly string[]): Promise<Snapshot> {

@@ -1,5 +1,5 @@
 import type { Finding } from '../../protocol/finding.ts';
-import { TRAITS } from './finding-traits.ts';
+import { TRAITS } from '../findings/finding-traits.ts';
 
 /** Returns the notes that belong in the caption of a service's problem: one that may be behind it, and the command that it holds up. */
 export function notesBeside({ id, code, subject }: Finding, findings: readonly Finding[]): Finding[] {

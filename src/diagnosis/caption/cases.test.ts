@@ -1,0 +1,141 @@
+import { docker, joinSwarm, testSentences } from '../../testing/fixtures/ui/sentence-cases.ts';
+
+testSentences([
+  {
+    name: 'a cut link between services is repaired',
+    start: 'microservices',
+    moves: ['!link-cut node3 node2', 'wait 40', '!link-mend node3 node2', 'wait 20'],
+    says: /A swarm of/,
+    never: /cause is unknown/,
+  },
+  {
+    name: 'a paused container is resumed',
+    start: 'voting-app',
+    moves: [docker('pause $(docker ps -q)', 5), 'wait 60', docker('unpause $(docker ps -q)', 5), 'wait 20'],
+    says: /A swarm of 5 nodes/,
+    never: /cause is unknown/,
+  },
+  {
+    name: 'a host-mode port is closed where no task runs',
+    moves: [
+      docker('service create -d --name m --constraint node.hostname==node5 -p mode=host,published=81,target=80 nginx'),
+      'wait 5',
+      '!port-close node4 81/tcp',
+      'wait 5',
+    ],
+    says: /^(?!.*cannot enter)/s,
+  },
+  {
+    name: 'a host behind a partition is removed',
+    moves: ['!partition node4', 'wait 30', '!machine-remove node4', docker('node rm node4'), 'wait 5'],
+    says: /^(?!.*links are cut)/s,
+  },
+  {
+    name: 'the swarm folder is deleted under a running daemon',
+    moves: ['node2: sudo rm -rf /var/lib/docker/swarm', 'wait 20'],
+    says: /^A swarm of 5 nodes/,
+    never: /node2/,
+  },
+  {
+    name: 'a clock is set from another host to the second',
+    moves: ['wait 0.4', 'node4: sudo date -s "@$(ssh node1 date +%s)"'],
+    says: /^A swarm of 5 nodes/,
+    never: /The clock/,
+  },
+  {
+    name: 'hosts that restart before their first swarm do not rejoin',
+    start: 'blank',
+    moves: [
+      '!daemon-restart node1',
+      '!daemon-restart node2',
+      'wait 3',
+      docker('swarm init'),
+      'wait 10',
+      joinSwarm('worker', 'node1'),
+      'wait 20',
+    ],
+    says: /A swarm of 2 nodes/,
+    never: /rejoin/,
+  },
+  {
+    name: 'a rotation ends with the entry of that node',
+    moves: [
+      '!power-off node5',
+      'wait 20',
+      docker('swarm ca --rotate -d'),
+      'wait 60',
+      docker('node rm node5'),
+      'wait 9',
+    ],
+    says: /^(?!.*The rotation of)/s,
+  },
+  {
+    name: 'a deployment changes one service of several',
+    start: 'microservices',
+    moves: [
+      docker('service scale -d demo_customers=10'),
+      'wait 5',
+      docker('service update -d --image embair/swarm-demo:customers-v2 demo_customers'),
+      'wait 5',
+      'node1: cd examples/microservices; docker stack deploy -c docker-compose.yml demo',
+      'wait 20',
+    ],
+    says: /demo_customers|9 services/,
+    never: /The update of demo_webapp is stored/,
+  },
+  {
+    name: 'the drained node of a new global service returns',
+    moves: [
+      docker('service create -d --name g --mode global nginx'),
+      'wait 0.4',
+      docker('node update --availability drain node4'),
+      'wait 100',
+      docker('node update --availability active node4'),
+      'wait 20',
+    ],
+    says: /A swarm of 5 nodes|node4/,
+    never: /deployed in 10\d s/,
+  },
+  {
+    name: 'a global service whose task was rejected for long is not said to be deployed at once',
+    start: '1+2',
+    moves: [
+      'node3: sudo mkdir -p /srv/x',
+      docker(
+        'service create -d --name g --mode global --mount type=bind,src=/srv/x,dst=/x --constraint node.role==worker nginx',
+      ),
+      'wait 70',
+      'node2: sudo mkdir -p /srv/x',
+      'wait 15',
+    ],
+    says: /runs the g service/,
+    never: /was deployed/,
+  },
+  {
+    name: 'an update that completed over failing tasks is not told as a quick one',
+    moves: [
+      docker('service create -q --name api --constraint node.hostname==node4 nginx'),
+      docker('service update -d --update-failure-action continue --mount-add type=bind,src=/srv/y,dst=/y api'),
+      'wait 60',
+      'node4: sudo mkdir -p /srv/y',
+      'wait 15',
+    ],
+    says: /runs 2 services/,
+    never: /api was updated/,
+  },
+  {
+    name: 'a slot whose first tasks were all rejected has had a task started',
+    moves: [
+      docker(
+        'service create -d --name api --replicas 0 --constraint node.hostname==node4 --mount type=bind,src=/srv/x,dst=/x nginx',
+      ),
+      'wait 5',
+      docker('service scale -d api=2'),
+      'wait 45',
+      'node4: sudo mkdir -p /srv/x',
+      'wait 15',
+    ],
+    says: /runs 2 services/,
+    never: /2 replicas in 0 s/,
+  },
+]);

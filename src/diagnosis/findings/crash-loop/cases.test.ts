@@ -1,0 +1,172 @@
+import { docker, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
+
+testSentences([
+  {
+    name: 'a program exits because it cannot reach another',
+    moves: [
+      docker('network create -d overlay back'),
+      docker('service create -d --name db --network back --replicas 0 nginx'),
+      docker('service create -d --name app --network back alpine wget -q db'),
+      'wait 30',
+    ],
+    says: /app\.1 keeps exiting.*request to db had just failed/,
+  },
+  {
+    name: 'a program lacks one service, and has reached another again',
+    start: 'voting-app',
+    moves: [docker('service scale -d db=0'), '!cable-cut node4', 'wait 40'],
+    says: /Its request to db had just failed/,
+    never: /cannot reach redis/,
+  },
+  {
+    name: 'a job goes on after its attempts are used up',
+    moves: [
+      docker(
+        "service create -d --name j --mode replicated-job --replicas 3 --restart-max-attempts 1 alpine sh -c 'sleep 5; false'",
+      ),
+      'wait 40',
+    ],
+    says: /job j/,
+    never: /\d{2}\.\d {2}A swarm of 5 nodes/,
+  },
+  {
+    name: 'a crash loop outlasts the quorum',
+    moves: [
+      docker('service create -d --name x alpine false'),
+      'wait 20',
+      '!power-off node2',
+      '!power-off node3',
+      'wait 40',
+    ],
+    says: /keeps exiting.*No task is restarted until the quorum is back/,
+  },
+  {
+    name: 'two slots exit with different codes',
+    moves: [
+      docker(
+        "service create -d --name a --replicas 5 -e H={{.Node.Hostname}} alpine sh -c '[ $H = node4 ] && exit 1; [ $H = node5 ] && exit 2; sleep 999'",
+      ),
+      'wait 18',
+    ],
+    says: /One more task keeps exiting with another code/,
+  },
+  {
+    name: 'a worker exits with each restart of its database',
+    start: 'voting-app',
+    moves: [docker('service update -d --force db'), 'wait 20', docker('service update -d --force db'), 'wait 20'],
+    says: /It reaches db again/,
+  },
+  {
+    name: 'two services that a crashing one uses end together',
+    start: 'voting-app',
+    moves: [
+      docker('node update --availability drain node3'),
+      'wait 20',
+      docker('node update --availability drain node4'),
+      'wait 15',
+    ],
+    says: /Tasks of db and redis, which it uses, had just ended/,
+  },
+  {
+    name: 'the service that a crashing one needs is back',
+    start: 'voting-app',
+    moves: [docker('service scale -d redis=0'), 'wait 50', docker('service scale -d redis=1'), 'wait 11'],
+    says: /It reaches redis again/,
+  },
+  {
+    name: 'a crashing task loses its only node',
+    moves: [
+      docker('service create -d --name x --constraint node.hostname==node4 alpine'),
+      'wait 20',
+      docker('node update --availability drain node4'),
+      'wait 30',
+    ],
+    says: /keeps exiting.*No attempt is made while it has no node/,
+  },
+  {
+    name: 'a crash loop was scaled to 0 for a while',
+    moves: [
+      docker('service create -d --name c alpine false'),
+      'wait 30',
+      docker('service scale -d c=0'),
+      'wait 100',
+      docker('service scale -d c=1'),
+      'wait 15',
+    ],
+    says: /c\.1 keeps exiting/,
+    age: ['crash-loop', 14],
+  },
+  {
+    name: 'a task exits with one service while it misses another',
+    start: 'voting-app',
+    moves: [
+      docker('service update -d --network-rm backend worker'),
+      'wait 30',
+      docker('service scale -d redis=0'),
+      'wait 20',
+    ],
+    says: /JedisConnectionException/,
+    never: /JedisConnectionException.*Its request to db/,
+  },
+  {
+    name: 'tasks exit after they were rejected for long',
+    moves: [
+      docker(
+        'service create -d --name p --constraint node.hostname==node4 --mount type=bind,src=/data/pg,dst=/b postgres',
+      ),
+      'wait 100',
+      'node4: sudo mkdir -p /data/pg',
+      'wait 20',
+    ],
+    says: /p\.1 keeps exiting/,
+    age: ['crash-loop', 14],
+  },
+  {
+    name: 'a crash loop follows an unrelated exit',
+    start: 'voting-app',
+    moves: [docker('service update -d --force redis'), 'wait 60', docker('service rm db'), 'wait 60'],
+    says: /worker\.1 keeps exiting/,
+    age: ['crash-loop', 56],
+  },
+  {
+    name: 'a worker exits while one of the services that it uses has no task',
+    start: 'voting-app',
+    moves: [docker('service scale -d db=0'), 'wait 60', docker('node update --availability drain node4'), 'wait 30'],
+    says: /worker\.1 keeps exiting/,
+    never: /It reaches redis again/,
+  },
+  {
+    name: 'a crash loop mentions the slots that are about to join it',
+    start: 'voting-app',
+    moves: [docker('service scale -d worker=8'), 'wait 4', docker('service scale -d db=0'), 'wait 40'],
+    says: /keeps exiting with code 1.*In 7 more replicas, two tasks in a row have exited/,
+  },
+  {
+    name: 'a crash loop of a global service counts no replicas',
+    moves: [docker("service create -d --name c --mode global alpine sh -c 'sleep 20; exit 1'"), 'wait 75'],
+    says: /5 tasks of c keep exiting/,
+    never: /more replica/,
+  },
+  {
+    name: 'one of two dependencies is back',
+    start: 'voting-app',
+    moves: [
+      docker('service update -d --network-rm backend worker'),
+      'wait 70',
+      docker('service scale -d redis=0'),
+      'wait 30',
+      docker('service scale -d redis=1'),
+      'wait 10',
+    ],
+    says: /keeps exiting.*Its last request to db failed too/,
+  },
+  {
+    name: 'a proxy exits for an unknown name',
+    moves: [
+      `node1: echo 'server { location / { proxy_pass http://api; } }' | docker config create ng -`,
+      docker('service create -d --name proxy --config src=ng,target=/etc/nginx/conf.d/default.conf nginx'),
+      'wait 20',
+    ],
+    says: /host not found in upstream.*both are on the same overlay network/,
+  },
+]);

@@ -1,0 +1,40 @@
+import { docker, reboot, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
+
+testSentences([
+  {
+    name: 'a leader that has returned stops on a full disk much later',
+    moves: [
+      '!power-off node5',
+      'wait 25',
+      '!cable-cut node1',
+      'wait 7',
+      '!cable-mend node1',
+      'wait 25',
+      '!disk-full node1',
+      'wait 50',
+      '!power-on node5',
+      'wait 7',
+      '!disk-mend node1',
+      'wait 20',
+    ],
+    says: /node/,
+    never: /elected leader [6-9]\d s after the return/,
+  },
+  {
+    name: 'a node is empty again after its return',
+    moves: [
+      ...reboot('node4'),
+      'wait 10',
+      docker('service create -d --name once --mode global-job alpine sleep 20'),
+      'wait 25',
+    ],
+    says: /node4 is available, but runs no task/,
+    age: ['node-idle', 3],
+  },
+  {
+    name: 'a manager boots without its Raft log',
+    moves: ['!disk-lost node2 raft', 'wait 25', '!power-on node2', ...Array(50).fill('wait 0.02')],
+    says: /node2/,
+    never: /still has its Raft log/,
+  },
+]);

@@ -1,0 +1,38 @@
+import { docker, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
+
+testSentences([
+  {
+    name: 'a task of a second swarm is stopping',
+    moves: [
+      docker('swarm leave', 5),
+      docker('swarm init', 5),
+      docker('service create -d --name z alpine sleep 999', 5),
+      'wait 8',
+      docker('service update -d --force z', 5),
+      'wait 6',
+    ],
+    says: /z\.1\S* on node5 has not exited/,
+    never: /The removed task z/,
+  },
+  {
+    name: 'the task of a removed service is slow to stop beside its namesake',
+    moves: [
+      docker('service create -d --name s alpine sleep 1d'),
+      'wait 6',
+      docker('service rm s'),
+      docker('service create -d --name s alpine sleep 1d'),
+      'wait 5',
+    ],
+    says: /The removed task s\.1 on node\d has not exited on SIGTERM/,
+  },
+  {
+    name: 'several removed tasks ignore their signal',
+    moves: [
+      docker('service create -d --name slow --replicas 5 --stop-grace-period 60s alpine sleep 9999'),
+      'wait 10',
+      docker('service rm slow'),
+      'wait 10',
+    ],
+    says: /has not exited on SIGTERM\..*4 more containers have not exited either/,
+  },
+]);

@@ -1,0 +1,16 @@
+import { docker, ROLLED_BACK_TYPO, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
+
+testSentences([
+  {
+    name: 'a drain skips the restart delay',
+    moves: [docker('node update --availability drain node4'), 'wait 1'],
+    says: /wait for the old ones to stop/,
+    never: /restart delay/,
+  },
+  {
+    name: 'a drain meets a task that waits to start',
+    moves: [...ROLLED_BACK_TYPO, docker('node update --availability drain node2'), 'wait 30'],
+    says: /Waiting to start there: web\.4\..*One of its tasks has not ended yet/s,
+    never: /stops web\.4/,
+  },
+]);

@@ -1,0 +1,21 @@
+import { docker, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
+
+testSentences([
+  {
+    name: 'all killed containers are replaced',
+    moves: [...[1, 2, 3, 4, 5].map((node) => docker('kill $(docker ps -q)', node)), 'wait 9'],
+    says: /is running again/,
+    never: /is running again.*client requests failed/,
+  },
+  {
+    name: 'a task that no client calls is killed',
+    moves: [
+      docker('service create -d --name m --publish mode=host,published=81,target=80 nginx'),
+      'wait 10',
+      `node5: sh -c 'docker kill $(docker ps -qf name=^m)'`,
+      'wait 20',
+    ],
+    says: /m\.1 is running again/,
+    never: /no client request failed/,
+  },
+]);

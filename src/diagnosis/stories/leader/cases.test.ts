@@ -1,0 +1,42 @@
+import { docker, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
+
+testSentences([
+  {
+    name: 'a new cluster is forced beside a working manager',
+    start: '5+0',
+    moves: [
+      ...[3, 4, 5].map((node) => `!power-off node${node}`),
+      'wait 30',
+      docker('swarm init --force-new-cluster'),
+      'wait 1',
+    ],
+    says: /^node1 has forced a new cluster/,
+  },
+  {
+    name: 'a new cluster is forced on the only manager',
+    start: '1+2',
+    moves: [docker('swarm init --force-new-cluster'), 'wait 8'],
+    says: /node1 now leads as the only manager/,
+    never: /the other managers|failure again/,
+  },
+  {
+    name: 'a leader behind a firewall gives up on a node',
+    moves: ['!port-close node1 2377/tcp', 'wait 38'],
+    says: /node3 was not heard in time and was marked Down for a while/,
+  },
+  {
+    name: 'after a handover, the nodes report in at once',
+    moves: [docker('node demote node1', 2), 'wait 4'],
+    says: /^node\d has taken over\. No node is Unknown any more/,
+  },
+  {
+    name: 'a step-down is not told again between failed elections',
+    moves: [
+      ...[2, 3, 1].map((node) => `!disk-slow node${node} 9000`),
+      'wait 1',
+      docker('service scale -d web=7'),
+      'wait 28',
+    ],
+    says: /^A majority of the managers is up, but has no leader/,
+  },
+]);
