@@ -16,6 +16,9 @@ export interface CaptionText {
 
 export const say = (lead: string, ...rest: string[]): CaptionText => ({ lead, rest: rest.filter(Boolean).join(' ') });
 
+/** Marks a command, an option or a file's key inside a sentence. The page sets it as code, and plain text keeps the backticks. */
+export const code = (text: string): string => `\`${text}\``;
+
 /** Lists up to four items, and counts the others. `sizes` says how many things each item stands for. */
 export function listOf(items: readonly string[], sizes: readonly number[] = []): string {
   const others = items.slice(3).reduce((sum, _, index) => sum + (sizes[index + 3] ?? 1), 0);

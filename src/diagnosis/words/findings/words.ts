@@ -3,8 +3,10 @@ import type { Finding, FindingCode, FindingOf } from '../../../protocol/finding.
 
 export interface FindingWords {
   symptom: string;
-  /** Why it is so, or what follows from it. */
+  /** One sentence on why it is so, or on what follows from it. With the symptom it makes the caption, of about 25 words. */
   cause: string;
+  /** Further sentences, which the problem list has room for. */
+  details?: string;
   /** The command that shows it on a real swarm. */
   command: string;
   /** The host to run the command on. Absent: any manager. */

@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import type { CaptionText } from '../../../diagnosis/words/wording.ts';
 import { useFittedType } from '../../components/use-fitted-type.ts';
+import { WithCode } from '../../components/with-code.tsx';
 
 const SIZES = [19, 18, 17, 16, 15, 14, 13];
 
@@ -31,8 +32,10 @@ export function FittedText({ text: { lead, rest, isAlarming }, className }: { te
     >
       <p className="flex min-h-[42px] items-center compact:min-h-full">
         <span>
-          <b className={isAlarming ? 'text-danger' : undefined}>{withShrinkingNames(lead)}</b>{' '}
-          {withShrinkingNames(rest)}
+          <b className={isAlarming ? 'text-danger' : undefined}>
+            <WithCode text={lead} prose={withShrinkingNames} />
+          </b>{' '}
+          <WithCode text={rest} prose={withShrinkingNames} />
         </span>
       </p>
     </div>
