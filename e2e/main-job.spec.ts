@@ -11,7 +11,7 @@ test('one click on "Kill the leader" reaches a recap in 10 to 35 s, and a comman
   const { page, caption } = swarm;
   await swarm.openRunning();
   await expect(caption).toHaveText(
-    'A swarm of 5 nodes runs the web service. The leader keeps 6 tasks (containers) running. What happens when it fails?',
+    'A swarm of 5 nodes runs the web service. The leader keeps 6 tasks (containers) running, but what happens when it fails?',
   );
   const picture = page.getByRole('tabpanel', { name: 'The swarm' });
   const box = await picture.boundingBox();

@@ -179,3 +179,14 @@ for (const size of [{ width: 1366, height: 650 }, phoneSize])
     const { violations } = await new AxeBuilder({ page }).include('main').analyze();
     expect(violations.map(({ id }) => id)).toEqual([]);
   });
+
+test('a refusal that takes no time is explained while time is paused, with its command set as code', async ({
+  swarm,
+}) => {
+  await swarm.open();
+  await swarm.advance(5);
+  await expect(swarm.caption).toContainText('A swarm of');
+  await swarm.page.evaluate(() => window.swarmscope.run('node4', 'docker service ls'));
+  await expect(swarm.caption).toContainText('worker');
+  await expect(swarm.caption.locator('code').first()).toHaveText('docker service ls');
+});

@@ -4,8 +4,9 @@ import type { Finding, FindingCode, Severity } from '../protocol/finding.ts';
 import { type EventRef, isAfter, refOf, SECOND } from './facts/history/event-ref.ts';
 import type { Situation } from './facts/situation/situation.ts';
 import { TRAITS } from './findings/finding-traits.ts';
-import { type Entry, Found, isEntry, isUnheard, type Report, type Rule } from './findings/rule.ts';
+import { type Entry, Found, isEntry, type Report, type Rule } from './findings/rule.ts';
 import { RULES } from './findings/rules.ts';
+import { HARMS } from './findings/traits.ts';
 
 /** `firstSeen` supplies the beginning of a finding, by id, where the history does not. */
 export function runRules(situation: Situation, firstSeen: (id: string) => EventRef): Found {
@@ -42,22 +43,19 @@ function entryOf(code: FindingCode, report: Report, firstSeen: (id: string) => E
 
 const WEIGHT: Record<Severity, number> = { problem: 2, progress: 1, note: 0 };
 
-/** Any finding about a service may be fleeting in a crowded cluster, unless it is this old. */
+/** A fleeting finding about a failing service counts once it is this old. */
 const LASTING_FROM = 20 * SECOND;
 
-/**
- * Each root cause is followed by its effects. The root with the worst effects comes first, then the one that affects the most
- * subjects, then the newest. Among notes, a requested state comes last.
- * Findings about one subject come and go, so counting those would make the order flicker.
- */
+/** The worst harm that these findings do now, as an index of `HARMS`. */
+export function harmOf(entries: readonly Entry[], now: Micros): number {
+  const counts = ({ traits, cause, since, severity }: Entry): boolean =>
+    !isEntry(cause) ||
+    (severity === 'problem' && (!traits.isFleeting || cause.traits.failure === null || now - since.at >= LASTING_FROM));
+  return entries.filter(counts).reduce((worst, { traits }) => Math.max(worst, HARMS.indexOf(traits.harm)), 0);
+}
+
+/** Each root cause is followed by its effects. The root with the worst severity comes first, then the most harmful, then the newest. */
 export function ranked({ all }: Found, now: Micros): Entry[] {
-  // The Pending tasks of a service in a crash loop keep being replaced by younger ones.
-  const looping = new Set(all.filter(({ code }) => code === 'crash-loop').map(({ subject }) => subject.id));
-  const isFleeting = ({ code, subject }: Entry): boolean =>
-    TRAITS[code].rank === 'fleeting' || (code === 'unschedulable' && looping.has(subject.id));
-  const isLasting = (entry: Entry): boolean =>
-    (entry.subject.kind === 'node' && !isUnheard(entry)) ||
-    (!isFleeting(entry) && now - entry.since.at >= LASTING_FROM);
   const trees = new Map<Entry, Entry[]>();
   for (const entry of all) {
     const tree = trees.get(rootOf(entry));
@@ -68,23 +66,12 @@ export function ranked({ all }: Found, now: Micros): Entry[] {
     .map(([root, tree]) => ({
       root,
       tree,
-      subjects: new Set(tree.filter((entry) => entry === root || isLasting(entry)).map(({ subject }) => subject.id))
-        .size,
+      harm: harmOf(tree, now),
       weight: tree.reduce((worst, { severity }) => Math.max(worst, WEIGHT[severity]), 0),
     }))
-    .sort(
-      (a, b) =>
-        b.weight - a.weight ||
-        Number(b.root.traits.rank === 'foremost') - Number(a.root.traits.rank === 'foremost') ||
-        Number(isHarmless(a.tree)) - Number(isHarmless(b.tree)) ||
-        b.subjects - a.subjects ||
-        b.root.origin.at - a.root.origin.at,
-    )
+    .sort((a, b) => b.weight - a.weight || b.harm - a.harm || b.root.origin.at - a.root.origin.at)
     .flatMap(({ tree }) => tree);
 }
-
-const isHarmless = (tree: readonly Entry[]): boolean =>
-  tree.every(({ code, severity }) => severity === 'note' && TRAITS[code].rank === 'requested');
 
 export function rootOf(entry: Entry): Entry {
   return isEntry(entry.cause) ? rootOf(entry.cause) : entry;

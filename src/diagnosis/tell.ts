@@ -5,6 +5,7 @@ import type { ServiceView } from '../protocol/snapshot.ts';
 import type { RequestCount, StoryView } from '../protocol/story.ts';
 import { isAfter, SECOND, toSeconds } from './facts/history/event-ref.ts';
 import type { Situation } from './facts/situation/situation.ts';
+import { harmOf } from './find.ts';
 import { CLUSTER, type Entry, type Found, isEntry } from './findings/rule.ts';
 import { drainStories } from './stories/drain-story.ts';
 import { exitStories } from './stories/exit-story.ts';
@@ -83,9 +84,16 @@ function holds(story: Outline & Ended, { now, history, isWatched }: Situation, f
   // Only the quorum's own recap is true of a swarm that cannot react.
   if (story.outcome.is === 'quorum') return true;
   if (found.standstill) return false;
-  const own = new Set(findingsOf(story, found));
-  const others = found.all.filter((entry) => entry.severity === 'problem' && !own.has(entry));
-  if (others.length === 0 || story.stuck?.finding.severity === 'problem') return true;
+  const own = findingsOf(story, found);
+  const problems = found.all.filter(
+    ({ severity, traits }) => severity === 'problem' && traits.harm !== 'worked-around',
+  );
+  const others = problems.filter((entry) => !own.includes(entry));
+  if (story.stuck?.finding.severity === 'problem')
+    return age < OUTRANKS_PROBLEMS_FOR || harmOf(own, now) >= harmOf(others, now);
+  // The story has not ended well while requests fail because of it.
+  if (problems.some((entry) => entry.traits.harm === 'requests' && own.includes(entry))) return false;
+  if (others.length === 0) return true;
   // The end of the task may have paused its service's update.
   const hasPaused = ({ code, since }: Entry): boolean => code === 'update-paused' && since.at >= story.trigger.at;
   if (story.outcome.is === 'container' && others.some(hasPaused)) return false;

@@ -23,6 +23,8 @@ const mainShell = (): Program => programNamed(MAIN_SHELL);
 
 /** Entry points that only set up and then run their arguments. */
 const WRAPPERS = /(^|\/)(docker-entrypoint\.sh|docker-php-entrypoint)$/;
+/** The entry point of nginx ends by executing its arguments, even a flag. Source: `nginx/docker-nginx: docker-entrypoint.sh`. */
+const EXEC_FAILS = 'echo "$0: 47: exec: $1: not found" >&2; exit 127';
 /** Interpreters run the user's own server. Without a script or stdin they exit at once, as a shell does. */
 const INTERPRETERS = /^(python3?|node|php|ruby|irb|java|npm|npx|yarn|flask|gunicorn|uvicorn|rails)$/;
 /** Servers that are not simulated. `serve` is the command of an unknown image. */
@@ -42,6 +44,8 @@ export function programFor(
   const replacesWrapper = mounts.some(({ target }) => WRAPPERS.test(target) && `/${target}`.endsWith(`/${argv[0]}`));
   if (replacesWrapper || isBusyboxHttpd(image, argv)) return { program: mainShell(), argv, missing: null };
   unwrap(argv, image);
+  if (own && argv[0]?.startsWith('-') && image.command[0] === 'nginx')
+    return { program: mainShell(), argv: ['sh', '-c', EXEC_FAILS, image.entrypoint[0] ?? '', argv[0]], missing: null };
   // A flag is for an entry point that is not known, even if it ends like the path of a tool.
   if (argv[0]?.startsWith('-') && !image.history && mayContain(image, argv[0]))
     return { program: standIn as Program, argv, missing: null };

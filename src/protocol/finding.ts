@@ -515,6 +515,16 @@ export interface FindingFigures {
     isPartial?: true;
   };
   'command-waiting': { command: string; obstacle: Obstacle };
+  /** The subject is the service, or else the node of `container`. */
+  'option-after-image': { option: string; container: string | null };
+  /** A container publishes the port on the node `elsewhere`. `inner` is a service that listens on it, and publishes it as another. */
+  'port-not-published': {
+    port: number;
+    elsewhere: string | null;
+    inner: { service: string; published: number } | null;
+  };
+  /** A task runs on `holder`, and the `lacking` nodes have rejected theirs. */
+  'image-not-shared': { image: string; holder: string; lacking: string[] };
   'check-needs-own-name': { name: string };
   'env-not-read': { variables: readonly string[] };
   'port-open-to-all': { address: string; port: number };

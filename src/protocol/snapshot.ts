@@ -167,6 +167,8 @@ export interface ContainerView {
   standInPorts?: readonly number[];
   /** The settings that define its behaviour, as `name: value`. Absent if it has none. */
   behaviour?: readonly string[];
+  /** An option of Docker's own among its arguments. A task leaves this to its service. */
+  strayOption?: string;
   /** The Compose service that it belongs to, and its number there. Absent if Compose did not create it. */
   compose?: { readonly service: string; readonly number: number };
 }
@@ -263,6 +265,8 @@ export interface ServiceView {
   networks?: readonly { readonly id: string; readonly aliases: readonly string[] }[];
   /** Absent: none. `source` is empty for anonymous volumes and tmpfs. */
   mounts?: readonly { readonly type: string; readonly source: string; readonly target: string }[];
+  /** An option of Docker's own among its arguments. */
+  strayOption?: string;
   /** The health check's command, if the spec has one. The image may have its own. */
   healthCheck?: string;
   /** Its updates pause between slots. Absent if they do not, and on a watched swarm. */

@@ -15,7 +15,7 @@ export function chooseCaption(story: StoryView | null, findings: readonly Findin
   // A command that waits for failing tasks is mentioned with their problem.
   const hang = findings.find((one) => one.code === 'command-waiting' && one.figures.obstacle.is !== 'tasks');
   // The answer to the latest command comes first.
-  const refusal = findings.find(({ code, since }) => code === 'command-refused' && since >= (hang?.since ?? 0));
+  const refusal = findings.find(({ code, since }) => TRAITS[code].told === 'as-answer' && since >= (hang?.since ?? 0));
   if (refusal) return { is: 'finding', finding: refusal, story: moving };
   if (hang?.isNew && !moving) return { is: 'finding', finding: hang, story: null };
   const notes = findings.filter(({ severity, isNew }) => severity === 'note' && isNew);
@@ -33,8 +33,9 @@ export function chooseCaption(story: StoryView | null, findings: readonly Findin
     return { is: 'story', story, note: note ?? null };
   }
   const finding =
-    findings.find(({ severity }) => severity === 'problem') ??
-    findings.find(({ severity }) => severity === 'progress') ??
+    findings.find(({ severity, code }) => severity !== 'note' && TRAITS[code].harm !== 'worked-around') ??
+    notes.find(({ code }) => TRAITS[code].told !== 'by-recap') ??
+    findings.find(({ severity }) => severity !== 'note') ??
     notes[0];
   return finding ? { is: 'finding', finding, story: null } : { is: 'healthy' };
 }

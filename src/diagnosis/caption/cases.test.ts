@@ -1,6 +1,48 @@
 import { docker, joinSwarm, testSentences } from '../../testing/fixtures/ui/sentence-cases.ts';
 
+const NODE_REPLACED = ['!power-off node5', 'wait 90'];
+const CRASH_LOOP = [docker('service create -d --name app --constraint node.role==manager alpine false'), 'wait 30'];
+const FIREWALL = ['clients 2', '!port-close node4 4789/udp', 'wait 20'];
+
 testSentences([
+  { name: 'a firewall comes before a replaced node', moves: [...FIREWALL, ...NODE_REPLACED], says: /^.*4789/ },
+  {
+    name: 'a crash loop comes before a replaced node',
+    moves: [...CRASH_LOOP, ...NODE_REPLACED],
+    says: /^app\.1 keeps exiting/,
+  },
+  { name: 'failing requests come before a newer crash loop', moves: [...FIREWALL, ...CRASH_LOOP], says: /^.*4789/ },
+  {
+    name: 'a paused update comes before a replaced node',
+    moves: [docker('service update -d --image ngnix web'), 'wait 30', ...NODE_REPLACED],
+    says: /^The update of web is paused/,
+  },
+  {
+    name: 'two overlapping losses end in a recovery',
+    moves: ['!power-off node1', 'wait 8', ...NODE_REPLACED],
+    says: /^.*has recovered/,
+  },
+  {
+    name: 'a dead node is told with its recovery',
+    moves: [...NODE_REPLACED, docker('network create -d overlay n'), 'wait 1'],
+    says: /^node5 is marked Down\. The swarm has recovered/,
+  },
+  {
+    name: 'a task that no other node can take is no recovery',
+    moves: [
+      docker('service create -q --name pin --constraint node.hostname==node5 nginx'),
+      ...NODE_REPLACED,
+      docker('network create -d overlay n'),
+      'wait 1',
+    ],
+    says: /^.*pin\.1/,
+    never: /has recovered/,
+  },
+  {
+    name: 'requests that still fail come before the recap',
+    moves: ['clients 2', docker('service scale -d web=0'), 'wait 60'],
+    says: /^web is scaled to 0 replicas\. Requests to web are failing/,
+  },
   {
     name: 'a cut link between services is repaired',
     start: 'microservices',

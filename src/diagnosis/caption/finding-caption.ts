@@ -1,28 +1,47 @@
+/** The caption for a finding: its symptom, and the one sentence that helps most. The problem list has the others. */
 import { t } from '@lingui/core/macro';
-import type { Finding, FindingCode } from '../../protocol/finding.ts';
-import { subjectOf, wordsOf } from '../findings/finding-words.ts';
+import type { Finding } from '../../protocol/finding.ts';
+import { TRAITS } from '../findings/finding-traits.ts';
+import { causeOf, subjectOf, wordsOf } from '../findings/finding-words.ts';
 import { type CaptionText, listOf, say } from '../words/wording.ts';
-import { notesBeside } from './notes-beside.ts';
 
-/** The caption for a finding also names the effects that a user would notice first. */
-export function describeFinding(finding: Finding, findings: readonly Finding[]): CaptionText {
+export function describeFinding(chosen: Finding, findings: readonly Finding[]): CaptionText {
+  // Failing requests are told by what makes them fail.
+  const finding = (chosen.code === 'requests-failing' && causeOf(chosen, findings)) || chosen;
   const { symptom, cause } = wordsOf(finding, findings);
-  const effects = findings.filter(
-    (other) => other.cause && 'finding' in other.cause && other.cause.finding === finding.id,
-  );
-  const named = (code: FindingCode): string =>
-    listOf([...new Set(effects.filter((one) => one.code === code).map(affectedName))]);
-  const [paused, services] = [named('update-paused'), named('requests-failing')];
-  const text = say(
-    symptom,
-    cause,
-    services && t`Requests to ${services} have failed as a result.`,
-    ...notesBeside(finding, findings).map((note) => wordsOf(note, findings).symptom),
-    paused && t`The update is paused.`,
-  );
-  return { ...text, why: subjectOf(finding), isAlarming: finding.severity === 'problem' };
+  const effects = findings.filter((other) => causeOf(other, [finding]));
+  const pause = effects.find(({ code }) => code === 'update-paused');
+  const hint = hintFor(finding, findings);
+  const reason = hint ? wordsOf(hint, findings).symptom : pause ? wordsOf(pause, findings).cause : cause;
+  // A service that fails by itself is better served by the reason than by the obvious result.
+  const result = TRAITS[finding.code].failure
+    ? ''
+    : failingText(effects) || recoveryText([finding, ...effects], findings);
+  return {
+    ...say(pause ? wordsOf(pause, findings).symptom : symptom, result || reason),
+    why: subjectOf(finding),
+    isAlarming: chosen.severity === 'problem',
+  };
 }
 
-/** Requests to a service that no longer exists have their caller as the subject. */
-const affectedName = ({ code, subject, figures }: Finding): string =>
-  code === 'requests-failing' && figures.from === subject.name ? figures.target : subject.name;
+function hintFor({ code, subject }: Finding, findings: readonly Finding[]): Finding | undefined {
+  const { failure } = TRAITS[code];
+  if (failure !== 'repeating' && failure !== 'final') return undefined;
+  return findings.find((note) => note.subject.id === subject.id && TRAITS[note.code].told === 'as-cause');
+}
+
+function failingText(effects: readonly Finding[]): string {
+  // Requests to a service that no longer exists have their caller as the subject.
+  const names = effects.flatMap(({ code, subject, figures }) =>
+    code !== 'requests-failing' ? [] : figures.from === subject.name ? figures.target : subject.name,
+  );
+  const services = listOf([...new Set(names)]);
+  return services && t`Requests to ${services} are failing as a result.`;
+}
+
+function recoveryText(own: readonly Finding[], findings: readonly Finding[]): string {
+  const hadTasks = own.some((one) => one.code === 'node-down' && one.figures.listed > 0);
+  const isHarmed = ({ code, subject, severity }: Finding): boolean =>
+    subject.kind === 'service' && (severity !== 'note' || TRAITS[code].failure !== null);
+  return hadTasks && !findings.some(isHarmed) ? t`The swarm has recovered: its services run on the other nodes.` : '';
+}

@@ -12,6 +12,7 @@ import { diskFull } from './disk-full/rule.ts';
 import { diskSlow } from './disk-slow/rule.ts';
 import { envNotRead } from './env-not-read/rule.ts';
 import { idleTimeout } from './idle-timeout/rule.ts';
+import { imageNotShared } from './image-not-shared/rule.ts';
 import { imageRebuilt } from './image-rebuilt/rule.ts';
 import { jobRunning } from './job-running/rule.ts';
 import { joinPending } from './join-pending/rule.ts';
@@ -31,8 +32,10 @@ import { nodeRejoining } from './node-rejoining/rule.ts';
 import { nodeRemoved } from './node-removed/rule.ts';
 import { nodeSilent } from './node-silent/rule.ts';
 import { notRestarted } from './not-restarted/rule.ts';
+import { optionAfterImage } from './option-after-image/rule.ts';
 import { partition } from './partition/rule.ts';
 import { portBlocked } from './port-blocked/rule.ts';
+import { portNotPublished } from './port-not-published/rule.ts';
 import { portOpenToAll } from './port-open-to-all/rule.ts';
 import { quorumLost } from './quorum-lost/rule.ts';
 import { requestsFailing } from './requests-failing/rule.ts';
@@ -110,6 +113,9 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'requests-failing': requestsFailing,
   'server-errors': serverErrors,
   'node-idle': nodeIdle,
+  'option-after-image': optionAfterImage,
+  'port-not-published': portNotPublished,
+  'image-not-shared': imageNotShared,
   'check-needs-own-name': checkNeedsOwnName,
   'env-not-read': envNotRead,
   'port-open-to-all': portOpenToAll,

@@ -1,5 +1,6 @@
-import { readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { RULES } from './rules.ts';
 
 const HEADER = '// Generated from the folders by `npx vitest run src/diagnosis/findings/tables.test.ts --update`.\n';
 
@@ -12,4 +13,22 @@ const codes = readdirSync(new URL('.', import.meta.url), { withFileTypes: true }
 test.each(['traits', 'words'])('the table of %s lists every folder', async (part) => {
   const lines = codes.map((code) => `export { ${part} as '${code}' } from './${code}/${part}.ts';\n`);
   await expect(HEADER + lines.join('')).toMatchFileSnapshot(`./all-${part}.ts`);
+});
+
+const read = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
+
+test('the manual lists every code with the opening comment of its rule', async () => {
+  const path = '../../../docs/findings.md';
+  const rows = codes.map((code) => {
+    const comment = /^\/\*\*(.*?)\*\//s.exec(read(`./${code}/rule.ts`))[1];
+    const meaning = comment.replace(/\n \*/g, '').trim();
+    return `| \`${code}\` | ${meaning} |${RULES[code].needs === 'simulator' ? '' : ' yes'} |\n`;
+  });
+  const table = /(?<=\| Watch \|\n.*\n)(\|.*\n)+/;
+  expect(read(path)).toMatch(table);
+  await expect(read(path).replace(table, rows.join(''))).toMatchFileSnapshot(path);
+});
+
+test('every finding has cases', () => {
+  expect(codes.filter((code) => !existsSync(new URL(`./${code}/cases.test.ts`, import.meta.url)))).toEqual([]);
 });

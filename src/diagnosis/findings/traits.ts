@@ -1,21 +1,30 @@
 import type { OutageKind } from '../../protocol/outage-span.ts';
 
+/**
+ * The harm that a finding does by itself, from the least. Its effects are findings of their own.
+ * - `requested`: it only reports a state that somebody asked for.
+ * - `worked-around`: Swarm carries on without the node.
+ * - `latent`: a fault that may cost something.
+ * - `update`, `tasks`, `requests`: an update is stuck, tasks are missing, or requests fail.
+ * - `swarm`: nothing else can be repaired while it holds.
+ */
+export const HARMS = ['requested', 'worked-around', 'latent', 'update', 'tasks', 'requests', 'swarm'] as const;
+
 /** How the rest of the program treats the findings of one code. Every field is required, so a new code has to decide each. */
 export interface Traits {
   /** It begins with one event. Otherwise it is dated by a part of the trouble, which can be far from its beginning. */
   isDated: boolean;
+  harm: (typeof HARMS)[number];
+  /** It comes and goes with each attempt. If it counted as an effect at once, two problems would take turns in the caption. */
+  isFleeting: boolean;
   /**
-   * - `foremost`: nothing else can be repaired while it holds.
-   * - `fleeting`: it comes and goes with each attempt. If it counted as an effect, two problems would take turns in the caption.
-   * - `requested`: it only reports a state that somebody asked for.
-   */
-  rank: 'foremost' | 'ordinary' | 'fleeting' | 'requested';
-  /**
-   * When the caption mentions it, if it is a note that arises during a story.
+   * When the caption mentions it, if it is a note.
+   * - `as-answer`: it explains the latest command's error, and comes before all else.
+   * - `as-cause`: if tasks of its service fail, it is the likeliest reason. Otherwise it is told beside the recap.
    * - `at-once`: it explains the story's delay or its failed requests, so it cannot wait for the recap.
    * - `by-recap`: every recap that leads to it says so itself.
    */
-  told: 'at-once' | 'beside-recap' | 'by-recap';
+  told: 'as-answer' | 'as-cause' | 'at-once' | 'beside-recap' | 'by-recap';
   /** Its mark on the timeline, also while Swarm is dealing with it. With null, it is an outage only while it is a problem. */
   outage: OutageKind | null;
   /**

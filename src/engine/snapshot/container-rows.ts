@@ -1,6 +1,7 @@
 /** The rows of a machine's containers and volumes. */
 
 import { keepList } from '../../lib/keep-rows.ts';
+import { strayOptionIn } from '../../lib/stray-option.ts';
 import { type ContainerView, type ProbeResult, SHOWN_PROBES, type VolumeView } from '../../protocol/snapshot.ts';
 import { behaviourView } from '../runtime/behaviour-view.ts';
 import type { Container } from '../runtime/container.ts';
@@ -41,6 +42,7 @@ function containerView(container: Container, isStandIn: boolean): ContainerView 
     ...healthOf(container),
     ...(stopping && { stopping }),
     ...composeOf(config.labels),
+    ...(taskId === null && strayOptionIn(config.command)),
     ...behaviourView(container, isStandIn),
   };
 }

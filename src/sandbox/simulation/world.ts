@@ -1,7 +1,7 @@
 /** The worker's interface to a simulation. `engine/cluster.ts` implements it, and tests can fake it. */
 
 import type { ApiRequest, Peeked } from '../../protocol/api.ts';
-import type { CommandReport } from '../../protocol/command-report.ts';
+import type { CommandReport, CommandsView } from '../../protocol/command-report.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { Fault, FaultResult } from '../../protocol/faults.ts';
 import type { HostFileChange, HostFilesView, SwarmFile } from '../../protocol/host-files.ts';
@@ -28,6 +28,7 @@ export interface World {
   peek?(host: string, request: ApiRequest): Peeked | null;
   /** Takes a client's report about a command. Returns false if it changes nothing. Only a simulated cluster can. */
   report?(host: string, report: CommandReport): boolean;
+  readonly commands?: CommandsView;
   cancelRequest(id: number): void;
   /** Disconnects all clients at once. */
   abandonClients(): void;

@@ -2,6 +2,7 @@
  * Tracks what one page has received. Snapshots are sent as deltas, and only after the page has drawn the previous one.
  * A slow page gets fewer snapshots and never holds up another page.
  */
+import { NO_COMMANDS } from '../../protocol/command-report.ts';
 import type { EventId, TraceEvent } from '../../protocol/events.ts';
 import { NO_OUTAGES } from '../../protocol/outage-span.ts';
 import { NO_REQUESTS } from '../../protocol/request-history.ts';
@@ -94,7 +95,8 @@ export class PageView {
   /** Returns true if the page is ready for another snapshot and something may have changed. */
   wantsSnapshot(world: World, wall: number, isPlaying: boolean): boolean {
     if (this.drawn < this.#sequence || !this.#published) return false;
-    if (this.#isNews) return true;
+    // A command's report comes without an event, and a refusal may take no time.
+    if (this.#isNews || (world.commands ?? NO_COMMANDS) !== (this.#published.commands ?? NO_COMMANDS)) return true;
     const isSame = world.executed === this.#publishedAt.executed;
     return !(isSame && (this.#canWait(wall, isPlaying) || world.now === this.#published.now));
   }

@@ -27,10 +27,12 @@ export class Selections {
     return this.#managers.select(machines, ({ role, raft }) => role === 'manager' || raft);
   }
 
-  /** The machines with a container that fails its health check, is paused or is being stopped. */
+  /** The machines with a container that fails its health check, is paused, is being stopped or has a stray option. */
   withAilingContainers({ machines }: Snapshot): readonly MachineView[] {
     return this.#withAilingContainers.select(machines, ({ containers }) =>
-      containers.some(({ state, failedCheck, stopping }) => failedCheck || stopping || state === 'paused'),
+      containers.some(
+        ({ state, failedCheck, stopping, strayOption }) => failedCheck || stopping || strayOption || state === 'paused',
+      ),
     );
   }
 

@@ -2,7 +2,8 @@ import type { Traits } from '../traits.ts';
 
 export const traits: Traits = {
   isDated: false,
-  rank: 'fleeting',
+  harm: 'latent',
+  isFleeting: true,
   told: 'beside-recap',
   outage: null,
   aspect: null,

@@ -2,8 +2,9 @@ import type { Traits } from '../traits.ts';
 
 export const traits: Traits = {
   isDated: false,
-  rank: 'ordinary',
-  told: 'beside-recap',
+  harm: 'latent',
+  isFleeting: false,
+  told: 'as-cause',
   outage: null,
   aspect: null,
   failure: null,

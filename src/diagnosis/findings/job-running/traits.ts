@@ -2,7 +2,8 @@ import type { Traits } from '../traits.ts';
 
 export const traits: Traits = {
   isDated: false,
-  rank: 'ordinary',
+  harm: 'tasks',
+  isFleeting: false,
   told: 'beside-recap',
   outage: null,
   aspect: null,

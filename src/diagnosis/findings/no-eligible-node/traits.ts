@@ -2,7 +2,8 @@ import type { Traits } from '../traits.ts';
 
 export const traits: Traits = {
   isDated: false,
-  rank: 'requested',
+  harm: 'requested',
+  isFleeting: false,
   told: 'beside-recap',
   outage: null,
   aspect: null,

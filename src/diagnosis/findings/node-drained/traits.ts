@@ -2,7 +2,8 @@ import type { Traits } from '../traits.ts';
 
 export const traits: Traits = {
   isDated: true,
-  rank: 'requested',
+  harm: 'requested',
+  isFleeting: false,
   told: 'by-recap',
   outage: null,
   aspect: 'availability',

@@ -2,7 +2,8 @@ import type { Traits } from '../traits.ts';
 
 export const traits: Traits = {
   isDated: true,
-  rank: 'ordinary',
+  harm: 'worked-around',
+  isFleeting: false,
   told: 'by-recap',
   outage: null,
   aspect: 'absence',

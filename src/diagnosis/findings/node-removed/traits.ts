@@ -2,7 +2,8 @@ import type { Traits } from '../traits.ts';
 
 export const traits: Traits = {
   isDated: false,
-  rank: 'requested',
+  harm: 'worked-around',
+  isFleeting: false,
   told: 'beside-recap',
   outage: null,
   aspect: 'node',

@@ -2,7 +2,8 @@ import type { Traits } from '../traits.ts';
 
 export const traits: Traits = {
   isDated: false,
-  rank: 'ordinary',
+  harm: 'latent',
+  isFleeting: false,
   told: 'beside-recap',
   outage: null,
   aspect: 'link',

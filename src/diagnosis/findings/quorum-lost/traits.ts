@@ -2,7 +2,8 @@ import type { Traits } from '../traits.ts';
 
 export const traits: Traits = {
   isDated: false,
-  rank: 'foremost',
+  harm: 'swarm',
+  isFleeting: false,
   told: 'beside-recap',
   outage: 'quorum',
   aspect: null,

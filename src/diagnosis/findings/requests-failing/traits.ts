@@ -2,7 +2,8 @@ import type { Traits } from '../traits.ts';
 
 export const traits: Traits = {
   isDated: false,
-  rank: 'fleeting',
+  harm: 'requests',
+  isFleeting: true,
   told: 'beside-recap',
   outage: 'requests',
   aspect: null,

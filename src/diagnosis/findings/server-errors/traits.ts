@@ -2,7 +2,8 @@ import type { Traits } from '../traits.ts';
 
 export const traits: Traits = {
   isDated: false,
-  rank: 'ordinary',
+  harm: 'requests',
+  isFleeting: false,
   told: 'beside-recap',
   outage: 'requests',
   aspect: null,

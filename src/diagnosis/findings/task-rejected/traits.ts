@@ -2,7 +2,8 @@ import type { Traits } from '../traits.ts';
 
 export const traits: Traits = {
   isDated: true,
-  rank: 'ordinary',
+  harm: 'tasks',
+  isFleeting: false,
   told: 'beside-recap',
   outage: 'tasks',
   aspect: null,

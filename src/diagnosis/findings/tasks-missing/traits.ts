@@ -2,7 +2,8 @@ import type { Traits } from '../traits.ts';
 
 export const traits: Traits = {
   isDated: false,
-  rank: 'fleeting',
+  harm: 'tasks',
+  isFleeting: true,
   told: 'beside-recap',
   outage: 'tasks',
   aspect: null,

@@ -2,7 +2,8 @@ import type { Traits } from '../traits.ts';
 
 export const traits: Traits = {
   isDated: false,
-  rank: 'ordinary',
+  harm: 'latent',
+  isFleeting: false,
   told: 'by-recap',
   outage: null,
   aspect: null,

@@ -46,6 +46,9 @@ const CASES = [
   ['port-open-to-all', deploy('ports: ["127.0.0.1:80:80"]'), { port: 81 }],
   ['depends-on-ignored', deploy('depends_on: [db]'), { dependencies: ['app'] }],
   ['image-rebuilt', [build(1), ...create('own'), build(2)], { node: 'node2' }],
+  ['option-after-image', create('nginx -p 80:80'), { option: '-v' }],
+  ['port-not-published', [...create('nginx'), 'node1: curl localhost:81; true'], { port: 82 }],
+  ['image-not-shared', [build(1), INIT, JOIN, 'wait 5', ...create('--replicas 2 own').slice(1)], { holder: 'node2' }],
   ['stop-waiting', [...create('alpine sleep 1000'), docker('service scale -d app=0'), 'wait 6'], { graceSeconds: 30 }],
   [
     'update-drops-requests',

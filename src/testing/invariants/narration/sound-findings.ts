@@ -574,6 +574,33 @@ const CLAIMS: { [Code in FindingCode]: ClaimsOf<Code> } = {
     'the file names those dependencies':
       deployedAs(finding, observation)?.dependsOn.join() === finding.figures.dependencies.join(),
   }),
+  'option-after-image': ({ subject, figures: { option, container } }, { truth }) => {
+    const args = container
+      ? [...(truth.machine(subject.name)?.containers() ?? [])].find(({ config }) => config.name === container)?.config
+          .command
+      : truth.service(subject.id)?.spec.task.container.args;
+    return { 'it is among the arguments': args?.some((word) => word.split('=')[0] === option) === true };
+  },
+  'port-not-published': ({ since, figures: { port } }, { truth, trace }) => ({
+    'that port was dialled': trace.has(since - 60 * SECOND, 'input.connection', ({ data }) =>
+      data.target.endsWith(`:${port}`),
+    ),
+    'the routing mesh does not publish it': !truth.services.some(({ endpoint }) =>
+      endpoint?.ports.some(({ publishedPort, publishMode }) => publishedPort === port && publishMode === 'ingress'),
+    ),
+  }),
+  'image-not-shared': ({ subject, figures: { holder, lacking } }, { trace }) => {
+    const reached = (node: string, state: string): boolean =>
+      trace.has(
+        0,
+        'task.state',
+        ({ data }) => data.service === subject.name && data.hostname === node && data.state === state,
+      );
+    return {
+      'a task has run on the holder': reached(holder, 'running'),
+      'the others have rejected one': lacking.every((node) => reached(node, 'rejected')),
+    };
+  },
   'image-rebuilt': ({ subject, figures: { image, node } }, { truth }) => {
     const builds = truth.cluster.commands.rebuilt.filter((one) => one.image === image && one.host === node);
     return {

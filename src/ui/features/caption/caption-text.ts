@@ -41,7 +41,7 @@ export function describeChoice(
   const text = describeStory(choice.story, reader);
   if (!choice.note) return text;
   const note = describeFinding(choice.note, findings);
-  return { ...note, lead: text.lead, rest: `${note.lead} ${note.rest}` };
+  return { ...note, lead: text.lead, rest: note.lead };
 }
 
 function describeStory(story: StoryView, { level, skips, hidesClients, eventWithId }: Reader): CaptionText {

@@ -17,9 +17,6 @@ import { firstPaint } from '../../state/first-paint.ts';
 import { FittedText } from './fitted-text.tsx';
 import { type StoryParts, useCaption, useIsGuided } from './use-caption.ts';
 
-/** A caption with more characters needs the room of the step bar at any width. */
-const FITS_ABOVE_STEPS = 280;
-
 const CaptionOptions = lazyWithRetry(() => import('./caption-options.tsx'));
 
 /** `count` opens the problem list. It takes its room from the text, so that it moves no button. */
@@ -27,10 +24,7 @@ export function Caption({ count }: { count: ReactNode }) {
   const parts = useStoryParts();
   const { text, story } = useCaption(parts);
   const isSimulated = useCanFault();
-  // A recap is long. In a narrow caption it takes the room of the step bar.
-  const isRecap = story?.phase.is === 'recap';
-  const hasSteps = story !== null && text.lead.length + text.rest.length <= FITS_ABOVE_STEPS;
-  const rows = !hasSteps ? 'row-end-3' : isRecap ? '@max-[1240px]:row-end-3' : '';
+  const rows = story ? '' : 'row-end-3';
   return (
     <div data-caption className="@container flex-none in-data-reading:hidden">
       <div className="grid h-[72px] grid-cols-[minmax(0,1fr)_auto] grid-rows-[42px_24px] gap-x-4 px-5 pt-1 @max-[640px]:h-auto @max-[640px]:grid-rows-[60px_22px_auto] @max-[640px]:gap-x-0 @max-[640px]:px-3 @max-[640px]:pb-1 compact:flex compact:h-[52px] compact:gap-x-2 compact:py-px desktop:low:px-2">
@@ -38,11 +32,8 @@ export function Caption({ count }: { count: ReactNode }) {
           <FittedText text={text} className="flex-1" />
           {count}
         </div>
-        {hasSteps && parts && (
-          <parts.StepBar
-            story={story}
-            className={`col-start-1 row-start-2 flex compact:hidden @max-[640px]:col-end-3 ${isRecap ? '@max-[1240px]:hidden' : ''}`}
-          />
+        {story && parts && (
+          <parts.StepBar story={story} className="col-start-1 row-start-2 flex compact:hidden @max-[640px]:col-end-3" />
         )}
         <div className="col-start-2 row-start-1 flex items-center justify-end gap-2 compact:order-1 @max-[640px]:row-start-3 @max-[640px]:min-h-9 @max-[640px]:gap-1 phone:min-h-11!">
           {story && parts && <parts.StoryButtons story={story} />}

@@ -37,7 +37,7 @@ describe('at rest', () => {
   test.each([
     [
       'cluster',
-      'A swarm of 5 nodes runs the web service. The leader keeps 6 tasks (containers) running. What happens when it fails?',
+      'A swarm of 5 nodes runs the web service. The leader keeps 6 tasks (containers) running, but what happens when it fails?',
     ],
     ['raft', /^node1 is the leader in term 2\. .* 2 of the 3 managers .* tolerates one manager failure\.$/],
     ['network', /^Every node accepts port 80\./],
@@ -59,7 +59,7 @@ describe('at rest', () => {
 
   test('two managers have not had a failure before the one that costs the quorum', () => {
     const pair = createCluster(scenarioNamed('2+1')).snapshot();
-    expect(describeCluster(pair, 'raft', true).rest).toMatch(/ The swarm tolerates no manager failure\.$/);
+    expect(describeCluster(pair, 'raft', true).rest).toMatch(/ the swarm tolerates no manager failure\.$/);
   });
 
   test('a swarm whose nodes are all drained has none to filter', () => {

@@ -1,7 +1,7 @@
 /** Describes a cluster in which nothing is wrong or under way, as the current view shows it. */
 
 import { plural, t } from '@lingui/core/macro';
-import { type CaptionText, say } from '../../../diagnosis/words/wording.ts';
+import { type CaptionText, code, say } from '../../../diagnosis/words/wording.ts';
 import { type Reachability, reachabilityOf } from '../../../protocol/reachability.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
@@ -26,16 +26,16 @@ function describeFormation(cluster: Cluster, reach: Reachability, invites: boole
   const { machines, nodes } = cluster;
   const isListed = (name: string): boolean => reach.leader === null || nodes.some(({ machine }) => machine === name);
   const locked = machines.find(({ name, swarm, power }) => power && swarm === 'locked' && isListed(name))?.name;
-  if (locked) return say(t`${locked} is locked.`, t`It rejoins the swarm when you run docker swarm unlock on it.`);
+  if (locked) return say(t`${locked} is locked.`, t`It rejoins the swarm when you run \`docker swarm unlock\` on it.`);
   const first = machines.find((machine) => !isLaptop(machine) || reach.total > 0);
   if (!first && machines.length > 0) {
-    const command = 'docker-machine create m1';
+    const command = code('docker-machine create m1');
     return say(t`There are no machines yet.`, invites ? t`Create one: ${command}` : '');
   }
   if (!first) return say(t`This cluster has no nodes.`, invites ? t`Add a node to begin.` : '');
   if (reach.total === 0) {
     const host = machines.find((one) => !isLaptop(one) && one.power && one.daemon === 'running');
-    const command = `docker swarm init --advertise-addr ${host?.address}`;
+    const command = code(`docker swarm init --advertise-addr ${host?.address}`);
     const node = host?.name;
     return say(t`There is no swarm yet.`, invites && node ? t`Create one on ${node}: ${command}` : '');
   }
@@ -49,14 +49,9 @@ function describeUnknownNodes({ nodes }: Cluster): CaptionText | null {
 }
 
 function describeRaft({ quorum }: Cluster, reach: Reachability): CaptionText {
-  const { needed, total } = reach;
   const leader = reach.leader ?? '';
   const term = quorum?.term ?? 0;
-  return say(
-    term > 0 ? t`${leader} is the leader in term ${term}.` : t`${leader} is the leader.`,
-    total > 1 ? t`A change is committed once ${needed} of the ${total} managers have stored it.` : '',
-    tolerance(reach),
-  );
+  return say(term > 0 ? t`${leader} is the leader in term ${term}.` : t`${leader} is the leader.`, tolerance(reach));
 }
 
 function tolerance({ group, needed, total }: Reachability): string {
@@ -65,10 +60,10 @@ function tolerance({ group, needed, total }: Reachability): string {
   if (spare === 0)
     return group.length < total
       ? t`One more manager failure would cost the quorum.`
-      : t`The swarm tolerates no manager failure.`;
+      : t`A change needs both managers, so the swarm tolerates no manager failure.`;
   return plural(spare, {
-    one: 'The swarm tolerates one manager failure.',
-    other: 'The swarm tolerates # manager failures.',
+    one: `A change needs ${needed} of the ${total} managers, so the swarm tolerates one manager failure.`,
+    other: `A change needs ${needed} of the ${total} managers, so the swarm tolerates # manager failures.`,
   });
 }
 
@@ -93,8 +88,7 @@ function describeView({ services, nodes, networks }: Cluster, view: ViewId): Cap
       plural(eligible, {
         0: 'No node is available for new tasks.',
         one: 'One node is available for new tasks.',
-        other:
-          'For a new task, the scheduler filters the # available nodes and prefers those with the fewest tasks of its service.',
+        other: 'Of the # available nodes, the scheduler prefers those with the fewest tasks of a service.',
       }),
     );
   }
@@ -158,25 +152,20 @@ function describeOverview(cluster: Cluster, invites: boolean): CaptionText {
   if (cluster.machines[0]?.known === 'node') {
     const source = t`It is a real swarm, shown as its managers report it.`;
     const isComplete = count > 0 && cluster.nodes.every(({ state }) => state === 'ready');
-    return isComplete ? say(t`All nodes are Ready, and no service lacks a task.`, lead, source) : say(lead, source);
+    return isComplete ? say(t`All nodes are Ready, and no service lacks a task.`, source) : say(lead, source);
   }
   if (!invites) return say(lead);
   if (count === 0) return say(lead, t`Add a service to see its tasks scheduled.`);
   const worker = size >= NAMELESS_FROM && nodes.findLast(({ role }) => role === 'worker')?.machine;
-  if (worker)
-    return say(
-      lead,
-      t`To kill a worker, run docker-machine kill ${worker}. On a red tile, a dash means powered off, and a cross means Down.`,
-    );
+  if (worker) return say(lead, t`To kill a worker, run \`docker-machine kill ${worker}\`.`);
   if (count > 1) return say(lead, t`The Application view shows how they connect.`);
   if (services[0]?.restarts || services[0]?.completed !== undefined) return say(lead);
   const tasks = services.reduce((sum, { running }) => sum + running, 0);
   return say(
     lead,
     plural(tasks, {
-      one: 'The leader keeps # task (container) running.',
-      other: 'The leader keeps # tasks (containers) running.',
+      one: 'The leader keeps # task (container) running, but what happens when it fails?',
+      other: 'The leader keeps # tasks (containers) running, but what happens when it fails?',
     }),
-    t`What happens when it fails?`,
   );
 }

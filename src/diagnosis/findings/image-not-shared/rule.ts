@@ -1,0 +1,23 @@
+/** Some nodes could not pull an image that another one runs, as happens when it was built there and never pushed. */
+import { earliest } from '../../facts/history/event-ref.ts';
+import { isOfSpec, type TaskRecord } from '../../facts/history/task-record.ts';
+import { serviceRule } from '../rule.ts';
+
+const lackedImage = ({ failure, pullRefusal }: TaskRecord): boolean =>
+  failure?.kind === 'rejected' && !failure.wasDiskFull && !pullRefusal && failure.error.includes('No such image');
+
+export const imageNotShared = serviceRule<'image-not-shared'>('simulator', (service, situation) => {
+  const history = situation.historyOf(service);
+  if (!history || history.troubled.size === 0 || service.running === 0) return null;
+  const ofSpec = (slots: Iterable<TaskRecord[]>): TaskRecord[] =>
+    [...slots].flat().filter((task) => isOfSpec(task, history.specChanged));
+  const rejected = ofSpec(history.troubled).filter(lackedImage);
+  if (rejected.length === 0) return null;
+  const started = ofSpec(history.slots.values()).filter(({ running }) => running);
+  const holder = started.find(({ exited, stopped }) => !exited && !stopped)?.node;
+  const lacking = [...new Set(rejected.flatMap(({ node }) => node ?? []))].sort();
+  // Once one of them has the image, it has been shared.
+  if (!holder || started.some(({ node }) => lacking.includes(node ?? ''))) return null;
+  const since = earliest(rejected.map(({ failure }) => failure?.streakSince));
+  return { severity: 'note', since, figures: { image: service.image, holder, lacking } };
+});

@@ -1,0 +1,38 @@
+/** An option of Docker's was typed after the image, and has become an argument of the container. */
+import { isAmbiguousOption } from '../../../lib/stray-option.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { machineSubject, type Report, type Rule, serviceRule } from '../rule.ts';
+
+export const optionAfterImage: Rule<'option-after-image'> = {
+  needs: 'simulator',
+  find: (situation, found) => [...ofServices.find(situation, found), ...ofContainers(situation)],
+};
+
+const ofServices = serviceRule<'option-after-image'>('simulator', (service, situation) => {
+  const { strayOption: option, stack } = service;
+  if (!option || stack) return null;
+  const exits = situation
+    .failuresOf(service)
+    .some(({ failure }) => failure.kind === 'exited' || failure.error.includes(`"${option}`));
+  if (isAmbiguousOption(option) && !exits) return null;
+  const { specChanged, scaled } = situation.historyOf(service) ?? {};
+  return { severity: 'note', since: specChanged ?? scaled, figures: { option, container: null } };
+});
+
+function ofContainers({ withAilingContainers }: Situation): Report<'option-after-image'>[] {
+  return withAilingContainers.flatMap((machine) =>
+    machine.containers.flatMap(({ name, strayOption: option, compose, startedAt, exitCode }) => {
+      // Higher codes are those of a signal.
+      const hasFailed = exitCode > 0 && exitCode < 128;
+      if (!option || compose || startedAt === null || (isAmbiguousOption(option) && !hasFailed)) return [];
+      const since = { id: 0, at: startedAt };
+      return {
+        severity: 'note',
+        subject: machineSubject(machine),
+        key: name,
+        since,
+        figures: { option, container: name },
+      };
+    }),
+  );
+}

@@ -1,0 +1,15 @@
+import { t } from '@lingui/core/macro';
+import type { Words } from '../../words/findings/words.ts';
+import { code } from '../../words/wording.ts';
+
+export const words: Words<'option-after-image'> = ({ subject: { name }, figures }) => {
+  const option = code(figures.option);
+  return {
+    symptom: t`${option} came after the image, so Docker passed it to the container.`,
+    cause: t`Put Docker's own options before the image.`,
+    ...(figures.container
+      ? { command: 'docker ps -a --no-trunc', host: name }
+      : { command: `docker service inspect --pretty ${name}` }),
+    remedy: t`Create it again with ${option} before the image.`,
+  };
+};

@@ -1,0 +1,28 @@
+import { docker, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
+
+const curl = (target) => `node1: curl -m 3 ${target}; true`;
+
+testSentences([
+  {
+    name: 'a service was created without a port',
+    moves: [docker('service create -q --name two httpd'), curl('localhost:8080'), 'wait 2'],
+    says: /^node1 refused the request, because nothing publishes port 8080 there/,
+  },
+  {
+    name: 'the port of the container was dialled',
+    moves: [docker('service create -q --name db -p 7000:6379 redis'), curl('node2:6379')],
+    says: /^node2 refused.* db publishes its port 6379 as 7000/,
+  },
+  {
+    name: 'a container on another node publishes it',
+    moves: [docker('run -d -p 81:80 nginx'), 'wait 2', curl('node2:81')],
+    says: /^node2 refused.* only on its own node, node1/,
+  },
+  {
+    name: 'a service without tasks publishes it',
+    moves: [docker('service scale -d web=0'), 'wait 15', curl('node2')],
+    says: /web/,
+    never: /nothing publishes/,
+  },
+  { name: 'the next request succeeds', moves: [curl('node2:81'), curl('node2')], says: /^A swarm of 5 nodes/ },
+]);

@@ -1,0 +1,21 @@
+import { t } from '@lingui/core/macro';
+import type { Words } from '../../words/findings/words.ts';
+import { code } from '../../words/wording.ts';
+
+export const words: Words<'port-not-published'> = ({
+  subject: { name: node },
+  figures: { port, elsewhere, inner },
+}) => {
+  const { service = '', published = 0 } = inner ?? {};
+  const option = code(`-p ${port}:CONTAINER_PORT`);
+  return {
+    symptom: t`${node} refused the request, because nothing publishes port ${port} there.`,
+    cause: elsewhere
+      ? t`A container publishes that port only on its own node, ${elsewhere}.`
+      : inner
+        ? t`${service} publishes its port ${port} as ${published}, so try that.`
+        : t`A service or container gets requests from outside only with ${option}.`,
+    command: '',
+    remedy: '',
+  };
+};
