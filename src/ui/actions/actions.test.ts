@@ -40,7 +40,9 @@ const world = (change: Partial<Snapshot> = {}) =>
 /** Describes an action's effects in one line. */
 function effectOf(id: string, ref: `${string}:${string}`, snapshot = world()): string {
   const subject = subjectOf(snapshot, ref);
-  const action = actions.find((row) => row.id === id);
+  const action = Object.values(actions)
+    .flat()
+    .find((row) => row.id === id);
   if (!subject || !action) return 'nothing';
   const disabled = action.disabled(subject);
   if (disabled) return `(${disabled})`;
@@ -102,7 +104,9 @@ describe('actions', () => {
 
   it('blocks both protocols that gossip uses', () => {
     const subject = subjectOf(world({ machines: [machine('node1', { closedPorts: [] })] }), 'machine:node1')!;
-    const close = actions.find(({ id }) => id === 'close-7946')!;
+    const close = Object.values(actions)
+      .flat()
+      .find(({ id }) => id === 'close-7946')!;
     expect(close.effects(subject)).toHaveLength(2);
   });
 
@@ -128,7 +132,7 @@ describe('actions', () => {
 
   it('uses no key twice for one kind of object', () => {
     for (const kind of ['machine', 'container'] as const) {
-      const keys = actions.filter((action) => action.appliesTo === kind && action.key).map((action) => action.key);
+      const keys = actions[kind].filter((action) => action.key).map((action) => action.key);
       expect(new Set(keys).size).toBe(keys.length);
     }
   });

@@ -34,14 +34,11 @@ export interface Subject {
   service?: ServiceView;
 }
 
-export type SubjectKind = 'machine' | 'container' | 'service';
-
 export interface Action {
   id: string;
   label(subject: Subject): string;
   /** A single key in upper case, pressed without modifiers. */
   key?: string;
-  appliesTo: SubjectKind;
   /** Restricts the action to some objects of its kind. */
   isOffered?(subject: Subject): boolean;
   /** A rare action appears in the menu and the palette, but gets no button. */
@@ -84,7 +81,6 @@ function nodeArgument({ snapshot, node }: Subject): string {
 
 const join = (role: 'manager' | 'worker', label: string): Action => ({
   id: `join-${role}`,
-  appliesTo: 'machine',
   isOffered: ({ machine }) => machine?.swarm === 'inactive',
   label: () => label,
   disabled: daemonDown,
@@ -95,7 +91,6 @@ const nodeActions: readonly Action[] = [
   {
     id: 'power',
     key: 'K',
-    appliesTo: 'machine',
     label: ({ machine }) => (machine?.power ? t`Kill node` : t`Start node`),
     disabled: () => null,
     effects: (subject) => fault({ kind: subject.machine?.power ? 'power-off' : 'power-on', machine: hostOf(subject) }),
@@ -103,7 +98,6 @@ const nodeActions: readonly Action[] = [
   {
     id: 'cable',
     key: 'C',
-    appliesTo: 'machine',
     label: ({ machine }) => (machine?.cable ? t`Disconnect` : t`Reconnect`),
     disabled: () => null,
     effects: (subject) =>
@@ -112,7 +106,6 @@ const nodeActions: readonly Action[] = [
   {
     id: 'daemon',
     key: 'R',
-    appliesTo: 'machine',
     label: ({ machine }) => (machine?.daemon === 'stopped' ? t`Start daemon` : t`Restart daemon`),
     disabled: poweredOff,
     effects: (subject) =>
@@ -124,7 +117,6 @@ const nodeActions: readonly Action[] = [
   {
     id: 'drain',
     key: 'D',
-    appliesTo: 'machine',
     label: ({ node }) => (!node || node.availability === 'active' ? t`Drain` : t`Activate`),
     disabled: unlisted,
     effects: (subject) => {
@@ -135,7 +127,6 @@ const nodeActions: readonly Action[] = [
   {
     id: 'promote',
     key: 'P',
-    appliesTo: 'machine',
     label: ({ node }) => (node?.role === 'manager' ? t`Demote` : t`Promote`),
     disabled: unlisted,
     effects: (subject) =>
@@ -145,7 +136,6 @@ const nodeActions: readonly Action[] = [
   join('manager', t`Join as manager`),
   {
     id: 'links',
-    appliesTo: 'machine',
     isRare: true,
     label: () => t`Link quality…`,
     disabled: () => null,
@@ -153,7 +143,6 @@ const nodeActions: readonly Action[] = [
   },
   {
     id: 'cut-off',
-    appliesTo: 'machine',
     isRare: true,
     label: () => t`Partition from the other nodes`,
     disabled: () => null,
@@ -161,7 +150,6 @@ const nodeActions: readonly Action[] = [
   },
   {
     id: 'stop-daemon',
-    appliesTo: 'machine',
     isRare: true,
     label: () => t`Stop daemon`,
     disabled: daemonDown,
@@ -176,7 +164,6 @@ function toggle(id: string, isOn: (machine: MachineView) => boolean, on: Choice,
   const choice = ({ machine }: Subject): Choice => (machine && isOn(machine) ? off : on);
   return {
     id,
-    appliesTo: 'machine',
     isRare: true,
     label: (subject) => choice(subject)[0],
     disabled: poweredOff,
@@ -243,7 +230,6 @@ const nodeFaults: readonly Action[] = [
   }),
   {
     id: 'lose-disk',
-    appliesTo: 'machine',
     isRare: true,
     label: () => t`Wipe the disk`,
     disabled: poweredOff,
@@ -261,14 +247,12 @@ const containerActions: readonly Action[] = [
   {
     id: 'kill',
     key: 'K',
-    appliesTo: 'container',
     label: () => t`Kill container`,
     disabled: (subject) => (subject.container?.state === 'paused' ? null : notRunning(subject)) ?? daemonDown(subject),
     effects: ({ machine, container }) => (machine && container ? [killEffect(machine, container)] : []),
   },
   {
     id: 'crash',
-    appliesTo: 'container',
     isRare: true,
     label: () => t`Crash with exit code 1`,
     disabled: (subject) => notRunning(subject) ?? poweredOff(subject),
@@ -290,7 +274,6 @@ function serviceAction(
 ): Action {
   return {
     id,
-    appliesTo: 'service',
     label: () => label,
     disabled: ({ service }) => (service ? disabled(service) : t`The service no longer exists.`),
     effects: ({ service }) => (service ? effects(service) : []),
@@ -313,8 +296,11 @@ const serviceActions: readonly Action[] = [
   serviceAction('remove', t`Remove`, ({ name }) => onManager(`docker service rm ${name}`)),
 ];
 
-/** All actions, in the order of menus and buttons. */
-export const actions: readonly Action[] = [...nodeActions, ...nodeFaults, ...containerActions, ...serviceActions];
+export const actions = {
+  machine: [...nodeActions, ...nodeFaults],
+  container: containerActions,
+  service: serviceActions,
+};
 
 /** Looks up the rows of an object. Returns null if it no longer exists. */
 export function subjectOf(snapshot: Snapshot | null, ref: ObjectRef | null): Subject | null {
@@ -349,19 +335,12 @@ function machineSubject(snapshot: Snapshot, name: string): Subject | null {
   return machine ? { snapshot, machine, node: nodeOfMachine(snapshot, name) } : null;
 }
 
-function kindOf(subject: Subject): SubjectKind | null {
-  if (subject.task || subject.container) return 'container';
-  if (subject.service) return 'service';
-  return subject.machine ? 'machine' : null;
-}
-
 /** Returns the actions that an object offers, disabled ones included. */
 export function actionsFor(subject: Subject | null): readonly Action[] {
   if (!subject) return [];
-  const kind = kindOf(subject);
-  return actions.filter(
-    (action) => action.appliesTo === kind && (action.isOffered?.(subject) ?? true) && isAllowed(action, subject),
-  );
+  const kind = subject.task || subject.container ? 'container' : subject.service ? 'service' : 'machine';
+  if (kind === 'machine' && !subject.machine) return [];
+  return actions[kind].filter((action) => (action.isOffered?.(subject) ?? true) && isAllowed(action, subject));
 }
 
 /** A watched swarm allows only commands to a manager, and only with `--allow-write`. */

@@ -39,11 +39,11 @@ export function defaultName(at: Micros): string {
 }
 
 /** Bookmarks the moment that is shown and returns the bookmark's id. */
-export function addBookmark(name?: string): number {
+export function addBookmark(): number {
   const { snapshot, branch, sessionNumber, view } = useCluster.getState();
   const at = snapshot?.now ?? 0;
   last += 1;
-  const bookmark = { id: last, name: name ?? defaultName(at), at, branch, view };
+  const bookmark = { id: last, name: defaultName(at), at, branch, view };
   const list = [...bookmarksOf(useBookmarks.getState(), sessionNumber), bookmark].sort((a, b) => a.at - b.at);
   useBookmarks.setState({ list, sessionNumber });
   return last;

@@ -61,7 +61,7 @@ export async function perform(effect: Effect): Promise<ButtonResult> {
           ...(effect.machine && { machine: effect.machine }),
         });
       case 'links':
-        useTools.getState().set({ link: { from: effect.machine, to: null } });
+        useTools.setState({ link: { from: effect.machine, to: null } });
         return done;
     }
   } catch (error) {

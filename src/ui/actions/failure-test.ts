@@ -1,7 +1,7 @@
 /** Runs the failure test, repeats its experiments, and keeps track of whether its report still describes the cluster. */
 import type { EventKind } from '../../protocol/events.ts';
 import type { Experiment } from '../../protocol/failure-test.ts';
-import { eventsShown, subscribeToEvents, useCluster, type ViewId } from '../state/cluster-store.ts';
+import { eventsShown, onNewSession, subscribeToEvents, useCluster, type ViewId } from '../state/cluster-store.ts';
 import { useDock } from '../state/dock.ts';
 import { type TestResult, useFailureTest } from '../state/failure-test.ts';
 import { useSidePanel } from '../state/side-panel.ts';
@@ -35,7 +35,7 @@ export function openFailureTest(): void {
   select(null);
   setView('application');
   useSidePanel.setState({ eventsOpen: false });
-  useDock.getState().set({ sheet: 'inspector', sheetUp: true });
+  useDock.setState({ sheet: 'inspector', sheetUp: true });
   useFailureTest.setState({ isOpen: true });
   document.getElementById(TEST_PANEL_ID)?.focus();
   if (!useFailureTest.getState().result) void runFailureTest();
@@ -79,7 +79,7 @@ export function watchExperiment(experiment: Experiment): Promise<void> {
     const { branch, setView } = useCluster.getState();
     updateResult(({ watched }) => ({ watched: { ...watched, [branch]: id } }));
     setView(viewFor(experiment));
-    useDock.getState().set({ sheetUp: false });
+    useDock.setState({ sheetUp: false });
   });
 }
 
@@ -113,8 +113,7 @@ function updateResult(change: (result: TestResult) => Partial<TestResult>): void
   useFailureTest.setState(({ result }) => ({ result: result && { ...result, ...change(result) } }));
 }
 
-useCluster.subscribe((state, before) => {
-  if (state.sessionNumber === before.sessionNumber) return;
+onNewSession(() => {
   lastRun++;
   useFailureTest.setState(useFailureTest.getInitialState());
 });

@@ -20,40 +20,33 @@ import { requestTerminalFocus } from '../state/terminal-sessions.ts';
 import { toggleTool, useTools } from '../state/tools.ts';
 import { viewIds, viewName } from '../state/views.ts';
 import { addBookmark } from './bookmarks.ts';
-import { changeSpeed, lookAt, lookNow, stepToNextEvent, togglePlaying } from './time-control.ts';
+import { changeSpeed, lookAt, stepToNextEvent, togglePlaying } from './time-control.ts';
 import { hasTerminal, isUnmodified, listenToTyping, TEXT_FIELDS } from './typing.ts';
 
 /** A shortcut with its description for the help. `press` returns true if it handled the key. */
 export interface KeyBinding {
   keys: string[];
   does: string;
-  press(key: string, shift: boolean): boolean;
+  /** Returns false if the key had no effect, which leaves it to the browser. */
+  press(key: string, shift: boolean): unknown;
 }
 
-const always = (act: () => void) => () => {
-  act();
-  return true;
-};
-
 export const keyBindings: readonly KeyBinding[] = [
-  { keys: [' '], does: t`Pause or play`, press: always(togglePlaying) },
-  { keys: ['.'], does: t`Step to the next event`, press: always(() => void stepToNextEvent()) },
-  { keys: [','], does: t`Step back one event`, press: always(() => void lookAt('back')) },
-  { keys: ['<'], does: t`Go back to before the last command or fault`, press: always(() => void lookAt('command')) },
-  { keys: ['n'], does: t`Back to now`, press: always(() => void lookNow()) },
-  { keys: ['m'], does: t`Bookmark this moment`, press: always(() => void addBookmark()) },
+  { keys: [' '], does: t`Pause or play`, press: togglePlaying },
+  { keys: ['.'], does: t`Step to the next event`, press: () => void stepToNextEvent() },
+  { keys: [','], does: t`Step back one event`, press: () => void lookAt('back') },
+  { keys: ['<'], does: t`Go back to before the last command or fault`, press: () => void lookAt('command') },
+  { keys: ['n'], does: t`Back to now`, press: () => void lookAt('now') },
+  { keys: ['m'], does: t`Bookmark this moment`, press: () => void addBookmark() },
   {
     keys: ['[', ']'],
     does: t`Slower or faster`,
-    press: (key) => {
-      changeSpeed(key === ']' ? 1 : -1);
-      return true;
-    },
+    press: (key) => changeSpeed(key === ']' ? 1 : -1),
   },
   ...viewIds.map((id, index) => ({
     keys: [String(index + 1)],
     does: viewName(id),
-    press: always(() => useCluster.getState().setView(id)),
+    press: () => useCluster.getState().setView(id),
   })),
   {
     keys: ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown'],
@@ -78,10 +71,10 @@ export const keyBindings: readonly KeyBinding[] = [
       }
       const { selection, select } = useCluster.getState();
       const { eventsOpen } = useSidePanel.getState();
-      const { timelineOpen, set } = useDock.getState();
+      const { timelineOpen } = useDock.getState();
       if (selection !== null) select(null);
       else if (eventsOpen) useSidePanel.setState({ eventsOpen: false });
-      else set({ timelineOpen: false });
+      else useDock.setState({ timelineOpen: false });
       return selection !== null || eventsOpen || timelineOpen;
     },
   },
@@ -94,8 +87,8 @@ export const keyBindings: readonly KeyBinding[] = [
   { keys: ['r'], does: t`Restart the selected node's daemon`, press: () => actOnSelection('R') },
   { keys: ['d'], does: t`Drain or activate the selected node`, press: () => actOnSelection('D') },
   { keys: ['p'], does: t`Promote or demote the selected node`, press: () => actOnSelection('P') },
-  { keys: ['x'], does: t`Partition the network`, press: always(() => toggleTool('scissors')) },
-  { keys: ['l'], does: t`Select several`, press: always(() => toggleTool('lasso')) },
+  { keys: ['x'], does: t`Partition the network`, press: () => toggleTool('scissors') },
+  { keys: ['l'], does: t`Select several`, press: () => toggleTool('lasso') },
   {
     keys: ['+', '-', '0'],
     does: t`Zoom the map of a large cluster in, out or to fit`,
@@ -107,14 +100,14 @@ export const keyBindings: readonly KeyBinding[] = [
     },
   },
   { keys: ['ContextMenu'], does: t`Open the context menu (also Shift+F10)`, press: openMenuOfSelection },
-  { keys: ['t'], does: t`Focus the terminal (Shift+Esc leaves it)`, press: always(focusTerminal) },
-  { keys: ['/'], does: t`Search (also Ctrl+K)`, press: always(openPalette) },
+  { keys: ['t'], does: t`Focus the terminal (Shift+Esc leaves it)`, press: focusTerminal },
+  { keys: ['/'], does: t`Search (also Ctrl+K)`, press: () => openDialog('palette') },
   {
     keys: ['v'],
     does: t`Presentation mode`,
-    press: always(() => changeSettings({ presentationMode: !useSettings.getState().presentationMode })),
+    press: () => changeSettings({ presentationMode: !useSettings.getState().presentationMode }),
   },
-  { keys: ['?'], does: t`Help and shortcuts`, press: always(() => openDialog('help')) },
+  { keys: ['?'], does: t`Help and shortcuts`, press: () => openDialog('help') },
 ];
 
 let performing: typeof import('./perform.ts') | null = null;
@@ -134,10 +127,6 @@ function actOnSelection(key: string): boolean {
   return true;
 }
 
-function openPalette(): void {
-  openDialog('palette');
-}
-
 /** Ctrl+K (Command+K on a Mac) works everywhere except in a terminal, where it cuts the line. */
 function isPaletteKey(event: KeyboardEvent): boolean {
   if (event.key.toLowerCase() !== 'k' || !(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey)
@@ -151,7 +140,7 @@ export function listenToKeys(): () => void {
   const onKeyDown = (event: KeyboardEvent) => {
     if (isPaletteKey(event) && !event.defaultPrevented) {
       event.preventDefault();
-      openPalette();
+      openDialog('palette');
       return;
     }
     if (event.defaultPrevented || event.isComposing || takesKeys(event.target, event.key)) return;
@@ -162,7 +151,7 @@ export function listenToKeys(): () => void {
     for (const key of isPlain ? [keyOf(event)] : keysUnderAlt(event)) {
       const binding = keyBindings.find((row) => row.keys.includes(key));
       if (!binding) continue;
-      if (binding.press(key, event.shiftKey)) event.preventDefault();
+      if (binding.press(key, event.shiftKey) !== false) event.preventDefault();
       return;
     }
   };

@@ -66,15 +66,6 @@ export function killTask(taskId: string): void {
   else refuse(t`The task has no running container.`);
 }
 
-export function scaleService(serviceId: string, by: 1 | -1): void {
-  void perform({ type: 'scale', service: serviceId, by });
-}
-
-/** Creates a node and joins it to the swarm, which is initialised first if there is none. */
-export function addNode(role: 'manager' | 'worker'): void {
-  void perform({ type: 'join', role });
-}
-
 /** Runs a `docker service create` command. The first published port gets clients, except in a lesson or on a server. */
 export async function addService(command: string, publishesPort: boolean): Promise<ButtonResult> {
   const result = await perform({ type: 'command', host: null, command });

@@ -93,7 +93,7 @@ export function beginLessonFromUrl(): void {
   // Presentation mode, which is remembered between visits, has no room for a lesson.
   if (lesson) {
     useGuide.setState({ lesson });
-    useDock.getState().set({ sheet: 'lesson', sheetUp: true });
+    useDock.setState({ sheet: 'lesson', sheetUp: true });
     changeSettings({ presentationMode: false });
   } else if (wanted.has('scene') || wanted.has('talk')) useGuide.setState({ presenting: true });
 }

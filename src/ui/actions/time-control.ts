@@ -81,11 +81,6 @@ export async function scrubTo(at: Micros): Promise<void> {
   }
 }
 
-/** Returns to the newest moment. */
-export async function lookNow(): Promise<void> {
-  await lookAt('now');
-}
-
 /** Shows the newest moment of another branch. */
 export async function showBranch(id: number): Promise<void> {
   await call<'branch'>({ call: 'branch', id });

@@ -23,27 +23,14 @@ import { DialogLoading } from './dialog-loading.tsx';
 import { DownloadNotice } from './download-notice.tsx';
 import {
   ActionMenu,
-  AssignmentLinkDialog,
-  AssumptionsDialog,
-  CastPlayer,
-  ClassResults,
-  CompareDialog,
   CrashDialog,
-  GlossaryDialog,
-  HelpDialog,
-  HomeworkDialog,
+  dialogs,
   ImportNotice,
-  LessonsDialog,
   loadRemainingParts,
-  NewClusterDialog,
-  PaletteDialog,
   PlatformLink,
   Presenter,
   RescuedTexts,
   RestoreNotice,
-  ReviewDialog,
-  ShareDialog,
-  TeachDialog,
   Tour,
   WatchedRunBar,
   watchWorker,
@@ -101,7 +88,7 @@ export function App() {
 }
 
 function Overlays() {
-  const dialog = useDialog((state) => state.dialog);
+  const OpenDialog = useDialog(({ dialog }) => dialog && dialogs[dialog]);
   // A watched swarm has no simulation that could crash. Its caption reports a lost connection.
   const isSimulated = useCapability('virtualTime');
   const crash = useCluster((state) => (isSimulated ? state.crash : null));
@@ -115,22 +102,7 @@ function Overlays() {
   return (
     <>
       {hasMenu && <ActionMenu />}
-      <Suspense fallback={<DialogLoading />}>
-        {(dialog === 'starts' || dialog === 'import') && <NewClusterDialog />}
-        {dialog === 'help' && <HelpDialog />}
-        {dialog === 'palette' && <PaletteDialog />}
-        {dialog === 'share' && <ShareDialog />}
-        {dialog === 'cast' && <CastPlayer />}
-        {dialog === 'lessons' && <LessonsDialog />}
-        {dialog === 'teach' && <TeachDialog />}
-        {dialog === 'assignment-link' && <AssignmentLinkDialog />}
-        {dialog === 'glossary' && <GlossaryDialog />}
-        {dialog === 'review' && <ReviewDialog />}
-        {dialog === 'class-results' && <ClassResults />}
-        {dialog === 'homework' && <HomeworkDialog />}
-        {dialog === 'compare' && <CompareDialog />}
-        {dialog === 'assumptions' && <AssumptionsDialog />}
-      </Suspense>
+      <Suspense fallback={<DialogLoading />}>{OpenDialog && <OpenDialog />}</Suspense>
       <OpeningProgress />
       <div className="pointer-events-none fixed right-3 bottom-3 z-20 flex max-w-[min(420px,calc(100vw-24px))] flex-col items-end gap-2">
         <DownloadNotice />

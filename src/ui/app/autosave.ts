@@ -11,17 +11,17 @@ import { useCluster } from '../state/cluster-store.ts';
 import { useGuide } from '../state/guide.ts';
 import { useOpening } from '../state/opening.ts';
 import { askForPersistentStorage } from '../state/persistent-storage.ts';
-import { call, onAutosave, onCommandRun, send } from '../state/worker-client.ts';
+import { call, onCommandRun, onMessage, send } from '../state/worker-client.ts';
 
 /** Called once, after the first paint. */
 export async function startAutosave(): Promise<void> {
-  onAutosave((message) => {
-    const { autosaveNotice: notice } = useOpening.getState();
-    if (message.type === 'kept') {
-      rememberSavedCluster(message.id);
-      if (notice?.is === 'failed') useOpening.setState({ autosaveNotice: null });
-    } else if (notice?.is !== 'aside')
-      useOpening.setState({ autosaveNotice: { is: 'failed', why: message.why, isFull: message.isFull } });
+  onMessage('kept', ({ id }) => {
+    rememberSavedCluster(id);
+    if (useOpening.getState().autosaveNotice?.is === 'failed') useOpening.setState({ autosaveNotice: null });
+  });
+  onMessage('kept-failed', ({ why, isFull }) => {
+    if (useOpening.getState().autosaveNotice?.is !== 'aside')
+      useOpening.setState({ autosaveNotice: { is: 'failed', why, isFull } });
   });
   const { autosaveNotice } = useOpening.getState();
   if (autosaveNotice?.is === 'here') await resumeSavedLesson(autosaveNotice.view);

@@ -1,76 +1,70 @@
 /** The lazily loaded parts of the page, which the first paint does not need, and their prefetching. */
+import type { ComponentType } from 'react';
 import { retrying } from '../../lib/retry.ts';
 import { lazyWithRetry } from '../components/lazy.tsx';
 import { loadOverlays } from '../components/lazy-overlays.ts';
 import { loadBrowserAndEditor, loadTerminal } from '../features/terminal/terminal-panel.tsx';
 import { loadTimeline } from '../features/timeline/scrubber.tsx';
-import { closeDialog } from '../state/dialog.ts';
+import { closeDialog, type DialogId } from '../state/dialog.ts';
 import { isScormPackage } from '../state/is-scorm-package.ts';
 import { prefetchTime } from '../state/prefetch-time.ts';
 import { servedSession } from '../state/server-connection.ts';
 
-const loaders = {
-  requestStrip: () => import('../features/timeline/request-strip.tsx'),
-  application: () => import('../views/application/application-view.tsx'),
-  raft: () => import('../views/raft/raft-view.tsx'),
-  network: () => import('../views/network/network-view.tsx'),
-  scheduler: () => import('../views/scheduler/scheduler-view.tsx'),
-  sidePanel: () => import('./side-panel.tsx'),
-  problemList: () => import('../features/problems/problem-list.tsx'),
-  outageMarks: () => import('../features/timeline/outage-marks.tsx'),
-  menu: () => import('../actions/action-menu.tsx'),
-  newCluster: () => import('./new-cluster/new-cluster-dialog.tsx'),
-  assumptions: () => import('./new-cluster/assumptions-dialog.tsx'),
-  importNotice: () => import('./new-cluster/import-notice.tsx'),
-  help: () => import('./top-bar/help-dialog.tsx'),
-  palette: () => import('./palette/palette-dialog.tsx'),
-  share: () => import('../features/sharing/share-dialog.tsx'),
-  crash: () => import('./crash-dialog.tsx'),
-  compare: () => import('../features/comparison/compare-dialog.tsx'),
-  comparison: () => import('../features/comparison/compare-panel.tsx'),
-  restoreNotice: () => import('../features/sharing/autosave/restore-notice.tsx'),
-  rescuedTexts: () => import('../features/terminal/editor/rescued-texts.tsx'),
-  tour: () => import('../features/tour/tour.tsx'),
-};
+const loadSidePanel = () => import('./side-panel.tsx');
+const loadMenu = () => import('../actions/action-menu.tsx');
+const loaders: (() => Promise<unknown>)[] = [
+  () => import('../features/timeline/request-strip.tsx'),
+  () => import('../features/timeline/outage-marks.tsx'),
+];
+
+function prefetched<Part>(load: () => Promise<Part>): () => Promise<Part> {
+  loaders.push(load);
+  return load;
+}
 
 /** A dialog that could not be loaded counts as closed, so that its button tries again. */
 const lazyDialog: typeof lazyWithRetry = (load) => lazyWithRetry(load, closeDialog);
+const NewClusterDialog = lazyDialog(prefetched(() => import('./new-cluster/new-cluster-dialog.tsx')));
 
-export const ApplicationView = lazyWithRetry(loaders.application);
-export const RaftView = lazyWithRetry(loaders.raft);
-export const NetworkView = lazyWithRetry(loaders.network);
-export const SchedulerView = lazyWithRetry(loaders.scheduler);
-export const SidePanel = lazyWithRetry(loaders.sidePanel);
-export const ProblemList = lazyWithRetry(loaders.problemList);
-export const ActionMenu = lazyWithRetry(loaders.menu);
-export const NewClusterDialog = lazyDialog(loaders.newCluster);
-export const AssumptionsDialog = lazyDialog(loaders.assumptions);
-export const ImportNotice = lazyWithRetry(loaders.importNotice);
-export const HelpDialog = lazyDialog(loaders.help);
-export const PaletteDialog = lazyDialog(loaders.palette);
-export const ShareDialog = lazyDialog(loaders.share);
-export const CrashDialog = lazyWithRetry(loaders.crash);
-export const CompareDialog = lazyDialog(loaders.compare);
-export const ComparePanel = lazyWithRetry(loaders.comparison);
-export const RestoreNotice = lazyWithRetry(loaders.restoreNotice);
-export const RescuedTexts = lazyWithRetry(loaders.rescuedTexts);
-export const Tour = lazyWithRetry(loaders.tour);
+export const dialogs: Record<DialogId, ComponentType> = {
+  starts: NewClusterDialog,
+  import: NewClusterDialog,
+  assumptions: lazyDialog(prefetched(() => import('./new-cluster/assumptions-dialog.tsx'))),
+  help: lazyDialog(prefetched(() => import('./top-bar/help-dialog.tsx'))),
+  palette: lazyDialog(prefetched(() => import('./palette/palette-dialog.tsx'))),
+  share: lazyDialog(prefetched(() => import('../features/sharing/share-dialog.tsx'))),
+  compare: lazyDialog(prefetched(() => import('../features/comparison/compare-dialog.tsx'))),
+  lessons: lazyDialog(() => import('./course/chooser-dialog.tsx')),
+  teach: lazyDialog(() => import('./course/teach-dialog.tsx')),
+  'assignment-link': lazyDialog(() => import('../features/homework/assignment-link-dialog.tsx')),
+  review: lazyDialog(() => import('../features/lessons/review/review-dialog.tsx')),
+  'class-results': lazyDialog(() => import('../features/grading/results-page.tsx')),
+  homework: lazyDialog(() => import('../features/homework/homework-dialog.tsx')),
+  glossary: lazyDialog(() => import('../player/text/glossary/glossary-dialog.tsx')),
+  cast: lazyDialog(() => import('../features/sharing/asciicast/cast-player.tsx')),
+};
+
+export const ApplicationView = lazyWithRetry(prefetched(() => import('../views/application/application-view.tsx')));
+export const RaftView = lazyWithRetry(prefetched(() => import('../views/raft/raft-view.tsx')));
+export const NetworkView = lazyWithRetry(prefetched(() => import('../views/network/network-view.tsx')));
+export const SchedulerView = lazyWithRetry(prefetched(() => import('../views/scheduler/scheduler-view.tsx')));
+export const SidePanel = lazyWithRetry(loadSidePanel);
+export const ProblemList = lazyWithRetry(prefetched(() => import('../features/problems/problem-list.tsx')));
+export const ActionMenu = lazyWithRetry(loadMenu);
+export const ImportNotice = lazyWithRetry(prefetched(() => import('./new-cluster/import-notice.tsx')));
+export const CrashDialog = lazyWithRetry(prefetched(() => import('./crash-dialog.tsx')));
+export const ComparePanel = lazyWithRetry(prefetched(() => import('../features/comparison/compare-panel.tsx')));
+export const RestoreNotice = lazyWithRetry(prefetched(() => import('../features/sharing/autosave/restore-notice.tsx')));
+export const RescuedTexts = lazyWithRetry(prefetched(() => import('../features/terminal/editor/rescued-texts.tsx')));
+export const Tour = lazyWithRetry(prefetched(() => import('../features/tour/tour.tsx')));
 
 // These are not prefetched. The course is large, and many visitors never open it.
-export const LessonsDialog = lazyDialog(() => import('./course/chooser-dialog.tsx'));
-export const TeachDialog = lazyDialog(() => import('./course/teach-dialog.tsx'));
-export const AssignmentLinkDialog = lazyDialog(() => import('../features/homework/assignment-link-dialog.tsx'));
 export const LessonPanel = lazyWithRetry(() => import('./lesson-column.tsx'));
 export const Presenter = lazyWithRetry(() => import('../features/presenting/presenter.tsx'));
 export const SceneBand = lazyWithRetry(() => import('../features/presenting/scene-band.tsx'));
 export const Slide = lazyWithRetry(() => import('../features/presenting/slide.tsx'));
-export const ReviewDialog = lazyDialog(() => import('../features/lessons/review/review-dialog.tsx'));
-export const ClassResults = lazyDialog(() => import('../features/grading/results-page.tsx'));
 export const WatchedRunBar = lazyWithRetry(() => import('../features/grading/watched-run-bar.tsx'));
-export const HomeworkDialog = lazyDialog(() => import('../features/homework/homework-dialog.tsx'));
-export const GlossaryDialog = lazyDialog(() => import('../player/text/glossary/glossary-dialog.tsx'));
 export const PlatformLink = lazyWithRetry(() => import('../features/homework/scorm/platform-link.tsx'));
-export const CastPlayer = lazyDialog(() => import('../features/sharing/asciicast/cast-player.tsx'));
 
 /** From now on the page reports a worker that does not answer. */
 export const watchWorker = (): Promise<void> =>
@@ -87,10 +81,8 @@ export async function loadRemainingParts({ autosave, drops }: { autosave: boolea
   ]);
   await prefetchTime;
   // Menus and the inspector are one click away from the first screen.
-  await Promise.all(
-    [loadTerminal, loadOverlays, loaders.sidePanel, loaders.menu].map((load) => retrying<unknown>(load)),
-  );
-  const rest = [loadBrowserAndEditor, loadTimeline, ...Object.values(loaders)];
+  await Promise.all([loadTerminal, loadOverlays, loadSidePanel, loadMenu].map((load) => retrying<unknown>(load)));
+  const rest = [loadBrowserAndEditor, loadTimeline, ...loaders];
   await Promise.all(rest.map((load) => retrying<unknown>(load)));
   // A service worker would outlive the package on the platform's site.
   if (servedSession() === null && !isScormPackage())

@@ -23,7 +23,7 @@ import { lazyWithRetry } from '../components/lazy.tsx';
 import { forgetEditors, startEditors } from '../features/terminal/editor/open-editors.ts';
 import { startFollowingLiveHost } from '../features/terminal/terminal-host.ts';
 import { setWallClock } from '../narration/time-text.ts';
-import { useCluster } from '../state/cluster-store.ts';
+import { onNewSession, useCluster } from '../state/cluster-store.ts';
 import { forgetPreviews, startPreviews } from '../state/preview-state.ts';
 import { forgetTerminals, startTerminals } from '../state/terminal-sessions.ts';
 import { startPresentationMode, startTheme } from '../state/theme.ts';
@@ -45,13 +45,12 @@ function begin(): void {
   startTerminals();
   startEditors();
   startPreviews();
-  useCluster.subscribe((state, before) => {
-    if (state.sessionNumber === before.sessionNumber) return;
+  onNewSession((state) => {
     setWallClock(!hasCapability('virtualTime') && state.snapshot ? state.snapshot.epochMs : null);
     forgetTerminals();
     forgetEditors();
     forgetPreviews();
-    useDock.getState().set({ terminalHost: null });
+    useDock.setState({ terminalHost: null });
   });
   if (!isComparisonFrame()) startFollowingLiveHost();
   if (scenarioFailure) {

@@ -24,14 +24,13 @@ export function Phone() {
     () =>
       useCluster.subscribe((state, before) => {
         if (state.isInspecting && (state.selection !== before.selection || !before.isInspecting))
-          useDock.getState().set({ sheet: 'inspector', tab: 'terminal' });
+          useDock.setState({ sheet: 'inspector', tab: 'terminal' });
       }),
     [],
   );
   const tab = useDock((state) => state.tab);
   const terminalOpen = useDock((state) => state.sheet === 'terminal') || tab !== 'terminal';
-  const onFold = (folded: boolean) =>
-    useDock.getState().set({ sheet: folded ? 'inspector' : 'terminal', tab: 'terminal' });
+  const onFold = (folded: boolean) => useDock.setState({ sheet: folded ? 'inspector' : 'terminal', tab: 'terminal' });
   const shown = useSheet(terminalOpen);
   const isReading = useGuide((state) => state.lesson !== null) && shown === 'lesson';
   // While a lesson's text is open, the picture gets the room of the caption and of a terminal that the step does not need.
@@ -98,7 +97,7 @@ function Sheet({ shown, isReading, isAboveTerminal }: SheetProps) {
         hidden={isReading && !isEditing}
         aria-expanded={isUp}
         aria-label={isUp ? t`Collapse the panel` : t`Expand the panel`}
-        onClick={() => useDock.getState().set({ sheetUp: !isUp })}
+        onClick={() => useDock.setState({ sheetUp: !isUp })}
         className="flex h-6 w-full flex-none items-center justify-center"
       >
         <span className="h-1 w-9 rounded-full bg-line2" />

@@ -11,10 +11,10 @@ import { Scrubber } from '../features/timeline/scrubber.tsx';
 import { StepButtons } from '../features/timeline/transport.tsx';
 import { useCapability } from '../state/capabilities.ts';
 import { useGuide } from '../state/guide.ts';
+import { useZoom } from '../state/hooks.ts';
 import { changeSettings } from '../state/settings.ts';
 import { useStories } from '../state/stories.ts';
 import { ViewTabs } from './top-bar/view-tabs.tsx';
-import { useZoom } from './use-zoom.ts';
 import { ViewArea } from './view-area.tsx';
 
 /** The page is laid out at this size and zoomed to fill the window. At 1920x1080 that doubles it, so no text is below 24 px. */

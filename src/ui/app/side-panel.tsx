@@ -8,7 +8,7 @@ import { LiveEvents } from '../features/inspector/event-list.tsx';
 import Inspector from '../features/inspector/inspector.tsx';
 import { useCluster } from '../state/cluster-store.ts';
 import { useSidePanel } from '../state/side-panel.ts';
-import { Withheld } from './withheld.tsx';
+import { Unavailable } from './unavailable.tsx';
 
 const FailureTestColumn = lazyWithRetry(() => import('./failure-test-column.tsx'));
 
@@ -33,7 +33,7 @@ export default function SidePanel() {
         onClick={close}
         className="absolute phone:top-0 phone:right-3 desktop:top-3 desktop:left-2"
       />
-      {isWithheld ? <Withheld /> : <LiveEvents />}
+      {isWithheld ? <Unavailable why="withheld" /> : <LiveEvents />}
     </>
   );
 }

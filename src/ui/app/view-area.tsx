@@ -17,7 +17,7 @@ import { prefetchTime } from '../state/prefetch-time.ts';
 import { ScrollCue } from '../views/canvas/scroll-cue.tsx';
 import { Overview } from '../views/overview/overview-view.tsx';
 import { ApplicationView, NetworkView, ProblemList, RaftView, SceneBand, SchedulerView, Slide } from './lazy-parts.ts';
-import { Withheld } from './withheld.tsx';
+import { Unavailable } from './unavailable.tsx';
 
 const WatchedCaption = lazyWithRetry(() => import('../features/caption/watched-caption.tsx'));
 const SideBySide = lazyWithRetry(() => import('../features/comparison/side-by-side.tsx'));
@@ -137,8 +137,8 @@ function CurrentView() {
   const isWithheld = useCluster(
     ({ withheld, snapshot }) => withheld !== null && (view !== 'cluster' || !snapshot?.nodes.length),
   );
-  if (isWithheld) return <Withheld />;
-  if ((view === 'raft' && !hasInternals) || (view === 'network' && !hasTraffic)) return <Unavailable view={view} />;
+  if (isWithheld) return <Unavailable why="withheld" />;
+  if ((view === 'raft' && !hasInternals) || (view === 'network' && !hasTraffic)) return <Unavailable why={view} />;
   switch (view) {
     case 'cluster':
       return <Overview />;
@@ -152,25 +152,3 @@ function CurrentView() {
       return <SchedulerView />;
   }
 }
-
-/** Explains why a view cannot show a real swarm. */
-function Unavailable({ view }: { view: 'raft' | 'network' }) {
-  const { reason, alternative } = unavailable[view];
-  return (
-    <div className="grid h-full place-content-center gap-2 px-6 text-center">
-      <p className="text-large font-semibold text-balance">{reason}</p>
-      <p className="max-w-[52ch] text-t2">{alternative}</p>
-    </div>
-  );
-}
-
-const unavailable = {
-  raft: {
-    reason: t`A real swarm does not expose its Raft messages.`,
-    alternative: t`The Engine API reports no terms, votes or log entries. The Overview shows the leader and which managers are reachable.`,
-  },
-  network: {
-    reason: t`A real swarm does not expose its traffic.`,
-    alternative: t`The Engine API reports networks and published ports, but no packets. A simulated swarm shows every hop.`,
-  },
-} as const;

@@ -4,7 +4,7 @@ import { type CSSProperties, type JSX, type ReactNode, useEffect } from 'react';
 import { Clock } from '../features/timeline/transport.tsx';
 import { useCluster } from '../state/cluster-store.ts';
 import { useFilter, useFiltered } from '../state/filter.ts';
-import { useZoom } from './use-zoom.ts';
+import { useZoom } from '../state/hooks.ts';
 import { ViewArea } from './view-area.tsx';
 
 /** Nobody scrolls a wall, so a larger swarm is laid out on a larger area and zoomed less. */

@@ -16,8 +16,6 @@ export interface MenuItem {
   disabled?: boolean;
   danger?: boolean;
   onAction?: () => void;
-  /** Called when the pointer or the keyboard enters (true) or leaves (false) the item. */
-  onHighlight?: (isHighlighted: boolean) => void;
 }
 
 export interface MenuSection {

@@ -82,7 +82,7 @@ export function MenuOverlay(props: AnchoredMenuProps) {
 }
 
 function Row({ id, item, isSelectable }: { id: string; item: Item; isSelectable: boolean }) {
-  const { label, description, shortcut, onAction, onHighlight } = item;
+  const { label, description, shortcut, onAction } = item;
   const Icon = item.checked ? Check : item.icon;
   return (
     <MenuItem
@@ -90,7 +90,6 @@ function Row({ id, item, isSelectable }: { id: string; item: Item; isSelectable:
       textValue={label}
       isDisabled={item.disabled ?? false}
       {...(onAction && { onAction })}
-      {...(onHighlight && { onFocusChange: onHighlight })}
       className={`flex min-h-6.5 cursor-pointer items-center gap-2 rounded-control px-2 py-[3px] data-disabled:cursor-default data-disabled:opacity-45 data-focused:bg-raise phone:min-h-11 ${item.danger ? 'text-danger' : ''}`}
     >
       {Icon ? (

@@ -6,8 +6,6 @@ import { shortcutName } from './shortcut.ts';
 export interface Tab<Id extends string> {
   id: Id;
   label: ReactNode;
-  /** The accessible name, if the label is not enough. */
-  name?: string;
   shortcut?: string;
 }
 
@@ -42,7 +40,6 @@ export function TabList<Id extends string>(props: {
           id={`${controls}-tab-${tab.id}`}
           aria-controls={controls}
           aria-selected={tab.id === active}
-          aria-label={tab.name}
           aria-keyshortcuts={shortcutName(tab.shortcut)}
           tabIndex={tab.id === active ? 0 : -1}
           onClick={() => onChange(tab.id)}

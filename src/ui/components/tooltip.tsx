@@ -93,13 +93,8 @@ export function useTooltip(
 }
 
 /** Adds a tooltip to one HTML or SVG element. A `Button` has its own `tooltip` prop. */
-export function Tooltip(props: {
-  content: ReactNode;
-  shortcut?: string;
-  opensOnTap?: boolean;
-  children: ReactElement<Handlers>;
-}) {
-  const { triggerProps, overlay } = useTooltip(props.content, props.shortcut, props.children.props, props.opensOnTap);
+export function Tooltip(props: { content: ReactNode; opensOnTap?: boolean; children: ReactElement<Handlers> }) {
+  const { triggerProps, overlay } = useTooltip(props.content, undefined, props.children.props, props.opensOnTap);
   return (
     <>
       {cloneElement(props.children, triggerProps)}

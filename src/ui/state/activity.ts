@@ -9,7 +9,6 @@ import { useCluster } from './cluster-store.ts';
 export interface Heartbeat {
   at: Micros;
   from: string;
-  to: string;
   /** True from the Raft leader to a follower; false from an agent to its manager. */
   isRaft: boolean;
   /** Why it was dropped; null if it arrives. */
@@ -44,9 +43,9 @@ export class Activity {
     if (this.heartbeats.length > MOST_BEATS) this.heartbeats.splice(0, DROP);
   }
 
-  #note({ id, departs, from, to, kind, dropped }: MessageView): void {
+  #note({ id, departs, from, kind, dropped }: MessageView): void {
     if (departs < (this.heartbeats.at(-1)?.at ?? 0)) return;
-    const beat = { at: departs, from, to, isRaft: kind.startsWith('raft.'), lost: dropped?.reason ?? null };
+    const beat = { at: departs, from, isRaft: kind.startsWith('raft.'), lost: dropped?.reason ?? null };
     this.heartbeats.push(beat);
     this.#open.set(id, beat);
     const [oldest] = this.#open.keys();

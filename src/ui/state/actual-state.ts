@@ -3,6 +3,7 @@
  * leaves reports nothing, and nothing is recorded without a quorum.
  */
 
+import { cached } from '../../lib/cached.ts';
 import { outageOf, reachabilityOf } from '../../protocol/reachability.ts';
 import { isAlive } from '../../protocol/really-running.ts';
 import type { ContainerView, MachineView, NodeView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
@@ -22,18 +23,15 @@ export function isUnreachable(machine: MachineView | undefined, node: NodeView |
 
 /** Returns true if the host's agent cannot talk to a leader. */
 export const isOutOfContact = (machine: MachineView, snapshot: Snapshot): boolean =>
-  outOfContact(snapshot).has(machine.name);
+  cached(outOfContactBySnapshot, snapshot, outOfContact).has(machine.name);
 
 const outOfContactBySnapshot = new WeakMap<Snapshot, ReadonlySet<string>>();
 
 function outOfContact(snapshot: Snapshot): ReadonlySet<string> {
-  let names = outOfContactBySnapshot.get(snapshot);
-  if (names) return names;
   const reachability = reachabilityOf(snapshot);
   const isOut = (machine: MachineView): boolean =>
     machine.known !== 'node' && (!reachability.hasQuorum || outageOf(machine, reachability, snapshot.links) !== null);
-  outOfContactBySnapshot.set(snapshot, (names = new Set(snapshot.machines.filter(isOut).map(({ name }) => name))));
-  return names;
+  return new Set(snapshot.machines.filter(isOut).map(({ name }) => name));
 }
 
 /** Returns the task's container if its first run goes on, even if it is paused. */

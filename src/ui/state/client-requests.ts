@@ -3,7 +3,7 @@
  * load generators. Each request has a channel that delivers pushed data and the end of the connection.
  */
 import type { CallResult, ConnectCall, LoadOrder } from '../../protocol/network-call.ts';
-import { call, onChannel, send } from './worker-client.ts';
+import { call, onMessage, send } from './worker-client.ts';
 
 /** Receives the events of a connection that is held open. */
 export interface ChannelListener {
@@ -36,13 +36,11 @@ export function openRequest(connect: ConnectCall, listener?: ChannelListener): O
   };
 }
 
-onChannel((message) => {
-  const listener = listeners.get(message.channel);
-  if (message.type === 'channel-pushed') listener?.pushed(message.body);
-  else {
-    listeners.delete(message.channel);
-    listener?.closed();
-  }
+onMessage('channel-pushed', ({ channel, body }) => listeners.get(channel)?.pushed(body));
+onMessage('channel-closed', ({ channel }) => {
+  const listener = listeners.get(channel);
+  listeners.delete(channel);
+  listener?.closed();
 });
 
 /** Starts a load generator and resolves to its id. */

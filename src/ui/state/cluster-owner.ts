@@ -5,9 +5,9 @@
 import { create } from 'zustand';
 import { defaultScenario } from '../../content/scenarios/scenarios.ts';
 import { studentOf } from '../../protocol/autosave.ts';
-import { useCluster } from './cluster-store.ts';
+import { onNewSession } from './cluster-store.ts';
 import { useOpening } from './opening.ts';
-import { readSetting, writeSetting } from './settings.ts';
+import { onSettingFromOtherTab, readSetting, writeSetting } from './settings.ts';
 import { call, hasOwnWorker, loadScenario } from './worker-client.ts';
 
 /** The list is stored, because it is needed before the assignments have loaded. */
@@ -58,9 +58,7 @@ export async function deleteClustersOf(students: readonly string[]): Promise<voi
     if (!elsewhere) await call<'kept'>({ call: 'kept', ask: { drop: id } });
 }
 
-useCluster.subscribe(({ sessionNumber }, before) => {
-  if (sessionNumber !== before.sessionNumber) useClusterOwner.setState({ student: null });
-});
+onNewSession(() => useClusterOwner.setState({ student: null }));
 
 useOpening.subscribe(({ autosaveNotice: notice }, before) => {
   if (notice !== before.autosaveNotice && notice?.is === 'here')
@@ -72,6 +70,4 @@ useClusterOwner.subscribe(({ student }) => {
   if (isAbsent(student)) void putClusterAway();
 });
 
-globalThis.addEventListener?.('storage', ({ key, newValue }) => {
-  if (key === setting) useClusterOwner.setState({ absent: newValue?.split(' ') ?? [] });
-});
+onSettingFromOtherTab(setting, (value) => useClusterOwner.setState({ absent: value?.split(' ') ?? [] }));

@@ -5,7 +5,7 @@ import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { TimeState } from '../../protocol/worker-messages.ts';
 import { outagesShown, useCluster, wantedTime } from './cluster-store.ts';
 import { appendEvents, createEventLog, EVENT_CAP, eventWithId, firstEventAt, prependEvents } from './event-log.ts';
-import { everyPace, extrapolate } from './virtual-now.ts';
+import { extrapolate, timeAtStart } from './virtual-now.ts';
 
 const event = (id: number, at = id * 10): TraceEvent => ({ id, at, kind: 'test', cause: 0, objects: [] });
 const time = (change: Partial<TimeState> = {}): TimeState => ({
@@ -16,7 +16,7 @@ const time = (change: Partial<TimeState> = {}): TimeState => ({
   slowed: null,
   skipping: null,
   autoSlow: true,
-  pace: everyPace,
+  pace: timeAtStart.pace,
   newest: null,
   ...change,
 });
@@ -151,12 +151,22 @@ describe('a playback request', () => {
     useCluster.getState().requestTime({ speed: 2 });
     useCluster.getState().requestTime({ playing: false });
     heard({});
-    expect(wantedTime(useCluster.getState())).toEqual({ speed: 2, playing: false, autoSlow: true, pace: everyPace });
+    expect(wantedTime(useCluster.getState())).toEqual({
+      speed: 2,
+      playing: false,
+      autoSlow: true,
+      pace: timeAtStart.pace,
+    });
     heard({ speed: 2 });
     expect(useCluster.getState().requestedTime).toEqual({ playing: false });
     heard({ speed: 2, playing: false });
     heard({ speed: 3 });
-    expect(wantedTime(useCluster.getState())).toEqual({ speed: 3, playing: true, autoSlow: true, pace: everyPace });
+    expect(wantedTime(useCluster.getState())).toEqual({
+      speed: 3,
+      playing: true,
+      autoSlow: true,
+      pace: timeAtStart.pace,
+    });
   });
 
   it('to play is dropped if the worker has paused again before the next snapshot', () => {

@@ -3,15 +3,16 @@
  * about the cluster come only from the worker (`worker-client.ts`).
  */
 import { create } from 'zustand';
+import { shallow } from 'zustand/shallow';
 import { applyDelta } from '../../protocol/apply-delta.ts';
 import type { EventId, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import { NO_OUTAGES, type OutageSpan } from '../../protocol/outage-span.ts';
 import type { Snapshot, SnapshotDelta } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
-import type { BranchView, Pace, TimeState } from '../../protocol/worker-messages.ts';
+import type { BranchView, TimeState } from '../../protocol/worker-messages.ts';
 import type { Theme } from '../look/palette.ts';
 import { appendEvents, createEventLog, type EventLog, eventsUpTo, prependEvents, replaceEvents } from './event-log.ts';
-import { everyPace, noteTime, resetVirtualNow } from './virtual-now.ts';
+import { noteTime, resetVirtualNow, timeAtStart } from './virtual-now.ts';
 
 export type ViewId = 'cluster' | 'application' | 'raft' | 'network' | 'orchestration';
 
@@ -105,65 +106,46 @@ export interface ClusterState {
   closeMenu(): void;
 }
 
-const timeAtStart: TimeState = {
-  now: 0,
-  playing: true,
-  speed: 1,
-  rate: 1,
-  slowed: null,
-  skipping: null,
-  autoSlow: true,
-  pace: everyPace,
-  newest: null,
-};
-
-export const useCluster = create<ClusterState>()((set, get) => ({
-  snapshot: null,
-  start: null,
+/** The state that a new session resets. */
+const newSession = {
   isRecorded: false,
-  time: timeAtStart,
-  timeRequests: 0,
   requestedTime: {},
-  events: createEventLog(),
-  eventsVersion: 0,
   withheld: null,
   branches: [],
   branch: 1,
   outages: NO_OUTAGES,
-  stops: [],
   stopped: null,
-  sessionNumber: 0,
   crash: null,
-  view: 'cluster',
   selection: null,
   isInspecting: false,
   picked: [],
   hover: null,
-  theme: 'dark',
   menu: null,
+} satisfies Partial<ClusterState>;
+
+export const useCluster = create<ClusterState>()((set, get) => ({
+  ...newSession,
+  snapshot: null,
+  start: null,
+  time: timeAtStart,
+  timeRequests: 0,
+  events: createEventLog(),
+  eventsVersion: 0,
+  stops: [],
+  sessionNumber: 0,
+  view: 'cluster',
+  theme: 'dark',
 
   loadSession(snapshot, time, start) {
     resetVirtualNow(time);
     set((state) => ({
+      ...newSession,
       snapshot,
       time,
       start,
-      isRecorded: false,
-      requestedTime: {},
       events: createEventLog(),
       eventsVersion: state.eventsVersion + 1,
-      withheld: null,
-      branches: [],
-      branch: 1,
-      outages: NO_OUTAGES,
-      stopped: null,
       sessionNumber: state.sessionNumber + 1,
-      crash: null,
-      selection: null,
-      isInspecting: false,
-      picked: [],
-      hover: null,
-      menu: null,
     }));
   },
   showRecorded(snapshot, time, start, events) {
@@ -243,6 +225,11 @@ export const useCluster = create<ClusterState>()((set, get) => ({
   closeMenu: () => set({ menu: null }),
 }));
 
+/** Calls `listener` whenever another cluster replaces the current one. */
+export function onNewSession(listener: (state: ClusterState) => void): void {
+  useCluster.subscribe((state, before) => state.sessionNumber !== before.sessionNumber && listener(state));
+}
+
 /** Calls the listener when events arrive, or when another session or moment is shown. */
 export function subscribeToEvents(listener: () => void): () => void {
   return useCluster.subscribe((state, before) => {
@@ -282,29 +269,11 @@ function unconfirmed(request: TimeRequest, time: TimeState, isHandled: boolean):
   if (names.length === 0) return request;
   if (isHandled) return {};
   return Object.fromEntries(
-    names.filter((name) => !sameRequest(request, time, name)).map((name) => [name, request[name]]),
+    names.filter((name) => !shallow(request[name], time[name])).map((name) => [name, request[name]]),
   );
-}
-
-function sameRequest(request: TimeRequest, time: TimeState, name: keyof TimeRequest): boolean {
-  return name === 'pace' ? samePace(request.pace ?? time.pace, time.pace) : request[name] === time[name];
-}
-
-function samePace(a: Pace, b: Pace): boolean {
-  return (Object.keys(a) as (keyof Pace)[]).every((change) => a[change] === b[change]);
 }
 
 /** Returns true if only `now` differs. The running clock is read from `virtualNow()` instead. */
 function sameTimeState(a: TimeState, b: TimeState): boolean {
-  return (
-    a.playing === b.playing &&
-    a.speed === b.speed &&
-    a.rate === b.rate &&
-    a.slowed === b.slowed &&
-    a.skipping === b.skipping &&
-    samePace(a.pace, b.pace) &&
-    a.autoSlow === b.autoSlow &&
-    a.newest === b.newest &&
-    (b.playing || a.now === b.now)
-  );
+  return shallow(a.pace, b.pace) && shallow({ ...a, pace: b.pace, now: b.playing ? b.now : a.now }, b);
 }

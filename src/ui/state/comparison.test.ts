@@ -7,7 +7,7 @@ import { compareBranch, useComparison } from './comparison.ts';
 vi.mock('./worker-client.ts', () => ({
   call: async () => ({}),
   hasOwnWorker: () => true,
-  onCompare: () => {},
+  onMessage: () => {},
   openComparisonPort: (port: MessagePort) => port.close(),
 }));
 

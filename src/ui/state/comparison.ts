@@ -10,7 +10,8 @@ import type { Snapshot } from '../../protocol/snapshot.ts';
 import { type ClusterState, isPast, useCluster } from './cluster-store.ts';
 import type { Comparison, Move } from './comparison-plan.ts';
 import { splitRef } from './rows.ts';
-import { call, causeFault, hasOwnWorker, onCompare, openComparisonPort } from './worker-client.ts';
+import { throttled } from './throttle.ts';
+import { call, causeFault, hasOwnWorker, onMessage, openComparisonPort } from './worker-client.ts';
 
 /** The interface that the iframe finds on its parent window. */
 export interface ComparisonHost {
@@ -30,8 +31,6 @@ declare global {
 
 /** How a command ended on the other side. */
 export interface Repeated {
-  host: string;
-  command: string;
   exit: number;
   screen: string;
 }
@@ -53,10 +52,9 @@ export interface ComparisonState {
   repeated: Repeated | null;
   /** On a narrow screen one side is shown at a time. */
   shownSide: 'left' | 'right';
-  set(change: Partial<Omit<ComparisonState, 'set'>>): void;
 }
 
-export const useComparison = create<ComparisonState>()((set) => ({
+export const useComparison = create<ComparisonState>()(() => ({
   active: null,
   count: 0,
   isPreparing: false,
@@ -66,12 +64,12 @@ export const useComparison = create<ComparisonState>()((set) => ({
   rightStore: null,
   repeated: null,
   shownSide: 'left',
-  set: (change) => set(change),
 }));
+
+const set = useComparison.setState;
 
 /** Starts a comparison. Resolves to false and sets `failure` if it cannot. */
 export async function compare(wanted: Omit<Comparison, 'id'>): Promise<boolean> {
-  const { set } = useComparison.getState();
   if (!hasOwnWorker()) {
     set({ failure: t`A served cluster cannot be compared with another one.` });
     return false;
@@ -82,10 +80,8 @@ export async function compare(wanted: Omit<Comparison, 'id'>): Promise<boolean> 
     const { port1, port2 } = new MessageChannel();
     openComparisonPort(port2);
     window.swarmscopeBeside = { port: port1, left: useCluster, attach };
-    onCompare((message) => {
-      if (message.type === 'compare-over') forget();
-      else set({ repeated: message });
-    });
+    onMessage('compare-over', forget);
+    onMessage('ran-beside', (repeated) => set({ repeated }));
     const count = useComparison.getState().count + 1;
     set({ active: wanted, count, both: true, snapshots: null, repeated: null, shownSide: 'left' });
     if (useCluster.getState().branches.length > 1 && 'branch' in wanted.with) await setBoth(false);
@@ -122,12 +118,12 @@ export async function endComparison(): Promise<void> {
 
 function forget(): void {
   delete window.swarmscopeBeside;
-  useComparison.getState().set({ active: null, snapshots: null, rightStore: null, repeated: null });
+  set({ active: null, snapshots: null, rightStore: null, repeated: null });
 }
 
 /** Sets whether later commands, faults and load apply to both sides. */
 export async function setBoth(on: boolean): Promise<void> {
-  useComparison.getState().set({ both: on });
+  set({ both: on });
   await call<'compare-both'>({ call: 'compare-both', on });
 }
 
@@ -151,7 +147,7 @@ const READ_MS = 200;
 /** Compared branches are named anew, because a side can switch to another branch or begin one. */
 function readSides(world: typeof useCluster): void {
   const [left, right] = [useCluster.getState(), world.getState()];
-  const { active, set } = useComparison.getState();
+  const { active } = useComparison.getState();
   if (!active || !left.snapshot || !right.snapshot) return;
   set({
     snapshots: { left: left.snapshot, right: right.snapshot },
@@ -160,16 +156,11 @@ function readSides(world: typeof useCluster): void {
 }
 
 function attach(world: typeof useCluster): () => void {
-  const { set } = useComparison.getState();
   set({ rightStore: world });
   readSides(world);
-  let timer: ReturnType<typeof setTimeout> | undefined;
+  const readSoon = throttled(readSides, READ_MS);
   const onChange = (state: ClusterState, before: ClusterState): void => {
-    if (state.snapshot === before.snapshot && state.branch === before.branch) return;
-    timer ??= setTimeout(() => {
-      timer = undefined;
-      readSides(world);
-    }, READ_MS);
+    if (state.snapshot !== before.snapshot || state.branch !== before.branch) readSoon(world);
   };
   const stopPictures = world.subscribe((state, before) => {
     onChange(state, before);
@@ -190,7 +181,7 @@ function attach(world: typeof useCluster): () => void {
     if (splitRef(state.selection).kind === 'machine') world.getState().select(state.selection);
   });
   return () => {
-    clearTimeout(timer);
+    readSoon.cancel();
     stopPictures();
     stopFollowing();
   };

@@ -27,7 +27,6 @@ export interface DockState {
   /** The panel that a phone shows below the picture. */
   sheet: 'inspector' | 'terminal' | 'lesson' | 'compare';
   sheetUp: boolean;
-  set(change: Partial<Omit<DockState, 'set'>>): void;
 }
 
 type LayoutChoice = Pick<DockState, 'layout' | 'height'>;
@@ -44,7 +43,7 @@ let isSetByStep = false;
 /** Returns the user's own layout, which comes back when a lesson ends. */
 const chosenLayout = (): LayoutChoice => choice ?? { layout: 'watch', height: null };
 
-export const useDock = create<DockState>()((set) => ({
+export const useDock = create<DockState>()(() => ({
   ...chosenLayout(),
   terminalFolded: false,
   terminalHost: null,
@@ -53,7 +52,6 @@ export const useDock = create<DockState>()((set) => ({
   timelineOpen: false,
   sheet: 'inspector',
   sheetUp: false,
-  set: (change) => set(change),
 }));
 
 /** The editor and the Browser are of no use in a few rows, so they are always shown in Work. */

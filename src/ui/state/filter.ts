@@ -5,16 +5,14 @@
  */
 import { create } from 'zustand';
 import type { MachineView, NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
-import { useCluster } from './cluster-store.ts';
+import { onNewSession, useCluster } from './cluster-store.ts';
 
 export const useFilter = create<{ text: string; setText(text: string): void }>()((set) => ({
   text: '',
   setText: (text) => set({ text }),
 }));
 
-useCluster.subscribe((state, before) => {
-  if (state.sessionNumber !== before.sessionNumber) useFilter.getState().setText('');
-});
+onNewSession(() => useFilter.getState().setText(''));
 
 interface Filterable {
   name: string;

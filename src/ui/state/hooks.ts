@@ -46,3 +46,7 @@ export function useThrottled<Value>(
   }, [subscribe, read, intervalMs]);
   return value;
 }
+
+/** Returns the largest zoom at which the layout fits the window, and at least 1. */
+export const useZoom = ({ width, height }: { width: number; height: number }): number =>
+  useSyncExternalStore(onResize, () => Math.max(1, Math.min(innerWidth / width, innerHeight / height)));

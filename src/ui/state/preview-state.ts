@@ -1,7 +1,7 @@
 /** The preview of a typed command, and the terminals in which one is offered. */
 import { create } from 'zustand';
 import type { Preview } from '../../protocol/preview.ts';
-import { onCommandRun, onPreview } from './worker-client.ts';
+import { onCommandRun, onMessage } from './worker-client.ts';
 
 interface Previews {
   preview: Preview | null;
@@ -14,8 +14,8 @@ export const usePreview = create<Previews>()(() => ({ preview: null, destructive
 /** Starts to listen; called once. */
 export function startPreviews(): void {
   onCommandRun(clearPreview);
-  onPreview((message) => {
-    if (message.type === 'preview') return usePreview.setState({ preview: message.preview });
+  onMessage('preview', ({ preview }) => usePreview.setState({ preview }));
+  onMessage('terminal-line', (message) => {
     const destructive = new Set(usePreview.getState().destructive);
     if (message.isDestructive) destructive.add(message.host);
     else destructive.delete(message.host);

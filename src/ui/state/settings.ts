@@ -49,10 +49,16 @@ export function readSetting(name: string): string | null {
   }
 }
 
-export function writeSetting(name: string, value: string): void {
+/** Returns false if the storage is full or blocked. The value then lasts only for this visit. */
+export function writeSetting(name: string, value: string): boolean {
   try {
-    globalThis.localStorage?.setItem(name, value);
+    localStorage.setItem(name, value);
+    return true;
   } catch {
-    // See `readSetting`.
+    return false;
   }
+}
+
+export function onSettingFromOtherTab(name: string, listener: (value: string | null) => void): void {
+  globalThis.addEventListener?.('storage', ({ key, newValue }) => key === name && listener(newValue));
 }

@@ -22,21 +22,19 @@ export interface ToolState {
   view: View;
   /** Zooms and pans the map; null while no map is shown. */
   move: { showAll(): void; zoomBy(factor: number): void; moveTo(x: number, y: number): void } | null;
-  set(change: Partial<Omit<ToolState, 'set'>>): void;
 }
 
-export const useTools = create<ToolState>()((set) => ({
+export const useTools = create<ToolState>()(() => ({
   tool: null,
   link: null,
   view: wholeView,
   move: null,
-  set: (change) => set(change),
 }));
 
 /** Activates a tool or puts it away. Tools work on nodes, so a view without nodes gives way to the Overview. */
 export function toggleTool(tool: Tool): void {
-  const { tool: active, set } = useTools.getState();
+  const { tool: active } = useTools.getState();
   const { view, setView } = useCluster.getState();
   if (active !== tool && (view === 'application' || view === 'orchestration')) setView('cluster');
-  set({ tool: active === tool ? null : tool });
+  useTools.setState({ tool: active === tool ? null : tool });
 }

@@ -5,7 +5,7 @@
  * applies.
  */
 import type { Micros } from '../../protocol/events.ts';
-import type { Pace, TimeState } from '../../protocol/worker-messages.ts';
+import type { TimeState } from '../../protocol/worker-messages.ts';
 
 /** How far, in wall milliseconds, drawing may run ahead of the last snapshot. */
 const HORIZON_MS = 200;
@@ -17,20 +17,19 @@ export function extrapolate(time: TimeState, elapsedMs: number, shown: Micros): 
   return Math.max(shown, time.now + ahead);
 }
 
-/** Every kind of automatic speed change is enabled. */
-export const everyPace: Pace = { elections: true, scheduling: true, packets: true, waiting: true };
-
-let last: TimeState = {
+export const timeAtStart: TimeState = {
   now: 0,
-  playing: false,
+  playing: true,
   speed: 1,
   rate: 1,
   slowed: null,
   skipping: null,
   autoSlow: true,
-  pace: everyPace,
+  pace: { elections: true, scheduling: true, packets: true, waiting: true },
   newest: null,
 };
+
+let last: TimeState = { ...timeAtStart, playing: false };
 let receivedAt = 0;
 let shown: Micros = 0;
 

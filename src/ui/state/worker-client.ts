@@ -47,24 +47,14 @@ let unsent: PageMessage[] = [];
 let lastCall = 0;
 const pending = new Map<number, Pending>();
 const terminalListeners = new Set<(host: string, data: string) => void>();
+const handlers = new Map<WorkerMessage['type'], (message: WorkerMessage) => void>();
 
-type ChannelMessage = Extract<WorkerMessage, { type: `channel-${string}` }>;
-let channelListener: (message: ChannelMessage) => void = () => {};
-
-type EditorMessage = Extract<WorkerMessage, { type: `editor-${string}` }>;
-let editorListener: (message: EditorMessage) => void = () => {};
-
-/** Sets the listener for documents that editors open and close. */
-export function onEditor(listener: (message: EditorMessage) => void): void {
-  editorListener = listener;
-}
-
-type CompareMessage = Extract<WorkerMessage, { type: 'compare-over' | 'ran-beside' }>;
-let compareListener: (message: CompareMessage) => void = () => {};
-
-/** Sets the listener for messages about the right side of a comparison. */
-export function onCompare(listener: (message: CompareMessage) => void): void {
-  compareListener = listener;
+/** Sets the one handler for a type of message that `receive` does not handle itself. */
+export function onMessage<Type extends WorkerMessage['type']>(
+  type: Type,
+  handler: (message: Extract<WorkerMessage, { type: Type }>) => void,
+): void {
+  handlers.set(type, handler as (message: WorkerMessage) => void);
 }
 
 /** Returns false for a served or watched cluster, which cannot be compared and gets no default clients. */
@@ -82,22 +72,6 @@ export function openComparisonPort(port: MessagePort): void {
   if (!(link instanceof Worker)) throw new Error('a served cluster stands alone');
   const message: ComparisonMessage = { type: 'beside' };
   link.postMessage(message, [port]);
-}
-
-type PreviewMessage = Extract<WorkerMessage, { type: 'preview' | 'terminal-line' }>;
-let previewListener: (message: PreviewMessage) => void = () => {};
-
-/** Sets the listener for command previews. */
-export function onPreview(listener: (message: PreviewMessage) => void): void {
-  previewListener = listener;
-}
-
-type AutosaveMessage = Extract<WorkerMessage, { type: 'kept' | 'kept-failed' }>;
-let autosaveListener: (message: AutosaveMessage) => void = () => {};
-
-/** Sets the listener for the outcome of each autosave. */
-export function onAutosave(listener: (message: AutosaveMessage) => void): void {
-  autosaveListener = listener;
 }
 
 let sessionListener: (result: ResultOf<'open'>) => void = () => {};
@@ -226,11 +200,6 @@ export function onCommandRun(listener: (host: string, command: string) => void):
   return () => commandListeners.delete(listener);
 }
 
-/** Sets the listener for the Browser's open connections. */
-export function onChannel(listener: (message: ChannelMessage) => void): void {
-  channelListener = listener;
-}
-
 function receive(message: WorkerMessage): void {
   const store = useCluster.getState();
   switch (message.type) {
@@ -276,10 +245,6 @@ function receive(message: WorkerMessage): void {
     case 'ran':
       for (const listener of commandListeners) listener(message.host, message.command);
       return;
-    case 'compare-over':
-    case 'ran-beside':
-      compareListener(message);
-      return;
     case 'waiting-for-code':
       useOpening.setState({ isWaitingForCode: message.isWaiting });
       return;
@@ -290,22 +255,10 @@ function receive(message: WorkerMessage): void {
       // A served cluster may be tested by another page.
       if (useFailureTest.getState().progress) useFailureTest.setState({ progress: message.progress });
       return;
-    case 'kept':
-    case 'kept-failed':
-      autosaveListener(message);
-      return;
-    case 'channel-pushed':
-    case 'channel-closed':
-      channelListener(message);
-      return;
     case 'terminal-line':
     case 'preview':
       // A preview is computed from the true state.
-      if (!store.withheld) previewListener(message);
-      return;
-    case 'editor-open':
-    case 'editor-gone':
-      editorListener(message);
+      if (!store.withheld) handlers.get(message.type)?.(message);
       return;
     case 'crashed':
       store.crashed(message.message, message.session);
@@ -313,6 +266,8 @@ function receive(message: WorkerMessage): void {
       for (const waiting of pending.values()) waiting.reject(new Error(message.message));
       pending.clear();
       return;
+    default:
+      handlers.get(message.type)?.(message);
   }
 }
 

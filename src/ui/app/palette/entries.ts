@@ -11,7 +11,7 @@ import { carryOut, commandHost } from '../../actions/effects.ts';
 import { openFailureTest } from '../../actions/failure-test.ts';
 import { linkEffects, partitionEffects, restoreEffects } from '../../actions/link-effects.ts';
 import { performAction } from '../../actions/perform.ts';
-import { lookAt, lookNow, setSpeed, stopAt, togglePlaying } from '../../actions/time-control.ts';
+import { lookAt, setSpeed, stopAt, togglePlaying } from '../../actions/time-control.ts';
 import { comparisons } from '../../features/comparison/presets.ts';
 import { suggestions } from '../../features/terminal/suggestions.ts';
 import { namesOf } from '../../narration/event-subjects.ts';
@@ -100,7 +100,7 @@ export function eventSearch(query: string): Entry {
     run: () => {
       useCluster.getState().select(null);
       useSidePanel.setState({ eventsOpen: true, eventText: query });
-      useDock.getState().set({ sheet: 'inspector' });
+      useDock.setState({ sheet: 'inspector' });
     },
   };
 }
@@ -115,11 +115,11 @@ function showing(): Entry[] {
     time(t`Pause or play`, togglePlaying),
     time(t`Back to before the last command or fault`, () => void lookAt('command')),
     time(t`Back to before the last event`, () => void lookAt('back')),
-    time(t`Back to now`, () => void lookNow()),
+    time(t`Back to now`, () => void lookAt('now')),
     ...[0.001, 0.1, 1, 10, 100, 1000].map((speed) => time(t`Speed ×${speed}`, () => setSpeed(speed))),
     show(t`Events`, eventSearch('').run),
     ...(canTestFailures() ? [show(t`Failure test`, openFailureTest)] : []),
-    show(t`Timeline`, () => useDock.getState().set({ timelineOpen: true })),
+    show(t`Timeline`, () => useDock.setState({ timelineOpen: true })),
     show(t`Dark theme`, () => chooseTheme('dark')),
     show(t`Light theme`, () => chooseTheme('light')),
     show(t`Presentation mode`, () => changeSettings({ presentationMode: !useSettings.getState().presentationMode })),
@@ -227,7 +227,7 @@ function linkActions(snapshot: Snapshot): Entry[] {
       .flatMap(([from, to]) => [
         act(t`Cut the link between ${from} and ${to}`, () => carryOut(linkEffects(links, [from, to], true))),
         tool(t`Delay, jitter and loss of the link between ${from} and ${to}`, () =>
-          useTools.getState().set({ link: { from, to } }),
+          useTools.setState({ link: { from, to } }),
         ),
       ]),
   ];

@@ -28,7 +28,7 @@ export function IntroOffer() {
       tooltip={t`New to Swarm? Kill a container, kill the leader, follow a request and roll out an update.`}
       onClick={() => {
         useGuide.setState({ lesson: FIRST_LESSON });
-        useDock.getState().set({ sheet: 'lesson', sheetUp: true });
+        useDock.setState({ sheet: 'lesson', sheetUp: true });
       }}
       // On a phone the button is as high as its bar, so a transparent border keeps its outline off the edge.
       className="border-accent! bg-accent-soft! font-semibold text-accent! max-md:px-2! phone:rounded-[11px]! phone:border-5! phone:border-transparent! phone:bg-clip-padding phone:px-1.5! phone:inset-ring phone:inset-ring-accent"

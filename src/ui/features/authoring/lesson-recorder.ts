@@ -124,7 +124,7 @@ function open(lesson: Lesson, isRecording: boolean): void {
   leaveLesson();
   closeDialog();
   useGuide.setState({ editingLesson: true });
-  useDock.getState().set({ sheet: 'lesson', sheetUp: true, tab: 'terminal' });
+  useDock.setState({ sheet: 'lesson', sheetUp: true, tab: 'terminal' });
   set({ ...nothing, lesson, isRecording });
   beginStep();
 }
@@ -134,7 +134,7 @@ export function closeRecorder(): void {
   before = null;
   const { sheet } = useDock.getState();
   useGuide.setState({ editingLesson: false });
-  useDock.getState().set({ ...(sheet === 'lesson' && { sheet: 'inspector' }) });
+  useDock.setState({ ...(sheet === 'lesson' && { sheet: 'inspector' }) });
 }
 
 /** Takes the lesson from its beginning, as a learner would. */

@@ -6,7 +6,7 @@ import { useEffect } from 'react';
 import type { StoryView } from '../../../protocol/story.ts';
 import { click, onClicker } from '../../actions/clicker.ts';
 import { playNextCaption, setStepByStep, showPreviousCaption, stepStoryBack } from '../../actions/step-by-step.ts';
-import { lookAt, lookNow, setPlaying } from '../../actions/time-control.ts';
+import { lookAt, setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { isPast, useCluster, wantedTime } from '../../state/cluster-store.ts';
 import { useGuide } from '../../state/guide.ts';
@@ -27,7 +27,7 @@ async function replay({ trigger }: StoryView): Promise<void> {
     hasBegun ||= isOwn && story.phase.is !== 'recap';
     if (isOver || isLeft) stop();
     // A user who has paused and moved the playhead to the recap wants to stay there.
-    if (isOver && !isLeft && state.time.playing) void lookNow();
+    if (isOver && !isLeft && state.time.playing) void lookAt('now');
   });
 }
 

@@ -33,7 +33,7 @@ export default function SideBySide({ children }: { children: ReactNode }) {
               type="button"
               role="tab"
               aria-selected={side === shownSide}
-              onClick={() => useComparison.getState().set({ shownSide: side })}
+              onClick={() => useComparison.setState({ shownSide: side })}
               className="flex-1 text-lens text-t2 aria-selected:font-[650] aria-selected:text-t1 aria-selected:shadow-[inset_0_-3px_0_var(--t1)]"
             >
               {name}

@@ -8,7 +8,7 @@ import type { GradedResult, MarkingScheme } from '../../../course/grading/roster
 import type { Micros } from '../../../protocol/events.ts';
 import { openSession } from '../../actions/share-link.ts';
 import { lookAt, setPlaying } from '../../actions/time-control.ts';
-import { useCluster } from '../../state/cluster-store.ts';
+import { onNewSession, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog, useDialog } from '../../state/dialog.ts';
 import { useGuide } from '../../state/guide.ts';
 import { call } from '../../state/worker-client.ts';
@@ -79,8 +79,7 @@ async function openRun(run: Run): Promise<void> {
   setPlaying(true);
 }
 
-useCluster.subscribe(({ sessionNumber }, before) => {
-  if (sessionNumber === before.sessionNumber) return;
+onNewSession(() => {
   useWatchedRun.setState({ watched: null });
   useGuide.setState({ watchingRun: false });
 });

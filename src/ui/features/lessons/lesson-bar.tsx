@@ -30,7 +30,7 @@ export default function LessonBar(): JSX.Element {
   const isCurrent = useLesson((state) => state.stepIndex === state.reached);
   const obstacle = useObstacle((state) => (isCurrent ? state.obstacle : null));
   const isDone = useLesson(canContinue) && step?.goals !== undefined;
-  const open = (): void => useDock.getState().set({ sheet: 'lesson', sheetUp: true, tab: 'terminal' });
+  const open = (): void => useDock.setState({ sheet: 'lesson', sheetUp: true, tab: 'terminal' });
   return (
     <div
       className={`flex min-h-11 flex-none items-stretch border-y border-line ${obstacle ? 'bg-danger-soft' : 'bg-chrome'}`}

@@ -98,7 +98,7 @@ async function perform(move: Move, take: Take): Promise<void> {
   }
   const command = await withTokens(move.command);
   ownCommands.push(command);
-  useDock.getState().set({ terminalHost: move.host });
+  useDock.setState({ terminalHost: move.host });
   typeCommand(move.host, command);
   // The command starts before the next action, and before any time passes.
   await call<'advance'>({ call: 'advance', seconds: 0 });

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { ChartNoAxesGantt, ChevronsRight, List, OctagonPause, X } from 'lucide-react';
 import { type ReactNode, Suspense, useRef, useState } from 'react';
-import { lookNow, stopAt } from '../../actions/time-control.ts';
+import { lookAt, stopAt } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { Menu } from '../../components/menu.tsx';
@@ -83,7 +83,7 @@ export function Scrubber({ phone = false, mayGrow = !phone, children }: Scrubber
           aria-label={t`Back to now`}
           shortcut="n"
           tooltip={hasVirtualTime ? t`You are viewing the past. Any action here starts a new branch.` : t`Back to now`}
-          onClick={() => void lookNow()}
+          onClick={() => void lookAt('now')}
         >
           {phone ? undefined : t`Back to now`}
         </Button>
@@ -111,11 +111,10 @@ function PanelButtons({ phone }: { phone: boolean }) {
   const eventsOpen = useSidePanel((state) => state.eventsOpen);
   const isInspecting = useCluster((state) => state.isInspecting);
   const showsEvents = eventsOpen && !isInspecting;
-  const set = useDock((state) => state.set);
   const toggleEvents = () => {
     if (!showsEvents) useCluster.getState().select(null);
     useSidePanel.setState({ eventsOpen: !showsEvents });
-    if (!showsEvents) set({ sheet: 'inspector' });
+    if (!showsEvents) useDock.setState({ sheet: 'inspector' });
   };
   const [timeline, events] = [t`Timeline`, t`Events`];
   return (
@@ -124,7 +123,7 @@ function PanelButtons({ phone }: { phone: boolean }) {
         variant="quiet"
         data-control="history"
         aria-expanded={timelineOpen}
-        onClick={() => set({ timelineOpen: !timelineOpen })}
+        onClick={() => useDock.setState({ timelineOpen: !timelineOpen })}
         {...(phone ? { icon: ChartNoAxesGantt, 'aria-label': timeline } : { children: timeline })}
       />
       <Button

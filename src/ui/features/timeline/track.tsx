@@ -4,7 +4,7 @@ import { type KeyboardEvent, type PointerEvent, Suspense, useEffect, useRef } fr
 import type { Micros } from '../../../protocol/events.ts';
 import type { OutageSpan } from '../../../protocol/outage-span.ts';
 import type { LookTarget } from '../../../protocol/worker-messages.ts';
-import { lookAt, lookNow, scrubTo } from '../../actions/time-control.ts';
+import { lookAt, scrubTo } from '../../actions/time-control.ts';
 import { lazyAfter, lazyWithRetry } from '../../components/lazy.tsx';
 import { useWidth } from '../../components/use-width.ts';
 import { timeText } from '../../narration/time-text.ts';
@@ -178,7 +178,7 @@ function onKey(event: KeyboardEvent, milestones: readonly Milestone[], outages: 
         Number.MAX_SAFE_INTEGER,
       ),
     Home: () => scrubTo(0),
-    End: lookNow,
+    End: () => lookAt('now'),
   };
   const move = moves[event.key];
   if (!move) return;

@@ -54,7 +54,7 @@ export default function Tour() {
   useReturnOfFocus();
   useEffect(() => {
     // On a phone, open panels would leave little of the picture.
-    useDock.getState().set({ tab: 'terminal', sheetUp: false, sheet: 'inspector' });
+    useDock.setState({ tab: 'terminal', sheetUp: false, sheet: 'inspector' });
     const onKey = (event: KeyboardEvent) => {
       if (event.key !== 'Escape') return;
       event.preventDefault();

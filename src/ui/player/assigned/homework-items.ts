@@ -9,6 +9,7 @@ import type { ItemResult } from '../../../course/grading/result.ts';
 import { schemeOf } from '../../../course/grading/roster.ts';
 import { isSameLayout, layoutOf } from '../../../course/grading/work.ts';
 import { isIncident, STEPS, withoutPointRules } from '../../../course/incidents/incident.ts';
+import { cached } from '../../../lib/cached.ts';
 import { lessonSources } from '../store/course.ts';
 import type { ItemVersion, StudentWork } from './homework-storage.ts';
 import type { Homework } from './homework-store.ts';
@@ -17,9 +18,7 @@ const read = new WeakMap<Assignment, readonly GradedItem[] | BadLesson>();
 
 /** Returns the error if an item cannot be read, as when a later release has stored it. */
 export function itemsOf(assignment: Assignment): readonly GradedItem[] | BadLesson {
-  const items = read.get(assignment) ?? readItems(assignment);
-  read.set(assignment, items);
-  return items;
+  return cached(read, assignment, readItems);
 }
 
 function readItems(assignment: Assignment): readonly GradedItem[] | BadLesson {

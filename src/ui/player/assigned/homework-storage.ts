@@ -5,7 +5,7 @@
 import * as v from 'valibot';
 import type { Assignment } from '../../../course/grading/assignment.ts';
 import { type ItemResult, itemResultSchema, type Result } from '../../../course/grading/result.ts';
-import { readSetting } from '../../state/settings.ts';
+import { readSetting, writeSetting } from '../../state/settings.ts';
 
 export interface Received {
   assignment: Assignment;
@@ -77,20 +77,11 @@ export const readStudents = (id: string): StudentWork[] =>
 
 /** Returns false if the storage is full or blocked. */
 export const writeReceived = ({ assignment, origin }: Received): boolean =>
-  write(ASSIGNMENT + assignment.id, { assignment, origin });
+  writeSetting(ASSIGNMENT + assignment.id, JSON.stringify({ assignment, origin }));
 
 /** Returns false if the storage is full or blocked. */
-export const writeStudents = (id: string, students: readonly StudentWork[]): boolean => write(WORK + id, students);
-
-function write(key: string, value: unknown): boolean {
-  try {
-    localStorage.setItem(key, JSON.stringify(value));
-    return true;
-  } catch (error) {
-    if (error instanceof DOMException) return false;
-    throw error;
-  }
-}
+export const writeStudents = (id: string, students: readonly StudentWork[]): boolean =>
+  writeSetting(WORK + id, JSON.stringify(students));
 
 export function removeStored(id: string): void {
   for (const key of [WORK + id, ASSIGNMENT + id]) if (readSetting(key) !== null) localStorage.removeItem(key);

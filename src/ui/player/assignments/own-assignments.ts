@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import { create } from 'zustand';
 import type { Assignment } from '../../../course/grading/assignment.ts';
 import { askForPersistentStorage } from '../../state/persistent-storage.ts';
-import { readSetting } from '../../state/settings.ts';
+import { onSettingFromOtherTab, readSetting, writeSetting } from '../../state/settings.ts';
 import { lessonSources } from '../store/course.ts';
 
 interface OwnAssignments {
@@ -53,19 +53,11 @@ function currentState(): OwnAssignments {
 
 export const useOwnAssignments = create<OwnAssignments>()(currentState);
 
-globalThis.addEventListener?.('storage', ({ key }) => {
-  if (key === setting) useOwnAssignments.setState(currentState());
-});
+onSettingFromOtherTab(setting, () => useOwnAssignments.setState(currentState()));
 
 function write(id: string, entry: Entry | undefined): void {
   unsaved[id] = entry;
-  try {
-    localStorage.setItem(setting, JSON.stringify(entries()));
-    unsaved = {};
-  } catch (error) {
-    // The Teach dialog reports `isLost`.
-    console.warn('The assignments could not be stored:', error);
-  }
+  if (writeSetting(setting, JSON.stringify(entries()))) unsaved = {};
   useOwnAssignments.setState(currentState());
 }
 

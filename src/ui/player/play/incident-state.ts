@@ -29,7 +29,7 @@ export function hideFault(): void {
   const state = useLesson.getState();
   if (!isDiagnosing(state)) return;
   // An open terminal would announce that its host goes down.
-  useDock.getState().set({ terminalHost: stepOf(state)?.host ?? null });
+  useDock.setState({ terminalHost: stepOf(state)?.host ?? null });
   useCluster.getState().withhold(maskSnapshot);
 }
 

@@ -8,7 +8,7 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { openSession } from '../../actions/share-link.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { useClusterOwner } from '../../state/cluster-owner.ts';
-import { useCluster } from '../../state/cluster-store.ts';
+import { onNewSession, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { useDock } from '../../state/dock.ts';
 import { storeUntil } from '../../state/first-paint.ts';
@@ -73,7 +73,7 @@ async function setUpLesson(lesson: Lesson, firstStep: number, assigned: Assigned
   set({ ...notStarted, lesson, assigned, stepIndex: firstStep, reached: firstStep, busy: 'beginning' });
   useGuide.setState({ lesson: lesson.id, editingLesson: false });
   closeDialog();
-  useDock.getState().set({ sheet: 'lesson', sheetUp: true, tab: 'terminal' });
+  useDock.setState({ sheet: 'lesson', sheetUp: true, tab: 'terminal' });
   await beginInNewCluster(lesson, firstStep);
 }
 
@@ -186,7 +186,7 @@ export function resumeLesson(
   void returnFiles();
   hideFault();
   useGuide.setState({ lesson: lesson.id });
-  useDock.getState().set({ sheet: 'lesson', sheetUp: true });
+  useDock.setState({ sheet: 'lesson', sheetUp: true });
   const { snapshot, view } = useCluster.getState();
   if (index === length || !snapshot) return;
   resumeDrift(index, readDrift(savedDrift));
@@ -217,7 +217,7 @@ export function endLesson(): void {
   void revealWithheld();
   set(notStarted);
   useGuide.setState({ lesson: null });
-  useDock.getState().set({ ...(useDock.getState().sheet === 'lesson' && { sheet: 'inspector' }) });
+  useDock.setState({ ...(useDock.getState().sheet === 'lesson' && { sheet: 'inspector' }) });
 }
 
 /** Goes to a step. The first time, a graded challenge replaces the cluster by its own. */
@@ -273,7 +273,7 @@ async function playOpening(): Promise<boolean> {
   if (step.run && !challengeAt(get(), get().stepIndex)) {
     if (!(await playMoves(step.run.map(moveOf), 'running'))) return false;
     // On a phone, a command has put the terminal in front of a text that has not been read yet.
-    useDock.getState().set({ sheet: 'lesson' });
+    useDock.setState({ sheet: 'lesson' });
     // The page may only exist now.
     const { browserRequest } = get();
     if (step.url && browserRequest) set({ browserRequest: { ...browserRequest } });
@@ -301,7 +301,7 @@ async function playMoves(moves: readonly Move[], busy: 'running' | 'showing'): P
 export function nextStep(): void {
   const { lesson, stepIndex } = get();
   if (!lesson) return;
-  useDock.getState().set({ sheet: 'lesson', sheetUp: true });
+  useDock.setState({ sheet: 'lesson', sheetUp: true });
   if (stepIndex + 1 < lesson.steps.length) return enterStep(stepIndex + 1);
   stopWatching();
   clearScene();
@@ -366,8 +366,7 @@ startStepFocus();
 useLesson.subscribe(() => holdForSetup(get().busy === 'beginning'));
 
 // A lesson ends when another cluster is loaded. Its own cluster must not show an incident's fault for a single frame.
-useCluster.subscribe(({ sessionNumber }, before) => {
-  if (sessionNumber === before.sessionNumber) return;
+onNewSession(() => {
   if (get().busy !== 'beginning') {
     closeFiles();
     if (get().lesson) endLesson();

@@ -33,5 +33,5 @@ export function useRunningLesson(): string | null {
 
 export function returnToLesson(): void {
   closeDialog();
-  useDock.getState().set({ sheet: 'lesson', sheetUp: true });
+  useDock.setState({ sheet: 'lesson', sheetUp: true });
 }

@@ -2,7 +2,7 @@
 
 import * as v from 'valibot';
 import type { AskedQuestion } from '../../../course/steps/answer-order.ts';
-import { readSetting, writeSetting } from '../../state/settings.ts';
+import { onSettingFromOtherTab, readSetting, writeSetting } from '../../state/settings.ts';
 import { missedSchema, type Results, resultSchema } from './results.ts';
 
 export interface Progress {
@@ -64,7 +64,5 @@ export function writeProgress(progress: Progress): void {
 
 /** Reports what another tab saves, so that this tab does not overwrite it with older progress. */
 export function onProgressFromOtherTab(listener: (progress: Progress) => void): void {
-  globalThis.addEventListener?.('storage', ({ key, newValue }) => {
-    if (key === setting) listener(readProgress(newValue));
-  });
+  onSettingFromOtherTab(setting, (value) => listener(readProgress(value)));
 }

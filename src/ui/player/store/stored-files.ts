@@ -49,10 +49,8 @@ export function writeFiles(changed: StoredFiles): void {
       room -= length;
       return entry;
     });
-  const text = JSON.stringify(fitted);
-  writeSetting(SETTING, text);
   unstored = unstored.filter((one) => !isSameOwner(one, changed));
-  if (readSetting(SETTING) !== text) unstored.push(changed);
+  if (!writeSetting(SETTING, JSON.stringify(fitted))) unstored.push(changed);
 }
 
 export function deleteFilesOf(students: readonly (string | null)[]): void {

@@ -9,7 +9,7 @@ import { readLesson, unreadableButton, writeLesson } from '../../../course/forma
 import { readWithSource } from '../../../course/format/lesson-formats.ts';
 import { BadLesson } from '../../../course/format/markdown/mistake.ts';
 import { askForPersistentStorage } from '../../state/persistent-storage.ts';
-import { readSetting } from '../../state/settings.ts';
+import { readSetting, writeSetting } from '../../state/settings.ts';
 import { withHiddenSolution } from './form-challenge.ts';
 
 interface UserLessonState {
@@ -97,14 +97,8 @@ export function storedForm(lesson: Lesson): string | { markdown: string } {
 }
 
 function persist(lessons: readonly Lesson[]): void {
-  let isLost = false;
-  try {
-    const stored = Object.fromEntries(lessons.map((lesson) => [lesson.id, storedForm(lesson)]));
-    localStorage.setItem(setting, JSON.stringify({ ...unreadable(readSetting(setting)), ...stored }));
-  } catch {
-    // The storage is full or blocked. The editor reports it.
-    isLost = true;
-  }
+  const stored = Object.fromEntries(lessons.map((lesson) => [lesson.id, storedForm(lesson)]));
+  const isLost = !writeSetting(setting, JSON.stringify({ ...unreadable(readSetting(setting)), ...stored }));
   useUserLessons.setState({ lessons, isLost });
 }
 

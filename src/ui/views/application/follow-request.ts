@@ -5,7 +5,7 @@ import type { ConnectCall } from '../../../protocol/network-call.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { shownTerminal } from '../../actions/effects.ts';
 import { openRequest } from '../../state/client-requests.ts';
-import { useCluster, wantedTime } from '../../state/cluster-store.ts';
+import { onNewSession, useCluster, wantedTime } from '../../state/cluster-store.ts';
 import { printNote } from '../../state/terminal-sessions.ts';
 import { call } from '../../state/worker-client.ts';
 import { takesVotes, type WorkloadInfo } from './workloads.ts';
@@ -119,6 +119,4 @@ export function stopFollowing(): void {
   show(null);
 }
 
-useCluster.subscribe((state, before) => {
-  if (state.sessionNumber !== before.sessionNumber) stopFollowing();
-});
+onNewSession(() => stopFollowing());

@@ -18,7 +18,7 @@ export function ExampleBar(): JSX.Element | null {
   const run = async (next: ExampleStep) => {
     setError('');
     if ('command' in next) {
-      useDock.getState().set({ terminalHost: next.host });
+      useDock.setState({ terminalHost: next.host });
       typeCommand(next.host, next.command);
     } else {
       const result = await causeFault(next.fault);

@@ -238,6 +238,6 @@ function publishService(): void {
   const { snapshot } = useCluster.getState();
   const host = snapshot && typingHost(snapshot, useDock.getState().terminalHost, PUBLISH_COMMAND);
   if (!host) return;
-  useDock.getState().set({ terminalHost: host });
+  useDock.setState({ terminalHost: host });
   typeCommand(host, PUBLISH_COMMAND);
 }

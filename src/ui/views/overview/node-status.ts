@@ -1,6 +1,7 @@
 /** Describes a node under its name: one role, then notes on whatever is unusual, most important first. */
 import { plural, t } from '@lingui/core/macro';
 import { nodeStateText } from '../../../diagnosis/words/docker-terms.ts';
+import { cached } from '../../../lib/cached.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { ClosedPort } from '../../../protocol/firewall.ts';
 import type { MachineView, NodeView, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
@@ -154,7 +155,7 @@ function membershipNotes(machine: MachineView, node: NodeView | undefined, snaps
       : [];
   }
   const notes = livenessNotes(machine, node, snapshot);
-  if (rejoinedHosts(snapshot.nodes).has(machine.name)) {
+  if (cached(rejoinedByNodes, snapshot.nodes, rejoinedHosts).has(machine.name)) {
     const hint = t`It left and joined again as a new node. The old node and its tasks stay listed until docker node rm removes it.`;
     notes.push({ text: t`Rejoined with a new ID`, tone: 'plain', hint });
   }
@@ -179,12 +180,9 @@ const rejoinedByNodes = new WeakMap<readonly NodeView[], Set<string>>();
 
 /** Returns the hosts that have more than one node. The map asks for each of a thousand. */
 function rejoinedHosts(nodes: readonly NodeView[]): Set<string> {
-  if (!rejoinedByNodes.has(nodes)) {
-    const [seen, rejoined] = [new Set<string>(), new Set<string>()];
-    for (const { machine } of nodes) (seen.has(machine) ? rejoined : seen).add(machine);
-    rejoinedByNodes.set(nodes, rejoined);
-  }
-  return rejoinedByNodes.get(nodes)!;
+  const [seen, rejoined] = [new Set<string>(), new Set<string>()];
+  for (const { machine } of nodes) (seen.has(machine) ? rejoined : seen).add(machine);
+  return rejoined;
 }
 
 /** Leaving tells the managers nothing, so they treat the node like one that has failed. */

@@ -74,7 +74,7 @@ function Link({ a: [from, start], b: [to, end], radius }: { a: LinkEnd; b: LinkE
       data-link={`${from} ${to}`}
       data-state={state}
       className="group cursor-pointer"
-      onClick={() => useTools.getState().set({ link: { from, to } })}
+      onClick={() => useTools.setState({ link: { from, to } })}
     >
       <title>{t`Link between ${from} and ${to}. Click to cut it or slow it down.`}</title>
       <line {...line} stroke="transparent" strokeWidth={24} />

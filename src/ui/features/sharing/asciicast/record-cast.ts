@@ -3,7 +3,7 @@
  * long waits to `idle_time_limit`.
  */
 
-import { useCluster } from '../../../state/cluster-store.ts';
+import { onNewSession } from '../../../state/cluster-store.ts';
 import { terminalHistories } from '../../../state/terminal-sessions.ts';
 import { virtualNow } from '../../../state/virtual-now.ts';
 import { onTerminalOutput } from '../../../state/worker-client.ts';
@@ -25,9 +25,7 @@ const casts = new Map<string, { written: Written[]; size: number }>();
 
 /** Starts recording. Call it once; earlier output becomes the first entry. */
 export function startCasts(): void {
-  useCluster.subscribe((state, before) => {
-    if (state.sessionNumber !== before.sessionNumber) casts.clear();
-  });
+  onNewSession(() => casts.clear());
   const note = (host: string, text: string): void => {
     const cast = casts.get(host) ?? { written: [], size: 0 };
     casts.set(host, cast);

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { CallResult, ConnectCall } from '../../../../protocol/network-call.ts';
 import { type OpenRequest, openRequest } from '../../../state/client-requests.ts';
-import { useCluster } from '../../../state/cluster-store.ts';
+import { onNewSession } from '../../../state/cluster-store.ts';
 import { cookieFrom, follow, formatUrl, type HttpUrl, headerOf, parseUrl } from './address.ts';
 
 /** The submission of a form, or null for a plain GET. */
@@ -113,8 +113,7 @@ export const useBrowser = create<BrowserState>()((set, get) => ({
 const noLive: Live = { fields: {}, state: 'connecting' };
 
 // A new cluster resets the browser.
-useCluster.subscribe((state, before) => {
-  if (state.sessionNumber === before.sessionNumber) return;
+onNewSession(() => {
   useBrowser.getState().stop();
   cookies.clear();
   useBrowser.setState({ address: '', ...nothing });

@@ -9,7 +9,7 @@ import type { EditorAnswer, EditorDocument, EditorQuestion } from '../../../../p
 import { useClusterOwner } from '../../../state/cluster-owner.ts';
 import { showTab, useDock } from '../../../state/dock.ts';
 import { requestTerminalFocus } from '../../../state/terminal-sessions.ts';
-import { call, onEditor, send } from '../../../state/worker-client.ts';
+import { call, onMessage, send } from '../../../state/worker-client.ts';
 
 /** The editor's immutable text. It becomes a string only when one is needed. */
 export interface EditedText {
@@ -40,9 +40,9 @@ const savedStates = new Map<number, unknown>();
 
 /** Starts to listen; called once. */
 export function startEditors(): void {
-  onEditor((message) => {
+  onMessage('editor-gone', ({ editor }) => rescueAndForget(editor));
+  onMessage('editor-open', (message) => {
     const { documents } = useEditors.getState();
-    if (message.type !== 'editor-open') return rescueAndForget(message.editor);
     const { student } = useClusterOwner.getState();
     useEditors.setState({ documents: [...documents, { ...message.document, student }] });
     showTab('editor');

@@ -55,7 +55,7 @@ export function GestureLayer({ tool, gesture }: { tool: Tool; gesture: Gesture |
             shortcut="Escape"
             data-tool-panel=""
             className="pointer-events-auto"
-            onClick={() => useTools.getState().set({ tool: null })}
+            onClick={() => useTools.setState({ tool: null })}
           >
             {t`Cancel`}
           </Button>

@@ -47,7 +47,7 @@ const scales: readonly Scale[] = [
 /** A slider that is moved by keys takes effect after it has rested this long. */
 const KEY_REST_MS = 250;
 
-const choose = (link: LinkChoice | null): void => useTools.getState().set({ link });
+const choose = (link: LinkChoice | null): void => useTools.setState({ link });
 
 export default function LinkPanel({ link: { from, to } }: { link: LinkChoice }): JSX.Element {
   const panel = useRef<HTMLElement>(null);

@@ -32,7 +32,7 @@ export function SelectionBar({ picked }: { picked: readonly ObjectRef[] }): JSX.
         <Button size="small" tooltip={t`Partition from the other nodes`} onClick={partition}>{t`Partition off`}</Button>
       )}
       {hasLinks && count === 2 && from && to && (
-        <Button size="small" onClick={() => useTools.getState().set({ link: { from, to } })}>{t`Link quality…`}</Button>
+        <Button size="small" onClick={() => useTools.setState({ link: { from, to } })}>{t`Link quality…`}</Button>
       )}
       <Button
         variant="quiet"

@@ -129,7 +129,7 @@ function networkItems(): MenuItem[] {
       description: t`Delay, jitter and packet loss`,
       icon: Cable,
       disabled,
-      onAction: () => from && useTools.getState().set({ link: { from, to: null } }),
+      onAction: () => from && useTools.setState({ link: { from, to: null } }),
     },
     { label: t`Restore all links`, icon: Undo2, disabled: !snapshot?.links?.length, onAction: restoreLinks },
   ];

@@ -82,7 +82,7 @@ function listen(stage: HTMLElement, onGesture: (gesture: Gesture | null) => void
     if (press?.pointer !== event.pointerId) return;
     if (gesture) {
       finishGesture(gesture);
-      useTools.getState().set({ tool: null });
+      useTools.setState({ tool: null });
     }
     end();
   };
@@ -100,7 +100,7 @@ function listen(stage: HTMLElement, onGesture: (gesture: Gesture | null) => void
     event.preventDefault();
     event.stopPropagation();
     end();
-    useTools.getState().set({ tool: null });
+    useTools.setState({ tool: null });
   };
 
   stage.addEventListener('pointerdown', onPointerDown, options);

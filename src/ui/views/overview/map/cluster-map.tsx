@@ -55,15 +55,15 @@ export default function ClusterMap(): JSX.Element {
     void firstPaint.then(async () => {
       const { bindPointer } = await retrying(() => import('./pointer.ts'));
       if (gone || !place.current) return;
-      pointer = bindPointer(place.current, own, (view) => useTools.getState().set({ view }));
+      pointer = bindPointer(place.current, own, (view) => useTools.setState({ view }));
       const { reset: showAll, zoomBy, moveTo } = pointer;
-      useTools.getState().set({ move: { showAll, zoomBy, moveTo } });
+      useTools.setState({ move: { showAll, zoomBy, moveTo } });
     });
     return () => {
       observer.disconnect();
       forgetDensity();
       gone = true;
-      useTools.getState().set({ move: null, view: wholeView });
+      useTools.setState({ move: null, view: wholeView });
       pointer?.unbind();
       unregister();
       own.dispose();

@@ -4,7 +4,8 @@ import { Minus, Plus } from 'lucide-react';
 import { Fragment, type JSX, memo } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
-import { scaleService, useCanChange } from '../../../actions/quick-actions.ts';
+import { perform } from '../../../actions/effects.ts';
+import { useCanChange } from '../../../actions/quick-actions.ts';
 import { Button } from '../../../components/button.tsx';
 import { Tooltip } from '../../../components/tooltip.tsx';
 import { serviceIdentity } from '../../../look/identity.ts';
@@ -102,7 +103,7 @@ export const ServiceRow = memo(function ServiceRow({ service, label, form, isFai
             size={size}
             aria-label={t`Scale down ${name}`}
             disabled={desired === 0}
-            onClick={() => scaleService(id, -1)}
+            onClick={() => void perform({ type: 'scale', service: id, by: -1 })}
           />
         )}
         <span
@@ -126,7 +127,7 @@ export const ServiceRow = memo(function ServiceRow({ service, label, form, isFai
             variant={variant}
             size={size}
             aria-label={t`Scale up ${name}`}
-            onClick={() => scaleService(id, 1)}
+            onClick={() => void perform({ type: 'scale', service: id, by: 1 })}
           />
         )}
       </div>

@@ -4,7 +4,8 @@ import { t } from '@lingui/core/macro';
 import { Plus } from 'lucide-react';
 import { type ComponentProps, type JSX, memo } from 'react';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
-import { addNode, useCanChange, useCanFault } from '../../../actions/quick-actions.ts';
+import { perform } from '../../../actions/effects.ts';
+import { useCanChange, useCanFault } from '../../../actions/quick-actions.ts';
 import { lazyWithRetry } from '../../../components/lazy.tsx';
 import { Menu, type MenuSection } from '../../../components/menu.tsx';
 import { Popover } from '../../../components/popover.tsx';
@@ -133,8 +134,16 @@ function nodeRoles(): MenuSection[] {
   return [
     {
       items: [
-        { label: t`Worker`, description: t`Runs tasks`, onAction: () => addNode('worker') },
-        { label: t`Manager`, description: t`Runs tasks and votes in Raft`, onAction: () => addNode('manager') },
+        {
+          label: t`Worker`,
+          description: t`Runs tasks`,
+          onAction: () => void perform({ type: 'join', role: 'worker' }),
+        },
+        {
+          label: t`Manager`,
+          description: t`Runs tasks and votes in Raft`,
+          onAction: () => void perform({ type: 'join', role: 'manager' }),
+        },
       ],
     },
   ];
