@@ -1,8 +1,7 @@
 /** The notice that code has not arrived. It is part of the first download, since the next one may fail too. */
 import { t } from '@lingui/core/macro';
-import { X } from 'lucide-react';
 import type { JSX } from 'react';
-import { Button } from '../components/button.tsx';
+import { CloseButton } from '../components/button.tsx';
 import { ReloadButton, useHasMissingPart } from '../components/lazy.tsx';
 import { useOpening } from '../state/opening.ts';
 
@@ -24,13 +23,7 @@ export function DownloadNotice(): JSX.Element | null {
       </div>
       {!isWaiting && (
         // A tooltip is a part that may be missing.
-        <Button
-          variant="quiet"
-          icon={X}
-          aria-label={t`Dismiss`}
-          tooltip=""
-          onClick={() => useHasMissingPart.setState(false)}
-        />
+        <CloseButton aria-label={t`Dismiss`} tooltip="" onClick={() => useHasMissingPart.setState(false)} />
       )}
     </div>
   );

@@ -6,7 +6,5 @@ import { useLesson } from '../player/store/lesson-store.ts';
 export { default } from './course/lesson-panel.tsx';
 
 useLesson.subscribe(({ browserRequest }, before) => {
-  if (!browserRequest || browserRequest === before.browserRequest) return;
-  useBrowser.getState().setAddress(browserRequest.url);
-  useBrowser.getState().go();
+  if (browserRequest && browserRequest !== before.browserRequest) useBrowser.getState().go(browserRequest.url);
 });

@@ -1,8 +1,7 @@
 /** The content of the side panel: the inspector of the selected object, or else the event log, or else the failure test. */
 
 import { t } from '@lingui/core/macro';
-import { X } from 'lucide-react';
-import { Button } from '../components/button.tsx';
+import { CloseButton } from '../components/button.tsx';
 import { lazyWithRetry } from '../components/lazy.tsx';
 import { LiveEvents } from '../features/inspector/event-list.tsx';
 import Inspector from '../features/inspector/inspector.tsx';
@@ -25,9 +24,7 @@ export default function SidePanel() {
   };
   return (
     <>
-      <Button
-        variant="quiet"
-        icon={X}
+      <CloseButton
         aria-label={isInspecting ? t`Close` : t`Close the event log`}
         shortcut="Escape"
         onClick={close}

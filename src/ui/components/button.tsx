@@ -1,7 +1,7 @@
 /** The page's button. It is a native element, so the first paint needs no library code for it. */
 
-import type { LucideIcon } from 'lucide-react';
-import type { ComponentProps, ReactNode } from 'react';
+import { type LucideIcon, X } from 'lucide-react';
+import type { ComponentProps, JSX, ReactNode } from 'react';
 import { shortcutName } from './shortcut.ts';
 import { useTooltip } from './tooltip.tsx';
 
@@ -69,4 +69,9 @@ export function Button(props: ButtonProps) {
       {overlay}
     </>
   );
+}
+
+/** The cross that closes, dismisses or clears something. */
+export function CloseButton(props: ButtonProps & { 'aria-label': string }): JSX.Element {
+  return <Button variant="quiet" icon={X} {...props} />;
 }

@@ -1,8 +1,7 @@
 /** A modal dialog. The native element provides the focus trap and Escape. */
 import { t } from '@lingui/core/macro';
-import { X } from 'lucide-react';
 import { type ReactNode, type RefObject, useEffect, useId, useRef } from 'react';
-import { Button } from './button.tsx';
+import { CloseButton } from './button.tsx';
 
 export function Dialog(props: { title: string; onClose?: () => void; children: ReactNode; width?: string }) {
   const { title, onClose, children, width = 'w-[640px]' } = props;
@@ -30,16 +29,7 @@ export function Dialog(props: { title: string; onClose?: () => void; children: R
           <h2 id={titleId} className="text-heading font-[650]">
             {title}
           </h2>
-          {onClose && (
-            <Button
-              variant="quiet"
-              icon={X}
-              aria-label={t`Close`}
-              tooltip={false}
-              onClick={onClose}
-              className="-mt-1 -mr-1"
-            />
-          )}
+          {onClose && <CloseButton aria-label={t`Close`} tooltip={false} onClick={onClose} className="-mt-1 -mr-1" />}
         </div>
         {children}
       </div>

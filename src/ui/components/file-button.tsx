@@ -5,10 +5,11 @@ import { type ChosenFile, chosenIn } from './chosen-files.ts';
 
 interface FileButtonProps extends ButtonProps {
   takes?: 'file' | 'files' | 'folder';
+  accept?: string;
   onChoose(files: ChosenFile[]): void;
 }
 
-export function FileButton({ takes = 'files', onChoose, ...button }: FileButtonProps): JSX.Element {
+export function FileButton({ takes = 'files', accept, onChoose, ...button }: FileButtonProps): JSX.Element {
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
@@ -17,6 +18,7 @@ export function FileButton({ takes = 'files', onChoose, ...button }: FileButtonP
         ref={input}
         type="file"
         hidden
+        accept={accept}
         multiple={takes !== 'file'}
         {...(takes === 'folder' && { webkitdirectory: '' })}
         onChange={({ target }) => {

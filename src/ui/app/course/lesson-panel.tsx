@@ -1,9 +1,9 @@
 /** The column of the current lesson: its title and progress, then the current step or the closing screen. */
 
 import { t } from '@lingui/core/macro';
-import { ChevronDown, Pencil, X } from 'lucide-react';
+import { ChevronDown, Pencil } from 'lucide-react';
 import type { JSX } from 'react';
-import { Button } from '../../components/button.tsx';
+import { Button, CloseButton } from '../../components/button.tsx';
 import { LessonEditor } from '../../features/authoring/lesson-editor.tsx';
 import { editUserLesson, useRecorder } from '../../features/authoring/lesson-recorder.ts';
 import { LessonEnd } from '../../features/lessons/lesson-end.tsx';
@@ -63,7 +63,7 @@ export default function LessonPanel(): JSX.Element {
           onClick={() => useDock.setState({ sheetUp: false })}
           className="desktop:hidden"
         />
-        <Button variant="quiet" icon={X} aria-label={t`Leave the lesson`} onClick={leaveLesson} className="-mr-2" />
+        <CloseButton aria-label={t`Leave the lesson`} onClick={leaveLesson} className="-mr-2" />
       </header>
       <div aria-hidden="true" className="mx-5 flex flex-none gap-1 phone:mx-3.5">
         {[...lesson.steps.keys()].map((index) => (

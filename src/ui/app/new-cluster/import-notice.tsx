@@ -1,8 +1,7 @@
 /** Tells of an import that opened without the user's review of everything: where it came from, and how much it assumes. */
 import { plural, t } from '@lingui/core/macro';
-import { X } from 'lucide-react';
 import type { JSX } from 'react';
-import { Button } from '../../components/button.tsx';
+import { Button, CloseButton } from '../../components/button.tsx';
 import { noticeCard } from '../../components/notice-card.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { openDialog } from '../../state/dialog.ts';
@@ -24,12 +23,7 @@ export default function ImportNotice(): JSX.Element | null {
           plural(differences, { one: '# thing differs in the simulator.', other: '# things differ in the simulator.' })}
       </p>
       <Button aria-haspopup="dialog" onClick={() => openDialog('assumptions')}>{t`Review`}</Button>
-      <Button
-        variant="quiet"
-        icon={X}
-        aria-label={t`Dismiss`}
-        onClick={() => useLastImport.setState({ isUnseen: false })}
-      />
+      <CloseButton aria-label={t`Dismiss`} onClick={() => useLastImport.setState({ isUnseen: false })} />
     </aside>
   );
 }

@@ -5,6 +5,7 @@ import { type JSX, useState } from 'react';
 import type { InferredCall } from '../../../protocol/inferred-call.ts';
 import { describeSource, exportBlocks, switchCommand } from '../../../stacks/report/inferred-calls.ts';
 import { perform } from '../../actions/effects.ts';
+import { Alert } from '../../components/alert.tsx';
 import { Button } from '../../components/button.tsx';
 import { downloadText } from '../../components/download.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -49,11 +50,7 @@ export function InferredCallList({ isOpen }: { isOpen: boolean }): JSX.Element |
             {stacks.length > 1 ? t`Export ${stack}` : t`Export as x-swarmscope blocks`}
           </Button>
         ))}
-        {failure && (
-          <p role="alert" className="text-danger">
-            {failure}
-          </p>
-        )}
+        <Alert message={failure} className="text-danger" />
       </li>
     </Group>
   );

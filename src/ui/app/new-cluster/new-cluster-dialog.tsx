@@ -5,6 +5,7 @@ import { FileUp } from 'lucide-react';
 import { type JSX, useRef, useState } from 'react';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import type { Start } from '../../../protocol/start.ts';
+import { Alert } from '../../components/alert.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import SavedClusterList from '../../features/sharing/autosave/saved-cluster-list.tsx';
 import { useCapability } from '../../state/capabilities.ts';
@@ -68,11 +69,7 @@ export default function NewClusterDialog(): JSX.Element {
   return (
     <>
       <Dialog title={t`New cluster`} onClose={close} width="w-[760px] xl:w-[1160px]">
-        {failure && (
-          <p role="alert" className="mb-3 rounded-control bg-danger-soft px-3 py-2 font-semibold text-danger">
-            {failure}
-          </p>
-        )}
+        <Alert message={failure} className="mb-3 rounded-control bg-danger-soft px-3 py-2 font-semibold text-danger" />
         <button
           type="button"
           onClick={() => openDialog('import')}

@@ -10,7 +10,9 @@ import {
   sizeProblem,
 } from '../../../content/scenarios/scenarios.ts';
 import type { Start } from '../../../protocol/start.ts';
+import { Alert } from '../../components/alert.tsx';
 import { Button } from '../../components/button.tsx';
+import { NumberField } from '../../components/fields.tsx';
 
 const MAX_MANAGERS = 9;
 const largeScenarios = [mixedScenario(50, 1000), mixedScenario(200, 5000), mixedScenario(maxNodes, 10_000)];
@@ -41,11 +43,7 @@ export function SizeForm({ onCreate }: { onCreate: (start: Start) => void }): JS
           <NumberField label={t`Replicas of web`} value={tasks} min={0} max={maxTasks} onChange={setTasks} />
           <Button type="submit">{t`Create cluster`}</Button>
         </div>
-        {problem && (
-          <p role="alert" className="mt-2 font-semibold text-danger">
-            {problem}
-          </p>
-        )}
+        <Alert message={problem} className="mt-2 font-semibold text-danger" />
       </form>
       <section aria-labelledby={largeId}>
         <h3 id={largeId} className="mb-1 font-[650]">{t`Large clusters`}</h3>
@@ -58,34 +56,6 @@ export function SizeForm({ onCreate }: { onCreate: (start: Start) => void }): JS
           ))}
         </div>
       </section>
-    </div>
-  );
-}
-
-function NumberField(props: {
-  label: string;
-  value: number;
-  min: number;
-  max: number;
-  onChange: (value: number) => void;
-}): JSX.Element {
-  const { label, value, min, max, onChange } = props;
-  const id = useId();
-  return (
-    <div>
-      <label htmlFor={id} className="block text-caption text-t2">
-        {label}
-      </label>
-      <input
-        id={id}
-        type="number"
-        required
-        min={min}
-        max={max}
-        value={Number.isNaN(value) ? '' : value}
-        onChange={(event) => onChange(event.target.valueAsNumber)}
-        className="h-8 w-24 rounded-control border border-line2 bg-stage px-2 font-mono text-t1 phone:h-11"
-      />
     </div>
   );
 }

@@ -5,6 +5,7 @@ import { keyBindings } from '../../actions/keyboard.ts';
 import { ManualLink } from '../../actions/manual-link.tsx';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
+import { Checkbox } from '../../components/fields.tsx';
 import { shortcutName } from '../../components/shortcut.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { closeDialog, openDialog } from '../../state/dialog.ts';
@@ -74,15 +75,14 @@ export default function HelpDialog() {
           </div>
         ))}
       </dl>
-      <label className="mt-4 flex items-center gap-2">
-        <input
-          type="checkbox"
-          checked={singleKeys}
-          onChange={(event) => changeSettings({ singleKeys: event.target.checked })}
-          className="size-4 accent-(--t1)"
-        />
+      <Checkbox
+        className="mt-4 gap-2"
+        checked={singleKeys}
+        onChange={(isChecked) => changeSettings({ singleKeys: isChecked })}
+        isNeutral
+      >
         {t`Single-key shortcuts (turn them off for speech input)`}
-      </label>
+      </Checkbox>
       <p className="mt-3 text-small text-t3">
         {t`Whatever you type goes to the terminal. Shortcuts are off there and in fields, and Shift+Esc leaves the terminal. In presentation mode, shortcuts need no Alt.`}
       </p>

@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import type { ApiResponse } from '../../../protocol/api.ts';
 import { copyWatchedSwarm } from '../../../stacks/docker-output/copy-watched-swarm.ts';
+import { Alert } from '../../components/alert.tsx';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -38,9 +39,7 @@ export default function SimulateButton(): JSX.Element {
       </Button>
       {failure !== null && (
         <Dialog title={t`Could not copy the swarm`} onClose={() => setFailure(null)}>
-          <p role="alert" className="mb-3 rounded-control bg-danger-soft px-3 py-2 text-danger">
-            {failure}
-          </p>
+          <Alert message={failure} className="mb-3 rounded-control bg-danger-soft px-3 py-2 text-danger" />
           <Button variant="primary" onClick={simulate}>{t`Try again`}</Button>
         </Dialog>
       )}

@@ -4,13 +4,12 @@ import { Trash2 } from 'lucide-react';
 import type { Hint, Prediction } from '../../../course/format/lesson.ts';
 import { Button } from '../../components/button.tsx';
 import { CheckField, field, Labelled } from '../../player/controls/editor-fields.tsx';
+import { stepOf } from '../../player/store/lesson-store.ts';
 import { addHint, changeStep, useRecorder } from './lesson-recorder.ts';
-
-const useStep = () => useRecorder(({ lesson, stepIndex }) => lesson?.steps[stepIndex]);
 
 /** The author makes a mistake while recording, and can then select it as the condition of a hint. */
 export function Hints() {
-  const hints = useStep()?.hints ?? [];
+  const hints = useRecorder(stepOf)?.hints ?? [];
   const proposed = useRecorder((state) => state.proposed);
   const change = (at: number, one: Partial<Hint>) =>
     changeStep({ hints: hints.map((hint, index) => (index === at ? { ...hint, ...one } : hint)) });
@@ -70,7 +69,7 @@ const blank: Prediction = { question: '', answers: ['', ''], right: 0, because: 
 const MOST_ANSWERS = 6;
 
 export function Question() {
-  const predict = useStep()?.predict;
+  const predict = useRecorder(stepOf)?.predict;
   if (!predict) return <Button onClick={() => changeStep({ predict: blank })}>{t`Add a prediction question`}</Button>;
   const change = (one: Partial<Prediction>) => changeStep({ predict: { ...predict, ...one } });
   return (

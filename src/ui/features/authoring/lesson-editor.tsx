@@ -1,9 +1,10 @@
 /** Edits a lesson's title, texts and goals, step by step, in the column in which it will be shown. */
 import { t } from '@lingui/core/macro';
-import { FileText, Trash2, X } from 'lucide-react';
+import { FileText, Trash2 } from 'lucide-react';
 import type { Goal } from '../../../course/format/lesson.ts';
-import { Button } from '../../components/button.tsx';
-import { CheckField, field, Labelled } from '../../player/controls/editor-fields.tsx';
+import { Button, CloseButton } from '../../components/button.tsx';
+import { Checkbox } from '../../components/fields.tsx';
+import { CheckField, field, Labelled, TextField } from '../../player/controls/editor-fields.tsx';
 import { saveAsFile } from '../../player/store/lesson-files.ts';
 import { draftProblem, useUserLessons } from '../../player/store/user-lessons.ts';
 import { Hints, Question } from './hints-and-question.tsx';
@@ -35,55 +36,24 @@ export function LessonEditor() {
     <section aria-label={t`Lesson editor`} className="flex min-h-0 flex-1 flex-col">
       <header className="flex items-center gap-3 px-5 pt-3 pb-2 phone:px-[14px] phone:pt-0">
         <p className="min-w-0 flex-1 text-caption text-t3">{t`Step ${number} of ${total}`}</p>
-        <label className="flex items-center gap-2 text-small phone:min-h-11">
-          <input
-            type="checkbox"
-            checked={isRecording}
-            onChange={(event) => setRecording(event.target.checked)}
-            className="size-4 accent-accent"
-          />
+        <Checkbox className="gap-2 text-small phone:min-h-11" checked={isRecording} onChange={setRecording}>
           {t`Record my actions`}
-        </label>
-        <Button variant="quiet" icon={X} aria-label={t`Save and close the editor`} onClick={closeRecorder} />
+        </Checkbox>
+        <CloseButton aria-label={t`Save and close the editor`} onClick={closeRecorder} />
       </header>
       <div className="min-h-0 flex-1 space-y-2 overflow-y-auto px-5 pb-3 text-t2 phone:px-[14px]">
         {stepIndex === 0 && (
           <>
-            <Labelled name={t`Lesson title`}>
-              {(id) => (
-                <input
-                  id={id}
-                  maxLength={200}
-                  value={lesson.title}
-                  onChange={(event) => changeLesson({ title: event.target.value })}
-                  className={`${field} font-[650]`}
-                />
-              )}
-            </Labelled>
-            <Labelled name={t`One-line summary`}>
-              {(id) => (
-                <input
-                  id={id}
-                  maxLength={200}
-                  value={lesson.about}
-                  onChange={(event) => changeLesson({ about: event.target.value })}
-                  className={field}
-                />
-              )}
-            </Labelled>
+            <TextField
+              label={t`Lesson title`}
+              value={lesson.title}
+              onChange={(title) => changeLesson({ title })}
+              isTitle
+            />
+            <TextField label={t`One-line summary`} value={lesson.about} onChange={(about) => changeLesson({ about })} />
           </>
         )}
-        <Labelled name={t`Step title`}>
-          {(id) => (
-            <input
-              id={id}
-              maxLength={200}
-              value={step.title}
-              onChange={(event) => changeStep({ title: event.target.value })}
-              className={`${field} font-[650]`}
-            />
-          )}
-        </Labelled>
+        <TextField label={t`Step title`} value={step.title} onChange={(title) => changeStep({ title })} isTitle />
         <Labelled name={t`Text, with buttons in square brackets`}>
           {(id) => (
             <textarea
@@ -134,15 +104,13 @@ export function LessonEditor() {
 function ChallengeBox({ isChallenge }: { isChallenge: boolean }) {
   return (
     <div>
-      <label className="flex items-center gap-2 text-t1 phone:min-h-11">
-        <input
-          type="checkbox"
-          checked={isChallenge}
-          onChange={({ target }) => changeStep({ kind: target.checked ? 'challenge' : undefined })}
-          className="size-4 flex-none accent-accent"
-        />
+      <Checkbox
+        className="gap-2 text-t1 phone:min-h-11"
+        checked={isChallenge}
+        onChange={(isChecked) => changeStep({ kind: isChecked ? 'challenge' : undefined })}
+      >
         {t`Challenge, graded in an assignment`}
-      </label>
+      </Checkbox>
       {isChallenge && (
         <p className="pl-6 text-small">{t`Students see the text and the goals, but not the buttons. Show me runs those.`}</p>
       )}

@@ -22,6 +22,7 @@ import { promptOf, tokensNow } from '../../player/play/lesson-moves.ts';
 import { forgetResult } from '../../player/play/lesson-record.ts';
 import { beginLesson, leaveLesson } from '../../player/play/lesson-state.ts';
 import { withSolutionAsButtons } from '../../player/store/form-challenge.ts';
+import { stepOf } from '../../player/store/lesson-store.ts';
 import { markdownDraft, newId, saveUserLesson, tidied, useUserLessons } from '../../player/store/user-lessons.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
@@ -196,8 +197,7 @@ export function removeStep(): void {
 
 /** Adds a hint whose condition is a proposed goal. */
 export function addHint({ check }: Goal): void {
-  const { lesson, stepIndex } = get();
-  changeStep({ hints: [...(lesson?.steps[stepIndex]?.hints ?? []), { when: check, say: '' }] });
+  changeStep({ hints: [...(stepOf(get())?.hints ?? []), { when: check, say: '' }] });
 }
 
 /** Adds a proposed goal to the step, or removes it. */
@@ -209,8 +209,7 @@ export function tickGoal(goal: Goal, isGoal: boolean): void {
 }
 
 export function changeGoal(goal: Goal, change: Partial<Goal>): void {
-  const { lesson, stepIndex } = get();
-  const goals = lesson?.steps[stepIndex]?.goals ?? [];
+  const goals = stepOf(get())?.goals ?? [];
   changeStep({ goals: goals.map((one) => (isSame(one.check, goal.check) ? { ...one, ...change } : one)) });
 }
 
@@ -227,8 +226,7 @@ function beginStep(): void {
 
 /** Appends the action to the step's text as a button. */
 function record(text: string | null, what: string, waited: number): void {
-  const { lesson, stepIndex } = get();
-  const step = lesson?.steps[stepIndex];
+  const step = stepOf(get());
   if (!step) return;
   if (text === null || /[\]\n]/.test(text)) {
     set({ notice: t`This action cannot be recorded in a lesson: ${what}` });

@@ -1,10 +1,9 @@
 /** Edits a lesson's Markdown. Each change is saved and checked at once, and a mistake leads to its line. */
 import { plural, t } from '@lingui/core/macro';
-import { X } from 'lucide-react';
 import { type JSX, useMemo, useRef } from 'react';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { mistakeLine } from '../../../course/format/lesson-formats.ts';
-import { Button } from '../../components/button.tsx';
+import { Button, CloseButton } from '../../components/button.tsx';
 import { saveAsFile } from '../../player/store/lesson-files.ts';
 import { draftProblem, useUserLessons } from '../../player/store/user-lessons.ts';
 import { changeSource, closeRecorder, tryLesson } from './lesson-recorder.ts';
@@ -30,7 +29,7 @@ export function SourceEditor({ lesson, source }: { lesson: Lesson; source: strin
     <section aria-label={t`Lesson editor`} className="flex min-h-0 flex-1 flex-col">
       <header className="flex flex-none items-center gap-3 px-5 py-2 phone:px-3.5 phone:py-0">
         <h2 className="min-w-0 flex-1 truncate font-semibold">{lesson.title}</h2>
-        <Button variant="quiet" icon={X} aria-label={t`Save and close the editor`} onClick={closeRecorder} />
+        <CloseButton aria-label={t`Save and close the editor`} onClick={closeRecorder} />
       </header>
       <div className="min-h-0 flex-1 overflow-y-auto border-y border-line bg-stage focus-within:border-accent">
         <div className="relative min-h-full py-2">

@@ -3,8 +3,10 @@
 import { t } from '@lingui/core/macro';
 import { type FormEvent, useId, useState } from 'react';
 import type { TimingProfile } from '../../../protocol/start.ts';
+import { Alert } from '../../components/alert.tsx';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
+import { Checkbox, NumberField } from '../../components/fields.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { compare, compareBranch, useComparison } from '../../state/comparison.ts';
@@ -17,16 +19,11 @@ export default function CompareDialog() {
   const isPreparing = useComparison((state) => state.isPreparing);
   const branches = useCluster((state) => state.branches);
   const branch = useCluster((state) => state.branch);
-  const close = () => closeDialog();
-  const begin = (going: Promise<boolean>) => void going.then((isThere) => isThere && close());
+  const begin = (going: Promise<boolean>) => void going.then((isThere) => isThere && closeDialog());
   const others = branches.filter(({ id }) => id !== branch);
   return (
-    <Dialog title={t`Compare side by side`} onClose={close} width="w-[560px]">
-      {failure && (
-        <p role="alert" className="mb-3 border-l-2 border-danger pl-3 font-semibold">
-          {failure}
-        </p>
-      )}
+    <Dialog title={t`Compare side by side`} onClose={closeDialog} width="w-[560px]">
+      <Alert message={failure} className="mb-3 border-l-2 border-danger pl-3 font-semibold" />
       <p className="mb-3 text-t2">{t`Two clusters run on one clock. Your actions apply to both, and their differences are marked.`}</p>
       {others.length > 0 && (
         <Choices
@@ -91,8 +88,6 @@ function Choices(props: {
   );
 }
 
-const field = 'h-9 rounded-control border border-line2 bg-stage px-2 text-t1 phone:h-11';
-
 /** Compares the current scenario with a copy that has other settings. */
 function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: Promise<boolean>): void }) {
   const start = useCluster((state) => state.start);
@@ -100,7 +95,7 @@ function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: 
   const [managers, setManagers] = useState(start?.managers ?? 0);
   const [profile, setProfile] = useState<TimingProfile>(start?.profile ?? 'docker');
   const [preVote, setPreVote] = useState(start?.preVote ?? false);
-  const ids = { seed: useId(), managers: useId(), profile: useId() };
+  const profileId = useId();
   if (!start) return null;
   const other = withSetting(start, { seed, managers, profile, preVote });
   const left = settingText(start, other);
@@ -123,60 +118,34 @@ function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: 
     <form onSubmit={submit} aria-label={t`Another seed or setting`}>
       <h3 className="mt-4 text-body font-[650]">{t`Compare ${title} (seed ${ownSeed}) with other settings`}</h3>
       <div className="mt-2 flex flex-wrap items-end gap-3">
-        <p>
-          <label htmlFor={ids.seed} className="block text-caption text-t2">
-            {t`Seed`}
-          </label>
-          <input
-            id={ids.seed}
-            type="number"
-            min={0}
-            value={Number.isNaN(seed) ? '' : seed}
-            required
-            onChange={(event) => setSeed(event.target.valueAsNumber)}
-            className={`${field} w-24 font-mono`}
-          />
-        </p>
+        <NumberField label={t`Seed`} value={seed} min={0} size="h-9 w-24" onChange={setSeed} />
         {start.managers > 0 && (
-          <p>
-            <label htmlFor={ids.managers} className="block text-caption text-t2">
-              {t`Managers`}
-            </label>
-            <input
-              id={ids.managers}
-              type="number"
-              min={1}
-              max={Math.min(9, start.managers + start.workers)}
-              value={Number.isNaN(managers) ? '' : managers}
-              required
-              onChange={(event) => setManagers(event.target.valueAsNumber)}
-              className={`${field} w-20 font-mono`}
-            />
-          </p>
+          <NumberField
+            label={t`Managers`}
+            value={managers}
+            min={1}
+            max={Math.min(9, start.managers + start.workers)}
+            size="h-9 w-20"
+            onChange={setManagers}
+          />
         )}
         <p>
-          <label htmlFor={ids.profile} className="block text-caption text-t2">
+          <label htmlFor={profileId} className="block text-caption text-t2">
             {t`Election timeout`}
           </label>
           <select
-            id={ids.profile}
+            id={profileId}
             value={profile}
             onChange={(event) => setProfile(event.target.value === 'paper' ? 'paper' : 'docker')}
-            className={field}
+            className="h-9 rounded-control border border-line2 bg-stage px-2 text-t1 phone:h-11"
           >
             <option value="docker">{t`Swarm (10 to 19 s)`}</option>
             <option value="paper">{t`Raft paper (150 to 300 ms)`}</option>
           </select>
         </p>
-        <label className="flex h-9 items-center gap-2 text-small text-t2 phone:h-11">
-          <input
-            type="checkbox"
-            checked={preVote}
-            onChange={(event) => setPreVote(event.target.checked)}
-            className="size-4 accent-(--t1)"
-          />
+        <Checkbox className="h-9 gap-2 text-small text-t2 phone:h-11" checked={preVote} onChange={setPreVote} isNeutral>
           {t`Pre-vote`}
-        </label>
+        </Checkbox>
         <Button variant="primary" size="large" type="submit" disabled={disabled || left === settingText(start, start)}>
           {t`Compare`}
         </Button>

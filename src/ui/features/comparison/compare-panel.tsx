@@ -1,8 +1,8 @@
 /** The panel of a comparison: its title, the actions to apply to both sides, and the current differences. */
 import { plural, t } from '@lingui/core/macro';
-import { X } from 'lucide-react';
 import { useMemo, useState } from 'react';
-import { Button } from '../../components/button.tsx';
+import { Button, CloseButton } from '../../components/button.tsx';
+import { Checkbox } from '../../components/fields.tsx';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
 import { endComparison, makeMove, selectBoth, setBoth, useComparison } from '../../state/comparison.ts';
 import { type Difference, differences } from './differences.ts';
@@ -21,27 +21,20 @@ export default function ComparePanel() {
           <h2 className="text-heading font-[650]">{active.title}</h2>
           <p className="text-small text-t2">{active.about}</p>
         </div>
-        <Button
-          variant="quiet"
-          icon={X}
-          aria-label={t`End the comparison`}
-          onClick={() => void endComparison()}
-          className="-mr-2"
-        />
+        <CloseButton aria-label={t`End the comparison`} onClick={() => void endComparison()} className="-mr-2" />
       </header>
       <ScrollRegion
         name={t`Actions and differences`}
         className="min-h-0 flex-1 overflow-y-auto px-5 pb-3 phone:px-[14px]"
       >
-        <label className="mt-2 flex min-h-6 items-center gap-2 text-small text-t2 phone:min-h-11">
-          <input
-            type="checkbox"
-            checked={both}
-            onChange={(event) => void setBoth(event.target.checked)}
-            className="size-4 accent-(--t1)"
-          />
+        <Checkbox
+          className="mt-2 min-h-6 gap-2 text-small text-t2 phone:min-h-11"
+          checked={both}
+          onChange={(isChecked) => void setBoth(isChecked)}
+          isNeutral
+        >
           {t`Apply my actions to both sides`}
-        </label>
+        </Checkbox>
         <Moves />
         <Repeated />
         <DifferenceList left={active.left} right={active.right} />

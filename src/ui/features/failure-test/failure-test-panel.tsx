@@ -1,6 +1,5 @@
 /** The side panel of the failure test: its progress while it runs, and then its report. */
 import { t } from '@lingui/core/macro';
-import { X } from 'lucide-react';
 import { type JSX, type KeyboardEvent, type ReactNode, useEffect, useRef } from 'react';
 import type { FailureReport, FailureTestProgress } from '../../../protocol/failure-test.ts';
 import {
@@ -10,7 +9,8 @@ import {
   runFailureTest,
   TEST_PANEL_ID,
 } from '../../actions/failure-test.ts';
-import { Button } from '../../components/button.tsx';
+import { Alert } from '../../components/alert.tsx';
+import { Button, CloseButton } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -40,9 +40,7 @@ export function FailureTestPanel({ onShowPlace, notice }: ShowsPlaces & { notice
       className="flex min-h-0 flex-1 flex-col text-small outline-none wrap-anywhere"
     >
       <div className="flex flex-none flex-wrap items-center gap-1.5 px-3 desktop:py-1.5">
-        <Button
-          variant="quiet"
-          icon={X}
+        <CloseButton
           aria-label={t`Close the failure test`}
           shortcut="Escape"
           onClick={closeFailureTest}
@@ -52,11 +50,7 @@ export function FailureTestPanel({ onShowPlace, notice }: ShowsPlaces & { notice
         {!isRunning && <RunAgain result={result} />}
         {shown && <ExportMenu report={shown.report} />}
       </div>
-      {error && (
-        <p role="alert" className="mx-3 mb-2 flex-none rounded-card bg-danger-soft px-2.5 py-1.5">
-          {error}
-        </p>
-      )}
+      <Alert message={error} className="mx-3 mb-2 flex-none rounded-card bg-danger-soft px-2.5 py-1.5" />
       {shown && (
         <div role="status" className="flex-none">
           <Standing result={shown} />

@@ -3,6 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import { Files, FolderOpen, X } from 'lucide-react';
 import { type DragEvent, type JSX, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { type RejectedFile, type Roster, rosterOf } from '../../../course/grading/roster.ts';
+import { Alert } from '../../components/alert.tsx';
 import { Button } from '../../components/button.tsx';
 import { type ChosenFile, droppedIn } from '../../components/chosen-files.ts';
 import { useModal } from '../../components/dialog.tsx';
@@ -226,11 +227,7 @@ function Alerts(): JSX.Element {
   return (
     <>
       {name && <p role="status" className={`${look} bg-accent-soft`}>{t`Opening the run of ${name} …`}</p>}
-      {failure && (
-        <p role="alert" className={`${look} bg-danger-soft text-danger`}>
-          {failure}
-        </p>
-      )}
+      <Alert message={failure} className={`${look} bg-danger-soft text-danger`} />
     </>
   );
 }

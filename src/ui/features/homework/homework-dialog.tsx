@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
 import { type JSX, useState } from 'react';
 import { BadLesson } from '../../../course/format/markdown/mistake.ts';
+import { Alert } from '../../components/alert.tsx';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { itemsOf, type Standing, standingOf } from '../../player/assigned/homework-items.ts';
@@ -43,9 +44,7 @@ export default function HomeworkDialog(): JSX.Element | null {
           <StudentForm key={id} homework={homework} draft={draft} setDraft={setDraft} />
         )}
         {items instanceof BadLesson ? (
-          <p role="alert" className="text-danger">
-            {items.message}
-          </p>
+          <Alert message={items.message} className="text-danger" />
         ) : (
           <fieldset disabled={isRenaming} className="min-w-0">
             <ItemList homework={homework} items={standing.items} />

@@ -5,6 +5,7 @@ import { type JSX, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { click } from '../../actions/clicker.ts';
 import { embeddedIn } from '../../actions/requested-view.ts';
+import { Alert } from '../../components/alert.tsx';
 import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -42,11 +43,7 @@ export default function Presenter(): JSX.Element {
         aria-busy={isBusy(state)}
         className={`flex flex-none flex-wrap items-center justify-end gap-1.5 border-t border-line2 bg-chrome p-1 ${floats ? FLOATING : ''}`}
       >
-        {!talk && failure && (
-          <p role="alert" className="max-w-64 truncate px-2 text-danger">
-            {failure}
-          </p>
-        )}
+        {!talk && failure && <Alert message={failure} className="max-w-64 truncate px-2 text-danger" />}
         <Menu variant={talk ? 'quiet' : 'primary'} sections={() => destinations(state)}>
           {talk ? (
             <>

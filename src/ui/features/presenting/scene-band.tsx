@@ -5,6 +5,7 @@
 import { t } from '@lingui/core/macro';
 import type { JSX, ReactNode } from 'react';
 import { CommandLine, type LastCommand, resultOf, useLastCommand } from '../../actions/last-command.tsx';
+import { Alert } from '../../components/alert.tsx';
 import { useFittedType } from '../../components/use-fitted-type.ts';
 import { OpenQuestion, RightAnswer } from './answers.tsx';
 import { usePresenter } from './presenter-state.ts';
@@ -33,9 +34,7 @@ export default function SceneBand({ caption }: { caption: ReactNode }): JSX.Elem
     if (failure)
       return (
         <Fitted>
-          <p role="alert" className="text-danger">
-            {failure}
-          </p>
+          <Alert message={failure} className="text-danger" />
         </Fitted>
       );
     if (!predict)

@@ -2,6 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { Stop } from '../../../course/talks/talk.ts';
+import { isLoopback } from '../../actions/fetch-text.ts';
 import { qrCode, qrSvg } from '../../components/qr-code.ts';
 import { useFittedType } from '../../components/use-fitted-type.ts';
 import { ContentBlock } from '../../player/text/content-block.tsx';
@@ -61,8 +62,6 @@ function Body({ stop: { kind, blocks, minutes } }: { stop: Stop }): JSX.Element 
   );
 }
 
-const LOCAL_HOST = /^(localhost|127\.[\d.]+|\[::1\])$/;
-
 function Invitation({ stop, page }: { stop: Stop & { kind: 'lesson' }; page: string }): JSX.Element {
   const address = new URL(page);
   address.search = '';
@@ -85,7 +84,7 @@ function Invitation({ stop, page }: { stop: Stop & { kind: 'lesson' }; page: str
         {address.href.slice(0, -address.search.length)}
         <span className="inline-block max-w-full">{address.search}</span>
       </a>
-      {LOCAL_HOST.test(address.hostname) && (
+      {isLoopback(address.hostname) && (
         <p className="text-[0.55em] text-t2">{t`This address works only on a computer that runs Swarmscope itself.`}</p>
       )}
     </>

@@ -1,10 +1,9 @@
 /** The notices about a replay that turned out differently, could not be verified or was cancelled. */
 import { plural, t } from '@lingui/core/macro';
-import { X } from 'lucide-react';
 import { type JSX, type ReactNode, useState } from 'react';
 import type { ReplayDifference } from '../../../protocol/replay.ts';
 import { openAgain } from '../../actions/share-link.ts';
-import { Button } from '../../components/button.tsx';
+import { Button, CloseButton } from '../../components/button.tsx';
 import { noticeCard } from '../../components/notice-card.ts';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
 import { useOpening } from '../../state/opening.ts';
@@ -61,7 +60,7 @@ function Notice(props: { title: string; text: string; onDismiss: () => void; chi
         </div>
         {props.children}
       </div>
-      <Button variant="quiet" icon={X} aria-label={t`Dismiss`} onClick={props.onDismiss} />
+      <CloseButton aria-label={t`Dismiss`} onClick={props.onDismiss} />
     </aside>
   );
 }

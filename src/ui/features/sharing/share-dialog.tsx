@@ -3,14 +3,16 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { Download } from 'lucide-react';
-import { type ChangeEvent, useEffect, useState } from 'react';
+import { useEffect, useId, useState } from 'react';
 import { longestLink, openSession, type Shared, shareMoment } from '../../actions/share-link.ts';
+import { Alert } from '../../components/alert.tsx';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { downloadText } from '../../components/download.ts';
 import { LinkLine } from '../../components/link-line.tsx';
 import { QrFigure } from '../../components/qr-figure.tsx';
 import { timeText } from '../../narration/time-text.ts';
+import { FileInput } from '../../player/controls/file-controls.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { useGuide } from '../../state/guide.ts';
@@ -71,11 +73,7 @@ function MomentDialog() {
       onClose={close}
       width="w-[620px]"
     >
-      {failure && (
-        <p role="alert" className="mb-4 border-l-2 border-danger pl-3 font-semibold">
-          {failure}
-        </p>
-      )}
+      <Alert message={failure} className="mb-4 border-l-2 border-danger pl-3 font-semibold" />
       {failure && (
         <p className="text-t2">
           {whichCluster} {t`Close this dialog to use it, or open the session from a file.`}
@@ -167,28 +165,23 @@ function Frame({ address }: { address: string }) {
 }
 
 function OpenFile({ onOpened }: { onOpened: () => void }) {
-  const open = async (event: ChangeEvent<HTMLInputElement>) => {
-    const { target } = event;
-    const file = target.files?.[0];
-    if (!file) return;
+  const id = useId();
+  const open = async (file: Blob): Promise<void> => {
     useOpening.setState({ sessionFailure: '' });
     const text = await file.text();
-    target.value = '';
     const cast = readCast(text);
     if (cast) (await import('./asciicast/cast-player.tsx')).playCast(cast);
     else if (await openSession({ file: text })) onOpened();
   };
   return (
     <div className="mt-5 border-t border-line pt-4">
-      <label className="block">
-        <span className="mb-1 block text-t2">{t`Open a session or an asciicast file`}</span>
-        <input
-          type="file"
-          accept="application/json,.json,.cast"
-          onChange={(event) => void open(event)}
-          className="block w-full text-small text-t2 file:mr-3 file:h-9 file:rounded-control file:border file:border-solid file:border-line2 file:bg-transparent file:px-3 file:text-t1 phone:file:h-11"
-        />
-      </label>
+      <label htmlFor={id} className="mb-1 block text-t2">{t`Open a session or an asciicast file`}</label>
+      <FileInput
+        id={id}
+        accept="application/json,.json,.cast"
+        onFile={open}
+        className="block w-full text-small text-t2 file:mr-3 file:h-9 file:rounded-control file:border file:border-solid file:border-line2 file:bg-transparent file:px-3 file:text-t1 phone:file:h-11"
+      />
     </div>
   );
 }

@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { SharedItem } from '../../../protocol/import.ts';
+import { Checkbox } from '../../components/fields.tsx';
 import { NameList, type NameRow } from '../../components/name-list.tsx';
 
 interface Props {
@@ -31,15 +32,9 @@ export function SharedContents({ contents, hasPlaceholders, onChange }: Props): 
   ];
   return (
     <div className="mb-3 rounded-card border border-line2 p-3">
-      <label className="flex items-center gap-2 font-[650] phone:min-h-11">
-        <input
-          type="checkbox"
-          checked={hasPlaceholders}
-          onChange={({ target }) => onChange(target.checked)}
-          className="size-4 flex-none accent-(--t1)"
-        />
+      <Checkbox className="gap-2 font-[650] phone:min-h-11" checked={hasPlaceholders} onChange={onChange} isNeutral>
         {t`Replace private values with placeholders`}
-      </label>
+      </Checkbox>
       <p aria-live="polite" className={`mb-2 text-small ${hasPlaceholders ? 'text-t2' : 'font-semibold text-danger'}`}>
         {hasPlaceholders
           ? t`Check the text that is in the link: a password in it may have been missed. Images and videos show whatever is on the screen.`

@@ -11,8 +11,8 @@ import { send } from '../../state/worker-client.ts';
 const MAX_BYTES = 1_000_000;
 const MOST_FILES = 20;
 
-/** Listens on the terminal's element. Returns a function that stops it. */
-export function takeDroppedFiles(element: HTMLElement, host: string): () => void {
+/** Listens on the terminal's element. */
+export function takeDroppedFiles(element: HTMLElement, host: string): void {
   const onDragOver = (event: DragEvent) => {
     if (!event.dataTransfer?.types.includes('Files')) return;
     event.preventDefault();
@@ -31,11 +31,6 @@ export function takeDroppedFiles(element: HTMLElement, host: string): () => void
   element.addEventListener('dragover', onDragOver);
   element.addEventListener('dragleave', onDragLeave);
   element.addEventListener('drop', onDrop);
-  return () => {
-    element.removeEventListener('dragover', onDragOver);
-    element.removeEventListener('dragleave', onDragLeave);
-    element.removeEventListener('drop', onDrop);
-  };
 }
 
 async function take(host: string, files: readonly File[]): Promise<void> {

@@ -41,8 +41,7 @@ export function fitTables(terminal: Terminal, element: HTMLElement, host: string
     table.reset();
     refit();
   };
-  const stopCommands = onCommandRun((on) => on === host && narrow());
-  const typing = terminal.onData((data) => {
+  terminal.onData((data) => {
     element.scrollLeft = 0;
     const visibleColumns = (terminal.cols * element.clientWidth) / element.scrollWidth;
     if (terminal.buffer.active.cursorX + data.length >= visibleColumns - 2) narrow();
@@ -54,9 +53,6 @@ export function fitTables(terminal: Terminal, element: HTMLElement, host: string
       if (table.columns > terminal.cols) refit();
       terminal.write(data);
     },
-    stop: () => {
-      stopCommands();
-      typing.dispose();
-    },
+    stop: onCommandRun((on) => on === host && narrow()),
   };
 }

@@ -12,8 +12,7 @@ export function followOutput(terminal: Terminal, element: HTMLElement, host: str
   const follow = (): void => {
     if (isFollowing && !isAtEnd()) terminal.scrollToBottom();
   };
-  const listening = new AbortController();
-  const options = { capture: true, passive: true, signal: listening.signal };
+  const options = { capture: true, passive: true };
   const letGo = (): void => {
     isFollowing = false;
   };
@@ -24,15 +23,11 @@ export function followOutput(terminal: Terminal, element: HTMLElement, host: str
   };
   element.addEventListener('pointerup', resumeAtEnd, options);
   element.addEventListener('keydown', ({ key }) => key === 'PageUp' && letGo(), options);
-  const subscriptions = [terminal.onRender(follow), terminal.onWriteParsed(follow)];
-  const stopCommands = onCommandRun((on) => {
+  terminal.onRender(follow);
+  terminal.onWriteParsed(follow);
+  return onCommandRun((on) => {
     if (on !== host) return;
     isFollowing = true;
     follow();
   });
-  return () => {
-    listening.abort();
-    for (const subscription of subscriptions) subscription.dispose();
-    stopCommands();
-  };
 }

@@ -1,9 +1,8 @@
 /** Offers a preview while a destructive command is at the prompt, and lists its effects once it is requested. */
 
 import { plural, t } from '@lingui/core/macro';
-import { X } from 'lucide-react';
 import type { Preview } from '../../../protocol/preview.ts';
-import { Button } from '../../components/button.tsx';
+import { CloseButton } from '../../components/button.tsx';
 import { clearPreview, usePreview } from '../../state/preview-state.ts';
 import { PREVIEW_KEY, requestTerminalFocus, sendInput } from '../../state/terminal-sessions.ts';
 
@@ -49,9 +48,7 @@ function Verdicts({ preview }: { preview: Preview }) {
           <p className="text-small text-t3">{t`Not run yet. This is what it would do on ${host}:`}</p>
           <p className="truncate font-mono text-small font-[650]">{preview.command}</p>
         </div>
-        <Button
-          variant="quiet"
-          icon={X}
+        <CloseButton
           aria-label={t`Close the preview`}
           shortcut="Escape"
           onClick={() => {

@@ -59,10 +59,9 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
   terminal.attachCustomKeyEventHandler((event) => keepForPreview(event, host) && keepForTerminal(event, terminal));
   terminal.onData((data) => sendTyped(host, data));
   terminal.onResize(({ cols, rows }) => resizeTerminal(host, cols, rows));
-  const rowHover = watchHover(terminal, element);
-  const stopLinks = linkNames(terminal, host, rowHover.name);
+  const stopLinks = linkNames(terminal, host, watchHover(terminal, element));
   const stopMarking = markSelected(terminal);
-  const stopDrops = takeDroppedFiles(element, host);
+  takeDroppedFiles(element, host);
   const stopFollowing = followOutput(terminal, element, host);
   const tables = fitTables(terminal, element, host);
   tables.fit();
@@ -77,11 +76,10 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
     dispose: () => {
       detach();
       tables.stop();
-      rowHover.stop();
       stopLinks();
       stopMarking();
-      stopDrops();
       stopFollowing();
+      // The listeners on the terminal and on its element end with them.
       terminal.dispose();
       element.remove();
     },
@@ -129,7 +127,7 @@ async function fontLoaded(): Promise<void> {
  * Highlights in the view the object named by the row under the pointer. A name directly under the pointer takes
  * precedence.
  */
-function watchHover(terminal: Terminal, element: HTMLElement): { name(ref: ObjectRef | null): void; stop(): void } {
+function watchHover(terminal: Terminal, element: HTMLElement): (named: ObjectRef | null) => void {
   let row = -1;
   let named: ObjectRef | null = null;
   let told: ObjectRef | null = null;
@@ -155,14 +153,8 @@ function watchHover(terminal: Terminal, element: HTMLElement): { name(ref: Objec
   };
   element.addEventListener('mousemove', onMove);
   element.addEventListener('mouseleave', onLeave);
-  return {
-    name: (ref) => {
-      named = ref;
-      tell();
-    },
-    stop: () => {
-      element.removeEventListener('mousemove', onMove);
-      element.removeEventListener('mouseleave', onLeave);
-    },
+  return (ref) => {
+    named = ref;
+    tell();
   };
 }

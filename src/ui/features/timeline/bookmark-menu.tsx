@@ -1,6 +1,6 @@
 /** Named moments: add one, go to it, rename it or delete it. */
 import { t } from '@lingui/core/macro';
-import { Bookmark as BookmarkIcon, X } from 'lucide-react';
+import { Bookmark as BookmarkIcon } from 'lucide-react';
 import { useState } from 'react';
 import {
   addBookmark,
@@ -11,7 +11,7 @@ import {
   renameBookmark,
   useBookmarks,
 } from '../../actions/bookmarks.ts';
-import { Button } from '../../components/button.tsx';
+import { Button, CloseButton } from '../../components/button.tsx';
 import { Popover } from '../../components/popover.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -64,12 +64,7 @@ function BookmarkList({ list, close }: { list: readonly Bookmark[]; close: () =>
                 onChange={(event) => renameBookmark(id, event.target.value)}
                 className="h-8 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 text-small"
               />
-              <Button
-                variant="quiet"
-                icon={X}
-                aria-label={t`Delete the bookmark ${name}`}
-                onClick={() => removeBookmark(id)}
-              />
+              <CloseButton aria-label={t`Delete the bookmark ${name}`} onClick={() => removeBookmark(id)} />
             </li>
           );
         })}

@@ -4,17 +4,13 @@ import type { Heartbeat } from '../../state/activity.ts';
 import { type LaneGeometry, startOf, timeToX } from './lane-geometry.ts';
 
 type View = LaneGeometry & { theme: Theme };
-interface Row {
-  y: number;
-  height: number;
-}
 
 /** Draws heartbeats as ticks: the Raft leader's above the line, the agents' below. A lost one is a cross. */
 export function drawHeartbeats(
   context: CanvasRenderingContext2D,
   heartbeats: readonly Heartbeat[],
   view: View,
-  row: Row,
+  middle: number,
 ): void {
   const { t1, t3 } = palettes[view.theme];
   const start = startOf(view);
@@ -25,21 +21,25 @@ export function drawHeartbeats(
     if (beat.at < start || beat.at > view.end) continue;
     const x = Math.round(timeToX(beat.at, view));
     const side = beat.isRaft ? 0 : 1;
-    const y = row.y + (beat.isRaft ? -3.5 : 3.5);
+    const y = middle + (beat.isRaft ? -3.5 : 3.5);
     if (beat.lost !== null) {
       if (x - lost[side]! < 5) continue;
       lost[side] = x;
       context.strokeStyle = t1;
-      context.beginPath();
-      context.moveTo(x - 2, y - 2);
-      context.lineTo(x + 2, y + 2);
-      context.moveTo(x + 2, y - 2);
-      context.lineTo(x - 2, y + 2);
-      context.stroke();
+      cross(context, x, y, 2);
     } else if (drawn[side] !== x) {
       drawn[side] = x;
       context.fillStyle = t3;
       context.fillRect(x, y - 2, 1, 4);
     }
   }
+}
+
+export function cross(context: CanvasRenderingContext2D, x: number, y: number, size: number): void {
+  context.beginPath();
+  context.moveTo(x - size, y - size);
+  context.lineTo(x + size, y + size);
+  context.moveTo(x + size, y - size);
+  context.lineTo(x - size, y + size);
+  context.stroke();
 }

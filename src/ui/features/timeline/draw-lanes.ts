@@ -12,7 +12,7 @@ import { timeText } from '../../narration/time-text.ts';
 import type { Activity } from '../../state/activity.ts';
 import { firstEventAt } from '../../state/event-log.ts';
 import { axisStep } from '../../views/canvas/time-axis.ts';
-import { drawHeartbeats } from './draw-activity.ts';
+import { cross, drawHeartbeats } from './draw-activity.ts';
 import {
   axisHeight,
   endX,
@@ -25,21 +25,12 @@ import {
   timeToX,
 } from './lane-geometry.ts';
 import { isLoss, type Losses, lossesIn, lossText, placeLossLabels } from './losses.ts';
-import type { TimeScale } from './time-scale.ts';
 
-export interface LanesView {
-  width: number;
-  height: number;
+export interface LanesView extends LaneGeometry {
   theme: Theme;
   now: Micros;
-  /** The time at the right edge: now, unless an earlier moment is shown or the lanes have been panned. */
-  end: Micros;
   /** The newest event at the moment shown. Later events are dimmed. */
   lastEvent: EventId;
-  /** Virtual microseconds from the left to the right edge, not counting collapsed time. */
-  span: number;
-  /** The scale that collapses idle time; absent if none is collapsed. */
-  scale?: TimeScale;
   /** The heartbeats and request counts to draw, if any. */
   activity?: Pick<Activity, 'heartbeats'>;
   selected: number | null;
@@ -69,10 +60,8 @@ export function drawLanes(context: CanvasRenderingContext2D, events: readonly Tr
   context.rect(laneNameWidth, 0, right - laneNameWidth + 8, view.height);
   context.clip();
   drawFolds(context, view);
-  if (view.activity && shownLanes().includes('heartbeats')) {
-    const row = { y: laneY(laneIndex('heartbeats'), view), height: laneStep(view) };
-    drawHeartbeats(context, view.activity.heartbeats, view, row);
-  }
+  if (view.activity && shownLanes().includes('heartbeats'))
+    drawHeartbeats(context, view.activity.heartbeats, view, laneY(laneIndex('heartbeats'), view));
   drawEvents(context, events, view);
   context.restore();
 }
@@ -365,15 +354,6 @@ function diamond(context: CanvasRenderingContext2D, x: number, y: number, size: 
   context.lineTo(x, y + size);
   context.lineTo(x - size, y);
   context.fill();
-}
-
-function cross(context: CanvasRenderingContext2D, x: number, y: number, size: number): void {
-  context.beginPath();
-  context.moveTo(x - size, y - size);
-  context.lineTo(x + size, y + size);
-  context.moveTo(x + size, y - size);
-  context.lineTo(x - size, y + size);
-  context.stroke();
 }
 
 function ring(context: CanvasRenderingContext2D, x: number, y: number, colour: string): void {

@@ -11,6 +11,8 @@ import { sentenceText } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { activity } from '../../state/activity.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
+import { unzoomedPoint } from '../../state/element-scale.ts';
+import type { Point } from '../../state/geometry.ts';
 import { serviceWithId, splitRef, taskWithId } from '../../state/rows.ts';
 import { onTick } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
@@ -41,10 +43,7 @@ export function Lanes() {
     [],
   );
 
-  const placeOf = (event: MouseEvent): { x: number; y: number } => {
-    const box = canvas.current?.getBoundingClientRect();
-    return { x: event.clientX - (box?.left ?? 0), y: event.clientY - (box?.top ?? 0) };
-  };
+  const placeOf = (event: MouseEvent | WheelEvent): Point => unzoomedPoint(canvas.current!, event);
   const eventUnder = (event: MouseEvent): TraceEvent | null => {
     const { x, y } = placeOf(event);
     return view.current && eventAtPoint(useCluster.getState().events.list, view.current, x, y);
@@ -102,7 +101,7 @@ export function Lanes() {
     requested.current =
       event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)
         ? moved(requested.current, shown, (event.deltaX + (event.shiftKey ? event.deltaY : 0)) * perPixel, shown.scale)
-        : zoomed(shown, 1.002 ** event.deltaY, xToTime(placeOf(event as unknown as MouseEvent).x, shown), shown.scale);
+        : zoomed(shown, 1.002 ** event.deltaY, xToTime(placeOf(event).x, shown), shown.scale);
   });
   return (
     <div className="relative min-h-0 min-w-0 flex-1">

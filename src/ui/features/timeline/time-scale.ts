@@ -2,6 +2,7 @@
  * The time scale of the lanes. Long idle periods can be collapsed to a narrow band; positions are computed in this
  * squeezed time.
  */
+import { scaleLinear } from 'd3-scale';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import { isKeyEvent } from '../../narration/key-events.ts';
 
@@ -43,41 +44,16 @@ export function foldedScale(events: readonly TraceEvent[], latest: Micros, span:
 }
 
 /** The scale with these folds. */
-export function scaleOf(folds: readonly Fold[]): TimeScale {
-  // The time removed before each fold.
-  let gone = 0;
-  const removed = folds.map(({ from, to, kept }) => {
-    const here = gone;
-    gone += to - from - kept;
-    return here;
+function scaleOf(folds: readonly Fold[]): TimeScale {
+  let removed = 0;
+  const squeezed = folds.flatMap(({ from, to, kept }) => {
+    const start = from - removed;
+    removed += to - from - kept;
+    return [start, start + kept];
   });
-  /** The last fold that begins at or before a moment. */
-  const foldAt = (isBefore: (index: number) => boolean): number => {
-    let [low, high] = [0, folds.length];
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (isBefore(middle)) low = middle + 1;
-      else high = middle;
-    }
-    return low - 1;
-  };
-  return {
-    folds,
-    squeeze(at) {
-      const index = foldAt((one) => folds[one]!.from <= at);
-      const fold = folds[index];
-      if (!fold) return at;
-      const inside = Math.min(at, fold.to) - fold.from;
-      const shown = (inside / (fold.to - fold.from)) * fold.kept;
-      return fold.from - removed[index]! + shown + Math.max(0, at - fold.to);
-    },
-    stretch(squeezed) {
-      const index = foldAt((one) => folds[one]!.from - removed[one]! <= squeezed);
-      const fold = folds[index];
-      if (!fold) return squeezed;
-      const past = squeezed - (fold.from - removed[index]!);
-      if (past >= fold.kept) return fold.to + past - fold.kept;
-      return fold.from + (past / fold.kept) * (fold.to - fold.from);
-    },
-  };
+  const times = folds.flatMap(({ from, to }) => [from, to]);
+  // Beyond its ends, a scale continues its outer segments, so those must not be folds.
+  const end = 2 * (times.at(-1) ?? 1);
+  const squeeze = scaleLinear([0, ...times, end], [0, ...squeezed, end - removed]);
+  return { folds, squeeze, stretch: squeeze.invert };
 }

@@ -1,9 +1,8 @@
 /** The tour: frames one part of the page after another, with a card that explains it. The page stays usable. */
 
 import { t } from '@lingui/core/macro';
-import { X } from 'lucide-react';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
-import { Button } from '../../components/button.tsx';
+import { Button, CloseButton } from '../../components/button.tsx';
 import { useDock } from '../../state/dock.ts';
 import { endTour, useTour } from '../../state/tour-state.ts';
 import { cardPosition, type Rectangle } from './card-position.ts';
@@ -122,14 +121,7 @@ function StopView({ stop, index }: { stop: Stop; index: number }) {
           <h2 id={titleId} className="min-w-0 flex-1 font-[650]">
             {stop.title}
           </h2>
-          <Button
-            variant="quiet"
-            icon={X}
-            aria-label={t`End the tour`}
-            shortcut="Escape"
-            onClick={endTour}
-            className="-mt-2 -mr-2"
-          />
+          <CloseButton aria-label={t`End the tour`} shortcut="Escape" onClick={endTour} className="-mt-2 -mr-2" />
         </div>
         <p id={textId} className="mt-1 mb-3 text-t2">
           {stop.text}

@@ -1,9 +1,10 @@
 /** Fields of the lesson editor. */
 import { t } from '@lingui/core/macro';
-import { type ReactNode, useId, useState } from 'react';
+import { type ComponentProps, type JSX, type ReactNode, useId, useState } from 'react';
 import type { Check } from '../../../course/format/check.ts';
 import { readCheckText } from '../../../course/format/lesson-file.ts';
 import { BadLesson } from '../../../course/format/markdown/mistake.ts';
+import { Alert } from '../../components/alert.tsx';
 
 export const field = 'w-full rounded-control border border-line2 bg-stage px-2 py-[6px] text-t1 placeholder:text-t3';
 /** A field as high as the button beside it. */
@@ -45,11 +46,22 @@ export function CheckField({ check, onChange }: { check: Check; onChange: (check
         onBlur={take}
         className={`${field} mt-1 block font-mono break-all`}
       />
-      {failure && (
-        <p role="alert" className="mt-1 text-danger">
-          {failure}
-        </p>
-      )}
+      <Alert message={failure} className="mt-1 text-danger" />
     </details>
+  );
+}
+
+interface TextFieldProps extends Omit<ComponentProps<'input'>, 'onChange'> {
+  label: string;
+  isTitle?: boolean;
+  onChange(text: string): void;
+}
+
+export function TextField({ label, isTitle, onChange, ...input }: TextFieldProps): JSX.Element {
+  const props = { maxLength: 200, className: isTitle ? `${field} font-[650]` : field, ...input };
+  return (
+    <Labelled name={label}>
+      {(id) => <input id={id} {...props} onChange={({ target }) => onChange(target.value)} />}
+    </Labelled>
   );
 }

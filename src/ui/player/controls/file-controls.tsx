@@ -1,6 +1,7 @@
 /** Controls that open a lesson or an assignment from a file, and report a failure. */
 import { Upload } from 'lucide-react';
 import type { ChangeEvent, ComponentProps, JSX, ReactNode } from 'react';
+import { Alert } from '../../components/alert.tsx';
 import { FileButton } from '../../components/file-button.tsx';
 
 type OnFile = (file: Blob, name: string) => Promise<void>;
@@ -24,11 +25,11 @@ export function OpenButton({ onFile, children }: { onFile: OnFile; children: Rea
   );
 }
 
-export function Failure({ message }: { message: string | null | undefined }): JSX.Element | null {
-  if (!message) return null;
+export function Failure({ message }: { message: string | null | undefined }): JSX.Element {
   return (
-    <p role="alert" className="my-3 basis-full border-l-2 border-danger pl-3 font-semibold text-danger wrap-anywhere">
-      {message}
-    </p>
+    <Alert
+      message={message}
+      className="my-3 basis-full border-l-2 border-danger pl-3 font-semibold text-danger wrap-anywhere"
+    />
   );
 }

@@ -1,9 +1,9 @@
 /** The bar below the diagram. It explains one thing at a time: a step of a followed request, a link, or the picture itself. */
 
 import { plural, t } from '@lingui/core/macro';
-import { ChevronLeft, ChevronRight, X } from 'lucide-react';
+import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { JSX, ReactNode } from 'react';
-import { Button } from '../../components/button.tsx';
+import { Button, CloseButton } from '../../components/button.tsx';
 import { useCapability } from '../../state/capabilities.ts';
 import { ClientRateMenu } from '../canvas/controls/client-rate-menu.tsx';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
@@ -177,7 +177,7 @@ function StepButtons({ walk: { step, hops } }: { walk: Walk }): JSX.Element {
 }
 
 function StopButton(): JSX.Element {
-  return <Button variant="quiet" icon={X} aria-label={t`Stop following`} onClick={stopFollowing} />;
+  return <CloseButton aria-label={t`Stop following`} onClick={stopFollowing} />;
 }
 
 function NextProblem({ problems, emphasis }: { problems: readonly Link[]; emphasis: Emphasis }): JSX.Element | null {

@@ -5,6 +5,7 @@ import type { JSX } from 'react';
 import { type LogEntry, versionsAt } from '../../../lib/raft-logs.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { RaftLogView, RaftView } from '../../../protocol/snapshot.ts';
+import { ScrollRegion } from '../../components/scroll-region.tsx';
 import { termIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { roleLabel } from './labels.ts';
@@ -35,8 +36,7 @@ export function LogTable({ managers, now, width }: Props): JSX.Element {
   const conflict = indexes.map((index) => versionsAt(logs, index)).find((versions) => versions.length > 1);
   const commitLine = (index: number): string => (index === commit ? 'border-r-2 border-t1' : '');
   return (
-    // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the table.
-    <section aria-label={t`Replicated log`} tabIndex={0} className="relative min-h-0 flex-1 overflow-auto px-3">
+    <ScrollRegion name={t`Replicated log`} className="relative min-h-0 flex-1 overflow-auto px-3">
       <table className="w-full table-fixed border-separate border-spacing-0 text-small in-data-projector:text-large">
         <thead>
           <tr className="align-bottom text-caption text-t2 in-data-projector:text-body">
@@ -86,7 +86,7 @@ export function LogTable({ managers, now, width }: Props): JSX.Element {
           {t`Each box shows its entry's term. The bar marks the commit index, ${commit}. Dashed entries are not committed on that manager; ticked ones are applied.`}
         </p>
       </div>
-    </section>
+    </ScrollRegion>
   );
 }
 

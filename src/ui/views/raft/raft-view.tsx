@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useMemo, useRef, useState } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
+import { Checkbox } from '../../components/fields.tsx';
 import { TabList } from '../../components/tabs.tsx';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -215,15 +216,13 @@ function Details({ managers, now, width, showsBoth, className }: DetailsProps): 
           />
         )}
         {showsChart && (
-          <label className="flex min-h-6 cursor-pointer items-center gap-1.5 pl-3 text-small text-t2 phone:min-h-11">
-            <input
-              type="checkbox"
-              checked={collapse}
-              onChange={({ target }) => setCollapse(target.checked)}
-              className="size-4 accent-accent"
-            />
+          <Checkbox
+            className="min-h-6 cursor-pointer gap-1.5 pl-3 text-small text-t2 phone:min-h-11"
+            checked={collapse}
+            onChange={setCollapse}
+          >
             {t`Collapse repeats`}
-          </label>
+          </Checkbox>
         )}
       </div>
       <div id="raft-details" role={showsBoth ? undefined : 'tabpanel'} className="flex min-h-0 flex-1 flex-col pt-1">

@@ -7,7 +7,7 @@ import { isIncident } from '../../../../course/incidents/incident.ts';
 import { Button } from '../../../components/button.tsx';
 import { Dialog } from '../../../components/dialog.tsx';
 import { saveAssignment, useOwnAssignments } from '../../../player/assignments/own-assignments.ts';
-import { field, Labelled } from '../../../player/controls/editor-fields.tsx';
+import { TextField } from '../../../player/controls/editor-fields.tsx';
 import { levelNames } from '../../../player/store/incident-levels.ts';
 import { useUserLessons } from '../../../player/store/user-lessons.ts';
 import { editWarnings, factsOf, type ItemFacts, newAssignment, updateOf } from './assignment-edits.ts';
@@ -53,18 +53,14 @@ export function AssignmentEditor({ assignment, onCopied }: Props): JSX.Element {
   };
   return (
     <div className="space-y-3">
-      <Labelled name={t`Title`}>
-        {(fieldId) => (
-          <input
-            id={fieldId}
-            maxLength={MAX_TITLE}
-            value={title}
-            onChange={({ target }) => rename(target.value)}
-            onBlur={() => setTitle(assignment.title)}
-            className={`${field} font-[650]`}
-          />
-        )}
-      </Labelled>
+      <TextField
+        label={t`Title`}
+        maxLength={MAX_TITLE}
+        value={title}
+        onChange={rename}
+        onBlur={() => setTitle(assignment.title)}
+        isTitle
+      />
       {items.length > 0 && (
         <ol aria-label={t`Items`} className="border-t border-line">
           {items.map((item, index) => (

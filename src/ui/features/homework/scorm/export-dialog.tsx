@@ -4,6 +4,7 @@ import { Download } from 'lucide-react';
 import { useId, useState } from 'react';
 import type { Assignment } from '../../../../course/grading/assignment.ts';
 import { slugOf } from '../../../../course/grading/assignment-file.ts';
+import { Alert } from '../../../components/alert.tsx';
 import { Button } from '../../../components/button.tsx';
 import { Dialog } from '../../../components/dialog.tsx';
 import { downloadBlob } from '../../../components/download.ts';
@@ -78,11 +79,7 @@ function ExportForm({ assignment }: { assignment: Assignment }) {
           {statusText(progress)}
         </p>
       </div>
-      {progress.is === 'failed' && (
-        <p role="alert" className="text-danger">
-          {progress.why}
-        </p>
-      )}
+      {progress.is === 'failed' && <Alert message={progress.why} className="text-danger" />}
     </form>
   );
 }

@@ -1,9 +1,11 @@
 /** Exports the learner's progress as a file, and merges such a file into it. */
 import { t } from '@lingui/core/macro';
 import { Download, Upload } from 'lucide-react';
-import { type ChangeEvent, useRef, useState } from 'react';
+import { useState } from 'react';
 import { Button } from '../../../components/button.tsx';
+import type { ChosenFile } from '../../../components/chosen-files.ts';
 import { downloadText } from '../../../components/download.ts';
+import { FileButton } from '../../../components/file-button.tsx';
 import { courseChapters } from '../../../player/store/course.ts';
 import { saveProgress, useLesson } from '../../../player/store/lesson-store.ts';
 import { standingIn } from '../../../player/store/standing.ts';
@@ -19,7 +21,7 @@ function exportProgress(): void {
   downloadText('swarmscope-progress.json', writeProgressFile(useLesson.getState().progress), 'application/json');
 }
 
-async function importProgress(file: File): Promise<{ text: string; isError: boolean }> {
+async function importProgress(file: Blob): Promise<{ text: string; isError: boolean }> {
   if (file.size > MAX_PROGRESS_FILE) return { text: t`This file is too large to be a progress file.`, isError: true };
   try {
     const opened = readProgressFile(new Uint8Array(await file.arrayBuffer()));
@@ -36,14 +38,8 @@ async function importProgress(file: File): Promise<{ text: string; isError: bool
 }
 
 export function ProgressTransfer() {
-  const input = useRef<HTMLInputElement>(null);
   const [outcome, setOutcome] = useState({ text: '', isError: false });
-  const open = async ({ target }: ChangeEvent<HTMLInputElement>): Promise<void> => {
-    const file = target.files?.[0];
-    if (!file) return;
-    setOutcome(await importProgress(file));
-    target.value = '';
-  };
+  const open = ([chosen]: ChosenFile[]): void => void importProgress(chosen!.file!).then(setOutcome);
   return (
     <section aria-labelledby="own-progress">
       <h3 id="own-progress" className="mb-1 font-[650]">{t`Your progress`}</h3>
@@ -52,8 +48,12 @@ export function ProgressTransfer() {
       </p>
       <div className="flex flex-wrap gap-2">
         <Button icon={Download} onClick={exportProgress}>{t`Export progress`}</Button>
-        <Button icon={Upload} onClick={() => input.current?.click()}>{t`Import progress`}</Button>
-        <input ref={input} type="file" hidden accept="application/json,.json" onChange={(event) => void open(event)} />
+        <FileButton
+          icon={Upload}
+          takes="file"
+          accept="application/json,.json"
+          onChoose={open}
+        >{t`Import progress`}</FileButton>
       </div>
       {outcome.text && (
         <p

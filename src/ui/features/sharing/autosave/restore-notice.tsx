@@ -1,11 +1,10 @@
 /** Reports what happened to the autosaved cluster: it was restored, another tab has it, or it cannot be opened. Also shows the notices about any replay. It needs no answer. */
 
 import { t } from '@lingui/core/macro';
-import { X } from 'lucide-react';
 import { type JSX, useEffect } from 'react';
 import { defaultScenario } from '../../../../content/scenarios/scenarios.ts';
 import { openSession } from '../../../actions/share-link.ts';
-import { Button } from '../../../components/button.tsx';
+import { Button, CloseButton } from '../../../components/button.tsx';
 import { noticeCard } from '../../../components/notice-card.ts';
 import { timeText } from '../../../narration/time-text.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
@@ -63,7 +62,7 @@ function AutosaveCard(): JSX.Element | null {
       </p>
       {notice.is === 'aside' && <RescuedFiles />}
       <Buttons notice={notice} />
-      <Button variant="quiet" icon={X} aria-label={t`Dismiss`} onClick={close} className="ml-auto" />
+      <CloseButton aria-label={t`Dismiss`} onClick={close} className="ml-auto" />
     </aside>
   );
 }

@@ -1,6 +1,7 @@
 /** Builds the handout: a standalone page with a picture and a caption for each bookmark. */
 import { t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
+import { escapeHtml } from '../../../../lib/escape-html.ts';
 import { bookmarksOf, defaultName, goToBookmark, useBookmarks } from '../../../actions/bookmarks.ts';
 import { shareMoment } from '../../../actions/share-link.ts';
 import { lookAt, setPlaying, showBranch } from '../../../actions/time-control.ts';
@@ -39,20 +40,20 @@ export async function handout(): Promise<string> {
   return handoutPage(
     before.start?.title ?? 'Swarmscope',
     figures,
-    code ? qrSvg(code, escaped(t`QR code of the link`)) : null,
+    code ? qrSvg(code, escapeHtml(t`QR code of the link`)) : null,
   );
 }
 
 export function handoutPage(title: string, marks: readonly Figure[], code: string | null): string {
   const figures = marks.map(
     ({ at, caption, picture }, index) =>
-      `<figure><img src="${escaped(picture)}" alt=""><figcaption><b>${index + 1}. ${timeText(at, 1)}</b> ${escaped(caption)}</figcaption></figure>`,
+      `<figure><img src="${escapeHtml(picture)}" alt=""><figcaption><b>${index + 1}. ${timeText(at, 1)}</b> ${escapeHtml(caption)}</figcaption></figure>`,
   );
   return `<!doctype html>
 <html lang="${i18n.locale}">
 <meta charset="utf-8">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; img-src data:; style-src 'unsafe-inline'">
-<title>${escaped(title)}</title>
+<title>${escapeHtml(title)}</title>
 <style>
   body { font: 14px/1.45 system-ui, sans-serif; color: #111; background: #fff; margin: 24px auto; max-width: 1000px; padding: 0 16px; }
   h1 { font-size: 22px; }
@@ -64,15 +65,11 @@ export function handoutPage(title: string, marks: readonly Figure[], code: strin
   footer svg { width: 160px; height: 160px; flex: none; }
   @page { margin: 12mm; }
 </style>
-<h1>${escaped(title)}</h1>
+<h1>${escapeHtml(title)}</h1>
 <main>
 ${figures.join('\n')}
 </main>
-${code ? `<footer>${code}<p>${escaped(t`Scan the code to open this cluster in a browser and continue from here.`)}</p></footer>` : ''}
+${code ? `<footer>${code}<p>${escapeHtml(t`Scan the code to open this cluster in a browser and continue from here.`)}</p></footer>` : ''}
 </html>
 `;
-}
-
-function escaped(text: string): string {
-  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;');
 }

@@ -2,6 +2,7 @@
  * A 2D context that writes SVG. It implements the part of the canvas API that the map uses, so the map's own painting
  * code produces a scalable, editable image.
  */
+import { escapeHtml } from '../../../../lib/escape-html.ts';
 
 export class SvgContext {
   fillStyle = '#000';
@@ -26,7 +27,7 @@ export class SvgContext {
     const size = `width="${this.#width}" height="${this.#height}"`;
     return [
       `<svg xmlns="http://www.w3.org/2000/svg" ${size} viewBox="0 0 ${this.#width} ${this.#height}">`,
-      `<title>${escaped(title)}</title>`,
+      `<title>${escapeHtml(title)}</title>`,
       `<rect ${size} fill="${background}"/>`,
       ...this.#marks,
       '</svg>',
@@ -54,85 +55,28 @@ export class SvgContext {
     this.#path += `${this.#path === '' ? 'M' : 'L'}${this.#at(x, y)}`;
   }
 
-  bezierCurveTo(ax: number, ay: number, bx: number, by: number, x: number, y: number): void {
-    this.#path += `C${this.#at(ax, ay)} ${this.#at(bx, by)} ${this.#at(x, y)}`;
-  }
-
   closePath(): void {
     this.#path += 'Z';
   }
 
-  rect(x: number, y: number, w: number, h: number): void {
-    this.moveTo(x, y);
-    this.lineTo(x + w, y);
-    this.lineTo(x + w, y + h);
-    this.lineTo(x, y + h);
-    this.closePath();
-  }
-
-  roundRect(x: number, y: number, w: number, h: number, radii: number | number[] = 0): void {
-    const all = typeof radii === 'number' ? [radii] : radii;
-    const [a = 0, b = a, c = a, d = b] = all;
-    const most = Math.min(w, h) / 2;
-    const [p, q, r, s] = [a, b, c, d].map((radius) => Math.min(Math.abs(radius), most)) as [
-      number,
-      number,
-      number,
-      number,
-    ];
-    this.moveTo(x + p, y);
-    this.lineTo(x + w - q, y);
-    this.arc(x + w - q, y + q, q, -Math.PI / 2, 0);
-    this.lineTo(x + w, y + h - r);
+  roundRect(x: number, y: number, w: number, h: number, radius: number): void {
+    const r = Math.min(radius, w / 2, h / 2);
+    this.moveTo(x + r, y);
+    this.arc(x + w - r, y + r, r, -Math.PI / 2, 0);
     this.arc(x + w - r, y + h - r, r, 0, Math.PI / 2);
-    this.lineTo(x + s, y + h);
-    this.arc(x + s, y + h - s, s, Math.PI / 2, Math.PI);
-    this.lineTo(x, y + p);
-    this.arc(x + p, y + p, p, Math.PI, Math.PI * 1.5);
+    this.arc(x + r, y + h - r, r, Math.PI / 2, Math.PI);
+    this.arc(x + r, y + r, r, Math.PI, Math.PI * 1.5);
     this.closePath();
   }
 
-  arc(x: number, y: number, radius: number, from: number, to: number, backwards = false): void {
-    this.ellipse(x, y, radius, radius, 0, from, to, backwards);
+  /** Draws clockwise, a quarter at most at a time, because SVG's arc cannot describe a whole circle. */
+  arc(x: number, y: number, radius: number, from: number, to: number): void {
+    const point = (angle: number): [number, number] => [x + radius * Math.cos(angle), y + radius * Math.sin(angle)];
+    const steps = Math.ceil((to - from) / (Math.PI / 2));
+    this.lineTo(...point(from));
+    for (let step = 1; step <= steps; step++)
+      this.#path += `A${this.#at(radius, radius)} 0 0 1 ${this.#at(...point(from + ((to - from) * step) / steps))}`;
   }
-
-  /** Approximates the ellipse with curves of at most an eighth of a turn; the error is below a thousandth. */
-  ellipse(
-    x: number,
-    y: number,
-    rx: number,
-    ry: number,
-    turn: number,
-    from: number,
-    to: number,
-    backwards = false,
-  ): void {
-    const whole = 2 * Math.PI;
-    let sweep = to - from;
-    if (Math.abs(sweep) >= whole) sweep = backwards ? -whole : whole;
-    else if (backwards && sweep > 0) sweep -= whole;
-    else if (!backwards && sweep < 0) sweep += whole;
-    const [cos, sin] = [Math.cos(turn), Math.sin(turn)];
-    const point = (px: number, py: number): [number, number] => [
-      x + px * rx * cos - py * ry * sin,
-      y + px * rx * sin + py * ry * cos,
-    ];
-    const steps = Math.max(1, Math.ceil(Math.abs(sweep) / (Math.PI / 4)));
-    const step = sweep / steps;
-    const reach = (4 / 3) * Math.tan(step / 4);
-    this.lineTo(...point(Math.cos(from), Math.sin(from)));
-    for (let index = 0; index < steps; index++) {
-      const a = from + index * step;
-      const b = a + step;
-      this.bezierCurveTo(
-        ...point(Math.cos(a) - reach * Math.sin(a), Math.sin(a) + reach * Math.cos(a)),
-        ...point(Math.cos(b) + reach * Math.sin(b), Math.sin(b) - reach * Math.cos(b)),
-        ...point(Math.cos(b), Math.sin(b)),
-      );
-    }
-  }
-
-  // --- marks ------------------------------------------------------------------------------------------------------------------
 
   fill(): void {
     this.#mark(`<path d="${this.#path}" fill="${this.fillStyle}"`);
@@ -143,11 +87,7 @@ export class SvgContext {
   }
 
   fillRect(x: number, y: number, w: number, h: number): void {
-    const path = this.#path;
-    this.beginPath();
-    this.rect(x, y, w, h);
-    this.fill();
-    this.#path = path;
+    this.#mark(`<path d="M${this.#at(x, y)}h${rounded(w)}v${rounded(h)}h${rounded(-w)}Z" fill="${this.fillStyle}"`);
   }
 
   /** Only clearing the whole image is supported, which the map does before it paints. */
@@ -166,7 +106,7 @@ export class SvgContext {
 
   #mark(beginning: string, text?: string): void {
     const alpha = this.globalAlpha < 1 ? ` opacity="${rounded(this.globalAlpha)}"` : '';
-    this.#marks.push(`${beginning}${alpha}${text === undefined ? '/>' : `>${escaped(text)}</text>`}`);
+    this.#marks.push(`${beginning}${alpha}${text === undefined ? '/>' : `>${escapeHtml(text)}</text>`}`);
   }
 
   #at(x: number, y: number): string {
@@ -191,8 +131,4 @@ export class SvgContext {
 
 function rounded(value: number): number {
   return Math.round(value * 100) / 100;
-}
-
-function escaped(text: string): string {
-  return text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 }

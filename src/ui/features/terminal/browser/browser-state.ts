@@ -35,7 +35,7 @@ interface BrowserState {
   live: Live | null;
   setAddress(address: string): void;
   /** Loads the URL in the address bar. */
-  go(): void;
+  go(address?: string): void;
   visit(url: HttpUrl, sent?: Sent): void;
   /** Follows a link or submits a form of the current page. */
   followLink(link: string, sent?: Sent): void;
@@ -68,10 +68,10 @@ export const useBrowser = create<BrowserState>()((set, get) => ({
   ...nothing,
 
   setAddress: (address) => set({ address }),
-  go() {
-    const url = parseUrl(get().address);
+  go(address = get().address) {
+    const url = parseUrl(address);
     if (url) get().visit(url);
-    else set({ problem: t`That is not a valid address. Enter a node and a port, such as http://node1:80/.` });
+    else set({ address, problem: t`That is not a valid address. Enter a node and a port, such as http://node1:80/.` });
   },
   visit(url, sent = null) {
     const { page, back, forward } = get();

@@ -2,11 +2,11 @@
 
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
-import { ArrowLeft, ArrowRight, RotateCw, X } from 'lucide-react';
+import { ArrowLeft, ArrowRight, RotateCw } from 'lucide-react';
 import { dropReasonText } from '../../../../diagnosis/words/reasons.ts';
 import type { CallFailure, CallResult } from '../../../../protocol/network-call.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import { Button } from '../../../components/button.tsx';
+import { Button, CloseButton } from '../../../components/button.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { taskName } from '../../../state/rows.ts';
 import { hasNoRunningManager } from '../../../state/working-quorum.ts';
@@ -55,7 +55,7 @@ function AddressBar() {
       {canGoBack && <Button variant="quiet" icon={ArrowLeft} aria-label={t`Back`} onClick={goBack} />}
       {canGoForward && <Button variant="quiet" icon={ArrowRight} aria-label={t`Forward`} onClick={goForward} />}
       {loading ? (
-        <Button variant="quiet" icon={X} aria-label={t`Stop loading`} onClick={stop} />
+        <CloseButton aria-label={t`Stop loading`} onClick={stop} />
       ) : (
         <Button variant="quiet" icon={RotateCw} aria-label={t`Reload`} onClick={reload} />
       )}
@@ -103,7 +103,6 @@ function PublishedLinks() {
           .join('\n')
       : '',
   );
-  const { setAddress, go } = useBrowser.getState();
   const isUnlisted = useCluster(({ snapshot }) => snapshot !== null && hasNoRunningManager(snapshot));
   if (offers === '' && isUnlisted)
     return <p className="text-t2">{t`No manager is running, so the services cannot be listed.`}</p>;
@@ -124,12 +123,7 @@ function PublishedLinks() {
           const [service = '', address = ''] = offer.split(' ');
           return (
             <li key={offer}>
-              <Button
-                onClick={() => {
-                  setAddress(address);
-                  go();
-                }}
-              >
+              <Button onClick={() => useBrowser.getState().go(address)}>
                 <b>{service}</b> <span className="font-mono text-small">{address}</span>
               </Button>
             </li>
@@ -146,12 +140,13 @@ type Failed = Extract<CallResult, { ok: false }>;
 function Failure({ page, result }: { page: ShownPage; result: Failed }) {
   const reason = useCluster((state) => realReason(state.snapshot, result.flow));
   const { host, port } = page.url;
+  const [headline, code] = failureWords(result, host);
   return (
     <div role="alert">
-      <h1 className="mb-2 text-heading font-[650]">{failureWords(result, host)}</h1>
+      <h1 className="mb-2 text-heading font-[650]">{headline}</h1>
       <p className="mb-1">
         {failureDetail(result.reason, result.remote?.address ?? host, port)}{' '}
-        <code className="font-mono text-small text-t2">{failureCode(result)}</code>
+        <code className="font-mono text-small text-t2">{code}</code>
       </p>
       {reason && <p className="max-w-prose text-t2">{reason}</p>}
       <p className="mt-3">
@@ -161,36 +156,21 @@ function Failure({ page, result }: { page: ShownPage; result: Failed }) {
   );
 }
 
-function failureWords({ reason, connected }: Failed, host: string): string {
+function failureWords({ reason, connected }: Failed, host: string): [headline: string, code: string] {
   switch (reason) {
     case 'name not found':
-      return t`${host} can’t be found`;
+      return [t`${host} can’t be found`, 'ERR_NAME_NOT_RESOLVED'];
     case 'connection refused':
-      return t`${host} refused to connect`;
+      return [t`${host} refused to connect`, 'ERR_CONNECTION_REFUSED'];
     case 'timed out':
-      return connected ? t`${host} did not send a response` : t`${host} took too long to respond`;
+      return connected
+        ? [t`${host} did not send a response`, 'ERR_TIMED_OUT']
+        : [t`${host} took too long to respond`, 'ERR_CONNECTION_TIMED_OUT'];
     case 'connection reset':
-      return t`${host} closed the connection`;
+      return [t`${host} closed the connection`, 'ERR_CONNECTION_RESET'];
     case 'host unreachable':
     case 'network unreachable':
-      return t`${host} can’t be reached`;
-  }
-}
-
-/** Returns Chromium's error code, which is what people search for. */
-function failureCode({ reason, connected }: Failed): string {
-  switch (reason) {
-    case 'name not found':
-      return 'ERR_NAME_NOT_RESOLVED';
-    case 'connection refused':
-      return 'ERR_CONNECTION_REFUSED';
-    case 'timed out':
-      return connected ? 'ERR_TIMED_OUT' : 'ERR_CONNECTION_TIMED_OUT';
-    case 'connection reset':
-      return 'ERR_CONNECTION_RESET';
-    case 'host unreachable':
-    case 'network unreachable':
-      return 'ERR_ADDRESS_UNREACHABLE';
+      return [t`${host} can’t be reached`, 'ERR_ADDRESS_UNREACHABLE'];
   }
 }
 

@@ -5,6 +5,7 @@ import { type FormEvent, useMemo, useState } from 'react';
 import { dropDetailText, dropReasonText } from '../../../../diagnosis/words/reasons.ts';
 import type { LoadView } from '../../../../protocol/network-view.ts';
 import type { Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
+import { Alert } from '../../../components/alert.tsx';
 import { Button } from '../../../components/button.tsx';
 import { type Identity, serviceIdentity } from '../../../look/identity.ts';
 import type { Theme } from '../../../look/palette.ts';
@@ -106,11 +107,7 @@ function Controls({ running }: { running: LoadView | null }) {
       <Button type="submit" icon={running ? Square : Play} className="ml-auto">
         {running ? t`Stop` : t`Start load`}
       </Button>
-      {problem !== '' && (
-        <p role="alert" className="w-full text-danger">
-          {problem}
-        </p>
-      )}
+      <Alert message={problem} className="w-full text-danger" />
     </form>
   );
 }
@@ -141,7 +138,9 @@ function Counts({ load }: { load: LoadView }) {
         {rows
           .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
           .map(({ id, name, title, identity, count }) => (
-            <CountBar key={id} name={name} title={title} count={count} share={count / most} identity={identity} />
+            <li key={id} title={title}>
+              <CountLine name={name} count={count} share={count / most} identity={identity} />
+            </li>
           ))}
         {hidden > 0 && <li className="text-t2">{t`+${hidden} more`}</li>}
         {failures.map(({ words, count }) => (
@@ -167,14 +166,6 @@ function gatheredFailures({ failures }: LoadView): { words: string; count: numbe
     found.set(words, (found.get(words) ?? 0) + count);
   }
   return [...found].map(([words, count]) => ({ words, count })).sort((a, b) => b.count - a.count);
-}
-
-function CountBar({ title, ...line }: LineProps & { title: string }) {
-  return (
-    <li title={title}>
-      <CountLine {...line} />
-    </li>
-  );
 }
 
 interface LineProps {

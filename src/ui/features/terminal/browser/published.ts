@@ -1,10 +1,9 @@
 /** Lists the URLs at which services are published, for the Browser's start page. */
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import { formatUrl, type HttpUrl } from './address.ts';
+import { formatUrl } from './address.ts';
 
 export interface Published {
   service: string;
-  url: HttpUrl;
   address: string;
 }
 
@@ -23,7 +22,7 @@ export function publishedUrls(snapshot: Snapshot): Published[] {
           holder?.ports.find((one) => one.mode === mode && one.protocol === 'tcp' && one.target === target)?.published;
         if (!port) return [];
         const url = { host: holder?.machine ?? machine.name, port, path: '/' };
-        return { service: name, url, address: formatUrl(url) };
+        return { service: name, address: formatUrl(url) };
       }),
   );
 }

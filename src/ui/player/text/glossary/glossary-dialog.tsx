@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import { useState } from 'react';
 import { searchGlossary } from '../../../../course/glossary/search.ts';
 import { Dialog } from '../../../components/dialog.tsx';
+import { ScrollRegion } from '../../../components/scroll-region.tsx';
 import { closeDialog } from '../../../state/dialog.ts';
 
 export default function GlossaryDialog() {
@@ -27,11 +28,9 @@ export default function GlossaryDialog() {
         </p>
       </div>
       {/* The height is fixed, so that the field stays in place while the list shrinks. */}
-      <section
+      <ScrollRegion
         key={query}
-        aria-label={t`Definitions`}
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard has to be able to scroll the list.
-        tabIndex={0}
+        name={t`Definitions`}
         className="h-[min(640px,calc(100dvh-172px))] overflow-y-auto border-t border-line"
       >
         <dl className="text-lens">
@@ -42,7 +41,7 @@ export default function GlossaryDialog() {
             </div>
           ))}
         </dl>
-      </section>
+      </ScrollRegion>
     </Dialog>
   );
 }

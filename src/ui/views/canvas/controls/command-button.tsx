@@ -9,7 +9,7 @@ import { typeCommand } from '../../../state/terminal-sessions.ts';
 /** A command that a click types in the terminal. */
 export function CommandButton({ command }: { command: string }): JSX.Element {
   return (
-    <button type="button" onClick={() => typeOn(null, command)} className={`${stepLook} font-semibold`}>
+    <button type="button" onClick={() => typeOn(command)} className={`${stepLook} font-semibold`}>
       {command}
     </button>
   );
@@ -18,9 +18,9 @@ export function CommandButton({ command }: { command: string }): JSX.Element {
 const stepLook =
   'min-h-9 max-w-full rounded-control border border-line2 bg-stage px-3 py-1 text-left font-mono text-small break-words hover:bg-raise phone:min-h-11';
 
-function typeOn(host: string | null, command: string): void {
+function typeOn(command: string): void {
   const { snapshot } = useCluster.getState();
-  const on = host ?? (snapshot && typingHost(snapshot, useDock.getState().terminalHost, command));
+  const on = snapshot && typingHost(snapshot, useDock.getState().terminalHost, command);
   if (!on) return;
   showTerminal(on);
   typeCommand(on, command);

@@ -1,9 +1,9 @@
 /** A small button that opens the filter for nodes and services. While a filter is set, it shows its text and can clear it. */
 
 import { t } from '@lingui/core/macro';
-import { ListFilter, X } from 'lucide-react';
+import { ListFilter } from 'lucide-react';
 import type { JSX } from 'react';
-import { Button } from '../../../components/button.tsx';
+import { CloseButton } from '../../../components/button.tsx';
 import { Popover } from '../../../components/popover.tsx';
 import { useIsPhone } from '../../../state/breakpoints.ts';
 import { useFilter } from '../../../state/filter.ts';
@@ -26,13 +26,7 @@ export function FilterControl(): JSX.Element {
         <span className={`max-w-14 truncate ${text ? 'font-semibold text-t1' : ''}`}>{text || t`Filter`}</span>
       </Popover>
       {text && (
-        <Button
-          variant="quiet"
-          size="small"
-          icon={X}
-          aria-label={t`Clear the filter`}
-          onClick={() => useFilter.getState().setText('')}
-        />
+        <CloseButton size="small" aria-label={t`Clear the filter`} onClick={() => useFilter.getState().setText('')} />
       )}
     </div>
   );

@@ -1,6 +1,5 @@
 /** The panel for a node's links: delay, jitter and loss as sliders, and cuts by direction. The view stays usable beside it. */
 import { t } from '@lingui/core/macro';
-import { X } from 'lucide-react';
 import { type JSX, useEffect, useRef, useState } from 'react';
 import { defaultLink } from '../../../../protocol/snapshot.ts';
 import { carryOut } from '../../../actions/effects.ts';
@@ -13,7 +12,7 @@ import {
   qualityEffects,
   qualityOf,
 } from '../../../actions/link-effects.ts';
-import { Button } from '../../../components/button.tsx';
+import { Button, CloseButton } from '../../../components/button.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { type LinkChoice, useTools } from '../../../state/tools.ts';
 import { floatingPanel } from './panel-classes.ts';
@@ -80,7 +79,7 @@ export default function LinkPanel({ link: { from, to } }: { link: LinkChoice }):
     >
       <div className="flex items-center justify-between gap-2">
         <h2 className="text-lens font-bold">{t`Link quality`}</h2>
-        <Button variant="quiet" icon={X} aria-label={t`Close`} onClick={() => choose(null)} className="-mr-2" />
+        <CloseButton aria-label={t`Close`} onClick={() => choose(null)} className="-mr-2" />
       </div>
       <div className="flex items-center gap-2">
         <select

@@ -1,13 +1,12 @@
 /** The actions for several selected objects at once. */
 import { t } from '@lingui/core/macro';
-import { X } from 'lucide-react';
 import type { JSX } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { ActionButtons } from '../../../actions/action-buttons.tsx';
 import { carryOut } from '../../../actions/effects.ts';
 import { partitionEffects } from '../../../actions/link-effects.ts';
 import { useCanFault } from '../../../actions/quick-actions.ts';
-import { Button } from '../../../components/button.tsx';
+import { Button, CloseButton } from '../../../components/button.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { refName, splitRef } from '../../../state/rows.ts';
 import { useTools } from '../../../state/tools.ts';
@@ -34,10 +33,8 @@ export function SelectionBar({ picked }: { picked: readonly ObjectRef[] }): JSX.
       {hasLinks && count === 2 && from && to && (
         <Button size="small" onClick={() => useTools.setState({ link: { from, to } })}>{t`Link quality…`}</Button>
       )}
-      <Button
-        variant="quiet"
+      <CloseButton
         size="small"
-        icon={X}
         aria-label={t`Clear the selection`}
         onClick={() => useCluster.getState().select(null)}
       />

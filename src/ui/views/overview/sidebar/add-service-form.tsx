@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { type FormEvent, Fragment, type JSX, useId, useState } from 'react';
 import { addService } from '../../../actions/quick-actions.ts';
 import { Button } from '../../../components/button.tsx';
+import { Checkbox } from '../../../components/fields.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { createCommand, type DraftErrors, presetsFor, type ServiceDraft, validate } from './service-draft.ts';
 
@@ -79,15 +80,13 @@ export default function AddServiceForm({ onDone }: { onDone: () => void }): JSX.
         {field('replicas', t`Replicas`)}
         {field('port', t`Published port`, t`none`)}
       </div>
-      <label className="flex min-h-6 items-center gap-2 text-small phone:min-h-11">
-        <input
-          type="checkbox"
-          checked={draft.isGlobal}
-          onChange={({ target }) => edit({ ...draft, isGlobal: target.checked })}
-          className="size-4 accent-accent"
-        />
+      <Checkbox
+        className="min-h-6 gap-2 text-small phone:min-h-11"
+        checked={draft.isGlobal}
+        onChange={(isChecked) => edit({ ...draft, isGlobal: isChecked })}
+      >
         {t`Global: one task on every node`}
-      </label>
+      </Checkbox>
       <code className="rounded-control bg-raise px-2 py-1.5 font-mono text-caption break-words">
         {[...createCommand(draft).matchAll(/\S+/g)].map(({ 0: word, index }) => (
           <Fragment key={index}>

@@ -1,0 +1,11 @@
+/** A failure that screen readers announce at once. Without a message, there is no element. */
+import type { JSX } from 'react';
+
+export function Alert({ message, className }: { message?: string | null; className: string }): JSX.Element | null {
+  if (!message) return null;
+  return (
+    <p role="alert" className={className}>
+      {message}
+    </p>
+  );
+}
