@@ -59,9 +59,12 @@ export const confirmedTasks = (snapshot: Snapshot, { id }: ServiceView): number 
 
 /** Returns the names of the hosts that are known to run a task of the service, in the order of the snapshot. */
 export function hostsRunning(snapshot: Snapshot, { id }: ServiceView): string[] {
-  const hosts = hidesContainers(snapshot) ? reportOf(snapshot).hosts : tallyOf(snapshot).hosts;
-  return snapshot.machines.filter(({ name }) => hosts.get(name)?.counts.has(id)).map(({ name }) => name);
+  return snapshot.machines.filter(({ name }) => runningOn(snapshot, name)?.has(id)).map(({ name }) => name);
 }
+
+/** Counts the tasks that run on a host, by the id of their service. */
+export const runningOn = (snapshot: Snapshot, host: string): Counts | undefined =>
+  (hidesContainers(snapshot) ? reportOf(snapshot) : tallyOf(snapshot)).hosts.get(host)?.counts;
 
 /** True for a watched swarm, and also for the masked snapshot of an incident, so no capability can answer this. */
 const hidesContainers = ({ machines }: Snapshot): boolean => machines[0]?.known === 'node';

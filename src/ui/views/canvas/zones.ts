@@ -2,8 +2,8 @@
 import { plural, t } from '@lingui/core/macro';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { carryOut } from '../../actions/effects.ts';
-import { stopCause } from '../../state/actual-state.ts';
-import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
+import { nodeOfMachine } from '../../state/rows.ts';
+import { runningOn } from '../../state/running-count.ts';
 
 export interface Zone {
   /** `rack=a`, and `a` alone. */
@@ -24,17 +24,10 @@ export function zonesOf(snapshot: Snapshot, asked: string): Zone[] {
   const [named, service] = asked.split(' ');
   const key = named || labelKeys(snapshot)[0];
   if (key === undefined) return [];
-  const running = new Map<string | null, number>();
-  for (const task of snapshot.tasks)
-    if (
-      task.state === 'running' &&
-      (!service || task.serviceName === service) &&
-      stopCause(task, machineNamed(snapshot, task.machine)) === null
-    )
-      running.set(task.machine, (running.get(task.machine) ?? 0) + 1);
+  const counted = snapshot.services.find(({ name }) => name === service)?.id;
 
   const groups = new Map<string, Pick<Zone, 'hosts' | 'powered'> & { up: number; tasks: number }>();
-  for (const { name, power, daemon, known } of snapshot.machines) {
+  for (const { name, power, daemon } of snapshot.machines) {
     const node = nodeOfMachine(snapshot, name);
     if (!node || !Object.hasOwn(node.labels, key)) continue;
     const group = groups.get(node.labels[key]!) ?? { hosts: [], powered: [], up: 0, tasks: 0 };
@@ -42,7 +35,7 @@ export function zonesOf(snapshot: Snapshot, asked: string): Zone[] {
     group.hosts.push(name);
     if (power) group.powered.push(name);
     if (power && daemon === 'running' && node.state !== 'down') group.up++;
-    if (!known || node.state !== 'down') group.tasks += running.get(name) ?? 0;
+    for (const [id, count] of runningOn(snapshot, name) ?? []) if (!service || id === counted) group.tasks += count;
   }
   return [...groups]
     .sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }))
