@@ -68,7 +68,7 @@ describe.each(['dark', 'light'] as const)('the %s theme in presentation mode', (
       expect(contrast(palette[ink], palette[ground]), ink).toBeGreaterThanOrEqual(7);
   });
 
-  it.each(['line2', 'nodeEdge', 'ghost'] as const)('the edge colour %s has a contrast of 4.5:1', (edge) => {
+  it.each(['line2', 'nodeEdge'] as const)('the edge colour %s has a contrast of 4.5:1', (edge) => {
     expect(contrast(palette[edge], palette.stage)).toBeGreaterThanOrEqual(4.5);
   });
 });

@@ -16,8 +16,6 @@ export interface Palette {
   /** Fill and edge of a node. */
   node: string;
   nodeEdge: string;
-  /** Hatching of dead objects. */
-  ghost: string;
   /** Text, secondary text, captions. */
   t1: string;
   t2: string;
@@ -41,7 +39,6 @@ export const palettes: Readonly<Record<Theme, Palette>> = {
     line2: '#656c74',
     node: '#171a1c',
     nodeEdge: '#6a727a',
-    ghost: '#6e757c',
     t1: '#eceef0',
     t2: '#b6bcc2',
     t3: '#8f969d',
@@ -60,7 +57,6 @@ export const palettes: Readonly<Record<Theme, Palette>> = {
     line2: '#868d94',
     node: '#fafafb',
     nodeEdge: '#7b838b',
-    ghost: '#7b828a',
     t1: '#16191b',
     t2: '#454b51',
     t3: '#5f666d',
@@ -80,7 +76,6 @@ export const presentationPalettes: Readonly<Record<Theme, Palette>> = {
     line: '#3a4046',
     line2: '#8f969d',
     nodeEdge: '#b6bcc2',
-    ghost: '#8f969d',
     t2: '#d3d8dc',
     t3: '#b6bcc2',
   },
@@ -89,7 +84,6 @@ export const presentationPalettes: Readonly<Record<Theme, Palette>> = {
     line: '#c4c9cd',
     line2: '#5f666d',
     nodeEdge: '#454b51',
-    ghost: '#5f666d',
     accent: '#1443ad',
     danger: '#951c13',
     t2: '#2f3438',

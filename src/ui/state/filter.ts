@@ -49,7 +49,7 @@ function latest<Args extends unknown[], Result>(compute: (...args: Args) => Resu
   };
 }
 
-const termsOf = (text: string): string[] =>
+export const termsOf = (text: string): string[] =>
   text
     .toLowerCase()
     .split(/[\s,]+/)

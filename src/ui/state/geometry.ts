@@ -16,3 +16,6 @@ export interface View {
   x: number;
   y: number;
 }
+
+export const overlaps = (a: Box, b: Box): boolean =>
+  a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;

@@ -1,12 +1,11 @@
 /** Commands to run with one click: as many as fit on the line. A lesson shows none, because they could lead away from its goals. */
 
 import { t } from '@lingui/core/macro';
-import { useRef } from 'react';
-import { useWidth } from '../../components/use-width.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { noteTypedCommand, showTerminal } from '../../state/dock.ts';
 import { useGuide } from '../../state/guide.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
+import { useElementSize } from '../../views/canvas/element-size.ts';
 import { suggestions } from './suggestions.ts';
 
 /** The width of a character of the 12 px monospaced font, and a chip's padding, border and gap. */
@@ -15,8 +14,8 @@ const CHIP_EXTRA = 28;
 const MOST_SHOWN = 3;
 
 export function SuggestedCommands({ host, className }: { host: string; className: string }) {
-  const row = useRef<HTMLFieldSetElement>(null);
-  let room = useWidth(row);
+  const [row, size] = useElementSize<HTMLFieldSetElement>();
+  let room = size.width;
   const hasLesson = useGuide((state) => state.lesson !== null);
   const lines = useCluster(({ snapshot, selection }) =>
     snapshot && !hasLesson ? suggestions(snapshot, host, selection).join('\n') : '',

@@ -6,13 +6,13 @@ import type { OutageSpan } from '../../../protocol/outage-span.ts';
 import type { LookTarget } from '../../../protocol/worker-messages.ts';
 import { lookAt, scrubTo } from '../../actions/time-control.ts';
 import { lazyAfter, lazyWithRetry } from '../../components/lazy.tsx';
-import { useWidth } from '../../components/use-width.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { outagesShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { useRequestHistory } from '../../state/request-history.ts';
 import { onTick } from '../../state/ui-tick.ts';
+import { useElementSize } from '../../views/canvas/element-size.ts';
 import { type Milestone, milestonesOf, placeMilestones } from './milestones.ts';
 import type { RequestStripHandle } from './request-strip.tsx';
 import { axisKey, endOf, shownOf } from './track-axis.ts';
@@ -41,15 +41,14 @@ export function Track({ hasLargeStrip, onDragging }: Props) {
   const hasTraffic = useCapability('traffic');
   const hasRequests = useRequestHistory(({ groups }) => groups.length > 0);
   const isWithheld = useCluster(({ withheld }) => withheld !== null);
-  const slider = useRef<HTMLDivElement>(null);
-  const width = useWidth(slider);
+  const [slider, { width }] = useElementSize<HTMLDivElement>();
   const milestones = useThrottled(subscribeToEvents, readMilestones, 500);
   const outages = useCluster(outagesShown);
   // Labels are placed again whenever the session has grown by 3 %; in between only their CSS position follows.
   useCluster((state) => Math.round(Math.log(endOf(state)) * 32));
   const end = endOf(useCluster.getState());
   const placed = placeMilestones(milestones, end, width);
-  useEffect(() => (slider.current ? followTime(slider.current, width) : undefined), [width]);
+  useEffect(() => (slider.current ? followTime(slider.current, width) : undefined), [slider, width]);
 
   const drag = useRef<{ from: number; target: EventTarget; hasMoved: boolean } | null>(null);
   const scrub = ({ clientX, currentTarget }: PointerEvent) => {

@@ -2,14 +2,15 @@
  * Draws the diagram in the middle of its container, which scrolls if even the smallest layout does not fit. A list of stacks that
  * can be collapsed begins at the top left instead, so that a title stays under the pointer.
  */
-import { type JSX, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { type JSX, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
+import { useElementSize } from '../canvas/element-size.ts';
 import { useFailingServices } from '../canvas/failing-services.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
 import { type Diagram, type Group, isLarge, needsMarks } from './diagram.ts';
 import { fitText } from './fit-text.ts';
 import { graphOf, NAME_FONT, titleOf } from './graph.ts';
 import { layOut } from './layout/layout.ts';
-import type { GraphGroup, Layout, PlacedBox, PlacedGroup, Point, Size } from './layout/types.ts';
+import type { GraphGroup, Layout, PlacedBox, PlacedGroup, Point } from './layout/types.ts';
 import { LegendButton } from './legend-button.tsx';
 import { LineLegend } from './line-legend.tsx';
 import { type Emphasis, LinkArrows } from './link-arrows.tsx';
@@ -37,31 +38,23 @@ interface Props {
 }
 
 export function ApplicationDiagram({ diagram, emphasis, collapsing, zoom }: Props): JSX.Element {
-  const container = useRef<HTMLDivElement>(null);
-  const [size, setSize] = useState<Size | null>(null);
-  useLayoutEffect(() => {
-    const element = container.current!;
-    const measure = (): void =>
-      setSize({ width: element.offsetWidth - 2 * MARGIN.x, height: element.offsetHeight - 2 * MARGIN.y });
-    const observer = new ResizeObserver(measure);
-    observer.observe(element);
-    measure();
-    return () => observer.disconnect();
-  }, []);
+  // The border box includes the scrollbars, so a scrollbar that appears does not change the layout.
+  const [container, size] = useElementSize<HTMLDivElement>('border');
+  const [width, height] = [(size.width - 2 * MARGIN.x) / zoom, (size.height - 2 * MARGIN.y) / zoom];
   // The graph is rebuilt with every diagram; as text it can be compared.
   const graph = JSON.stringify(graphOf(diagram, collapsing?.collapsed ?? null));
   const groups = useMemo(() => JSON.parse(graph) as GraphGroup[], [graph]);
   const large = isLarge(diagram);
   const layout = useMemo(
-    () => size && layOut(groups, { width: size.width / zoom, height: size.height / zoom }, large),
-    [groups, size, zoom, large],
+    () => (width > 0 ? layOut(groups, { width, height }, large) : null),
+    [groups, width, height, large],
   );
   const hasOpened = useRef(false);
   useLayoutEffect(() => {
     if (!layout || hasOpened.current) return;
     hasOpened.current = true;
     container.current!.scrollTop = openingScroll(layout, container.current!.clientHeight);
-  }, [layout]);
+  }, [layout, container]);
   return (
     <div
       ref={container}

@@ -18,12 +18,10 @@ import { ZoomButtons } from './zoom-buttons.tsx';
 /** Counts and statuses need no faster updates; the moving dots do not go through React. */
 const REFRESH_MS = 250;
 
-const onSnapshot = (listener: () => void): (() => void) =>
-  useCluster.subscribe((state, before) => state.snapshot !== before.snapshot && listener());
 const readSnapshot = (): Snapshot | null => useCluster.getState().snapshot;
 
 export default function ApplicationView(): JSX.Element | null {
-  const snapshot = useThrottled(onSnapshot, readSnapshot, REFRESH_MS);
+  const snapshot = useThrottled(useCluster.subscribe, readSnapshot, REFRESH_MS);
   const filter = useFilter((state) => state.text);
   const diagram = useMemo(() => snapshot && diagramOf(snapshot, filter), [snapshot, filter]);
   const walk = useWalk();

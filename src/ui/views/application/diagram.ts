@@ -6,7 +6,7 @@ import type { ConnectionView, Workload } from '../../../protocol/connection-view
 import type { InferredCall } from '../../../protocol/inferred-call.ts';
 import type { FlowGoal } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { matchingServices } from '../../state/filter.ts';
+import { matchingServices, termsOf } from '../../state/filter.ts';
 import { byStatus, isOfReplacedTasks, isSuperseded, type LinkStatus, statusOf } from './link-status.ts';
 import { type NetworkInfo, networksOf, takesVotes, type WorkloadInfo, workloadsOf } from './workloads.ts';
 
@@ -64,10 +64,7 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
   const matching = matchingServices(snapshot, filter);
   const isFiltered = matching !== snapshot.services;
   const passing = new Set(matching.map(({ id }) => `service:${id}`));
-  const terms = filter
-    .toLowerCase()
-    .split(/[\s,]+/)
-    .filter(Boolean);
+  const terms = termsOf(filter);
   const shown = all.filter(
     ({ ref, name, replicas }) =>
       !isFiltered || (replicas ? passing.has(ref) : terms.some((term) => name.toLowerCase().includes(term))),

@@ -4,13 +4,13 @@ import type { JSX } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { networkColour } from '../../look/network-colour.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { objectProps } from '../canvas/objects/object-props.ts';
 import { withoutStack } from '../canvas/short-names.ts';
 import { fitText } from './fit-text.ts';
 import { NAME_FONT } from './graph.ts';
 import { MARK_PITCH } from './layout/metrics.ts';
 import type { Rect } from './layout/types.ts';
 import { NetworkMark } from './network-marks.tsx';
-import { objectProps } from './object-props.ts';
 import { rectStyle } from './rect-style.ts';
 import type { NetworkInfo } from './workloads.ts';
 

@@ -3,12 +3,12 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { networkColour } from '../../look/network-colour.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { objectProps } from '../canvas/objects/object-props.ts';
 import { withoutStack } from '../canvas/short-names.ts';
 import { fitText, textWidth } from './fit-text.ts';
 import { DETAIL_FONT, NAME_FONT } from './graph.ts';
 import { LABEL_HEIGHT } from './layout/metrics.ts';
 import type { Density, PlacedArea } from './layout/types.ts';
-import { objectProps } from './object-props.ts';
 import { rectStyle } from './rect-style.ts';
 import type { NetworkInfo } from './workloads.ts';
 

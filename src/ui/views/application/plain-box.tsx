@@ -4,11 +4,11 @@ import { plural, t } from '@lingui/core/macro';
 import { MonitorSmartphone } from 'lucide-react';
 import type { JSX } from 'react';
 import { hasCapability } from '../../state/capabilities.ts';
+import { objectProps } from '../canvas/objects/object-props.ts';
 import { looks, PLAIN_PADDING } from './box-sizes.ts';
 import type { Box, Group } from './diagram.ts';
 import { fitText } from './fit-text.ts';
 import type { Density, Rect } from './layout/types.ts';
-import { objectProps } from './object-props.ts';
 import { rectStyle } from './rect-style.ts';
 
 interface Props {

@@ -5,6 +5,7 @@ import { type JSX, useEffect, useRef } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { objectProps } from '../canvas/objects/object-props.ts';
 import { withoutStack } from '../canvas/short-names.ts';
 import { countFont, countWidthOf, looks, marksWidth, spaceBesideName } from './box-sizes.ts';
 import { fitName } from './fit-name.ts';
@@ -12,7 +13,6 @@ import { type Font, firstThatFits, fitText, onTwoLines, textWidth } from './fit-
 import { metricsOf } from './layout/metrics.ts';
 import type { Density, Rect } from './layout/types.ts';
 import { NetworkMarks, useHighlight } from './network-marks.tsx';
-import { objectProps } from './object-props.ts';
 import { rectStyle } from './rect-style.ts';
 import type { TestMark } from './test-marks.ts';
 import type { NetworkInfo, WorkloadInfo } from './workloads.ts';

@@ -6,19 +6,24 @@ export interface Size {
   height: number;
 }
 
-/** Returns a ref for the element and the size of its content box, which is zero before the first layout. */
-export function useElementSize<Element extends HTMLElement>(): [RefObject<Element | null>, Size] {
+/** Returns a ref for the element and the size of one of its boxes, which is zero before the first layout. */
+export function useElementSize<Element extends HTMLElement>(
+  box: 'content' | 'border' = 'content',
+): [RefObject<Element | null>, Size] {
   const ref = useRef<Element>(null);
   const [size, setSize] = useState<Size>({ width: 0, height: 0 });
   useLayoutEffect(() => {
     const element = ref.current;
     if (!element) return;
-    setSize({ width: element.clientWidth, height: element.clientHeight });
-    const observer = new ResizeObserver(([entry]) => {
-      if (entry) setSize({ width: Math.floor(entry.contentRect.width), height: Math.floor(entry.contentRect.height) });
-    });
+    const measure = (content: Size): void => {
+      const width = box === 'border' ? element.offsetWidth : Math.floor(content.width);
+      const height = box === 'border' ? element.offsetHeight : Math.floor(content.height);
+      setSize((before) => (before.width === width && before.height === height ? before : { width, height }));
+    };
+    measure({ width: element.clientWidth, height: element.clientHeight });
+    const observer = new ResizeObserver(([entry]) => entry && measure(entry.contentRect));
     observer.observe(element);
     return () => observer.disconnect();
-  }, []);
+  }, [box]);
   return [ref, size];
 }

@@ -12,32 +12,16 @@ export interface PreviewedTask extends TaskView {
   preview: 'goes' | 'comes';
 }
 
-const rank: Record<TaskStateName, number> = {
-  new: 0,
-  allocated: 1,
-  pending: 2,
-  assigned: 3,
-  accepted: 4,
-  preparing: 5,
-  ready: 6,
-  starting: 7,
-  running: 8,
-  complete: 9,
-  shutdown: 10,
-  failed: 11,
-  rejected: 12,
-  remove: 13,
-  orphaned: 14,
-};
+const ENDED = new Set<TaskStateName>(['complete', 'shutdown', 'failed', 'rejected', 'remove', 'orphaned']);
 
 /** Returns true for a terminal state. */
 export function hasEnded(state: TaskStateName): boolean {
-  return rank[state] >= rank.complete;
+  return ENDED.has(state);
 }
 
 /** Returns true if the task's desired state is an ended one. */
 export function isWantedDown(task: TaskView): boolean {
-  return rank[task.desiredState] > rank.complete || (task.desiredState === 'complete' && hasEnded(task.state));
+  return hasEnded(task.desiredState === 'complete' ? task.state : task.desiredState);
 }
 
 /** Returns true if the task ended by itself and the restart policy allows no replacement. */

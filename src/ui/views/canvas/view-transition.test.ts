@@ -12,7 +12,6 @@ const card: ObjectShape = {
   ink: '#ffffff',
   size: 18,
   at: { x: 30, y: 30 },
-  centred: false,
 };
 const seat: ObjectShape = {
   ...card,
@@ -20,7 +19,6 @@ const seat: ObjectShape = {
   radius: 0,
   fill: '#ffffff',
   size: 14,
-  centred: true,
 };
 
 describe('a shape between two views', () => {
@@ -28,11 +26,10 @@ describe('a shape between two views', () => {
     [0, card],
     [1, seat],
   ])('at %d equals its source or its destination', (share, form) => {
-    const { box, size, centred } = between(card, seat, share);
-    expect({ box, size, centred }).toEqual({
+    const { box, size } = between(card, seat, share);
+    expect({ box, size }).toEqual({
       box: form.box,
       size: form.size,
-      centred: form.centred,
     });
   });
 

@@ -160,10 +160,8 @@ function drawShape(ctx: CanvasRenderingContext2D, shape: ObjectShape, strength: 
   ctx.stroke();
   if (shape.label && shape.size >= 8) {
     ctx.font = `700 ${shape.size}px ${fontUi}`;
-    ctx.textAlign = shape.centred ? 'center' : 'left';
     ctx.fillStyle = shape.ink;
-    const at = shape.centred ? { x: w / 2, y: shape.at.y } : shape.at;
-    ctx.fillText(shape.label, x + at.x, y + Math.min(at.y, h - 2));
+    ctx.fillText(shape.label, x + shape.at.x, y + Math.min(shape.at.y, h - 2));
   }
   ctx.globalAlpha = 1;
 }

@@ -1,9 +1,10 @@
 /** Lays out the inside of one node card: how its header wraps, and the grid of its tiles. */
 import { t } from '@lingui/core/macro';
 import { hueMark } from '../../look/identity.ts';
+import type { Box } from '../../state/geometry.ts';
 import { wordsOf, wrapName } from '../canvas/short-names.ts';
 import { type Density, sharesWires } from './density.ts';
-import type { Box, Measure } from './geometry.ts';
+import type { Measure } from './geometry.ts';
 import { type Holdings, VOLUMES_NAMED } from './holdings.ts';
 import type { NodeModel } from './model.ts';
 import type { Tile } from './tiles.ts';
@@ -103,10 +104,7 @@ export function planCard(node: NodeModel, width: number, density: Density, measu
   return grid && { node, ...header, ...grid };
 }
 
-type Header = Pick<
-  CardPlan,
-  'title' | 'buttonLabel' | 'isRoleBeside' | 'hasButtonRoom' | 'meters' | 'volumes' | 'statusLines'
->;
+type Header = Omit<CardPlan, 'node' | keyof Grid>;
 
 function planHeader(node: NodeModel, inner: number, density: Density, measure: Measure): Header | null {
   const { nodeName, status, powerButton, hasLowHeader, squeezesNames } = density;

@@ -2,8 +2,9 @@
 import { t } from '@lingui/core/macro';
 import { Ban, Heart, HeartOff } from 'lucide-react';
 import type { CSSProperties, JSX } from 'react';
-import { Tooltip } from '../../components/tooltip.tsx';
-import { type Measure, overlaps, pathOf } from './geometry.ts';
+import { overlaps } from '../../state/geometry.ts';
+import { type Measure, pathOf } from './geometry.ts';
+import { LabelledMark } from './labelled-mark.tsx';
 import type { Card, Layout } from './layout.ts';
 import type { Rank } from './ranking.ts';
 import { sessionRoute, sessionStub } from './routes.ts';
@@ -131,14 +132,12 @@ function MissedHeartbeats({
 }: BadgeProps & Required<Session>['missed'] & { hasRoom: boolean }): JSX.Element {
   const label = t`${node} has missed ${count} of ${limit} heartbeats`;
   return (
-    <Tooltip content={label}>
-      <div role="img" aria-label={label} data-drawing="node-heartbeat" className="overview-badge" style={style}>
-        {[...Array(limit).keys()].map((beat) =>
-          beat < count ? <HeartOff key={beat} strokeWidth={3} /> : <Heart key={beat} className="text-t3" />,
-        )}
-        {hasRoom && t`${count} missed`}
-      </div>
-    </Tooltip>
+    <LabelledMark label={label} data-drawing="node-heartbeat" className="overview-badge" style={style}>
+      {[...Array(limit).keys()].map((beat) =>
+        beat < count ? <HeartOff key={beat} strokeWidth={3} /> : <Heart key={beat} className="text-t3" />,
+      )}
+      {hasRoom && t`${count} missed`}
+    </LabelledMark>
   );
 }
 
@@ -150,20 +149,17 @@ function RankBadge({ node, style, rank, text }: BadgeProps & { rank: Rank; text:
     rejected: t`The scheduler rejected ${node}: ${description}`,
   }[verdict];
   return (
-    <Tooltip content={label}>
-      <div
-        role="img"
-        aria-label={label}
-        data-drawing="ranking"
-        data-of={node}
-        data-verdict={verdict}
-        className="overview-badge"
-        style={style}
-      >
-        {verdict === 'rejected' && <Ban strokeWidth={3} />}
-        {text}
-        {given > 0 && <b>+{given}</b>}
-      </div>
-    </Tooltip>
+    <LabelledMark
+      label={label}
+      data-drawing="ranking"
+      data-of={node}
+      data-verdict={verdict}
+      className="overview-badge"
+      style={style}
+    >
+      {verdict === 'rejected' && <Ban strokeWidth={3} />}
+      {text}
+      {given > 0 && <b>+{given}</b>}
+    </LabelledMark>
   );
 }

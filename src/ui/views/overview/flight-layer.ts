@@ -6,13 +6,14 @@
 
 import { serviceIdentity } from '../../look/identity.ts';
 import { type ClusterState, useCluster } from '../../state/cluster-store.ts';
+import { type Box, overlaps, type Point } from '../../state/geometry.ts';
 import { onTick } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 import { Awaited } from './awaited.ts';
 import type { PlacedTile } from './card-layout.ts';
 import { sharesWires } from './density.ts';
 import { type Flight, Flights, hasArrived, isStillUnderWay } from './flights.ts';
-import { asideFrom, type Box, lengthOf, type Measure, overlaps, type Point, pathOf, pointAlong } from './geometry.ts';
+import { asideFrom, lengthOf, type Measure, pathOf, pointAlong } from './geometry.ts';
 import type { Layout } from './layout.ts';
 import { isOnSession } from './message-looks.ts';
 import { nameBoxes } from './network-names.ts';

@@ -218,13 +218,10 @@ export class Flights {
     const flight: Flight = {
       kind: origin.kind === 'container' && kind !== 'typed' ? 'internal' : 'request',
       source: request,
-      route,
-      length,
+      ...departure(route),
       label: isLabelled ? label : '',
       outcome: failure ? failureText(failure) : task === undefined ? '' : answerText(status, task),
       failed: isError,
-      progress: 0,
-      end: 1,
       travelMs: Math.max(least, Math.min(most, length / REQUEST_PIXELS_PER_MS)),
       restMs: isError ? REST_MS.failed : isLabelled ? REST_MS[kind === 'typed' ? 'typed' : 'answered'] : 0,
       after: null,
@@ -251,7 +248,7 @@ function move(flight: Flight, elapsedMs: number, now: Micros, others: readonly F
 }
 
 /** Returns the share of its way that a message has really covered. */
-function trueShare({ departs, arrives, dropped }: MessageView, now: Micros): number {
+export function trueShare({ departs, arrives, dropped }: MessageView, now: Micros): number {
   const ends = dropped?.at ?? arrives;
   return now >= ends ? 1 : Math.max(0, (now - departs) / (ends - departs));
 }

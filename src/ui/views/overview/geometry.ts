@@ -1,16 +1,7 @@
 /** Points, boxes and polylines, in pixels from the picture's top left corner. */
 
 import { line as d3Line } from 'd3-shape';
-
-export interface Point {
-  x: number;
-  y: number;
-}
-
-export interface Box extends Point {
-  w: number;
-  h: number;
-}
+import { type Box, overlaps, type Point } from '../../state/geometry.ts';
 
 export type Polyline = readonly Point[];
 
@@ -50,10 +41,6 @@ const svgLine = d3Line<Point>(
 /** Returns the `d` attribute of an SVG path. */
 export function pathOf(line: Polyline): string {
   return svgLine(line) ?? '';
-}
-
-export function overlaps(a: Box, b: Box): boolean {
-  return a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
 }
 
 /** Moves a box sideways to the nearest place within `width` at which it covers no obstacle. Without such a place it stays. */

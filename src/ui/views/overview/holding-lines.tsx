@@ -2,11 +2,11 @@
 import { plural, t } from '@lingui/core/macro';
 import { Badge, BadgeCheck, Cloud, FileCog, KeyRound } from 'lucide-react';
 import type { JSX } from 'react';
-import { Tooltip } from '../../components/tooltip.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { VolumePlan } from './card-layout.ts';
 import { type HeldFiles, type HeldVolume, type Holdings, VOLUMES_NAMED } from './holdings.ts';
+import { LabelledMark } from './labelled-mark.tsx';
 
 export function HoldingLines({ holdings, plan }: { holdings: Holdings; plan: VolumePlan }): JSX.Element {
   const { volumes, files, certificate } = holdings;
@@ -49,29 +49,26 @@ function Volume({ volume, form, state }: VolumeProps): JSX.Element {
     : t`Volume ${name}. Its data stays on this node.`;
   const label = `${where} (${states[0]})`;
   return (
-    <Tooltip content={label}>
-      <div
-        role="img"
-        aria-label={label}
-        data-drawing="volume"
-        data-fill={fill}
-        data-for={volume.createdFor}
-        data-size={form}
-        className="overview-line overview-volume"
-      >
-        {isShared ? (
-          <Cloud className="overview-icon" stroke={colours.edge} fill={fill === 'none' ? 'none' : colours.fill} />
-        ) : (
-          <Cylinder level={fill} fill={colours.fill} edge={colours.edge} />
-        )}
-        {form !== 'icon' && (
-          <div>
-            <TailFirst text={name} separator="_" />
-            <span className={isParted ? 'font-semibold text-danger' : 'text-t2'}>{state}</span>
-          </div>
-        )}
-      </div>
-    </Tooltip>
+    <LabelledMark
+      label={label}
+      data-drawing="volume"
+      data-fill={fill}
+      data-for={volume.createdFor}
+      data-size={form}
+      className="overview-line overview-volume"
+    >
+      {isShared ? (
+        <Cloud className="overview-icon" stroke={colours.edge} fill={fill === 'none' ? 'none' : colours.fill} />
+      ) : (
+        <Cylinder level={fill} fill={colours.fill} edge={colours.edge} />
+      )}
+      {form !== 'icon' && (
+        <div>
+          <TailFirst text={name} separator="_" />
+          <span className={isParted ? 'font-semibold text-danger' : 'text-t2'}>{state}</span>
+        </div>
+      )}
+    </LabelledMark>
   );
 }
 
@@ -116,18 +113,15 @@ function Files({ kind, names, isGone }: HeldFiles): JSX.Element {
   const list = names.join(', ');
   const label = isGone ? t`${count} deleted from this node: ${list}` : t`${count} for the tasks on this node: ${list}`;
   return (
-    <Tooltip content={label}>
-      <div
-        role="img"
-        aria-label={label}
-        data-drawing={kind === 'secret' ? kind : undefined}
-        data-state={isGone ? 'gone' : 'held'}
-        className={`overview-line ${isGone ? 'text-t3 line-through' : ''}`}
-      >
-        <Icon className="overview-icon" strokeWidth={2.5} />
-        <span className="truncate">{names.length === 1 ? list : count}</span>
-      </div>
-    </Tooltip>
+    <LabelledMark
+      label={label}
+      data-drawing={kind === 'secret' ? kind : undefined}
+      data-state={isGone ? 'gone' : 'held'}
+      className={`overview-line ${isGone ? 'text-t3 line-through' : ''}`}
+    >
+      <Icon className="overview-icon" strokeWidth={2.5} />
+      <span className="truncate">{names.length === 1 ? list : count}</span>
+    </LabelledMark>
   );
 }
 
@@ -143,11 +137,9 @@ function Certificate({ state }: { state: NonNullable<Holdings['certificate']> })
     </span>
   );
   return (
-    <Tooltip content={label}>
-      <div role="img" aria-label={label} data-drawing="certificate" data-state={state} className="flex">
-        {seal(state)}
-        {state === 'new' && seal('old')}
-      </div>
-    </Tooltip>
+    <LabelledMark label={label} data-drawing="certificate" data-state={state} className="flex">
+      {seal(state)}
+      {state === 'new' && seal('old')}
+    </LabelledMark>
   );
 }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { layoutOf, modelOf, testCluster, web } from '../../../testing/fixtures/ui/overview.ts';
 import { taskOf } from '../../../testing/fixtures/ui/snapshots.ts';
-import { type Box, overlaps } from './geometry.ts';
+import { type Box, overlaps } from '../../state/geometry.ts';
 import { type Layout, layoutOverview } from './layout.ts';
 import { nameBoxes } from './network-names.ts';
 import { portWidthOf } from './ports.ts';

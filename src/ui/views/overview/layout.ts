@@ -4,10 +4,11 @@
  * a small cluster scrolls rather than lose them.
  */
 import { t } from '@lingui/core/macro';
+import type { Box, Point } from '../../state/geometry.ts';
 import { type CardPlan, gridHeightOf, type PlacedTile, placeTiles, planCard, WIRE_PITCH } from './card-layout.ts';
 import { type Density, densities } from './density.ts';
-import type { Box, Measure, Point } from './geometry.ts';
-import type { NodeModel, OverviewModel } from './model.ts';
+import type { Measure } from './geometry.ts';
+import type { OverviewModel } from './model.ts';
 import { placePorts } from './ports.ts';
 import { CLIENT_INSET, PINNED_CLIENT_INSET, spacingOf, ZONE_MARGIN } from './spacing.ts';
 import { placeTray, type Tray } from './tray.ts';
@@ -22,17 +23,10 @@ export interface Space {
   measure: Measure;
 }
 
-export interface Card
-  extends Pick<
-    CardPlan,
-    'title' | 'buttonLabel' | 'isRoleBeside' | 'hasButtonRoom' | 'meters' | 'volumes' | 'statusLines'
-  > {
-  node: NodeModel;
+export interface Card extends Omit<CardPlan, 'columns' | 'rows' | 'spots'> {
   box: Box;
   row: Row;
   tiles: PlacedTile[];
-  /** The distance between the wires that run down beside stacked tiles; 0 if the tiles are not stacked. */
-  wirePitch: number;
   /** Centre of the port label on the card's lower edge. */
   port: Point;
   portLabel: string;
@@ -255,18 +249,10 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
     for (const [index, card] of plans.entries()) {
       const x = left + index * (cardWidth + gap);
       cards.set(card.node.name, {
-        node: card.node,
+        ...card,
         box: { x, y: top, w: cardWidth, h: bottom - top },
         row,
-        title: card.title,
-        buttonLabel: card.buttonLabel,
-        isRoleBeside: card.isRoleBeside,
-        hasButtonRoom: card.hasButtonRoom,
-        statusLines: card.statusLines,
-        meters: card.meters,
-        volumes: card.volumes,
         tiles: placeTiles(card, x + padding, tilesTopOf(card), spaced, measure),
-        wirePitch: card.wirePitch,
         ...placePorts(card.node, { x, y: bottom }, cardWidth, density, besidePorts),
       });
     }

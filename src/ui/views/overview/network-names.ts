@@ -1,5 +1,6 @@
 /** Finds a place on each network's line for its name. */
-import type { Box, Measure } from './geometry.ts';
+import type { Box } from '../../state/geometry.ts';
+import type { Measure } from './geometry.ts';
 import type { Layout, Row } from './layout.ts';
 import { portWidthOf } from './ports.ts';
 import { wireOf } from './routes.ts';

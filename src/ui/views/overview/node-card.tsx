@@ -1,11 +1,12 @@
 /** One node: its name, power button, role, notes and tasks. */
 import { t } from '@lingui/core/macro';
-import { Crown, Laptop, Power, Tag, ZoomIn, ZoomOut } from 'lucide-react';
+import { Crown, Laptop, Tag, ZoomIn, ZoomOut } from 'lucide-react';
 import type { CSSProperties, JSX } from 'react';
 import { toggleNodePower } from '../../actions/quick-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { toggleDrawing, useDrawings } from '../../state/drawings.ts';
+import { PowerButton } from '../canvas/controls/power-button.tsx';
 import { type ButtonLabel, LABEL_BELOW, powerWord } from './card-layout.ts';
 import { CountdownText, ElectionRing } from './clocks.tsx';
 import type { Density } from './density.ts';
@@ -61,19 +62,16 @@ export function NodeCard({ card, density, canKill }: { card: Card; density: Dens
         {card.isRoleBeside && <RoleLine node={node} />}
         {node.tone === 'leader' && card.hasButtonRoom && <LeaderButton size={height} />}
         {canKill && node.tone !== 'laptop' && (
-          <Button
+          <PowerButton
             data-action
-            data-control="faults"
-            data-start={power ? undefined : ''}
-            variant={power ? 'danger' : 'primary'}
-            icon={Power}
+            isOn={power}
             aria-label={power ? t`Kill ${name}` : t`Start ${name}`}
             tooltip={power ? t`Kill ${name}: cut its power without warning` : t`Start ${name} again`}
             style={{ ...shapes[card.buttonLabel], minHeight: height, minWidth: height }}
             onClick={() => toggleNodePower(name)}
           >
             {card.buttonLabel === 'none' ? undefined : powerWord(power, card.buttonLabel)}
-          </Button>
+          </PowerButton>
         )}
       </div>
       {!card.isRoleBeside && <RoleLine node={node} />}

@@ -1,17 +1,7 @@
 /** The Overview: the sidebar, and the cluster as cards. A cluster that is too large for cards is shown on the zoomable map instead. */
 
 import { Plus } from 'lucide-react';
-import {
-  type JSX,
-  type ReactNode,
-  type RefObject,
-  Suspense,
-  useCallback,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-  useState,
-} from 'react';
+import { type JSX, type ReactNode, Suspense, useCallback, useMemo } from 'react';
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { useGuide } from '../../state/guide.ts';
@@ -45,8 +35,10 @@ const MOST_SCREENS = 3;
 const LIST_LEFT = 16;
 
 export function Overview(): JSX.Element {
-  const root = useRef<HTMLDivElement>(null);
-  const { width, height } = useSize(root);
+  // The border box includes the scrollbar, so a scrollbar that appears does not change the layout.
+  const [root, { width, height: rounded }] = useElementSize<HTMLDivElement>('border');
+  // Sizes are rounded; one pixel less keeps a fraction from causing a scrollbar.
+  const height = rounded - 1;
   const model = useOverviewModel();
   const measure = useMeasure();
   const isPhone = useIsPhone();
@@ -187,22 +179,4 @@ function BelowPicture({ kept, children }: { kept: number | null; children: React
 function showsEnough(layout: Layout | null, height: number, hasLesson: boolean): boolean {
   if (hasLesson) return layout !== null && layout.height <= height && layout.density.task !== 'cell';
   return layout === null || ((layout.rows[0]?.bottom ?? 0) <= height && layout.height <= MOST_SCREENS * height);
-}
-
-/** Returns the element's size in its own pixels, which differ from the window's in presentation mode. */
-function useSize(element: RefObject<HTMLElement | null>): { width: number; height: number } {
-  const [size, setSize] = useState({ width: 0, height: 0 });
-  useLayoutEffect(() => {
-    const target = element.current!;
-    const read = (): void => {
-      // Sizes are rounded; one pixel less keeps a fraction from causing a scrollbar.
-      const [width, height] = [target.offsetWidth, target.offsetHeight - 1];
-      setSize((before) => (before.width === width && before.height === height ? before : { width, height }));
-    };
-    read();
-    const observer = new ResizeObserver(read);
-    observer.observe(target);
-    return () => observer.disconnect();
-  }, [element]);
-  return size;
 }

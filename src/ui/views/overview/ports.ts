@@ -1,6 +1,6 @@
 /** Lays out the labels of a node's published ports. */
+import type { Point } from '../../state/geometry.ts';
 import type { Density } from './density.ts';
-import type { Point } from './geometry.ts';
 import type { Card } from './layout.ts';
 import type { NodeModel } from './model.ts';
 

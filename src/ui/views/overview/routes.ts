@@ -1,8 +1,9 @@
 /** Computes the lines of a layout: the wires of tasks, the arcs between managers, the sessions, and the way that a request takes along them. */
 import type { RequestView } from '../../../protocol/network-view.ts';
+import type { Box, Point } from '../../state/geometry.ts';
 import { type PlacedTile, WIRE_PITCH } from './card-layout.ts';
 import { sharesWires } from './density.ts';
-import { type Box, lengthOf, type Point, type Polyline, pointAlong } from './geometry.ts';
+import { lengthOf, type Polyline, pointAlong } from './geometry.ts';
 import { type Card, CLIENT_TRUNK, type Layout } from './layout.ts';
 import { COMPONENTS } from './passage.ts';
 

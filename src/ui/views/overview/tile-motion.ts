@@ -1,7 +1,7 @@
 /** Animates tiles from one layout to the next. A task never changes its node, so a tile only appears, or shifts within its card. */
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import { useCluster } from '../../state/cluster-store.ts';
-import type { Point } from './geometry.ts';
+import type { Point } from '../../state/geometry.ts';
 import type { Layout } from './layout.ts';
 
 const SHIFT_MS = 200;

@@ -30,8 +30,6 @@ export type TileLook =
 
 export interface Tile {
   ref: ObjectRef;
-  /** The same for a task and its replacement. */
-  slot: string;
   /** `web.3`, without its stack's prefix. */
   label: string;
   /** Unique on the page: a global service's task is `agent on node1`. */
@@ -95,7 +93,6 @@ export function taskTile(task: TaskView, context: TaskContext): Tile {
   const ports = context.nodeIsDown ? '' : openHostPorts(task, machine).map(portText).join(', ');
   return {
     ref: `task:${task.id}`,
-    slot: slotOf(task),
     label: task.slot > 0 || !serviceLabel ? taskName({ ...task, serviceName: serviceLabel }) : serviceLabel,
     name: taskName(task),
     initial: hasSlot(task) ? String(task.slot) : serviceLabel.slice(0, 1),
@@ -210,7 +207,6 @@ export function containerTile(
   const runs = machine.power && (container.state === 'running' || container.state === 'paused');
   return {
     ref: `container:${id}`,
-    slot: id,
     label,
     name,
     initial: label.slice(0, 1),

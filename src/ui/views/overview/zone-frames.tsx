@@ -1,10 +1,9 @@
 /** Frames the nodes that share a label's value. A zone that spans several rows has a frame in each. */
 import { t } from '@lingui/core/macro';
-import { Power } from 'lucide-react';
 import type { JSX } from 'react';
-import { Button } from '../../components/button.tsx';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
+import { PowerButton } from '../canvas/controls/power-button.tsx';
 import { toggleZonePower, type Zone } from '../canvas/zones.ts';
 import type { Measure } from './geometry.ts';
 import type { Card, Layout } from './layout.ts';
@@ -70,12 +69,9 @@ function Frame({ layout, measure, canKill, zone, members }: Props & { zone: Zone
       </Tooltip>
       <span className="grow">{total}</span>
       {buttonWidth > 0 && (
-        <Button
+        <PowerButton
           data-action
-          data-control="faults"
-          data-start={isOn ? undefined : ''}
-          variant={isOn ? 'danger' : 'primary'}
-          icon={Power}
+          isOn={isOn}
           aria-label={action}
           tooltip={action}
           style={{
@@ -90,7 +86,7 @@ function Frame({ layout, measure, canKill, zone, members }: Props & { zone: Zone
           onClick={() => toggleZonePower(zone)}
         >
           {button}
-        </Button>
+        </PowerButton>
       )}
     </div>
   );

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { boxesOverlap, distanceToBox, layoutRing } from './ring-layout.ts';
+import { overlaps } from '../../state/geometry.ts';
+import { distanceToBox, layoutRing } from './ring-layout.ts';
 
 describe('the ring', () => {
   it.each([1, 2, 3, 4, 5, 6, 7])('fits %i managers into the smallest laptop window without scrolling', (count) => {
@@ -26,7 +27,7 @@ describe('the ring', () => {
       expect(Math.min(x, y, width - x - w, height - y - h)).toBeGreaterThanOrEqual(0);
       for (const other of positions.filter((one) => one !== own)) {
         expect(distanceToBox(other.center, own.button)).toBeGreaterThan(radius);
-        expect(boxesOverlap(other.button, own.button)).toBe(false);
+        expect(overlaps(other.button, own.button)).toBe(false);
       }
     }
   });

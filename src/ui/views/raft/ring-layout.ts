@@ -1,5 +1,5 @@
 /** Places the managers on an ellipse, as large as the region allows, with room for each one's power button. */
-import type { Box, Point } from '../../state/geometry.ts';
+import { type Box, overlaps, type Point } from '../../state/geometry.ts';
 
 export interface RingPosition {
   center: Point;
@@ -128,7 +128,7 @@ function isClear(positions: readonly RingPosition[], radius: number, { isFlat }:
         (Math.hypot(a.center.x - b.center.x, a.center.y - b.center.y) >= 2 * radius + link &&
           Math.max(Math.abs(a.center.x - b.center.x), Math.abs(a.center.y - b.center.y)) >= 2 * radius &&
           distanceToBox(a.center, b.button) >= radius + 4 &&
-          !boxesOverlap(a.button, b.button)),
+          !overlaps(a.button, b.button)),
     ),
   );
 }
@@ -136,9 +136,6 @@ function isClear(positions: readonly RingPosition[], radius: number, { isFlat }:
 export function distanceToBox(point: Point, { x, y, w, h }: Box): number {
   return Math.hypot(Math.max(x - point.x, 0, point.x - x - w), Math.max(y - point.y, 0, point.y - y - h));
 }
-
-export const boxesOverlap = (a: Box, b: Box): boolean =>
-  a.x < b.x + b.w && b.x < a.x + a.w && a.y < b.y + b.h && b.y < a.y + a.h;
 
 /** Returns the point at `share` of the way between two managers' rims, `offset` pixels to the right of their link. */
 export function pointOnLink(from: Point, to: Point, radius: number, share: number, offset = 0): Point {

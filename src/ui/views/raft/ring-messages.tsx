@@ -2,13 +2,13 @@
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useRef } from 'react';
 import { useCluster } from '../../state/cluster-store.ts';
-import type { Box, Point } from '../../state/geometry.ts';
+import { type Box, overlaps, type Point } from '../../state/geometry.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 import { type Flight, type FlightPosition, Flights, isHeartbeat } from './flights.ts';
 import { messageLabel } from './labels.ts';
 import { isReply } from './message-log.ts';
-import { boxesOverlap, distanceToBox, pointOnLink } from './ring-layout.ts';
+import { distanceToBox, pointOnLink } from './ring-layout.ts';
 
 interface Props {
   centers: ReadonlyMap<string, Point>;
@@ -128,7 +128,7 @@ function moveSprite(sprite: Sprite, flight: Flight, position: FlightPosition, ri
   const box = { x: x - labelWidth / 2, y: y - LABEL_HEIGHT / 2, w: labelWidth, h: LABEL_HEIGHT };
   // A label may cover a manager's timer ring, but not the text inside it.
   const fits =
-    !labels.some((other) => boxesOverlap(box, other)) &&
+    !labels.some((other) => overlaps(box, other)) &&
     [...ring.centers.values()].every((center) => distanceToBox(center, box) >= ring.radius * 0.8);
   if (fits) labels.push(box);
   label.style.visibility = fits ? 'visible' : 'hidden';

@@ -1,11 +1,11 @@
 /** One manager on the ring: its name, role and term inside its election timer, and its power button. */
 import { t } from '@lingui/core/macro';
-import { Crown, Power, Unplug } from 'lucide-react';
+import { Crown, Unplug } from 'lucide-react';
 import { type JSX, useEffect, useRef } from 'react';
 import { toggleNodePower } from '../../actions/quick-actions.ts';
-import { Button } from '../../components/button.tsx';
 import { onTick } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
+import { PowerButton } from '../canvas/controls/power-button.tsx';
 import { objectProps, useEmphasis } from '../canvas/objects/object-props.ts';
 import { roleLabel } from './labels.ts';
 import { isRunning, type Manager, timeLeft } from './managers.ts';
@@ -72,16 +72,14 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
         className="absolute flex items-center justify-center"
         style={{ left: button.x, top: button.y, width: button.w, height: button.h }}
       >
-        <Button
+        <PowerButton
+          isOn={!isOff}
           variant={isOff ? 'default' : 'danger'}
-          icon={Power}
           aria-label={isOff ? t`Start ${name}` : t`Kill ${name}`}
           onClick={() => toggleNodePower(name)}
-          data-control="faults"
-          data-start={isOff ? '' : undefined}
         >
           {hasButtonLabel ? action : undefined}
-        </Button>
+        </PowerButton>
       </div>
     </div>
   );

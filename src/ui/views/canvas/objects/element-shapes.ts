@@ -30,7 +30,6 @@ export function elementShapes(): ObjectShape[] {
       ink: isPaint(style.color) ? style.color : palette.t1,
       size: LABEL_SIZE,
       at: { x: 8, y: 22 },
-      centred: false,
     };
   });
 }

@@ -18,7 +18,6 @@ export interface ObjectShape {
   ink: string;
   size: number;
   at: { x: number; y: number };
-  centred: boolean;
 }
 
 /** The view transitions. They are listed here so that they can be finished without loading their code. */

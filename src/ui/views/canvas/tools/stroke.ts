@@ -44,12 +44,5 @@ export const centreOf = ({ x, y, w, h }: Box): Point => ({ x: x + w / 2, y: y + 
 
 /** Returns true if the centre of the box lies inside the path, which is treated as closed. */
 export function isInside(path: readonly Point[], box: Box): boolean {
-  const point = centreOf(box);
-  let inside = false;
-  for (let index = 0; index < path.length; index++) {
-    const [a, b] = [path[index]!, path[(index + 1) % path.length]!];
-    if (a.y > point.y !== b.y > point.y && point.x < ((b.x - a.x) * (point.y - a.y)) / (b.y - a.y) + a.x)
-      inside = !inside;
-  }
-  return inside;
+  return sideOf([...path, ...path.slice(0, 1)], centreOf(box));
 }

@@ -1,5 +1,5 @@
 /** Divides a card by its size on screen. As it shrinks it drops the tiles' words, then its notes, its role and its name. */
-import type { Box, Point } from '../geometry.ts';
+import type { Box, Point } from '../../../state/geometry.ts';
 import type { Note } from '../node-status.ts';
 import type { MapNode } from './map-model.ts';
 import { gridOf } from './node-positions.ts';

@@ -17,7 +17,6 @@ import { type ObjectShape, registerShapes } from '../../canvas/objects/view-shap
 import { useMeasure } from '../measure.ts';
 import { MapPainter } from './map-painter.ts';
 import { Outline } from './outline.tsx';
-import type { PointerBinding } from './pointer.ts';
 import type { Scene } from './scene.ts';
 import { ZoneButtons } from './zone-buttons.tsx';
 
@@ -50,21 +49,18 @@ export default function ClusterMap(): JSX.Element {
     observer.observe(place.current!);
     resize();
     const forgetDensity = onDensityChange(resize);
-    let pointer: PointerBinding | null = null;
+    let unbindPointer: (() => void) | undefined;
     let gone = false;
     void firstPaint.then(async () => {
       const { bindPointer } = await retrying(() => import('./pointer.ts'));
-      if (gone || !place.current) return;
-      pointer = bindPointer(place.current, own, (view) => useTools.setState({ view }));
-      const { reset: showAll, zoomBy, moveTo } = pointer;
-      useTools.setState({ move: { showAll, zoomBy, moveTo } });
+      if (!gone && place.current) unbindPointer = bindPointer(place.current, own);
     });
     return () => {
       observer.disconnect();
       forgetDensity();
       gone = true;
       useTools.setState({ move: null, view: wholeView });
-      pointer?.unbind();
+      unbindPointer?.();
       unregister();
       own.dispose();
     };

@@ -3,11 +3,11 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { useDrawings } from '../../../state/drawings.ts';
 import { filterSnapshot, useFilter } from '../../../state/filter.ts';
 import { usePreview } from '../../../state/preview-state.ts';
+import type { Size } from '../../canvas/element-size.ts';
 import { withPreview } from '../../canvas/with-preview.ts';
 import { zonesOf } from '../../canvas/zones.ts';
 import type { Measure } from '../geometry.ts';
 import type { MapModeller } from './map-model.ts';
-import type { Size } from './node-positions.ts';
 import { layoutScene, type Scene } from './scene.ts';
 
 export function currentScene(modeller: MapModeller, size: Size, measure: Measure, before: Scene | null): Scene | null {

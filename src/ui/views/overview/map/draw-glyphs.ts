@@ -1,5 +1,5 @@
 /** The cards' icons for a canvas, each about 13 px wide and centred on a point. */
-import type { Point } from '../geometry.ts';
+import type { Point } from '../../../state/geometry.ts';
 import { drawLine, type Frame, stroke } from './frame.ts';
 
 export function drawCross(frame: Frame, { x, y }: Point, color: string): void {

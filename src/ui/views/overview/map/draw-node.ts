@@ -1,6 +1,6 @@
 /** Draws a node as the Overview's card. Nothing reaches beyond its box, so it can be repainted alone. */
 import type { Palette } from '../../../look/palette.ts';
-import type { Box } from '../geometry.ts';
+import type { Box } from '../../../state/geometry.ts';
 import { type CardPlan, LINE_HEIGHT, planCard, tileBox } from './card-plan.ts';
 import { drawCrown } from './draw-glyphs.ts';
 import { drawTile, tileStyle } from './draw-tile.ts';

@@ -1,6 +1,7 @@
 /** Samples the messages of a large cluster. As between cards, each is drawn more slowly than it travelled, but never ahead of where it is. */
 import type { Micros } from '../../../../protocol/events.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { trueShare } from '../flights.ts';
 import { isOnSession, type MessageLook, messageLook } from '../message-looks.ts';
 
 export interface MapFlight extends MessageLook {
@@ -55,10 +56,7 @@ export class FlightSample {
 
 /** Returns false when the flight is over. */
 function move(flight: MapFlight, elapsedMs: number, now: Micros): boolean {
-  const { departs, arrives, dropped } = flight.source;
-  const ends = dropped?.at ?? arrives;
-  const limit = now >= ends ? 1 : (now - departs) / (ends - departs);
   const step = elapsedMs / TRAVEL_MS[isOnSession(flight.kind) ? 'session' : 'raft'];
-  flight.progress = Math.max(flight.progress, Math.min(limit, flight.progress + step));
+  flight.progress = Math.max(flight.progress, Math.min(trueShare(flight.source, now), flight.progress + step));
   return flight.progress < 1;
 }

@@ -1,8 +1,7 @@
 /** Finds the object at a point of the screen, and the screen box of an object. */
 import type { ObjectRef } from '../../../../protocol/events.ts';
-import type { View } from '../../../state/geometry.ts';
+import type { Box, Point, View } from '../../../state/geometry.ts';
 import { nodeWithId, splitRef, taskWithId } from '../../../state/rows.ts';
-import type { Box, Point } from '../geometry.ts';
 import { planCard, tileBox } from './card-plan.ts';
 import { cardBox, type Scene } from './scene.ts';
 import type { MapTile } from './steady-tile.ts';

@@ -9,7 +9,7 @@ import { cardBox } from './scene.ts';
 
 export function mapShapes(frame: Frame): ObjectShape[] {
   const { scene, view, palette } = frame;
-  const common = { radius: 6, size: 12, at: { x: 6, y: 15 }, centred: false, ink: palette.t1 };
+  const common = { radius: 6, size: 12, at: { x: 6, y: 15 }, ink: palette.t1 };
   return scene.nodes.flatMap((node): ObjectShape[] => {
     const box = cardBox(scene, node.name, view);
     const plan = planCard(node, box);

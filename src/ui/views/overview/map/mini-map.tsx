@@ -4,8 +4,8 @@ import { type JSX, type KeyboardEvent, type PointerEvent, useEffect, useRef } fr
 import { currentPalette } from '../../../look/palette.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { unzoomedPoint } from '../../../state/element-scale.ts';
+import { overlaps } from '../../../state/geometry.ts';
 import { useTools } from '../../../state/tools.ts';
-import { overlaps } from '../geometry.ts';
 import { cardStyle } from './draw-node.ts';
 import type { Scene } from './scene.ts';
 

@@ -2,12 +2,8 @@
  * Positions the nodes: the managers in the Raft band, then the session line, then the other nodes. Positions depend only on roles, zones
  * and the size of the map, never on tasks or failures.
  */
-import type { Box } from '../geometry.ts';
-
-export interface Size {
-  width: number;
-  height: number;
-}
+import type { Box } from '../../../state/geometry.ts';
+import type { Size } from '../../canvas/element-size.ts';
 
 /** The hosts of one zone, or those in none. */
 export interface Group {

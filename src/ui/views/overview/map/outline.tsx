@@ -3,7 +3,7 @@
  * or the menu key opens the context menu. It is invisible until it has the focus or is pinned.
  */
 import { plural, t } from '@lingui/core/macro';
-import { type JSX, type KeyboardEvent, memo, useEffect, useMemo, useRef, useState } from 'react';
+import { type JSX, type KeyboardEvent, memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { cached } from '../../../../lib/cached.ts';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
@@ -27,6 +27,13 @@ interface Line {
   expanded: boolean | null;
   position: number;
   of: number;
+}
+
+interface LineProps extends Omit<Line, 'ref' | 'parent'> {
+  itemRef: ObjectRef;
+  active: boolean;
+  selected: boolean;
+  onFocus(ref: ObjectRef): void;
 }
 
 /** Headings, which stand for no object. */
@@ -75,12 +82,15 @@ export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null
     else if (act.kind === 'toggle') toggle(line.ref, act.open);
     else openMenuAt(line.ref, tree.current?.querySelector(`[data-ref="${CSS.escape(line.ref)}"]`) ?? null);
   };
-  const onFocus = (ref: ObjectRef) => {
-    setCurrent(ref);
-    const isThing = !ref.startsWith('outline:');
-    onFocusRef(isThing ? ref : null);
-    if (isThing) useCluster.getState().select(ref);
-  };
+  const onFocus = useCallback(
+    (ref: ObjectRef) => {
+      setCurrent(ref);
+      const isThing = !ref.startsWith('outline:');
+      onFocusRef(isThing ? ref : null);
+      if (isThing) useCluster.getState().select(ref);
+    },
+    [onFocusRef],
+  );
   useEffect(() => () => onFocusRef(null), [onFocusRef]);
 
   const selection = useCluster((state) => state.selection);
@@ -110,18 +120,14 @@ export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null
         {t`Keep the outline open`}
       </label>
       <div aria-label={t`Nodes, tasks and services`} onKeyDown={onKeyDown} ref={tree} role="tree">
-        {lines.map((line) => (
+        {lines.map(({ ref, parent, ...line }) => (
           <OutlineLine
-            active={line.ref === active}
-            selected={line.ref === selection}
-            expanded={line.expanded}
-            key={`${line.parent} ${line.ref}`}
-            label={line.label}
-            level={line.level}
-            of={line.of}
+            key={`${parent} ${ref}`}
+            {...line}
+            itemRef={ref}
+            active={ref === active}
+            selected={ref === selection}
             onFocus={onFocus}
-            position={line.position}
-            itemRef={line.ref}
           />
         ))}
       </div>
@@ -129,65 +135,33 @@ export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null
   );
 }
 
-interface LineProps {
-  itemRef: ObjectRef;
-  label: string;
-  level: 1 | 2 | 3;
-  expanded: boolean | null;
-  /** The line that the Tab key leads to. */
-  active: boolean;
-  selected: boolean;
-  position: number;
-  of: number;
-  onFocus(ref: ObjectRef): void;
-}
-
 /** Renders again only when its text or position changes. */
-const OutlineLine = memo(
-  function OutlineLine({
-    itemRef,
-    label,
-    level,
-    expanded,
-    active,
-    selected,
-    position,
-    of,
-    onFocus,
-  }: LineProps): JSX.Element {
-    return (
-      <div
-        aria-expanded={expanded ?? undefined}
-        aria-level={level}
-        aria-posinset={position}
-        aria-selected={selected}
-        aria-setsize={of}
-        className="cursor-default py-0.5 text-small aria-selected:font-[650]"
-        data-ref={itemRef}
-        onClick={(event) => event.currentTarget.focus()}
-        onContextMenu={(event) => {
-          event.preventDefault();
-          openMenuAt(itemRef, event.currentTarget);
-        }}
-        onFocus={() => onFocus(itemRef)}
-        onKeyDown={() => {}}
-        role="treeitem"
-        style={{ paddingLeft: (level - 1) * 14 + 2 }}
-        tabIndex={active ? 0 : -1}
-      >
-        {label}
-      </div>
-    );
-  },
-  (a, b) =>
-    a.label === b.label &&
-    a.active === b.active &&
-    a.selected === b.selected &&
-    a.expanded === b.expanded &&
-    a.position === b.position &&
-    a.of === b.of &&
-    a.itemRef === b.itemRef,
-);
+const OutlineLine = memo(function OutlineLine(props: LineProps): JSX.Element {
+  const { itemRef, label, level, expanded, active, selected, position, of, onFocus } = props;
+  return (
+    <div
+      aria-expanded={expanded ?? undefined}
+      aria-level={level}
+      aria-posinset={position}
+      aria-selected={selected}
+      aria-setsize={of}
+      className="cursor-default py-0.5 text-small aria-selected:font-[650]"
+      data-ref={itemRef}
+      onClick={(event) => event.currentTarget.focus()}
+      onContextMenu={(event) => {
+        event.preventDefault();
+        openMenuAt(itemRef, event.currentTarget);
+      }}
+      onFocus={() => onFocus(itemRef)}
+      onKeyDown={() => {}}
+      role="treeitem"
+      style={{ paddingLeft: (level - 1) * 14 + 2 }}
+      tabIndex={active ? 0 : -1}
+    >
+      {label}
+    </div>
+  );
+});
 
 /** Returns the visible lines from top to bottom. */
 export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>, unfiltered = scene.shown): Line[] {

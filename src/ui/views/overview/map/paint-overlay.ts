@@ -2,8 +2,9 @@
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../../protocol/events.ts';
 import { serviceIdentity } from '../../../look/identity.ts';
+import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
 import { machineNamed } from '../../../state/rows.ts';
-import { type Box, lengthOf, overlaps, type Point, type Polyline, pointAlong } from '../geometry.ts';
+import { lengthOf, type Polyline, pointAlong } from '../geometry.ts';
 import { isOnSession } from '../message-looks.ts';
 import { planCard } from './card-plan.ts';
 import { drawCross, drawHeart, drawTimer } from './draw-glyphs.ts';

@@ -2,29 +2,20 @@
 
 import { select } from 'd3-selection';
 import { type D3ZoomEvent, type ZoomBehavior, zoom, zoomIdentity } from 'd3-zoom';
-import type { ObjectRef } from '../../../../protocol/events.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { showTerminal } from '../../../state/dock.ts';
 import { unzoomedPoint, unzoomedSize } from '../../../state/element-scale.ts';
-import type { View } from '../../../state/geometry.ts';
 import { splitRef } from '../../../state/rows.ts';
+import { type ToolState, useTools } from '../../../state/tools.ts';
 import type { MapPainter } from './map-painter.ts';
 
 const LONG_PRESS_MS = 500;
 /** Fingers are wider than a pointer. */
 const TOUCH_SLACK = 8;
 
-export interface PointerBinding {
-  reset(): void;
-  zoomBy(factor: number): void;
-  /** Centres the view on this point of the map. */
-  moveTo(x: number, y: number): void;
-  unbind(): void;
-}
-
-/** Pan and zoom by d3, selection, hover, menu and terminal by pointer. */
-export function bindPointer(element: HTMLElement, painter: MapPainter, onView: (view: View) => void): PointerBinding {
-  const behavior = zoomOver(element, painter, onView);
+/** Pan and zoom by d3, selection, hover, menu and terminal by pointer. Returns a function that unbinds them. */
+export function bindPointer(element: HTMLElement, painter: MapPainter): () => void {
+  const behavior = zoomOver(element, painter);
   const host = select(element);
   host.call(behavior).on('dblclick.zoom', null);
   const world = () => useCluster.getState();
@@ -38,12 +29,9 @@ export function bindPointer(element: HTMLElement, painter: MapPainter, onView: (
     // Touch events are captured, because d3-zoom stops them.
     element.addEventListener(kind, handle, { signal: cancel.signal, capture: kind.startsWith('touch') });
 
-  let press: ReturnType<typeof setTimeout> | null = null;
+  let press: ReturnType<typeof setTimeout> | undefined;
   let pressedLong = false;
-  const endPress = () => {
-    if (press !== null) clearTimeout(press);
-    press = null;
-  };
+  const endPress = () => clearTimeout(press);
   on('pointermove', (event) => {
     if (event.pointerType === 'touch' || event.buttons !== 0) return;
     const ref = onCanvas(event) ? refAt(event) : null;
@@ -71,9 +59,7 @@ export function bindPointer(element: HTMLElement, painter: MapPainter, onView: (
   });
   on('dblclick', (event) => {
     const ref = onCanvas(event) ? refAt(event) : null;
-    if (ref === null) return;
-    const machine = machineOf(ref);
-    if (machine !== null) showTerminal(machine);
+    if (ref?.startsWith('machine:')) showTerminal(splitRef(ref).id);
   });
   on('touchstart', (event) => {
     const touch = event.touches[0];
@@ -91,32 +77,23 @@ export function bindPointer(element: HTMLElement, painter: MapPainter, onView: (
   on('touchmove', endPress);
   on('touchend', endPress);
   on('touchcancel', endPress);
-  return {
-    reset: () => behavior.transform(host, zoomIdentity),
+  const move: ToolState['move'] = {
+    showAll: () => behavior.transform(host, zoomIdentity),
     zoomBy: (factor) => behavior.scaleBy(host, factor),
     moveTo: (x, y) => {
       const { scale } = unzoomedSize(element);
       behavior.translateTo(host, x * scale, y * scale);
     },
-    unbind() {
-      cancel.abort();
-      endPress();
-      host.on('.zoom', null);
-    },
+  };
+  useTools.setState({ move });
+  return () => {
+    cancel.abort();
+    endPress();
+    host.on('.zoom', null);
   };
 }
 
-/** The host whose terminal a double click opens. */
-function machineOf(ref: ObjectRef): string | null {
-  const { kind, id } = splitRef(ref);
-  return kind === 'machine' ? id : null;
-}
-
-function zoomOver(
-  element: HTMLElement,
-  painter: MapPainter,
-  onView: (view: View) => void,
-): ZoomBehavior<HTMLElement, unknown> {
+function zoomOver(element: HTMLElement, painter: MapPainter): ZoomBehavior<HTMLElement, unknown> {
   // d3 works in page pixels.
   const scale = () => unzoomedSize(element).scale;
   return zoom<HTMLElement, unknown>()
@@ -124,10 +101,6 @@ function zoomOver(
     .extent(() => [
       [0, 0],
       [painter.width * scale(), painter.height * scale()],
-    ])
-    .translateExtent([
-      [0, 0],
-      [1, 1],
     ])
     .constrain((transform) => {
       // Panning stops at the edges of the map.
@@ -145,6 +118,6 @@ function zoomOver(
     .on('zoom', ({ transform }: D3ZoomEvent<HTMLElement, unknown>) => {
       const view = { k: transform.k, x: transform.x / scale(), y: transform.y / scale() };
       painter.setView(view);
-      onView(view);
+      useTools.setState({ view });
     });
 }

@@ -7,7 +7,7 @@ import {
   withMachine,
   withNode,
 } from '../../../../testing/fixtures/ui/snapshots.ts';
-import { type Box, overlaps } from '../geometry.ts';
+import { type Box, overlaps } from '../../../state/geometry.ts';
 import { planCard, tileBox } from './card-plan.ts';
 import { boxOf, objectAt } from './hit-test.ts';
 import { MapModeller } from './map-model.ts';

@@ -1,11 +1,12 @@
 /** The map as data. It is the same at every zoom: the inside of a card is laid out when it is painted. */
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import type { View } from '../../../state/geometry.ts';
+import type { Box, View } from '../../../state/geometry.ts';
+import type { Size } from '../../canvas/element-size.ts';
 import type { Zone } from '../../canvas/zones.ts';
-import type { Box, Measure } from '../geometry.ts';
+import type { Measure } from '../geometry.ts';
 import { placeTray, type Tray } from '../tray.ts';
 import type { MapModel } from './map-model.ts';
-import { type Group, type NodePositions, positionNodes, type Size } from './node-positions.ts';
+import { type Group, type NodePositions, positionNodes } from './node-positions.ts';
 
 export interface SceneInput extends MapModel, Size {
   /** Has only the rows that pass the filter. */

@@ -1,10 +1,9 @@
 /** The power button of each zone, and its totals for screen readers. The canvas draws the frames and their titles. */
 import { t } from '@lingui/core/macro';
-import { Power } from 'lucide-react';
 import type { JSX } from 'react';
 import { useCanFault } from '../../../actions/quick-actions.ts';
-import { Button } from '../../../components/button.tsx';
 import { useTools } from '../../../state/tools.ts';
+import { PowerButton } from '../../canvas/controls/power-button.tsx';
 import { toggleZonePower } from '../../canvas/zones.ts';
 import { type Scene, zoneFoot } from './scene.ts';
 
@@ -20,11 +19,8 @@ export function ZoneButtons({ scene }: { scene: Scene }): JSX.Element[] {
       <div key={name} data-drawing="zone" className="absolute flex" style={{ left: button?.x, top: button?.y }}>
         <span className="sr-only">{`${name}: ${totals[0]}`}</span>
         {canKill && button && (
-          <Button
-            data-control="faults"
-            data-start={isOn ? undefined : ''}
-            variant={isOn ? 'danger' : 'primary'}
-            icon={Power}
+          <PowerButton
+            isOn={isOn}
             aria-label={label}
             tooltip={label}
             style={{ width: button.w, height: button.h, minWidth: 0, minHeight: 0 }}
