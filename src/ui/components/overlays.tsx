@@ -1,7 +1,7 @@
 /** The open menu, popover and tooltip. React Aria positions them and handles focus, keys and dismissal. */
 
 import { Check } from 'lucide-react';
-import { type ReactNode, useEffect, useMemo } from 'react';
+import { type JSX, type ReactNode, useEffect, useMemo } from 'react';
 import {
   Dialog,
   Header,
@@ -10,6 +10,7 @@ import {
   MenuItem,
   MenuSection,
   Popover,
+  type PopoverProps,
   Text,
   Tooltip,
   TooltipTriggerStateContext,
@@ -45,16 +46,7 @@ export function MenuOverlay(props: AnchoredMenuProps) {
   const { anchor, label, sections, placement = 'bottom start', focus = true, onClose } = props;
   useReplayedKeys();
   return (
-    <Popover
-      {...useAnchor(anchor)}
-      isOpen
-      onOpenChange={onClose}
-      placement={placement}
-      offset={4}
-      aria-label={label}
-      data-overlay=""
-      className={surface}
-    >
+    <Surface anchor={anchor} onOpenChange={onClose} placement={placement} offset={4} aria-label={label}>
       <Menu aria-label={label} autoFocus={focus} onClose={onClose} shouldFocusWrap className="min-w-44 outline-none">
         {sections
           .filter(({ items }) => items.length > 0)
@@ -77,7 +69,7 @@ export function MenuOverlay(props: AnchoredMenuProps) {
             );
           })}
       </Menu>
-    </Popover>
+    </Surface>
   );
 }
 
@@ -114,19 +106,11 @@ export function PopoverOverlay({ anchor, title, placement = 'bottom start', onCl
   useReplayedKeys();
   useFocusFallback(anchor);
   return (
-    <Popover
-      {...useAnchor(anchor)}
-      isOpen
-      onOpenChange={onClose}
-      placement={placement}
-      offset={6}
-      data-overlay=""
-      className={surface}
-    >
+    <Surface anchor={anchor} onOpenChange={onClose} placement={placement} offset={6}>
       <Dialog aria-label={title} className="p-3 outline-none">
         {children}
       </Dialog>
-    </Popover>
+    </Surface>
   );
 }
 
@@ -144,4 +128,8 @@ export function TooltipOverlay(props: { id: string; anchor: Element; onClose: ()
       </Tooltip>
     </TooltipTriggerStateContext>
   );
+}
+
+function Surface({ anchor, ...popover }: PopoverProps & { anchor: Element }): JSX.Element {
+  return <Popover {...useAnchor(anchor)} {...popover} isOpen data-overlay="" className={surface} />;
 }

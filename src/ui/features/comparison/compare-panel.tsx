@@ -119,11 +119,10 @@ function DifferenceList({ left, right }: { left: string; right: string }) {
 
 function Row({ difference }: { difference: Difference }) {
   const { what, left, right, refs } = difference;
-  const isThing = refs.left !== null || refs.right !== null;
   return (
     <tr className="border-t border-line align-top">
       <th scope="row" className="py-[3px] pr-2 text-left font-[650] break-words">
-        {isThing ? (
+        {refs?.left || refs?.right ? (
           <button
             type="button"
             onClick={() => selectBoth(refs)}

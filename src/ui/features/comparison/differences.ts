@@ -26,7 +26,7 @@ export interface Difference {
   left: string;
   right: string;
   /** The object on each side, if the subject is one. */
-  refs: { left: ObjectRef | null; right: ObjectRef | null };
+  refs?: { left: ObjectRef | null; right: ObjectRef | null };
   /** Further parts to mark. */
   parts?: { left: readonly Marked[]; right: readonly Marked[] };
 }
@@ -48,17 +48,14 @@ export function differences(left: Snapshot, right: Snapshot): Difference[] {
 
 /** Returns everything to mark on one side. */
 export function marked(found: readonly Difference[], side: 'left' | 'right'): ReadonlySet<Marked> {
-  return new Set(found.flatMap(({ refs, parts }) => [...(refs[side] ? [refs[side]] : []), ...(parts?.[side] ?? [])]));
+  return new Set(found.flatMap(({ refs, parts }) => [...(refs?.[side] ? [refs[side]] : []), ...(parts?.[side] ?? [])]));
 }
-
-const nothing = { left: null, right: null };
 
 function ofSwarm(left: Snapshot, right: Snapshot): Difference[] {
   const row = (what: string, words: (side: Snapshot) => string): Difference => ({
     what,
     left: words(left),
     right: words(right),
-    refs: nothing,
   });
   return [
     row(t`Quorum`, quorumText),
@@ -98,7 +95,7 @@ function ofLogs(left: Snapshot, right: Snapshot): Difference[] {
     return entry ? `${from}: ${entry.note}` : t`committed up to entry ${index}`;
   };
   const parts: Marked[] = [`log:${from}`];
-  return [{ what: t`Raft log`, left: words(a), right: words(b), refs: nothing, parts: { left: parts, right: parts } }];
+  return [{ what: t`Raft log`, left: words(a), right: words(b), parts: { left: parts, right: parts } }];
 }
 
 const committed = ({ entries, commitIndex }: RaftView) => entries.filter(({ index }) => index <= commitIndex);
@@ -115,8 +112,8 @@ function ofRequests(left: Snapshot, right: Snapshot): Difference[] {
   const sums = (side: Snapshot) => sumOf(side.network?.loads ?? []);
   const [a, b] = [sums(left), sums(right)];
   return [
-    { what: t`Failed requests`, left: failureText(a), right: failureText(b), refs: nothing },
-    { what: t`Answered by`, left: taskCount(a.answering), right: taskCount(b.answering), refs: nothing },
+    { what: t`Failed requests`, left: failureText(a), right: failureText(b) },
+    { what: t`Answered by`, left: taskCount(a.answering), right: taskCount(b.answering) },
   ];
 }
 

@@ -8,8 +8,6 @@ export function networkDifferences(left: Snapshot, right: Snapshot): Difference[
   return [...ofPorts(left, right), ...ofNetworks(left, right), ...ofBalancers(left, right)];
 }
 
-const nothing = { left: null, right: null };
-
 /** A published port, with its mode on each node where it is open. */
 interface Port {
   name: string;
@@ -44,7 +42,6 @@ function ofPorts(left: Snapshot, right: Snapshot): Difference[] {
       what: t`Port ${port}`,
       left: portText(a, left),
       right: portText(b, right),
-      refs: nothing,
       parts: { left: differing(a, b), right: differing(b, a) },
     };
   });
@@ -79,7 +76,6 @@ function ofNetworks(left: Snapshot, right: Snapshot): Difference[] {
       what: t`Network ${name}`,
       left: words(a),
       right: words(b),
-      refs: nothing,
       parts: { left: a ? parts : [], right: b ? parts : [] },
     };
   });
@@ -120,7 +116,6 @@ function ofBalancers(left: Snapshot, right: Snapshot): Difference[] {
       what: t`Load balancers of ${name}`,
       left: words(a),
       right: words(b),
-      refs: nothing,
       parts: { left: differing(a, b), right: differing(b, a) },
     };
   });

@@ -131,16 +131,8 @@ const publish: Comparison = {
 /** In the order in which they are offered. */
 export const comparisons: readonly Comparison[] = [managers, order, publish];
 
-/** The settings that can differ between two copies of a scenario. */
-export interface ScenarioSettings {
-  seed?: number;
-  managers?: number;
-  profile?: Start['profile'];
-  preVote?: boolean;
-}
-
 /** Returns the scenario with the settings changed; its nodes and services stay. */
-export function withSetting(start: Start, { seed, managers: wanted, profile, preVote }: ScenarioSettings): Start {
+export function withSetting(start: Start, { seed, managers: wanted, profile, preVote }: Partial<Start>): Start {
   const members = start.managers + start.workers;
   const count = wanted === undefined ? start.managers : Math.max(1, Math.min(members, wanted));
   return {

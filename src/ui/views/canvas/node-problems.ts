@@ -1,6 +1,7 @@
 /** Says why a node may not pass traffic, or may have tasks that the swarm has given up. */
 
 import { t } from '@lingui/core/macro';
+import { cached } from '../../../lib/cached.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { outageOf, reachabilityOf } from '../../../protocol/reachability.ts';
 import type { LinkView, MachineView, NodeView, Snapshot } from '../../../protocol/snapshot.ts';
@@ -67,16 +68,16 @@ const peersByLinks = new WeakMap<readonly LinkView[], Map<string, Set<string>>>(
 
 /** A request needs both directions of a link, so one cut direction counts. */
 function cutPeers(links: Snapshot['links'], name: string): ReadonlySet<string> {
-  if (!links) return NO_PEERS;
-  let peers = peersByLinks.get(links);
-  if (!peers) {
-    peersByLinks.set(links, (peers = new Map()));
-    for (const { from, to } of links.filter(({ cut }) => cut)) {
-      peers.set(from, (peers.get(from) ?? new Set<string>()).add(to));
-      peers.set(to, (peers.get(to) ?? new Set<string>()).add(from));
-    }
+  return (links && cached(peersByLinks, links, allCutPeers).get(name)) ?? NO_PEERS;
+}
+
+function allCutPeers(links: readonly LinkView[]): Map<string, Set<string>> {
+  const peers = new Map<string, Set<string>>();
+  for (const { from, to } of links.filter(({ cut }) => cut)) {
+    peers.set(from, (peers.get(from) ?? new Set<string>()).add(to));
+    peers.set(to, (peers.get(to) ?? new Set<string>()).add(from));
   }
-  return peers.get(name) ?? NO_PEERS;
+  return peers;
 }
 
 /** Returns when the heartbeats were due that the leader has not received. */

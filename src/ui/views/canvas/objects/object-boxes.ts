@@ -1,5 +1,6 @@
 /** Finds where objects are in the current view: elements by their `data-ref`, and whatever a canvas has registered. */
 import { useEffect, useState } from 'react';
+import { shallow } from 'zustand/shallow';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { unzoomedSize } from '../../../state/element-scale.ts';
@@ -78,11 +79,7 @@ export function watchObjectBoxes(listener: (boxes: ObjectBoxes) => void): () => 
 }
 
 function isSame(a: ObjectBoxes, b: ObjectBoxes): boolean {
-  if (a.size !== b.size) return false;
-  return [...a].every(([ref, { x, y, w, h }]) => {
-    const other = b.get(ref);
-    return other?.x === x && other.y === y && other.w === w && other.h === h;
-  });
+  return a.size === b.size && [...a].every(([ref, box]) => shallow(box, b.get(ref)));
 }
 
 /** Follows the boxes of the objects in the current view. It measures while mounted, so mount its user only when needed. */
