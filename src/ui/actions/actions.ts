@@ -296,6 +296,7 @@ const serviceActions: readonly Action[] = [
   serviceAction('remove', t`Remove`, ({ name }) => onManager(`docker service rm ${name}`)),
 ];
 
+/** All actions, in the order of menus and buttons. */
 export const actions = {
   machine: [...nodeActions, ...nodeFaults],
   container: containerActions,

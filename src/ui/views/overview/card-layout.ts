@@ -69,6 +69,7 @@ export interface CardPlan {
   /** The height of each row of tiles. */
   rows: number[];
   spots: Spot[];
+  /** The distance between the wires that run down beside stacked tiles; 0 if the tiles are not stacked. */
   wirePitch: number;
 }
 

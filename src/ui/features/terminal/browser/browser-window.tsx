@@ -156,6 +156,7 @@ function Failure({ page, result }: { page: ShownPage; result: Failed }) {
   );
 }
 
+/** The code is Chromium's, which is what people search for. */
 function failureWords({ reason, connected }: Failed, host: string): [headline: string, code: string] {
   switch (reason) {
     case 'name not found':

@@ -31,6 +31,7 @@ interface Line {
 
 interface LineProps extends Omit<Line, 'ref' | 'parent'> {
   itemRef: ObjectRef;
+  /** The line that the Tab key leads to. */
   active: boolean;
   selected: boolean;
   onFocus(ref: ObjectRef): void;
