@@ -54,7 +54,7 @@ async function kill(page: Page): Promise<void> {
   await page.close();
 }
 
-// `src/worker/persistence/autosave/killed-tab.test.ts` does this fifty times without a browser.
+// `src/worker/autosave/killed-tab.test.ts` does this fifty times without a browser.
 test('a tab killed during commands keeps every acknowledged one @long', async ({ context, page }) => {
   await page.close();
   const acknowledged = new Set<string>();

@@ -4,7 +4,7 @@
 import type { Start } from '../protocol/start.ts';
 import type { SandboxPlatform } from '../sandbox/simulation/platform.ts';
 import type { World } from '../sandbox/simulation/world.ts';
-import type { AutosavePlatform } from './persistence/autosave/autosave-api.ts';
+import type { AutosavePlatform } from './autosave/autosave-api.ts';
 
 export interface SessionPlatform extends AutosavePlatform, SandboxPlatform {
   later(callback: () => void, ms: number): void;

@@ -34,7 +34,7 @@ const session = new Session({
   startNamed: scenarioNamed,
   loadCommands,
   loadPrograms,
-  loadAutosave: () => requiredCode(() => import('./persistence/autosave/autosave.ts')),
+  loadAutosave: () => requiredCode(() => import('./autosave/autosave.ts')),
   unixTime: () => Date.now(),
 });
 

@@ -1,6 +1,7 @@
 /** Reads an assignment and its results from the disk, and grades them. */
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { Challenges } from '../../course/challenges/challenges.ts';
 import { BadLesson } from '../../course/format/markdown/mistake.ts';
 import type { CourseSource } from '../../course/grading/assignment.ts';
 import { MAX_ASSIGNMENT, readAssignment } from '../../course/grading/assignment-file.ts';
@@ -19,8 +20,7 @@ import { isSystemFile } from '../../course/grading/system-file.ts';
 import { MERGED_LESSONS, outline } from '../../course/outline.ts';
 import { decodeTextOrNull } from '../../lib/decode-text.ts';
 import type { ReplayProgress } from '../../protocol/replay.ts';
-import { Challenges } from '../../worker/classroom/challenges.ts';
-import { ReplayCancelled } from '../../worker/replay/slices.ts';
+import { ReplayCancelled } from '../../sandbox/replay/slices.ts';
 import { localPlatform } from '../library/local-session.ts';
 import { InputError } from '../library/read-stack-files.ts';
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createHostFiles, MemoryFiles } from '../../shell/os/memory-files.ts';
-import { readSavedFiles } from '../../worker/persistence/read-saved-files.ts';
+import { readSavedFiles } from '../saved/read-saved-files.ts';
 import { withExamples, withoutExamples } from './example-disk.ts';
 
 const EXAMPLES = '/home/docker/examples';

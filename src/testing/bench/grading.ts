@@ -1,7 +1,8 @@
 /** Measures the wall time of grading a class, in Node.js. */
+
+import { Challenges } from '../../course/challenges/challenges.ts';
 import { gradeFile, rosterOf, schemeOf } from '../../course/grading/roster.ts';
 import { localPlatform } from '../../node/library/local-session.ts';
-import { Challenges } from '../../worker/classroom/challenges.ts';
 import { doHomework } from '../classroom/homework.ts';
 import { courseFiles } from '../lessons/course-files.ts';
 import { connect } from '../saved-work/page-calls.ts';

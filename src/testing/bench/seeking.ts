@@ -5,7 +5,7 @@ import type { Checkpoint } from '../../engine/checkpoint.ts';
 import type { Cluster } from '../../engine/cluster.ts';
 import { Random, seedStream } from '../../engine/kernel/random.ts';
 import { createCluster, restoreCluster } from '../../images/clusters.ts';
-import { TimeTravel } from '../../worker/history/time-travel.ts';
+import { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import { type Measurement, milliseconds, type Section } from './measurement.ts';
 
 const SECOND = 1_000_000;

@@ -6,8 +6,8 @@ import { challengeOf } from '../../course/grading/challenge.ts';
 import { gradeResult, statedGrade } from '../../course/grading/grade.ts';
 import { readResult, writeResult } from '../../course/grading/result.ts';
 import { forFile, layoutOf } from '../../course/grading/work.ts';
-import { decodeLink } from '../../worker/sharing/decode-link.ts';
-import { encodeLink } from '../../worker/sharing/encode-link.ts';
+import { decodeLink } from '../../sandbox/saved/decode-link.ts';
+import { encodeLink } from '../../sandbox/saved/encode-link.ts';
 import { Student } from './student.ts';
 
 const lessonWith = (goals, run = 'node1: docker service scale -d web=0') =>

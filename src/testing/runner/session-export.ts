@@ -3,9 +3,9 @@
  * a `#s=` link.
  */
 import { createCluster } from '../../images/clusters.ts';
+import { encodeLink } from '../../sandbox/saved/encode-link.ts';
+import { positionOf, type SavedSession } from '../../sandbox/saved/saved-session.ts';
 import { Replayer } from '../../sandbox/simulation/recording.ts';
-import { positionOf, type SavedSession } from '../../worker/persistence/saved-session.ts';
-import { encodeLink } from '../../worker/sharing/encode-link.ts';
 import { ENGINE_ASSERTION, type SimulationResult } from '../simulation/simulation.ts';
 
 /** Chat and mail programs truncate longer URLs. */

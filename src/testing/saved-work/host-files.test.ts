@@ -1,6 +1,6 @@
 /** Saved work that depends on a host's files. */
 import { expect, test } from 'vitest';
-import { decodeLink } from '../../worker/sharing/decode-link.ts';
+import { decodeLink } from '../../sandbox/saved/decode-link.ts';
 import { connect } from './page-calls.ts';
 
 const CREATE = 'docker service create -q --name s --mount type=bind,src=/srv/books,dst=/b nginx';

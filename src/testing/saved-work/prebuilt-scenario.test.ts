@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { maxTasks, scenarioOfSize } from '../../content/scenarios/scenarios.ts';
-import { validateSession } from '../../worker/persistence/session-file.ts';
-import { decodeLink } from '../../worker/sharing/decode-link.ts';
+import { decodeLink } from '../../sandbox/saved/decode-link.ts';
+import { validateSession } from '../../sandbox/saved/session-file.ts';
 import { connect } from './page-calls.ts';
 
 test('a prebuilt cluster reopens exactly after a restart and a scale', async () => {

@@ -1,7 +1,7 @@
 /** Saved work opens with the state that its author saw, on this engine and on engines that are changed on purpose. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';
-import { decodeLink } from '../../worker/sharing/decode-link.ts';
+import { decodeLink } from '../../sandbox/saved/decode-link.ts';
 import { type HistorySample, type VisibleState, visibleState } from './histories.ts';
 import { connect } from './page-calls.ts';
 import { everyday, everything, extraEvent, type Perturbation, shiftedIds, slower, together } from './perturbations.ts';

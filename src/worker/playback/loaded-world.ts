@@ -9,10 +9,11 @@ import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { PageMessage, WorkerMessage } from '../../protocol/worker-messages.ts';
 import type { CommandRunner, TypedCommand } from '../../sandbox/commands/command-runner.ts';
+import { sampleOutages } from '../../sandbox/history/sample-outages.ts';
+import { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
-import { TimeTravel } from '../history/time-travel.ts';
-import type { SavedShells } from '../persistence/autosave/autosave-entry.ts';
+import type { SavedShells } from '../autosave/autosave-entry.ts';
 import type { SessionPlatform } from '../platform.ts';
 import type { Buttons } from '../terminals/buttons.ts';
 import type { HostTerminal } from '../terminals/host-terminal.ts';
@@ -20,7 +21,6 @@ import { OpenEditors } from '../terminals/open-editors.ts';
 import type { TerminalSessions } from '../terminals/terminal-sessions.ts';
 import { LiveInvariants } from './live-invariants.ts';
 import type { Inputs } from './page-network.ts';
-import { sampleOutages } from './sample-outages.ts';
 
 type TerminalMessage = Extract<PageMessage, { type: `terminal-${string}` }>;
 

@@ -8,9 +8,9 @@ import { NO_OUTAGES } from '../../protocol/outage-span.ts';
 import { NO_REQUESTS } from '../../protocol/request-history.ts';
 import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
 import type { TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
+import type { Branch } from '../../sandbox/history/time-travel.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import type { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
-import type { Branch } from '../history/time-travel.ts';
 import { type Inputs, PageNetwork } from './page-network.ts';
 import { diffSnapshots, isOnlyLater } from './snapshot-delta.ts';
 

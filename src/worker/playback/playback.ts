@@ -9,10 +9,11 @@ import { CallError } from '../../protocol/call-error.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { CheckView, Snapshot } from '../../protocol/snapshot.ts';
 import type { AdvanceResult, LookTarget, TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
+import { noteOutages } from '../../sandbox/history/sample-outages.ts';
+import type { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import { type Position, type RecordedInput, Replayer } from '../../sandbox/simulation/recording.ts';
 import type { AdvanceOptions, World } from '../../sandbox/simulation/world.ts';
 import { concernsStories, diagnose, noteEvents } from '../../sandbox/simulation/world-diagnosis.ts';
-import type { TimeTravel } from '../history/time-travel.ts';
 import type { SessionPlatform } from '../platform.ts';
 import { Breakpoints } from './breakpoints.ts';
 import { FrameSnapshot } from './frame-snapshot.ts';
@@ -22,7 +23,6 @@ import type { LoadedWorld } from './loaded-world.ts';
 import { limitIn, type Pacer } from './pacer.ts';
 import type { PageView } from './page-view.ts';
 import { PublishThrottle } from './publish-throttle.ts';
-import { noteOutages } from './sample-outages.ts';
 import { holdsNow } from './stop-conditions.ts';
 
 /** The parts of the session that a playback uses. They outlive it when another cluster is loaded. */

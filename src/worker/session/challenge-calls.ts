@@ -1,10 +1,11 @@
 /** Answers the page's calls about graded challenges. */
+
+import { Challenges } from '../../course/challenges/challenges.ts';
+import { recordChallenge } from '../../course/challenges/record-challenge.ts';
 import type { Challenge } from '../../course/grading/challenge.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { PageCall, PageCallResult } from '../../protocol/worker-messages.ts';
-import { Challenges } from '../classroom/challenges.ts';
-import { recordChallenge } from '../classroom/record-challenge.ts';
-import { InvalidSessionError } from '../persistence/saved-session.ts';
+import { InvalidSessionError } from '../../sandbox/saved/saved-session.ts';
 import type { SessionPlatform } from '../platform.ts';
 import type { ReplayMonitor } from './replay-monitor.ts';
 import type { SessionContext } from './session-context.ts';

@@ -1,8 +1,8 @@
 /** Shows the pages the progress of a long replay, and lets them cancel it. Recordings can be replayed beside other work. */
 import { t } from '@lingui/core/macro';
 import type { OpeningWorld, WorkerMessage } from '../../protocol/worker-messages.ts';
+import { type OnProgress, ReplayCancelled } from '../../sandbox/replay/slices.ts';
 import type { SessionPlatform } from '../platform.ts';
-import { type OnProgress, ReplayCancelled } from '../replay/slices.ts';
 
 interface Replay {
   from: Exclude<OpeningWorld['from'], 'start'>;

@@ -2,17 +2,17 @@
 import { requiredCode } from '../../lib/required-code.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { AutosaveOutcome, PageCall, PageCallResult } from '../../protocol/worker-messages.ts';
-import { type RestoredEntry, UnreadableEntryError } from '../persistence/autosave/autosave-api.ts';
-import type { SavedShells } from '../persistence/autosave/autosave-entry.ts';
-import type { LazyAutosave } from '../persistence/autosave/lazy-autosave.ts';
-import { bookmarksOf, delayBookmarks } from '../persistence/saved-bookmarks.ts';
-import { listSavedFiles, type SavedFiles } from '../persistence/saved-files.ts';
-import { InvalidSessionError, type SavedSession } from '../persistence/saved-session.ts';
+import { type OpenedSession, replaySavedSession } from '../../sandbox/replay/replay-session.ts';
+import { ReplayCancelled } from '../../sandbox/replay/slices.ts';
+import { bookmarksOf, delayBookmarks } from '../../sandbox/saved/saved-bookmarks.ts';
+import { listSavedFiles, type SavedFiles } from '../../sandbox/saved/saved-files.ts';
+import { InvalidSessionError, type SavedSession } from '../../sandbox/saved/saved-session.ts';
+import { type RestoredEntry, UnreadableEntryError } from '../autosave/autosave-api.ts';
+import type { SavedShells } from '../autosave/autosave-entry.ts';
+import type { LazyAutosave } from '../autosave/lazy-autosave.ts';
 import type { SessionPlatform } from '../platform.ts';
 import type { Pacer } from '../playback/pacer.ts';
 import type { Playback } from '../playback/playback.ts';
-import { type OpenedSession, replaySavedSession } from '../replay/replay-session.ts';
-import { ReplayCancelled } from '../replay/slices.ts';
 import type { ReplayMonitor } from './replay-monitor.ts';
 
 type OpenCall = Extract<PageCall, { call: 'open' }>;

@@ -24,12 +24,12 @@ import type {
   WorkerMessage,
 } from '../../protocol/worker-messages.ts';
 import type { TypedCommand } from '../../sandbox/commands/command-runner.ts';
+import { startAmbientClients } from '../../sandbox/history/ambient-clients.ts';
+import { TimeTravel } from '../../sandbox/history/time-travel.ts';
+import { listSavedFiles } from '../../sandbox/saved/saved-files.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
-import { startAmbientClients } from '../history/ambient-clients.ts';
-import { TimeTravel } from '../history/time-travel.ts';
-import type { SavedShells } from '../persistence/autosave/autosave-entry.ts';
-import { LazyAutosave } from '../persistence/autosave/lazy-autosave.ts';
-import { listSavedFiles } from '../persistence/saved-files.ts';
+import type { SavedShells } from '../autosave/autosave-entry.ts';
+import { LazyAutosave } from '../autosave/lazy-autosave.ts';
 import type { SessionPlatform } from '../platform.ts';
 import { Breakpoints } from '../playback/breakpoints.ts';
 import { LoadedWorld, type WorldListener } from '../playback/loaded-world.ts';

@@ -1,4 +1,5 @@
 /** The readers of links and session files as one lazy chunk, so that valibot stays out of the first picture. */
-export { readSavedFiles } from '../persistence/read-saved-files.ts';
-export { readSessionFile } from '../persistence/session-file.ts';
-export { decodeLink } from './decode-link.ts';
+
+export { decodeLink } from '../../sandbox/saved/decode-link.ts';
+export { readSavedFiles } from '../../sandbox/saved/read-saved-files.ts';
+export { readSessionFile } from '../../sandbox/saved/session-file.ts';

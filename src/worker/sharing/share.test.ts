@@ -6,13 +6,13 @@ import type { Cluster } from '../../engine/cluster.ts';
 import { createCluster, restoreCluster } from '../../images/clusters.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { PageCall, PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
+import { decodeLink } from '../../sandbox/saved/decode-link.ts';
+import { encodeLink } from '../../sandbox/saved/encode-link.ts';
+import { InvalidSessionError, type SavedSession } from '../../sandbox/saved/saved-session.ts';
+import { readSessionFile } from '../../sandbox/saved/session-file.ts';
 import { createMessageTurn } from '../../sandbox/simulation/message-turn.ts';
 import * as commands from '../commands.ts';
-import { InvalidSessionError, type SavedSession } from '../persistence/saved-session.ts';
-import { readSessionFile } from '../persistence/session-file.ts';
 import { type PageLink, Session } from '../session/session.ts';
-import { decodeLink } from './decode-link.ts';
-import { encodeLink } from './encode-link.ts';
 
 await commands.fetchTools();
 

@@ -5,11 +5,11 @@ import { requiredCode } from '../../lib/required-code.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import { isImported } from '../../protocol/import.ts';
 import type { PageCall, PageCallResult } from '../../protocol/worker-messages.ts';
-import { withBookmarks } from '../persistence/saved-bookmarks.ts';
-import { saveSession } from '../persistence/saved-branches.ts';
-import type { SavedSession } from '../persistence/saved-session.ts';
+import { encodeLink } from '../../sandbox/saved/encode-link.ts';
+import { withBookmarks } from '../../sandbox/saved/saved-bookmarks.ts';
+import { saveSession } from '../../sandbox/saved/saved-branches.ts';
+import type { SavedSession } from '../../sandbox/saved/saved-session.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
-import { encodeLink } from './encode-link.ts';
 
 type ShareCall = Extract<PageCall, { call: 'share' }>;
 

@@ -4,6 +4,7 @@ import { CallError } from '../../protocol/call-error.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
 import type { Start } from '../../protocol/start.ts';
 import { fieldsOf } from '../../protocol/untrusted.ts';
+import type { SavedSession } from '../../sandbox/saved/saved-session.ts';
 import { nameOf } from '../../shell/os/paths.ts';
 import { loginEnvironment } from '../../shell/shell.ts';
 import { requestOf } from '../../stacks/docker-output/request-of.ts';
@@ -12,7 +13,6 @@ import { type LoadedStack, loadStack } from '../../stacks/import/load-stack.ts';
 import { type Project, readProject } from '../../stacks/import/project.ts';
 import type { Files } from '../../stacks/import/project-files.ts';
 import { usedFiles } from '../../stacks/import/used-files.ts';
-import type { SavedSession } from '../persistence/saved-session.ts';
 import { editedFiles } from '../terminals/edited-files.ts';
 
 export type Work = Pick<SavedSession, 'start' | 'inputs' | 'files' | 'branches'>;

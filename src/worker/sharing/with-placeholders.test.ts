@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
+import { decodeLink } from '../../sandbox/saved/decode-link.ts';
 import { PRIVATE_PROJECT } from '../../testing/fixtures/private-project.ts';
 import { openStack } from '../../testing/fixtures/tested-stack.ts';
-import { decodeLink } from './decode-link.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 

@@ -1,13 +1,13 @@
 /** Takes the private values of an import out of everything that leaves the session: saved work, reports and exports. */
 import type { SharedItem } from '../../protocol/import.ts';
 import type { PageCall } from '../../protocol/worker-messages.ts';
+import { listSavedFiles } from '../../sandbox/saved/saved-files.ts';
 import { keyOf } from '../../stacks/import/project-files.ts';
 import { credentialsIn } from '../../stacks/masking/credentials.ts';
 import { maskJson, placeholdersFor, reportMask } from '../../stacks/masking/masks.ts';
 import { findPrivateValues, type Holder, type Material } from '../../stacks/masking/private-values.ts';
 import { replaceInOutput, replaceValues } from '../../stacks/masking/replace-values.ts';
 import { rewrittenStacks } from '../../stacks/masking/stack-scalars.ts';
-import { listSavedFiles } from '../persistence/saved-files.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 import { configsIn, EMPTIED, fileContents, withContents } from './file-contents.ts';
 import { type Work, withoutUnusedFiles } from './unused-files.ts';

@@ -7,10 +7,10 @@ import { ambientOrder } from '../../protocol/network-call.ts';
 import type { LoadView } from '../../protocol/network-view.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { PageCall, PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
+import { countUserInputs } from '../../sandbox/history/ambient-clients.ts';
 import { createMessageTurn } from '../../sandbox/simulation/message-turn.ts';
 import { Screen } from '../../shell/text/screen.ts';
 import * as commands from '../commands.ts';
-import { countUserInputs } from '../history/ambient-clients.ts';
 import { type PageLink, Session } from '../session/session.ts';
 
 await commands.fetchTools();

@@ -7,10 +7,10 @@ import type { Cluster } from '../../../engine/cluster.ts';
 import { createCluster, restoreCluster } from '../../../images/clusters.ts';
 import type { FindingCode } from '../../../protocol/finding.ts';
 import { CommandRunner } from '../../../sandbox/commands/command-runner.ts';
+import { inputSchema } from '../../../sandbox/saved/session-schema.ts';
 import { replaySession, SessionRecording, type SessionText } from '../../../sandbox/simulation/recording.ts';
 import { diagnose } from '../../../sandbox/simulation/world-diagnosis.ts';
 import { WorldDriver } from '../../../sandbox/simulation/world-driver.ts';
-import { inputSchema } from '../../../worker/persistence/session-schema.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 
 /** node1 leads, node2 and node3 are managers, and `web` has six replicas on port 80. */

@@ -4,7 +4,7 @@ import { BadLesson } from '../../../course/format/markdown/mistake.ts';
 import type { Assignment } from '../../../course/grading/assignment.ts';
 import { MAX_ASSIGNMENT, readAssignment, slugOf, writeAssignment } from '../../../course/grading/assignment-file.ts';
 import { decodeTextOrNull } from '../../../lib/decode-text.ts';
-import { compress, decompress, TooLarge } from '../../../worker/sharing/link-packing.ts';
+import { compress, decompress, TooLarge } from '../../../sandbox/saved/link-packing.ts';
 import { fetchText, fileAddress } from '../../actions/fetch-text.ts';
 import { downloadText } from '../../components/download.ts';
 import { type LinkedAssignment, urlWithAssignment } from '../../state/requested-session.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { MAX_ASSIGNMENT } from '../../../../course/grading/assignment-file.ts';
-import { compress } from '../../../../worker/sharing/link-packing.ts';
+import { compress } from '../../../../sandbox/saved/link-packing.ts';
 import { linkTo, readLinked } from '../../../player/assignments/assignment-transfer.ts';
 import { assignmentInUrl, lessonInUrl, urlWithoutAssignment } from '../../../state/requested-session.ts';
 import { currentItem, factsOf, newAssignment, withSources } from './assignment-edits.ts';

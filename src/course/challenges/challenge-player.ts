@@ -1,0 +1,96 @@
+/** Applies a student's recorded inputs to the prepared cluster of a challenge, and watches the goals meanwhile. */
+
+import type { Micros } from '../../protocol/events.ts';
+import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
+import { copySandbox, type Sandbox } from '../../sandbox/copy/sandbox.ts';
+import { type OnProgress, Slices } from '../../sandbox/replay/slices.ts';
+import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
+import { type Check, operandsOf } from '../format/check.ts';
+import type { Step } from '../format/lesson.ts';
+import { type StepState, StepWatch } from '../goals/step-watch.ts';
+import { runTrial } from '../trials/trials.ts';
+
+type Typed = Extract<RecordedInput, { kind: 'typed' }>;
+
+/** The intervals between two looks at the goals. A close look is as frequent as in `npm run lesson`. */
+const INTERVAL = { close: 200_000, distant: 5_000_000 } as const;
+/** Virtual seconds after which a command that is run again for its output gets Ctrl-C. */
+const COMMAND_SECONDS = 30;
+const COLUMNS = 120;
+
+export interface Run {
+  sandbox: Sandbox;
+  /** The student's inputs, with their times in this run. */
+  inputs: readonly RecordedInput[];
+  /** The times at which the goals are checked in full. The last is the end of the run. */
+  moments: readonly Micros[];
+  playTo(until: Micros): void;
+  onProgress: OnProgress;
+}
+
+function usesCheck(check: Check, field: string): boolean {
+  return field in check || operandsOf(check).some((operand) => usesCheck(operand, field));
+}
+
+const usesAny = ({ goals = [] }: Step, ...fields: string[]): boolean =>
+  goals.some(({ check }) => fields.some((field) => usesCheck(check, field)));
+
+/** Returns true if the goals depend on states that can pass between two distant looks. */
+export const needsCloseLook = (step: Step): boolean => usesAny(step, 'ever', 'held');
+
+/** Plays the whole run. Returns the goals when they were first all met, or else at the end. */
+export async function playChallenge(step: Step, run: Run, isClose: boolean): Promise<StepState> {
+  const { sandbox, moments } = run;
+  const { world, platform } = sandbox;
+  world.takeEvents();
+  const watch = new StepWatch({ ...step, hints: [] }, world.snapshot());
+  const typed = run.inputs.filter((input) => input.kind === 'typed');
+  const outputs = usesAny(step, 'printed') ? new Outputs(sandbox) : null;
+  const end = moments.at(-1)!;
+  // A fault can end a state at once that the student's page has seen.
+  const looks = [...moments, ...run.inputs.flatMap(({ kind, at }) => (kind === 'fault' ? [at - 1] : []))];
+  const slices = new Slices(platform, run.onProgress, end - world.now, run.inputs);
+  const playTo = (until: Micros): boolean => {
+    run.playTo(until);
+    return true;
+  };
+  let met: StepState | null = null;
+  let now = world.now;
+  do {
+    // A command is taken up just before its time, when none of its own inputs has been applied.
+    while (typed[0] && typed[0].at <= now + 1) {
+      const input = typed.shift()!;
+      watch.noteCommand(input.host, input.command);
+      if (outputs && !met) watch.noteOutput(input.host, await outputs.of(input));
+    }
+    const stops = [typed[0] ? typed[0].at - 1 : end, ...looks.filter((at) => at > now)];
+    now = Math.min(end, now + INTERVAL[isClose ? 'close' : 'distant'], ...stops);
+    await slices.advance(world, now, playTo);
+    run.playTo(now);
+    if (!met) {
+      watch.observe(world.snapshot(), world.takeEvents());
+      if (isClose || moments.includes(now)) await watch.runTrials((check) => runTrial(check, sandbox));
+      if (watch.state.done) met = watch.state;
+    }
+  } while (now < end || typed.length > 0);
+  return met ?? watch.state;
+}
+
+/** A recording holds no output, which anybody could write. Each command is run again on a copy of the cluster. */
+class Outputs {
+  readonly #sandbox: Sandbox;
+  /** It has the variables and files that the earlier commands have left. */
+  #runner: CommandRunner;
+
+  constructor(sandbox: Sandbox) {
+    this.#sandbox = sandbox;
+    this.#runner = sandbox.runner;
+  }
+
+  async of({ host, command }: Typed): Promise<string> {
+    const { runner } = copySandbox({ ...this.#sandbox, runner: this.#runner }, { keepsShells: true });
+    if (!runner.host(host)) return '';
+    this.#runner = runner;
+    return `${(await runner.run(host, command, COLUMNS, COMMAND_SECONDS)).screen.join('\n')}\n`;
+  }
+}

@@ -1,0 +1,167 @@
+/** Begins graded challenges, and replays their recordings. It builds each challenge's cluster once for a whole class. */
+import { t } from '@lingui/core/macro';
+import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
+import { AdaptiveReplay } from '../../sandbox/replay/adaptive-replay.ts';
+import { type OnProgress, ReplayCancelled } from '../../sandbox/replay/slices.ts';
+import { decodeLink } from '../../sandbox/saved/decode-link.ts';
+import { playsAsSaved } from '../../sandbox/saved/marked-start.ts';
+import { outcomeOf } from '../../sandbox/saved/outcome.ts';
+import { readSavedFiles } from '../../sandbox/saved/read-saved-files.ts';
+import { branchesOf } from '../../sandbox/saved/saved-branches.ts';
+import { InvalidSessionError, type SavedSession } from '../../sandbox/saved/saved-session.ts';
+import { type RecordedInput, Replayer, SessionRecording } from '../../sandbox/simulation/recording.ts';
+import type { World } from '../../sandbox/simulation/world.ts';
+import type { StepState } from '../goals/step-watch.ts';
+import type { Challenge } from '../grading/challenge.ts';
+import { needsCloseLook, playChallenge } from './challenge-player.ts';
+import { type ChallengePlatform, type PreparedChallenge, prepareChallenge, sandboxOf } from './prepare-challenge.ts';
+import { sealOf, takeoverIn } from './record-challenge.ts';
+
+/** The number of prepared clusters that are kept. */
+const MOST_PREPARED = 40;
+/** A seal is tried with fewer hints than this. The teacher's copy may have lost some that the student saw. */
+const MOST_HINTS = 100;
+/** On a changed engine, the goals may be met this much later than recorded. */
+const GRACE = 30_000_000;
+
+interface Played {
+  state: StepState;
+  world: World;
+  prepared: PreparedChallenge;
+  /** All inputs since the scenario. */
+  inputs: readonly RecordedInput[];
+  began: number;
+}
+
+interface ReplayOptions {
+  /** Adds the run as a session file. */
+  withSession?: boolean | undefined;
+  onProgress?: OnProgress;
+}
+
+export class Challenges {
+  readonly #platform: ChallengePlatform;
+  readonly #prepared = new Map<string, Promise<PreparedChallenge>>();
+
+  constructor(platform: ChallengePlatform) {
+    this.#platform = platform;
+  }
+
+  /** Returns the session in which a student with this seed takes over. Throws `InvalidSessionError`. */
+  async begin(challenge: Challenge, seed: number, onProgress: OnProgress): Promise<SavedSession> {
+    const prepared = await this.#prepare(challenge, onProgress);
+    const world = this.#platform.restoreWorld(prepared.checkpoint);
+    const recording = new SessionRecording(prepared.start, prepared.inputs);
+    world.reseed(seed);
+    recording.note(world, { kind: 'reseed', seed });
+    return { ...sessionOf(world, prepared, recording.inputs), files: prepared.files };
+  }
+
+  /** Resolves to the reason if the recording cannot be replayed, or if its replay is cancelled. */
+  async replay(
+    challenge: Challenge,
+    recording: ChallengeRecording,
+    options: ReplayOptions = {},
+  ): Promise<ChallengeReplay | string> {
+    try {
+      return await this.#replay(challenge, recording, options);
+    } catch (error) {
+      if (error instanceof InvalidSessionError) return error.message;
+      // An edited input can make the engine throw, which must not stop the other results.
+      return t`This recording cannot be played: ${error instanceof Error ? error.message : String(error)}`;
+    }
+  }
+
+  async #replay(
+    challenge: Challenge,
+    recording: ChallengeRecording,
+    { withSession, onProgress = () => {} }: ReplayOptions,
+  ): Promise<ChallengeReplay> {
+    const { branches: _branches, branch: _branch, ...saved } = await decodeLink(recording.link);
+    const takeover = saved.inputs[takeoverIn(saved.inputs)];
+    if (takeover?.kind !== 'reseed') throw new InvalidSessionError(t`This is not the recording of a challenge.`);
+    const prepared = await this.#prepare(challenge, onProgress);
+    const { now, executed } = this.#platform.restoreWorld(prepared.checkpoint);
+    const isSameStart = playsAsSaved(saved) && takeover.at === now && takeover.after === executed;
+    const play = (from: PreparedChallenge, how: 'exactly' | 'by time'): Promise<Played> =>
+      this.#play(challenge, from, saved, recording, how, onProgress);
+    const exact = isSameStart ? await play(prepared, 'exactly') : null;
+    const isExact = exact?.world.eventHash === saved.hash;
+    const steered = () => prepareChallenge(challenge, this.#platform, onProgress, saved.outcome?.decisions);
+    const played = exact && isExact ? exact : await play(await steered(), 'by time');
+    const { goals, seen = [], done } = played.state;
+    const hints = Array.from({ length: MOST_HINTS }, (_, count) => count);
+    return {
+      isSolved: done,
+      goals: goals.map((isMet, index) => ({ isMet, saw: seen[index] ?? '' })),
+      match: isExact ? 'exact' : isSameStart ? 'altered' : 'adapted',
+      hints: hints.find((count) => sealOf(saved.hash, count) === recording.seal) ?? null,
+      seed: takeover.seed,
+      hash: saved.hash,
+      commands: saved.inputs
+        .slice(takeoverIn(saved.inputs))
+        .flatMap((one) => (one.kind === 'typed' ? [one.command] : [])),
+      began: played.began,
+      recordedAt: saved.at,
+      ...(withSession && {
+        session: JSON.stringify({ ...sessionOf(played.world, played.prepared, played.inputs), files: saved.files }),
+      }),
+    };
+  }
+
+  /** Looks at the goals rarely, which is fast, and plays the run again with a close look only if that can change the verdict. */
+  async #play(
+    { step }: Challenge,
+    prepared: PreparedChallenge,
+    saved: SavedSession,
+    { metAt }: ChallengeRecording,
+    how: 'exactly' | 'by time',
+    onProgress: OnProgress,
+  ): Promise<Played> {
+    const platform = this.#platform;
+    const first = takeoverIn(saved.inputs);
+    const once = async (isClose: boolean): Promise<Played> => {
+      const world = platform.restoreWorld(prepared.checkpoint);
+      const began = world.now;
+      const delay = began - saved.inputs[first]!.at;
+      const inputs = saved.inputs.slice(first).map((input) => ({ ...input, at: input.at + delay }));
+      const recording = new SessionRecording(prepared.start, prepared.inputs);
+      const end = saved.at + delay;
+      const run = { ...branchesOf(saved)[0]!, inputs: saved.inputs.slice(first) };
+      const replayer = how === 'exactly' ? new Replayer(world, inputs) : null;
+      const adaptive = new AdaptiveReplay({ world, recording }, run, delay, (one) => platform.restoreWorld(one));
+      const playTo = (until: number): void => {
+        if (!replayer) adaptive.playTo(Math.max(until, world.now));
+        else if (until < end) replayer.playTo(until);
+        else replayer.playToPosition({ at: end, executed: saved.executed, inputs: inputs.length });
+      };
+      const claimed = metAt === undefined ? [] : [Math.min(end, metAt + delay)];
+      const moments = [...claimed, end, ...(replayer || metAt === undefined ? [] : [end + GRACE])];
+      const sandbox = sandboxOf(world, prepared.start, readSavedFiles(saved.files), platform);
+      const state = await playChallenge(step, { sandbox, inputs, moments, playTo, onProgress }, isClose);
+      return { state, world, prepared, began, inputs: replayer ? [...prepared.inputs, ...inputs] : recording.inputs };
+    };
+    if (needsCloseLook(step)) return once(true);
+    const played = await once(false);
+    return played.state.done || metAt === undefined ? played : once(true);
+  }
+
+  async #prepare(challenge: Challenge, onProgress: OnProgress): Promise<PreparedChallenge> {
+    const key = JSON.stringify(challenge);
+    const prepared = this.#prepared.get(key) ?? prepareChallenge(challenge, this.#platform, onProgress);
+    this.#prepared.set(key, prepared);
+    if (this.#prepared.size > MOST_PREPARED) this.#prepared.delete(this.#prepared.keys().next().value!);
+    try {
+      return await prepared;
+    } catch (error) {
+      // A cancelled preparation must not fail the next student too.
+      if (error instanceof ReplayCancelled) this.#prepared.delete(key);
+      throw error;
+    }
+  }
+}
+
+function sessionOf(world: World, { start }: PreparedChallenge, inputs: readonly RecordedInput[]): SavedSession {
+  const { now: at, executed, eventHash: hash } = world;
+  return { swarmscope: 2, start, inputs: [...inputs], at, executed, hash, outcome: outcomeOf(world, inputs) };
+}

@@ -1,0 +1,33 @@
+/** Turns the student's run of a challenge into a recording. */
+import { sha256 } from '../../lib/sha256.ts';
+import type { ChallengeRecording } from '../../protocol/challenge.ts';
+import type { Micros } from '../../protocol/events.ts';
+import { encodeLink } from '../../sandbox/saved/encode-link.ts';
+import { saveSession } from '../../sandbox/saved/saved-branches.ts';
+import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
+import type { LoadedWorld } from '../../worker/playback/loaded-world.ts';
+
+/** Saved results depend on this formula. */
+export const sealOf = (hash: string, hints: number): string => sha256(`${hash}\n${hints}`).slice(0, 16);
+
+/** Returns the index of the input with which the student takes over, or -1. */
+export const takeoverIn = (inputs: readonly RecordedInput[]): number =>
+  inputs.findLastIndex(({ kind }) => kind === 'reseed');
+
+/**
+ * Records the history that led to the shown moment, without abandoned branches. Returns null if that moment does not
+ * descend from the start of a challenge, or if the history is too long to be kept.
+ */
+export async function recordChallenge(
+  { travel, start, files }: Pick<LoadedWorld, 'travel' | 'start' | 'files'>,
+  hints: number,
+  metAt?: Micros,
+): Promise<ChallengeRecording | null> {
+  const { branches: _branches, branch: _branch, ...session } = saveSession(start, travel);
+  const takeover = takeoverIn(session.inputs);
+  if (takeover < 0 || !travel.branch.recording.complete) return null;
+  // The replay builds its own start. The earlier inputs and the summary would give away solutions and an incident's cause.
+  const { summary: _summary, ...outcome } = session.outcome!;
+  const link = await encodeLink({ ...session, inputs: session.inputs.slice(takeover), outcome, files });
+  return { link, ...(metAt !== undefined && { metAt }), seal: sealOf(session.hash, hints) };
+}

@@ -1,0 +1,23 @@
+/** The client traffic that a scenario with published ports opens with. */
+import { ambientOrder, DEFAULT_CLIENT_RATE } from '../../protocol/network-call.ts';
+import type { SessionInput } from '../simulation/recording.ts';
+import type { TimeTravel } from './time-travel.ts';
+
+/** Starts the traffic as a recorded input, if any service publishes a port. */
+export function startAmbientClients({ branch: { world, recording } }: TimeTravel): void {
+  if (!world.snapshot().services.some(({ ports }) => ports.length > 0)) return;
+  const order = ambientOrder(DEFAULT_CLIENT_RATE);
+  world.startLoad(order);
+  recording.note(world, { kind: 'load-start', order });
+}
+
+/** Counts the inputs that are the user's work: neither the opening traffic nor the mark left by reopening a session. */
+export function countUserInputs(inputs: readonly SessionInput[]): number {
+  const isAutomatic = (input: SessionInput, index: number): boolean =>
+    input.kind === 'abandon' ||
+    input.kind === 'steer' ||
+    input.kind === 'report' ||
+    input.kind === 'typed' ||
+    (index === 0 && input.kind === 'load-start' && input.order.ambient === true);
+  return inputs.filter((input, index) => !isAutomatic(input, index)).length;
+}

@@ -1,0 +1,270 @@
+/**
+ * Rewinding and branching. A run is stored as checkpoints and inputs, so any earlier time can be shown. An input in the
+ * past starts a new branch and keeps the original. The page shows either the live end of a branch, where the simulation
+ * advances, or a replay of its past.
+ */
+import { OutageLog } from '../../diagnosis/outage-log.ts';
+import type { EventId, Micros } from '../../protocol/events.ts';
+import type { Start } from '../../protocol/start.ts';
+import type { BranchView, LookTarget } from '../../protocol/worker-messages.ts';
+import { type Position, type RecordedInput, Replayer, SessionRecording } from '../simulation/recording.ts';
+import type { AdvanceOptions, World, WorldCheckpoint } from '../simulation/world.ts';
+import { Checkpoints, type StoredCheckpoint } from './checkpoints.ts';
+
+/** One line of history. */
+export interface Branch {
+  readonly id: number;
+  /** The parent branch and the fork position. Null for the first branch. */
+  readonly from: (Position & { readonly branch: number; readonly lastEvent: EventId }) | null;
+  /** The simulation at the branch's live end. */
+  readonly world: World;
+  readonly recording: SessionRecording;
+  readonly checkpoints: Checkpoints;
+  readonly outages: OutageLog;
+}
+
+/** Where to seek. `before` is the last position at which that event had not happened yet. */
+export type Target = Exclude<LookTarget, string>;
+
+/** Stop conditions for replaying the past. */
+export interface PlayOptions extends Pick<AdvanceOptions, 'stopOnHop' | 'stopOn'> {
+  /** Stops just after the next trace event. */
+  toNextEvent?: boolean;
+}
+
+/** A replay of a branch's past. */
+interface Past {
+  readonly replayer: Replayer;
+}
+
+export class TimeTravel {
+  readonly #restore: (checkpoint: WorldCheckpoint) => World;
+  readonly #branches: Branch[];
+  #current: Branch;
+  #past: Past | null = null;
+
+  /**
+   * `inputs` are the ones that a `Replayer` applies next. `shared` holds the branches of another instance (see
+   * `forComparison`).
+   */
+  constructor(
+    start: Start | null,
+    world: World,
+    restore: (checkpoint: WorldCheckpoint) => World,
+    inputs: readonly RecordedInput[] = [],
+    shared?: { branches: Branch[]; branch: Branch },
+  ) {
+    this.#restore = restore;
+    if (shared) {
+      this.#branches = shared.branches;
+      this.#current = shared.branch;
+      return;
+    }
+    if (!start) throw new Error('a course of the world needs its start');
+    const recording = new SessionRecording(start, inputs);
+    const history = Checkpoints.startingAt(start, world);
+    this.#current = { id: 1, from: null, world, recording, checkpoints: history, outages: new OutageLog(world.now) };
+    this.#branches = [this.#current];
+  }
+
+  /** Returns a second view of the same branches that shows branch `id`, or null if there is no such branch. */
+  forComparison(id: number): TimeTravel | null {
+    const branch = this.#branches.find((one) => one.id === id);
+    if (!branch) return null;
+    return new TimeTravel(null, branch.world, this.#restore, [], { branches: this.#branches, branch });
+  }
+
+  /** The branch that is shown. */
+  get branch(): Branch {
+    return this.#current;
+  }
+
+  /** In order of their ids. */
+  get branches(): readonly Branch[] {
+    return this.#branches;
+  }
+
+  /** The simulation that is shown: the live one or a replay. */
+  get shown(): World {
+    return this.#past?.replayer.world ?? this.#current.world;
+  }
+
+  /** True while an earlier time is shown. */
+  get isPast(): boolean {
+    return this.#past !== null;
+  }
+
+  /** The position that is shown. */
+  get position(): Position {
+    const { world, recording } = this.#current;
+    return (
+      this.#past?.replayer.position ?? { at: world.now, executed: world.executed, inputs: recording.inputs.length }
+    );
+  }
+
+  views(): BranchView[] {
+    return this.#branches.map(({ id, from, world }) => ({
+      id,
+      from: from && { branch: from.branch, at: from.at },
+      end: world.now,
+    }));
+  }
+
+  /** Takes a checkpoint of the live end if one is due. */
+  saveCheckpoint(wallNow: () => number, isWanted = false): void {
+    const { checkpoints: history, recording, world } = this.#current;
+    if (recording.complete) history.saveCheckpoint(world, recording.inputs.length, wallNow, isWanted);
+  }
+
+  /** Seeks to a target. A target at or after the live end shows the live end. */
+  look(target: Target): void {
+    const { world, checkpoints: history } = this.#current;
+    if ('at' in target) {
+      if (target.request && target.at <= world.now) {
+        const replayer = this.#from(history.before(target.request.sentAt - 1), target.request.sentAt - 1);
+        replayer.world.inspectFlow?.(target.request.flow);
+        return replayer.playTo(target.at);
+      }
+      if (target.at >= world.now) return this.lookNow();
+      return this.#from(history.before(target.at), target.at).playTo(Math.max(target.at, history.first.at));
+    }
+    if ('event' in target) {
+      if (target.event >= world.lastEventId) return this.lookNow();
+      return this.#from(history.beforeEvent(target.event + 1), null).playToEvent(target.event, world.now);
+    }
+    const position = this.#lastBefore(target.before);
+    this.#from(history.beforeEvent(target.before), null).playToPosition(position);
+  }
+
+  /** Returns to the live end. */
+  lookNow(): void {
+    this.#past = null;
+  }
+
+  /**
+   * Replays the past up to `until`, or to just after its next trace event. The replay ends when it reaches the live
+   * end.
+   */
+  playPast(until: Micros, { toNextEvent = false, ...stops }: PlayOptions = {}): void {
+    const { world } = this.#current;
+    const replayer = this.#past?.replayer;
+    if (!replayer) return;
+    if (toNextEvent) replayer.playToEvent(replayer.world.lastEventId + 1, until);
+    else replayer.playTo(until, stops);
+    if (replayer.world.executed >= world.executed && replayer.world.now >= world.now) this.lookNow();
+  }
+
+  /** Starts a new branch at the position that is shown. */
+  fork(): Branch {
+    const past = this.#past;
+    if (!past) return this.#current;
+    const branch = this.#addBranch(this.#current, past.replayer);
+    const { world, recording } = branch;
+    world.inspectFlow?.(null);
+    world.abandonClients();
+    recording.note(world, { kind: 'abandon' });
+    // A new branch no longer repeats the decisions of a saved run.
+    if (world.isSteered) {
+      world.steer(null);
+      recording.note(world, { kind: 'steer', decisions: null });
+    }
+    return branch;
+  }
+
+  /**
+   * Recreates a saved branch and shows it. Without `executed`, the fork is found by time. `inputs` are the ones that a
+   * `Replayer` applies to the branch next.
+   */
+  restoreBranch(
+    parentId: number,
+    { at, inputs: count, executed }: Omit<Position, 'executed'> & { executed?: number },
+    inputs: readonly RecordedInput[] = [],
+  ): Branch {
+    const parent = this.#branches.find(({ id }) => id === parentId);
+    if (!parent) throw new Error(`there is no branch ${parentId}`);
+    const recorded = parent.recording.inputs;
+    // In a replay by time, the last input may have come later than saved.
+    const time = Math.max(at, recorded[count - 1]?.at ?? 0);
+    const kept = parent.checkpoints
+      .upTo({ at, inputs: count, executed: executed ?? Number.POSITIVE_INFINITY })
+      .before(time);
+    const replayer = new Replayer(this.#restore(kept.checkpoint), recorded, kept.inputs);
+    replayer.playToPosition({ at: time, inputs: count, executed: executed ?? 0 });
+    return this.#addBranch(parent, replayer, inputs);
+  }
+
+  #addBranch(parent: Branch, { world, position }: Replayer, inputs: readonly RecordedInput[] = []): Branch {
+    const branch: Branch = {
+      id: this.#branches.length + 1,
+      from: { ...position, branch: parent.id, lastEvent: world.lastEventId },
+      world,
+      recording: parent.recording.fork(position.inputs, inputs),
+      checkpoints: parent.checkpoints.upTo(position),
+      outages: parent.outages.until(position.at),
+    };
+    this.#branches.push(branch);
+    this.#current = branch;
+    this.#past = null;
+    return branch;
+  }
+
+  /** Shows the live end of another branch. Returns null if there is no such branch. */
+  switchTo(id: number): Branch | null {
+    const branch = this.#branches.find((one) => one.id === id);
+    if (!branch) return null;
+    this.#current = branch;
+    this.#past = null;
+    return branch;
+  }
+
+  /** The newest event that two branches have in common. */
+  lastCommonEvent(a: Branch, b: Branch): EventId {
+    const lineA = this.#line(a);
+    const lineB = this.#line(b);
+    for (const [id, last] of lineA) {
+      const other = lineB.get(id);
+      if (other !== undefined) return Math.min(last, other);
+    }
+    return 0;
+  }
+
+  /** Maps a branch and its ancestors, in that order, to the last event that the branch inherits from each. */
+  #line(branch: Branch): Map<number, EventId> {
+    const line = new Map<number, EventId>();
+    let last = Number.POSITIVE_INFINITY;
+    for (
+      let next: Branch | undefined = branch;
+      next;
+      next = this.#branches.find(({ id }) => id === next?.from?.branch)
+    ) {
+      line.set(next.id, last);
+      last = Math.min(last, next.from?.lastEvent ?? last);
+    }
+    return line;
+  }
+
+  /**
+   * Returns the replay to continue: the shown one if it is on the way to `at`, otherwise one restored from the
+   * checkpoint.
+   */
+  #from(kept: StoredCheckpoint, at: Micros | null): Replayer {
+    const shown = this.#past?.replayer;
+    if (shown && at !== null && shown.world.now <= at && shown.world.now >= kept.at) return shown;
+    const replayer = new Replayer(this.#restore(kept.checkpoint), this.#current.recording.inputs, kept.inputs);
+    this.#past = { replayer };
+    return replayer;
+  }
+
+  /** Returns the position just before a trace event. One step may emit several events. */
+  #lastBefore(event: EventId): Position {
+    const { world, checkpoints: history, recording } = this.#current;
+    const kept = history.beforeEvent(event);
+    const replayer = new Replayer(this.#restore(kept.checkpoint), recording.inputs, kept.inputs);
+    let { position } = replayer;
+    while (replayer.step(world.now)) {
+      if (replayer.world.lastEventId >= event) break;
+      position = replayer.position;
+    }
+    return position;
+  }
+}

@@ -1,0 +1,86 @@
+/**
+ * Replays a saved session in a new simulation. It first tries to repeat the session event for event. If this engine
+ * diverges, the session is replayed by time instead. Both work in slices, so that pages receive progress and the worker
+ * stays responsive.
+ */
+
+import { t } from '@lingui/core/macro';
+import { requiredCode } from '../../lib/required-code.ts';
+import type { Micros } from '../../protocol/events.ts';
+import type { ReplayReport } from '../../protocol/replay.ts';
+import type { Start } from '../../protocol/start.ts';
+import { TimeTravel } from '../history/time-travel.ts';
+import { markedStart } from '../saved/marked-start.ts';
+import { branchesOf } from '../saved/saved-branches.ts';
+import { InvalidSessionError, positionOf, type SavedSession } from '../saved/saved-session.ts';
+import { Replayer } from '../simulation/recording.ts';
+import type { World } from '../simulation/world.ts';
+import { type OnProgress, type ReplayPlatform, slicesFor } from './slices.ts';
+
+/** A simulation at the live end of the branch that was shown. */
+export interface OpenedSession {
+  world: World;
+  travel: TimeTravel;
+  /** The scenario of `travel`. After a replay by time, it and the recordings differ from the saved ones. */
+  start: Start;
+  report: ReplayReport;
+  /** How much later than saved everything happens. It is 0 unless the report has a `time` difference. */
+  delay: Micros;
+}
+
+/** Throws `InvalidSessionError` if the engine fails or the replay is cancelled. A different outcome is only reported. */
+export async function replaySavedSession(
+  saved: SavedSession,
+  platform: ReplayPlatform,
+  onProgress: OnProgress,
+): Promise<OpenedSession> {
+  const session = { ...saved, start: markedStart(saved) };
+  try {
+    const exact = await replayExactly(session, platform, onProgress);
+    if (exact) return exact;
+  } catch (error) {
+    // An input at the wrong event may fail where it would not at the right time. If it fails there too, that is reported below.
+    if (error instanceof InvalidSessionError) throw error;
+  }
+  const { replayByTime } = await requiredCode(() => import('./replay-by-time.ts'));
+  try {
+    return await replayByTime(session, platform, onProgress);
+  } catch (error) {
+    if (error instanceof InvalidSessionError) throw error;
+    // The engine threw on an input, which a valid session never causes.
+    throw new InvalidSessionError(
+      t`This session cannot be played: ${error instanceof Error ? error.message : String(error)}`,
+    );
+  }
+}
+
+/** Returns null if this engine diverges from the saved run. */
+async function replayExactly(
+  session: SavedSession,
+  platform: ReplayPlatform,
+  onProgress: OnProgress,
+): Promise<OpenedSession | null> {
+  const { start } = session;
+  const saved = branchesOf(session);
+  const slices = slicesFor(saved, platform, onProgress);
+  const formed = await slices.form(start, platform);
+  const travel = new TimeTravel(start, formed, (checkpoint) => platform.restoreWorld(checkpoint), saved[0]!.inputs);
+  for (const run of saved) {
+    const { from, inputs } = run;
+    const branch = from ? travel.restoreBranch(from.branch, from, inputs.slice(from.inputs)) : travel.branch;
+    const { world } = branch;
+    const replayer = new Replayer(world, inputs, from?.inputs);
+    const isOnTrack = await slices.play(branch, run.at, (until) => {
+      replayer.playTo(until);
+      const played = replayer.position.inputs;
+      const next = inputs[played];
+      const hasStrayed = world.executed > (next?.after ?? run.executed) || (next !== undefined && next.at < until);
+      return hasStrayed ? null : played;
+    });
+    if (!isOnTrack) return null;
+    replayer.playToPosition(positionOf(run));
+    if (world.now !== run.at || world.eventHash !== run.hash || replayer.position.inputs < inputs.length) return null;
+  }
+  const { world } = travel.switchTo(session.branch ?? 1)!;
+  return { world, travel, start, report: { match: 'exact', differences: [] }, delay: 0 };
+}

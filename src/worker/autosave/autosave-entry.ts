@@ -1,0 +1,114 @@
+/**
+ * The format of an autosave entry, which survives a reload, a crash or a closed tab. Batches hold the scenario and the
+ * inputs in order, and a head holds the position and the page's view. Replaying them restores the simulation. Stored
+ * data is validated like a file from outside.
+ */
+import { t } from '@lingui/core/macro';
+import * as v from 'valibot';
+import type { SavedView } from '../../protocol/autosave.ts';
+import type { Micros } from '../../protocol/events.ts';
+import type { Start } from '../../protocol/start.ts';
+import { fieldsOf } from '../../protocol/untrusted.ts';
+import { readSavedFiles } from '../../sandbox/saved/read-saved-files.ts';
+import type { SavedFiles } from '../../sandbox/saved/saved-files.ts';
+import { InvalidSessionError, type SavedSession } from '../../sandbox/saved/saved-session.ts';
+import { readSessionFile } from '../../sandbox/saved/session-file.ts';
+import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
+
+/** The position of a saved run, and everything else that is not an input. */
+export interface AutosaveHead extends Pick<SavedSession, 'outcome' | 'branches' | 'branch'> {
+  id: string;
+  /** The saved format. Only format 2 has an outcome and branches. */
+  form: 1 | 2;
+  title: string;
+  /** The time of the live end. */
+  at: Micros;
+  executed: number;
+  inputs: number;
+  /** How many of the inputs are the user's work. Older versions did not store it. */
+  userInputs?: number;
+  hash: string;
+  /** The earlier time that was shown, or null for the live end. */
+  shown: Micros | null;
+  playing: boolean;
+  speed: number;
+  shells: SavedShells;
+  view: SavedView;
+  /** Unix time in milliseconds. */
+  savedAt: number;
+  /** Why the last attempt to open it failed. */
+  aside?: string;
+}
+
+/** The saved state of the hosts' shells. */
+export interface SavedShells {
+  files: SavedFiles;
+  /** The tail of each terminal's output. */
+  screens: Record<string, string>;
+}
+
+/**
+ * A batch's inputs replace everything from index `from` on, so an input in the past truncates the rest. Batch 0 holds
+ * the scenario, and a later batch may replace it.
+ */
+export interface AutosaveBatch {
+  id: string;
+  number: number;
+  start?: Start;
+  from: number;
+  inputs: RecordedInput[];
+}
+
+const screenEntry = v.tuple([v.string(), v.string()]);
+
+/** The inputs that the batches add up to. */
+export function joinBatches(batches: readonly AutosaveBatch[]): RecordedInput[] {
+  const inputs: RecordedInput[] = [];
+  for (const { from, inputs: more } of batches) {
+    inputs.length = Math.min(inputs.length, from);
+    for (const input of more) inputs.push(input);
+  }
+  return inputs;
+}
+
+/** Builds the session to replay. Throws `InvalidSessionError` if the entry is damaged. */
+export function sessionOf(head: AutosaveHead, batches: readonly AutosaveBatch[]): SavedSession {
+  const inputs = joinBatches(batches);
+  if (head.form !== 1 && head.form !== 2)
+    throw new InvalidSessionError(t`It was saved by a newer version of Swarmscope.`);
+  if (inputs.length < head.inputs) throw new InvalidSessionError(t`Some of its inputs are missing.`);
+  const { at, executed, hash, view, outcome, branches, branch } = head;
+  return readSessionFile(
+    JSON.stringify({
+      swarmscope: head.form,
+      start: batches.findLast(({ start }) => start !== undefined)?.start,
+      inputs: inputs.slice(0, head.inputs),
+      at,
+      executed,
+      hash,
+      outcome,
+      branches,
+      branch,
+      ...(typeof view?.lens === 'string' && { lens: view.lens }),
+    }),
+  );
+}
+
+/**
+ * Returns the length of the common prefix. It compares by identity, because a branch shares its parent's input objects.
+ */
+export function commonInputs(before: readonly RecordedInput[], now: readonly RecordedInput[]): number {
+  // Inputs are only appended, unless the user has switched branches.
+  const shorter = Math.min(before.length, now.length);
+  if (shorter === 0 || before[shorter - 1] === now[shorter - 1]) return shorter;
+  let common = 0;
+  while (before[common] === now[common]) common++;
+  return common;
+}
+
+/** Reads stored files and screens, and skips damaged entries. */
+export function readSavedShells(value: unknown): SavedShells {
+  const { files, screens } = fieldsOf(value);
+  const valid = Object.entries(fieldsOf(screens)).filter((entry) => v.is(screenEntry, entry));
+  return { files: readSavedFiles(files), screens: Object.fromEntries(valid) };
+}

@@ -1,0 +1,77 @@
+/**
+ * Kills a tab at fifty random points of one session: during a command, a write or a reopening. Everything that was
+ * acknowledged must survive. `e2e/autosave.spec.ts` does the same to real tabs, a few times.
+ */
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { Disk, random, start, Tab } from '../../testing/fixtures/worker/fake-tab.ts';
+
+const KILLS = 50;
+
+// Without Web Locks, every entry is available to the next tab.
+beforeAll(() => void vi.stubGlobal('navigator', {}));
+afterAll(() => vi.unstubAllGlobals());
+
+test('nothing that was acknowledged is lost', { timeout: 120_000 }, async () => {
+  const disk = new Disk();
+  let tab = new Tab(disk);
+  await tab.call({ call: 'load', start });
+  await tab.call({ call: 'keep', view: {} });
+  const acknowledged = new Set<string>();
+  let id: string | null = null;
+  let tried = 0;
+  let unheard = 0;
+  for (let kill = 0; kill < KILLS; kill++) {
+    for (let steps = random.int(60), answer: (() => object | null) | null = null, name = ''; ; steps--) {
+      if (answer?.()) {
+        acknowledged.add(name);
+        answer = null;
+      }
+      // The first entry needs an id before it can be reopened.
+      if (steps <= 0 && (id ??= tab.id) !== null) {
+        if (answer) unheard++;
+        break;
+      }
+      if (!answer) {
+        name = `n${tried++}`;
+        const create = `docker config create ${name} /etc/hostname`;
+        const command = tried % 3 === 0 ? `echo ${name} >> notes` : create;
+        answer = tab.ask({ call: 'run', host: 'node1', command });
+      }
+      await tab.step();
+    }
+    tab.kill();
+    tab = new Tab(disk);
+    const { kept } = await tab.call({ call: 'open', moment: { kept: [id] } });
+    expect(kept, `kill ${kill}`).toMatchObject({ is: 'here' });
+    await tab.call({ call: 'keep', view: {} });
+    const look = 'docker config ls --format "{{.Name}}"; cat notes';
+    const { result } = await tab.call({ call: 'run', host: 'node1', command: look });
+    const there = result.screen.split('\n');
+    expect(
+      [...acknowledged].filter((name) => !there.includes(name)),
+      `lost by kill ${kill}`,
+    ).toEqual([]);
+  }
+  // Kills that hit nothing, or only the middle of commands, would prove little.
+  expect(acknowledged.size).toBeGreaterThan(KILLS / 2);
+  expect(unheard).toBeGreaterThan(KILLS / 4);
+});
+
+test('terminal output waits until its input is saved', async () => {
+  const disk = new Disk();
+  const tab = new Tab(disk);
+  await tab.call({ call: 'load', start });
+  await tab.call({ call: 'keep', view: {} });
+  await tab.call({ call: 'run', host: 'node1', command: 'docker version' });
+  await tab.type('docker config create note /etc/hostname');
+  disk.isStalled = true;
+  await tab.type('\r');
+  for (const letter of 'first') await tab.type(letter);
+  for (const letter of 'second') {
+    disk.land();
+    await tab.type(letter);
+  }
+  disk.isStalled = false;
+  await tab.type('!');
+  expect(tab.screen).toMatch(/firstsecond!$/);
+});
