@@ -19,7 +19,7 @@ const mayImport = {
   scripting: ['diagnosis', 'content', 'lib', 'protocol'],
   worker: ['course', 'stacks', 'sandbox', ...belowSandbox],
   node: ['scripting', 'worker', 'course', 'stacks', 'sandbox', ...belowSandbox],
-  ui: ['scripting', 'worker', 'course', 'stacks', 'diagnosis', 'content', 'lib', 'protocol'],
+  ui: ['scripting', 'worker', 'sandbox/saved', 'course', 'stacks', 'diagnosis', 'content', 'lib', 'protocol'],
 };
 
 /** The layers of `src/engine`, from the bottom. A layer imports only from those before it. */
@@ -113,7 +113,7 @@ module.exports = {
       name: 'ui-runs-no-simulation',
       severity: 'error',
       from: { path: '^src/ui/', pathNot: '\\.test\\.tsx?$' },
-      to: { path: '^src/(course/trials|stacks/(failure-test|import))/' },
+      to: { path: '^src/(course/(trials|challenges)|stacks/(failure-test|import))/' },
     },
     {
       name: 'watch-does-not-import-the-engine',

@@ -288,13 +288,13 @@ const folder = {
 
 /**
  * These tests keep no state in modules, so one process can load and compile the engine for all their files.
- * The tests of persistence and of required code replace globals, so each of their files gets its own process.
+ * The tests of autosave and of required code replace globals, so each of their files gets its own process.
  */
 const ENGINE_TESTS = [
   'src/{engine,images,cli,shell,sandbox,stacks,course/trials}/**/*.test.ts',
   'src/lib/**/!(required-code).test.ts',
   'src/worker/*.test.ts',
-  'src/worker/!(persistence)/**/*.test.ts',
+  'src/worker/!(autosave)/**/*.test.ts',
 ];
 /** Simulations, recordings and whole scenarios, also without module state. `npm run test:fast` leaves them out. */
 const SIMULATION_TESTS = ['src/testing/**/*.test.ts', 'src/diagnosis/**/cases.test.ts'];

@@ -82,10 +82,15 @@ export interface ClusterState {
 
 /** Conditions on which `advance` stops early. */
 export interface AdvanceOptions {
+  /** Stops after an event that produced a reply. */
   stopOnReply?: boolean;
+  /** Stops when a watched packet has moved. */
   stopOnHop?: boolean;
+  /** Stops after this trace event. */
   untilEvent?: EventId;
+  /** Stops after this many queue events. */
   limit?: number;
+  /** Stops after a matching trace event. */
   stopOn?: (event: TraceEvent) => boolean;
 }
 
@@ -97,7 +102,7 @@ const FRESH_EVENTS = 20_000;
 
 const MAX_REJECTED_IDS = 2000;
 
-/** Sizes of the state, counted in containers. 100 hosts with 2,000 containers are not yet large. */
+/** Sizes of the state, counted in containers. A checkpoint takes about as long as running this many queue events. 100 hosts with 2,000 containers are not yet large. */
 const HOST_SIZE = 10;
 const LARGE_SIZE = 3500;
 
@@ -271,10 +276,12 @@ export class Cluster {
     return requestsBetween(this.state.fabric.tally, from, to);
   }
 
+  /** The load generators' requests so far. Its list is edited in place. */
   get requestHistory(): RequestHistory {
     return this.state.fabric.history;
   }
 
+  /** Lists a coming request of a load generator among the snapshot's flows, without changing any event. Null undoes that. */
   inspectFlow(id: number | null): void {
     this.fabric.inspect(id);
   }
@@ -472,6 +479,7 @@ export class Cluster {
     return inventoryOf(this);
   }
 
+  /** Returns why the scheduler's filters would reject a node for a task now. */
   judgeNode(taskId: string, nodeId: string): readonly NodeRejection[] | null {
     const manager = shownManager(this.machines);
     return manager && judgeNode(manager.store, taskId, nodeId);
@@ -514,6 +522,7 @@ export class Cluster {
     this.kernel.steer(decisions);
   }
 
+  /** Lets chance take the course of this seed from now on. */
   reseed(seed: number): void {
     this.kernel.reseed(seed);
   }
@@ -522,10 +531,12 @@ export class Cluster {
     return this.state.rejected;
   }
 
+  /** Lists the objects that a request to this host can refer to by id. */
   directory(host: string): DirectoryEntry[] {
     return directoryOf(this.machines, host);
   }
 
+  /** Finds the position of an id in its random stream; null if no run with this seed makes it. */
   idLocator(): (id: string) => number | null {
     return idLocator(this.state.kernel);
   }

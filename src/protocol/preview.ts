@@ -1,5 +1,4 @@
 /** The predicted effect of a command, found on a copy of the simulation that is then discarded. */
-import type { Micros } from './events.ts';
 import type { TaskView } from './snapshot.ts';
 
 /** One sentence about the effect. It is grave if something would be lost or become impossible. */
@@ -11,14 +10,11 @@ export interface PreviewVerdict {
 export interface Preview {
   host: string;
   command: string;
-  /** When the trial run started, and how long it lasted. */
-  at: Micros;
+  /** How long the copy ran. */
   seconds: number;
   verdicts: PreviewVerdict[];
   /** The ids of running tasks that would stop. */
   goes: string[];
   /** Tasks that would be created. */
   comes: TaskView[];
-  /** Machines that would become unreachable or leave the swarm. */
-  lost: string[];
 }

@@ -16,22 +16,25 @@ import type { StaleCause } from './stale-cause.ts';
 import type { StoryView } from './story.ts';
 
 /** Names of task states, as Docker spells them. */
-export type TaskStateName =
-  | 'new'
-  | 'allocated'
-  | 'pending'
-  | 'assigned'
-  | 'accepted'
-  | 'preparing'
-  | 'ready'
-  | 'starting'
-  | 'running'
-  | 'complete'
-  | 'shutdown'
-  | 'failed'
-  | 'rejected'
-  | 'remove'
-  | 'orphaned';
+export const TASK_STATES = [
+  'new',
+  'allocated',
+  'pending',
+  'assigned',
+  'accepted',
+  'preparing',
+  'ready',
+  'starting',
+  'running',
+  'complete',
+  'shutdown',
+  'failed',
+  'rejected',
+  'remove',
+  'orphaned',
+] as const;
+export type TaskStateName = (typeof TASK_STATES)[number];
+export const ENDED_STATES: ReadonlySet<string> = new Set(TASK_STATES.slice(TASK_STATES.indexOf('complete')));
 
 /** Raft role of a manager's process, as it sees itself. */
 export type RaftRole = 'follower' | 'candidate' | 'leader';

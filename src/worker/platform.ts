@@ -3,7 +3,6 @@
  */
 import type { Start } from '../protocol/start.ts';
 import type { SandboxPlatform } from '../sandbox/simulation/platform.ts';
-import type { World } from '../sandbox/simulation/world.ts';
 import type { AutosavePlatform } from './autosave/autosave-api.ts';
 
 export interface SessionPlatform extends AutosavePlatform, SandboxPlatform {
@@ -13,15 +12,11 @@ export interface SessionPlatform extends AutosavePlatform, SandboxPlatform {
    * own clock.
    */
   unixNow?(): number;
-  /** Creates a cluster in steps that yield the progress from 0 to 1. Without it, forming cannot be cancelled. */
-  formWorld?(start: Start): Iterator<number, World>;
   startNamed(name: string): Start | null;
   /** Loads the code that runs commands. It is lazy, so that the first snapshot does not wait for it. */
   loadCommands(): Promise<CommandModule>;
   /** Where present, a violated invariant is reported here and time goes on: real clients would hang on a stopped clock. */
   logViolation?(message: string): void;
-  /** Called after a cluster has been loaded. */
-  onLoaded?(start: Start): void;
 }
 
 /** The module `commands.ts`. */

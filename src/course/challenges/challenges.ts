@@ -1,6 +1,7 @@
 /** Begins graded challenges, and replays their recordings. It builds each challenge's cluster once for a whole class. */
 import { t } from '@lingui/core/macro';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
+import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
 import { AdaptiveReplay } from '../../sandbox/replay/adaptive-replay.ts';
 import { type OnProgress, ReplayCancelled } from '../../sandbox/replay/slices.ts';
 import { decodeLink } from '../../sandbox/saved/decode-link.ts';
@@ -9,12 +10,13 @@ import { outcomeOf } from '../../sandbox/saved/outcome.ts';
 import { readSavedFiles } from '../../sandbox/saved/read-saved-files.ts';
 import { branchesOf } from '../../sandbox/saved/saved-branches.ts';
 import { InvalidSessionError, type SavedSession } from '../../sandbox/saved/saved-session.ts';
+import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
 import { type RecordedInput, Replayer, SessionRecording } from '../../sandbox/simulation/recording.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import type { StepState } from '../goals/step-watch.ts';
 import type { Challenge } from '../grading/challenge.ts';
 import { needsCloseLook, playChallenge } from './challenge-player.ts';
-import { type ChallengePlatform, type PreparedChallenge, prepareChallenge, sandboxOf } from './prepare-challenge.ts';
+import { type PreparedChallenge, prepareChallenge } from './prepare-challenge.ts';
 import { sealOf, takeoverIn } from './record-challenge.ts';
 
 /** The number of prepared clusters that are kept. */
@@ -40,10 +42,10 @@ interface ReplayOptions {
 }
 
 export class Challenges {
-  readonly #platform: ChallengePlatform;
+  readonly #platform: SandboxPlatform;
   readonly #prepared = new Map<string, Promise<PreparedChallenge>>();
 
-  constructor(platform: ChallengePlatform) {
+  constructor(platform: SandboxPlatform) {
     this.#platform = platform;
   }
 
@@ -52,8 +54,7 @@ export class Challenges {
     const prepared = await this.#prepare(challenge, onProgress);
     const world = this.#platform.restoreWorld(prepared.checkpoint);
     const recording = new SessionRecording(prepared.start, prepared.inputs);
-    world.reseed(seed);
-    recording.note(world, { kind: 'reseed', seed });
+    recording.apply(world, { kind: 'reseed', seed });
     return { ...sessionOf(world, prepared, recording.inputs), files: prepared.files };
   }
 

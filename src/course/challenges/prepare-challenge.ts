@@ -2,8 +2,7 @@
 
 import type { Decisions } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
-import { CommandRunner } from '../../sandbox/commands/command-runner.ts';
-import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
+import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
 import { startAmbientClients } from '../../sandbox/history/ambient-clients.ts';
 import { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import { replaySavedSession } from '../../sandbox/replay/replay-session.ts';
@@ -11,17 +10,13 @@ import type { OnProgress } from '../../sandbox/replay/slices.ts';
 import { decodeLink } from '../../sandbox/saved/decode-link.ts';
 import { readSavedFiles } from '../../sandbox/saved/read-saved-files.ts';
 import type { SavedFiles } from '../../sandbox/saved/saved-files.ts';
+import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
 import type { RecordedInput, SessionInput } from '../../sandbox/simulation/recording.ts';
-import type { World, WorldCheckpoint } from '../../sandbox/simulation/world.ts';
-import { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
-import type { SessionPlatform } from '../../worker/platform.ts';
+import type { WorldCheckpoint } from '../../sandbox/simulation/world.ts';
 import { type Step, solutionOf } from '../format/lesson.ts';
-import { type Move, moveOf } from '../format/move.ts';
+import { moveOf } from '../format/move.ts';
 import type { Challenge } from '../grading/challenge.ts';
-import { ImpossibleMove } from '../trials/move-player.ts';
 import { TrialPlayer } from '../trials/trials.ts';
-
-export type ChallengePlatform = Pick<SessionPlatform, 'wallNow' | 'turn' | 'createWorld' | 'restoreWorld'>;
 
 export interface PreparedChallenge {
   start: Start;
@@ -37,38 +32,26 @@ const TIMEOUT_SECONDS = 90;
 /** With `decisions`, ids, elections and placements follow a run that another release has recorded. */
 export async function prepareChallenge(
   challenge: Challenge,
-  platform: ChallengePlatform,
+  platform: SandboxPlatform,
   onProgress: OnProgress,
   decisions?: Decisions,
 ): Promise<PreparedChallenge> {
   const { start, travel, files } = await openCluster(challenge, platform, onProgress, decisions);
   const { world, recording } = travel.branch;
   const note = (input: SessionInput): void => recording.note(world, input);
-  const sandbox = { ...sandboxOf(world, start, files, platform, note), note };
+  const sandbox = sandboxOf(world, start, files, platform, note);
   const player = new Preparer(sandbox);
   for (const text of challenge.setup ?? []) await player.attempt(moveOf(text));
   for (const step of challenge.earlier) await player.solve(step);
   player.watch({ title: '', text: [] });
   for (const text of challenge.step.run ?? []) await player.attempt(moveOf(text));
-  world.abandonClients();
-  note({ kind: 'abandon' });
+  recording.apply(world, { kind: 'abandon' });
   return { start, inputs: recording.inputs, checkpoint: world.checkpoint(), files: sandbox.runner.changedFiles() };
-}
-
-export function sandboxOf(
-  world: World,
-  start: Start,
-  files: SavedFiles,
-  platform: ChallengePlatform,
-  onInput?: (input: SessionInput) => void,
-): Sandbox {
-  const driver = new WorldDriver(world, { turn: () => platform.turn(), ...(onInput && { onInput }) });
-  return { world, runner: new CommandRunner(driver, start.hosts, start.files, files), platform };
 }
 
 async function openCluster(
   { start: written, moment }: Challenge,
-  platform: ChallengePlatform,
+  platform: SandboxPlatform,
   onProgress: OnProgress,
   decisions?: Decisions,
 ): Promise<{ start: Start; travel: TimeTravel; files: SavedFiles }> {
@@ -81,19 +64,11 @@ async function openCluster(
   // Only the history that led to the saved moment is needed.
   const { branches: _branches, branch: _branch, ...session } = await decodeLink(moment);
   const { start, travel, world } = await replaySavedSession(session, platform, onProgress);
-  world.abandonClients();
-  travel.branch.recording.note(world, { kind: 'abandon' });
+  travel.branch.recording.apply(world, { kind: 'abandon' });
   return { start, travel, files: readSavedFiles(session.files) };
 }
 
 class Preparer extends TrialPlayer {
-  /** Like the page, this goes on after an action that is not possible. */
-  async attempt(move: Move): Promise<void> {
-    await this.play(move).catch((error: unknown) => {
-      if (!(error instanceof ImpossibleMove)) throw error;
-    });
-  }
-
   async solve(step: Step): Promise<void> {
     this.watch({ ...step, hints: [] });
     for (const move of [...(step.run ?? []).map(moveOf), ...solutionOf(step)]) await this.attempt(move);

@@ -2,10 +2,12 @@
 import { sha256 } from '../../lib/sha256.ts';
 import type { ChallengeRecording } from '../../protocol/challenge.ts';
 import type { Micros } from '../../protocol/events.ts';
+import type { Start } from '../../protocol/start.ts';
+import type { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import { encodeLink } from '../../sandbox/saved/encode-link.ts';
 import { saveSession } from '../../sandbox/saved/saved-branches.ts';
+import type { SavedFiles } from '../../sandbox/saved/saved-files.ts';
 import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
-import type { LoadedWorld } from '../../worker/playback/loaded-world.ts';
 
 /** Saved results depend on this formula. */
 export const sealOf = (hash: string, hints: number): string => sha256(`${hash}\n${hints}`).slice(0, 16);
@@ -19,7 +21,7 @@ export const takeoverIn = (inputs: readonly RecordedInput[]): number =>
  * descend from the start of a challenge, or if the history is too long to be kept.
  */
 export async function recordChallenge(
-  { travel, start, files }: Pick<LoadedWorld, 'travel' | 'start' | 'files'>,
+  { travel, start, files }: { travel: TimeTravel; start: Start; files: SavedFiles },
   hints: number,
   metAt?: Micros,
 ): Promise<ChallengeRecording | null> {

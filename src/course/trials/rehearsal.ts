@@ -6,7 +6,6 @@ import { copySandbox, type Sandbox } from '../../sandbox/copy/sandbox.ts';
 import type { Check } from '../format/check.ts';
 import { checkSchema } from '../format/lesson-schema.ts';
 import { isMove, moveOf } from '../format/move.ts';
-import { ImpossibleMove } from './move-player.ts';
 import { TrialPlayer } from './trials.ts';
 
 /** Virtual seconds that the goals may take after the last action. */
@@ -27,10 +26,7 @@ class Rehearsal extends TrialPlayer {
     this.#wasDone = this.watch({ title: '', text: [], goals, solution: actions }).done;
     for (const text of actions) {
       if (this.#wasDone) break;
-      await this.play(moveOf(text)).catch((error: unknown) => {
-        // The page also goes on after an action that is not possible, such as powering off a host that is off.
-        if (!(error instanceof ImpossibleMove)) throw error;
-      });
+      await this.attempt(moveOf(text));
     }
     for (let left = TIMEOUT_SECONDS; left > 0 && !this.#wasDone; left--) await this.pass(1);
     return this.#wasDone;

@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import { CallError } from '../../protocol/call-error.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
 import { copySandbox, type Sandbox } from '../../sandbox/copy/sandbox.ts';
+import { createYield } from '../../sandbox/copy/trial.ts';
 import { runFailureTest } from '../../stacks/failure-test/failure-test.ts';
 import { isTrial, type TrialCheck } from '../format/check.ts';
 import { faultLabel } from '../format/fault-text.ts';
@@ -20,8 +21,6 @@ const REPLACEMENT_SECONDS = 90;
 /** The learner is told of this many actions. More are a script, which means nothing to them. */
 const MOST_ACTIONS = 2;
 const MARKER = '.swarmscope-marker';
-/** A copy is computed for this long before other work gets a turn. */
-const TURN_MS = 30;
 
 /** Throws `CallError`. */
 export function readTrial(check: unknown): TrialCheck {
@@ -47,7 +46,14 @@ export async function runTrial(check: TrialCheck, original: Sandbox): Promise<Ve
 }
 
 export class TrialPlayer extends MovePlayer {
-  #turnedAt = this.sandbox.platform.wallNow();
+  readonly #yieldIfDue = createYield(this.sandbox.platform);
+
+  /** Like the page, this goes on after an action that is not possible. */
+  async attempt(move: Move): Promise<void> {
+    await this.play(move).catch((error: unknown) => {
+      if (!(error instanceof ImpossibleMove)) throw error;
+    });
+  }
 
   /** Returns the words for what was done. Throws `TrialError` if a command fails. */
   async playAll(actions: readonly string[]): Promise<string> {
@@ -69,11 +75,8 @@ export class TrialPlayer extends MovePlayer {
     return this.stepWatch!.runTrials((check) => runTrial(check, this.sandbox));
   }
 
-  protected override async betweenSlices(): Promise<void> {
-    const { platform } = this.sandbox;
-    if (platform.wallNow() - this.#turnedAt < TURN_MS) return;
-    await platform.turn();
-    this.#turnedAt = platform.wallNow();
+  protected override betweenSlices(): Promise<void> {
+    return this.#yieldIfDue();
   }
 }
 
@@ -139,7 +142,7 @@ async function tryData(check: Extract<TrialCheck, { keepsData: string }>, sandbo
 }
 
 async function tryFailures({ world, runner, platform }: Sandbox): Promise<Verdict> {
-  const start = world.start!;
+  const { start } = world;
   const disk = runner.host(start.hosts[0]!.name)?.files;
   const result = await runFailureTest({ world, start, disk, platform, onProgress: () => {}, isCancelled: () => false });
   const failed = result!.report.experiments.filter(({ passed }) => !passed);

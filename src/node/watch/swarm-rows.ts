@@ -11,10 +11,9 @@ import type {
   NodeView,
   ServiceView,
   SwarmNetworkView,
-  TaskStateName,
   TaskView,
 } from '../../protocol/snapshot.ts';
-import { labelFields, policyFields } from '../../protocol/snapshot.ts';
+import { ENDED_STATES, labelFields, policyFields, TASK_STATES } from '../../protocol/snapshot.ts';
 import { claimFields } from '../../protocol/task-claims.ts';
 import {
   type Fields,
@@ -68,24 +67,6 @@ export interface TaskRow {
   version: string;
   view: Omit<TaskView, 'serviceName' | 'machine' | 'lastEvent' | 'successor'>;
 }
-
-const taskStates: readonly [TaskStateName, ...TaskStateName[]] = [
-  'new',
-  'allocated',
-  'pending',
-  'assigned',
-  'accepted',
-  'preparing',
-  'ready',
-  'starting',
-  'running',
-  'complete',
-  'shutdown',
-  'failed',
-  'rejected',
-  'remove',
-  'orphaned',
-];
 
 /** Reads a node; null: it has no id. */
 export function readNode(value: unknown): NodeRow | null {
@@ -254,8 +235,7 @@ export function readTask(value: unknown, epochMs: number): TaskRow | null {
   const micros = (ms: number | null): Micros => (ms === null ? 0 : Math.round((ms - epochMs) * 1000));
   const serviceId = idOf(fields, 'ServiceID');
   const nodeId = idOf(fields, 'NodeID');
-  const state = word(status, 'State', taskStates);
-  const ended = taskStates.indexOf(state) >= taskStates.indexOf('complete');
+  const state = word(status, 'State', TASK_STATES);
   return {
     id,
     serviceId,
@@ -268,14 +248,14 @@ export function readTask(value: unknown, epochMs: number): TaskRow | null {
       slot: number(fields, 'Slot'),
       nodeId,
       state,
-      desiredState: word(fields, 'DesiredState', taskStates),
+      desiredState: word(fields, 'DesiredState', TASK_STATES),
       message: text(status, 'Message'),
       err: text(status, 'Err'),
       image: withoutDigest(text(inner(inner(fields, 'Spec'), 'ContainerSpec'), 'Image')),
       since: micros(time(status, 'Timestamp')),
       createdAt: micros(time(fields, 'CreatedAt')),
       containerId: idOf(container, 'ContainerID'),
-      exitCode: ended && Object.hasOwn(container, 'ExitCode') ? number(container, 'ExitCode') : null,
+      exitCode: ENDED_STATES.has(state) && Object.hasOwn(container, 'ExitCode') ? number(container, 'ExitCode') : null,
       ...claimFields(
         { nanoCpus: number(reservations, 'NanoCPUs'), memoryBytes: number(reservations, 'MemoryBytes') },
         list(inner(status, 'PortStatus'), 'Ports').map(readPort),

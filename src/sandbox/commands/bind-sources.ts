@@ -49,7 +49,7 @@ export class BindSources {
   }
 
   get #view(): HostFilesView | undefined {
-    return this.#driver.world.hostFiles?.(this.#host);
+    return this.#driver.world.hostFiles(this.#host);
   }
 
   /** The shared sources, or only those above and below `path`. */

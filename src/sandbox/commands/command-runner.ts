@@ -307,7 +307,7 @@ export class CommandRunner {
       inject: act,
       setFirewall: (firewall) => driver.changeHostFiles(name, { kind: 'firewall', firewall }),
       deleteBridge: (device) => driver.changeHostFiles(name, { kind: 'bridge-delete', device }),
-      nfsServer: () => driver.world.hostFiles?.(name)?.nfs ?? null,
+      nfsServer: () => driver.world.hostFiles(name)?.nfs ?? null,
       setNfsServer: (server) => {
         for (const { path } of server.exports) this.#bindSources.get(name)?.share(path);
         driver.changeHostFiles(name, { kind: 'nfs-server', server });

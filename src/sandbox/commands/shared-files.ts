@@ -125,7 +125,7 @@ export class SharedFiles extends MemoryFiles {
 
   #inVolume(path: string): ReturnType<typeof volumeFolderOf> {
     const place = volumeFolderOf(path);
-    return place && this.#driver.world.hostFiles?.(this.#host)?.volumes().includes(place.volume) ? place : null;
+    return place && this.#driver.world.hostFiles(this.#host)?.volumes().includes(place.volume) ? place : null;
   }
 
   /** The mount points of volumes and their files, at or below a path. */
@@ -133,7 +133,7 @@ export class SharedFiles extends MemoryFiles {
     const found = new Map<string, SharedFile>();
     if (!isWithin(path, VOLUMES_DIRECTORY) && !isWithin(VOLUMES_DIRECTORY, path)) return found;
     const { world } = this.#driver;
-    const view = world.hostFiles?.(this.#host);
+    const view = world.hostFiles(this.#host);
     for (const volume of view?.volumes() ?? []) {
       const root = volumePath(volume);
       if (isWithin(root, path)) found.set(root, { text: null, writtenAt: world.now });
@@ -147,7 +147,8 @@ export class SharedFiles extends MemoryFiles {
   /** The swarm's files at or below a path, with absolute paths. */
   #swarmFiles(path: string): SwarmFile[] {
     if (!isWithin(path, SWARM_DIRECTORY) && !isWithin(SWARM_DIRECTORY, path)) return [];
-    return (this.#driver.world.swarmFiles?.(this.#host) ?? [])
+    return this.#driver.world
+      .swarmFiles(this.#host)
       .map((file) => ({ ...file, path: `${SWARM_DIRECTORY}/${file.path}` }))
       .filter((file) => isWithin(file.path, path));
   }

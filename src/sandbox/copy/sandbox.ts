@@ -1,9 +1,12 @@
 /** Copies a cluster together with its shells, so that commands can be tried without touching the original. */
-import type { CommandRunner } from '../commands/command-runner.ts';
+
+import type { Start } from '../../protocol/start.ts';
+import { CommandRunner } from '../commands/command-runner.ts';
+import type { SavedFiles } from '../saved/saved-files.ts';
 import type { SessionInput } from '../simulation/recording.ts';
 import type { World } from '../simulation/world.ts';
 import { WorldDriver } from '../simulation/world-driver.ts';
-import { Laboratory, type TrialPlatform } from './trial.ts';
+import { Trial, type TrialPlatform } from './trial.ts';
 
 /** A simulation, its hosts' shells and files, and the means to copy it. */
 export interface Sandbox<Simulation extends World = World> {
@@ -15,10 +18,17 @@ export interface Sandbox<Simulation extends World = World> {
 }
 
 export function copySandbox({ world, runner, platform }: Sandbox, { keepsShells = false } = {}): Sandbox {
-  const copy = new Laboratory(platform, () => false).copyOf(world).world;
-  const driver = new WorldDriver(copy, {
-    turn: () => platform.turn(),
-    loadPrograms: () => platform.loadPrograms?.() ?? null,
-  });
-  return { world: copy, runner: runner.fork(driver, { keepsShells }), platform };
+  const copy = Trial.of(world, platform).world;
+  return { world: copy, runner: runner.fork(new WorldDriver(copy, platform), { keepsShells }), platform };
+}
+
+export function sandboxOf(
+  world: World,
+  start: Start,
+  files: SavedFiles,
+  platform: TrialPlatform,
+  note?: Sandbox['note'],
+): Sandbox {
+  const driver = new WorldDriver(world, { turn: () => platform.turn(), onInput: note });
+  return { world, runner: new CommandRunner(driver, start.hosts, start.files, files), platform, note };
 }

@@ -1,7 +1,6 @@
 /** A copy of a cluster that records its inputs, so that the same run can be repeated in the cluster itself. */
 import type { ApiMethod, ApiResponse } from '../../protocol/api.ts';
 import type { Micros } from '../../protocol/events.ts';
-import type { Fault } from '../../protocol/faults.ts';
 import type { LoadOrder } from '../../protocol/network-call.ts';
 import type { SandboxPlatform } from '../simulation/platform.ts';
 import { applyInput, type RecordedInput, type SessionInput } from '../simulation/recording.ts';
@@ -9,78 +8,65 @@ import type { World, WorldCheckpoint } from '../simulation/world.ts';
 
 export const SECOND: Micros = 1_000_000;
 
-/** A test computes for this long before it lets other messages in, such as Cancel. */
+/** A copy computes for this long before it lets other messages in, such as Cancel. */
 const TURN_MS = 30;
 
 export type TrialPlatform = Omit<SandboxPlatform, 'createWorld'>;
 
 export class Cancelled extends Error {}
 
-/** Shared by all copies of one test. */
-export class Laboratory {
-  readonly #platform: TrialPlatform;
-  readonly #isCancelled: () => boolean;
-  #turnedAt: number;
-
-  constructor(platform: TrialPlatform, isCancelled: () => boolean) {
-    this.#platform = platform;
-    this.#isCancelled = isCancelled;
-    this.#turnedAt = platform.wallNow();
-  }
-
-  /** The copy begins as a new branch does: without the clients of pending requests, and without a saved run's decisions. */
-  copyOf(original: World): Trial {
-    const trial = this.restore(original.checkpoint(), []);
-    trial.apply({ kind: 'abandon' });
-    if (trial.world.isSteered) trial.apply({ kind: 'steer', decisions: null });
-    return trial;
-  }
-
-  restore(checkpoint: WorldCheckpoint, inputs: readonly RecordedInput[]): Trial {
-    return new Trial(this, this.#platform.restoreWorld(checkpoint), inputs);
-  }
-
-  /** Throws `Cancelled`. */
-  async yieldIfDue(): Promise<void> {
-    if (this.#platform.wallNow() - this.#turnedAt >= TURN_MS) {
-      await this.#platform.turn();
-      this.#turnedAt = this.#platform.wallNow();
+/** Returns a function that lets other messages in when they have waited long enough. It throws `Cancelled`. */
+export function createYield(platform: TrialPlatform, isCancelled = (): boolean => false): () => Promise<void> {
+  let turnedAt = platform.wallNow();
+  return async () => {
+    if (platform.wallNow() - turnedAt >= TURN_MS) {
+      await platform.turn();
+      turnedAt = platform.wallNow();
     }
-    if (this.#isCancelled()) throw new Cancelled();
-  }
+    if (isCancelled()) throw new Cancelled();
+  };
 }
 
 export class Trial {
   readonly world: World;
   /** Since the original was copied. */
-  readonly inputs: RecordedInput[];
-  readonly #laboratory: Laboratory;
+  readonly inputs: RecordedInput[] = [];
+  readonly #platform: TrialPlatform;
+  readonly #yieldIfDue: () => Promise<void>;
 
-  constructor(laboratory: Laboratory, world: World, inputs: readonly RecordedInput[]) {
-    this.#laboratory = laboratory;
-    this.world = world;
-    this.inputs = [...inputs];
+  private constructor(checkpoint: WorldCheckpoint, platform: TrialPlatform, yieldIfDue: () => Promise<void>) {
+    this.world = platform.restoreWorld(checkpoint);
+    this.#platform = platform;
+    this.#yieldIfDue = yieldIfDue;
+  }
+
+  /** The copy begins as a new branch does: without the clients of pending requests, and without a saved run's decisions. */
+  static of(original: World, platform: TrialPlatform, isCancelled?: () => boolean): Trial {
+    const trial = new Trial(original.checkpoint(), platform, createYield(platform, isCancelled));
+    trial.apply({ kind: 'abandon' });
+    if (trial.world.isSteered) trial.apply({ kind: 'steer', decisions: null });
+    return trial;
   }
 
   /** Returns a function that makes copies of this moment. */
   freeze(): () => Trial {
     const [checkpoint, inputs] = [this.world.checkpoint(), [...this.inputs]];
-    return () => this.#laboratory.restore(checkpoint, inputs);
+    return () => {
+      const copy = new Trial(checkpoint, this.#platform, this.#yieldIfDue);
+      copy.inputs.push(...inputs);
+      return copy;
+    };
   }
 
   async advance(span: Micros): Promise<void> {
     this.world.advance(this.world.now + span);
     this.world.takeEvents();
-    await this.#laboratory.yieldIfDue();
+    await this.#yieldIfDue();
   }
 
   apply(input: SessionInput): void {
     applyInput(this.world, input);
     this.#note(input);
-  }
-
-  fault(fault: Fault): void {
-    this.apply({ kind: 'fault', fault });
   }
 
   /** Returns the request's id. */
@@ -93,7 +79,7 @@ export class Trial {
 
   /** Changes nothing. Returns null if the daemon cannot answer at once. */
   read(host: string, method: 'GET' | 'HEAD', path: string, query: Record<string, string> = {}): ApiResponse | null {
-    return this.world.peek?.(host, { method, path, query })?.response ?? null;
+    return this.world.peek(host, { method, path, query })?.response ?? null;
   }
 
   /** Returns the body of a successful read, or null. */

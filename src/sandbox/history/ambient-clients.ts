@@ -7,8 +7,7 @@ import type { TimeTravel } from './time-travel.ts';
 export function startAmbientClients({ branch: { world, recording } }: TimeTravel): void {
   if (!world.snapshot().services.some(({ ports }) => ports.length > 0)) return;
   const order = ambientOrder(DEFAULT_CLIENT_RATE);
-  world.startLoad(order);
-  recording.note(world, { kind: 'load-start', order });
+  recording.apply(world, { kind: 'load-start', order });
 }
 
 /** Counts the inputs that are the user's work: neither the opening traffic nor the mark left by reopening a session. */

@@ -4,11 +4,12 @@
  * advances, or a replay of its past.
  */
 import { OutageLog } from '../../diagnosis/outage-log.ts';
+import type { AdvanceOptions } from '../../engine/cluster.ts';
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { BranchView, LookTarget } from '../../protocol/worker-messages.ts';
 import { type Position, type RecordedInput, Replayer, SessionRecording } from '../simulation/recording.ts';
-import type { AdvanceOptions, World, WorldCheckpoint } from '../simulation/world.ts';
+import type { World, WorldCheckpoint } from '../simulation/world.ts';
 import { Checkpoints, type StoredCheckpoint } from './checkpoints.ts';
 
 /** One line of history. */
@@ -32,16 +33,11 @@ export interface PlayOptions extends Pick<AdvanceOptions, 'stopOnHop' | 'stopOn'
   toNextEvent?: boolean;
 }
 
-/** A replay of a branch's past. */
-interface Past {
-  readonly replayer: Replayer;
-}
-
 export class TimeTravel {
   readonly #restore: (checkpoint: WorldCheckpoint) => World;
   readonly #branches: Branch[];
   #current: Branch;
-  #past: Past | null = null;
+  #past: Replayer | null = null;
 
   /**
    * `inputs` are the ones that a `Replayer` applies next. `shared` holds the branches of another instance (see
@@ -86,7 +82,7 @@ export class TimeTravel {
 
   /** The simulation that is shown: the live one or a replay. */
   get shown(): World {
-    return this.#past?.replayer.world ?? this.#current.world;
+    return this.#past?.world ?? this.#current.world;
   }
 
   /** True while an earlier time is shown. */
@@ -97,9 +93,7 @@ export class TimeTravel {
   /** The position that is shown. */
   get position(): Position {
     const { world, recording } = this.#current;
-    return (
-      this.#past?.replayer.position ?? { at: world.now, executed: world.executed, inputs: recording.inputs.length }
-    );
+    return this.#past?.position ?? { at: world.now, executed: world.executed, inputs: recording.inputs.length };
   }
 
   views(): BranchView[] {
@@ -122,7 +116,7 @@ export class TimeTravel {
     if ('at' in target) {
       if (target.request && target.at <= world.now) {
         const replayer = this.#from(history.before(target.request.sentAt - 1), target.request.sentAt - 1);
-        replayer.world.inspectFlow?.(target.request.flow);
+        replayer.world.inspectFlow(target.request.flow);
         return replayer.playTo(target.at);
       }
       if (target.at >= world.now) return this.lookNow();
@@ -147,7 +141,7 @@ export class TimeTravel {
    */
   playPast(until: Micros, { toNextEvent = false, ...stops }: PlayOptions = {}): void {
     const { world } = this.#current;
-    const replayer = this.#past?.replayer;
+    const replayer = this.#past;
     if (!replayer) return;
     if (toNextEvent) replayer.playToEvent(replayer.world.lastEventId + 1, until);
     else replayer.playTo(until, stops);
@@ -158,16 +152,12 @@ export class TimeTravel {
   fork(): Branch {
     const past = this.#past;
     if (!past) return this.#current;
-    const branch = this.#addBranch(this.#current, past.replayer);
+    const branch = this.#addBranch(this.#current, past);
     const { world, recording } = branch;
-    world.inspectFlow?.(null);
-    world.abandonClients();
-    recording.note(world, { kind: 'abandon' });
+    world.inspectFlow(null);
+    recording.apply(world, { kind: 'abandon' });
     // A new branch no longer repeats the decisions of a saved run.
-    if (world.isSteered) {
-      world.steer(null);
-      recording.note(world, { kind: 'steer', decisions: null });
-    }
+    if (world.isSteered) recording.apply(world, { kind: 'steer', decisions: null });
     return branch;
   }
 
@@ -248,10 +238,10 @@ export class TimeTravel {
    * checkpoint.
    */
   #from(kept: StoredCheckpoint, at: Micros | null): Replayer {
-    const shown = this.#past?.replayer;
+    const shown = this.#past;
     if (shown && at !== null && shown.world.now <= at && shown.world.now >= kept.at) return shown;
     const replayer = new Replayer(this.#restore(kept.checkpoint), this.#current.recording.inputs, kept.inputs);
-    this.#past = { replayer };
+    this.#past = replayer;
     return replayer;
   }
 

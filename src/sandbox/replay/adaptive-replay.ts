@@ -12,7 +12,7 @@ import { fieldsOf, text } from '../../protocol/untrusted.ts';
 import type { Branch } from '../history/time-travel.ts';
 import { isWrite } from '../saved/outcome.ts';
 import type { SavedBranch } from '../saved/saved-session.ts';
-import { applyInput, type RecordedInput, type SessionInput } from '../simulation/recording.ts';
+import type { RecordedInput, SessionInput } from '../simulation/recording.ts';
 import type { World, WorldCheckpoint } from '../simulation/world.ts';
 import { IdResolver } from './id-resolver.ts';
 
@@ -128,8 +128,7 @@ export class AdaptiveReplay {
       const adapted = isOfClient ? { ...input, id: this.#ids.get(input.id) ?? input.id } : input;
       if (adapted.kind === 'cancel') this.#pending.delete(adapted.id);
       if (adapted.kind === 'abandon') this.#pending.clear();
-      applyInput(world, adapted);
-      recording.note(world, adapted);
+      recording.apply(world, adapted);
     }
     for (const reply of world.takeReplies()) this.#receive(reply);
   }

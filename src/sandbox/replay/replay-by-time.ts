@@ -1,27 +1,28 @@
 /** Opens a session whose event hash this engine does not reach, and reports how the result differs from what was saved. */
 import type { Micros } from '../../protocol/events.ts';
-import type { Decisions, ReplayDifference, ReplayReport } from '../../protocol/replay.ts';
-import { type Branch, TimeTravel } from '../history/time-travel.ts';
+import type { ReplayDifference, ReplayReport } from '../../protocol/replay.ts';
+import { TimeTravel } from '../history/time-travel.ts';
 import { differencesFrom } from '../saved/outcome.ts';
 import { branchesOf } from '../saved/saved-branches.ts';
 import type { SavedSession } from '../saved/saved-session.ts';
+import type { SandboxPlatform } from '../simulation/platform.ts';
 import { AdaptiveReplay } from './adaptive-replay.ts';
 import type { OpenedSession } from './replay-session.ts';
-import { type OnProgress, type ReplayPlatform, slicesFor } from './slices.ts';
+import { type OnProgress, slicesFor } from './slices.ts';
 
 /** If the cluster is formed up to this much after the first input, the inputs catch up. Beyond it, all of them are delayed. */
 const CATCH_UP: Micros = 1_000_000;
 
 export async function replayByTime(
   session: SavedSession,
-  platform: ReplayPlatform,
+  platform: SandboxPlatform,
   onProgress: OnProgress,
 ): Promise<OpenedSession> {
   const saved = branchesOf(session);
   const first = saved[0]!;
   const start = first.outcome ? { ...session.start, decisions: first.outcome.decisions } : session.start;
   const slices = slicesFor(saved, platform, onProgress);
-  const restore: ReplayPlatform['restoreWorld'] = (checkpoint) => platform.restoreWorld(checkpoint);
+  const restore: SandboxPlatform['restoreWorld'] = (checkpoint) => platform.restoreWorld(checkpoint);
   const world = await slices.form(start, platform);
   const travel = new TimeTravel(start, world, restore);
   const lateness = world.now - (first.inputs[0]?.at ?? first.at);
@@ -39,7 +40,7 @@ export async function replayByTime(
       while (owner.from && owner.from.inputs >= from.inputs) owner = saved[owner.from.branch - 1]!;
       const inputs = replays.get(owner.id)!.recorded.get(from.inputs)!;
       branch = travel.restoreBranch(from.branch, { at: from.at + delay, inputs });
-      if (outcome) steer(branch, outcome.decisions);
+      if (outcome) branch.recording.apply(branch.world, { kind: 'steer', decisions: outcome.decisions });
     }
     const replay = new AdaptiveReplay(branch, run, delay, restore);
     replays.set(id, replay);
@@ -48,7 +49,7 @@ export async function replayByTime(
       return branch.recording.inputs.length;
     });
     replay.playTo(Math.max(run.at + delay, branch.world.now));
-    if (branch.world.isSteered) steer(branch, null);
+    if (branch.world.isSteered) branch.recording.apply(branch.world, { kind: 'steer', decisions: null });
     const found = [
       ...(outcome?.summary ? differencesFrom(outcome.summary, branch.world.snapshot()) : []),
       ...replay.differences,
@@ -62,9 +63,4 @@ export async function replayByTime(
   const agreement = first.outcome && saved.every(({ outcome }) => outcome?.summary) ? 'same' : 'unverified';
   const report: ReplayReport = { match: differences.length > 0 ? 'different' : agreement, differences };
   return { world: shown.world, travel, start, report, delay };
-}
-
-function steer({ world, recording }: Branch, decisions: Decisions | null): void {
-  world.steer(decisions);
-  recording.note(world, { kind: 'steer', decisions });
 }

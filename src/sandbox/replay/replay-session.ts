@@ -13,9 +13,10 @@ import { TimeTravel } from '../history/time-travel.ts';
 import { markedStart } from '../saved/marked-start.ts';
 import { branchesOf } from '../saved/saved-branches.ts';
 import { InvalidSessionError, positionOf, type SavedSession } from '../saved/saved-session.ts';
+import type { SandboxPlatform } from '../simulation/platform.ts';
 import { Replayer } from '../simulation/recording.ts';
 import type { World } from '../simulation/world.ts';
-import { type OnProgress, type ReplayPlatform, slicesFor } from './slices.ts';
+import { type OnProgress, slicesFor } from './slices.ts';
 
 /** A simulation at the live end of the branch that was shown. */
 export interface OpenedSession {
@@ -31,7 +32,7 @@ export interface OpenedSession {
 /** Throws `InvalidSessionError` if the engine fails or the replay is cancelled. A different outcome is only reported. */
 export async function replaySavedSession(
   saved: SavedSession,
-  platform: ReplayPlatform,
+  platform: SandboxPlatform,
   onProgress: OnProgress,
 ): Promise<OpenedSession> {
   const session = { ...saved, start: markedStart(saved) };
@@ -57,7 +58,7 @@ export async function replaySavedSession(
 /** Returns null if this engine diverges from the saved run. */
 async function replayExactly(
   session: SavedSession,
-  platform: ReplayPlatform,
+  platform: SandboxPlatform,
   onProgress: OnProgress,
 ): Promise<OpenedSession | null> {
   const { start } = session;

@@ -2,14 +2,12 @@
 import type { Micros } from '../../protocol/events.ts';
 import type { ReplayProgress } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
-import type { SessionPlatform } from '../../worker/platform.ts';
 import { sampleOutages } from '../history/sample-outages.ts';
 import type { Branch } from '../history/time-travel.ts';
 import { InvalidSessionError, type SavedBranch } from '../saved/saved-session.ts';
+import type { SandboxPlatform } from '../simulation/platform.ts';
 import type { RecordedInput } from '../simulation/recording.ts';
 import type { World } from '../simulation/world.ts';
-
-export type ReplayPlatform = Pick<SessionPlatform, 'wallNow' | 'turn' | 'createWorld' | 'formWorld' | 'restoreWorld'>;
 
 /** Throws `ReplayCancelled` to end the replay. */
 export type OnProgress = (progress: ReplayProgress) => void;
@@ -24,7 +22,7 @@ const BUSY_RATE = 1000;
 
 /** One pass over some runs. It has no time limit. */
 export class Slices {
-  readonly #platform: Pick<ReplayPlatform, 'wallNow' | 'turn'>;
+  readonly #platform: Pick<SandboxPlatform, 'wallNow' | 'turn'>;
   readonly #onProgress: OnProgress;
   readonly #total: Micros;
   readonly #stride: Micros;
@@ -33,7 +31,7 @@ export class Slices {
 
   /** `total` is the virtual time that the pass will play, and `inputs` are the ones that it will apply. */
   constructor(
-    platform: Pick<ReplayPlatform, 'wallNow' | 'turn'>,
+    platform: Pick<SandboxPlatform, 'wallNow' | 'turn'>,
     onProgress: OnProgress,
     total: Micros,
     inputs: readonly RecordedInput[],
@@ -46,7 +44,7 @@ export class Slices {
   }
 
   /** Forms a cluster, before anything is played. */
-  async form(start: Start, platform: ReplayPlatform): Promise<World> {
+  async form(start: Start, platform: SandboxPlatform): Promise<World> {
     const steps = platform.formWorld?.(start);
     let step = steps?.next();
     for (; step && !step.done; step = steps?.next()) if (this.#isDue) await this.#pause({ share: step.value });
@@ -95,7 +93,7 @@ export class Slices {
 }
 
 /** Returns the slices for one pass over all branches of a session. */
-export function slicesFor(branches: readonly SavedBranch[], platform: ReplayPlatform, onProgress: OnProgress): Slices {
+export function slicesFor(branches: readonly SavedBranch[], platform: SandboxPlatform, onProgress: OnProgress): Slices {
   const total = branches.reduce((sum, { at, from }) => sum + at - (from?.at ?? 0), 0);
   const inputs = branches.flatMap(({ inputs: all, from }) => all.slice(from?.inputs));
   return new Slices(platform, onProgress, total, inputs);

@@ -8,6 +8,8 @@ export interface SandboxPlatform {
   /** Resolves after one turn of the event loop. */
   turn(): Promise<void>;
   createWorld(start: Start): World;
+  /** Creates a cluster in steps that yield the progress from 0 to 1. Without it, forming cannot be cancelled. */
+  formWorld?(start: Start): Iterator<number, World>;
   restoreWorld(checkpoint: WorldCheckpoint): World;
   /** Present where the images' programs load lazily. Returns null once they are all there. */
   loadPrograms?(): Promise<unknown> | null;

@@ -27,6 +27,6 @@ export class Polling {
     const reads = (this.#series.get(key)?.reads ?? 0) + 1;
     this.#series.delete(key);
     this.#series.set(key, { reads, lastAt: world.now });
-    return reads > RECORDED_REPEATS ? (world.peek?.(host, request) ?? null) : null;
+    return reads > RECORDED_REPEATS ? world.peek(host, request) : null;
   }
 }

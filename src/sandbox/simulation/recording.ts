@@ -4,12 +4,13 @@
  * because several events may share one virtual time.
  */
 
+import type { AdvanceOptions } from '../../engine/cluster.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import { withReachable } from '../../protocol/faults.ts';
 import type { LoadOrder } from '../../protocol/network-call.ts';
 import type { Decisions } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
-import type { AdvanceOptions, World } from './world.ts';
+import type { World } from './world.ts';
 import type { DriverInput } from './world-driver.ts';
 
 /** An input to the simulation, from a program, the browser window or the page itself. */
@@ -61,6 +62,11 @@ export class SessionRecording {
     this.#inputs.push({ at: world.now, after: world.executed, ...input });
   }
 
+  apply(world: World, input: SessionInput): void {
+    applyInput(world, input);
+    this.note(world, input);
+  }
+
   /** Oldest first. */
   get inputs(): readonly RecordedInput[] {
     return this.#inputs;
@@ -108,9 +114,9 @@ export function applyInput(world: World, input: SessionInput): void {
       world.fault(withReachable(input.fault, false));
       return;
     case 'files':
-      return world.changeHostFiles?.(input.host, input.change);
+      return world.changeHostFiles(input.host, input.change);
     case 'report':
-      world.report?.(input.host, input.report);
+      world.report(input.host, input.report);
       return;
     case 'abandon':
       return world.abandonClients();
@@ -121,11 +127,6 @@ export function applyInput(world: World, input: SessionInput): void {
     case 'typed':
       return;
   }
-}
-
-/** Replays a session into a fresh simulation of its scenario, up to `until`. */
-export function replaySession(session: SessionText, world: World, until: Micros): void {
-  new Replayer(world, session.inputs).playTo(until);
 }
 
 /** An exact point in a recorded run: its time, and the numbers of queue events executed and inputs applied. */

@@ -19,10 +19,10 @@ export function diagnose(world: Source, snapshot: Snapshot): Verdict {
   let diagnosis = diagnoses.get(world);
   if (!diagnosis || !catchUp(diagnosis, world)) {
     diagnosis = new Diagnosis({
-      countRequests: (from, to) => world.requestsBetween?.(from, to) ?? null,
+      countRequests: (from, to) => world.requestsBetween(from, to),
       events: () => world.events(),
     });
-    diagnosis.history.quietUpTo = world.formedAt ?? 0;
+    diagnosis.history.quietUpTo = world.formedAt;
     for (const event of world.events()) {
       if (diagnosis.history.lastId === 0 && event.id > 1) diagnosis.history.adopt(snapshot.tasks, event);
       diagnosis.note(event);

@@ -152,7 +152,6 @@ describe('the clock', () => {
     source.abort();
     await sleeping;
     expect(world.now).toBe(10);
-    expect(driver.isAwaited).toBe(false);
   });
 });
 

@@ -5,6 +5,7 @@
  */
 
 import { t } from '@lingui/core/macro';
+import type { AdvanceOptions } from '../../engine/cluster.ts';
 import type { ApiChunk, ApiClient, ApiReply, ApiRequest, ApiResponse, CancelSignal } from '../../protocol/api.ts';
 import { ConnectionError, StreamError, type VirtualClock } from '../../protocol/api.ts';
 import type { CommandReport } from '../../protocol/command-report.ts';
@@ -21,7 +22,7 @@ import type {
   WorldReply,
 } from '../../protocol/network-call.ts';
 import { Polling } from './polling.ts';
-import type { AdvanceOptions, World } from './world.ts';
+import type { World } from './world.ts';
 
 /** An input from a program. `id` identifies the request. */
 export type DriverInput =
@@ -161,13 +162,13 @@ export class WorldDriver {
   /** Passes on a shell's change to a file that the engine uses too. */
   changeHostFiles(host: string, change: HostFileChange): void {
     this.#options.beforeInput?.();
-    this.world.changeHostFiles?.(host, change);
+    this.world.changeHostFiles(host, change);
     this.#options.onInput?.({ kind: 'files', host, change });
   }
 
   /** Passes on a command's report. It changes no event, so it starts no branch while the past is shown. */
   report(host: string, report: CommandReport): void {
-    if (this.world.report?.(host, report)) this.#options.onInput?.({ kind: 'report', host, report });
+    if (this.world.report(host, report)) this.#options.onInput?.({ kind: 'report', host, report });
   }
 
   /** The network of one host, or of a client outside the cluster. */
@@ -188,11 +189,6 @@ export class WorldDriver {
   /** Notes that a program has received outside input (a key, a command), so that it reacts before time advances. */
   touch(): void {
     this.#delivered = true;
-  }
-
-  /** True if a program waits for an answer or for its clock. */
-  get isAwaited(): boolean {
-    return this.#waiting.size > 0 || this.#listening.size > 0 || this.#timers.length > 0;
   }
 
   /**

@@ -37,7 +37,7 @@ class Ground {
   }
 
   fit(service: string, machine: string) {
-    return makeFit(this.world, this.runner, this.task(service).id, machine, platform);
+    return makeFit({ world: this.world, runner: this.runner, platform }, this.task(service).id, machine);
   }
 }
 
@@ -123,7 +123,7 @@ describe('a task that fits nowhere', () => {
     const waiting = ground.world
       .snapshot()
       .tasks.find(({ serviceName, machine }) => serviceName === 'most' && !machine)!;
-    const fit = (await makeFit(ground.world, ground.runner, waiting.id, 'node2', platform))!;
+    const fit = (await makeFit({ world: ground.world, runner: ground.runner, platform }, waiting.id, 'node2'))!;
     expect(fit.rejections).toEqual([{ code: 'max-replicas', count: 1, limit: 1 }]);
     expect(fit.changes[0]).toMatchObject({ words: 'Allow 2 replicas per node.' });
     expect(['here', 'fits']).toContain(fit.changes[0]!.result);
@@ -188,7 +188,7 @@ test.each([
   const ground = new Ground();
   for (const flags of services) await ground.type(`docker service create -d ${flags} nginx:1.26`);
   const { id, slot } = ground.world.snapshot().tasks.find(({ state }) => state === 'pending');
-  const fit = await makeFit(ground.world, ground.runner, id, 'node4', platform);
+  const fit = await makeFit({ world: ground.world, runner: ground.runner, platform }, id, 'node4');
   const [change] = fit.changes;
   expect(change.machine).not.toBeNull();
   await ground.type(...change.commands);

@@ -8,9 +8,7 @@ import type { Fit, TriedChange } from '../../protocol/fit.ts';
 import { outageOf, reachabilityOf } from '../../protocol/reachability.ts';
 import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import { nameOf } from '../../protocol/task-slot.ts';
-import type { CommandRunner } from '../commands/command-runner.ts';
-import { copySandbox } from '../copy/sandbox.ts';
-import type { TrialPlatform } from '../copy/trial.ts';
+import { copySandbox, type Sandbox } from '../copy/sandbox.ts';
 import type { World } from '../simulation/world.ts';
 import type { WorldDriver } from '../simulation/world-driver.ts';
 import { type Change, changesFor } from './fit-remedies.ts';
@@ -22,13 +20,8 @@ const COLUMNS = 200;
 const COMMAND_SECONDS = 30;
 
 /** Returns null if the task or the node does not exist. */
-export async function makeFit(
-  world: World,
-  runner: CommandRunner,
-  taskId: string,
-  machine: string,
-  platform: TrialPlatform,
-): Promise<Fit | null> {
+export async function makeFit(sandbox: Sandbox, taskId: string, machine: string): Promise<Fit | null> {
+  const { world } = sandbox;
   const snapshot = world.snapshot();
   const task = snapshot.tasks.find(({ id }) => id === taskId);
   const host = snapshot.machines.find(({ name }) => name === machine);
@@ -37,7 +30,7 @@ export async function makeFit(
   // A host that has joined again has several entries, and one that has left has only its old one.
   const entries = snapshot.nodes.filter((node) => node.machine === machine);
   const node = entries.find(({ id }) => id === host.nodeId) ?? entries[0];
-  const judged = node && world.judgeNode?.(task.id, node.id);
+  const judged = node && world.judgeNode(task.id, node.id);
   if (!judged) return null;
   const rejections = isHere ? [] : [...judged];
   const isKnown = rejections.some(({ code }) => code === 'not-ready' || code === 'availability');
@@ -46,7 +39,7 @@ export async function makeFit(
   const wanted = isHere || isSilent ? [] : changesFor(snapshot, task, host, rejections);
   const changes: TriedChange[] = [];
   for (const change of wanted) {
-    changes.push(await tried(world, runner, task, machine, change, platform));
+    changes.push(await tried(sandbox, task, machine, change));
     // The remaining changes are larger, so the first that works is enough.
     if (changes.at(-1)?.result === 'here') break;
   }
@@ -55,40 +48,25 @@ export async function makeFit(
 }
 
 /** Makes the change on a copy and reports where the copy's scheduler assigns the task. */
-async function tried(
-  world: World,
-  runner: CommandRunner,
-  task: TaskView,
-  machine: string,
-  { words, commands, faults }: Change,
-  platform: TrialPlatform,
-): Promise<TriedChange> {
-  const { world: copy, runner: shell } = copySandbox({ world, runner, platform });
+async function tried(sandbox: Sandbox, task: TaskView, machine: string, change: Change): Promise<TriedChange> {
+  const { world: copy, runner: shell } = copySandbox(sandbox);
   const from = copy.now;
   const lastEvent = copy.lastEventId;
   const host = copy.snapshot().quorum?.leader;
-  if (!host) return { words, commands, faults, result: 'not', machine: null, seconds: 0 };
-  for (const one of faults) copy.fault(one);
-  for (const line of commands) {
+  if (!host) return { ...change, result: 'not', machine: null, seconds: 0 };
+  for (const one of change.faults) copy.fault(one);
+  for (const line of change.commands) {
     const { exit, screen } = await shell.run(host, line, COLUMNS, COMMAND_SECONDS);
-    if (exit !== 0)
-      return { words, commands, faults, result: 'not', machine: null, seconds: 0, error: screen.join(' ').trim() };
+    if (exit !== 0) return { ...change, result: 'not', machine: null, seconds: 0, error: screen.join(' ').trim() };
   }
   await until(shell.driver, () => decisionOf(copy, task, lastEvent) !== undefined);
   const decision = decisionOf(copy, task, lastEvent);
   const seconds = (copy.now - from) / 1e6;
-  if (!decision) return { words, commands, faults, result: 'not', machine: null, seconds };
+  if (!decision) return { ...change, result: 'not', machine: null, seconds };
   const chosen = decision.data.node;
   const refused = decision.data.refused ?? [];
   const fits = !refused.some(([name]) => name === machine) && isReady(copy.snapshot(), machine);
-  return {
-    words,
-    commands,
-    faults,
-    result: chosen === machine ? 'here' : fits ? 'fits' : 'not',
-    machine: chosen,
-    seconds,
-  };
+  return { ...change, result: chosen === machine ? 'here' : fits ? 'fits' : 'not', machine: chosen, seconds };
 }
 
 /** Returns the copy's newest decision about the task's slot after the event with id `after`. */

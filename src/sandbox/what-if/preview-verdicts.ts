@@ -6,7 +6,7 @@ import type { PreviewVerdict } from '../../protocol/preview.ts';
 import { reachabilityOf } from '../../protocol/reachability.ts';
 import { confirmedCounts, isAlive } from '../../protocol/really-running.ts';
 import type { NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
-import type { Low, Trial } from './trial.ts';
+import type { Forecast, Low } from './forecast.ts';
 
 const MOST_ERROR_LINES = 4;
 
@@ -28,7 +28,7 @@ export const unfinishedVerdict = (seconds: number): PreviewVerdict =>
   calm(t`The command would not have finished after ${seconds} s, and may still change something later.`);
 
 /** Names what the shown swarm's managers would not notice, because they do not run or it concerns another swarm. */
-export function stopVerdicts({ before, after }: Trial, tasks: number): PreviewVerdict[] {
+export function stopVerdicts({ before, after }: Forecast, tasks: number): PreviewVerdict[] {
   const off = new Set(after.machines.filter(({ power }) => !power).map(({ name }) => name));
   return [
     ...before.machines
@@ -48,15 +48,15 @@ export function stopVerdicts({ before, after }: Trial, tasks: number): PreviewVe
 }
 
 /** Returns the grave verdicts first. */
-export function verdictsOf(trial: Trial): PreviewVerdict[] {
-  const { before, after } = trial;
+export function verdictsOf(forecast: Forecast): PreviewVerdict[] {
+  const { before, after } = forecast;
   // Only a running manager knows the nodes and the services.
   const isKnown = before.quorum !== null && after.quorum !== null;
   // A snapshot shows one of several swarms.
   const isOther = isKnown && !after.nodes.some(({ id }) => before.nodes.some((was) => was.id === id));
   return [
     ...(isOther ? [] : ofQuorum(before, after)),
-    ...(isKnown && !isOther ? [...ofNodes(before, after), ...ofMembers(before, after), ...ofServices(trial)] : []),
+    ...(isKnown && !isOther ? [...ofNodes(before, after), ...ofMembers(before, after), ...ofServices(forecast)] : []),
     ...ofHosts(before, after),
     ...ofContainers(before, after),
     ...ofVolumes(before, after),
@@ -147,7 +147,7 @@ function servicesOf(snapshot: Snapshot): ServiceView[] {
   return snapshot.services.map((service) => ({ ...service, running: counts.get(service.id) ?? 0 }));
 }
 
-function ofServices({ before, after, seconds, lows, failedUpdates }: Trial): PreviewVerdict[] {
+function ofServices({ before, after, seconds, lows, failedUpdates }: Forecast): PreviewVerdict[] {
   const then = new Map(servicesOf(after).map((service) => [service.id, service]));
   const verdicts = servicesOf(before).flatMap((was): PreviewVerdict[] => {
     const is = then.get(was.id);

@@ -40,7 +40,7 @@ beforeEach(async () => {
 async function preview(command: string, host = 'node1', before = ''): Promise<Preview> {
   if (before !== '') await runner.run(host, before, 100, 60);
   const shell = runner.createShell(host)!;
-  return previewCommand(cluster, runner, { host, command, shell }, platform);
+  return previewCommand({ world: cluster, runner, platform }, { host, command, shell });
 }
 
 const words = (found: Preview) => found.verdicts.map(({ text, grave }) => `${grave ? '! ' : ''}${text}`);
@@ -79,7 +79,6 @@ describe('a preview', () => {
   test('two of three managers gone: quorum would be lost', async () => {
     const found = await preview('docker-machine kill node2 node3');
     expect(words(found)[0]).toMatch(/^! Quorum would be lost, with 1 of 3 managers reachable\./);
-    expect(found.lost).toEqual(['node2', 'node3']);
   });
 
   test('an update in place is never below its parallelism', async () => {

@@ -6,17 +6,16 @@
 
 import type { Preview, PreviewVerdict } from '../../protocol/preview.ts';
 import { liveContainers } from '../../protocol/really-running.ts';
-import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
+import type { TaskView } from '../../protocol/snapshot.ts';
+import { ENDED_STATES } from '../../protocol/snapshot.ts';
 import { CancelSource } from '../../shell/os/cancel.ts';
 import type { InputStream } from '../../shell/process.ts';
 import { Screen } from '../../shell/text/screen.ts';
-import type { CommandRunner, TypedCommand } from '../commands/command-runner.ts';
-import { copySandbox } from '../copy/sandbox.ts';
-import type { TrialPlatform } from '../copy/trial.ts';
-import type { World } from '../simulation/world.ts';
+import type { TypedCommand } from '../commands/command-runner.ts';
+import { copySandbox, type Sandbox } from '../copy/sandbox.ts';
 import { diagnose } from '../simulation/world-diagnosis.ts';
+import { Forecast } from './forecast.ts';
 import { failureVerdict, harmlessVerdict, stopVerdicts, unfinishedVerdict, verdictsOf } from './preview-verdicts.ts';
-import { Trial } from './trial.ts';
 
 /** An election takes up to twenty seconds, and a dead node is detected after fifteen. */
 const HORIZON_SECONDS = 30;
@@ -24,19 +23,15 @@ const HORIZON_SECONDS = 30;
 const MOST_WALL_MS = 2500;
 const COLUMNS = 400;
 
-export async function previewCommand(
-  world: World,
-  runner: CommandRunner,
-  { host, command, shell }: TypedCommand,
-  platform: TrialPlatform,
-): Promise<Preview> {
+export async function previewCommand(sandbox: Sandbox, { host, command, shell }: TypedCommand): Promise<Preview> {
+  const { world, platform } = sandbox;
   const before = world.snapshot();
-  const begin = (): Trial => new Trial(before, copySandbox({ world, runner, platform }));
-  const trial = begin();
+  const begin = (): Forecast => new Forecast(before, copySandbox(sandbox));
+  const forecast = begin();
   // A cluster that is not at rest changes without the command too, which a second copy shows.
   const control = diagnose(world, before).findings.some(({ severity }) => severity !== 'note') ? begin() : null;
-  const { driver } = trial.copy.runner;
-  const ownShell = trial.copy.runner.createShell(host, shell);
+  const { driver } = forecast.copy.runner;
+  const ownShell = forecast.copy.runner.createShell(host, shell);
   if (!ownShell) throw new Error(`no host is named ${host}`);
   const screen = new Screen(COLUMNS);
   const stderr = { closed: false, terminal: null, write: (text: string) => screen.write(text) };
@@ -52,44 +47,47 @@ export async function previewCommand(
   const end = before.now + HORIZON_SECONDS * 1_000_000;
   const deadline = platform.wallNow() + MOST_WALL_MS;
   const textOf = ({ text }: PreviewVerdict): string => text;
-  const changes = (): PreviewVerdict[] => onlyIn(trial, control, verdictsOf, textOf);
+  const changes = (): PreviewVerdict[] => onlyIn(forecast, control, verdictsOf, textOf);
   let isRefused: boolean | undefined;
-  while (trial.after.now < end && platform.wallNow() < deadline && !isRefused) {
-    await trial.step();
+  while (forecast.after.now < end && platform.wallNow() < deadline && !isRefused) {
+    await forecast.step();
     await control?.step();
     if (hasFailed) isRefused ??= changes().length === 0;
   }
   const isUnfinished = !hasEnded;
   cancel.abort();
   driver.touch();
-  await driver.settle(ended, trial.after.now + 1_000_000);
-  const { seconds } = trial;
-  const goes = onlyIn(trial, control, goingTasks, String);
-  const comes = onlyIn(trial, control, comingTasks, ({ serviceId, slot, nodeId }) => `${serviceId} ${slot || nodeId}`);
+  await driver.settle(ended, forecast.after.now + 1_000_000);
+  const { seconds } = forecast;
+  const goes = onlyIn(forecast, control, goingTasks, String);
+  const comes = onlyIn(
+    forecast,
+    control,
+    comingTasks,
+    ({ serviceId, slot, nodeId }) => `${serviceId} ${slot || nodeId}`,
+  );
   const known = changes();
-  const effects = known.length > 0 || isRefused ? known : stopVerdicts(trial, comes.length > 0 ? 0 : goes.length);
+  const effects = known.length > 0 || isRefused ? known : stopVerdicts(forecast, comes.length > 0 ? 0 : goes.length);
   const verdicts = [...(hasFailed ? [failureVerdict(screen.lines(), effects.length > 0)] : []), ...effects];
   return {
     host,
     command,
-    at: before.now,
     seconds,
     verdicts: verdicts.length > 0 ? verdicts : [isUnfinished ? unfinishedVerdict(seconds) : harmlessVerdict(seconds)],
     goes,
     comes,
-    lost: onlyIn(trial, control, lostMachines, String),
   };
 }
 
-/** Returns the results of the trial that the control does not have. */
+/** Returns the results of the forecast that the control does not have. */
 function onlyIn<Result>(
-  trial: Trial,
-  control: Trial | null,
-  resultsOf: (trial: Trial) => Result[],
+  forecast: Forecast,
+  control: Forecast | null,
+  resultsOf: (forecast: Forecast) => Result[],
   keyOf: (result: Result) => string,
 ): Result[] {
   const anyway = new Set(control ? resultsOf(control).map(keyOf) : []);
-  return resultsOf(trial).filter((result) => !anyway.has(keyOf(result)));
+  return resultsOf(forecast).filter((result) => !anyway.has(keyOf(result)));
 }
 
 /** Yields a finite number of lines, because some programs read to the end. */
@@ -101,26 +99,18 @@ function alwaysYes(): InputStream {
 /** Returns true if the exit status comes from the preview's own Ctrl-C. */
 const cancelled = (exit: number): boolean => exit === 130;
 
-function goingTasks({ before, after }: Trial): string[] {
+function goingTasks({ before, after }: Forecast): string[] {
   const left = liveContainers(after);
   return [...liveContainers(before).keys()].filter((id) => !left.has(id));
 }
 
 /** Includes tasks that are still pending. */
-function comingTasks({ before, after }: Trial): TaskView[] {
+function comingTasks({ before, after }: Forecast): TaskView[] {
   // While no manager runs, the snapshot lacks the tasks that exist.
   if (!before.quorum) return [];
   const known = new Set(before.tasks.map(({ id }) => id));
-  const ends = new Set(['complete', 'shutdown', 'failed', 'rejected', 'remove', 'orphaned']);
   return after.tasks.filter(
     ({ id, state, desiredState }) =>
-      !known.has(id) && !ends.has(state) && (desiredState === 'running' || desiredState === 'ready'),
+      !known.has(id) && !ENDED_STATES.has(state) && (desiredState === 'running' || desiredState === 'ready'),
   );
-}
-
-function lostMachines({ before, after }: Trial): string[] {
-  const isIn = (snapshot: Snapshot): Set<string> =>
-    new Set(snapshot.machines.filter(({ power, swarm }) => power && swarm === 'active').map(({ name }) => name));
-  const left = isIn(after);
-  return [...isIn(before)].filter((name) => !left.has(name));
 }

@@ -8,7 +8,6 @@ export interface Marker {
   serviceId: string;
   /** The slot, or the node of a global task. */
   place: string;
-  taskId: string;
   node: string;
   kind: 'named' | 'anonymous' | 'bind';
   /** The volume's name, or the path on the host. */
@@ -35,7 +34,7 @@ export function writeMarkers(trial: Trial, isGiven: (path: string) => boolean): 
   const markers: Marker[] = [];
   for (const { service, live } of standingsOf(snapshot).values())
     for (const one of live) {
-      const { task, machine, container } = one;
+      const { machine, container } = one;
       const mounts = trial.get<ContainerInspect>(machine, `/containers/${container.id}/json`)?.Mounts ?? [];
       const candidates = mounts.flatMap((mount) => {
         const kind = kindOf(mount, machine, snapshot);
@@ -47,15 +46,7 @@ export function writeMarkers(trial: Trial, isGiven: (path: string) => boolean): 
         const isMeant = declared.some((folder) => `${mount.Destination}/`.startsWith(folder.replace(/\/?$/, '/')));
         if (declared.length > 0 && !isMeant) continue;
         const [source, target] = [mount.Name ?? mount.Source, mount.Destination];
-        const marker = {
-          serviceId: service.id,
-          place: placeOf(one),
-          taskId: task.id,
-          node: machine,
-          kind,
-          source,
-          target,
-        };
+        const marker = { serviceId: service.id, place: placeOf(one), node: machine, kind, source, target };
         const body = { entries: [{ path: fileOf(marker), text: '', mode: 0o644 }] };
         trial.write(machine, 'PUT', `/containers/${container.id}/archive`, { path: target }, body);
         markers.push(marker);

@@ -6,21 +6,24 @@ import { CallError } from '../../protocol/call-error.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Experiment, FailureReport, FailureTestProgress } from '../../protocol/failure-test.ts';
 import { reachabilityOf } from '../../protocol/reachability.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import { fieldsOf, text } from '../../protocol/untrusted.ts';
-import { Cancelled, Laboratory, SECOND, type Trial, type TrialPlatform } from '../../sandbox/copy/trial.ts';
+import { Cancelled, SECOND, Trial, type TrialPlatform } from '../../sandbox/copy/trial.ts';
 import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import type { FileSystem } from '../../shell/process.ts';
 import { type Marker, missingMarkers, writeMarkers, writtenMarkers } from './data-markers.ts';
-import { type Plan, plansFor, startPlan } from './experiments.ts';
+import { startPlan } from './experiments/start.ts';
+import { EXPERIMENTS } from './experiments/table.ts';
 import { failuresOf } from './failures.ts';
 import { type Observation, observe } from './observe.ts';
+import type { Plan } from './plan.ts';
 import { basisOf, summaryOf, verdictOf } from './report.ts';
 import { findRoutes, isBroken, loadOn, type Route, works } from './routes.ts';
 import { homePath, StackPlaces } from './stack-places.ts';
-import { standingsOf } from './standing.ts';
+import { type Standing, standingsOf } from './standing.ts';
 
 export interface TestOrder {
   world: World;
@@ -54,9 +57,8 @@ interface Baseline {
   places: StackPlaces;
 }
 
-/** Requests per second on each route. An update loses requests only for a moment, so it gets more. */
+/** Requests per second on each route. */
 const RATE = 2;
-const UPDATE_RATE = 5;
 
 /** Returns null if it was cancelled. Throws `CallError` if the cluster cannot be tested. */
 export async function runFailureTest(order: TestOrder): Promise<TestResult | null> {
@@ -76,7 +78,7 @@ async function runAll({ world, start, disk, platform, onProgress, isCancelled }:
   if (services.length === 0) throw new CallError(t`There is no service to test. Deploy a stack first.`);
   const first = startPlan();
   onProgress({ done: 0, total: 1 + 2 * (nodes.length + services.length), title: first.title });
-  const trial = new Laboratory(platform, isCancelled).copyOf(world);
+  const trial = Trial.of(world, platform, isCancelled);
   const settled = await observe(trial, { plan: first, services: null, loads: [], earlier: trial.world.snapshot() });
   if (!trial.world.snapshot().quorum?.leader)
     throw new CallError(quorum ? t`The swarm has no leader. Restore its quorum first.` : t`There is no swarm to test.`);
@@ -127,13 +129,21 @@ async function runAll({ world, start, disk, platform, onProgress, isCancelled }:
   return { report, scripts };
 }
 
+function plansFor(snapshot: Snapshot, sound: readonly Standing[], nameOf: (service: string) => string): Plan[] {
+  const nodes = snapshot.machines.flatMap(({ power, nodeId }) =>
+    snapshot.nodes.filter(({ id, state }) => power && id === nodeId && state === 'ready'),
+  );
+  const services = sound.flatMap((one) => (one.live.length > 0 ? { ...one, name: nameOf(one.service.name) } : []));
+  return Object.values(EXPERIMENTS).flatMap((plansOf) => plansOf({ snapshot, nodes, services }));
+}
+
 async function runExperiment(plan: Plan, baseline: Baseline): Promise<{ experiment: Experiment; script: Script }> {
   const { kind, subject, title, serviceId } = plan;
   const { services, markers, places } = baseline;
   const trial = baseline.copy();
   const { world } = trial;
   const routes = baseline.routes.filter(({ reaches }) => serviceId === undefined || reaches.has(serviceId));
-  const loads = routes.map((route) => trial.startLoad(loadOn(route, kind === 'update' ? UPDATE_RATE : RATE)));
+  const loads = routes.map((route) => trial.startLoad(loadOn(route, plan.rate ?? RATE)));
   await trial.advance(SECOND);
   const [began, earlier] = [world.now, world.snapshot()];
   const request = plan.act(trial);
@@ -155,7 +165,7 @@ async function runExperiment(plan: Plan, baseline: Baseline): Promise<{ experime
   const untested = earlier.services
     .filter(({ id }) => observation.stopped.has(id) && !routes.some(({ reaches }) => reaches.has(id)))
     .map(({ name }) => places.nameOf(name));
-  const summary = kind === 'start' ? '' : summaryOf(figures, hasLeader, kind, untested);
+  const summary = plan.isBaseline ? '' : summaryOf(figures, hasLeader, plan, untested);
   const leadership = hasLeader ? {} : { isLeaderless: true as const };
   return {
     experiment: {

@@ -1,5 +1,5 @@
 /** Says why an experiment has failed. The run gives the symptoms, and the diagnosis their causes and remedies. */
-import { plural, t } from '@lingui/core/macro';
+import { t } from '@lingui/core/macro';
 import { SHORTAGES } from '../../diagnosis/findings/finding-traits.ts';
 import { causeOf, wordsOf } from '../../diagnosis/findings/finding-words.ts';
 import { type Prevention, preventionOf, shareStorage } from '../../diagnosis/words/findings/prevention.ts';
@@ -8,12 +8,11 @@ import { listOf } from '../../diagnosis/words/wording.ts';
 import type { ConnectionView } from '../../protocol/connection-view.ts';
 import type { Failure } from '../../protocol/failure-test.ts';
 import type { Finding, FindingCode } from '../../protocol/finding.ts';
-import type { DropReason } from '../../protocol/network-view.ts';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import { SECOND } from '../../sandbox/copy/trial.ts';
 import type { LostMarker, Marker } from './data-markers.ts';
-import type { Plan } from './experiments.ts';
 import { type Observation, REQUEST_PATIENCE, TASK_PATIENCE } from './observe.ts';
+import type { Plan } from './plan.ts';
 import { type Route, routeText } from './routes.ts';
 import type { StackPlaces } from './stack-places.ts';
 import type { Standing } from './standing.ts';
@@ -33,13 +32,12 @@ export interface Evidence extends Observation {
 type Explanation = Pick<Failure, 'cause' | 'finding'> & Prevention;
 
 export function failuresOf(evidence: Evidence): Failure[] {
-  const { short, brokenRoutes, lostMarkers, plan, lostRequests, snapshot } = evidence;
+  const { short, brokenRoutes, lostMarkers, plan } = evidence;
   const failures = short.map((standing) => shortage(standing, evidence));
   // While a service is missing, the requests that fail are its effect.
   if (short.length === 0) failures.push(...brokenRoutes.map((route) => brokenRoute(route, evidence)));
-  const updated = plan.kind === 'update' ? serviceWithId(snapshot, plan.serviceId) : undefined;
-  if (failures.length === 0 && lostRequests > 0 && updated?.mode === 'replicated' && updated.desired > 1)
-    failures.push(lossyUpdate(updated, evidence));
+  const own = failures.length === 0 && plan.judge?.(evidence);
+  if (own) failures.push(own);
   failures.push(...lostMarkers.map((marker) => lostData(marker, evidence)));
   const keyOf = ({ is, service }: Failure): string => `${is} ${service}`;
   return failures.filter((one, index) => failures.findIndex((other) => keyOf(other) === keyOf(one)) === index);
@@ -48,7 +46,7 @@ export function failuresOf(evidence: Evidence): Failure[] {
 function shortage({ service, live, wanted }: Standing, evidence: Evidence): Failure {
   const { plan, places, snapshot, markers } = evidence;
   const [name, running, desired] = [places.nameOf(service.name), live.length, Math.max(1, wanted)];
-  const isUpdate = plan.kind === 'update' && plan.serviceId === service.id;
+  const isUpdate = plan.isUpdate && plan.serviceId === service.id;
   const callers = running === 0 ? callersOf(service, snapshot) : [];
   const names = listOf(callers.map(places.nameOf));
   const minutes = TASK_PATIENCE / SECOND / 60;
@@ -71,13 +69,13 @@ function shortage({ service, live, wanted }: Standing, evidence: Evidence): Fail
     explanation.setting?.includes('constraints') && markers.some((one) => one.serviceId === service.id);
   const symptom = isUpdate
     ? t`The update of ${name} does not finish.`
-    : plan.kind === 'start'
+    : plan.isBaseline
       ? t`${name} has ${running} of ${desired} tasks running.`
       : t`${name} does not recover: ${running} of ${desired} tasks run.`;
   return failure('tasks-missing', service, evidence, {
     ...explanation,
     symptom: sentences(symptom, names && t`Calls from ${names} fail as a result.`),
-    remedy: sentences(explanation.remedy, isPinnedToData && plan.kind !== 'start' && shareStorage()),
+    remedy: sentences(explanation.remedy, isPinnedToData && !plan.isBaseline && shareStorage()),
     callers,
   });
 }
@@ -97,13 +95,12 @@ function brokenRoute(route: Route, evidence: Evidence): Failure {
   const explanation = explain(finding, evidence);
   const [fullName, name] = [service.name, evidence.places.nameOf(service.name)];
   const [target, status] = [finding?.figures.target ?? '', erring?.lastStatus];
-  const isStale = plan.kind !== 'start' && caller !== undefined && finding?.figures.reason === 'no such address';
+  const isStale = !plan.isBaseline && caller !== undefined && finding?.figures.reason === 'no such address';
   return failure('requests-failing', service, evidence, {
     finding: explanation?.finding ?? null,
-    symptom:
-      plan.kind === 'start'
-        ? t`Requests to ${address} fail.`
-        : t`Requests to ${address} still fail ${seconds} s after every service is back.`,
+    symptom: plan.isBaseline
+      ? t`Requests to ${address} fail.`
+      : t`Requests to ${address} still fail ${seconds} s after every service is back.`,
     cause: isStale
       ? t`${name} still calls ${target}, which no task has any more.`
       : (explanation?.cause ?? (status ? t`${name} answers with status ${status}.` : t`The diagnosis finds no cause.`)),
@@ -120,57 +117,6 @@ function errorSource({ reaches }: Route, { network }: Snapshot): ConnectionView 
     ({ to, lastStatus }) => lastStatus >= 500 && to && reaches.has(to.id),
   );
   return errors.find(({ to }) => !errors.some(({ from }) => from?.id === to?.id));
-}
-
-function lossyUpdate(service: ServiceView, evidence: Evidence): Failure {
-  const { lostRequests, places } = evidence;
-  const name = places.nameOf(service.name);
-  const finding = findingAbout(service, ['update-drops-requests'], evidence);
-  const prevention = finding && preventionOf(finding, true);
-  const symptom = plural(lostRequests, { one: '# request fails.', other: '# requests fail.' });
-  if (hasNetworkDropped(evidence))
-    return failure('requests-lost', service, evidence, {
-      symptom,
-      finding: null,
-      cause: t`A fault in the network, which was there before the test, dropped requests during the update.`,
-      remedy: t`Repair the network, and run the test again.`,
-      setting: null,
-    });
-  const isGossipBlocked = evidence
-    .findings()
-    .some((one) => one.code === 'port-blocked' && one.figures.carries === 'gossip');
-  return failure('requests-lost', service, evidence, {
-    symptom: sentences(
-      symptom,
-      isGossipBlocked && t`A gossip port was blocked before the test, which can cause that too.`,
-    ),
-    ...(prevention
-      ? {
-          ...prevention,
-          finding: finding.code,
-          cause: t`${name} has no health check, so it gets requests before it listens.`,
-        }
-      : {
-          finding: null,
-          cause: t`Requests found no task of ${name} that was listening.`,
-          remedy: t`Update one task at a time, with order: start-first and a healthcheck that passes only once the program listens.`,
-          setting: ['deploy', 'update_config'],
-        }),
-  });
-}
-
-/** No update makes the network drop a packet in one of these ways. */
-const NETWORK_FAULTS: readonly (DropReason | null)[] = [
-  'node unreachable',
-  'port closed',
-  'lost on the way',
-  'too large',
-];
-
-function hasNetworkDropped({ snapshot, loads }: Evidence): boolean {
-  const since = Math.min(...loads.flatMap(({ failedBetween }) => failedBetween?.from ?? []));
-  const runs = (snapshot.network?.connections ?? []).flatMap(({ failures = [] }) => failures);
-  return runs.some(({ at, drop }) => at >= since && NETWORK_FAULTS.includes(drop));
 }
 
 function lostData({ serviceId, kind, source, target, node: from, to }: LostMarker, evidence: Evidence): Failure {
@@ -198,7 +144,7 @@ function lostData({ serviceId, kind, source, target, node: from, to }: LostMarke
   });
 }
 
-function failure(
+export function failure(
   is: Failure['is'],
   { name }: ServiceView,
   { places }: Evidence,
@@ -215,7 +161,11 @@ function failure(
   return { is, service: name, callers, symptom, cause, remedy, finding, place };
 }
 
-function findingAbout({ id }: ServiceView, codes: readonly FindingCode[], { findings }: Evidence): Finding | undefined {
+export function findingAbout(
+  { id }: ServiceView,
+  codes: readonly FindingCode[],
+  { findings }: Evidence,
+): Finding | undefined {
   const relevant = findings().filter(({ subject }) => subject.id === id || subject.kind === 'cluster');
   return codes.flatMap((wanted) => relevant.filter(({ code }) => code === wanted))[0];
 }
@@ -232,7 +182,7 @@ function explain(finding: Finding | undefined, { findings, plan }: Evidence, isU
   return {
     finding: finding.code,
     cause: sentences(symptom, cause),
-    remedy: plan.kind === 'start' || !prevention ? remedy : prevention.remedy,
+    remedy: plan.isBaseline || !prevention ? remedy : prevention.remedy,
     setting: prevention ? prevention.setting : [],
   };
 }

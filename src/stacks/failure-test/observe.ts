@@ -4,11 +4,10 @@ import { TRAITS } from '../../diagnosis/findings/finding-traits.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Finding } from '../../protocol/finding.ts';
 import type { LoadView } from '../../protocol/network-view.ts';
-import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
-import type { Plan } from './experiments.ts';
+import type { Plan } from './plan.ts';
 import { REQUEST_TIMEOUT_MS } from './routes.ts';
 import { type Standing, standingsOf } from './standing.ts';
 
@@ -26,7 +25,7 @@ export interface Observation {
 }
 
 export interface Watch {
-  plan: Pick<Plan, 'kind' | 'subject' | 'serviceId'>;
+  plan: Plan;
   /** The ids of the services that are judged. Null: all. */
   services: ReadonlySet<string> | null;
   loads: readonly number[];
@@ -52,7 +51,7 @@ export async function observe(trial: Trial, watch: Watch): Promise<Observation> 
   const began = world.now;
   let snapshot = watch.earlier;
   const before = new Set(snapshot.tasks.map(({ id }) => id));
-  const quiet = watch.plan.kind === 'start' ? QUIET_AT_START : QUIET;
+  const quiet = watch.plan.isBaseline ? QUIET_AT_START : QUIET;
   /** A task in a slot that has had none so far is progress. A crash loop is not. */
   const filled = new Set<string>();
   const stopped = new Set<string>();
@@ -76,11 +75,11 @@ export async function observe(trial: Trial, watch: Watch): Promise<Observation> 
       }
     for (const { service, live } of short) if (live.length === 0) stopped.add(service.id);
     if (short.length > 0) recoveredAt = now + STEP;
-    if (short.length > 0 || !hasTakenEffect(watch, snapshot)) unsettledAt = now;
+    if (short.length > 0 || watch.plan.hasTakenEffect?.(snapshot) === false) unsettledAt = now;
     const observation = { snapshot, short, failing, loads, stopped, recoveredAt };
     if (now - unsettledAt >= (failing.length > 0 ? REQUEST_PATIENCE : quiet)) {
       // The tasks of a slow crash loop outlive the quiet time.
-      if (watch.plan.kind !== 'start' || !isLooping(standings, diagnose(world, world.snapshot()).findings))
+      if (!watch.plan.isBaseline || !isLooping(standings, diagnose(world, world.snapshot()).findings))
         return observation;
       unsettledAt += DIAGNOSE_EVERY;
     }
@@ -99,7 +98,7 @@ function withLastKnown(snapshot: Snapshot, { services, tasks }: Snapshot): Snaps
 
 function isShort(standing: Standing, { plan }: Watch, before: ReadonlySet<string>, snapshot: Snapshot): boolean {
   const { service, live, wanted } = standing;
-  if (plan.kind === 'update' && plan.serviceId === service.id)
+  if (plan.isUpdate && plan.serviceId === service.id)
     return live.filter(({ task }) => !before.has(task.id)).length < wanted;
   if (service.mode !== 'global') return live.length < wanted;
   // A global service wants no task on a node that is gone, but it has to run somewhere.
@@ -107,24 +106,8 @@ function isShort(standing: Standing, { plan }: Watch, before: ReadonlySet<string
   const lost = snapshot.tasks.filter(
     ({ serviceId, desiredState, machine }) => serviceId === service.id && desiredState === 'running' && isGone(machine),
   );
-  const least = plan.kind === 'start' || service.left ? 0 : 1;
+  const least = plan.isBaseline || service.left ? 0 : 1;
   return live.length < Math.max(least, wanted - lost.length);
-}
-
-/** Returns false while the swarm has yet to notice what was done to it, by the experiment or before the test. */
-function hasTakenEffect({ plan: { kind, subject } }: Watch, snapshot: Snapshot): boolean {
-  if (kind === 'start') return !isInFlux(snapshot);
-  const { nodes, quorum } = snapshot;
-  if (kind !== 'node' && kind !== 'leader') return true;
-  const isDown = nodes.some(({ machine, state }) => machine === subject && state === 'down');
-  const members = quorum?.members.filter(({ machine, reachable }) => reachable && machine !== subject) ?? [];
-  return isDown || members.length < (quorum?.needed ?? 1);
-}
-
-/** Returns true while a leader is to be elected, or has yet to decide whether a node is Down. */
-function isInFlux(snapshot: Snapshot): boolean {
-  const { hasQuorum, leader } = reachabilityOf(snapshot);
-  return hasQuorum && (leader === null || snapshot.nodes.some(({ state, silence }) => state === 'unknown' || silence));
 }
 
 const isLooping = (standings: readonly Standing[], findings: readonly Finding[]): boolean =>

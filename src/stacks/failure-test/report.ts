@@ -1,13 +1,14 @@
 /** Puts the results of a failure test, and what they rest on, into words. */
 import { plural, t } from '@lingui/core/macro';
 import { duration, listOf } from '../../diagnosis/words/wording.ts';
-import type { Experiment, ExperimentKind, FailureReport } from '../../protocol/failure-test.ts';
+import type { Experiment, FailureReport } from '../../protocol/failure-test.ts';
 import type { Assumption, AssumptionKind } from '../../protocol/import.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { describeAssumption } from '../report/assumption-words.ts';
 import { describeSource } from '../report/inferred-calls.ts';
 import type { Marker } from './data-markers.ts';
-import { ASSUMED_STARTUP_SECONDS, startsAtOnce } from './experiments.ts';
+import { ASSUMED_STARTUP_SECONDS, startsAtOnce } from './experiments/update.ts';
+import type { Plan } from './plan.ts';
 import { type Route, routeText } from './routes.ts';
 import { standingsOf } from './standing.ts';
 
@@ -25,10 +26,10 @@ type Figures = Pick<Experiment, 'recoverySeconds' | 'interruptionSeconds' | 'req
 export function summaryOf(
   { recoverySeconds, interruptionSeconds, requests }: Figures,
   hasLeader: boolean,
-  kind: ExperimentKind,
+  { isUpdate }: Plan,
   untested: readonly string[],
 ): string {
-  const unfinished = kind === 'update' ? t`not finished` : t`does not recover`;
+  const unfinished = isUpdate ? t`not finished` : t`does not recover`;
   const [back, span] = [duration(recoverySeconds ?? 0), duration(interruptionSeconds)];
   const { sent, lost } = requests;
   const services = listOf(untested);

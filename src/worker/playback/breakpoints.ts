@@ -1,8 +1,8 @@
 /** Holds the active breakpoints (see `stop-conditions.ts`) and the one that has just been hit. */
 import { t } from '@lingui/core/macro';
+import type { AdvanceOptions } from '../../engine/cluster.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
-import type { AdvanceOptions } from '../../sandbox/simulation/world.ts';
 import { parseStopCondition, type StopCondition, stopConditionForms } from './stop-conditions.ts';
 
 export interface BreakpointHit {

@@ -36,8 +36,6 @@ export interface WorldListener {
   onCommand(host: string, command: string): void;
   /** The user has asked for a preview of a command line. */
   onPreview(world: LoadedWorld, typed: TypedCommand): void;
-  /** The command code has loaded, and the queued terminal messages have been handled. */
-  onCommands(world: LoadedWorld): void;
   crash(error: unknown): void;
 }
 
@@ -114,8 +112,7 @@ export class LoadedWorld {
 
   /** Saved work may come with a branch that has machines of its own. */
   #hostsOfAllBranches(): Snapshot['machines'][number][] {
-    const { travel } = this;
-    const others = travel.views().flatMap(({ id }) => travel.forComparison(id)?.branch.world.snapshot().machines ?? []);
+    const others = this.travel.branches.flatMap(({ world }) => world.snapshot().machines);
     return [...new Map([...others, ...this.#snapshot.machines].map((machine) => [machine.name, machine])).values()];
   }
 
@@ -186,7 +183,7 @@ export class LoadedWorld {
     if (!this.isGone) {
       for (const message of this.#early.splice(0)) this.handleTerminal(message);
       this.driver.touch();
-      listener.onCommands(this);
+      listener.wake();
     }
     return runner;
   }

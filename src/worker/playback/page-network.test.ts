@@ -4,7 +4,7 @@ import type { ConnectCall } from '../../protocol/network-call.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { WorkerMessage } from '../../protocol/worker-messages.ts';
 import { createMessageTurn } from '../../sandbox/simulation/message-turn.ts';
-import { replaySession, SessionRecording } from '../../sandbox/simulation/recording.ts';
+import { Replayer, SessionRecording } from '../../sandbox/simulation/recording.ts';
 import { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
 import { type Inputs, PageNetwork } from './page-network.ts';
 
@@ -132,7 +132,7 @@ test("the page's traffic is recorded, and a replay gives the same events", async
   network.stopLoad(id!);
   await pass(1);
   const again = createCluster(start);
-  replaySession(recording.session, again, world.now);
+  new Replayer(again, recording.session.inputs).playTo(world.now);
   expect(recording.session.inputs.map(({ kind }) => kind)).toEqual([
     'connect',
     'connect',

@@ -84,7 +84,7 @@ export class PageView {
   showHistory({ outages: { spans: outages }, world }: Branch): void {
     if (outages !== this.#outages) this.post({ type: 'outages', outages });
     this.#outages = outages;
-    const { interval, groups } = world.requestHistory ?? NO_REQUESTS;
+    const { interval, groups } = world.requestHistory;
     let keep = 0;
     while (keep < groups.length && groups[keep] === this.#requests[keep]) keep++;
     if (keep === groups.length && keep === this.#requests.length) return;

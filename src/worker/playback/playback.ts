@@ -5,6 +5,7 @@
 
 import { t } from '@lingui/core/macro';
 import type { Verdict } from '../../diagnosis/diagnosis.ts';
+import type { AdvanceOptions } from '../../engine/cluster.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { CheckView, Snapshot } from '../../protocol/snapshot.ts';
@@ -12,7 +13,7 @@ import type { AdvanceResult, LookTarget, TimeState, WorkerMessage } from '../../
 import { noteOutages } from '../../sandbox/history/sample-outages.ts';
 import type { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import { type Position, type RecordedInput, Replayer } from '../../sandbox/simulation/recording.ts';
-import type { AdvanceOptions, World } from '../../sandbox/simulation/world.ts';
+import type { World } from '../../sandbox/simulation/world.ts';
 import { concernsStories, diagnose, noteEvents } from '../../sandbox/simulation/world-diagnosis.ts';
 import type { SessionPlatform } from '../platform.ts';
 import { Breakpoints } from './breakpoints.ts';
@@ -137,7 +138,7 @@ export class Playback {
   get #mustNotFreeze(): boolean {
     const { isLarge, now } = this.loaded.travel.shown;
     const isTelling = this.#storySince !== null && now - this.#storySince < CHECKPOINT_WAITS_FOR;
-    return Boolean(isLarge) && isTelling && this.#host.pacer.playing;
+    return isLarge && isTelling && this.#host.pacer.playing;
   }
 
   /** Periodically tells the pacer which timer the swarm is waiting for. */

@@ -119,8 +119,7 @@ export class SessionOpener {
   #enter({ at, branches }: SavedSession, opened: OpenedSession, shells: SavedShells | null = null) {
     const { world, travel, start, delay } = opened;
     const hash = world.eventHash;
-    world.abandonClients();
-    travel.branch.recording.note(world, { kind: 'abandon' });
+    travel.branch.recording.apply(world, { kind: 'abandon' });
     const playback = this.#host.load(start, opened, shells);
     // With branches, a session also holds what came after the time that was shown.
     if (!branches || at + delay >= world.now) return { playback, hash };

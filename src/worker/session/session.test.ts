@@ -8,7 +8,7 @@ import { type NetworkTable, networkKeys, type Snapshot } from '../../protocol/sn
 import type { Start } from '../../protocol/start.ts';
 import type { PageCall, PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { createMessageTurn } from '../../sandbox/simulation/message-turn.ts';
-import { replaySession, type SessionText } from '../../sandbox/simulation/recording.ts';
+import { Replayer, type SessionText } from '../../sandbox/simulation/recording.ts';
 import { Screen } from '../../shell/text/screen.ts';
 import * as commands from '../commands.ts';
 import type { SessionPlatform } from '../platform.ts';
@@ -563,7 +563,7 @@ describe('clusters', () => {
     await page.wall(100);
     const session = JSON.parse(page.of('crashed')[0]!.session) as SessionText;
     const again = createCluster(session.start);
-    replaySession(session, again, now);
+    new Replayer(again, session.inputs).playTo(now);
     expect([again.now, again.eventHash]).toEqual([now, eventHash]);
   });
 });

@@ -15,7 +15,6 @@ import type { Fit } from '../../protocol/fit.ts';
 import type { Deployment, DeployRequest } from '../../protocol/import.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
-import type { Verdict } from '../../protocol/verdict.ts';
 import type {
   CompareWith,
   PageCall,
@@ -306,11 +305,8 @@ export class Session {
         return { call: 'editor', answer: this.#loaded.editors.answer(call.editor, call.question) };
       case 'snapshot':
         return { call: 'snapshot', snapshot: this.#current.snapshot() };
-      case 'inventory': {
-        const inventory = this.#loaded.travel.shown.inventory?.();
-        if (!inventory) throw new CallError(t`only a simulated cluster can list its settings`);
-        return { call: 'inventory', inventory };
-      }
+      case 'inventory':
+        return { call: 'inventory', inventory: this.#loaded.travel.shown.inventory() };
       case 'moment': {
         const { now, eventCount } = this.#loaded.travel.shown.snapshot();
         return { call: 'moment', now, eventCount };
@@ -351,9 +347,8 @@ export class Session {
       case 'failure-test':
         return { call: 'failure-test', report: await this.#failureTest.run() };
       case 'try':
-        return { call: 'try', verdict: await this.#try(call.check) };
       case 'rehearse':
-        return { call: 'rehearse', completes: await this.#rehearse(call.actions, call.checks) };
+        return this.#try(call);
       case 'list-files':
         return { call: 'list-files', files: listSavedFiles(this.#loaded.files) };
       case 'return-files':
@@ -436,7 +431,6 @@ export class Session {
     const playback = new Playback(this.#host, loaded);
     this.#playback = playback;
     playback.begin();
-    this.#platform.onLoaded?.(start);
     return playback;
   }
 
@@ -458,7 +452,6 @@ export class Session {
         void this.#inputs.mirrorCommand(host, command);
       },
       onPreview: (loaded, typed) => void this.#preview(loaded, typed),
-      onCommands: () => this.#wake(),
       crash: (error) => this.crash(error),
     };
   }
@@ -488,22 +481,21 @@ export class Session {
     const loaded = this.#loaded;
     const { makeFit } = await this.#platform.loadCommands();
     const runner = await loaded.commands();
-    return this.#exclusive(() => makeFit(loaded.travel.shown, runner, task, machine, this.#platform));
+    return this.#exclusive(() =>
+      makeFit({ world: loaded.travel.shown, runner, platform: this.#platform }, task, machine),
+    );
   }
 
   /** Time goes on meanwhile, because the trial has its own copy. */
-  async #try(check: object): Promise<Verdict> {
+  async #try(call: Extract<PageCall, { call: 'try' | 'rehearse' }>): Promise<PageCallResult> {
     const loaded = this.#loaded;
     const { runTrial, readTrial } = await requiredCode(() => import('../../course/trials/trials.ts'));
-    const runner = await loaded.whileHere(loaded.commands());
-    return runTrial(readTrial(check), { world: loaded.travel.shown, runner, platform: this.#platform });
-  }
-
-  async #rehearse(actions: readonly string[], checks: readonly object[]): Promise<boolean> {
-    const loaded = this.#loaded;
     const { rehearse } = await requiredCode(() => import('../../course/trials/rehearsal.ts'));
     const runner = await loaded.whileHere(loaded.commands());
-    return rehearse(actions, checks, { world: loaded.travel.shown, runner, platform: this.#platform });
+    const sandbox = { world: loaded.travel.shown, runner, platform: this.#platform };
+    return call.call === 'try'
+      ? { call: 'try', verdict: await runTrial(readTrial(call.check), sandbox) }
+      : { call: 'rehearse', completes: await rehearse(call.actions, call.checks, sandbox) };
   }
 
   /** Previews a command line on a copy of the shown simulation. */
@@ -512,7 +504,7 @@ export class Session {
     const runner = await loaded.commands();
     await this.#exclusive(async () => {
       if (loaded.isGone) return;
-      const preview = await previewCommand(loaded.travel.shown, runner, typed, this.#platform);
+      const preview = await previewCommand({ world: loaded.travel.shown, runner, platform: this.#platform }, typed);
       // The wall time spent on the preview is not caught up.
       if (!this.#leader) this.#pacer.tick(this.#platform.wallNow());
       this.#postAll({ type: 'preview', preview });

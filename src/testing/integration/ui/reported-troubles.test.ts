@@ -8,7 +8,7 @@ import { createCluster, restoreCluster } from '../../../images/clusters.ts';
 import type { FindingCode } from '../../../protocol/finding.ts';
 import { CommandRunner } from '../../../sandbox/commands/command-runner.ts';
 import { inputSchema } from '../../../sandbox/saved/session-schema.ts';
-import { replaySession, SessionRecording, type SessionText } from '../../../sandbox/simulation/recording.ts';
+import { Replayer, SessionRecording, type SessionText } from '../../../sandbox/simulation/recording.ts';
 import { diagnose } from '../../../sandbox/simulation/world-diagnosis.ts';
 import { WorldDriver } from '../../../sandbox/simulation/world-driver.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
@@ -404,7 +404,7 @@ describe('the reports of commands', () => {
 
   function replay(saved: SessionText, until: number): Cluster {
     const world = createCluster(start);
-    replaySession(saved, world, until);
+    new Replayer(world, saved.inputs).playTo(until);
     return world;
   }
 

@@ -1,4 +1,4 @@
-/** Runs a copy of the simulation, and counts the tasks whose containers really run, whatever the managers believe. */
+/** Follows a copy of the simulation, and counts the tasks whose containers really run, whatever the managers believe. */
 import { confirmedCounts, isAlive } from '../../protocol/really-running.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Sandbox } from '../copy/sandbox.ts';
@@ -12,7 +12,7 @@ export interface Low {
   noneFor: number;
 }
 
-export class Trial {
+export class Forecast {
   /** By the id of the service. */
   readonly lows = new Map<string, Low>();
   /** The ids of the services whose update Swarm has begun to roll back by itself. */
