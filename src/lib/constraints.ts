@@ -83,6 +83,10 @@ export function labelValue(descriptor: string, node: Node): string | undefined {
 
 /** Returns the node's value for a constraint's key, or "" if it has none. */
 export function constraintValue({ key }: Constraint, node: Node): string {
+  return valueOfKey(key, node) ?? '';
+}
+
+function valueOfKey(key: string, node: Node): string | undefined {
   switch (key.toLowerCase()) {
     case 'node.id':
       return node.id;
@@ -97,29 +101,15 @@ export function constraintValue({ key }: Constraint, node: Node): string {
     case 'node.platform.arch':
       return node.description?.platform.architecture ?? '';
     default:
-      return labelValue(key, node) ?? '';
+      return labelValue(key, node);
   }
 }
 
 function satisfies(constraint: Constraint, node: Node): boolean {
-  switch (constraint.key.toLowerCase()) {
-    case 'node.id':
-      return matches(constraint, node.id);
-    case 'node.hostname':
-      return matches(constraint, node.description?.hostname ?? '');
-    case 'node.ip':
-      return matchesAddress(constraint, node.status.address);
-    case 'node.role':
-      return matches(constraint, node.role);
-    case 'node.platform.os':
-      return matches(constraint, node.description?.platform.os ?? '');
-    case 'node.platform.arch':
-      return matches(constraint, node.description?.platform.architecture ?? '');
-    default: {
-      const value = labelValue(constraint.key, node);
-      return value !== undefined && matches(constraint, value);
-    }
-  }
+  const value = valueOfKey(constraint.key, node);
+  // An unknown key matches no node, whatever the operator.
+  if (value === undefined) return false;
+  return constraint.key.toLowerCase() === 'node.ip' ? matchesAddress(constraint, value) : matches(constraint, value);
 }
 
 function matches({ operator, value }: Constraint, actual: string): boolean {

@@ -81,7 +81,6 @@ class ClientRun {
     return {
       flavour: 'debian',
       nowMs: host.clock.now(),
-      hostname: host.name,
       facts: host.network.facts(),
       stdin: this.#input,
       isTerminal: stdout.terminal !== null,

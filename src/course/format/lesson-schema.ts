@@ -3,6 +3,7 @@
  * where they are an error. `lesson-file.ts` turns the issues into messages.
  */
 import * as v from 'valibot';
+import type { NodeView, ServiceView, TaskStateName } from '../../protocol/snapshot.ts';
 import type { Check } from './check.ts';
 import { isMove } from './move.ts';
 
@@ -50,75 +51,135 @@ const MAX_REQUESTS = 30;
 const upTo = (max: number) => v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(max));
 const port = upTo(65_535);
 const url = v.pipe(name, v.regex(/^https?:\/\//), v.url());
-const actions = list(v.pipe(v.string(), v.check(isMove)), MAX_OPERANDS);
+const actions = v.pipe(list(v.pipe(v.string(), v.check(isMove)), MAX_OPERANDS), v.readonly());
 
-const form = (required: v.ObjectEntries, optional: v.ObjectEntries = {}) =>
-  v.strictObject({ ...required, ...v.partial(v.object(optional)).entries });
+const form = <Required extends v.ObjectEntries, Optional extends v.ObjectEntries = Record<never, never>>(
+  required: Required,
+  optional = {} as Optional,
+) => v.strictObject({ ...required, ...v.partial(v.object(optional)).entries });
+/** A file may have any word here, which then matches nothing. */
+const word = <Word extends string>() => name as v.GenericSchema as v.GenericSchema<Word>;
+const taskState = word<TaskStateName>();
+const ofNode = { role: word<NodeView['role']>(), state: word<NodeView['state']>() };
 
-const simpleChecks = [
+export const stateChecks = [
   form(
     { service: name },
     {
       running: count,
       desired: count,
+      /** The completed tasks of a job. */
       completed: count,
+      /** A repository, or a repository and a tag. */
       image: name,
-      mode: name,
+      mode: word<ServiceView['mode']>(),
       stack: name,
+      /** A published port. */
       port: count,
       update: name,
+      /** A network that it is attached to. */
       network: name,
+      /** A volume or host path that it mounts. */
       mount: name,
+      /** The path of a mount in the container. */
       target: name,
     },
   ),
-  form({ tasks: name, count }, { on: name, state: name, desired: name, err: name, image: name }),
+  /** Tasks of a service: those wanted to run, unless `desired` says otherwise; `err` and `image`: a part of the text. */
+  form({ tasks: name, count }, { on: name, state: taskState, desired: taskState, err: name, image: name }),
+  /** The tasks of a service that run are on so many machines. */
   form({ spread: name, machines: count }),
+  /** A machine's node in the swarm. */
   form(
     { node: name },
-    { role: name, state: name, availability: name, label: v.strictTuple([name, name]), reachability: name },
+    {
+      ...ofNode,
+      availability: word<NodeView['availability']>(),
+      label: v.strictTuple([name, name]),
+      reachability: name,
+    },
   ),
-  form({ nodes: count }, { role: name, state: name }),
+  form({ nodes: count }, ofNode),
   form(
     { machine: name },
     {
       power: v.boolean(),
+      /** Its Docker daemon runs, and is not paused. */
       daemon: v.boolean(),
       cable: v.boolean(),
       swarm: name,
       container: name,
       ports: name,
+      /** The MTU of its network card. */
       mtu: count,
     },
   ),
+  /** Who leads: a machine, `somebody` or `nobody`. */
   form({ leader: name }),
   form({ managers: count }),
+  /** The Raft log of a host, of `all` managers or of `any`. */
   form(
     { log: name },
-    { entry: name, is: v.picklist(['uncommitted', 'conflicting']), behind: name, lacks: count, synced: v.boolean() },
+    {
+      /** The description of one of its newest entries, such as `web created`. */
+      entry: name,
+      /** The state of that entry. It is `conflicting` if the leader has another at its index. */
+      is: v.picklist(['uncommitted', 'conflicting']),
+      /** A host whose log is more up to date. */
+      behind: name,
+      /** By how many entries the leader's log is longer. */
+      lacks: count,
+      /** The manager runs, follows the leader or is the leader, and has the leader's log. */
+      synced: v.boolean(),
+    },
   ),
   form({ volume: name }, { on: name, empty: v.boolean() }),
+  /** An overlay that is present on so many machines. */
   form({ overlay: name, machines: count }, { encrypted: v.boolean() }),
+] as const;
+
+/** These count from the beginning of the step. */
+export const historyChecks = [
+  /** Events of this kind. `where` lists payload fields that must match. */
   form({ happened: name }, { on: name, where: payload, times: count }),
+  /** Engine API requests that change something: `POST /services`; the path may go on. */
   form({ asked: name }, { on: name }),
+  /** Command lines in which this stands: a regular expression, blanks as they come. */
   form({ typed: plainWords }, { on: name }),
+  /** So many different containers have answered requests: `of` one service only, or across one `network` only. */
   form({ answerers: count }, { of: name, network: name }),
+  /** A terminal has shown this text. */
   form({ printed: name }, { on: name }),
+] as const;
+
+export const timeChecks = [
+  /** So many requests of the background clients have failed since the step began. */
   form({ failedRequests: count }),
+  /** At least this many tasks of the service have run at all times since the step began. */
   form({ available: name, atLeast: number }),
+] as const;
+
+export const trialChecks = [
+  /** Every running task of the service connects to that name and port. */
   form({ connects: name, to: name, port }),
+  /** Both services run, and no task of the first reaches the second by name, task address or published port. */
   form({ isolated: name, from: name, port }),
+  /** A GET request to this URL, from outside or `from` a task of a service. `by` is a service that it must reach. */
   form(
     { request: url },
     { status: count, contains: name, host: name, by: name, from: name, times: upTo(MAX_REQUESTS) },
   ),
+  /** A field of the Engine API's answer at this path. */
   form(
     { inspect: v.pipe(name, v.startsWith('/')), field: name },
     { is: v.union([count, name, v.boolean()]), contains: name, on: name },
   ),
+  /** A file in this folder of a task is still there after the actions, or else after a crash of that task. */
   form({ keepsData: name, path: v.pipe(name, v.startsWith('/')) }, { after: actions }),
   form({ failureTest: v.literal('passes') }),
-];
+] as const;
+
+const simpleChecks = [...stateChecks, ...historyChecks, ...timeChecks, ...trialChecks];
 
 /** Returns the schema of a check in which others may be nested `depth` levels deep. */
 function nestedCheck(depth: number): v.GenericSchema {

@@ -1,6 +1,5 @@
 /** The definitions of the terms that lessons link to. */
 import { t } from '@lingui/core/macro';
-import type { TermId } from '../format/term-ids.ts';
 
 export interface GlossaryEntry {
   name: string;
@@ -8,7 +7,7 @@ export interface GlossaryEntry {
   definition: string;
 }
 
-export const glossary: Readonly<Record<TermId, GlossaryEntry>> = {
+export const glossary = {
   swarm: {
     name: t`Swarm`,
     definition: t`A group of Docker hosts that run services together and are managed as one cluster.`,
@@ -301,4 +300,9 @@ export const glossary: Readonly<Record<TermId, GlossaryEntry>> = {
     name: t`Microservice`,
     definition: t`A small service that does one job in a larger application. It talks to the others over the network, and is scaled and updated on its own.`,
   },
-};
+} satisfies Record<string, GlossaryEntry>;
+
+/** A term that a lesson can link to, as in `[a majority](#quorum)`. */
+export type TermId = keyof typeof glossary;
+export const TERM_IDS = Object.keys(glossary) as TermId[];
+export const isTermId = (text: string): text is TermId => Object.hasOwn(glossary, text);

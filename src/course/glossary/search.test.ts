@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { TERM_IDS } from '../format/term-ids.ts';
+import { TERM_IDS } from './glossary.ts';
 import { searchGlossary } from './search.ts';
 
 const idsFor = (query: string): string[] => searchGlossary(query).map(({ id }) => id);

@@ -1,7 +1,6 @@
 /** Searches the glossary. */
 
-import { TERM_IDS, type TermId } from '../format/term-ids.ts';
-import { type GlossaryEntry, glossary } from './glossary.ts';
+import { type GlossaryEntry, glossary, TERM_IDS, type TermId } from './glossary.ts';
 
 /** Ignores case, accents and hyphens. */
 const fold = (text: string): string =>

@@ -1,34 +1,11 @@
 /** The file that a student hands in. It is untrusted, and must open in every later release. */
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
-import type { ChallengeRecording } from '../../protocol/challenge.ts';
 import type { Work } from './score.ts';
 import { forFile, workSchema } from './work.ts';
 
-export interface Result {
-  assignment: { id: string; title: string };
-  /** Random, and the same in every file that one browser writes for this student and assignment. */
-  id: string;
-  name: string;
-  /** The names under which the student worked before they corrected theirs. */
-  formerNames?: readonly string[];
-  /** When the file was written, by the student's clock, in ISO 8601. */
-  date: string;
-  /** The score that the student's page showed. It is never used for the grade. */
-  percent: number;
-  /** By the id of the item. An item that the student has not opened is missing. */
-  items: Readonly<Record<string, ItemResult>>;
-}
-
-export interface ItemResult {
-  /** The `layoutOf` the lesson that the student had. In a file, it lacks the right answers. */
-  layout: string;
-  work: Work;
-  /** In an incident: the causes that the student named, in order. */
-  guesses?: readonly string[];
-  /** By the index of the step. A recording ends when the goals are met, or before Show me. */
-  recordings: Readonly<Record<string, ChallengeRecording>>;
-}
+export type Result = v.InferOutput<typeof fields>;
+export type ItemResult = v.InferOutput<typeof itemResultSchema>;
 
 export class BadResult extends Error {}
 
@@ -37,12 +14,16 @@ export const MAX_RESULT = 20_000_000;
 export const MAX_NAME = 100;
 
 const text = v.pipe(v.string(), v.maxLength(500));
+const texts = v.pipe(v.array(text), v.readonly());
 const marked = v.pipe(v.string(), v.parseJson(), v.looseObject({ swarmscopeResult: v.number() }));
 
-export const itemResultSchema: v.GenericSchema<unknown, ItemResult> = v.object({
+export const itemResultSchema = v.object({
+  /** The `layoutOf` the lesson that the student had. In a file, it lacks the right answers. */
   layout: v.string(),
-  work: workSchema,
-  guesses: v.exactOptional(v.array(text)),
+  work: workSchema as v.GenericSchema<unknown, Work>,
+  /** In an incident: the causes that the student named, in order. */
+  guesses: v.exactOptional(texts),
+  /** By the index of the step. A recording ends when the goals are met, or before Show me. */
   recordings: v.record(
     v.string(),
     v.object({ link: v.string(), metAt: v.exactOptional(v.pipe(v.number(), v.safeInteger())), seal: text }),
@@ -51,15 +32,20 @@ export const itemResultSchema: v.GenericSchema<unknown, ItemResult> = v.object({
 
 const fields = v.object({
   assignment: v.object({ id: text, title: text }),
+  /** Random, and the same in every file that one browser writes for this student and assignment. */
   id: text,
   name: v.pipe(v.string(), v.trim(), v.nonEmpty(), v.maxLength(MAX_NAME)),
-  formerNames: v.exactOptional(v.array(text)),
+  /** The names under which the student worked before they corrected theirs. */
+  formerNames: v.exactOptional(texts),
+  /** When the file was written, by the student's clock, in ISO 8601. */
   date: v.pipe(
     v.string(),
     v.isoTimestamp(),
     v.check((date) => !Number.isNaN(Date.parse(date))),
   ),
+  /** The score that the student's page showed. It is never used for the grade. */
   percent: v.number(),
+  /** By the id of the item. An item that the student has not opened is missing. */
   items: v.record(v.string(), itemResultSchema),
 });
 

@@ -66,8 +66,8 @@ const LEVELS = ['easy', 'medium', 'hard'];
 const kindsOf = (level?: number): Kind[] => kinds.filter((kind) => level === undefined || kind.level === level);
 
 /** Returns the kinds of incident of one level (1 to 3), or of all levels. */
-export function incidentKinds(level?: number): readonly string[] {
-  return kindsOf(level).map(({ id }) => id);
+export function incidentKinds(): readonly string[] {
+  return kinds.map(({ id }) => id);
 }
 
 /** Returns the incident with this number, optionally restricted to one level. */

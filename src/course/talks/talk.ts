@@ -67,5 +67,3 @@ export function questionAt({ stops }: Talk, { stop, step }: Position): Predictio
   if (one.kind === 'scene') return one.scene.steps[step]!.predict;
   return one.kind === 'question' ? one.predict : undefined;
 }
-
-export const minutesOf = ({ stops }: Talk): number => stops.reduce((sum, { minutes = 0 }) => sum + minutes, 0);

@@ -1,5 +1,6 @@
 /** The trials that open connections: between services, and from a client. */
 import { t } from '@lingui/core/macro';
+import { textCall } from '../../lib/clients/client.ts';
 import type { CallFailure, CallOrigin, CallRequest, CallResult } from '../../protocol/network-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
@@ -15,7 +16,7 @@ type With<Field extends string> = Extract<TrialCheck, Record<Field, unknown>>;
 const MOST_TASKS = 10;
 
 /** Opens a connection and says nothing, as `nc -z` does. */
-const NOTHING: CallRequest = { protocol: 'text', method: '', path: '', host: '', headers: {}, body: '' };
+const NOTHING: CallRequest = textCall('');
 
 const inside = ({ machine, container }: LiveTask): CallOrigin => ({ machine, container: container.id });
 

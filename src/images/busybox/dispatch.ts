@@ -3,7 +3,7 @@
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { clientNamed } from '../../lib/clients/catalogue.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
-import { noteIgnored, type Output, skipped } from './command.ts';
+import { bad, noteIgnored, type Output, skipped } from './command.ts';
 import { isUnsimulatedFile } from './file-commands.ts';
 import { type MemoryDemand, memoryDemandOf, pipedDemandOf, STRESS_FAILURE } from './memory-hog.ts';
 import { listen, wantsToListen } from './netcat-listener.ts';
@@ -111,11 +111,10 @@ function takeMemory(
 
 function notFound(state: ScriptState, path: string): Output {
   if (!state.direct || state.frames.length > 1) return { code: 127, out: '', err: `sh: ${path}: not found\n` };
-  return {
-    code: 127,
-    out: '',
-    err: `OCI runtime exec failed: exec failed: unable to start container process: exec: "${path}": executable file not found in $PATH\n`,
-  };
+  return bad(
+    `OCI runtime exec failed: exec failed: unable to start container process: exec: "${path}": executable file not found in $PATH`,
+    127,
+  );
 }
 
 /** Executables that `executeSpecial` implements. Shell builtins such as `:` are not files, so they are not listed. */

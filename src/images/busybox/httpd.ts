@@ -3,11 +3,12 @@
 import type { Image } from '../../engine/runtime/container.ts';
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppResponse, httpResponse, type IncomingRequest } from '../../engine/runtime/sockets.ts';
+import { decoded } from '../../lib/percent-decoded.ts';
 import { parseOptions } from '../../lib/text/getopt.ts';
 import { baseName, imageLists } from '../catalogue/image-tools.ts';
 import { metadataOfImage } from '../catalogue/metadata.ts';
 import { html, pathOf, withoutBody } from '../servers/http-server.ts';
-import { decoded, typeOf } from '../servers/web.ts';
+import { typeOf } from '../servers/web.ts';
 import { noteIgnored } from './command.ts';
 
 /** Returns true if a command line starts busybox's `httpd`, and not Apache's. */

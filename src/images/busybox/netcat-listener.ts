@@ -8,6 +8,7 @@
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppRequest, type AppResponse, type IncomingRequest, textResponse } from '../../engine/runtime/sockets.ts';
 import { type Leniency, readOptions } from '../../lib/text/getopt.ts';
+import { bad } from './command.ts';
 import { current, give, type ScriptState, write } from './script-state.ts';
 import type { Sinks } from './shell-state.ts';
 
@@ -84,11 +85,7 @@ export function listen(
 ): 0 | 'wait' {
   const settings = listenerSettings(args, (line) => context.write('stderr', line));
   if (typeof settings === 'string' || listenerAt(state, settings)) {
-    give(context, state, {
-      code: 1,
-      out: '',
-      err: `${typeof settings === 'string' ? settings : 'nc: bind: Address in use'}\n`,
-    });
+    give(context, state, bad(typeof settings === 'string' ? settings : 'nc: bind: Address in use'));
     return 0;
   }
   const background = current(state).background === true;

@@ -48,7 +48,6 @@ function clientIo(
   return {
     flavour: 'busybox',
     nowMs: context.now / 1000,
-    hostname: context.hostname,
     user: context.config.user,
     facts: { interfaces, nameserver, listening },
     stdin,

@@ -13,6 +13,7 @@ import { callResultOf, lookUpResultOf } from '../../engine/runtime/client-calls.
 import { type Program, type ProgramContext, SERVER_EXITED } from '../../engine/runtime/program.ts';
 import type { IncomingRequest } from '../../engine/runtime/sockets.ts';
 import { distributionOf } from '../catalogue/image-files.ts';
+import { derived } from '../servers/derived-context.ts';
 import { listenerAt, receivedText, sendReply, stopListening } from './netcat-listener.ts';
 import { TIMEOUT } from './process-commands.ts';
 import { CLIENT, notifyClient } from './script-client.ts';
@@ -141,12 +142,12 @@ function acceptConnection(context: ProgramContext, state: ScriptState, incoming:
 /** Returns what a command prints before it first has to wait. */
 function outputOf(context: ProgramContext, argv: readonly string[], input: string): string {
   let output = '';
-  const detached: ProgramContext = Object.create(context, {
-    stdin: { value: false },
-    tty: { value: false },
-    write: { value: (_: string, text: string) => (output += text) },
-    exit: { value: () => undefined },
-    schedule: { value: () => undefined },
+  const detached = derived(context, {
+    stdin: false,
+    tty: false,
+    write: (_, text) => void (output += text),
+    exit: () => undefined,
+    schedule: () => undefined,
   });
   const state = initialState(detached, argv);
   topFrame(state).input = input;

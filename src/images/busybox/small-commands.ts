@@ -11,7 +11,7 @@ import { accountOf, homeOf, identityOf } from '../../lib/accounts.ts';
 import { KERNEL_VERSION } from '../../lib/docker-version.ts';
 import { htpasswd } from '../../lib/htpasswd.ts';
 import { saysAbsent } from '../../lib/says-absent.ts';
-import { addressNumber, formatAddress } from '../../lib/subnets.ts';
+import { formatAddress, parseSubnet } from '../../lib/subnets.ts';
 import { formatDate } from '../../lib/text/date-format.ts';
 import type { ParsedOptions } from '../../lib/text/getopt.ts';
 import { pathOfTool } from '../catalogue/image-tools.ts';
@@ -271,13 +271,11 @@ function ifconfigText({ name, address, mac, mtu }: Interface): string {
 }
 
 function subnetOf(cidr: string): string {
-  const [address = '', bits = '24'] = cidr.split('/');
-  const size = 2 ** (32 - Number(bits));
-  return `${formatAddress(Math.floor(addressNumber(address) / size) * size)}/${bits}`;
+  const { base, bits } = parseSubnet(cidr);
+  return `${formatAddress(base)}/${bits}`;
 }
 
 function broadcast(cidr: string): string {
-  const [address = '', bits = '24'] = cidr.split('/');
-  const size = 2 ** (32 - Number(bits));
-  return formatAddress(Math.floor(addressNumber(address) / size) * size + size - 1);
+  const { base, bits } = parseSubnet(cidr);
+  return formatAddress(base + 2 ** (32 - bits) - 1);
 }

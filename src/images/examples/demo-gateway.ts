@@ -1,10 +1,9 @@
 /** The gateway of `embair/swarm-demo`: an nginx that sends API paths to their services and the rest to the web app. */
 
 import type { Program } from '../../engine/runtime/program.ts';
-import { html, pathOf, served } from '../servers/http-server.ts';
+import { html, page, pathOf, served } from '../servers/http-server.ts';
 import { callingServer } from './calling-server.ts';
 import { API_PORT, COLLECTIONS } from './demo-api.ts';
-import { page } from './web-page.ts';
 
 const SERVER = 'nginx/1.27.4';
 

@@ -7,8 +7,8 @@
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { TaskState } from '../../engine/store/objects.ts';
 import { escapeHtml } from '../../lib/escape-html.ts';
-import { answering, html } from '../servers/http-server.ts';
-import { errorLine, page } from './web-page.ts';
+import { answering, html, page } from '../servers/http-server.ts';
+import { errorLine } from './web-page.ts';
 
 const SOCKET = '/var/run/docker.sock';
 

@@ -10,6 +10,7 @@
 import { seconds } from '../../engine/kernel/time.ts';
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import {
+  type AppRequest,
   type AppResponse,
   type FlowResult,
   type FlowTarget,
@@ -27,6 +28,7 @@ import {
   html,
   imageParts,
   jsonObject,
+  page,
   pathOf,
   served,
   variable,
@@ -38,13 +40,10 @@ import { quote } from '../servers/sql-text.ts';
 const REDIS: FlowTarget = { host: 'redis', port: 6379, protocol: 'tcp' };
 const DATABASE: FlowTarget = { host: 'db', port: 5432, protocol: 'tcp' };
 const QUERY_TIME: Micros = seconds(5);
+const asPostgres = (query: string): AppRequest => sqlRequest('postgres', 'postgres', 'postgres', query);
 
 function choices(context: ProgramContext): { a: string; b: string } {
   return { a: variable(context, 'OPTION_A') ?? 'Cats', b: variable(context, 'OPTION_B') ?? 'Dogs' };
-}
-
-function page(title: string, body: string): string {
-  return `<!DOCTYPE html>\n<html>\n<head><title>${escapeHtml(title)}</title></head>\n<body>\n${body}\n</body>\n</html>\n`;
 }
 
 // ---- vote
@@ -70,7 +69,7 @@ export const vote: Program<VoteState> = {
     if (pathOf(incoming) !== '/')
       return context.sockets.respond(
         connection,
-        served(context, SERVER, html(404, page('404 Not Found', '<h1>Not Found</h1>'))),
+        served(context, SERVER, html(404, page('404 Not Found', ['<h1>Not Found</h1>']))),
       );
     if (chosen !== 'a' && chosen !== 'b') {
       return context.sockets.respond(connection, withoutBody(incoming, votePage(context, voter, null)));
@@ -87,10 +86,9 @@ export const vote: Program<VoteState> = {
     if (!waiting) return;
     if (result.ok) return context.sockets.respond(waiting.connection, votePage(context, waiting.voter, waiting.vote));
     context.log('stderr', `redis.exceptions.ConnectionError: ${redisProblem(REDIS, result)}`);
-    const body = page(
-      '500 Internal Server Error',
+    const body = page('500 Internal Server Error', [
       '<h1>Internal Server Error</h1>\n<p>The server encountered an internal error.</p>',
-    );
+    ]);
     context.sockets.respond(waiting.connection, served(context, SERVER, html(500, body)));
   },
   signal: endsOnSignal,
@@ -114,7 +112,7 @@ function votePage(context: ProgramContext, voter: string, chosen: string | null)
     button('b', b),
     '</form>',
     `<footer>Processed by container ID ${context.hostname}${tagNote(context)}</footer>`,
-  ].join('\n');
+  ];
   const headers = { 'Set-Cookie': `voter_id=${voter}; Path=/` };
   return served(context, SERVER, html(200, page(`${a} vs ${b}!`, body), headers));
 }
@@ -191,12 +189,10 @@ function connectRedis(context: ProgramContext, state: WorkerState): void {
 
 function connectDatabase(context: ProgramContext, state: WorkerState): void {
   const create = 'CREATE TABLE IF NOT EXISTS votes (id VARCHAR(255) NOT NULL UNIQUE, vote VARCHAR(255) NOT NULL)';
-  state.database = context.sockets.connect(
-    'database',
-    DATABASE,
-    sqlRequest('postgres', 'postgres', 'postgres', create),
-    { timeout: QUERY_TIME, hold: true },
-  );
+  state.database = context.sockets.connect('database', DATABASE, asPostgres(create), {
+    timeout: QUERY_TIME,
+    hold: true,
+  });
 }
 
 /** Schedules a retry, or crashes if the retry limit has passed. */
@@ -232,7 +228,7 @@ function popped(context: ProgramContext, state: WorkerState, result: FlowResult)
   context.log('stderr', `Processing vote for '${chosen}' by '${voter}'`);
   state.writing = { voter, vote: chosen };
   const insert = `INSERT INTO votes (id, vote) VALUES (${quote(voter)}, ${quote(chosen)})`;
-  context.sockets.send(state.database, 'insert', sqlRequest('postgres', 'postgres', 'postgres', insert));
+  context.sockets.send(state.database, 'insert', asPostgres(insert));
 }
 
 function written(context: ProgramContext, state: WorkerState, token: string, result: FlowResult): void {
@@ -242,7 +238,7 @@ function written(context: ProgramContext, state: WorkerState, token: string, res
   if (token === 'insert' && answer && !answer.ok && writing) {
     // The voter has voted before: the vote is changed.
     const update = `UPDATE votes SET vote = ${quote(writing.vote)} WHERE id = ${quote(writing.voter)}`;
-    return context.sockets.send(state.database, 'update', sqlRequest('postgres', 'postgres', 'postgres', update));
+    return context.sockets.send(state.database, 'update', asPostgres(update));
   }
   state.writing = null;
   if (answer && !answer.ok) return crash(context, `org.postgresql.util.PSQLException: ERROR: ${answer.message}`);
@@ -314,17 +310,15 @@ export const result: Program<ResultState> = {
 const LIVE = '/socket.io/';
 
 function connectResult(context: ProgramContext, state: ResultState): void {
-  state.database = context.sockets.connect(
-    'connect',
-    DATABASE,
-    sqlRequest('postgres', 'postgres', 'postgres', 'SELECT 1'),
-    { timeout: QUERY_TIME, hold: true },
-  );
+  state.database = context.sockets.connect('connect', DATABASE, asPostgres('SELECT 1'), {
+    timeout: QUERY_TIME,
+    hold: true,
+  });
 }
 
 function query(context: ProgramContext, state: ResultState): void {
   const select = 'SELECT vote, COUNT(id) AS count FROM votes GROUP BY vote';
-  context.sockets.send(state.database, 'votes', sqlRequest('postgres', 'postgres', 'postgres', select));
+  context.sockets.send(state.database, 'votes', asPostgres(select));
 }
 
 function lost(context: ProgramContext, state: ResultState, problem: string): void {
@@ -376,6 +370,6 @@ function resultPage(context: ProgramContext, state: ResultState): AppResponse {
     `<p data-field="votes">${fields.votes}</p>`,
     '</main>',
     `<footer>container ${context.hostname}${tagNote(context)}</footer>`,
-  ].join('\n');
+  ];
   return served(context, 'Express', html(200, page(`${a} vs ${b} -- Result`, body)));
 }

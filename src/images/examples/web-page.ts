@@ -4,11 +4,6 @@ import type { AppRequest } from '../../engine/runtime/sockets.ts';
 import { escapeHtml } from '../../lib/escape-html.ts';
 import { formFields, jsonObject } from '../servers/http-server.ts';
 
-export function page(title: string, body: readonly string[]): string {
-  const head = `<head><title>${escapeHtml(title)}</title></head>`;
-  return ['<!DOCTYPE html>', '<html>', head, '<body>', ...body, '</body>', '</html>', ''].join('\n');
-}
-
 export function errorLine(text: string): string {
   return `<p class="error">${escapeHtml(text)}</p>`;
 }

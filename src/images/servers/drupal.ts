@@ -11,7 +11,7 @@ import { escapeHtml } from '../../lib/escape-html.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import { foreignData, readData, writeData } from './data-file.ts';
 import { sqlAnswerOf, sqlRequest } from './database.ts';
-import { endsOnSignal, formFields, html, imageParts, pathOf, served, withoutBody } from './http-server.ts';
+import { endsOnSignal, formFields, html, imageParts, page, pathOf, served, withoutBody } from './http-server.ts';
 
 const SITE = v.object({ database: v.object({ host: v.string(), name: v.string() }), name: v.string() });
 
@@ -101,11 +101,7 @@ function installerPage(
   const driver = fields.driver ?? 'pgsql';
   const option = (name: string, label: string): string =>
     `<label><input type="radio" name="driver" value="${name}"${driver === name ? ' checked' : ''}> ${label}</label>`;
-  return [
-    '<!DOCTYPE html>',
-    '<html>',
-    '<head><title>Set up database | Drupal</title></head>',
-    '<body>',
+  return page('Set up database | Drupal', [
     `<h1>Drupal <small>${version(context)}</small></h1>`,
     '<h2>Database configuration</h2>',
     ...(problem === null
@@ -123,10 +119,7 @@ function installerPage(
     '<button type="submit">Save and continue</button>',
     '</form>',
     `<footer>container ${context.hostname}</footer>`,
-    '</body>',
-    '</html>',
-    '',
-  ].join('\n');
+  ]);
 }
 
 function homePage(context: ProgramContext, { name, database }: v.InferOutput<typeof SITE>): string {

@@ -3,8 +3,9 @@
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppResponse, httpResponse, type IncomingRequest } from '../../engine/runtime/sockets.ts';
 import { escapeHtml } from '../../lib/escape-html.ts';
+import { decoded } from '../../lib/percent-decoded.ts';
 import { html, logDate, pathOf, served, withoutBody } from './http-server.ts';
-import { decoded, typeOf } from './web.ts';
+import { typeOf } from './web.ts';
 
 const SERVER = 'SimpleHTTP/0.6 Python/3.13.1';
 const DEFAULT_PORT = 8000;

@@ -3,7 +3,10 @@
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { parseReference } from '../../engine/runtime/registry.ts';
 import { type AppResponse, httpResponse, type IncomingRequest } from '../../engine/runtime/sockets.ts';
+import { escapeHtml } from '../../lib/escape-html.ts';
 import { memoized } from '../../lib/memoized.ts';
+import { parseJson } from '../../lib/parse-json.ts';
+import { decoded } from '../../lib/percent-decoded.ts';
 import { formatDate as strftime } from '../../lib/text/date-format.ts';
 import type { Micros } from '../../protocol/events.ts';
 
@@ -86,31 +89,16 @@ export function pathOf({ request }: IncomingRequest): string {
 export function formFields(body: string): Record<string, string> {
   const fields: Record<string, string> = {};
   for (const part of body.split('&')) {
-    const [name = '', value = ''] = part.split('=');
-    if (name !== '') fields[unescapeField(name)] = unescapeField(value);
+    const [name = '', value = ''] = part.replaceAll('+', ' ').split('=');
+    if (name !== '') fields[decoded(name)] = decoded(value);
   }
   return fields;
-}
-
-function unescapeField(text: string): string {
-  const spaced = text.replace(/\+/g, ' ');
-  try {
-    return decodeURIComponent(spaced);
-  } catch {
-    // Clients may send escapes that are incomplete or not UTF-8. Such a field is taken literally.
-    return spaced;
-  }
 }
 
 /** Parses untrusted JSON. Returns null unless it is an object. */
 export function jsonObject(text: string): Record<string, unknown> | null {
   if (!text.trimStart().startsWith('{')) return null;
-  try {
-    return JSON.parse(text) as Record<string, unknown>;
-  } catch {
-    // Peers may send anything, so invalid JSON is an expected result.
-    return null;
-  }
+  return (parseJson(text) as Record<string, unknown> | undefined) ?? null;
 }
 
 /** Returns one cookie of a request. */
@@ -143,54 +131,17 @@ export function exposedPorts({ image }: ProgramContext): number[] {
 
 /** Formats a time as `ls -l` does: `Jan  1 00:00`. */
 export function listingDate(at: Micros): string {
-  const { day, month, clock } = civilTime(at);
-  return `${month} ${day.replace(/^0/, ' ')} ${clock.slice(0, 5)}`;
+  return formatDate(at, '%b %e %H:%M');
 }
 
 /** Days from the Unix epoch to the start of the simulation, 2026-01-01. */
 const WORLD_BEGINS_DAY = 20_454;
-const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-const DAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
-
-interface CivilTime {
-  weekday: string;
-  day: string;
-  month: string;
-  year: number;
-  clock: string;
-}
-
-function civilTime(now: Micros): CivilTime {
-  const seconds = Math.floor(now / 1_000_000);
-  const days = WORLD_BEGINS_DAY + Math.floor(seconds / 86_400);
-  let year = 2026;
-  let rest = days - WORLD_BEGINS_DAY;
-  const lengthOf = (y: number): number => (y % 4 === 0 ? 366 : 365);
-  while (rest >= lengthOf(year)) rest -= lengthOf(year++);
-  const lengths = [31, year % 4 === 0 ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
-  let month = 0;
-  while (rest >= lengths[month]!) rest -= lengths[month++]!;
-  const two = (n: number): string => String(n).padStart(2, '0');
-  return {
-    weekday: DAYS[days % 7]!,
-    day: two(rest + 1),
-    month: MONTHS[month]!,
-    year,
-    clock: `${two(Math.floor(seconds / 3600) % 24)}:${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}`,
-  };
-}
 
 /** `Thu, 01 Jan 2026 00:00:00 GMT` */
-export function httpDate(now: Micros): string {
-  const { weekday, day, month, year, clock } = civilTime(now);
-  return `${weekday}, ${day} ${month} ${year} ${clock} GMT`;
-}
+export const httpDate = perSecond('%a, %d %b %Y %T GMT');
 
 /** `01/Jan/2026:00:00:00 +0000` */
-export function logDate(now: Micros): string {
-  const { day, month, year, clock } = civilTime(now);
-  return `${day}/${month}/${year}:${clock} +0000`;
-}
+export const logDate = perSecond('%d/%b/%Y:%T %z');
 
 export function unixMs(now: Micros): number {
   return WORLD_BEGINS_DAY * 86_400_000 + now / 1000;
@@ -199,4 +150,15 @@ export function unixMs(now: Micros): number {
 /** Formats like `date +FORMAT`. */
 export function formatDate(now: Micros, format: string): string {
   return strftime(unixMs(now), format);
+}
+
+/** Every request needs these dates, so each second is formatted once. */
+function perSecond(format: string): (now: Micros) => string {
+  const textOf = memoized((second) => formatDate(Number(second) * 1e6, format));
+  return (now) => textOf(String(Math.floor(now / 1e6)));
+}
+
+export function page(title: string, body: readonly string[]): string {
+  const head = `<head><title>${escapeHtml(title)}</title></head>`;
+  return ['<!DOCTYPE html>', '<html>', head, '<body>', ...body, '</body>', '</html>', ''].join('\n');
 }

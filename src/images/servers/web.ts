@@ -3,8 +3,9 @@
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { hash64 } from '../../engine/runtime/registry.ts';
 import { type AppResponse, httpResponse, type IncomingRequest } from '../../engine/runtime/sockets.ts';
+import { decoded } from '../../lib/percent-decoded.ts';
 import { HTTPD_PAGES, NGINX_PAGES } from '../catalogue/image-files.ts';
-import { answering, httpDate, imageParts, json, logDate, pathOf, served, variable } from './http-server.ts';
+import { answering, formatDate, httpDate, imageParts, json, logDate, pathOf, served, variable } from './http-server.ts';
 
 /** Maps alias tags to a version. Any other tag is used as it is. */
 function version(tag: string, newest: string): string {
@@ -68,14 +69,6 @@ function fileAt(
   };
 }
 
-export function decoded(path: string): string {
-  try {
-    return decodeURIComponent(path);
-  } catch {
-    return path; // A stray `%` stands for itself.
-  }
-}
-
 const TYPES: Readonly<Record<string, string>> = {
   css: 'text/css',
   html: 'text/html',
@@ -100,10 +93,7 @@ function accessLog(context: ProgramContext, { request, peer }: IncomingRequest, 
 
 /** `2026/01/01 00:00:00` */
 export function logTime(context: ProgramContext): string {
-  const [day, month, rest = ''] = logDate(context.now).split('/');
-  const [year = '', ...clock] = rest.split(' ')[0]!.split(':');
-  const number = 'JanFebMarAprMayJunJulAugSepOctNovDec'.indexOf(month!) / 3 + 1;
-  return `${year}/${String(number).padStart(2, '0')}/${day} ${clock.join(':')}`;
+  return formatDate(context.now, '%Y/%m/%d %T');
 }
 
 // ---- httpd

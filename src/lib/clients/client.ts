@@ -19,7 +19,6 @@ export interface ClientIo {
   readonly flavour: 'busybox' | 'debian';
   /** Milliseconds since the Unix epoch. */
   readonly nowMs: number;
-  readonly hostname: string;
   /** In a container, the process's `USER[:GROUP]`. */
   readonly user?: string;
   readonly facts: HostNetworkInfo;
@@ -82,4 +81,8 @@ export function noteIgnored(io: ClientIo, what: string): void {
 /** Ends a use that is not simulated. It succeeds, so that a start-up script or a health check goes on. */
 export function skip(io: ClientIo, what: string): null {
   return refuse(io, `swarmscope: ${what} is not simulated, and is assumed to succeed.`, 0);
+}
+
+export function textCall(body: string): CallRequest {
+  return { protocol: 'text', method: '', path: '', host: '', headers: {}, body };
 }

@@ -3,7 +3,7 @@
  * It uses the same protocol as `psql`. Simplified: it supports only `-e` and standard input.
  */
 import type { CallResult } from '../../protocol/network-call.ts';
-import { type Client, type ClientIo, noteIgnored, refuse } from './client.ts';
+import { type Client, type ClientIo, noteIgnored, refuse, textCall } from './client.ts';
 import { outcomesOf, type SqlAnswer, type SqlResult } from './psql.ts';
 
 interface MysqlState {
@@ -139,14 +139,7 @@ function ask(io: ClientIo, name: string, values: Readonly<Record<string, string>
       port: isSocket ? Number(io.readFile(MYSQL_SOCKET)) || state.port : state.port,
       protocol: 'tcp',
     },
-    request: {
-      protocol: 'text',
-      method: '',
-      path: '',
-      host: '',
-      headers: {},
-      body: `startup user=${state.user} database=${values.D ?? ''} password=${password}\n${query}`,
-    },
+    request: textCall(`startup user=${state.user} database=${values.D ?? ''} password=${password}\n${query}`),
     timeoutMs: 130_000,
   });
   return state;

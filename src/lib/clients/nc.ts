@@ -6,7 +6,7 @@
 import type { CallResult } from '../../protocol/network-call.ts';
 import { isIpv4 } from '../subnets.ts';
 import { readOptions } from '../text/getopt.ts';
-import { type Client, type ClientIo, leniencyOf, refuse } from './client.ts';
+import { type Client, type ClientIo, leniencyOf, refuse, textCall } from './client.ts';
 
 interface NcState {
   host: string;
@@ -68,14 +68,7 @@ function next(io: ClientIo, state: NcState): void {
   io.connect(String(port), {
     kind: 'connect',
     target: { host: state.host, port, protocol: state.udp ? 'udp' : 'tcp' },
-    request: {
-      protocol: 'text',
-      method: '',
-      path: '',
-      host: '',
-      headers: {},
-      body: state.scan ? '' : io.stdin.trimEnd(),
-    },
+    request: textCall(state.scan ? '' : io.stdin.trimEnd()),
     timeoutMs: state.waitMs,
     firstAddressOnly: io.flavour === 'busybox',
   });

@@ -8,7 +8,7 @@
 import type { CallResult } from '../../protocol/network-call.ts';
 import { identityOf } from '../accounts.ts';
 import { readOptions } from '../text/getopt.ts';
-import { type Client, type ClientIo, refuse } from './client.ts';
+import { type Client, type ClientIo, refuse, textCall } from './client.ts';
 
 export interface SqlResult {
   tag: string;
@@ -171,7 +171,7 @@ function ask(io: ClientIo, { host, port }: { host: string; port: number }, body:
   io.connect('query', {
     kind: 'connect',
     target: { host, port, protocol: 'tcp' },
-    request: { protocol: 'text', method: '', path: '', host: '', headers: {}, body },
+    request: textCall(body),
     timeoutMs: 130_000,
   });
 }

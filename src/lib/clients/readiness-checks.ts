@@ -3,7 +3,7 @@
  * `rabbitmq-diagnostics`. Simplified: each connects to its server's port and reports whether that worked. It does not
  * run the command that it was given, and says so unless that is a readiness check.
  */
-import { type Client, refuse } from './client.ts';
+import { type Client, refuse, textCall } from './client.ts';
 
 interface Check {
   names: string;
@@ -79,7 +79,7 @@ function clientOf(name: string, check: Check): Client<CheckState> {
       io.connect('check', {
         kind: 'connect',
         target: { host, port, protocol: 'tcp' },
-        request: { protocol: 'text', method: '', path: '', host: '', headers: {}, body: '' },
+        request: textCall(''),
         timeoutMs: 30_000,
       });
       const question = `${line} ${io.stdin}`.trim();

@@ -1,7 +1,7 @@
 /** `redis-cli` sends one command, or repeats it with `-r`, and prints the RESP reply in readable form. Source: `redis: src/redis-cli.c`. */
 import type { CallResult } from '../../protocol/network-call.ts';
 import { readOptions } from '../text/getopt.ts';
-import { type Client, type ClientIo, refuse } from './client.ts';
+import { type Client, type ClientIo, refuse, textCall } from './client.ts';
 
 interface RedisState {
   host: string;
@@ -79,7 +79,7 @@ function sendNext(io: ClientIo, state: RedisState): void {
   if (state.repeats === 0) return io.exit(0);
   state.repeats--;
   const { host, port, body, timeoutMs } = state;
-  const request = { protocol: 'text' as const, method: '', path: '', host: '', headers: {}, body };
+  const request = textCall(body);
   if (state.isConnected && io.send) return io.send('command', request);
   const isKept = state.repeats !== 0 && io.send !== undefined;
   io.connect('command', {

@@ -4,6 +4,7 @@
  * Source: Go `text/template: funcs.go`, `docker/cli: templates/templates.go`.
  */
 
+import { byteLength } from '../text/bytes.ts';
 import { toJson } from './go-json.ts';
 import { printValue, sprint } from './go-print.ts';
 import { sprintf } from './go-printf.ts';
@@ -127,16 +128,6 @@ function sizeOf(item: GoValue): number | null {
   return item.type.kind === 'string' ? byteLength(String(item.value)) : null;
 }
 
-/** Returns the length of a string in UTF-8 bytes. */
-function byteLength(value: string): number {
-  let bytes = 0;
-  for (const character of value) {
-    const code = character.codePointAt(0)!;
-    bytes += code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
-  }
-  return bytes;
-}
-
 function index(value: MaybeValue, keys: readonly MaybeValue[]): ParseResult<MaybeValue> {
   if (!value) return unparsable('index of untyped nil');
   let at = value;
@@ -207,7 +198,7 @@ function compare(decide: Compare): TemplateFunction {
   return {
     parameters: ['any', 'any'],
     call([a, b]) {
-      const result = decide(indirectBasic(a ?? null), indirectBasic(b ?? null));
+      const result = decide(unwrapInterface(a ?? null), unwrapInterface(b ?? null));
       return result.ok ? parsed(boolValue(result.value)) : result;
     },
   };
@@ -216,16 +207,11 @@ function compare(decide: Compare): TemplateFunction {
 function equalsAny(first: MaybeValue, rest: readonly MaybeValue[]): ParseResult<MaybeValue> {
   if (rest.length === 0) return unparsable('missing argument for comparison');
   for (const other of rest) {
-    const result = equals(indirectBasic(first), indirectBasic(other));
+    const result = equals(unwrapInterface(first), unwrapInterface(other));
     if (!result.ok) return result;
     if (result.value) return parsed(boolValue(true));
   }
   return parsed(boolValue(false));
-}
-
-/** Comparisons unwrap interfaces but do not follow pointers. */
-function indirectBasic(value: MaybeValue): MaybeValue {
-  return unwrapInterface(value);
 }
 
 const numeric = ['int', 'uint'];

@@ -3,6 +3,7 @@
  * Source: Go `fmt: print.go, format.go`.
  */
 
+import { utf8Bytes } from '../base64.ts';
 import { printFloat, printValue } from './go-print.ts';
 import { quote } from './go-strconv.ts';
 import { elementsOf, entriesOf, fieldValue, type GoValue, type MaybeValue, stringValue, typeName } from './go-value.ts';
@@ -110,7 +111,7 @@ function textOf({ type, value }: GoValue): string {
 function formatString(verb: Verb, value: string): string | null {
   if (verb.letter === 'q') return verb.flags.includes('#') && !value.includes('`') ? `\`${value}\`` : quote(value);
   if (verb.letter !== 'x' && verb.letter !== 'X') return null;
-  const hex = [...utf8(value)]
+  const hex = utf8Bytes(value)
     .map((byte) => byte.toString(16).padStart(2, '0'))
     .join(verb.flags.includes(' ') ? ' ' : '');
   return verb.letter === 'X' ? hex.toUpperCase() : hex;
@@ -175,13 +176,4 @@ function signed(verb: Verb, value: number, digits: string): string {
 function padText(verb: Verb, text: string): string {
   const missing = Math.max(0, (verb.width ?? 0) - [...text].length);
   return verb.flags.includes('-') ? text + ' '.repeat(missing) : ' '.repeat(missing) + text;
-}
-
-/** Encodes a string as UTF-8. */
-function utf8(text: string): number[] {
-  return [...unescapePercent(encodeURIComponent(text))].map((character) => character.charCodeAt(0));
-}
-
-function unescapePercent(text: string): string {
-  return text.replace(/%([\dA-F]{2})/g, (_all, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
 }

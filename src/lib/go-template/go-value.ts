@@ -208,7 +208,7 @@ export function findField(struct: GoValue, name: string): GoValue | undefined {
   return undefined;
 }
 
-function zeroIfAbsent(type: GoType, value: unknown): unknown {
+export function zeroIfAbsent(type: GoType, value: unknown): unknown {
   if (value !== undefined && value !== null) return value;
   switch (type.kind) {
     case 'string':

@@ -12,12 +12,13 @@ import {
   goString,
   mapOf,
   pointerTo,
+  sliceOf,
 } from '../go-template/go-value.ts';
-import { listOf, omit, optional, stringMap, strings, struct } from './struct.ts';
+import { omit, optional, stringMap, strings, struct } from './struct.ts';
 import { mount } from './swarm.ts';
 
 const portMap: GoType = {
-  ...mapOf(listOf(struct('nat.PortBinding', { HostIp: goString, HostPort: goString }))),
+  ...mapOf(sliceOf(struct('nat.PortBinding', { HostIp: goString, HostPort: goString }))),
   name: 'nat.PortMap',
 } as GoType;
 
@@ -154,13 +155,13 @@ export const containerType: GoType = struct('container.InspectResponse', {
       MemorySwappiness: pointerTo(goInt64),
       OomKillDisable: pointerTo(goBool),
       PidsLimit: pointerTo(goInt64),
-      Ulimits: listOf(struct('units.Ulimit', { Name: goString, Hard: goInt64, Soft: goInt64 })),
-      Mounts: omit(listOf(mount)),
+      Ulimits: sliceOf(struct('units.Ulimit', { Name: goString, Hard: goInt64, Soft: goInt64 })),
+      Mounts: omit(sliceOf(mount)),
       Init: omit(goInterface),
     }),
   ),
   GraphDriver: struct('storage.DriverData', { Data: stringMap, Name: goString }),
-  Mounts: listOf(mountPoint),
+  Mounts: sliceOf(mountPoint),
   Config: pointerTo(
     struct('container.Config', {
       Hostname: goString,

@@ -4,7 +4,7 @@
  * Source: Go `encoding/json: decode.go`. Simplified: numbers are JavaScript's, so those above 2^53 lose their last
  * digits.
  */
-import { type GoField, type GoStruct, type GoType, typeName } from '../go-template/go-value.ts';
+import { type GoField, type GoStruct, type GoType, typeName, zeroIfAbsent } from '../go-template/go-value.ts';
 
 /** The decoded value, or Go's error for the first mismatch. */
 export type Decoded = { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly message: string };
@@ -98,24 +98,9 @@ function readElement(type: GoType, json: unknown, at: FieldPath): unknown {
 }
 
 function zero(type: GoType): unknown {
-  switch (type.kind) {
-    case 'pointer':
-      return zero(type.to);
-    case 'string':
-      return '';
-    case 'bool':
-      return false;
-    case 'int':
-    case 'uint':
-    case 'float':
-      return 0;
-    case 'slice':
-      return [];
-    case 'interface':
-      return null;
-    default:
-      return {};
-  }
+  if (type.kind === 'pointer') return zero(type.to);
+  if (type.kind === 'slice') return [];
+  return type.kind === 'map' ? {} : zeroIfAbsent(type, null);
 }
 
 /** Bytes are base64. */

@@ -3,9 +3,19 @@
  * Source: `moby: api/types/swarm/swarm.go`, `api/types/network/network.go`, `api/types/container`, `api/types/volume`,
  * `api/types/strslice/strslice.go`.
  */
-import { type GoType, goBool, goInt, goInt64, goString, goUint32, mapOf, pointerTo } from '../go-template/go-value.ts';
+import {
+  type GoType,
+  goBool,
+  goInt,
+  goInt64,
+  goString,
+  goUint32,
+  mapOf,
+  pointerTo,
+  sliceOf,
+} from '../go-template/go-value.ts';
 import { decode } from './decode.ts';
-import { embed, keyed, listOf, optional, stringMap, strings, stringType, struct } from './struct.ts';
+import { embed, keyed, optional, stringMap, strings, stringType, struct } from './struct.ts';
 import { healthConfig, mount, swarmSpec } from './swarm.ts';
 
 /** `POST /swarm/init`. */
@@ -46,7 +56,7 @@ export const volumeCreateRequest = struct('volume.CreateOptions', {
 const ipam = struct('network.IPAM', {
   Driver: goString,
   Options: stringMap,
-  Config: listOf(
+  Config: sliceOf(
     struct('network.IPAMConfig', {
       Subnet: goString,
       IPRange: goString,
@@ -118,22 +128,22 @@ const resources = struct('container.Resources', {
   Memory: goInt64,
   NanoCPUs: keyed('NanoCpus', goInt64),
   BlkioWeight: goUint32,
-  BlkioWeightDevice: listOf(any),
+  BlkioWeightDevice: sliceOf(any),
   CPUPeriod: keyed('CpuPeriod', goInt64),
   CPURealtimePeriod: keyed('CpuRealtimePeriod', goInt64),
   CPUShares: keyed('CpuShares', goInt64),
   CpusetCpus: goString,
   CpusetMems: goString,
   DeviceCgroupRules: strings,
-  DeviceRequests: listOf(any),
-  Devices: listOf(any),
+  DeviceRequests: sliceOf(any),
+  Devices: sliceOf(any),
   KernelMemory: goInt64,
   CPUQuota: keyed('CpuQuota', goInt64),
   MemoryReservation: goInt64,
   MemorySwap: goInt64,
   OomKillDisable: optional(goBool),
   PidsLimit: optional(goInt64),
-  Ulimits: listOf(any),
+  Ulimits: sliceOf(any),
 });
 
 /** `POST /containers/{id}/update`. */
@@ -179,12 +189,14 @@ export const containerCreateRequest = struct('container.CreateRequest', {
     struct('container.HostConfig', {
       Binds: strings,
       NetworkMode: stringType('container.NetworkMode'),
-      PortBindings: mapOf(listOf(struct('nat.PortBinding', { HostIP: keyed('HostIp', goString), HostPort: goString }))),
+      PortBindings: mapOf(
+        sliceOf(struct('nat.PortBinding', { HostIP: keyed('HostIp', goString), HostPort: goString })),
+      ),
       RestartPolicy: restartPolicy,
       AutoRemove: goBool,
       Init: optional(goBool),
       PublishAllPorts: goBool,
-      Mounts: listOf(mount),
+      Mounts: sliceOf(mount),
       Resources: embed(resources),
       IpcMode: stringType('container.IpcMode'),
       PidMode: stringType('container.PidMode'),

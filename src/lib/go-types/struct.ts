@@ -67,11 +67,6 @@ export function stringType(name: string): GoType {
 export const stringMap: GoType = mapOf(goString);
 export const strings: GoType = sliceOf(goString);
 
-/** A list of pointers or values; printing never tells them apart here. */
-export function listOf(type: GoType): GoType {
-  return sliceOf(type);
-}
-
 /** A field that may be absent. */
 export function optional(type: GoType): FieldNotation {
   return omit(pointerTo(type));

@@ -14,20 +14,9 @@ import {
   goUint64,
   mapOf,
   pointerTo,
+  sliceOf,
 } from '../go-template/go-value.ts';
-import {
-  embed,
-  goBytes,
-  goDuration,
-  keyed,
-  listOf,
-  omit,
-  optional,
-  stringMap,
-  strings,
-  stringType,
-  struct,
-} from './struct.ts';
+import { embed, goBytes, goDuration, keyed, omit, optional, stringMap, strings, stringType, struct } from './struct.ts';
 import { goTime } from './time.ts';
 
 /** `os.FileMode`: `-r--r--r--` in print. */
@@ -67,7 +56,7 @@ const genericResource = struct('swarm.GenericResource', {
 const resources = struct('swarm.Resources', {
   NanoCPUs: omit(goInt64),
   MemoryBytes: omit(goInt64),
-  GenericResources: omit(listOf(genericResource)),
+  GenericResources: omit(sliceOf(genericResource)),
 });
 
 /** Body of `POST /nodes/{id}/update`. */
@@ -85,11 +74,11 @@ const nodeDescription = struct('swarm.NodeDescription', {
     struct('swarm.EngineDescription', {
       EngineVersion: omit(goString),
       Labels: omit(stringMap),
-      Plugins: omit(listOf(struct('swarm.PluginDescription', { Type: omit(goString), Name: omit(goString) }))),
+      Plugins: omit(sliceOf(struct('swarm.PluginDescription', { Type: omit(goString), Name: omit(goString) }))),
     }),
   ),
   TLSInfo: omit(tlsInfo),
-  CSIInfo: omit(listOf(goInterface)),
+  CSIInfo: omit(sliceOf(goInterface)),
 });
 
 /** `GET /nodes/{id}`. */
@@ -141,7 +130,7 @@ export const mount = struct('mount.Mount', {
     struct('mount.TmpfsOptions', {
       SizeBytes: omit(goInt64),
       Mode: omit(fileMode),
-      Options: omit(listOf(strings)),
+      Options: omit(sliceOf(strings)),
     }),
   ),
   ClusterOptions: optional(struct('mount.ClusterOptions', {})),
@@ -192,7 +181,7 @@ const containerSpec = struct('swarm.ContainerSpec', {
   TTY: omit(goBool),
   OpenStdin: omit(goBool),
   ReadOnly: omit(goBool),
-  Mounts: omit(listOf(mount)),
+  Mounts: omit(sliceOf(mount)),
   StopGracePeriod: optional(goDuration),
   Healthcheck: optional(healthConfig),
   Hosts: omit(strings),
@@ -200,7 +189,7 @@ const containerSpec = struct('swarm.ContainerSpec', {
     struct('swarm.DNSConfig', { Nameservers: omit(strings), Search: omit(strings), Options: omit(strings) }),
   ),
   Secrets: omit(
-    listOf(
+    sliceOf(
       pointerTo(
         struct('swarm.SecretReference', {
           File: pointerTo(fileTarget('swarm.SecretReferenceFileTarget')),
@@ -211,7 +200,7 @@ const containerSpec = struct('swarm.ContainerSpec', {
     ),
   ),
   Configs: omit(
-    listOf(
+    sliceOf(
       pointerTo(
         struct('swarm.ConfigReference', {
           File: optional(fileTarget('swarm.ConfigReferenceFileTarget')),
@@ -226,7 +215,7 @@ const containerSpec = struct('swarm.ContainerSpec', {
   Sysctls: omit(stringMap),
   CapabilityAdd: omit(strings),
   CapabilityDrop: omit(strings),
-  Ulimits: omit(listOf(pointerTo(struct('units.Ulimit', { Name: goString, Hard: goInt64, Soft: goInt64 })))),
+  Ulimits: omit(sliceOf(pointerTo(struct('units.Ulimit', { Name: goString, Hard: goInt64, Soft: goInt64 })))),
   OomScoreAdj: omit(goInt64),
 });
 
@@ -260,17 +249,17 @@ const taskSpec = struct('swarm.TaskSpec', {
     struct('swarm.Placement', {
       Constraints: omit(strings),
       Preferences: omit(
-        listOf(
+        sliceOf(
           struct('swarm.PlacementPreference', {
             Spread: pointerTo(struct('swarm.SpreadOver', { SpreadDescriptor: goString })),
           }),
         ),
       ),
       MaxReplicas: omit(goUint64),
-      Platforms: omit(listOf(platform)),
+      Platforms: omit(sliceOf(platform)),
     }),
   ),
-  Networks: omit(listOf(networkAttachmentConfig)),
+  Networks: omit(sliceOf(networkAttachmentConfig)),
   LogDriver: optional(driver),
   ForceUpdate: goUint64,
   Runtime: omit(stringType('swarm.RuntimeType')),
@@ -295,7 +284,7 @@ const portConfig = struct('swarm.PortConfig', {
 
 const endpointSpec = struct('swarm.EndpointSpec', {
   Mode: omit(stringType('swarm.ResolutionMode')),
-  Ports: omit(listOf(portConfig)),
+  Ports: omit(sliceOf(portConfig)),
 });
 
 /** Body of `POST /services/create` and of updates. */
@@ -314,7 +303,7 @@ export const serviceSpec = struct('swarm.ServiceSpec', {
   ),
   UpdateConfig: optional(updateConfig),
   RollbackConfig: optional(updateConfig),
-  Networks: omit(listOf(networkAttachmentConfig)),
+  Networks: omit(sliceOf(networkAttachmentConfig)),
   EndpointSpec: optional(endpointSpec),
 });
 
@@ -327,8 +316,8 @@ export const serviceType: GoType = struct('swarm.Service', {
   Endpoint: omit(
     struct('swarm.Endpoint', {
       Spec: omit(endpointSpec),
-      Ports: omit(listOf(portConfig)),
-      VirtualIPs: omit(listOf(struct('swarm.EndpointVirtualIP', { NetworkID: omit(goString), Addr: omit(goString) }))),
+      Ports: omit(sliceOf(portConfig)),
+      VirtualIPs: omit(sliceOf(struct('swarm.EndpointVirtualIP', { NetworkID: omit(goString), Addr: omit(goString) }))),
     }),
   ),
   UpdateStatus: optional(
@@ -348,7 +337,7 @@ export const serviceType: GoType = struct('swarm.Service', {
 const ipamOptions = struct('swarm.IPAMOptions', {
   Driver: omit(driver),
   Configs: omit(
-    listOf(struct('swarm.IPAMConfig', { Subnet: omit(goString), Range: omit(goString), Gateway: omit(goString) })),
+    sliceOf(struct('swarm.IPAMConfig', { Subnet: omit(goString), Range: omit(goString), Gateway: omit(goString) })),
   ),
 });
 
@@ -390,16 +379,16 @@ export const taskType: GoType = struct('swarm.Task', {
       ContainerStatus: optional(
         struct('swarm.ContainerStatus', { ContainerID: goString, PID: goInt, ExitCode: goInt }),
       ),
-      PortStatus: omit(struct('swarm.PortStatus', { Ports: omit(listOf(portConfig)) })),
+      PortStatus: omit(struct('swarm.PortStatus', { Ports: omit(sliceOf(portConfig)) })),
     }),
   ),
   DesiredState: omit(stringType('swarm.TaskState')),
   NetworksAttachments: omit(
-    listOf(struct('swarm.NetworkAttachment', { Network: omit(swarmNetwork), Addresses: omit(strings) })),
+    sliceOf(struct('swarm.NetworkAttachment', { Network: omit(swarmNetwork), Addresses: omit(strings) })),
   ),
-  GenericResources: omit(listOf(genericResource)),
+  GenericResources: omit(sliceOf(genericResource)),
   JobIteration: optional(version),
-  Volumes: listOf(goInterface),
+  Volumes: sliceOf(goInterface),
 });
 
 /** Body of `POST /swarm/update`. */
@@ -420,7 +409,7 @@ export const swarmSpec = struct('swarm.Spec', {
     struct('swarm.CAConfig', {
       NodeCertExpiry: omit(goDuration),
       ExternalCAs: omit(
-        listOf(
+        sliceOf(
           struct('swarm.ExternalCA', {
             Protocol: goString,
             URL: goString,
@@ -457,7 +446,7 @@ export const swarmInfoType = struct('swarm.Info', {
   LocalNodeState: stringType('swarm.LocalNodeState'),
   ControlAvailable: goBool,
   Error: goString,
-  RemoteManagers: listOf(struct('swarm.Peer', { NodeID: goString, Addr: goString })),
+  RemoteManagers: sliceOf(struct('swarm.Peer', { NodeID: goString, Addr: goString })),
   Nodes: omit(goInt),
   Managers: omit(goInt),
   Cluster: optional(clusterInfoType),
@@ -476,7 +465,7 @@ export const networkType: GoType = struct('network.Inspect', {
   IPAM: struct('network.IPAM', {
     Driver: goString,
     Options: stringMap,
-    Config: listOf(
+    Config: sliceOf(
       struct('network.IPAMConfig', {
         Subnet: omit(goString),
         IPRange: omit(goString),
@@ -501,14 +490,14 @@ export const networkType: GoType = struct('network.Inspect', {
   ),
   Options: stringMap,
   Labels: stringMap,
-  Peers: omit(listOf(struct('network.PeerInfo', { Name: goString, IP: goString }))),
+  Peers: omit(sliceOf(struct('network.PeerInfo', { Name: goString, IP: goString }))),
   Services: omit(
     mapOf(
       struct('network.ServiceInfo', {
         VIP: goString,
         Ports: strings,
         LocalLBIndex: goInt,
-        Tasks: listOf(
+        Tasks: sliceOf(
           struct('network.Task', { Name: goString, EndpointID: goString, EndpointIP: goString, Info: stringMap }),
         ),
       }),

@@ -11,13 +11,14 @@ import {
   goString,
   mapOf,
   pointerTo,
+  sliceOf,
 } from '../go-template/go-value.ts';
-import { embed, keyed, listOf, omit, optional, stringMap, strings, struct } from './struct.ts';
+import { embed, keyed, omit, optional, stringMap, strings, struct } from './struct.ts';
 import { swarmInfoType } from './swarm.ts';
 
 const commit = struct('system.Commit', { ID: goString });
 
-const pairs = listOf(strings);
+const pairs = sliceOf(strings);
 
 const platform = struct('system.platformInfo', { Name: omit(goString) });
 
@@ -67,7 +68,7 @@ export const serverInfo: GoStruct = struct('system.Info', {
   ),
   NCPU: goInt,
   MemTotal: goInt64,
-  GenericResources: listOf(goInterface),
+  GenericResources: sliceOf(goInterface),
   DockerRootDir: goString,
   HTTPProxy: keyed('HttpProxy', goString),
   HTTPSProxy: keyed('HttpsProxy', goString),
@@ -92,7 +93,7 @@ export const serverInfo: GoStruct = struct('system.Info', {
   InitCommit: commit,
   SecurityOptions: strings,
   ProductLicense: omit(goString),
-  DefaultAddressPools: omit(listOf(struct('system.NetworkAddressPool', { Base: goString, Size: goInt }))),
+  DefaultAddressPools: omit(sliceOf(struct('system.NetworkAddressPool', { Base: goString, Size: goInt }))),
   CDISpecDirs: strings,
   Warnings: strings,
 });
@@ -115,7 +116,7 @@ const clientFields = {
     struct('system.clientInfo', {
       Debug: goBool,
       clientVersion: embed(clientVersion),
-      Plugins: listOf(goInterface),
+      Plugins: sliceOf(goInterface),
       Warnings: strings,
     }),
   ),
@@ -139,7 +140,7 @@ export const versionType: GoStruct = struct('system.versionInfo', {
     struct('types.Version', {
       Platform: omit(struct('struct { Name string }', { Name: goString })),
       Components: omit(
-        listOf(struct('types.ComponentVersion', { Name: goString, Version: goString, Details: omit(stringMap) })),
+        sliceOf(struct('types.ComponentVersion', { Name: goString, Version: goString, Details: omit(stringMap) })),
       ),
       Version: goString,
       APIVersion: keyed('ApiVersion', goString),

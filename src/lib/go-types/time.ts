@@ -11,49 +11,21 @@ import {
   goInt64,
   stringValue,
 } from '../go-template/go-value.ts';
-
-const MONTHS = 'January February March April May June July August September October November December'.split(' ');
-const DAYS = 'Sunday Monday Tuesday Wednesday Thursday Friday Saturday'.split(' ');
+import { type Calendar, calendarOf, days, months } from '../text/date-format.ts';
 
 /** Go's zero time. */
 const ZERO = '0001-01-01T00:00:00Z';
 
-const monthType: GoType = { kind: 'int', name: 'time.Month', print: (value) => MONTHS[Number(value) - 1]! };
-const weekdayType: GoType = { kind: 'int', name: 'time.Weekday', print: (value) => DAYS[Number(value)]! };
+const monthType: GoType = { kind: 'int', name: 'time.Month', print: (value) => months[Number(value) - 1]! };
+const weekdayType: GoType = { kind: 'int', name: 'time.Weekday', print: (value) => days[Number(value)]! };
 
-/** The calendar fields of a time. */
-interface TimeParts {
-  year: number;
-  month: number;
-  day: number;
-  /** 0 is Sunday. */
-  weekday: number;
-  yearDay: number;
-  hour: number;
-  minute: number;
-  second: number;
-  nanosecond: number;
-  unixMs: number;
-}
+/** Go counts months from 1. */
+type TimeParts = Calendar & { nanosecond: number };
 
 function timePartsOf(value: unknown): TimeParts {
   const text = timeText(value);
-  const date = new Date(text.replace(/\.\d+/, ''));
-  const year = date.getUTCFullYear();
-  const firstDay = new Date(date);
-  firstDay.setUTCMonth(0, 1);
-  return {
-    year,
-    month: date.getUTCMonth() + 1,
-    day: date.getUTCDate(),
-    weekday: date.getUTCDay(),
-    yearDay: Math.round((date.getTime() - firstDay.getTime()) / 86_400_000) + 1,
-    hour: date.getUTCHours(),
-    minute: date.getUTCMinutes(),
-    second: date.getUTCSeconds(),
-    nanosecond: Number((/\.(\d+)/.exec(text)?.[1] ?? '').padEnd(9, '0')),
-    unixMs: date.getTime(),
-  };
+  const date = calendarOf(Date.parse(text.replace(/\.\d+/, '')));
+  return { ...date, month: date.month + 1, nanosecond: Number((/\.(\d+)/.exec(text)?.[1] ?? '').padEnd(9, '0')) };
 }
 
 /** A method without arguments that gives a number. */
@@ -106,10 +78,10 @@ const two = (value: number, pad = '0'): string => String(value).padStart(2, pad)
 
 /** The elements of a layout, each written as it appears in the reference time `Mon Jan 2 15:04:05 MST 2006`. */
 const PIECES: Readonly<Record<string, (parts: TimeParts) => string>> = {
-  January: ({ month }) => MONTHS[month - 1]!,
-  Jan: ({ month }) => MONTHS[month - 1]!.slice(0, 3),
-  Monday: ({ weekday }) => DAYS[weekday]!,
-  Mon: ({ weekday }) => DAYS[weekday]!.slice(0, 3),
+  January: ({ month }) => months[month - 1]!,
+  Jan: ({ month }) => months[month - 1]!.slice(0, 3),
+  Monday: ({ weekday }) => days[weekday]!,
+  Mon: ({ weekday }) => days[weekday]!.slice(0, 3),
   MST: () => 'UTC',
   '2006': ({ year }) => String(year).padStart(4, '0'),
   '-07:00:00': () => '+00:00:00',

@@ -3,6 +3,7 @@
  * compiled form serves file names, `case`, `[[ == ]]` and `${x#pattern}`.
  */
 
+import { memoized } from '../memoized.ts';
 import { parseGlob } from './glob-parser.ts';
 import { createPattern, type Match, type Pattern } from './pattern.ts';
 import { type RegexNode, reversed } from './syntax-tree.ts';
@@ -72,16 +73,9 @@ export class GlobPattern {
   }
 }
 
-const MAX_CACHED = 200;
-const cache = new Map<string, GlobPattern>();
+const compiled = memoized((key) => new GlobPattern(key.slice(1), key[0] === 'i'));
 
 /** Compiles a pattern, or takes the one compiled before. */
 export function globPattern(pattern: string, ignoreCase = false): GlobPattern {
-  const key = `${ignoreCase ? 'i' : ' '}${pattern}`;
-  const found = cache.get(key);
-  if (found) return found;
-  if (cache.size >= MAX_CACHED) cache.clear();
-  const compiled = new GlobPattern(pattern, ignoreCase);
-  cache.set(key, compiled);
-  return compiled;
+  return compiled(`${ignoreCase ? 'i' : ' '}${pattern}`);
 }

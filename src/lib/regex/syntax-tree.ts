@@ -55,33 +55,23 @@ export const MAX_DEPTH = 250;
 
 const range = (from: string, to: string): [number, number] => [from.codePointAt(0)!, to.codePointAt(0)!];
 const one = (char: string): [number, number] => range(char, char);
+const alpha: [number, number][] = [
+  range('A', 'Z'),
+  range('a', 'z'),
+  [0xaa, 0xaa],
+  [0xb5, 0xb5],
+  [0xba, 0xba],
+  [0xc0, 0xd6],
+  [0xd8, 0xf6],
+  [0xf8, 0x2c1],
+  [0x370, 0x1fff],
+];
 
 /** POSIX character classes (`[:digit:]`). */
 export const characterClasses: Readonly<Record<string, [number, number][]>> = {
-  alpha: [
-    range('A', 'Z'),
-    range('a', 'z'),
-    [0xaa, 0xaa],
-    [0xb5, 0xb5],
-    [0xba, 0xba],
-    [0xc0, 0xd6],
-    [0xd8, 0xf6],
-    [0xf8, 0x2c1],
-    [0x370, 0x1fff],
-  ],
+  alpha,
   digit: [range('0', '9')],
-  alnum: [
-    range('A', 'Z'),
-    range('a', 'z'),
-    range('0', '9'),
-    [0xaa, 0xaa],
-    [0xb5, 0xb5],
-    [0xba, 0xba],
-    [0xc0, 0xd6],
-    [0xd8, 0xf6],
-    [0xf8, 0x2c1],
-    [0x370, 0x1fff],
-  ],
+  alnum: [...alpha, range('0', '9')],
   upper: [range('A', 'Z'), [0xc0, 0xd6], [0xd8, 0xde]],
   lower: [range('a', 'z'), [0xdf, 0xf6], [0xf8, 0xff]],
   space: [[9, 13], one(' ')],

@@ -3,7 +3,7 @@
  * which nothing else uses.
  * Source of the idea: Python, PEP 383.
  */
-import { utf8Bytes } from '../base64.ts';
+import { encodeUtf8 } from '../decode-text.ts';
 
 const RAW = 0xdc00;
 
@@ -12,12 +12,12 @@ function isRaw(code: number): boolean {
 }
 
 export function bytesOf(text: string): number[] {
-  if (!/[\udc80-\udcff]/.test(text)) return utf8Bytes(text);
+  if (!/[\udc80-\udcff]/.test(text)) return [...encodeUtf8(text)];
   const bytes: number[] = [];
   for (const char of text) {
     const code = char.codePointAt(0)!;
     if (code < 0x80 || isRaw(code)) bytes.push(code & 0xff);
-    else bytes.push(...utf8Bytes(char));
+    else bytes.push(...encodeUtf8(char));
   }
   return bytes;
 }

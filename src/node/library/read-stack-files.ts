@@ -5,6 +5,7 @@ import { homedir } from 'node:os';
 import { basename, posix, resolve, sep } from 'node:path';
 import { dotEnvProblem, parseDotEnv, writeDotEnv } from '../../cli/compose/project/dot-env.ts';
 import { type NamedPath, namedPaths, namedVariables } from '../../cli/compose/stack-references.ts';
+import { TOO_LARGE } from '../../engine/manager/controlapi/secret.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
 import { MAX_STACK_FILE } from '../../stacks/import/project.ts';
 import { MAX_TOTAL } from '../../stacks/import/project-files.ts';
@@ -19,9 +20,8 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 const MAX_FILE_BYTES = 500_000;
 /** A stack would run with other values without its `env_file`, and Docker takes no larger secret or config. */
 const REFUSED_ABOVE: Readonly<Record<NamedPath['is'], number>> = {
+  ...TOO_LARGE,
   env_file: MAX_FILE_BYTES,
-  secret: 512_000,
-  config: 1_024_000,
   bind: Infinity,
 };
 const MAX_FILES = 200;

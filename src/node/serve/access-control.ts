@@ -4,7 +4,8 @@
  */
 import { timingSafeEqual } from 'node:crypto';
 import type { IncomingHttpHeaders } from 'node:http';
-import { parseTarget, percentDecoded } from './request-target.ts';
+import { percentDecoded } from '../../lib/percent-decoded.ts';
+import { parseTarget } from './request-target.ts';
 
 export interface Denial {
   status: 401 | 403;

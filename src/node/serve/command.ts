@@ -38,3 +38,11 @@ function explain({ code, address, port, message }: ListenError, portOption: stri
   if (code === 'EADDRNOTAVAIL') return `${address} is not an address of this machine`;
   return message;
 }
+
+export function closeOnSignal(running: { close(): void }): void {
+  for (const signal of ['SIGINT', 'SIGTERM'])
+    process.on(signal, () => {
+      running.close();
+      process.exit(0);
+    });
+}

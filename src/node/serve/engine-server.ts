@@ -8,12 +8,12 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { Duplex } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ARCHIVE_TYPE, isArchive } from '../../lib/archive.ts';
+import { tarText } from '../../lib/tar-text.ts';
 import type { ApiChunk, ApiClient, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import { ConnectionError, StreamError } from '../../protocol/api.ts';
 import type { AccessControl } from './access-control.ts';
 import { type ApiVersions, type RawRequest, readRequest } from './read-request.ts';
 import { encodeChunk, encodeFailure, type Framing, framingOf } from './stream-frames.ts';
-import { encodeTar } from './tar.ts';
 
 /** The limit for a request body. Secrets and configs are at most 1 MB, and build contexts are read and discarded. */
 const MAX_BODY_BYTES = 64 * 1024 * 1024;
@@ -113,7 +113,7 @@ function answer(response: ServerResponse, { status, headers, body }: ApiResponse
 
 function bodyBytes(body: unknown, status: number, headers: Readonly<Record<string, string>>): Buffer {
   if (body === null || body === undefined || status === 204 || status === 304) return Buffer.alloc(0);
-  if (isArchive(body) && headers['Content-Type'] === ARCHIVE_TYPE) return encodeTar(body);
+  if (isArchive(body) && headers['Content-Type'] === ARCHIVE_TYPE) return Buffer.from(tarText(body));
   const isText = typeof body === 'string' && headers['Content-Type']?.startsWith('text/');
   return Buffer.from(isText ? body : `${JSON.stringify(body)}\n`);
 }

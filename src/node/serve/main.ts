@@ -8,7 +8,7 @@ import { setImmediate } from 'node:timers/promises';
 import { TOKEN_HEADER } from './access-control.ts';
 import { readArguments, type ServeOptions, USAGE } from './arguments.ts';
 import { builtPage } from './built-page.ts';
-import { runCommand } from './command.ts';
+import { closeOnSignal, runCommand } from './command.ts';
 import { hostInUrl, pageLink } from './page-link.ts';
 import { serveCluster } from './serve-cluster.ts';
 
@@ -25,12 +25,7 @@ async function main(): Promise<void> {
   // A host's port that is taken is reported a moment later; no address is printed before that.
   await Promise.race([running.failed, setImmediate()]);
   print(read.options);
-  const stop = (): void => {
-    running.close();
-    process.exit(0);
-  };
-  process.on('SIGINT', stop);
-  process.on('SIGTERM', stop);
+  closeOnSignal(running);
   await running.failed;
 }
 

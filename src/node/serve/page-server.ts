@@ -5,19 +5,21 @@
 
 import { readFile } from 'node:fs/promises';
 import type { IncomingMessage, Server } from 'node:http';
-import { extname, join, normalize } from 'node:path';
+import { join, normalize } from 'node:path';
 import type { Duplex } from 'node:stream';
 import { createAdaptorServer, type HttpBindings } from '@hono/node-server';
 import { type Context, Hono } from 'hono';
 import { bodyLimit } from 'hono/body-limit';
 import { setCookie } from 'hono/cookie';
+import { getMimeType } from 'hono/utils/mime';
 import { getPath } from 'hono/utils/url';
 import { type WebSocket, WebSocketServer } from 'ws';
+import { percentDecoded } from '../../lib/percent-decoded.ts';
 import type { WorkerMessage } from '../../protocol/worker-messages.ts';
 import type { PageLink } from '../../worker/session/session.ts';
 import { type AccessControl, schemeOf, TOKEN_COOKIE } from './access-control.ts';
 import { readMessage } from './read-message.ts';
-import { parseTarget, percentDecoded } from './request-target.ts';
+import { parseTarget } from './request-target.ts';
 import { pageAt, SESSION_PATH, tokenForm } from './server-pages.ts';
 
 /** Proxies close a WebSocket that is silent, nginx after 60 s. It is silent while a page is hidden or shows the past. */
@@ -33,19 +35,6 @@ const NO_UPGRADE = `the page's WebSocket did not get through. A proxy must pass 
 
 /** A page with more unsent data than this has stopped reading, and is disconnected. */
 const MAX_BEHIND_BYTES = 64 * 1024 * 1024;
-
-const TYPES: Readonly<Record<string, string>> = {
-  '.css': 'text/css; charset=utf-8',
-  '.gif': 'image/gif',
-  '.html': 'text/html; charset=utf-8',
-  '.js': 'text/javascript; charset=utf-8',
-  '.json': 'application/json',
-  '.png': 'image/png',
-  '.svg': 'image/svg+xml',
-  '.txt': 'text/plain; charset=utf-8',
-  '.webmanifest': 'application/manifest+json',
-  '.woff2': 'font/woff2',
-};
 
 /** The English page is at `/`, and every other language in a folder named by its code. */
 const PAGE_PATHS = ['/', '/:language{[a-z][a-z]}/'];
@@ -166,7 +155,7 @@ function createApp({ access, dist, basePath: configured }: PageServerOptions): H
     const bytes = path === null ? null : await fileIn(dist, path.slice(1));
     if (path === null || !bytes) return context.notFound();
     return context.body(new Uint8Array(bytes), 200, {
-      'Content-Type': TYPES[extname(path)] ?? 'application/octet-stream',
+      'Content-Type': getMimeType(path) ?? 'application/octet-stream',
       'X-Content-Type-Options': 'nosniff',
     });
   });

@@ -7,9 +7,10 @@
 import type { IncomingHttpHeaders } from 'node:http';
 import { compareVersions } from '../../lib/docker-version.ts';
 import { syntaxError } from '../../lib/go-types/json-syntax.ts';
+import { parseJson } from '../../lib/parse-json.ts';
+import { decodeTar } from '../../lib/tar-text.ts';
 import type { ApiMethod, ApiRequest } from '../../protocol/api.ts';
 import { parseTarget } from './request-target.ts';
-import { decodeTar } from './tar.ts';
 
 /** Oldest and newest version that the simulated engine speaks (`src/lib/docker-version.ts`). */
 export interface ApiVersions {
@@ -82,11 +83,8 @@ function parseBody(path: string, contentType: string | undefined, body: Buffer):
   if (!/^application\/json\b|^text\/plain\b/.test(contentType ?? 'application/json'))
     return { ok: true, value: undefined };
   const text = body.toString('utf8');
-  try {
-    return { ok: true, value: JSON.parse(text) };
-  } catch {
-    return { ok: false, message: jsonError(text) };
-  }
+  const value = parseJson(text);
+  return value === undefined ? { ok: false, message: jsonError(text) } : { ok: true, value };
 }
 
 /** `moby: daemon/server/httputils/httputils.go ReadJSON` */

@@ -6,13 +6,3 @@ const BASE = 'http://server';
 export function parseTarget(target = '/'): URL | null {
   return URL.canParse(target, BASE) ? new URL(target, BASE) : null;
 }
-
-/** Undoes percent-encoding. Null: the encoding is malformed. */
-export function percentDecoded(text: string): string | null {
-  try {
-    return decodeURIComponent(text);
-  } catch (error) {
-    if (error instanceof URIError) return null;
-    throw error;
-  }
-}

@@ -1,11 +1,10 @@
 /** A served cluster: one session on the wall clock, the page's server, and an Engine API per host. */
 
-import { performance } from 'node:perf_hooks';
-import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
-import type { Checkpoint } from '../../engine/checkpoint.ts';
-import { createCluster, formingCluster, restoreCluster } from '../../images/clusters.ts';
+import { once } from 'node:events';
+import { formingCluster } from '../../images/clusters.ts';
 import { API_VERSION, MIN_API_VERSION } from '../../lib/docker-version.ts';
 import { Session } from '../../worker/session/session.ts';
+import { localPlatform } from '../library/local-session.ts';
 import { createAccessControl } from './access-control.ts';
 import type { ServeOptions } from './arguments.ts';
 import { HostListeners } from './host-listeners.ts';
@@ -31,10 +30,7 @@ export async function serveCluster(
   clock.close();
   const access = createAccessControl(token);
   const page = createPageServer({ session, access, dist });
-  await new Promise<void>((resolve, reject) => {
-    page.once('error', reject);
-    page.listen(basePort, host, resolve);
-  });
+  await once(page.listen(basePort, host), 'listening');
   let listeners: HostListeners | undefined;
   const failed = new Promise<never>((_, reject) => {
     const versions = { least: MIN_API_VERSION, most: API_VERSION };
@@ -54,15 +50,9 @@ export async function serveCluster(
 /** A session that runs by the wall clock, still without a cluster. */
 export function createSession(): Session {
   return new Session({
-    wallNow: () => performance.now(),
-    later: (callback, ms) => void setTimeout(callback, ms),
-    turn: () => new Promise((resolve) => void setImmediate(resolve)),
+    ...localPlatform,
     unixNow: () => Date.now(),
-    createWorld: (start) => createCluster(start),
     formWorld: (start) => formingCluster(start),
-    restoreWorld: (checkpoint) => restoreCluster(checkpoint as Checkpoint),
-    startNamed: scenarioNamed,
     logViolation: (message) => console.error(`serve: ${message}`),
-    loadCommands: () => import('../../worker/commands.ts'),
   });
 }

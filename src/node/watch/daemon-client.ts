@@ -5,12 +5,13 @@
  */
 import http from 'node:http';
 import https from 'node:https';
+import { parseJson } from '../../lib/parse-json.ts';
 import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import { ApiVersion } from './api-version.ts';
 import { explainFailure } from './certificates.ts';
 import type { Endpoint } from './endpoint.ts';
 import { type SshCommand, SshConnection } from './ssh-connection.ts';
-import { type BytesReader, jsonLines, parseJson } from './stream-chunks.ts';
+import { type BytesReader, jsonLines } from './stream-chunks.ts';
 
 export type { Endpoint };
 

@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 import { builtPage } from '../serve/built-page.ts';
-import { runCommand } from '../serve/command.ts';
+import { closeOnSignal, runCommand } from '../serve/command.ts';
 import { hostInUrl, pageLink } from '../serve/page-link.ts';
 import { readArguments, USAGE, type WatchArguments } from './arguments.ts';
 import { watchSwarm } from './watch-swarm.ts';
@@ -29,12 +29,7 @@ async function main(): Promise<void> {
     const counts = [counted(nodes, 'node'), counted(services, 'service'), counted(tasks, 'task')];
     console.log(`  ${counts.join(', ')}. Stop it with Ctrl-C.\n`);
   }
-  const stop = (): void => {
-    running.close();
-    process.exit(0);
-  };
-  process.on('SIGINT', stop);
-  process.on('SIGTERM', stop);
+  closeOnSignal(running);
 }
 
 const counted = ({ length }: readonly unknown[], what: string): string => `${length} ${what}${length === 1 ? '' : 's'}`;

@@ -2,10 +2,11 @@
  * Chooses which of the given managers the watcher talks to. During an outage it keeps probing all of them, and takes
  * the first that has a leader and belongs to the same swarm.
  */
+
+import { parseJson } from '../../lib/parse-json.ts';
 import { fieldsOf, idOf, inner, text } from '../../protocol/untrusted.ts';
 import { type DaemonClient, DaemonError } from './daemon-client.ts';
 import { minorityIn, type Outage, outageOf } from './outage.ts';
-import { parseJson } from './stream-chunks.ts';
 import type { WallClock } from './wall-clock.ts';
 
 export interface ManagerClient {

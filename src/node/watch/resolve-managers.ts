@@ -5,10 +5,10 @@
  */
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
+import { parseJson } from '../../lib/parse-json.ts';
 import { loadCertificates, type PemFiles, readSetting } from './certificates.ts';
 import type { Manager } from './daemon-client.ts';
 import { ConnectionSettingError, DEFAULT_PIPE, DEFAULT_SOCKET, parseEndpoint, type TlsSource } from './endpoint.ts';
-import { parseJson } from './stream-chunks.ts';
 
 export interface ConnectionFlags {
   addresses: readonly string[];

@@ -83,7 +83,6 @@ function fold(from: Snapshot, steps: readonly Step[]): Snapshot {
 
 /** Merges consecutive deltas into one. */
 export function mergeDeltas(deltas: readonly SnapshotDelta[]): SnapshotDelta {
-  const last = deltas.at(-1)!;
   const machines = mergeTable(
     deltas.map((delta) => [delta.machines, delta.removedMachines] as const),
     (row) => row.name,
@@ -100,14 +99,9 @@ export function mergeDeltas(deltas: readonly SnapshotDelta[]): SnapshotDelta {
     deltas.map((delta) => [delta.tasks, delta.removedTasks] as const),
     (row) => row.id,
   );
-  const quorum = deltas.findLast((delta) => delta.quorum !== undefined)?.quorum;
-  const networks = deltas.findLast((delta) => delta.networks !== undefined)?.networks;
-  const story = deltas.findLast((delta) => delta.story !== undefined)?.story;
-  const findings = deltas.findLast((delta) => delta.findings !== undefined)?.findings;
-  const stale = deltas.findLast((delta) => delta.stale !== undefined)?.stale;
   return {
-    now: last.now,
-    eventCount: last.eventCount,
+    // Apart from the tables, a later value replaces an earlier one.
+    ...deltas.reduce((all, delta) => Object.assign(all, delta), { now: 0, eventCount: 0 }),
     machines: machines.changed,
     removedMachines: machines.removed,
     nodes: nodes.changed,
@@ -116,11 +110,6 @@ export function mergeDeltas(deltas: readonly SnapshotDelta[]): SnapshotDelta {
     removedServices: services.removed,
     tasks: tasks.changed,
     removedTasks: tasks.removed,
-    ...(quorum !== undefined && { quorum }),
-    ...(networks && { networks }),
-    ...(story !== undefined && { story }),
-    ...(findings && { findings }),
-    ...(stale !== undefined && { stale }),
   };
 }
 

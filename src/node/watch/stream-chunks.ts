@@ -4,6 +4,7 @@
  * Source: `moby: pkg/stdcopy`, Engine API 1.41, `/events`, `/services/{id}/logs`.
  */
 import { StringDecoder } from 'node:string_decoder';
+import { parseJson } from '../../lib/parse-json.ts';
 import { type ApiChunk, StreamError } from '../../protocol/api.ts';
 
 /** Takes the next bytes. Throws when they cannot be part of such a stream; the stream is to be closed then. */
@@ -29,17 +30,6 @@ export function jsonLines(onValue: (value: unknown) => void): BytesReader {
       if (value !== undefined) onValue(value);
     }
   };
-}
-
-/** Returns undefined if the text is not JSON. */
-export function parseJson(text: string): unknown {
-  if (text.trim() === '') return undefined;
-  try {
-    return JSON.parse(text) as unknown;
-  } catch (error) {
-    if (error instanceof SyntaxError) return undefined;
-    throw error;
-  }
 }
 
 /** Reads output of containers. Throws `StreamError` with the daemon's words where the daemon says that the stream has failed. */

@@ -60,7 +60,6 @@ export interface ServiceRow {
 /** A task. `SwarmState` fills in names and successors. */
 export interface TaskRow {
   id: string;
-  serviceId: string | null;
   nodeId: string | null;
   iteration: number;
   /** Changes with every update of the task. Empty if the daemon reports none. */
@@ -238,7 +237,6 @@ export function readTask(value: unknown, epochMs: number): TaskRow | null {
   const state = word(status, 'State', TASK_STATES);
   return {
     id,
-    serviceId,
     nodeId,
     iteration: number(inner(fields, 'JobIteration'), 'Index'),
     version: versionOf(value),

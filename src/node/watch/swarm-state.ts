@@ -7,6 +7,7 @@
 
 import { Diagnosis, type Verdict } from '../../diagnosis/diagnosis.ts';
 import { OutageLog } from '../../diagnosis/outage-log.ts';
+import { keep, keepList } from '../../lib/keep-rows.ts';
 import { entryChanges } from '../../protocol/entry-changes.ts';
 import type { EventPayloads, UpdateStateName } from '../../protocol/event-payloads.ts';
 import type { EventId, EventKind, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
@@ -22,7 +23,9 @@ import type {
   TaskStateName,
   TaskView,
 } from '../../protocol/snapshot.ts';
+import { ENDED_STATES } from '../../protocol/snapshot.ts';
 import { failedTaskOf } from '../../protocol/update-message.ts';
+import { diffSnapshots } from '../../worker/playback/snapshot-delta.ts';
 import { specChanges } from './spec-changes.ts';
 import type { NodeRow, ServiceRow, TaskRow } from './swarm-rows.ts';
 
@@ -31,9 +34,6 @@ const NO_SERVICE = '';
 
 /** A delta is taken every second, so after a longer pause the watcher's own machine has been asleep. */
 const ASLEEP_AFTER: Micros = 30_000_000;
-
-/** States in which a task does not run any more. */
-const ended: ReadonlySet<string> = new Set(['complete', 'shutdown', 'failed', 'rejected', 'remove', 'orphaned']);
 
 interface KnownNode {
   row: NodeRow;
@@ -55,30 +55,6 @@ interface KnownTask {
   lastEvent: EventId;
 }
 
-/** Collects a table's new or replaced rows, and the keys of removed ones, until they are taken. */
-class TableChanges<Row> {
-  #changed = new Map<string, Row>();
-  #removed = new Set<string>();
-
-  put(key: string, row: Row): void {
-    this.#changed.set(key, row);
-    this.#removed.delete(key);
-  }
-
-  remove(key: string): void {
-    this.#changed.delete(key);
-    this.#removed.add(key);
-  }
-
-  take(): { changed?: Row[]; removed?: string[] } {
-    const changed = [...this.#changed.values()];
-    const removed = [...this.#removed];
-    this.#changed.clear();
-    this.#removed.clear();
-    return { ...(changed.length > 0 && { changed }), ...(removed.length > 0 && { removed }) };
-  }
-}
-
 export class SwarmState {
   readonly epochMs: number;
   readonly outages = new OutageLog(0);
@@ -88,16 +64,7 @@ export class SwarmState {
   readonly #services = new Map<string, KnownService>();
   /** By service, then by id. */
   readonly #tasks = new Map<string, Map<string, KnownTask>>();
-  readonly #changes = {
-    machines: new TableChanges<MachineView>(),
-    nodes: new TableChanges<NodeView>(),
-    services: new TableChanges<ServiceView>(),
-    tasks: new TableChanges<TaskView>(),
-  };
   #networks: readonly SwarmNetworkView[] = [];
-  #networksChanged = false;
-  #quorumChanged = false;
-  #staleChanged = false;
   #events: TraceEvent[] = [];
   #lastId: EventId = 0;
   #hues = 0;
@@ -110,12 +77,13 @@ export class SwarmState {
   readonly #diagnosis = new Diagnosis();
   /** The diagnosis as of the last delta. */
   #verdict: Verdict = { findings: [], story: null, pacing: null };
-  /** All tasks as of the last delta, which is listed again only when one has changed. */
-  #taskRows: TaskView[] | null = null;
+  /** The swarm at the latest delta. */
+  #taken: Snapshot;
 
   /** `epochMs` is the Unix time in milliseconds at snapshot time 0. */
   constructor(epochMs: number) {
     this.epochMs = epochMs;
+    this.#taken = this.snapshot();
   }
 
   /** Sets the time of later snapshots and events. */
@@ -129,7 +97,6 @@ export class SwarmState {
     const stale = outage && { ...outage, since: before?.since ?? this.#now };
     if (isSame(before, stale)) return;
     this.#stale = stale;
-    this.#staleChanged = true;
     if (stale === null) this.#emit('watch.returned', [], 0, {});
     else if (stale.cause !== before?.cause)
       this.#emit('watch.lost', [], 0, { reason: stale.reason, cause: stale.cause });
@@ -144,10 +111,9 @@ export class SwarmState {
     // Tasks that already have an error report it now, because nothing else would until they change.
     for (const tasks of this.#tasks.values())
       for (const known of tasks.values())
-        if (known.view.err !== '' && !ended.has(known.view.desiredState)) {
+        if (known.view.err !== '' && !ENDED_STATES.has(known.view.desiredState)) {
           this.#emitState(known, known.view.state);
           known.view = { ...known.view, lastEvent: known.lastEvent };
-          this.#changes.tasks.put(known.row.id, known.view);
         }
   }
 
@@ -174,10 +140,6 @@ export class SwarmState {
     const name = this.#nameOf(row);
     const next = { row, node: { ...row.node, machine: name }, machine: { name, ...row.machine } };
     this.#nodes.set(row.id, next);
-    this.#changes.nodes.put(row.id, next.node);
-    if (known && known.machine.name !== name) this.#changes.machines.remove(known.machine.name);
-    this.#changes.machines.put(name, next.machine);
-    this.#quorumChanged = true;
     this.#emitNode(known, next);
     if (known?.machine.name !== name) this.#renameTasks(row.id, name);
     if (isLive(known) !== isLive(next)) this.#recountServices();
@@ -187,10 +149,7 @@ export class SwarmState {
     const known = this.#nodes.get(id);
     if (!known) return;
     this.#nodes.delete(id);
-    this.#changes.nodes.remove(id);
-    this.#changes.machines.remove(known.machine.name);
     if (this.#names.get(known.row.hostname) === id) this.#names.delete(known.row.hostname);
-    this.#quorumChanged = true;
     this.#emit('node.removed', nodeRefs(known), 0, { hostname: known.machine.name });
     this.#renameTasks(id, null);
     this.#recountServices();
@@ -217,7 +176,6 @@ export class SwarmState {
   setNetworks(networks: readonly SwarmNetworkView[]): void {
     if (isSame(this.#networks, networks)) return;
     this.#networks = networks;
-    this.#networksChanged = true;
   }
 
   /** Replaces all services. */
@@ -234,7 +192,6 @@ export class SwarmState {
     const view = this.#serviceView(row, hueIndex);
     const next: KnownService = { row, view, hueIndex, lastEvent: known?.lastEvent ?? 0 };
     this.#services.set(row.id, next);
-    this.#changes.services.put(row.id, view);
     this.#emitService(known, next);
     if (known && known.view.name !== view.name) this.#putTasks(row.id, [...this.#tasksOf(row.id).values()].map(rowOf));
   }
@@ -243,7 +200,6 @@ export class SwarmState {
     const known = this.#services.get(id);
     if (!known) return;
     this.#services.delete(id);
-    this.#changes.services.remove(id);
     known.lastEvent = this.#emit('service.removed', [`service:${id}`], 0, { name: known.view.name });
     this.setTasks(id, []);
   }
@@ -283,7 +239,6 @@ export class SwarmState {
     for (const [id, known] of tasks) {
       if (seen.has(id)) continue;
       tasks.delete(id);
-      this.#changes.tasks.remove(id);
       const { serviceName, slot, machine } = known.view;
       this.#emit('task.removed', taskRefs(known.view), known.lastEvent, {
         service: serviceName,
@@ -303,7 +258,7 @@ export class SwarmState {
     if (known && !known.row.job && known.view.running < known.view.desired) return true;
     if (state === 'updating' || state === 'rollback_started') return true;
     for (const { view } of this.#tasksOf(serviceId).values()) {
-      if (!ended.has(view.state) && view.state !== view.desiredState) return true;
+      if (!ENDED_STATES.has(view.state) && view.state !== view.desiredState) return true;
     }
     return false;
   }
@@ -317,54 +272,21 @@ export class SwarmState {
 
   /** Returns the changes since the last call. */
   takeDelta(): SnapshotDelta {
-    const { machines, nodes, services, tasks } = this.#changes;
-    const [machineRows, nodeRows, serviceRows, taskRows] = [
-      machines.take(),
-      nodes.take(),
-      services.take(),
-      tasks.take(),
-    ];
-    if (taskRows.changed || taskRows.removed) this.#taskRows = null;
-    const told = this.#verdict;
-    this.#verdict = this.#diagnosis.of(this.#state(this.#taskRows ?? this.#allTasks()));
+    const before = this.#taken;
+    const state = this.snapshot();
+    // The diagnosis and the delta both recognise unchanged parts by identity.
+    const kept = { tasks: keepList(before.tasks, state.tasks), quorum: keep(before.quorum, state.quorum) };
+    this.#verdict = this.#diagnosis.of({ ...state, ...kept });
     const { story, findings } = this.#verdict;
     const { notedAt } = this.outages;
     this.outages.note(this.#now, findings, this.#now - notedAt > ASLEEP_AFTER ? notedAt : undefined);
-    const delta: SnapshotDelta = {
-      now: this.#now,
-      eventCount: this.#lastId,
-      ...(machineRows.changed && { machines: machineRows.changed }),
-      ...(machineRows.removed && { removedMachines: machineRows.removed }),
-      ...(nodeRows.changed && { nodes: nodeRows.changed }),
-      ...(nodeRows.removed && { removedNodes: nodeRows.removed }),
-      ...(serviceRows.changed && { services: serviceRows.changed }),
-      ...(serviceRows.removed && { removedServices: serviceRows.removed }),
-      ...(taskRows.changed && { tasks: taskRows.changed }),
-      ...(taskRows.removed && { removedTasks: taskRows.removed }),
-      ...(this.#networksChanged && { networks: this.#networks }),
-      ...(this.#quorumChanged && { quorum: this.#quorum() }),
-      ...(story !== told.story && { story }),
-      ...(findings !== told.findings && { findings }),
-      ...(this.#staleChanged && { stale: this.#stale ?? null }),
-    };
-    this.#networksChanged = false;
-    this.#quorumChanged = false;
-    this.#staleChanged = false;
-    return delta;
+    this.#taken = { ...state, ...kept, story, findings };
+    return diffSnapshots(before, this.#taken);
   }
 
   /** Builds a full snapshot, in time proportional to the rows. Prefer `takeDelta` where it is enough. */
   snapshot(): Snapshot {
     const { story, findings } = this.#verdict;
-    return { ...this.#state(this.#allTasks()), story, findings };
-  }
-
-  #allTasks(): TaskView[] {
-    this.#taskRows = [...this.#tasks.values()].flatMap((tasks) => [...tasks.values()].map(({ view }) => view));
-    return this.#taskRows;
-  }
-
-  #state(tasks: TaskView[]): Snapshot {
     return {
       now: this.#now,
       epochMs: this.epochMs,
@@ -374,12 +296,18 @@ export class SwarmState {
       machines: [...this.#nodes.values()].map(({ machine }) => machine),
       nodes: [...this.#nodes.values()].map(({ node }) => node),
       services: [...this.#services.values()].map(({ view }) => view),
-      tasks,
+      tasks: this.#allTasks(),
       quorum: this.#quorum(),
       messages: [],
       stale: this.#stale,
       error: null,
+      story,
+      findings,
     };
+  }
+
+  #allTasks(): TaskView[] {
+    return [...this.#tasks.values()].flatMap((tasks) => [...tasks.values()].map(({ view }) => view));
   }
 
   // --- rows -----------------------------------------------------------------------------------------------------------------
@@ -425,7 +353,6 @@ export class SwarmState {
       if (known && isSame(known.view, view)) continue;
       const next: KnownTask = { row, view, lastEvent: known?.lastEvent ?? 0 };
       tasks.set(row.id, next);
-      this.#changes.tasks.put(row.id, view);
       this.#emitTask(known, next, tasks, service);
       next.view.lastEvent = next.lastEvent;
     }
@@ -437,7 +364,6 @@ export class SwarmState {
       for (const known of tasks.values()) {
         if (known.row.nodeId !== nodeId || known.view.machine === machine) continue;
         known.view = { ...known.view, machine };
-        this.#changes.tasks.put(known.row.id, known.view);
       }
     }
   }
@@ -452,7 +378,6 @@ export class SwarmState {
     const view = this.#serviceView(known.row, known.hueIndex);
     if (isSame(view, known.view)) return;
     known.view = view;
-    this.#changes.services.put(id, view);
   }
 
   #serviceView(row: ServiceRow, hueIndex: number): ServiceView {
@@ -619,7 +544,7 @@ function slotsLeft(tasks: readonly KnownTask[]): number {
     else left.delete(slotOf(row));
   }
   for (const { row, view } of tasks)
-    if (!ended.has(view.desiredState) || view.desiredState === 'complete') left.delete(slotOf(row));
+    if (!ENDED_STATES.has(view.desiredState) || view.desiredState === 'complete') left.delete(slotOf(row));
   return left.size;
 }
 
@@ -639,7 +564,7 @@ const endedItself: ReadonlySet<string> = new Set(['complete', 'failed', 'rejecte
 const isLive = (known: KnownNode | undefined): boolean => known !== undefined && known.node.state !== 'down';
 
 const isUnfit = ({ state, desiredState, err }: TaskView): boolean =>
-  state === 'pending' && err !== '' && !ended.has(desiredState);
+  state === 'pending' && err !== '' && !ENDED_STATES.has(desiredState);
 
 const rowOf = ({ row }: KnownTask): TaskRow => row;
 
@@ -655,7 +580,7 @@ function taskRefs({ id, serviceId, nodeId, machine }: TaskView): ObjectRef[] {
 
 /** Returns a task's slot, or its node if the service has no slots. */
 const isStarting = ({ state, desiredState }: TaskView): boolean =>
-  state !== 'running' && !ended.has(state) && (desiredState === 'complete' || !ended.has(desiredState));
+  state !== 'running' && !ENDED_STATES.has(state) && (desiredState === 'complete' || !ENDED_STATES.has(desiredState));
 
 const slotOf = ({ view, nodeId }: TaskRow): string => (view.slot > 0 ? `slot ${view.slot}` : `node ${nodeId}`);
 
@@ -669,7 +594,7 @@ function successorsOf(rows: readonly TaskRow[]): Map<string, string> {
   const successors = new Map<string, string>();
   for (const row of rows) {
     const best = newest.get(slotOf(row));
-    const isOver = ended.has(row.view.state) || ended.has(row.view.desiredState);
+    const isOver = ENDED_STATES.has(row.view.state) || ENDED_STATES.has(row.view.desiredState);
     if (best && best.id !== row.id && isOver) successors.set(row.id, best.id);
   }
   return successors;

@@ -19,6 +19,7 @@ import type {
 } from '../../protocol/worker-messages.ts';
 import { TerminalSession } from '../../shell/terminal-session.ts';
 import { diffSnapshots, isOnlyLater } from '../../worker/playback/snapshot-delta.ts';
+import type { PageLink } from '../../worker/session/session.ts';
 import { createApiProxy } from './api-proxy.ts';
 import type { DaemonClient } from './daemon-client.ts';
 import { mergeDeltas, SnapshotHistory } from './snapshot-history.ts';
@@ -46,12 +47,6 @@ export interface WatchOptions {
   allowWrite: boolean;
   /** The address of the watched daemon, for display. */
   title: string;
-}
-
-/** A page's connection to the session. */
-export interface WatchLink {
-  receive(message: PageMessage): void;
-  close(): void;
 }
 
 export class WatchSession {
@@ -88,7 +83,7 @@ export class WatchSession {
     return () => stop();
   }
 
-  attach(post: (message: WorkerMessage) => void): WatchLink {
+  attach(post: (message: WorkerMessage) => void): PageLink {
     // Publishes first, because the new page's snapshot already contains the pending changes.
     this.#publish();
     const page = new WatchPage(this.#options, () => this.record, post);

@@ -1,4 +1,6 @@
 /** Assembles a watched swarm: the daemon client, the mirrored state and the page's server. */
+
+import { once } from 'node:events';
 import type { Server } from 'node:http';
 import { createAccessControl } from '../serve/access-control.ts';
 import { createPageServer } from '../serve/page-server.ts';
@@ -46,10 +48,7 @@ export async function watchSwarm(
   const stopClock = session.run();
   const access = createAccessControl(options.token, options.origins);
   const server = createPageServer({ session, access, dist, basePath: options.basePath });
-  await new Promise<void>((resolve, reject) => {
-    server.once('error', reject);
-    server.listen(options.port, options.host, resolve);
-  });
+  await once(server.listen(options.port, options.host), 'listening');
   return {
     swarm,
     session,

@@ -1,4 +1,6 @@
 /** Packs text for the fragment of a link: deflated, and encoded as base64url. */
+import { concatBytes } from '@noble/hashes/utils.js';
+import { encodeBase64 } from '../../lib/base64.ts';
 
 export class TooLarge extends Error {}
 
@@ -23,7 +25,7 @@ function streamOf(bytes: Uint8Array<ArrayBuffer>): ReadableStream<Uint8Array<Arr
 }
 
 /** Reads a stream up to the size limit, because a small link could decompress to more than fits in memory. */
-async function readAll(stream: ReadableStream<Uint8Array>, maxBytes = Infinity): Promise<Uint8Array<ArrayBuffer>> {
+async function readAll(stream: ReadableStream<Uint8Array>, maxBytes = Infinity): Promise<Uint8Array> {
   const parts: Uint8Array[] = [];
   let length = 0;
   const reader = stream.getReader();
@@ -37,22 +39,14 @@ async function readAll(stream: ReadableStream<Uint8Array>, maxBytes = Infinity):
     }
     parts.push(value);
   }
-  const all = new Uint8Array(length);
-  let at = 0;
-  for (const part of parts) {
-    all.set(part, at);
-    at += part.length;
-  }
-  return all;
+  return concatBytes(...parts);
 }
 
-/** Bytes per call of `String.fromCharCode`, whose number of arguments is limited. */
-const CHUNK = 8192;
-
 function toBase64url(bytes: Uint8Array): string {
-  let text = '';
-  for (let at = 0; at < bytes.length; at += CHUNK) text += String.fromCharCode(...bytes.subarray(at, at + CHUNK));
-  return btoa(text).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  return encodeBase64([...bytes])
+    .replaceAll('+', '-')
+    .replaceAll('/', '_')
+    .replaceAll('=', '');
 }
 
 function fromBase64url(text: string): Uint8Array<ArrayBuffer> {

@@ -30,7 +30,7 @@ export type FromDocker = { ok: true; start: Start; notes: string[] } | { ok: fal
 const MOST_HOSTS = 50;
 const MOST_SERVICES = 200;
 
-export function scenarioFromDocker(objects: DockerObjects, seed = 1): FromDocker {
+export function scenarioFromDocker(objects: DockerObjects): FromDocker {
   const notes: string[] = [];
   const hostnames = new Intl.Collator('en', { numeric: true });
   const nodes = rows(objects.nodes)
@@ -70,7 +70,7 @@ export function scenarioFromDocker(objects: DockerObjects, seed = 1): FromDocker
     start: {
       name: COPIED_SWARM,
       title: plural(nodeCount, { one: 'Imported swarm, # node', other: 'Imported swarm, # nodes' }),
-      seed,
+      seed: 1,
       profile: 'docker',
       hosts,
       managers: managersKept,

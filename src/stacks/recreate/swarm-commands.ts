@@ -6,6 +6,7 @@ import { t } from '@lingui/core/macro';
 import {
   type Json,
   list,
+  type NetworkDescription,
   type NodeDescription,
   objectAt,
   type ServiceDescription,
@@ -71,13 +72,7 @@ function nodeCommands({ name, labels, availability }: NodeDescription): string[]
   return flags.length === 0 ? [] : [`docker node update ${flags.join(' ')} ${quoted(name)}`];
 }
 
-function networkCommand({
-  name,
-  attachable,
-  internal,
-  encrypted,
-  subnets,
-}: SwarmDescription['networks'][number]): string {
+function networkCommand({ name, attachable, internal, encrypted, subnets }: NetworkDescription): string {
   return [
     'docker network create -d overlay',
     ...(attachable ? ['--attachable'] : []),
@@ -121,8 +116,7 @@ const texts = (value: unknown): string[] =>
   list(value)
     .map(text)
     .filter((one) => one !== '');
-const pairs = (value: unknown): string[] =>
-  Object.entries(objectAt({ value }, 'value')).map(([key, one]) => `${key}=${text(one)}`);
+const pairs = (value: unknown): string[] => Object.entries(objectAt(value)).map(([key, one]) => `${key}=${text(one)}`);
 
 function modeFlags(mode: Json): string[] {
   if (mode.Global) return ['--mode global'];
@@ -143,7 +137,7 @@ function modeFlags(mode: Json): string[] {
 
 function portFlags(endpoint: Json): string[] {
   const ports = list(endpoint.Ports).map((port) => {
-    const { TargetPort, PublishedPort, Protocol, PublishMode } = objectAt({ port }, 'port');
+    const { TargetPort, PublishedPort, Protocol, PublishMode } = objectAt(port);
     const rest = [
       ...(PublishedPort ? [`published=${numeric(PublishedPort, 0)}`] : []),
       `target=${numeric(TargetPort, 80)}`,
@@ -158,7 +152,7 @@ function portFlags(endpoint: Json): string[] {
 function networkFlags(task: Json, spec: Json, { networks }: Pick<SwarmDescription, 'networks'>): string[] {
   const wanted = list(task.Networks).length > 0 ? list(task.Networks) : list(spec.Networks);
   return wanted.flatMap((attached) => {
-    const { Target, Aliases } = objectAt({ attached }, 'attached');
+    const { Target, Aliases } = objectAt(attached);
     const network = networks.find(({ id, name }) => id === Target || name === Target);
     if (!network) return [];
     const aliases = texts(Aliases);
@@ -182,8 +176,8 @@ function containerFlags(container: Json, spec: Json): string[] {
     ...(text(container.Dir) ? each('--workdir', [text(container.Dir)]) : []),
     ...(command.length > 0 ? each('--entrypoint', [command.map(quoted).join(' ')]) : []),
     ...list(container.Mounts).flatMap(mountFlag),
-    ...list(container.Secrets).flatMap((one) => fileFlag('--secret', objectAt({ one }, 'one'), 'SecretName')),
-    ...list(container.Configs).flatMap((one) => fileFlag('--config', objectAt({ one }, 'one'), 'ConfigName')),
+    ...list(container.Secrets).flatMap((one) => fileFlag('--secret', objectAt(one), 'SecretName')),
+    ...list(container.Configs).flatMap((one) => fileFlag('--config', objectAt(one), 'ConfigName')),
     ...(container.ReadOnly === true ? ['--read-only'] : []),
     ...(container.TTY === true ? ['--tty'] : []),
     ...(container.Init === true ? ['--init'] : []),
@@ -200,7 +194,7 @@ function containerFlags(container: Json, spec: Json): string[] {
 }
 
 function mountFlag(value: unknown): string[] {
-  const { Type, Source, Target, ReadOnly } = objectAt({ value }, 'value');
+  const { Type, Source, Target, ReadOnly } = objectAt(value);
   if (!text(Target) || /[,"]/.test(text(Target) + text(Source))) return [];
   const rest = [
     `type=${['bind', 'tmpfs'].includes(text(Type)) ? text(Type) : 'volume'}`,

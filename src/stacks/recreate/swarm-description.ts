@@ -11,8 +11,6 @@ export interface NodeDescription {
   manager: boolean;
   leader: boolean;
   availability: 'active' | 'pause' | 'drain';
-  /** It was Down when it was inspected. */
-  down: boolean;
   labels: Record<string, string>;
 }
 
@@ -126,7 +124,6 @@ function nodeOf(value: Json): NodeDescription {
     manager: spec.Role === 'manager',
     leader: manager.Leader === true,
     availability: availability === 'drain' || availability === 'pause' ? availability : 'active',
-    down: objectAt(value, 'Status').State === 'down',
     labels: labelsOf(spec.Labels),
   };
 }

@@ -7,7 +7,7 @@ import type { Prediction } from '../../course/format/lesson.ts';
 import { readSummary } from '../../course/format/markdown/read-summary.ts';
 import { readTalk } from '../../course/talks/read-talk.ts';
 import { SCENE_IDS, sceneMoves } from '../../course/talks/scene.ts';
-import { minutesOf, positionsOf, TALK_IDS, type Talk } from '../../course/talks/talk.ts';
+import { positionsOf, TALK_IDS, type Talk } from '../../course/talks/talk.ts';
 import { playScene } from './play-scene.ts';
 import { shippedScenes, shippedTalks } from './shipped.ts';
 
@@ -52,7 +52,7 @@ describe.each(['en', ...completeLanguages])('in %s', (language) => {
   });
 
   test('the plans add up to their minutes', () => {
-    expect(talks.map(minutesOf)).toEqual([45, 90]);
+    expect(talks.map(({ stops }) => stops.reduce((sum, { minutes = 0 }) => sum + minutes, 0))).toEqual([45, 90]);
   });
 
   test('a timed lesson stop has the title that students find on their laptops', () => {

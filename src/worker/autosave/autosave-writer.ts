@@ -37,7 +37,7 @@ const locks = (): LockManager | undefined => navigator.locks;
 
 export class AutosaveWriter {
   readonly store: AutosaveStore;
-  readonly #unixNow: () => number;
+  protected readonly unixNow: () => number;
   #id: string | null = null;
   /** Releases the lock of this tab's entry. */
   #release: () => void = () => {};
@@ -53,7 +53,7 @@ export class AutosaveWriter {
 
   constructor(store: AutosaveStore, unixNow: () => number) {
     this.store = store;
-    this.#unixNow = unixNow;
+    this.unixNow = unixNow;
   }
 
   /** The id of this tab's entry. Null before the first save. */
@@ -104,7 +104,11 @@ export class AutosaveWriter {
    * Continues the entry locked by `take`. If the replay's outcome may differ from the saved one, the tab continues in a
    * new entry and the original stays as it is.
    */
-  own(owner: object, { id, session, head }: RestoredEntry, match: ReplayReport['match']): Promise<void> {
+  protected continueEntry(
+    owner: object,
+    { id, session, head }: RestoredEntry,
+    match: ReplayReport['match'],
+  ): Promise<void> {
     const taken = this.#taken;
     if (!taken) throw new Error('no autosave has been taken');
     this.#taken = null;
@@ -151,7 +155,7 @@ export class AutosaveWriter {
         form: 2,
         inputs: now.length,
         userInputs: runs.reduce((sum, run) => sum + countUserInputs(run), 0),
-        savedAt: this.#unixNow(),
+        savedAt: this.unixNow(),
       };
       await this.store.put(head, batch);
       if (batch) this.#batches++;
@@ -165,7 +169,7 @@ export class AutosaveWriter {
   saveShells(owner: object, shells: SavedShells): Promise<void> {
     return this.#write(async () => {
       if (owner !== this.#owner || !this.#head) return;
-      this.#head = { ...this.#head, shells, savedAt: this.#unixNow() };
+      this.#head = { ...this.#head, shells, savedAt: this.unixNow() };
       await this.store.put(this.#head, null);
     });
   }

@@ -28,22 +28,10 @@ export async function openAutosave(
   onId: (id: string) => void,
   onFailed: OnFailed,
 ): Promise<Autosave> {
-  return createAutosave(await openAutosaveStore(), unixNow, onId, onFailed);
+  return new Autosaver(await openAutosaveStore(), unixNow, onId, onFailed);
 }
 
-/** Creates autosave on a store that is already open. */
-export function createAutosave(
-  store: AutosaveStore,
-  unixNow: () => number,
-  onId: (id: string) => void,
-  onFailed: OnFailed,
-): Autosave {
-  return new Autosaver(new AutosaveWriter(store, unixNow), unixNow, onId, onFailed);
-}
-
-class Autosaver implements Autosave {
-  readonly #writer: AutosaveWriter;
-  readonly #unixNow: () => number;
+export class Autosaver extends AutosaveWriter implements Autosave {
   readonly #onId: (id: string) => void;
   readonly #onFailed: OnFailed;
   #view: SavedView = {};
@@ -56,43 +44,18 @@ class Autosaver implements Autosave {
   /** The state at the last save. */
   #last = { wall: 0, executed: -1, playing: false, speed: 0, files: '', shown: -1, view: this.#view };
 
-  constructor(writer: AutosaveWriter, unixNow: () => number, onId: (id: string) => void, onFailed: OnFailed) {
-    this.#writer = writer;
-    this.#unixNow = unixNow;
+  constructor(store: AutosaveStore, unixNow: () => number, onId: (id: string) => void, onFailed: OnFailed) {
+    super(store, unixNow);
     this.#onId = onId;
     this.#onFailed = onFailed;
   }
 
-  get id(): string | null {
-    return this.#writer.id;
-  }
-
   get usesFallbackStore(): boolean {
-    return this.#writer.store.usesFallbackStore;
-  }
-
-  take(ids: readonly string[]): ReturnType<Autosave['take']> {
-    return this.#writer.take(ids);
-  }
-
-  copy(id: string): Promise<RestoredEntry | null> {
-    return this.#writer.copy(id);
-  }
-
-  markUnreadable(id: string, why: string): ReturnType<Autosave['markUnreadable']> {
-    return this.#writer.markUnreadable(id, why);
-  }
-
-  list(): ReturnType<Autosave['list']> {
-    return this.#writer.list();
-  }
-
-  text(id: string): Promise<string | null> {
-    return this.#writer.text(id);
+    return this.store.usesFallbackStore;
   }
 
   async drop(id: string): Promise<void> {
-    await this.#writer.store.drop(id);
+    await this.store.drop(id);
     this.#retryAt = 0;
   }
 
@@ -103,17 +66,13 @@ class Autosaver implements Autosave {
 
   own(owner: AutosaveSource, restored: RestoredEntry, match: ReplayReport['match']): void {
     this.#view = restored.head.view;
-    this.#writer.own(owner, restored, match).catch((error: unknown) => this.#fail(error, this.#last.wall));
-  }
-
-  release(): void {
-    this.#writer.release();
+    this.continueEntry(owner, restored, match).catch((error: unknown) => this.#fail(error, this.#last.wall));
   }
 
   saveInputs(world: AutosaveSource, pace: SavedPace, wall: number): Promise<void> | null {
     const { inputs, complete } = world.travel.branch.recording;
     if (wall < this.#retryAt) return null;
-    const hasInputs = complete ? this.#writer.hasAll(world, inputs) : this.#overflowed === world;
+    const hasInputs = complete ? this.hasAll(world, inputs) : this.#overflowed === world;
     if (hasInputs && this.#last.files === stampOf(world)) return null;
     return this.#save(world, pace, wall);
   }
@@ -142,7 +101,7 @@ class Autosaver implements Autosave {
     const stamp = stampOf(world);
     this.#last = { ...pace, wall, executed, files: this.#last.files, shown: shown.now, view: this.#view };
     const { complete } = branch.recording;
-    const saved = complete ? this.#writer.save(world, this.#stateOf(world, pace)) : this.#saveOverflowed(world);
+    const saved = complete ? this.save(world, this.#stateOf(world, pace)) : this.#saveOverflowed(world);
     return saved.then(
       () => {
         this.#last.files = stamp;
@@ -154,7 +113,7 @@ class Autosaver implements Autosave {
   }
 
   #stateOf(world: AutosaveSource, { playing, speed }: SavedPace): AutosaveState {
-    const startedAt = this.#unixNow();
+    const startedAt = this.unixNow();
     const { start, travel } = world;
     const { branch, shown, isPast } = travel;
     const { inputs } = branch.recording;
@@ -174,7 +133,7 @@ class Autosaver implements Autosave {
       view: this.#view,
       shells: shellsOf(world),
     };
-    this.#everyMs = Math.min(MAX_EVERY_MS, Math.max(EVERY_MS, (this.#unixNow() - startedAt) / TIME_SHARE));
+    this.#everyMs = Math.min(MAX_EVERY_MS, Math.max(EVERY_MS, (this.unixNow() - startedAt) / TIME_SHARE));
     return state;
   }
 
@@ -185,11 +144,11 @@ class Autosaver implements Autosave {
       this.#announcedId = null;
       this.#onFailed(t`this cluster's history is too long to replay`, false);
     }
-    return this.#writer.saveShells(world, shellsOf(world));
+    return this.saveShells(world, shellsOf(world));
   }
 
   #announceId(): void {
-    const { id } = this.#writer;
+    const { id } = this;
     if (id === null || id === this.#announcedId) return;
     this.#announcedId = id;
     this.#onId(id);

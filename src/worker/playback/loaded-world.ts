@@ -99,10 +99,7 @@ export class LoadedWorld {
       onInput: this.inputs.note,
       onAdvanced: () => sampleOutages(this.travel.branch),
     });
-    this.editors = new OpenEditors({
-      opened: (document) => listener.post({ type: 'editor-open', document }),
-      gone: (editor) => listener.post({ type: 'editor-gone', editor }),
-    });
+    this.editors = new OpenEditors(listener.post);
   }
 
   /** The snapshot of the live end, even while the past is shown. */
@@ -118,7 +115,7 @@ export class LoadedWorld {
 
   /** The disks that saved work has to carry. */
   get files(): SavedShells['files'] {
-    return this.terminals?.files() ?? this.restoredShells?.files ?? {};
+    return this.#runner?.changedFiles() ?? this.restoredShells?.files ?? {};
   }
 
   /** Asks the moment that is shown, because an input in the past continues from there. */

@@ -4,7 +4,7 @@
  */
 
 import { cached } from '../../lib/cached.ts';
-import { isEqual } from '../../lib/keep-rows.ts';
+import { deepEqual } from '../../lib/deep-equal.ts';
 import { changedRows } from '../../lib/row-changes.ts';
 import { NO_COMMANDS } from '../../protocol/command-report.ts';
 import type { BalancerView, LoadView, NetworkView } from '../../protocol/network-view.ts';
@@ -23,7 +23,7 @@ function diffRows<Row, Key>(
   before: readonly Row[],
   after: readonly Row[],
   keyOf: (row: Row) => Key,
-  isSame: (a: Row, b: Row) => boolean = isEqual,
+  isSame: (a: Row, b: Row) => boolean = deepEqual,
 ): RowChanges<Row, Key> {
   const { removed, added } = changedRows(before, after);
   const old = new Map(removed.map((row) => [keyOf(row), row]));
@@ -109,14 +109,14 @@ const equalLists = new WeakMap<BalancerView['destinations'], WeakSet<BalancerVie
 
 function isSameBalancer(a: BalancerView, b: BalancerView): boolean {
   const equals = cached(equalLists, a.destinations, () => new WeakSet());
-  if (!equals.has(b.destinations) && !isEqual(a.destinations, b.destinations)) return false;
+  if (!equals.has(b.destinations) && !deepEqual(a.destinations, b.destinations)) return false;
   equals.add(b.destinations);
-  return isEqual(a, { ...b, destinations: a.destinations });
+  return deepEqual(a, { ...b, destinations: a.destinations });
 }
 
 function diffLoads(before: readonly LoadView[], after: readonly LoadView[]): LoadDelta[] {
   return after.map((load) => {
     const { targets, ...counts } = load;
-    return isEqual(before.find(({ id }) => id === load.id)?.targets, targets) ? counts : load;
+    return deepEqual(before.find(({ id }) => id === load.id)?.targets, targets) ? counts : load;
   });
 }

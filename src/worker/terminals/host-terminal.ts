@@ -5,11 +5,11 @@
 import { t } from '@lingui/core/macro';
 import { isDestructive } from '../../cli/docker/destructive.ts';
 import { utf8Bytes } from '../../lib/base64.ts';
-import { type CommandRunner, completers } from '../../sandbox/commands/command-runner.ts';
+import type { CancelSignal } from '../../protocol/api.ts';
+import { type CommandRunner, completers, type TypedCommand } from '../../sandbox/commands/command-runner.ts';
 import { whyNotWritable } from '../../shell/os/memory-files.ts';
 import { resolvePath } from '../../shell/os/paths.ts';
-import type { InputStream } from '../../shell/process.ts';
-import type { Shell } from '../../shell/shell.ts';
+import type { EditedText } from '../../shell/process.ts';
 import { noteLine, promptOf, TerminalSession, terminalLines } from '../../shell/terminal-session.ts';
 
 export interface TerminalSize {
@@ -17,16 +17,19 @@ export interface TerminalSize {
   rows: number;
 }
 
-/** The callbacks of a terminal. */
-export interface TerminalEvents {
+/** The terminals' callbacks into their simulation. */
+export interface TerminalContext {
+  hasPower(host: string): boolean;
+  /** There is output for `take`. */
+  onOutput(): void;
   /** A command line is run. */
-  command(source: string): void;
-  /** The line at the prompt became destructive, or stopped being so. */
-  destructive?(isDestructive: boolean): void;
-  /** A preview of the line was requested. */
-  preview?(source: string, shell: Shell): void;
-  /** Opens an editor in the page; absent where there is none. */
-  edit?: InputStream['edit'];
+  onCommand?(host: string, command: string): void;
+  /** The line at a host's prompt became destructive, or stopped being so. */
+  onDestructive?(host: string, isDestructive: boolean): void;
+  /** The user has asked for a preview of a command line. */
+  onPreview?(typed: TypedCommand): void;
+  /** A program opens a text in an editor; resolves when that is closed. */
+  edit?(host: string, text: EditedText, signal: CancelSignal): Promise<number>;
 }
 
 const HIDE_CURSOR = '\x1b[?25l';
@@ -53,7 +56,7 @@ export class HostTerminal {
   /** Simplified: bash would lose what was typed since it began; here the arrow keys still find it after a power cut. */
   #history: string[];
 
-  readonly #on: TerminalEvents;
+  readonly #context: TerminalContext;
   #isDestructive = false;
   /** The unfinished line. Without power, typing adds to it until another terminal or a new shell takes it over. */
   #draft = '';
@@ -69,17 +72,16 @@ export class HostTerminal {
     runner: CommandRunner,
     write: (bytes: string) => void,
     size: TerminalSize,
-    power: boolean,
-    on: TerminalEvents,
+    context: TerminalContext,
     history: readonly string[] = [],
   ) {
-    this.#on = on;
+    this.#context = context;
     this.#history = [...history];
     this.host = host;
     this.#runner = runner;
     this.#write = write;
     this.#size = size;
-    if (power) this.#begin();
+    if (context.hasPower(host)) this.#begin();
     else this.#reportPowerOff();
   }
 
@@ -203,27 +205,26 @@ export class HostTerminal {
     this.#session.onCommand = (source) => {
       const index = this.#typed.indexOf(source);
       this.#awaited = this.#typed.splice(0, index + 1).at(-1);
-      this.#on.command(source);
+      this.#context.onCommand?.(this.host, source);
     };
     this.#session.onDiscard = (commands) => {
       this.#typed = [];
       this.#refuse(commands);
     };
-    this.#session.openEditor = this.#on.edit;
+    this.#session.openEditor = this.#context.edit?.bind(null, this.host);
     this.#draft = '';
     this.#session.onLine = (line) => {
       this.#draft = line ?? '';
       this.#noteLine(this.#draft);
     };
-    const { preview } = this.#on;
-    if (preview) this.#session.onPreview = (source) => preview(source, shell);
+    this.#session.onPreview = (command) => this.#context.onPreview?.({ host: this.host, command, shell });
   }
 
   #noteLine(line: string): void {
     const isDestructiveNow = isDestructive(line);
     if (isDestructiveNow === this.#isDestructive) return;
     this.#isDestructive = isDestructiveNow;
-    this.#on.destructive?.(isDestructiveNow);
+    this.#context.onDestructive?.(this.host, isDestructiveNow);
   }
 
   #reportPowerOff(): void {

@@ -5,6 +5,7 @@
 
 import type { CancelSignal } from '../../protocol/api.ts';
 import type { EditorAnswer, EditorDocument, EditorQuestion } from '../../protocol/editor.ts';
+import type { WorkerMessage } from '../../protocol/worker-messages.ts';
 import type { EditedText } from '../../shell/process.ts';
 
 /** The exit status of an interrupted program. */
@@ -20,10 +21,10 @@ export class OpenEditors {
   readonly #open = new Map<number, Open>();
   #last = 0;
   /** Notified when a document is opened or closed. */
-  readonly #on: { opened(document: EditorDocument): void; gone(editor: number): void };
+  readonly #post: (message: WorkerMessage) => void;
 
-  constructor(on: { opened(document: EditorDocument): void; gone(editor: number): void }) {
-    this.#on = on;
+  constructor(post: (message: WorkerMessage) => void) {
+    this.#post = post;
   }
 
   /**
@@ -37,12 +38,12 @@ export class OpenEditors {
       const close = (exit: number): void => {
         signal.removeEventListener('abort', interrupted);
         this.#open.delete(document.id);
-        this.#on.gone(document.id);
+        this.#post({ type: 'editor-gone', editor: document.id });
         resolve(exit);
       };
       this.#open.set(document.id, { document, text, close });
       signal.addEventListener('abort', interrupted);
-      this.#on.opened(document);
+      this.#post({ type: 'editor-open', document });
     });
   }
 

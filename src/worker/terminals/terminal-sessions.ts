@@ -3,11 +3,9 @@
  * a few messages. While the page is behind, only the tail of the output is kept.
  */
 import { t } from '@lingui/core/macro';
-import type { CancelSignal } from '../../protocol/api.ts';
-import type { CommandRunner, TypedCommand } from '../../sandbox/commands/command-runner.ts';
-import type { EditedText } from '../../shell/process.ts';
+import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
 import { noteLine } from '../../shell/terminal-session.ts';
-import { HostTerminal, type TerminalSize } from './host-terminal.ts';
+import { HostTerminal, type TerminalContext, type TerminalSize } from './host-terminal.ts';
 
 /** Pending output beyond this many characters loses its beginning. */
 const MAX_WAITING = 200_000;
@@ -17,21 +15,6 @@ const MAX_LINES = 500;
 
 /** Size of a terminal that the page has not opened yet. */
 const USUAL_SIZE = { columns: 100, rows: 30 };
-
-/** The terminals' callbacks into their simulation. */
-export interface TerminalContext {
-  hasPower(host: string): boolean;
-  /** There is output for `take`. */
-  onOutput(): void;
-  /** A command line is run. */
-  onCommand?(host: string, command: string): void;
-  /** The line at a host's prompt became destructive, or stopped being so. */
-  onDestructive?(host: string, isDestructive: boolean): void;
-  /** The user has asked for a preview of a command line. */
-  onPreview?(typed: TypedCommand): void;
-  /** A program opens a text in an editor; resolves when that is closed. */
-  edit?(host: string, text: EditedText, signal: CancelSignal): Promise<number>;
-}
 
 export class TerminalSessions {
   readonly #runner: CommandRunner;
@@ -57,25 +40,12 @@ export class TerminalSessions {
     }
     if (!this.#runner.host(host)) return null;
     const write = (bytes: string) => this.#write(host, bytes);
-    const power = this.#context.hasPower(host);
-    const { edit } = this.#context;
-    const terminal = new HostTerminal(
-      host,
-      this.#runner,
-      write,
-      size ?? USUAL_SIZE,
-      power,
-      {
-        command: (command) => {
-          this.#share(host, command);
-          this.#context.onCommand?.(host, command);
-        },
-        destructive: (isDestructive) => this.#context.onDestructive?.(host, isDestructive),
-        preview: (command, shell) => this.#context.onPreview?.({ host, command, shell }),
-        ...(edit && { edit: (text, signal) => edit(host, text, signal) }),
-      },
-      this.#lines,
-    );
+    const onCommand = (_: string, command: string): void => {
+      this.#share(host, command);
+      this.#context.onCommand?.(host, command);
+    };
+    const context = { ...this.#context, onCommand };
+    const terminal = new HostTerminal(host, this.#runner, write, size ?? USUAL_SIZE, context, this.#lines);
     this.#terminals.set(host, terminal);
     return terminal;
   }
@@ -120,11 +90,6 @@ export class TerminalSessions {
   restore(screens: Readonly<Record<string, string>>): void {
     for (const [host, text] of Object.entries(screens))
       if (this.#runner.host(host)) this.#write(host, `${text}\r\n${noteLine(t`Session restored.`)}`);
-  }
-
-  /** The disks that saved work has to carry. */
-  files(): ReturnType<CommandRunner['files']> {
-    return this.#runner.changedFiles();
   }
 
   /** The output that has been taken so far, by host. */

@@ -2,9 +2,9 @@
 import { t } from '@lingui/core/macro';
 import { Lexer, type MarkedToken, type Tokens } from 'marked';
 import { suggestSpellings } from '../../../lib/spelling-suggestions.ts';
+import { isTermId } from '../../glossary/glossary.ts';
 import { type Block, FIGURES, textsOf } from '../blocks.ts';
 import { isMove, moveOf } from '../move.ts';
-import { isTermId } from '../term-ids.ts';
 import { checkLines, checkProse, isComment } from './check-support.ts';
 import { type ImageData, readImage, separateImages } from './images.ts';
 import { LessonMistake } from './mistake.ts';

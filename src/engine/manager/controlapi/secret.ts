@@ -16,7 +16,7 @@ type FileObject = Secret | Config;
 type Update = Extract<ControlRequest, { op: 'secret.update' | 'config.update' }>;
 
 /** The size in bytes at which the data is too large. */
-const TOO_LARGE: Record<FileKind, number> = { secret: 512_000, config: 1_024_000 };
+export const TOO_LARGE: Record<FileKind, number> = { secret: 512_000, config: 1_024_000 };
 
 export function listFiles<K extends FileKind>(reader: StoreReader, kind: K, filters: Filters): FileObject[] {
   const files: FileObject[] = [];

@@ -5,9 +5,10 @@
 
 import type { FileNode } from '../../../engine/runtime/container-files.ts';
 import type { ProgramContext } from '../../../engine/runtime/program.ts';
+import { decoded } from '../../../lib/percent-decoded.ts';
 import { isWithin } from '../../../lib/subnets.ts';
 import { GATEWAYS } from '../../servers/http-server.ts';
-import { decoded, typeOf } from '../../servers/web.ts';
+import { typeOf } from '../../servers/web.ts';
 import { isLoggedIn, loginOf } from '../basic-auth.ts';
 import { compilePattern, joinTarget, splitTarget } from '../messages.ts';
 import type { VirtualServer } from './config.ts';

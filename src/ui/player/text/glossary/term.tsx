@@ -2,8 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { type KeyboardEvent, type ReactNode, useState } from 'react';
-import { isTermId } from '../../../../course/format/term-ids.ts';
-import { glossary } from '../../../../course/glossary/glossary.ts';
+import { glossary, isTermId } from '../../../../course/glossary/glossary.ts';
 import { AnchoredPopover } from '../../../components/popover.tsx';
 import { openDialog } from '../../../state/dialog.ts';
 

@@ -3,8 +3,10 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { hasProgram, skipUnless } from '../../testing/requirements.ts';
-import { decodeTar, encodeTar } from './tar.ts';
+import { hasProgram, skipUnless } from '../testing/requirements.ts';
+import { decodeTar, tarText } from './tar-text.ts';
+
+const encodeTar = (archive: Parameters<typeof tarText>[0]) => Buffer.from(tarText(archive));
 
 const archive = {
   entries: [
