@@ -6,7 +6,7 @@
 import type { ConnectionView, RequestTraceView } from './connection-view.ts';
 import type { EventId, Micros } from './events.ts';
 import type { DropDetail, HopRule } from './hop-rules.ts';
-import type { CallFailure } from './network-call.ts';
+import type { CallFailure, CallTarget } from './network-call.ts';
 
 /** Where a flow begins. */
 export type FlowOrigin =
@@ -17,11 +17,7 @@ export type FlowOrigin =
   | { readonly kind: 'outside' };
 
 /** A client's destination: a name or an address, and a port (0 with icmp). */
-export interface FlowGoal {
-  readonly host: string;
-  readonly port: number;
-  readonly protocol: 'tcp' | 'udp' | 'icmp';
-}
+export type FlowGoal = Readonly<CallTarget>;
 
 /** The stages of a host that a packet passes through. */
 export type PacketStage =
@@ -42,13 +38,7 @@ export type PacketStage =
   | 'app';
 
 /** Why an exchange failed. */
-export type FlowFailureReason =
-  | 'name not found'
-  | 'connection refused'
-  | 'timed out'
-  | 'host unreachable'
-  | 'network unreachable'
-  | 'connection reset';
+export type FlowFailureReason = CallFailure;
 
 /** Why a packet was dropped. */
 export type DropReason =

@@ -540,29 +540,13 @@ export type LoadDelta = Omit<LoadView, 'targets'> & Partial<Pick<LoadView, 'targ
  * The rows that were changed or removed since the last snapshot. A message that was sent and delivered between two
  * snapshots is included once, so that it can be shown.
  */
-export interface SnapshotDelta {
+export interface SnapshotDelta extends Partial<Omit<Snapshot, 'epochMs' | 'seed' | 'network'>> {
   now: Micros;
   eventCount: number;
-  machines?: MachineView[];
   removedMachines?: string[];
-  nodes?: NodeView[];
   removedNodes?: string[];
-  services?: ServiceView[];
   removedServices?: string[];
-  tasks?: TaskView[];
   removedTasks?: string[];
-  messages?: MessageView[];
   removedMessages?: number[];
-  quorum?: QuorumView | null;
-  cluster?: ClusterView | null;
-  networks?: readonly SwarmNetworkView[];
-  links?: readonly LinkView[];
-  inferredCalls?: readonly InferredCall[];
-  checks?: readonly CheckView[];
   network?: NetworkDelta;
-  story?: StoryView | null;
-  findings?: readonly Finding[];
-  commands?: CommandsView;
-  stale?: Snapshot['stale'];
-  error?: Snapshot['error'];
 }

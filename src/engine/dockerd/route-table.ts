@@ -1,4 +1,6 @@
 /** Every route that the daemon serves, on one screen. `moby: daemon/server/router` */
+
+import { decoded } from '../../lib/percent-decoded.ts';
 import type { ApiMethod } from '../../protocol/api.ts';
 import type { Route } from './route.ts';
 import { buildImage } from './routes/build.ts';
@@ -151,7 +153,7 @@ export function findRoute(
     if (!match) continue;
     const params: Record<string, string> = {};
     parameters.forEach((parameter, i) => {
-      params[parameter] = unescapePath(match[i + 1]!);
+      params[parameter] = decoded(match[i + 1]!);
     });
     return { name, route, params };
   }
@@ -163,13 +165,4 @@ export function routeNamed(name: string): Route {
   const route = BY_NAME.get(name);
   if (!route) throw new Error(`dockerd: no route ${name}`);
   return route;
-}
-
-/** Invalid escapes, such as a lone `%` or partial UTF-8, are left as they are. */
-function unescapePath(text: string): string {
-  try {
-    return decodeURIComponent(text);
-  } catch {
-    return text;
-  }
 }

@@ -6,8 +6,8 @@
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import type { AppRequest } from '../../engine/runtime/sockets.ts';
 import { decodeBase64Text } from '../../lib/base64.ts';
+import { headerOf } from '../../lib/header-of.ts';
 import { htpasswdLine } from '../../lib/htpasswd.ts';
-import { headerOf } from './messages.ts';
 
 export interface Login {
   readonly user: string;

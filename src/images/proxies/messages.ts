@@ -1,14 +1,10 @@
 /** Reading and changing the HTTP messages that pass through a proxy, and the values in proxies' configurations. */
 
 import type { AppRequest } from '../../engine/runtime/sockets.ts';
+import { headerOf } from '../../lib/header-of.ts';
 import type { Micros } from '../../protocol/events.ts';
 
 export type Headers = Readonly<Record<string, string>>;
-
-export function headerOf(headers: Headers, name: string): string | undefined {
-  const wanted = name.toLowerCase();
-  return Object.entries(headers).find(([own]) => own.toLowerCase() === wanted)?.[1];
-}
 
 /** Replaces a header. An empty value removes it. */
 export function withHeader(headers: Headers, name: string, value: string): Headers {

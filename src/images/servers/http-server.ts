@@ -4,6 +4,7 @@ import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { parseReference } from '../../engine/runtime/registry.ts';
 import { type AppResponse, httpResponse, type IncomingRequest } from '../../engine/runtime/sockets.ts';
 import { escapeHtml } from '../../lib/escape-html.ts';
+import { headerOf } from '../../lib/header-of.ts';
 import { memoized } from '../../lib/memoized.ts';
 import { parseJson } from '../../lib/parse-json.ts';
 import { decoded } from '../../lib/percent-decoded.ts';
@@ -103,7 +104,7 @@ export function jsonObject(text: string): Record<string, unknown> | null {
 
 /** Returns one cookie of a request. */
 export function cookieOf({ request }: IncomingRequest, name: string): string | null {
-  const header = Object.entries(request.headers).find(([own]) => own.toLowerCase() === 'cookie')?.[1] ?? '';
+  const header = headerOf(request.headers, 'cookie') ?? '';
   const pair = header.split(/; */).find((one) => one.startsWith(`${name}=`));
   return pair?.slice(name.length + 1) ?? null;
 }

@@ -8,6 +8,7 @@ import { hash64 } from '../../engine/runtime/registry.ts';
 import { usersPathOf } from '../../engine/runtime/registry-access.ts';
 import { httpResponse, type IncomingRequest } from '../../engine/runtime/sockets.ts';
 import { decodeBase64Text } from '../../lib/base64.ts';
+import { headerOf } from '../../lib/header-of.ts';
 import { acceptsLogin, htpasswdLine } from '../../lib/htpasswd.ts';
 import { answering, json, pathOf, variable } from './http-server.ts';
 
@@ -64,7 +65,7 @@ function provideUsers({ config, containerId, files, log }: ProgramContext): void
 function isAllowed({ config, files }: ProgramContext, { request }: IncomingRequest): boolean {
   const path = usersPathOf(config);
   if (path === null) return true;
-  const header = Object.entries(request.headers).find(([name]) => name.toLowerCase() === 'authorization')?.[1] ?? '';
+  const header = headerOf(request.headers, 'authorization') ?? '';
   const [user = '', ...password] = decodeBase64Text(/^Basic ([\w+/=]+)$/.exec(header)?.[1] ?? '').split(':');
   return acceptsLogin(files.read(path) ?? '', user, password.join(':'));
 }

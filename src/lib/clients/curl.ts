@@ -6,6 +6,7 @@
 
 import type { CallResult, NetworkCall, TlsHello } from '../../protocol/network-call.ts';
 import { encodeBase64, utf8Bytes } from '../base64.ts';
+import { headerOf } from '../header-of.ts';
 import { isIpv4 } from '../subnets.ts';
 import { type ParsedOptions, readOptions } from '../text/getopt.ts';
 import { readPem } from '../tls/pem.ts';
@@ -428,10 +429,6 @@ function headText({ response }: Answer): string {
 
 function headerLines(headers: Readonly<Record<string, string>>): string[] {
   return Object.entries(headers).flatMap(([name, values]) => values.split('\n').map((value) => `${name}: ${value}`));
-}
-
-function headerOf(headers: Readonly<Record<string, string>>, name: string): string | undefined {
-  return Object.entries(headers).find(([own]) => own.toLowerCase() === name)?.[1];
 }
 
 function trace(io: ClientIo, state: CurlState, { response, remote, tried }: Answer): void {

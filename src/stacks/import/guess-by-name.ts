@@ -79,14 +79,16 @@ const BY_NAME: readonly (readonly [words: RegExp, value: string])[] = [
   [/\b(max ?memory|size)$/, '64mb'],
 ];
 
-interface Stack {
+export interface Surroundings {
   services: readonly KnownService[];
+  /** The keys of a top-level section. */
   declared(section: string): string[];
+  /** Returns the first port from `wanted` on that nothing publishes, and takes it. */
   freePort(wanted: number): string;
 }
 
 /** Returns null if the names suggest nothing. */
-export function guessByName(use: VariableUse, stack: Stack): string | null {
+export function guessByName(use: VariableUse, stack: Surroundings): string | null {
   const { name, key, field, before, after, context } = use;
   if (field.endsWith('labels')) {
     const value = labelPart(use, stack);
@@ -104,7 +106,7 @@ export function guessByName(use: VariableUse, stack: Stack): string | null {
   return guessFor(wordsOf(setting), use, stack) ?? guessFor(wordsOf(name), use, stack);
 }
 
-function guessFor(words: string, use: VariableUse, stack: Stack): string | null {
+function guessFor(words: string, use: VariableUse, stack: Surroundings): string | null {
   if (/\bport$/.test(words)) return String(usualPort(use, stack.services) ?? stack.freePort(8080));
   const others = stack.services.filter(({ name }) => name !== use.owner);
   const service = serviceFor(`${words} ${wordsOf(use.name)}`, others);
@@ -131,7 +133,7 @@ function domainFor({ name, before, after }: VariableUse): string {
 }
 
 /** Traefik's labels. */
-function labelPart(use: VariableUse, stack: Stack): string | null {
+function labelPart(use: VariableUse, stack: Surroundings): string | null {
   const { name, key, owner, before, after } = use;
   if (key === '') return before === '' && after === '' ? null : wordOf(name);
   const isWhole = before === '' && after === '';

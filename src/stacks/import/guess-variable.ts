@@ -1,15 +1,7 @@
 /** Makes up a variable's value from where it stands in the stack file. */
 import { isMapping, type Mapping } from '../../cli/compose/value.ts';
 import type { VariableUse } from '../../cli/compose/variable-uses.ts';
-import { guessByName, type KnownService, knownServerIn, usualPort, wordOf } from './guess-by-name.ts';
-
-export interface Surroundings {
-  services: readonly KnownService[];
-  /** The keys of a top-level section. */
-  declared(section: string): string[];
-  /** Returns the first port from `wanted` on that nothing publishes, and takes it. */
-  freePort(wanted: number): string;
-}
+import { guessByName, knownServerIn, type Surroundings, usualPort, wordOf } from './guess-by-name.ts';
 
 /** Fields that take the same value whatever the variable is called. */
 const BY_FIELD: readonly (readonly [field: RegExp, value: string])[] = [

@@ -7,8 +7,8 @@ import { goText, isMapping, type Mapping, type Value } from '../../cli/compose/v
 import { type VariableUse, variableUses } from '../../cli/compose/variable-uses.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { Assumption } from '../../protocol/import.ts';
-import { PASSWORD, wordOf } from './guess-by-name.ts';
-import { guessVariable, isFreeText, type Surroundings } from './guess-variable.ts';
+import { PASSWORD, type Surroundings, wordOf } from './guess-by-name.ts';
+import { guessVariable, isFreeText } from './guess-variable.ts';
 import { checkedEnvFile, checkStackSize, checkVariables } from './limits.ts';
 import type { Project } from './project.ts';
 import { folderOf, keyOf } from './project-files.ts';

@@ -13,6 +13,7 @@ import {
 } from '../../../engine/runtime/sockets.ts';
 import { statusText } from '../../../lib/clients/http.ts';
 import { escapeHtml } from '../../../lib/escape-html.ts';
+import { headerOf } from '../../../lib/header-of.ts';
 import { cookieOf, html, logDate } from '../../servers/http-server.ts';
 import { byHash, nextInTurn } from '../balancing.ts';
 import { isLoggedIn } from '../basic-auth.ts';
@@ -20,7 +21,6 @@ import {
   compilePattern,
   durationOf,
   type Headers,
-  headerOf,
   joinTarget,
   splitTarget,
   withAddedHeader,

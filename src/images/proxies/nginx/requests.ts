@@ -12,13 +12,13 @@ import {
   textResponse,
 } from '../../../engine/runtime/sockets.ts';
 import { statusText } from '../../../lib/clients/http.ts';
+import { headerOf } from '../../../lib/header-of.ts';
 import { isIpv4 } from '../../../lib/subnets.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { httpDate, served } from '../../servers/http-server.ts';
 import { logTime, nginxVersion } from '../../servers/web.ts';
 import {
   durationOf,
-  headerOf,
   hostName,
   joinTarget,
   splitTarget,

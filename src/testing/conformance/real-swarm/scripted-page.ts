@@ -1,7 +1,7 @@
 /** Talks to a watcher with the messages that a page sends, without a browser. */
 import { EventEmitter, on } from 'node:events';
 import { stripVTControlCharacters } from 'node:util';
-import type { WatchLink } from '../../../node/watch/watch-session.ts';
+import type { PageLink } from '../../../worker/session/session.ts';
 import type { WatchedSwarm } from '../../../node/watch/watch-swarm.ts';
 import type { ApiResponse } from '../../../protocol/api.ts';
 import type { PageMessage, WorkerMessage } from '../../../protocol/worker-messages.ts';
@@ -10,7 +10,7 @@ const TIMEOUT_MS = 60_000;
 
 export class ScriptedPage {
   readonly #inbox = new EventEmitter();
-  readonly #link: WatchLink;
+  readonly #link: PageLink;
   #nextId = 1;
   #screen = '';
 
