@@ -96,7 +96,7 @@ export class PageView {
   wantsSnapshot(world: World, wall: number, isPlaying: boolean): boolean {
     if (this.drawn < this.#sequence || !this.#published) return false;
     // A command's report comes without an event, and a refusal may take no time.
-    if (this.#isNews || (world.commands ?? NO_COMMANDS) !== (this.#published.commands ?? NO_COMMANDS)) return true;
+    if (this.#isNews || world.commands !== (this.#published.commands ?? NO_COMMANDS)) return true;
     const isSame = world.executed === this.#publishedAt.executed;
     return !(isSame && (this.#canWait(wall, isPlaying) || world.now === this.#published.now));
   }
