@@ -6,16 +6,16 @@ import type { RequestCount, StoryView } from '../protocol/story.ts';
 import { isAfter, SECOND, toSeconds } from './facts/history/event-ref.ts';
 import type { Situation } from './facts/situation/situation.ts';
 import { CLUSTER, type Entry, type Found, isEntry } from './findings/rule.ts';
-import { drainStories } from './stories/drain-story.ts';
-import { exitStories } from './stories/exit-story.ts';
-import { jobStories } from './stories/job-story.ts';
-import { leaderStories } from './stories/leader-story.ts';
-import { lossStories } from './stories/loss-story.ts';
-import { quorumStories } from './stories/quorum-story.ts';
-import { returnStories } from './stories/return-story.ts';
-import { scaleStories } from './stories/scale-story.ts';
+import { drainStories } from './stories/drain/story.ts';
+import { exitStories } from './stories/exit/story.ts';
+import { jobStories } from './stories/job/story.ts';
+import { leaderStories } from './stories/leader/story.ts';
+import { lossStories } from './stories/loss/story.ts';
+import { quorumStories } from './stories/quorum/story.ts';
+import { returnStories } from './stories/return/story.ts';
+import { scaleStories } from './stories/scale/story.ts';
 import type { Ended, Moving, Outline, Pacing, Teller } from './stories/telling.ts';
-import { updateStories } from './stories/update-story.ts';
+import { updateStories } from './stories/update/story.ts';
 
 /** Between stories of the same action or the same end, the earlier kind wins. */
 const TELLERS: readonly Teller[] = [

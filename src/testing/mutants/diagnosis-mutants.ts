@@ -39,7 +39,7 @@ export const diagnosisMutants: readonly Mutant[] = [
   },
   {
     name: 'the wait for a node is timed from the last election',
-    file: 'src/diagnosis/stories/loss-story.ts',
+    file: 'src/diagnosis/stories/loss/story.ts',
     find: 'toSeconds(down.at - trigger.at)',
     replace: 'toSeconds(down.at - (situation.history.raft.before(down) ?? trigger).at)',
     invariants: ['E2'],
@@ -48,7 +48,7 @@ export const diagnosisMutants: readonly Mutant[] = [
   },
   {
     name: 'a recap stays while a service loses its tasks',
-    file: 'src/diagnosis/stories/scale-story.ts',
+    file: 'src/diagnosis/stories/scale/story.ts',
     find: 'if (isUnfinished || rollout.isForgotten || group.some(({ record }) => hasTrouble(record.id, found))) return null;',
     replace: '',
     invariants: ['E2'],

@@ -2,6 +2,8 @@
 
 import type { CaptionChoice } from '../../../diagnosis/caption/caption-choice.ts';
 import { describeFinding } from '../../../diagnosis/caption/finding-caption.ts';
+import { describePhase } from '../../../diagnosis/stories/phase-text.ts';
+import { describeRecap } from '../../../diagnosis/stories/recap-text.ts';
 import type { CaptionText } from '../../../diagnosis/words/wording.ts';
 import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { Finding } from '../../../protocol/finding.ts';
@@ -9,8 +11,6 @@ import type { StoryView } from '../../../protocol/story.ts';
 import { atLevel } from '../../narration/levels.ts';
 import { ruleOf } from '../../narration/rules.ts';
 import type { NarratorLevel } from '../../state/settings.ts';
-import { describePhase } from './phase-text.ts';
-import { describeRecap } from './recap-text.ts';
 
 /** In these phases the rule of the causing event explains the caption, so a beginner reads that rule in plain words. */
 const ruledPhases: readonly StoryView['phase']['is'][] = [

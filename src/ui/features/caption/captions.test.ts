@@ -1,13 +1,13 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { describePhase } from '../../../diagnosis/stories/phase-text.ts';
+import { describeRecap } from '../../../diagnosis/stories/recap-text.ts';
 import { createCluster } from '../../../images/clusters.ts';
 import { ambientOrder } from '../../../protocol/network-call.ts';
 import { staleView } from '../../../testing/fixtures/ui/watched.ts';
 import { waitedFor } from '../../../worker/playback/idle-wait.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { describeCluster } from './idle-caption.ts';
-import { describePhase } from './phase-text.ts';
-import { describeRecap } from './recap-text.ts';
 import { isSkipping } from './use-caption.ts';
 import { ageText } from './watched-caption.tsx';
 

@@ -1,10 +1,10 @@
 /** Picks the few events that label the scrubber, and places them so that they do not overlap. */
 
 import { plural, t } from '@lingui/core/macro';
+import { mainChanges } from '../../../diagnosis/words/main-changes.ts';
 import type { EventId, EventOf, Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { mainChanges } from '../../narration/main-changes.ts';
 import { isUncommitted } from '../../narration/uncommitted.ts';
 
 export interface Milestone {

@@ -1,9 +1,9 @@
 /** Sentences for hosts, daemons, node objects and agents. */
 import { t } from '@lingui/core/macro';
+import { settingPhrase } from '../../../diagnosis/words/change-summary.ts';
 import { nodeStateText } from '../../../diagnosis/words/docker-terms.ts';
 import { sessionEndText } from '../../../diagnosis/words/reasons.ts';
 import type { NodePayloads } from '../../../protocol/event-payloads.ts';
-import { settingPhrase } from '../change-summary.ts';
 import type { SentenceTable } from '../event-subjects.ts';
 import { say } from '../sentence.ts';
 import { spanText } from '../time-text.ts';

@@ -1,10 +1,10 @@
 /** Sentences for services and their rolling updates. */
 import { t } from '@lingui/core/macro';
+import { settingPhrase } from '../../../diagnosis/words/change-summary.ts';
 import { shortImageName, withoutPrefixLength } from '../../../diagnosis/words/docker-terms.ts';
 import type { ServicePayloads, SpecChanges } from '../../../protocol/event-payloads.ts';
-import { settingPhrase } from '../change-summary.ts';
+import { imageChange } from '../../../protocol/image-change.ts';
 import type { SentenceTable } from '../event-subjects.ts';
-import { imageChange } from '../image-change.ts';
 import { listed, say } from '../sentence.ts';
 
 function specChanges(payload: SpecChanges): string[] {

@@ -7,8 +7,8 @@ import { t } from '@lingui/core/macro';
 import { shortImageName } from '../../../diagnosis/words/docker-terms.ts';
 import { taskReasonText } from '../../../diagnosis/words/reasons.ts';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
+import { imageChange } from '../../../protocol/image-change.ts';
 import type { ServiceView, Snapshot, TaskStateName, TaskView } from '../../../protocol/snapshot.ts';
-import { imageChange } from '../../narration/image-change.ts';
 
 /** How a state is drawn: not on a node yet, being started by an agent, running, or with the desired state Shutdown. */
 export type Phase = 'planned' | 'working' | 'running' | 'stopping';

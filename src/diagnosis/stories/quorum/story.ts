@@ -1,10 +1,10 @@
 /** The quorum is lost. Nothing else happens after that, so the consequences are explained one after the other. */
-import { isLostForGood, type QuorumFigures } from '../../protocol/finding.ts';
-import type { StoryPhase, StoryStep } from '../../protocol/story.ts';
-import { type EventRef, SECOND } from '../facts/history/event-ref.ts';
-import type { Situation } from '../facts/situation/situation.ts';
-import { CLUSTER } from '../findings/rule.ts';
-import { type Ended, EXPLANATION, isTold, type Moving, PATIENCE, type Teller, timed } from './telling.ts';
+import { isLostForGood, type QuorumFigures } from '../../../protocol/finding.ts';
+import type { StoryPhase, StoryStep } from '../../../protocol/story.ts';
+import { type EventRef, SECOND } from '../../facts/history/event-ref.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { CLUSTER } from '../../findings/rule.ts';
+import { type Ended, EXPLANATION, isTold, type Moving, PATIENCE, type Teller, timed } from '../telling.ts';
 
 const lastStep = (containers: number): StoryStep => (containers > 0 ? 'still-serving' : 'nothing-runs');
 

@@ -3,21 +3,21 @@
  * or unseat the leader with the higher term that it reached while it was cut off.
  */
 
-import type { Micros } from '../../protocol/events.ts';
-import type { TaskView } from '../../protocol/snapshot.ts';
-import type { ReturnedNode, StoryStep } from '../../protocol/story.ts';
-import { nameOf } from '../../protocol/task-slot.ts';
-import { type EventRef, isAfter, latest, SECOND } from '../facts/history/event-ref.ts';
-import type { Leadership } from '../facts/history/raft-history.ts';
-import { predecessorOf } from '../facts/history/task-record.ts';
-import { BOOT, REJOINS_WITHIN, type ReturnedMachine } from '../facts/situation/returned-nodes.ts';
-import type { Situation } from '../facts/situation/situation.ts';
-import { isWanted } from '../facts/situation/task-index.ts';
-import { pairsOf } from '../findings/link-pairs.ts';
-import type { Entry, Found } from '../findings/rule.ts';
-import { electionOf, isLatestElection, REGISTRATION, takingOver, voting, waiting } from './election.ts';
-import { replacementOf } from './replacement.ts';
-import { isDelayed, problemOf, sorted } from './slot-progress.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import type { TaskView } from '../../../protocol/snapshot.ts';
+import type { ReturnedNode, StoryStep } from '../../../protocol/story.ts';
+import { nameOf } from '../../../protocol/task-slot.ts';
+import { type EventRef, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
+import type { Leadership } from '../../facts/history/raft-history.ts';
+import { predecessorOf } from '../../facts/history/task-record.ts';
+import { BOOT, REJOINS_WITHIN, type ReturnedMachine } from '../../facts/situation/returned-nodes.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { isWanted } from '../../facts/situation/task-index.ts';
+import { pairsOf } from '../../findings/link-pairs.ts';
+import type { Entry, Found } from '../../findings/rule.ts';
+import { electionOf, isLatestElection, REGISTRATION, takingOver, voting, waiting } from '../election.ts';
+import { replacementOf } from '../replacement.ts';
+import { isDelayed, problemOf, sorted } from '../slot-progress.ts';
 import {
   type Ended,
   EXPLANATION,
@@ -28,7 +28,7 @@ import {
   type Teller,
   type Telling,
   timed,
-} from './telling.ts';
+} from '../telling.ts';
 
 interface Return {
   nodes: [ReturnedMachine, ...ReturnedMachine[]];

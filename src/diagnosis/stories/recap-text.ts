@@ -1,13 +1,13 @@
 /** The recap at the end of a story: two or three sentences with its real figures. A story that is stuck has its finding's words. */
 
 import { plural, t } from '@lingui/core/macro';
-import { stillRunningText } from '../../../diagnosis/words/findings/node-words.ts';
-import { lockedText } from '../../../diagnosis/words/findings/outage-text.ts';
-import { newTaskFailure } from '../../../diagnosis/words/findings/service-words.ts';
-import { type CaptionText, duration, listOf, say } from '../../../diagnosis/words/wording.ts';
-import type { Election, ReturnedNode, StoryOutcome, StoryRecap } from '../../../protocol/story.ts';
-import { isNumbered } from '../../../protocol/task-slot.ts';
-import { changePhrases } from '../../narration/change-summary.ts';
+import type { Election, ReturnedNode, StoryOutcome, StoryRecap } from '../../protocol/story.ts';
+import { isNumbered } from '../../protocol/task-slot.ts';
+import { changePhrases } from '../words/change-summary.ts';
+import { stillRunningText } from '../words/findings/node-words.ts';
+import { lockedText } from '../words/findings/outage-text.ts';
+import { newTaskFailure } from '../words/findings/service-words.ts';
+import { type CaptionText, duration, listOf, say } from '../words/wording.ts';
 import { describeAvailability, describeRejoined, settingsText } from './phase-text.ts';
 import { describePlacements } from './placement-text.ts';
 

@@ -1,14 +1,14 @@
 /** A node is drained: the leader stops its tasks, and replaces those of replicated services elsewhere. */
 
-import type { StoryStep } from '../../protocol/story.ts';
-import { isAbandoned, nameOf } from '../../protocol/task-slot.ts';
-import { latest } from '../facts/history/event-ref.ts';
-import type { Situation } from '../facts/situation/situation.ts';
-import { isJob } from '../facts/situation/slot-failures.ts';
-import type { Entry, Found } from '../findings/rule.ts';
-import { type Replacement, replacementOf, rescheduling } from './replacement.ts';
-import { placementsOf, problemOf, sorted } from './slot-progress.ts';
-import { type Ended, isTold, type Moving, PATIENCE, scheduling, type Teller } from './telling.ts';
+import type { StoryStep } from '../../../protocol/story.ts';
+import { isAbandoned, nameOf } from '../../../protocol/task-slot.ts';
+import { latest } from '../../facts/history/event-ref.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { isJob } from '../../facts/situation/slot-failures.ts';
+import type { Entry, Found } from '../../findings/rule.ts';
+import { type Replacement, replacementOf, rescheduling } from '../replacement.ts';
+import { placementsOf, problemOf, sorted } from '../slot-progress.ts';
+import { type Ended, isTold, type Moving, PATIENCE, scheduling, type Teller } from '../telling.ts';
 
 export const drainStories: Teller = (situation, found) =>
   found.withCode('node-drained').flatMap((drain) => {

@@ -1,15 +1,15 @@
 /** A task's container exits: the task fails, the restart delay passes, and a new task runs, or exits in its turn. */
-import type { ServiceView } from '../../protocol/snapshot.ts';
-import type { StoryStep } from '../../protocol/story.ts';
-import { isAfter, latest } from '../facts/history/event-ref.ts';
-import type { Failure, TaskRecord } from '../facts/history/task-record.ts';
-import type { Situation } from '../facts/situation/situation.ts';
-import { isJob } from '../facts/situation/slot-failures.ts';
-import { placementOf } from '../facts/situation/task-index.ts';
-import type { Entry, Found } from '../findings/rule.ts';
-import { healthWait } from './health-wait.ts';
-import { isDelayed, nameOfRecord, problemOf, slotProgress } from './slot-progress.ts';
-import { type Ended, isTold, type Moving, PATIENCE, scheduling, type Teller, type Telling } from './telling.ts';
+import type { ServiceView } from '../../../protocol/snapshot.ts';
+import type { StoryStep } from '../../../protocol/story.ts';
+import { isAfter, latest } from '../../facts/history/event-ref.ts';
+import type { Failure, TaskRecord } from '../../facts/history/task-record.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { isJob } from '../../facts/situation/slot-failures.ts';
+import { placementOf } from '../../facts/situation/task-index.ts';
+import type { Entry, Found } from '../../findings/rule.ts';
+import { healthWait } from '../health-wait.ts';
+import { isDelayed, nameOfRecord, problemOf, slotProgress } from '../slot-progress.ts';
+import { type Ended, isTold, type Moving, PATIENCE, scheduling, type Teller, type Telling } from '../telling.ts';
 
 const STEPS: StoryStep[] = ['task-fails', 'restart-delay', 'new-task'];
 const UNREPLACED_STEPS: StoryStep[] = ['task-fails', 'new-task'];

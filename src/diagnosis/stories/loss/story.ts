@@ -2,19 +2,19 @@
  * Nodes fail, are cut off or leave. If one was the leader, the others elect a new one. The leader waits for the nodes, marks them
  * Down and replaces their tasks. Nodes that go within a second of each other share a story.
  */
-import type { Micros } from '../../protocol/events.ts';
-import type { StoryStep } from '../../protocol/story.ts';
-import { type EventRef, isAfter, latest, SECOND, toSeconds } from '../facts/history/event-ref.ts';
-import type { Leadership } from '../facts/history/raft-history.ts';
-import type { TaskRecord } from '../facts/history/task-record.ts';
-import { type AbsentNode, hasDeparted, hasNewEntry } from '../facts/situation/absent-nodes.ts';
-import type { Situation } from '../facts/situation/situation.ts';
-import { silencingClock } from '../findings/clock-wrong/rule.ts';
-import { hasBadLink } from '../findings/link-degraded/rule.ts';
-import { CLUSTER, type Found } from '../findings/rule.ts';
-import { electionOf, isLatestElection, nextTimeout, REGISTRATION, takingOver, voting, waiting } from './election.ts';
-import { type Replacement, replacementOf, rescheduling, staysStuck } from './replacement.ts';
-import { nameOfRecord, placementsOf, problemOf, sorted } from './slot-progress.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import type { StoryStep } from '../../../protocol/story.ts';
+import { type EventRef, isAfter, latest, SECOND, toSeconds } from '../../facts/history/event-ref.ts';
+import type { Leadership } from '../../facts/history/raft-history.ts';
+import type { TaskRecord } from '../../facts/history/task-record.ts';
+import { type AbsentNode, hasDeparted, hasNewEntry } from '../../facts/situation/absent-nodes.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { silencingClock } from '../../findings/clock-wrong/rule.ts';
+import { hasBadLink } from '../../findings/link-degraded/rule.ts';
+import { CLUSTER, type Found } from '../../findings/rule.ts';
+import { electionOf, isLatestElection, nextTimeout, REGISTRATION, takingOver, voting, waiting } from '../election.ts';
+import { type Replacement, replacementOf, rescheduling, staysStuck } from '../replacement.ts';
+import { nameOfRecord, placementsOf, problemOf, sorted } from '../slot-progress.ts';
 import {
   type Ended,
   INTRO,
@@ -26,7 +26,7 @@ import {
   type Teller,
   type Telling,
   timed,
-} from './telling.ts';
+} from '../telling.ts';
 
 /** The leader has stored a decision within this time. */
 const COMMIT = 0.01 * SECOND;

@@ -1,4 +1,4 @@
-import type { SpecChanges } from '../../protocol/event-payloads.ts';
+import type { SpecChanges } from './event-payloads.ts';
 
 /** Returns the old and the new image of a service update, or null if the image stayed the same. */
 export function imageChange({ image, previousImage }: SpecChanges): { from: string; to: string } | null {

@@ -1,7 +1,7 @@
 /** Says where tasks are placed. */
 import { plural, t } from '@lingui/core/macro';
-import { listOf } from '../../../diagnosis/words/wording.ts';
-import type { Placement } from '../../../protocol/story.ts';
+import type { Placement } from '../../protocol/story.ts';
+import { listOf } from '../words/wording.ts';
 
 /** `web.1 on node3 and web.6 on node2`, or counts when there are many. */
 export function describePlacements(placements: readonly Placement[]): string {

@@ -2,10 +2,10 @@
  * The leader changes although no node has failed or returned: it steps down or hands over, its manager stops on a full disk, or a
  * new cluster is forced.
  */
-import type { StoryStep } from '../../protocol/story.ts';
-import { isAfter } from '../facts/history/event-ref.ts';
-import { electionOf, takingOver, voting, waiting } from './election.ts';
-import { type Ended, isTold, type Moving, type Teller } from './telling.ts';
+import type { StoryStep } from '../../../protocol/story.ts';
+import { isAfter } from '../../facts/history/event-ref.ts';
+import { electionOf, takingOver, voting, waiting } from '../election.ts';
+import { type Ended, isTold, type Moving, type Teller } from '../telling.ts';
 
 export const leaderStories: Teller = (situation, found) => {
   const { history, reach, absent, returned } = situation;

@@ -1,8 +1,8 @@
 /** Names the changes of a service that fit on the scrubber. `change-summary.ts`, which is loaded later, has the others. */
 import { t } from '@lingui/core/macro';
-import { shortImageName } from '../../diagnosis/words/docker-terms.ts';
 import type { SpecChanges } from '../../protocol/event-payloads.ts';
-import { imageChange } from './image-change.ts';
+import { imageChange } from '../../protocol/image-change.ts';
+import { shortImageName } from './docker-terms.ts';
 
 /** Returns phrases such as `image v1 to v2` and `replicas 4 to 8`. */
 export function mainChanges(changes: SpecChanges): string[] {

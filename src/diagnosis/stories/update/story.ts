@@ -1,21 +1,21 @@
 /** A service's spec changes. A rolling update or a rollback replaces its tasks slot by slot, and then completes, pauses or rolls back. */
 
-import type { SpecChanges } from '../../protocol/event-payloads.ts';
-import type { ServiceView, TaskView } from '../../protocol/snapshot.ts';
-import type { StoryOutcome, StoryStep } from '../../protocol/story.ts';
-import { nameOf } from '../../protocol/task-slot.ts';
-import { type EventRef, isAfter, latest, SECOND } from '../facts/history/event-ref.ts';
-import { quietEndIn, type ServiceRecord, type Update } from '../facts/history/service-history.ts';
-import { predecessorOf, type TaskRecord } from '../facts/history/task-record.ts';
-import { meetsConstraints } from '../facts/situation/meets-constraints.ts';
-import type { Situation } from '../facts/situation/situation.ts';
-import { isJob } from '../facts/situation/slot-failures.ts';
-import { isWanted } from '../facts/situation/task-index.ts';
-import type { Entry, Found } from '../findings/rule.ts';
-import { isStalled, recentServices } from './recent-changes.ts';
-import { hasTrouble } from './scale-story.ts';
-import { hasAwaitedItsNode, hasFailed, NOTHING_REPLACED, slotProgress, sorted } from './slot-progress.ts';
-import { type Ended, isTold, type Moving, scheduling, type Teller, type Telling } from './telling.ts';
+import type { SpecChanges } from '../../../protocol/event-payloads.ts';
+import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
+import type { StoryOutcome, StoryStep } from '../../../protocol/story.ts';
+import { nameOf } from '../../../protocol/task-slot.ts';
+import { type EventRef, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
+import { quietEndIn, type ServiceRecord, type Update } from '../../facts/history/service-history.ts';
+import { predecessorOf, type TaskRecord } from '../../facts/history/task-record.ts';
+import { meetsConstraints } from '../../facts/situation/meets-constraints.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { isJob } from '../../facts/situation/slot-failures.ts';
+import { isWanted } from '../../facts/situation/task-index.ts';
+import type { Entry, Found } from '../../findings/rule.ts';
+import { isStalled, recentServices } from '../recent-changes.ts';
+import { hasTrouble } from '../scale/story.ts';
+import { hasAwaitedItsNode, hasFailed, NOTHING_REPLACED, slotProgress, sorted } from '../slot-progress.ts';
+import { type Ended, isTold, type Moving, scheduling, type Teller, type Telling } from '../telling.ts';
 
 /** The updater reacts within this time, if there is a task to replace. A watched swarm is read less often. */
 const UPDATES_WITHIN = SECOND;

@@ -1,13 +1,13 @@
 /** A job runs its tasks to completion, a few at a time. */
-import type { StoryStep } from '../../protocol/story.ts';
-import { type EventRef, isAfter, latest } from '../facts/history/event-ref.ts';
-import type { ServiceRecord } from '../facts/history/service-history.ts';
-import type { Situation } from '../facts/situation/situation.ts';
-import { isJob } from '../facts/situation/slot-failures.ts';
-import { totalOf } from '../findings/job-running/rule.ts';
-import { isStalled, recentServices } from './recent-changes.ts';
-import { problemOf } from './slot-progress.ts';
-import { isTold, type Teller, type Telling } from './telling.ts';
+import type { StoryStep } from '../../../protocol/story.ts';
+import { type EventRef, isAfter, latest } from '../../facts/history/event-ref.ts';
+import type { ServiceRecord } from '../../facts/history/service-history.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { isJob } from '../../facts/situation/slot-failures.ts';
+import { totalOf } from '../../findings/job-running/rule.ts';
+import { isStalled, recentServices } from '../recent-changes.ts';
+import { problemOf } from '../slot-progress.ts';
+import { isTold, type Teller, type Telling } from '../telling.ts';
 
 const STEPS: StoryStep[] = ['stored', 'job-runs', 'job-completed'];
 

@@ -1,18 +1,18 @@
 /** Services are created or scaled: the desired state is stored, then tasks are created, scheduled and started, or stopped. */
 
-import type { FindingCode } from '../../protocol/finding.ts';
-import type { ServiceView, TaskView } from '../../protocol/snapshot.ts';
-import type { ServiceChange, StoryStep } from '../../protocol/story.ts';
-import { nameOf } from '../../protocol/task-slot.ts';
-import { type EventRef, isAfter, latest, SECOND } from '../facts/history/event-ref.ts';
-import type { ServiceRecord } from '../facts/history/service-history.ts';
-import type { TaskRecord } from '../facts/history/task-record.ts';
-import type { Situation } from '../facts/situation/situation.ts';
-import { isJob, SETTLES_WITHIN } from '../facts/situation/slot-failures.ts';
-import { isWanted } from '../facts/situation/task-index.ts';
-import type { Found } from '../findings/rule.ts';
-import { healthWait } from './health-wait.ts';
-import { isStalled, recentServices } from './recent-changes.ts';
+import type { FindingCode } from '../../../protocol/finding.ts';
+import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
+import type { ServiceChange, StoryStep } from '../../../protocol/story.ts';
+import { nameOf } from '../../../protocol/task-slot.ts';
+import { type EventRef, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
+import type { ServiceRecord } from '../../facts/history/service-history.ts';
+import type { TaskRecord } from '../../facts/history/task-record.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { isJob, SETTLES_WITHIN } from '../../facts/situation/slot-failures.ts';
+import { isWanted } from '../../facts/situation/task-index.ts';
+import type { Found } from '../../findings/rule.ts';
+import { healthWait } from '../health-wait.ts';
+import { isStalled, recentServices } from '../recent-changes.ts';
 import {
   NOTHING_REPLACED,
   placedTogether,
@@ -20,8 +20,8 @@ import {
   type SlotProgress,
   slotProgress,
   sorted,
-} from './slot-progress.ts';
-import { type Ended, inBursts, isTold, type Moving, scheduling, type Teller, type Telling } from './telling.ts';
+} from '../slot-progress.ts';
+import { type Ended, inBursts, isTold, type Moving, scheduling, type Teller, type Telling } from '../telling.ts';
 
 /** How long the orchestrator is given to react to a change that may leave it nothing to do. */
 const RECONCILED_WITHIN = SECOND;

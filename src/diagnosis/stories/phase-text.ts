@@ -2,14 +2,14 @@
 
 import { plural, t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
-import { lockedText, outageText } from '../../../diagnosis/words/findings/outage-text.ts';
-import { newTaskFailure } from '../../../diagnosis/words/findings/service-words.ts';
-import { exitText } from '../../../diagnosis/words/findings/task-words.ts';
-import { type CaptionText, duration, listOf, say } from '../../../diagnosis/words/wording.ts';
-import type { SpecChanges } from '../../../protocol/event-payloads.ts';
-import type { ReturnedNode, ServiceChange, StoryPhase } from '../../../protocol/story.ts';
-import { isNumbered } from '../../../protocol/task-slot.ts';
-import { changePhrases } from '../../narration/change-summary.ts';
+import type { SpecChanges } from '../../protocol/event-payloads.ts';
+import type { ReturnedNode, ServiceChange, StoryPhase } from '../../protocol/story.ts';
+import { isNumbered } from '../../protocol/task-slot.ts';
+import { changePhrases } from '../words/change-summary.ts';
+import { lockedText, outageText } from '../words/findings/outage-text.ts';
+import { newTaskFailure } from '../words/findings/service-words.ts';
+import { exitText } from '../words/findings/task-words.ts';
+import { type CaptionText, duration, listOf, say } from '../words/wording.ts';
 import { describePlacements } from './placement-text.ts';
 
 type Phase<Name extends StoryPhase['is']> = Extract<StoryPhase, { is: Name }>;
