@@ -59,13 +59,13 @@ module.exports = {
       name: 'rules-and-traits-load-no-words',
       severity: 'error',
       from: { path: '^src/diagnosis/(diagnosis|findings/finding-traits)\\.ts$' },
-      to: { path: '^src/diagnosis/(words/|findings/.*words\\.ts$)', reachable: true },
+      to: { path: '^src/diagnosis/(words/|(findings|stories)/.*words\\.ts$)', reachable: true },
     },
     {
       name: 'words-and-traits-load-no-rules',
       severity: 'error',
-      from: { path: '^src/diagnosis/(caption/[^./]+|findings/finding-(words|traits))\\.ts$' },
-      to: { path: '^src/diagnosis/(facts/|findings/.*rule\\.ts$)', reachable: true },
+      from: { path: '^src/diagnosis/(caption/[^./]+|findings/finding-(words|traits)|stories/story-words)\\.ts$' },
+      to: { path: '^src/diagnosis/(facts/|findings/.*rule\\.ts$|stories/.*/story\\.ts$)', reachable: true },
     },
     {
       name: 'raft-stands-alone',

@@ -33,14 +33,14 @@ test('one click on "Kill the leader" reaches a recap in 10 to 35 s, and a comman
     expect.arrayContaining(
       [
         /^node1 is powered off\. It was the leader/,
-        /^Skipping to the end of the \d+ s wait: the other managers expect/,
+        /^The other managers expect a heartbeat from the leader\. Skipping ahead/,
         /timed out and started an election/,
-        new RegExp(`^${leader} is the new leader\\. It has the 2 votes it needs`),
-        /marks every node that is not Down as Unknown/,
-        /^Skipping to the end of the \d+ s wait: the leader waits before it gives up on node1\. 4 tasks are running, but the managers still count 6/,
+        new RegExp(`^${leader} is the new leader\\. A majority`),
+        /counts as Unknown until it reports in/,
+        /^Skipping ahead: the leader waits before it gives up on node1\./,
         /^node1 is marked Down/,
-        /^The scheduler places web\.\d on node\d and web\.\d on node\d/,
-        /was elected leader after \d+ s\. node1 was marked Down after \d+ s.* \d+ of \d+ client requests failed\.$/,
+        /^The scheduler places each replacement task/,
+        new RegExp(`^The swarm has recovered from losing node1\\. ${leader} is the new leader`),
       ].map((text) => expect.stringMatching(text)),
     ),
   );
@@ -63,7 +63,7 @@ test('a typed service survives the loss of the leader, and the node comes back b
   await terminal.enter('docker service create --name shop --replicas 5 -p 8080:80 nginx:1.26');
   await swarm.advance(30);
   await terminal.expectText(/verify: Service \w+ converged/);
-  await expect(caption).toContainText(/shop was deployed in .* 5 new tasks started on 5 nodes\./);
+  await expect(caption).toContainText('shop was deployed. 5 new tasks started.');
   const lost = (await swarm.desiredTasks()).filter(({ machine }) => machine === 'node1');
   expect(lost.length).toBeGreaterThan(2);
 

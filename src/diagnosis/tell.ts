@@ -1,7 +1,6 @@
 /** Of all stories that are open, picks the one to tell: a moving one, the latest action first, or else a recap that still holds. */
 
 import type { EventId } from '../protocol/events.ts';
-import type { ServiceView } from '../protocol/snapshot.ts';
 import type { RequestCount, StoryView } from '../protocol/story.ts';
 import { isAfter, SECOND, toSeconds } from './facts/history/event-ref.ts';
 import type { Situation } from './facts/situation/situation.ts';
@@ -32,8 +31,6 @@ const TELLERS: readonly Teller[] = [
 
 /** A recap is shown for this long before an older problem takes the caption back. */
 const OUTRANKS_PROBLEMS_FOR = 10 * SECOND;
-/** The restart delay and a start fit into this time. */
-const REPLACED_WITHIN = 10 * SECOND;
 /** A watched swarm knows no commands that would overtake a recap, so there it expires. */
 const WATCHED_RECAP = 15 * SECOND;
 
@@ -60,13 +57,7 @@ export function tell(situation: Situation, found: Found, countRequests?: Request
     .sort((a, b) => b.ended.at - a.ended.at || (b.action?.id ?? 0) - (a.action?.id ?? 0));
   return {
     story:
-      ended && holds(ended, situation, found)
-        ? recapOf(
-            withInterrupted(ended, situation),
-            found,
-            hasOwnRequests(ended, situation, found) ? countRequests : undefined,
-          )
-        : null,
+      ended && holds(ended, situation, found) ? recapOf(withInterrupted(ended, situation), found, countRequests) : null,
     pacing: null,
   };
 }
@@ -114,55 +105,6 @@ function viewOf(story: Outline, found: Found): Omit<StoryView, 'step' | 'phase' 
     nodes,
     findings: findingsOf(story, found).map(({ id }) => id),
   };
-}
-
-/** The requests of all clients are counted, which says nothing about a service without a published port, or beside another problem, command or fault. */
-function hasOwnRequests(
-  { outcome, trigger, action }: Outline & Ended,
-  { snapshot, history, absent }: Situation,
-  found: Found,
-): boolean {
-  const wasFailing = found.withCode('requests-failing').some(({ since }) => since.at < trigger.at);
-  // The requests that fail for an earlier loss would be counted as this story's.
-  const overlaps = absent.some(
-    ({ id, since }) =>
-      since &&
-      since.at < trigger.at &&
-      trigger.at - (history.nodes.nodes.get(id)?.down?.at ?? trigger.at) < REPLACED_WITHIN,
-  );
-  if (wasFailing || overlaps || isAfter(history.lastInput, action ?? trigger)) return false;
-  if (outcome.is === 'update' && outcome.result === 'rolled-back' && outcome.done === 0 && !outcome.isAutomatic)
-    return false;
-  const names =
-    'service' in outcome
-      ? [outcome.service]
-      : 'services' in outcome
-        ? outcome.services.map(({ name }) => name)
-        : 'task' in outcome
-          ? outcome.task.split('.', 1)
-          : null;
-  if (!names) return true;
-  const isOther = ({ severity, subject }: Entry): boolean => severity === 'problem' && !names.includes(subject.name);
-  // The clients leave out a service that has never run.
-  const hadRun = (id: string): boolean =>
-    outcome.is !== 'update' ||
-    outcome.done === 0 ||
-    [...(history.services.services.get(id)?.slots.values() ?? [])].some((slot) =>
-      slot.some(({ running }) => running && running.at < trigger.at),
-    );
-  // The clients follow a change of the published ports, which real ones would not.
-  const hasClients = ({ id, name, ports }: ServiceView): boolean =>
-    names.includes(name) &&
-    ports.some(({ mode, protocol }) => mode === 'ingress' && protocol === 'tcp') &&
-    hadRun(id) &&
-    !(outcome.is === 'update' && isAfter(history.services.services.get(id)?.published, trigger));
-  // The recap of one task would get the blame for all that ended with it.
-  const hasFellows = ({ id }: ServiceView): boolean =>
-    outcome.is === 'container' &&
-    [...(history.services.services.get(id)?.troubled ?? [])].some((slot) =>
-      slot.some(({ failure }) => failure && failure.id !== trigger.id && trigger.at - failure.at < REPLACED_WITHIN),
-    );
-  return !found.all.some(isOther) && snapshot.services.some((service) => hasClients(service) && !hasFellows(service));
 }
 
 /** A leader that was out of contact can give up on nodes to which nothing has happened. */

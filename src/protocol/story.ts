@@ -231,6 +231,8 @@ export type StoryOutcome =
       hadTasks?: true;
       /** The nodes that were marked Down with tasks during the story, and are Ready again. */
       interrupted?: string[];
+      /** Nothing is wrong after a loss, except that nodes are missing. */
+      hasRecovered?: true;
     }
   /** `docker swarm init --force-new-cluster` has made one manager the leader. */
   | { is: 'new-cluster'; leader: string }
@@ -273,7 +275,7 @@ export interface StoryRecap {
   is: 'recap';
   outcome: StoryOutcome;
   seconds: number;
-  /** Client requests that ended during the story. Null if there were none, or if they were not counted from the start. */
+  /** All client requests that ended during the story, whatever made them fail. Null if there were none, if they were not counted from the start, or if the story is stuck or has lost the quorum. */
   requests: RequestCount | null;
   endedAt: Micros;
   /** The id of the finding that keeps the story from its last step, if one does. */

@@ -1,7 +1,9 @@
 /** Picks the services whose last change may still be told. */
+
 import { isAfter } from '../facts/history/event-ref.ts';
 import type { ServiceRecord } from '../facts/history/service-history.ts';
 import type { Situation } from '../facts/situation/situation.ts';
+import type { Found } from '../findings/rule.ts';
 import { PATIENCE } from './telling.ts';
 
 /** A story about any other service has stopped moving, and its recap has been overtaken. Without a leader, all of them wait. */
@@ -14,3 +16,12 @@ export function recentServices({ history, now, hasLeader }: Situation): ServiceR
 }
 
 export const isStalled = ({ lastEvent }: ServiceRecord, { now }: Situation): boolean => now - lastEvent.at >= PATIENCE;
+
+/** A service that lacks tasks or loses them is not called deployed, scaled or updated. */
+export function hasTrouble(serviceId: string, found: Found): boolean {
+  return found
+    .about(serviceId)
+    .some(({ code, severity }) =>
+      severity === 'note' ? code === 'service-finished' || code === 'no-eligible-node' : code !== 'requests-failing',
+    );
+}

@@ -1,7 +1,7 @@
 /** Follows slots from an empty state to a running task. The history gives the milestones, and the snapshot the present state. */
 import type { TaskView } from '../../protocol/snapshot.ts';
 import type { Placement, TaskProblem } from '../../protocol/story.ts';
-import { type EventRef, earliest, isAfter, latest, SECOND } from '../facts/history/event-ref.ts';
+import { type EventRef, isAfter, latest } from '../facts/history/event-ref.ts';
 import type { TaskRecord } from '../facts/history/task-record.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import { SETTLES_WITHIN } from '../facts/situation/slot-failures.ts';
@@ -131,30 +131,13 @@ function obstacleTo(
   function failing(): Entry | undefined {
     const service = situation.serviceWithId(serviceId);
     if (!service || !situation.failuresOf(service).some((one) => one.record.slot === slot)) return undefined;
-    const entry = found.get(serviceId, 'task-rejected', 'crash-loop', 'unhealthy');
+    const entry = repeatedFailureOf(serviceId, found);
     return entry?.severity === 'problem' ? entry : undefined;
   }
 }
 
-/** After this time, a running task would seem to be waiting like the others. */
-const NAMED_FOR = 5 * SECOND;
-
-/** Returns the starting tasks, and those of `started` that were placed with them. A task that had to wait for a node was placed alone. */
-export function placedTogether({ starting, started }: SlotProgress, situation: Situation): Placement[] {
-  const records = starting.map((task) => situation.recordOf(task));
-  const round = records.some((record) => record?.unfit) ? null : earliest(records.map((record) => record?.created));
-  const own = started.filter((task) => {
-    const { created, running } = situation.recordOf(task) ?? {};
-    return round && (created?.at ?? 0) >= round.at - SECOND && situation.now - (running?.at ?? 0) < NAMED_FOR;
-  });
-  const isLate = (task: TaskView): boolean => Boolean(situation.recordOf(task)?.unfit);
-  return placementsOf(
-    sorted(
-      starting.some(isLate) ? starting.filter((task) => isLate(task) || !situation.awaitsCheck(task)) : starting,
-      own,
-    ),
-  );
-}
+export const repeatedFailureOf = (serviceId: string | null, found: Found): Entry | undefined =>
+  found.about(serviceId).find(({ traits }) => traits.failure === 'repeating');
 
 export const sorted = (...lists: readonly TaskView[][]): TaskView[] => lists.flat().sort(byName);
 
@@ -169,18 +152,13 @@ export function nameOfRecord({ serviceId, slotNumber }: TaskRecord, situation: S
   return slotNumber > 0 ? `${service}.${slotNumber}` : service;
 }
 
-export const placementsOf = (tasks: readonly TaskView[]): Placement[] => tasks.map(placementOf);
+export const placementsOf = (tasks: TaskView[]): Placement[] => sorted(tasks).map(placementOf);
 
 /** States a finding in the shape that a story's outcome has for it. */
 export function problemOf(entry: Entry | undefined): TaskProblem | null {
   switch (entry?.code) {
     case 'unschedulable':
-      return {
-        reason: 'unschedulable',
-        task: entry.figures.task,
-        count: entry.figures.count,
-        error: entry.figures.error,
-      };
+      return { reason: entry.code, task: entry.figures.task, count: entry.figures.count, error: entry.figures.error };
     case 'unallocated':
     case 'not-restarted':
       return { reason: entry.code, task: entry.figures.task, count: entry.figures.count, error: '' };

@@ -42,6 +42,19 @@ export interface Ended {
   took?: Micros | undefined;
 }
 
+/** The stories of a loss, a return and a new leader share an outcome, and each fills in its own part. */
+export const NODES_UNCHANGED: Extract<StoryOutcome, { is: 'nodes' }> = {
+  is: 'nodes',
+  election: null,
+  down: null,
+  stillRunning: 0,
+  unseated: null,
+  moved: [],
+  globalTasks: 0,
+  problem: null,
+  returned: [],
+};
+
 /** How fast time should pass during a phase, so that its caption can be read and its wait is not sat through. */
 export interface Pacing {
   /** Changes when there is a new caption to read. */

@@ -88,9 +88,13 @@ describe('a node that is marked Down', () => {
     expect(captionAfter(1)).toBe(DOWN);
     putTask('b', 2, 'n2', 'running', 'shutdown');
     putTask('c', 2, 'n3', 'ready', 'ready');
-    expect(captionAfter(1)).toBe('The scheduler places web.2 on n3. New tasks wait for the restart delay.');
+    expect(captionAfter(1)).toBe(
+      'The scheduler places each replacement task on a node. New tasks wait for the restart delay.',
+    );
     putTask('c', 2, 'n3', 'running');
-    expect(captionAfter(1)).toBe('n2 is marked Down. Running again: web.2 on n3.');
+    expect(captionAfter(1)).toBe(
+      'The swarm has recovered from losing n2. The lost tasks run again, as new containers.',
+    );
     expect(swarm.snapshot().story?.steps).toEqual(['down', 'rescheduled']);
     expect(captionAfter(16)).toMatch(/^n2 is marked Down\..* docker service ls still counts its task as running\.$/);
     expect(captionOf(history.at(2_000_000))).toBe(DOWN);
@@ -137,9 +141,9 @@ describe('a node that is marked Down', () => {
 describe('a change of a service', () => {
   it('tells scaling until the tasks match', () => {
     putService({ replicas: 3 });
-    expect(captionAfter(1)).toBe('The desired state is stored in the Raft log. web should have 3 replicas.');
+    expect(captionAfter(1)).toBe('The desired state is stored. web should have 3 replicas.');
     putTask('c', 3, 'n3', 'running');
-    expect(captionAfter(1)).toBe('web was scaled from 2 to 3 replicas in 1 s. One new task started.');
+    expect(captionAfter(1)).toBe('web was scaled from 2 to 3 replicas. One new task started.');
     expect(swarm.snapshot().story?.phase.is).toBe('recap');
   });
 
@@ -150,13 +154,13 @@ describe('a change of a service', () => {
     putService({ tag: 'v2', status: { State: 'updating', StartedAt } });
     putTask('a', 1, 'n1', 'shutdown', 'shutdown');
     putTask('c', 1, 'n1', 'starting');
-    expect(captionAfter(1)).toBe('Updating web: 0 of 2 done. Changes: image v1 to v2. Now replacing web.1.');
+    expect(captionAfter(1)).toBe('Updating web: 0 of 2 done. Changes: image v1 to v2.');
     putTask('c', 1, 'n1', 'running');
     expect(captionAfter(1)).toBe('Updating web: 1 of 2 done. Changes: image v1 to v2.');
     putTask('b', 2, 'n2', 'shutdown', 'shutdown');
     putTask('d', 2, 'n2', 'running');
     putService({ tag: 'v2', status: { State: 'completed', StartedAt, CompletedAt: timeAt(14) } });
-    expect(captionAfter(1)).toMatch(/^web was updated in 12 s\. 2 tasks were replaced .* Changes: image v1 to v2\.$/);
+    expect(captionAfter(1)).toMatch(/^web was updated in 12 s\. Changes: image v1 to v2\.$/);
   });
 
   it('tells why an update is paused', () => {
@@ -176,9 +180,7 @@ describe('a change of a service', () => {
     tasks.delete('c');
     putTask('d', 1, 'n1', 'starting');
     putService({ status: { State: 'rollback_started', StartedAt } });
-    expect(captionAfter(1)).toBe(
-      'web is rolling back to the spec from before its latest change. A new task failed: No such image.',
-    );
+    expect(captionAfter(1)).toBe('web is rolling back its latest change. A new task failed: No such image.');
     expect(swarm.snapshot().story?.trigger).toBe(trigger);
   });
 

@@ -35,7 +35,7 @@ export async function checkMainJob(browser: Browser, address: string, passed: (s
   await click(browser, button('Kill the leader'));
   await shows('document.body', /Powered off/);
   await browser.evaluate('swarmscope.time.play()');
-  await shows('document.body', /was elected leader after .+ node1 was marked Down/);
+  await shows('document.body', /has recovered from losing node1/);
   passed('killing the leader ends in a recap');
 
   await click(browser, TERMINAL);

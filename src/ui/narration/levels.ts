@@ -1,9 +1,10 @@
-/** Adapts an event's sentence to the reader: the concept for a beginner, the raw payload as well for an engineer. */
+/** Adapts a story's caption to the reader: the concept for a beginner, the raw payload as well for an engineer. */
 
 import { t } from '@lingui/core/macro';
+import type { CaptionText } from '../../diagnosis/words/wording.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
+import type { StoryView } from '../../protocol/story.ts';
 import type { NarratorLevel } from '../state/settings.ts';
-import type { Sentence } from './sentence.ts';
 
 export const narratorLevels: readonly { level: NarratorLevel; about: string }[] = [
   { level: 'beginner', about: t`Explains the concept behind each event` },
@@ -11,17 +12,24 @@ export const narratorLevels: readonly { level: NarratorLevel; about: string }[] 
   { level: 'engineer', about: t`Adds each event's kind and raw fields` },
 ];
 
-/** `plain` is the beginner's explanation of the rule that the event follows. */
-export function atLevel<Said extends Sentence>(
-  sentence: Said,
-  event: TraceEvent | undefined,
-  level: NarratorLevel,
-  plain = '',
-): Said {
-  if (!event || level === 'user') return sentence;
-  if (level === 'beginner') return plain ? { ...sentence, rest: plain } : sentence;
+type PhaseName = StoryView['phase']['is'];
+
+/** A beginner reads these in place of the second sentence. */
+const concepts: Partial<Record<PhaseName, string>> = {
+  election: t`The managers vote to make one of them the leader.`,
+  majority: t`The leader is the one manager that decides what runs where.`,
+  down: t`Swarm gives up on a node that stays silent, and replaces its containers.`,
+  stored: t`You say what should run, and Swarm keeps working to make it so.`,
+  'task-failed': t`A task is one container of a service, and Swarm can only replace it, never restart it.`,
+  'update-started': t`New containers replace the old ones, by default one at a time.`,
+};
+
+/** `event` is the cause of the phase, if the page still has it. */
+export function atLevel(text: CaptionText, phase: PhaseName, level: NarratorLevel, event?: TraceEvent): CaptionText {
+  if (level === 'beginner') return { ...text, rest: concepts[phase] ?? text.rest };
+  if (!event || level === 'user') return text;
   const raw = [event.kind, ...shortFields(event), `#${event.id}`].join(' ');
-  return { ...sentence, rest: `${sentence.rest} [${raw}]`.trim() };
+  return { ...text, rest: `${text.rest} [${raw}]`.trim() };
 }
 
 /** Returns up to five fields that are one word or number each: `term=3`, `silentFor=13.42`. */

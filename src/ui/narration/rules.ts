@@ -11,8 +11,6 @@ export interface Rule {
   url: string;
   /** How the simulation differs from real Docker here. Empty if users cannot tell. */
   simplified: string;
-  /** The concept, for a beginner. */
-  plain: string;
 }
 
 const swarmkit = (path: string) => ({
@@ -29,14 +27,12 @@ export const rules: readonly Rule[] = [
     rule: t`A follower that hears from no leader within its election timeout (random, 10 to 19 s by default) becomes a candidate and requests votes.`,
     ...paper('5.2'),
     simplified: '',
-    plain: t`The managers elect one leader. A manager that stops hearing from the leader starts a new election.`,
   },
   {
     kinds: ['raft.vote'],
     rule: t`A manager votes once per term, and only for a candidate whose log is at least as up to date as its own.`,
     ...paper('5.2, 5.4.1'),
     simplified: '',
-    plain: t`Each manager has one vote per election. It never votes for a manager whose log is behind its own.`,
   },
   {
     kinds: ['raft.stepped-down'],
@@ -44,133 +40,114 @@ export const rules: readonly Rule[] = [
     source: 'etcd raft raft.go',
     url: 'https://github.com/etcd-io/raft/blob/main/raft.go',
     simplified: '',
-    plain: t`A leader that cannot reach a majority of the managers steps down.`,
   },
   {
     kinds: ['raft.leader', 'manager.leader'],
     rule: t`The candidate with the votes of a majority becomes the leader. Only the leader runs the scheduler, the orchestrators and the dispatcher.`,
     ...swarmkit('manager/manager.go'),
     simplified: '',
-    plain: t`The leader alone decides what runs where. The other managers replicate its decisions.`,
   },
   {
     kinds: ['raft.snapshot'],
     rule: t`Every 10,000 entries by default, a manager takes a snapshot and keeps only the last 500 entries. A follower that needs older ones receives the snapshot.`,
     ...swarmkit('manager/state/raft/storage.go'),
     simplified: '',
-    plain: t`The Raft log would grow forever, so managers save the current state and discard old entries.`,
   },
   {
     kinds: ['raft.', 'store.commit'],
     rule: t`A change is committed once a majority of the managers have it in their logs.`,
     ...paper('5.3'),
     simplified: t`AppendEntries is limited by its number of entries, not to 64 KiB.`,
-    plain: t`A change takes effect only after a majority of the managers have stored it.`,
   },
   {
     kinds: ['scheduler.'],
     rule: t`The scheduler filters the nodes, then ranks them by placement preferences, recent failures, tasks of this service and total tasks. Ties are broken at random.`,
     ...swarmkit('manager/scheduler/scheduler.go'),
     simplified: t`Cluster (CSI) volumes are not simulated.`,
-    plain: t`Among the eligible nodes, Swarm usually picks one with the fewest tasks of that service.`,
   },
   {
     kinds: ['node.silent', 'node.state'],
     rule: t`The leader marks a node Down after 3 heartbeat periods without a heartbeat (about 15 s by default). After an election, the new leader waits 6 periods (about 30 s). The node's tasks are then ordered to shut down.`,
     ...swarmkit('manager/dispatcher/dispatcher.go'),
     simplified: t`An agent receives its assignments over its session, not over a second stream.`,
-    plain: t`Every node sends the leader a heartbeat every few seconds. A node that stays silent is marked Down.`,
   },
   {
     kinds: ['swarm.locked', 'swarm.unlock', 'manager.unlock-key'],
     rule: t`With autolock, a manager's keys are encrypted with an unlock key that is not stored on disk. You must enter it after every restart.`,
     ...swarmkit('manager/encryption/encryption.go'),
     simplified: t`Nothing is encrypted; a locked manager just does not read its disk.`,
-    plain: t`Autolock protects a stolen disk. The price is that a restarted manager waits for the key.`,
   },
   {
     kinds: ['ca.', 'certificate.', 'node.certificate', 'swarm.expired'],
     rule: t`A node renews its certificate after 50 to 80 percent of its validity period. A root CA rotation completes once every node has a certificate from the new root.`,
     ...swarmkit('ca/reconciler.go'),
     simplified: t`Certificates have an issuer, a role and dates, but no signature.`,
-    plain: t`Each node has a TLS certificate that proves its identity and role. Swarm renews it automatically.`,
   },
   {
     kinds: ['cluster.'],
     rule: t`The swarm's settings are one replicated object that every manager follows.`,
     ...swarmkit('manager/controlapi/cluster.go'),
     simplified: '',
-    plain: t`Some settings apply to the whole swarm.`,
   },
   {
     kinds: ['secret.', 'config.'],
     rule: t`A secret or config is sent only to nodes with a task that uses it. A node discards it with the last such task.`,
     ...swarmkit('manager/dispatcher/assignments.go'),
     simplified: '',
-    plain: t`The managers store secrets and configs. A node has them only while its tasks need them.`,
   },
   {
     kinds: ['manager.failed'],
     rule: t`A manager that cannot write its Raft log stops, and is restarted later.`,
     ...swarmkit('node/node.go'),
     simplified: '',
-    plain: t`A manager must store every change on disk. With a full disk it cannot take part.`,
   },
   {
     kinds: ['container.health'],
     rule: t`A task with a health check stays Starting until the check passes. After too many consecutive failures, its container is stopped.`,
     ...moby('daemon/health.go'),
     simplified: '',
-    plain: t`A health check tests whether a running container really works. Swarm stops a task whose container does not.`,
   },
   {
     kinds: ['node.role', 'manager.'],
     rule: t`A role change takes effect with a new certificate. A demoted manager first leaves the Raft group.`,
     ...swarmkit('manager/role_manager.go'),
     simplified: t`Certificates have an issuer, a role and dates, but no signature.`,
-    plain: t`Managers make decisions and can run tasks. Workers only run tasks.`,
   },
   {
     kinds: ['task.allocated', 'network.allocated', 'node.attached', 'service.allocated', 'allocator.'],
     rule: t`Each service, task and node takes the next free address of a network's subnet. A task stays New until it has all its addresses.`,
     ...swarmkit('manager/allocator/network.go'),
     simplified: t`Only IPv4 is simulated.`,
-    plain: t`Everything on a network needs its own IP address from the network's subnet.`,
   },
   {
     kinds: ['node.availability', 'node.updated'],
     rule: t`A drained node gets no new tasks and loses those it has, except those of jobs. A paused node keeps its tasks.`,
     ...swarmkit('manager/orchestrator/replicated/tasks.go'),
     simplified: '',
-    plain: t`Drain a node before maintenance, and Swarm stops running tasks on it.`,
   },
   {
     kinds: ['service.update.', 'service.update-status', 'service.rolled'],
     rule: t`A rolling update replaces a few tasks at a time and monitors each new one. On failure it pauses, continues or rolls back, as configured.`,
     ...swarmkit('manager/orchestrator/update/updater.go'),
     simplified: '',
-    plain: t`New tasks replace old ones in batches. Tasks whose turn has not come keep running.`,
   },
   {
     kinds: ['task.created', 'task.desired', 'service.'],
     rule: t`The orchestrator keeps one task for each replica, or on each eligible node for a global service. If the restart policy allows, it replaces a failed task.`,
     ...swarmkit('manager/orchestrator/replicated/slot.go'),
     simplified: '',
-    plain: t`Swarm compares the desired state with the current state and corrects the difference.`,
   },
   {
     kinds: ['task.reaped', 'task.removed'],
     rule: t`Each slot keeps a limited task history (5 tasks by default). Older tasks are deleted, and so are those of a removed slot or service.`,
     ...swarmkit('manager/orchestrator/taskreaper/task_reaper.go'),
     simplified: '',
-    plain: t`Swarm deletes the records of old tasks.`,
   },
   {
     kinds: ['container.', 'image.'],
     rule: t`A container is a process on one host. The managers learn its state only if it belongs to a task.`,
     ...moby('daemon/start.go'),
     simplified: t`Containers run small stand-in programs, whose use of CPU and memory is not real.`,
-    plain: t`A container is an isolated process on one node.`,
   },
   {
     kinds: ['task.', 'agent.'],
@@ -178,21 +155,18 @@ export const rules: readonly Rule[] = [
     source: 'swarmkit design/task_model.md',
     url: 'https://github.com/moby/swarmkit/blob/master/design/task_model.md',
     simplified: t`Containers run small stand-in programs, whose use of CPU and memory is not real.`,
-    plain: t`A task is one container of a service. It never moves or restarts: Swarm can only replace it with a new task.`,
   },
   {
     kinds: ['dns.'],
     rule: t`Docker's DNS server on each node resolves a service's name for containers that share a network with it, while it knows a running task.`,
     ...moby('daemon/libnetwork/resolver.go'),
     simplified: '',
-    plain: t`Containers on the same overlay network find a service by its name.`,
   },
   {
     kinds: ['packet.', 'input.connection', 'endpoint.', 'load.'],
     rule: t`Routing mesh: every node accepts a port that is published in ingress mode, and its IPVS load balancer sends each connection to the next task.`,
     ...moby('daemon/libnetwork/service_linux.go'),
     simplified: t`A TCP exchange is one request packet and one response packet, without a separate handshake.`,
-    plain: t`Any node accepts a request and forwards it to a task, wherever that task runs.`,
   },
   {
     kinds: ['gossip.', 'network.'],
@@ -200,7 +174,6 @@ export const rules: readonly Rule[] = [
     source: 'memberlist state.go',
     url: 'https://github.com/hashicorp/memberlist/blob/master/state.go',
     simplified: t`There is no awareness score, and memberlist and NetworkDB share their node events.`,
-    plain: t`Each node passes news to a few others, until all of them know it. This is called gossip.`,
   },
   {
     kinds: ['net.dropped'],
@@ -208,7 +181,6 @@ export const rules: readonly Rule[] = [
     source: '',
     url: '',
     simplified: t`TCP is simulated as ordered messages with retransmission, without segments or windows.`,
-    plain: t`A message was lost. Its sender retries or gives up.`,
   },
   {
     kinds: ['input.firewall'],
@@ -216,7 +188,6 @@ export const rules: readonly Rule[] = [
     source: '',
     url: '',
     simplified: '',
-    plain: t`Swarm does not know about firewall rules. It notices one only if its own messages stop arriving.`,
   },
   {
     kinds: ['input.fault', 'machine.', 'daemon.', 'disk.'],
@@ -224,14 +195,12 @@ export const rules: readonly Rule[] = [
     source: '',
     url: '',
     simplified: '',
-    plain: t`A host that fails or is cut off cannot announce it. The other nodes notice only that its messages stop arriving.`,
   },
   {
     kinds: ['input.request', 'request.refused'],
     rule: t`A docker command sends Engine API requests to one daemon. A manager forwards changes to the leader.`,
     ...moby('daemon/server/router/swarm/cluster_routes.go'),
     simplified: '',
-    plain: t`A docker command talks to one node. If it changes the swarm, the leader carries it out.`,
   },
 ];
 

@@ -46,7 +46,6 @@ export interface MachineRecord {
   logRenewed: EventRef | null;
   /** The latest input that may have opened a port. */
   portOpened: EventRef | null;
-  raftPortOpened: EventRef | null;
   /** The latest fault of each other kind, by kind, and for a port by `port-close PORT/PROTOCOL`. */
   faults: Map<string, EventRef>;
   /** The keys of the ports that a fault has closed, and that no input can have opened since. Closing one again changes nothing. */
@@ -277,7 +276,6 @@ export class NodeHistory {
         deleted: null,
         logRenewed: null,
         portOpened: null,
-        raftPortOpened: null,
         faults: new Map(),
         closedPorts: new Set(),
       };
@@ -336,7 +334,6 @@ function noteFault(
     case 'port-open':
       machine.portOpened = ref;
       machine.closedPorts.delete(`port-close ${fault.port}/${fault.protocol}`);
-      if (fault.port === MANAGER_PORT) machine.raftPortOpened = ref;
       return;
     case 'port-close': {
       const key = `port-close ${fault.port}/${fault.protocol}`;

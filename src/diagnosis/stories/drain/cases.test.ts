@@ -10,7 +10,8 @@ testSentences([
   {
     name: 'a drain meets a task that waits to start',
     moves: [...ROLLED_BACK_TYPO, docker('node update --availability drain node2'), 'wait 30'],
-    says: /Waiting to start there: web\.4\..*One of its tasks has not ended yet/s,
+    phase: { delayed: ['web.4'] },
+    says: /A task that waits to start there may stay.*One of its tasks has not ended yet/s,
     never: /stops web\.4/,
   },
 ]);

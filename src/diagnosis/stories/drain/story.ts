@@ -7,7 +7,7 @@ import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';
 import type { Entry, Found } from '../../findings/rule.ts';
 import { type Replacement, replacementOf, rescheduling } from '../replacement.ts';
-import { placementsOf, problemOf, sorted } from '../slot-progress.ts';
+import { placementsOf, problemOf } from '../slot-progress.ts';
 import { type Ended, isTold, type Moving, PATIENCE, scheduling, type Teller } from '../telling.ts';
 
 export const drainStories: Teller = (situation, found) =>
@@ -81,7 +81,7 @@ function read(
     outcome: {
       is: 'drain',
       node,
-      moved: placementsOf(sorted(tasks.started)),
+      moved: placementsOf(tasks.started),
       globalTasks: tasks.globalTasks,
       problem: problemOf(obstacle),
     },

@@ -5,7 +5,6 @@ testSentences([
     name: 'all killed containers are replaced',
     moves: [...[1, 2, 3, 4, 5].map((node) => docker('kill $(docker ps -q)', node)), 'wait 9'],
     says: /is running again/,
-    never: /is running again.*client requests failed/,
   },
   {
     name: 'a task that no client calls is killed',
@@ -15,7 +14,7 @@ testSentences([
       `node5: sh -c 'docker kill $(docker ps -qf name=^m)'`,
       'wait 20',
     ],
+    phase: { requests: { failed: 0 } },
     says: /m\.1 is running again/,
-    never: /no client request failed/,
   },
 ]);

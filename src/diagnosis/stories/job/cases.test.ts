@@ -9,7 +9,8 @@ testSentences([
       '!power-off node4',
       'wait 30',
     ],
-    says: /4 tasks completed.*no completed task on node4/,
+    phase: { outcome: { completed: 4 } },
+    says: /no completed task on node4/,
   },
   {
     name: 'the container of a job is paused and resumed',

@@ -22,7 +22,7 @@ testSentences([
   {
     name: 'a leader behind a firewall gives up on a node',
     moves: ['!port-close node1 2377/tcp', 'wait 38'],
-    says: /node3 was not heard in time and was marked Down for a while/,
+    says: /Swarm marked node3 Down for a while/,
   },
   {
     name: 'after a handover, the nodes report in at once',

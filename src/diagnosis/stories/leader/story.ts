@@ -5,7 +5,7 @@
 import type { StoryStep } from '../../../protocol/story.ts';
 import { isAfter } from '../../facts/history/event-ref.ts';
 import { electionOf, takingOver, voting, waiting } from '../election.ts';
-import { type Ended, isTold, type Moving, type Teller } from '../telling.ts';
+import { type Ended, isTold, type Moving, NODES_UNCHANGED, type Teller } from '../telling.ts';
 
 export const leaderStories: Teller = (situation, found) => {
   const { history, reach, absent, returned } = situation;
@@ -43,18 +43,11 @@ export const leaderStories: Teller = (situation, found) => {
           outcome: won.forced
             ? { is: 'new-cluster', leader: won.leader }
             : {
-                is: 'nodes',
+                ...NODES_UNCHANGED,
                 election: {
                   ...electionOf(won, trigger, situation),
                   ...(first === 'leader-steps-down' && { followsStepDown: true }),
                 },
-                down: null,
-                stillRunning: 0,
-                unseated: null,
-                moved: [],
-                globalTasks: 0,
-                problem: null,
-                returned: [],
               },
         }
       : null;

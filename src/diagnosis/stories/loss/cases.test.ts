@@ -1,11 +1,29 @@
+import { expect } from 'vitest';
 import { docker, join, STRAY_SWARM, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 testSentences([
   {
+    name: 'the leader is killed',
+    moves: ['!power-off node1', 'wait 90'],
+    says: /^The swarm has recovered from losing node1\. node2 is the new leader, and the lost tasks run again elsewhere\.\n/,
+    never: /carries on/,
+  },
+  {
+    name: 'a swarm with a crash loop has not recovered',
+    moves: [
+      docker('service create -d --name c --constraint node.role==manager alpine false'),
+      'wait 15',
+      '!power-off node4',
+      'wait 25',
+    ],
+    says: /c\.1 keeps exiting/,
+    never: /has recovered/,
+  },
+  {
     name: 'a node loses the last manager that it could reach',
     moves: ['!link-cut node4 node1', '!link-cut node4 node2', 'wait 60', '!power-off node3', 'wait 25'],
-    says: /marked Down (after|within) 1\d s/,
-    never: /after 7\d s/,
+    phase: { outcome: { down: { seconds: expect.closeTo(14.5, -1) } } },
+    says: /^The swarm carries on without node3 and node4/,
   },
   {
     name: 'a node is cut off while the leader drops its port',
@@ -15,7 +33,8 @@ testSentences([
   {
     name: 'tasks move twice behind a partition',
     moves: ['!partition node3 node1', 'wait 20.5'],
-    says: /^The scheduler places web\.2 on node\d and web\.4 on node\d\. New tasks wait/,
+    phase: { placements: [{ task: 'web.2' }, { task: 'web.4' }] },
+    says: /^The scheduler places each replacement.* New tasks wait for the restart delay/,
   },
   {
     name: 'two nodes are powered off together',
@@ -25,14 +44,15 @@ testSentences([
   {
     name: 'a silent node gets a second fault, and its first is repaired',
     moves: ['!daemon-pause node4', 'wait 10', '!cable-cut node4', 'wait 2', '!daemon-resume node4', 'wait 10'],
-    says: /^node4 was marked Down after 14.s/,
+    phase: { outcome: { down: { seconds: 14 } } },
+    says: /^The swarm carries on without node4\. One old container/,
     never: /disconnected\. The leader does not know yet/,
   },
   {
     name: 'a node fails while a service that is scaled to 0 refuses all requests',
     moves: [docker('service scale -d web=0'), 'wait 30', '!power-off node4', 'wait 20'],
-    says: /node4 was marked Down/,
-    never: /27 client requests failed/,
+    says: /^The swarm carries on without node4/,
+    never: /has recovered/,
   },
   {
     name: 'a host is removed while the managers’ count of tasks is in doubt',
@@ -50,13 +70,15 @@ testSentences([
       docker('swarm init --force-new-cluster'),
       'wait 60',
     ],
-    says: /Running again: web\.2 on node\d, web\.3 on node\d and web\.4 on node\d\./,
-    never: /replaces web\.1 and|after it was cut off/,
+    phase: { outcome: { moved: [{ task: 'web.2' }, { task: 'web.3' }, { task: 'web.4' }] } },
+    says: /^The swarm carries on without /,
+    never: /replaces web\.1 and/,
   },
   {
     name: 'a host that has joined again gets the tasks of its old entry',
     moves: [docker('swarm leave', 4), docker('swarm join --token {{worker-token}} node1:2377', 4), 'wait 17'],
-    says: /places web\.5 on node4\..* node4 has joined again as a new node\./,
+    phase: { placements: [{ task: 'web.5', node: 'node4' }], rejoined: 'node4' },
+    says: /^The scheduler places each replacement.* New tasks wait for the restart delay/,
   },
   {
     name: 'one node is disconnected as another leaves',
@@ -66,18 +88,19 @@ testSentences([
   {
     name: 'a manager fails before another has rejoined',
     moves: ['!cable-cut node3', 'wait 60', '!cable-mend node3', 'wait 3', '!power-off node2', 'wait 0.5'],
-    says: /are no majority\. Still rejoining: node3/,
+    phase: { awaited: ['node3'] },
+    says: /may not all reach each other/,
     never: /node2 is powered off.*quorum holds/,
   },
   {
     name: 'workers that one fault has silenced share a recap',
     moves: [docker('node demote node2 node3'), 'wait 5', '!cable-cut node1', 'wait 30'],
-    says: /(node\d, ){2}node\d and node\d are marked Down/,
+    says: /^The swarm carries on without (node\d, ){2}node\d and node\d/,
   },
   {
     name: 'the election is told after a stray swarm has ended',
     moves: [...STRAY_SWARM, '!power-off node1', 'wait 60'],
-    says: /was elected leader after/,
+    says: /node2 is the new leader/,
   },
   {
     name: 'a forced swarm grows and elects another leader',
@@ -93,7 +116,7 @@ testSentences([
       '!power-off node1',
       'wait 70',
     ],
-    says: /node[45] was elected leader after.*new tasks were running/,
+    says: /node[45] is the new leader, and the lost tasks run again/,
   },
   {
     name: 'a failed node is paused',
@@ -104,7 +127,7 @@ testSentences([
   {
     name: 'a failed node is paused',
     moves: ['!power-off node4', 'wait 2', docker('node update --availability pause node4'), 'wait 30'],
-    says: /node4 was marked Down after \d+ s\..*web\.5 on node5/,
+    says: /^The swarm has recovered from losing node4\. The lost tasks run again/,
   },
   {
     name: 'a node that lost its disk has not left',
@@ -121,23 +144,24 @@ testSentences([
   {
     name: 'a replacement is slow to commit',
     moves: ['!power-off node4', 'wait 13', '!disk-slow node2 5000', '!disk-slow node3 5000', 'wait 15'],
-    says: /No node has been assigned yet to replace web\.5\. A majority/,
+    says: /No node has been assigned yet to replace web\.5\./,
   },
   {
     name: 'lost disk: it was the leader',
     moves: ['!disk-lost node1 everything', 'wait 60'],
-    says: /^node2 was elected leader after \d+ s\. node1 was marked Down/,
+    says: /^The swarm .* node1\. node2 is the new leader/,
     never: /so the quorum holds/,
   },
   {
     name: 'lost disk: its host was off already',
     moves: ['!power-off node4', 'wait 8', '!disk-lost node4 everything', 'wait 20'],
-    says: /^node4 was marked Down after 14 s/,
+    phase: { outcome: { down: { seconds: 14 } } },
+    says: /^The swarm .* node4\./,
   },
   {
     name: 'old entry: the recap tells it from the new one',
     moves: [docker('swarm leave', 4), join('worker', 4), 'wait 25'],
-    says: /^node4 left, and was marked Down after \d+ s\. node4 has joined again as a new node\. After/,
+    says: /^The swarm has recovered from losing the old entry of node4/,
   },
   {
     name: 'tasks wait while their drained node fails',
@@ -149,12 +173,13 @@ testSentences([
       '!power-off node4',
       'wait 18',
     ],
-    says: /No task was left there to reschedule/,
+    says: /^The swarm carries on without node4\.\n/,
   },
   {
     name: 'one task of a new service was placed on a dead node',
     moves: ['!power-off node4', docker('service create -d --name w2 --replicas 5 nginx'), 'wait 14.2'],
-    says: /^The scheduler places w2\.\d on node\d and web\.5 on node\d\. New tasks wait for the restart delay/,
+    phase: { placements: [{ task: expect.stringMatching(/^w2\./) }, { task: 'web.5' }] },
+    says: /^The scheduler places each replacement.* New tasks wait for the restart delay/,
   },
   {
     name: 'a node fails with the only task of a job',
@@ -166,7 +191,7 @@ testSentences([
       'wait 20',
     ],
     says: /Tasks of jobs are not replaced/,
-    never: /left there to reschedule/,
+    never: /has recovered/,
   },
   {
     name: 'an update replaces the tasks of a dead leader before it is Down',
@@ -175,7 +200,8 @@ testSentences([
       '!power-off node1',
       'wait 55',
     ],
-    says: /node1 was marked Down after \d+.s\. Running again/,
+    phase: { outcome: { hasMovedEarlier: true } },
+    says: /^The swarm has recovered from losing node1/,
     never: /no node suits/,
   },
   {
@@ -186,26 +212,28 @@ testSentences([
       '!power-off node4',
       'wait 5',
     ],
-    says: /9 tasks are running, but the managers still count 11/,
+    phase: { running: 9, counted: 11 },
+    says: /gives up on node4/,
   },
   {
     name: 'a second node fails while docker service ls still counts the first one’s task',
     moves: ['!power-off node4', 'wait 25', '!power-off node5', 'wait 4'],
+    phase: { hasStaleCount: true },
     says: /gives up on node5/,
     never: /gives up on node5\. .*still count 6|tasks running\. The managers still count 6/,
   },
   {
     name: 'a node fails just after its drain',
     moves: [docker('node update --availability drain node4'), '!power-off node4', 'wait 20'],
-    says: /node4 was marked Down/,
-    never: /No task was left/,
+    phase: { outcome: { hadTasks: true } },
+    says: /^The swarm has recovered from losing node4/,
   },
   {
     name: 'a task leaves its volume on one node while another is lost',
     start: 'voting-app',
     moves: ['!cable-cut node3', 'wait 8', '!power-off node5', 'wait 20'],
-    says: /node5 was marked Down.*vote\.2 on node2/,
-    never: /node5 was marked Down after 10 s\. db\.1/,
+    says: /^The swarm carries on without node5\. The lost tasks run again/,
+    never: /without node5\. db\.1|has recovered/,
   },
   {
     name: 'an update has filled the slot of a node that fails',
@@ -215,13 +243,14 @@ testSentences([
       '!daemon-pause node5',
       'wait 20',
     ],
-    says: /node5 was marked Down/,
-    never: /Running again/,
+    phase: { outcome: { moved: [] } },
+    says: /^The swarm carries on without node5/,
   },
   {
     name: 'a scale-up gives way to the loss of a node that had one of its tasks',
     moves: ['!power-off node4', 'wait 2', docker('service scale -d web=12'), 'wait 14'],
-    says: /places web\.5 on node\d and web\.9 on node\d\. New tasks wait for the restart delay/,
+    phase: { placements: [{ task: 'web.5' }, { task: 'web.9' }] },
+    says: /^The scheduler places each replacement.* New tasks wait for the restart delay/,
   },
   {
     name: 'a long restart delay holds up only one of two replacements',
@@ -231,7 +260,8 @@ testSentences([
       '!power-off node5',
       'wait 50',
     ],
-    says: /^The scheduler places slow\.\d on node\d\. New tasks wait/,
+    phase: { placements: [{ task: expect.stringMatching(/^slow\./) }] },
+    says: /^The scheduler places each replacement.* New tasks wait for the restart delay/,
   },
   ...['!power-off node5', docker('node update --availability drain node5')].map((loss) => ({
     name: `a slot that needs many attempts is not left out of the recap after ${loss}`,
@@ -245,6 +275,6 @@ testSentences([
       'wait 15',
     ],
     says: /node5 is (marked Down|drained)/,
-    never: /After \d+ s, (a )?new task/,
+    never: /has recovered|tasks run again|replacement tasks run/,
   })),
 ]);

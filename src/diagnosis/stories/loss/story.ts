@@ -2,6 +2,7 @@
  * Nodes fail, are cut off or leave. If one was the leader, the others elect a new one. The leader waits for the nodes, marks them
  * Down and replaces their tasks. Nodes that go within a second of each other share a story.
  */
+
 import type { Micros } from '../../../protocol/events.ts';
 import type { StoryStep } from '../../../protocol/story.ts';
 import { type EventRef, isAfter, latest, SECOND, toSeconds } from '../../facts/history/event-ref.ts';
@@ -9,18 +10,20 @@ import type { Leadership } from '../../facts/history/raft-history.ts';
 import type { TaskRecord } from '../../facts/history/task-record.ts';
 import { type AbsentNode, hasDeparted, hasNewEntry } from '../../facts/situation/absent-nodes.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
+import { isJob } from '../../facts/situation/slot-failures.ts';
 import { silencingClock } from '../../findings/clock-wrong/rule.ts';
 import { hasBadLink } from '../../findings/link-degraded/rule.ts';
-import { CLUSTER, type Found } from '../../findings/rule.ts';
+import { CLUSTER, type Entry, type Found } from '../../findings/rule.ts';
 import { electionOf, isLatestElection, nextTimeout, REGISTRATION, takingOver, voting, waiting } from '../election.ts';
 import { type Replacement, replacementOf, rescheduling, staysStuck } from '../replacement.ts';
-import { nameOfRecord, placementsOf, problemOf, sorted } from '../slot-progress.ts';
+import { nameOfRecord, placementsOf, problemOf } from '../slot-progress.ts';
 import {
   type Ended,
   INTRO,
   inBursts,
   isTold,
   type Moving,
+  NODES_UNCHANGED,
   PATIENCE,
   scheduling,
   type Teller,
@@ -105,7 +108,7 @@ function tell(loss: Loss, situation: Situation, found: Found): Telling | null {
     (election && !won ? waiting(election, introEnd(action, situation), situation) : null) ??
     (election && takingOver(won, situation)) ??
     (situation.hasLeader
-      ? (heartbeats(loss, action, hasElection, situation) ?? (down && replacing(loss, down, tasks, situation)))
+      ? (heartbeats(loss, action, hasElection, situation) ?? (down && replacing(loss, down, tasks, situation, found)))
       : null);
   const names = nodes.map(({ name }) => name);
   return (
@@ -127,38 +130,6 @@ function wasSilentBefore({ id, node, began, down }: LostNode, { history }: Situa
   const expected = silence && silence.heardAt + (silence.downAt - silence.heardAt) / silence.periods + SECOND;
   const overdueAt = down ? history.nodes.nodes.get(id)?.overdueAt : expected;
   return began.at > (overdueAt ?? Number.POSITIVE_INFINITY);
-}
-
-/**
- * Until a cluster was forced, the node may have worked for the other managers, so its outage has no beginning to count from. The wait
- * for a lost quorum would pass for the time that a leader takes to notice.
- */
-function isTimed(node: LostNode, situation: Situation): boolean {
-  const hasWaited = (won: Leadership): boolean =>
-    isAfter(won, node.began) &&
-    !isAfter(won, node.down ?? won) &&
-    (won.forced !== null || hasAwaitedQuorum(node.began, won, situation));
-  const isForced = ({ forced }: Leadership): boolean => node.wasCutOff === true && isAfter(forced, node.began);
-  const isLate = situation.history.raft.leaderships.some((won) => isForced(won) || hasWaited(won));
-  return node.outage !== null && !isLate && !wasSilentBefore(node, situation);
-}
-
-/** The story of that manager's return tells the election. */
-function hasAwaitedQuorum(leaderLost: EventRef, won: Leadership, { reach, history }: Situation): boolean {
-  const { restored } = history.links;
-  const healed = (name: string): EventRef | null =>
-    restored && reach.group.some((other) => history.links.cutSince(name, other.name, restored.id)) ? restored : null;
-  return reach.group.some(({ name }) => {
-    const { repaired, raftPortOpened } = history.nodes.machines.get(name) ?? {};
-    return [repaired, raftPortOpened, healed(name)].some(
-      (repair) => isAfter(repair, leaderLost) && isAfter(won, repair),
-    );
-  });
-}
-
-/** A host that was off before its cable was pulled has been silent for longer than it has been cut off. */
-function beganWithCable({ name, outage, began }: LostNode, { history }: Situation): boolean {
-  return outage === 'cable' && !isAfter(history.nodes.machines.get(name)?.repaired, began);
 }
 
 function firstStep({ nodes, leaderLost }: Loss): StoryStep {
@@ -252,7 +223,25 @@ function heartbeats({ nodes }: Loss, action: EventRef, hasElection: boolean, sit
 const hasPlacedSuccessor = (record: TaskRecord): boolean =>
   record.slot.slice(record.slot.indexOf(record) + 1).some(({ nodeId }) => nodeId !== null);
 
-function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Situation): Moving | Ended | null {
+/** Every service has its tasks and its data. The lost nodes stay away, and the requests that failed are listed for some seconds more. */
+function isSound({ snapshot }: Situation, found: Found): boolean {
+  const isHarmless = ({ code, severity, traits }: Entry): boolean =>
+    severity === 'note'
+      ? code !== 'volume-left-behind'
+      : traits.aspect === 'absence' || (code === 'requests-failing' && severity === 'progress');
+  return (
+    found.all.every(isHarmless) &&
+    snapshot.services.every((service) => isJob(service) || (service.live ?? service.running) >= service.desired)
+  );
+}
+
+function replacing(
+  loss: Loss,
+  down: EventRef,
+  tasks: Replacement,
+  situation: Situation,
+  found: Found,
+): Moving | Ended | null {
   const { nodes, trigger, leaderLost, won } = loss;
   const { now, reach } = situation;
   const isMoving = now - down.at < PATIENCE;
@@ -269,9 +258,9 @@ function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
       phase: {
         is: 'down',
         node: last.name,
-        seconds: isTimed(last, situation) ? toSeconds((last.down ?? down).at - last.began.at) : null,
+        seconds: last.outage ? toSeconds((last.down ?? down).at - last.began.at) : null,
         hasLeft: last.outage === 'left',
-        isCutOff: last.outage === 'partition' || beganWithCable(last, situation) || last.wasCutOff === true,
+        isCutOff: last.outage === 'partition' || last.outage === 'cable' || last.wasCutOff === true,
         tasks: names,
         ...(hasNewEntry(last, situation.nodeWithId) && { isOldEntry: true }),
         ...(isHeldUp && { isHeldUp }),
@@ -289,35 +278,31 @@ function replacing(loss: Loss, down: EventRef, tasks: Replacement, situation: Si
     return null;
   const machines = nodes.flatMap(({ machine, outage }) => (machine && !hasDeparted(outage) ? machine : []));
   const rejoined = nodes.filter((node) => hasNewEntry(node, situation.nodeWithId)).map(({ name }) => name);
+  const stillRunning = situation.oldContainers(machines);
+  const hasRecovered = stillRunning + tasks.jobTasks === 0 && isSound(situation, found);
   return {
     ended: latest([down, tasks.lastStart]) ?? down,
     stuck: obstacle && { at: 'rescheduled', finding: obstacle },
     outcome: {
-      is: 'nodes',
+      ...NODES_UNCHANGED,
       election:
-        won &&
-        leaderLost &&
-        !won.forced &&
-        !won.ended &&
-        won.leader === reach.leader &&
-        !hasAwaitedQuorum(leaderLost, won, situation)
+        won && leaderLost && !won.forced && !won.ended && won.leader === reach.leader
           ? electionOf(won, leaderLost, situation)
           : null,
       down: {
         nodes: nodes.map(({ name }) => name),
-        seconds: isTimed(nodes[0], situation) ? toSeconds(down.at - trigger.at) : null,
+        seconds: nodes[0].outage ? toSeconds(down.at - trigger.at) : null,
         left: nodes.every(({ outage }) => outage === 'left'),
       },
-      stillRunning: situation.oldContainers(machines),
+      stillRunning,
+      ...(hasRecovered && { hasRecovered }),
       ...(rejoined.length > 0 && { rejoined }),
-      unseated: null,
-      moved: placementsOf(sorted(tasks.started)),
+      moved: placementsOf(tasks.started),
       ...(tasks.lastStart && isAfter(down, tasks.lastStart) && { hasMovedEarlier: true }),
       ...(nodes.some(({ id }) => situation.tasks.countOn(id) > 0) && { hadTasks: true }),
       globalTasks: tasks.globalTasks,
       ...(tasks.jobTasks > 0 && { jobTasks: tasks.jobTasks }),
       problem: problemOf(obstacle),
-      returned: [],
     },
   };
 }

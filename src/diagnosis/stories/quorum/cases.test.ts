@@ -61,7 +61,8 @@ testSentences([
   {
     name: 'all managers are off',
     moves: ['!power-off node1', '!power-off node2', '!power-off node3', 'wait 1'],
-    says: /No manager is at work, and a majority takes 2/,
+    phase: { quorum: { reachable: 0 } },
+    says: /a majority of the managers: 2 of 3/,
   },
   {
     name: 'a stray swarm that has ended does not hide the leader',
@@ -94,6 +95,6 @@ testSentences([
       'wait 30',
     ],
     says: /quorum of 1 is back/,
-    never: /a majority takes 2/,
+    never: /a majority takes 2|managers: 2 of/,
   },
 ]);

@@ -20,7 +20,7 @@ testSentences([
   {
     name: 'only one link of a partition is restored',
     moves: ['!partition node4', 'wait 30', '!link-mend node4 node1', '!link-mend node1 node4'],
-    says: /^Restored links bring node4 back in contact.*Other links are still cut/,
+    says: /^Some links to node4 are restored/,
     never: /The links to node4 are restored/,
   },
   {
@@ -47,31 +47,30 @@ testSentences([
       '!link-mend node2 node1',
       'wait 2',
     ],
-    says: /^The links to node2 are restored\. Out of contact, node2 keeps starting elections/,
+    says: /^The links to node2 are restored\. Out of contact, node2 kept starting elections/,
   },
   {
     name: 'a drained node returns',
     moves: [docker('node update --availability drain node5'), ...reboot('node5'), 'wait 6'],
     says: /gets no tasks while it is drained/,
-    never: /new tasks can go there/,
+    never: /can take new tasks/,
   },
   {
     name: 'a manager returns with a full disk',
     moves: ['!disk-full node3', ...reboot('node3'), 'wait 6'],
     says: /node3 is Ready again, but takes no part in Raft/,
-    never: /as a worker|can take new tasks|new tasks (can )?go there/,
+    never: /as a worker|can take new tasks/,
   },
   {
     name: 'a returning manager brings back the quorum',
     moves: ['!power-off node3', '!power-off node2', 'wait 40', '!power-on node2', 'wait 15'],
-    says: /node2 has rejoined as a follower\. \d tasks? runs? there/,
+    says: /node2 has rejoined as a follower\. node1 was elected leader/,
     never: /marks them all/,
   },
   {
     name: 'a node returns within a second',
     moves: [...reboot('node4', 5), 'wait 12'],
     says: /node4 has rejoined/,
-    never: /client request/,
   },
   {
     name: 'the only manager is reconnected',
@@ -96,17 +95,16 @@ testSentences([
     name: 'the only manager restarts while clients send',
     moves: [docker('node demote node2 node3'), 'wait 5', '!daemon-restart node1', 'wait 11'],
     says: /node1 has rejoined/,
-    never: /During that time/,
   },
   {
     name: 'the leader returns before the election',
     moves: [...reboot('node1', 3), 'wait 25'],
-    says: /elected leader \d+.s after the return/,
+    says: /^node1 has rejoined as a follower\. node2 was elected leader/,
   },
   {
     name: 'two dropped managers return',
     moves: [...DROPPED_MANAGERS_RETURN, 'wait 8'],
-    says: /have rejoined the swarm\. node2 and node3 take no part in Raft/,
+    says: /have rejoined the swarm\. The managers’ Raft group works without node2 and node3/,
   },
   {
     name: 'a cluster is forced long after managers have returned without their logs',
@@ -127,18 +125,18 @@ testSentences([
     name: 'a resumed leader gives up on its own node',
     start: '1+2',
     moves: [...WEB, '!daemon-pause node1', 'wait 40', '!daemon-resume node1', 'wait 20'],
-    says: /node1 was not heard in time and was marked Down for a while, which ends its tasks/,
+    says: /Swarm marked node1 Down for a while, which ended the tasks there/,
     never: /running tasks stay where they are/,
   },
   {
     name: 'a short outage of the leader costs other nodes their tasks',
     moves: ['!cable-cut node1', 'wait 13', '!cable-mend node1', 'wait 30'],
-    says: /node2, node3 and node5 were not heard in time and were marked Down for a while/,
+    says: /Swarm marked node2, node3 and node5 Down for a while/,
   },
   {
     name: 'a task waits for its restart delay',
     moves: [docker('service update -d --restart-delay 120s web'), 'wait 40', '!daemon-restart node4', 'wait 10'],
-    says: /Waiting to start: web\.5\. New tasks wait for the restart delay\.\n[\s\S]*wait for the restart delay/,
+    says: /waits to start web\.5\. New tasks wait for the restart delay\.\n[\s\S]*wait for the restart delay/,
     never: /Starting: web\.5/,
   },
   {
@@ -164,7 +162,7 @@ testSentences([
     name: 'a node returns with a task that was scaled away',
     moves: ['!power-off node4', docker('service scale -d web=2'), 'wait 100', '!power-on node4', 'wait 20'],
     says: /node4/,
-    never: /replicas in 10\d/,
+    never: /node4 is back.*was scaled/s,
   },
   {
     name: 'a node returns long after a global service was created',
@@ -176,6 +174,6 @@ testSentences([
       'wait 20',
     ],
     says: /node4/,
-    never: /deployed in 10\d/,
+    never: /node4 is back.*was deployed/s,
   },
 ]);

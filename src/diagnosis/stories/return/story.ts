@@ -17,13 +17,14 @@ import { pairsOf } from '../../findings/link-pairs.ts';
 import type { Entry, Found } from '../../findings/rule.ts';
 import { electionOf, isLatestElection, REGISTRATION, takingOver, voting, waiting } from '../election.ts';
 import { replacementOf } from '../replacement.ts';
-import { isDelayed, problemOf, sorted } from '../slot-progress.ts';
+import { isDelayed, problemOf, repeatedFailureOf, sorted } from '../slot-progress.ts';
 import {
   type Ended,
   EXPLANATION,
   inBursts,
   isTold,
   type Moving,
+  NODES_UNCHANGED,
   scheduling,
   type Teller,
   type Telling,
@@ -217,13 +218,9 @@ function settling(
     ended: rejoined,
     toldAt,
     outcome: {
-      is: 'nodes',
+      ...NODES_UNCHANGED,
       election: isLeader ? electionOf(won, election, situation) : null,
-      down: null,
-      stillRunning: 0,
       unseated: isLeader && unseated ? unseated.leader : null,
-      moved: [],
-      globalTasks: 0,
       problem: problemOf(obstacle),
       returned,
       ...(!hasTasks && { hasNoTasks: true }),
@@ -250,7 +247,7 @@ function recoveryOf(
   const isOwn = (task: TaskView): boolean => {
     const record = situation.recordOf(task);
     if (task.serviceId && !situation.serviceWithId(task.serviceId)) return false;
-    if (found.get(task.serviceId, 'crash-loop', 'task-rejected', 'unhealthy', 'update-running')) return false;
+    if (repeatedFailureOf(task.serviceId, found) || found.get(task.serviceId, 'update-running')) return false;
     if (record?.unfit && found.get(task.serviceId, 'unschedulable')) return false;
     return !record || ((record.created?.at ?? 0) <= until && !record.failure && !predecessorOf(record)?.failure);
   };

@@ -1,6 +1,5 @@
 /** Services are created or scaled: the desired state is stored, then tasks are created, scheduled and started, or stopped. */
 
-import type { FindingCode } from '../../../protocol/finding.ts';
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import type { ServiceChange, StoryStep } from '../../../protocol/story.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
@@ -10,12 +9,12 @@ import type { TaskRecord } from '../../facts/history/task-record.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob, SETTLES_WITHIN } from '../../facts/situation/slot-failures.ts';
 import { isWanted } from '../../facts/situation/task-index.ts';
-import type { Found } from '../../findings/rule.ts';
+import type { Entry, Found } from '../../findings/rule.ts';
 import { healthWait } from '../health-wait.ts';
-import { isStalled, recentServices } from '../recent-changes.ts';
+import { hasTrouble, isStalled, recentServices } from '../recent-changes.ts';
 import {
   NOTHING_REPLACED,
-  placedTogether,
+  placementsOf,
   problemOf,
   type SlotProgress,
   slotProgress,
@@ -30,8 +29,6 @@ const STORED_WITHIN = 10 * SECOND;
 
 /** A task is usually New for a few milliseconds. */
 const ALLOCATED_WITHIN = SECOND / 2;
-
-const STUCK_AT: Partial<Record<FindingCode, StoryStep>> = { unallocated: 'created', unschedulable: 'scheduled' };
 
 interface Scaling {
   record: ServiceRecord;
@@ -164,7 +161,7 @@ function starting(rollout: Rollout, situation: Situation, found: Found): Moving 
   return {
     step: 'scheduled',
     cause: placed.lastEvent,
-    phase: { is: 'scheduled', placements: placedTogether(rollout, situation) },
+    phase: { is: 'scheduled', placements: placementsOf(starting) },
     pacing: scheduling(`scheduled ${trigger.id}`, 2800, 0.45, true),
   };
 }
@@ -205,8 +202,7 @@ function ending(rollout: Rollout, situation: Situation, found: Found): Moving | 
     problem: problemOf(obstacle),
   } as const;
   if (obstacle) {
-    const isPlaced = obstacle.code === 'unallocated' && obstacle.figures.isOfNode;
-    const at = rollout.shrinks ? 'stopped' : ((isPlaced ? undefined : STUCK_AT[obstacle.code]) ?? 'started');
+    const at = rollout.shrinks ? 'stopped' : stepBlockedBy(obstacle);
     return { ended: latest([action, obstacle.since]) ?? action, stuck: { at, finding: obstacle }, outcome };
   }
   const isUnfinished = rollout.isAwaited || rollout.isInterrupted || pending.length + starting.length > 0;
@@ -217,9 +213,7 @@ function ending(rollout: Rollout, situation: Situation, found: Found): Moving | 
     return task.slot === 0 && isAfter(latest([down, activated]), action);
   };
   if (started.some(isLate)) return null;
-  const lateStarts = group.flatMap(({ record, change }) => startsOfEmptySlots(change, record));
-  const ended =
-    latest([action, lastStart, ...lateStarts, ...removed.map((record) => endOf(record, situation))]) ?? action;
+  const ended = latest([action, lastStart, ...removed.map((record) => endOf(record, situation))]) ?? action;
   if (!lastStart || services[0]?.from !== null) return { ended, outcome };
   // A new service may run a program that exits at once.
   const toldAt = lastStart.at + SETTLES_WITHIN;
@@ -234,13 +228,9 @@ function ending(rollout: Rollout, situation: Situation, found: Found): Moving | 
   };
 }
 
-/** A service has its new size only once the slots that it keeps, and that had no running task at the change, have one. */
-function startsOfEmptySlots(change: EventRef, { slots }: ServiceRecord): (EventRef | null)[] {
-  return [...slots.values()].flatMap((slot) => {
-    const task = slot.findLast(({ created }) => isAfter(change, created ?? change));
-    const isLate = task && !task.isOfUpdate && !slot.at(-1)?.stopped && isAfter(task.running, change);
-    return isLate ? task.running : [];
-  });
+function stepBlockedBy(obstacle: Entry): StoryStep {
+  if (obstacle.code === 'unallocated') return obstacle.figures.isOfNode ? 'started' : 'created';
+  return obstacle.traits.failure === 'waiting' ? 'scheduled' : 'started';
 }
 
 /** A node that was away reports the end of a task only after its return. */
@@ -250,15 +240,6 @@ function endOf({ node, stopped, ended }: TaskRecord, { history }: Situation): Ev
     (repair) => repair && isAfter(repair, stopped) && isAfter(ended, repair),
   );
   return isLate ? stopped : ended;
-}
-
-/** A service that lacks tasks or loses them is not called deployed, scaled or updated. */
-export function hasTrouble(serviceId: string, found: Found): boolean {
-  return found
-    .about(serviceId)
-    .some(({ code, severity }) =>
-      severity === 'note' ? code === 'service-finished' || code === 'no-eligible-node' : code !== 'requests-failing',
-    );
 }
 
 /** A task on an absent node never reports its end, so nothing waits for it. */

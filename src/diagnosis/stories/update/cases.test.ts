@@ -10,7 +10,8 @@ testSentences([
   {
     name: 'an update also adds replicas',
     moves: [docker('service update -d --image nginx:1.27 --replicas 10 web'), 'wait 40'],
-    says: /6 tasks were replaced and now run nginx:1\.27\. 4 tasks were added/,
+    phase: { outcome: { done: 10, added: 4 } },
+    says: /was updated in \d+ s\. Its tasks run nginx:1\.27/,
     never: /replacing.*web\.(9|10)/,
   },
   {
@@ -21,7 +22,7 @@ testSentences([
       ),
       'wait 20',
     ],
-    says: /after the update began\. A new task failed its health check/,
+    says: /previous version\. A new task failed its health check/,
   },
   {
     name: 'a global service is updated',
@@ -41,7 +42,8 @@ testSentences([
       docker('service update -d --constraint-add node.role==manager g'),
       'wait 8',
     ],
-    says: /desired state of 2 tasks is now Shutdown/,
+    phase: { outcome: { stopped: 2 } },
+    says: /changes which nodes get a task/,
     never: /No task was replaced/,
   },
   {
@@ -65,8 +67,8 @@ testSentences([
       docker('service rollback -d web'),
       'wait 25',
     ],
+    phase: { outcome: { done: 6, added: 3 } },
     says: /web was rolled back/,
-    never: /replaced so far: [4-6]/,
   },
   {
     name: 'a rollback undoes only the scaling',
@@ -78,7 +80,7 @@ testSentences([
       docker('service rollback -d web'),
       'wait 30',
     ],
-    says: /was rolled back in.*Its tasks run nginx:1\.27/,
+    says: /was rolled back, and keeps the image nginx:1\.27/,
   },
   {
     name: 'a drain rolls an update back',
@@ -88,24 +90,13 @@ testSentences([
       docker('node update --availability drain node4'),
       'wait 40',
     ],
-    says: /^web is back at its previous version, \d+ s after the update began\. A new task was stopped, because its node was drained/,
+    says: /^web is back at its previous version\. A new task was stopped, because its node was drained/,
   },
   {
     name: 'a start-first update counts a slot once',
     moves: [docker('service update -d --update-order start-first --force web'), 'wait 40'],
     says: /web was updated/,
     never: /6 of 6 done\. Now replacing/,
-  },
-  {
-    name: 'requests fail for another service during a rollback',
-    start: 'blog',
-    moves: [
-      docker('service update -d --image student/blog-ap:v2 blogstack_app'),
-      docker('service update -d --image mysq:8.4 blogstack_db'),
-      'wait 20',
-    ],
-    says: /blogstack_app is back at its previous version/,
-    never: /previous version.*client requests failed/,
   },
   {
     name: 'a service is scaled up and down during an update',
@@ -117,19 +108,13 @@ testSentences([
       docker('service scale -d web=6'),
       'wait 40',
     ],
-    says: /6 tasks were replaced/,
-    never: /were added/,
-  },
-  {
-    name: 'an update takes away the port of the clients',
-    moves: [docker('service update -d --publish-rm 80 --publish-add 80:80/udp web'), 'wait 35'],
-    says: /web was updated/,
-    never: /no client request failed/,
+    phase: { outcome: { done: 6 } },
+    says: /was updated in \d+ s\. Its tasks run nginx:1\.27/,
   },
   {
     name: 'the new task of an update gets no node',
     moves: [docker('service update -d --constraint-add node.role==wroker web'), 'wait 10'],
-    says: /^Updating web: 0 of 6 done\. Scheduler: no suitable node/,
+    says: /^Updating web: 0 of 6 done\. A new task finds no node: “no suitable node/,
   },
   {
     name: 'scaling starts a stuck update again',
@@ -152,7 +137,8 @@ testSentences([
   {
     name: 'a rollback finds the same spec',
     moves: [UPDATE, 'wait 30', UPDATE, 'wait 3', docker('service rollback -d web'), 'wait 5'],
-    says: /^web was rolled back\. No task was replaced\./,
+    phase: { outcome: { done: 0 } },
+    says: /^web was rolled back, and keeps the image/,
   },
   {
     name: 'a new task is killed after its monitor period',
@@ -164,18 +150,6 @@ testSentences([
     ],
     says: /^Updating web.*ended from outside/,
     never: /counts as a failure/,
-  },
-  {
-    name: 'the database is killed during an update of the app',
-    start: 'blog',
-    moves: [
-      docker('service update -d --image student/blog-app:v2 blogstack_app'),
-      'wait 2',
-      docker('kill $(docker ps -q -f name=db)', 2),
-      'wait 40',
-    ],
-    says: /blogstack_app was updated/,
-    never: /was updated.*client requests failed/,
   },
   {
     name: 'a forced update fills the slots that were not restarted',
@@ -193,7 +167,8 @@ testSentences([
       docker('service update -d --force web'),
       'wait 40',
     ],
-    says: /web was updated.* 7 tasks were replaced/,
+    phase: { outcome: { done: 7 } },
+    says: /web was updated/,
   },
   {
     name: 'a rollback waits for a task that never had a node',
@@ -230,7 +205,7 @@ testSentences([
       docker('service rollback -d agent'),
       'wait 20',
     ],
-    says: /rolled back to nginx:1\.26 in \d+ s\. The task on node4 was not replaced/,
+    says: /rolled back to nginx:1\.26\. .* replaced no task on node4/,
   },
   {
     name: 'a second port is published during an update',
@@ -251,7 +226,8 @@ testSentences([
       docker('kill $(docker ps -q)', 3),
       'wait 11',
     ],
-    says: /6 tasks were replaced and now run nginx:1\.27/,
+    phase: { outcome: { done: 6 } },
+    says: /was updated in \d+ s\. Its tasks run nginx:1\.27/,
   },
   {
     name: 'a global service whose tasks have all failed is updated',
@@ -282,7 +258,8 @@ testSentences([
       '!power-on node4',
       'wait 8',
     ],
-    says: /4 tasks were replaced and now run nginx:1\.27\. 1 task was added/,
+    phase: { outcome: { done: 5, added: 1 } },
+    says: /was updated in \d+ s\. Its tasks run nginx:1\.27/,
   },
   {
     name: 'a rollback has nothing to replace on a paused node',
@@ -295,7 +272,7 @@ testSentences([
       docker('service rollback -d g'),
       'wait 30',
     ],
-    says: /^g was rolled back(?!.*was not replaced)/,
+    says: /^g was rolled back(?!.*replaced no task)/,
   },
   {
     name: 'an old task returns during an update',

@@ -1,6 +1,7 @@
 /** A service's spec changes. A rolling update or a rollback replaces its tasks slot by slot, and then completes, pauses or rolls back. */
 
 import type { SpecChanges } from '../../../protocol/event-payloads.ts';
+import { imageChange } from '../../../protocol/image-change.ts';
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import type { StoryOutcome, StoryStep } from '../../../protocol/story.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
@@ -12,8 +13,7 @@ import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';
 import { isWanted } from '../../facts/situation/task-index.ts';
 import type { Entry, Found } from '../../findings/rule.ts';
-import { isStalled, recentServices } from '../recent-changes.ts';
-import { hasTrouble } from '../scale/story.ts';
+import { hasTrouble, isStalled, recentServices } from '../recent-changes.ts';
 import { hasAwaitedItsNode, hasFailed, NOTHING_REPLACED, slotProgress, sorted } from '../slot-progress.ts';
 import { type Ended, isTold, type Moving, scheduling, type Teller, type Telling } from '../telling.ts';
 
@@ -128,12 +128,7 @@ function read(
   const { pending, starting, started, lastStart } = slotProgress(renewed, NOTHING_REPLACED, situation, found);
   const done = Math.min(started.length, total);
   const isAdded = (task: TaskView): boolean => situation.recordOf(task)?.opensSlot === true;
-  // Scaling down keeps the added tasks, which are up to date, in place of old ones.
-  const hasShrunk = [...record.slots.values()].some(
-    (slot) => slot.at(-1)?.stopped?.isRemoved && isAfter(slot.at(-1)?.stopped, update),
-  );
-  const hasGrown = row.mode === 'global' || !isAfter(update, record.scaled?.extended ?? null);
-  const added = hasShrunk || !hasGrown ? 0 : Math.min(done, started.filter(isAdded).length);
+  const added = Math.min(done, started.filter(isAdded).length);
   const skipped = row.mode === 'global' ? skippedNodes(record, from, row, situation) : [];
   // A slot that another story has taken over meanwhile has its new task all the same.
   const isUp = ({ id, created }: TaskRecord): boolean => {
@@ -155,7 +150,7 @@ function read(
       is: 'update',
       service,
       image,
-      keepsImage: keepsImage(changes),
+      keepsImage: imageChange(changes) === null,
       changes,
       result,
       done: result === 'completed' ? Math.max(done, Math.min(total, upToDate())) : done,
@@ -198,23 +193,11 @@ function read(
   // A change that was not committed has started nothing.
   if (!running && situation.now - stateSet.at > SEEN_WITHIN) return null;
   const wait = starting.some((task) => awaitsUnplaced(task, situation)) && { awaitsUnplaced: true as const };
-  // The tasks of a lost node are replaced meanwhile, but not by the rollback.
-  const isUntouched = (task: TaskView): boolean =>
-    !situation.isWatched &&
-    !isAdded(task) &&
-    !situation.recordOf(task)?.slot.some(({ isOfUpdate, created }) => isOfUpdate && isAfter(created, update));
   if (isRollback)
     return {
       step: isManualRollback ? 'slots' : 'rolled-back',
       cause: stateSet.id,
-      phase: {
-        is: 'rolling-back',
-        service,
-        error,
-        ...end,
-        done: Math.max(0, done - added - started.filter(isUntouched).length),
-        ...wait,
-      },
+      phase: { is: 'rolling-back', service, error, ...end, done: done - added, ...wait },
       pacing: scheduling(`rolling-back ${update.id}`, 5000, 5, true),
     };
   const underWay = sorted(pending, starting);
@@ -357,8 +340,4 @@ function isReplacing(record: TaskRecord | undefined, found: Found): boolean {
   return (record?.slot.slice(0, -1) ?? []).some(
     (old) => old.running && !old.ended && !wasGivenUp(old) && !found.absenceOf(old.nodeId),
   );
-}
-
-function keepsImage({ image, previousImage }: SpecChanges): boolean {
-  return typeof image === 'object' ? false : previousImage === undefined;
 }

@@ -43,12 +43,12 @@ test.each([
   {
     name: 'scaling down after a failover',
     moves: ['!power-off node1', 'wait 70', 'node2: docker service scale -d web=5', 'wait 8'],
-    told: [/^node2 was elected leader after 1\d s\. node1 was marked Down/, /^web was scaled from 6 to 5/],
+    told: [/^The swarm has recovered from losing node1\. node2 is the new leader/, /^web was scaled from 6 to 5/],
   },
   {
     name: 'a leader that leaves',
     moves: [docker('swarm leave --force'), 'wait 70'],
-    told: [/^node1 has left the swarm\. It was the leader/, /node1 left, and was marked Down/],
+    told: [/^node1 has left the swarm\. It was the leader/, /^The swarm .* node1\. node\d is the new leader/],
   },
   {
     name: 'a quorum lost by leaving, and a forced new cluster',
@@ -63,7 +63,7 @@ test.each([
       /^Without node2 and node3, the quorum is lost/,
       /accepts no changes/,
       /^node1 has forced a new cluster/,
-      /^node3 and node2 are marked Down\. Running again/,
+      /^The swarm .* node3 and node2\. The lost tasks run again/,
     ],
   },
   {
@@ -75,7 +75,7 @@ test.each([
   {
     name: 'an election during the wait for another node',
     moves: ['!power-off node4', 'wait 10', '!power-off node1', 'wait 54'],
-    told: [/was elected leader after 1\d s\. node1 was marked Down/],
+    told: [/^The swarm has recovered from losing node1\. node\d is the new leader/],
   },
   {
     name: 'a closed VXLAN port',
@@ -101,10 +101,7 @@ test.each([
       docker('node update --availability active node4'),
       'wait 5',
     ],
-    told: [
-      /^node4 is drained\. After \d s, new tasks ran in place of its own: web\.5 on node5/,
-      /^node4 is available, but runs no task/,
-    ],
+    told: [/^node4 is drained, and replacement tasks run on other nodes/, /^node4 is available, but runs no task/],
   },
   {
     name: 'a job',
@@ -152,7 +149,7 @@ test.each([
       docker('service rollback -d web'),
       'wait 40',
     ],
-    told: [/^web was updated/, /^web is rolling back.* so far: 3/, /^web was rolled back to nginx:1\.26/],
+    told: [/^web was updated/, /^web is rolling back/, /^web was rolled back to nginx:1\.26/],
     never: /update delay/,
   },
   {
@@ -281,7 +278,7 @@ test.each([
   {
     name: 'a rollback of a scaling',
     moves: [docker('service scale -d web=8'), 'wait 10', docker('service rollback -d web'), 'wait 15'],
-    told: [/^web was rolled back\. Changes: replicas 8 to 6/],
+    told: [/^web was rolled back, .* Changes: replicas 8 to 6/],
   },
   {
     name: 'a leader whose disk is full',
@@ -327,7 +324,7 @@ test.each([
       'wait 5',
     ],
     told: [/^The links to node3 and node5 are restored/],
-    never: /Its term is now/,
+    never: /kept starting elections/,
   },
   ...['!power-off node5', '!partition node5', docker('node update --availability drain node5')].map((move) => ({
     name: `a task that its restart policy does not replace after ${move}`,
@@ -343,8 +340,8 @@ test.each([
   {
     name: 'nodes that are cut off, and have not failed',
     moves: ['!partition node4 node5', 'wait 30'],
-    told: [/^node4 is marked Down, \d+ s after it was cut off/, /were marked Down/],
-    never: /it failed/,
+    told: [/^node4 is marked Down/, /^The swarm carries on without node4 and node5/],
+    never: /has recovered/,
   },
   {
     name: 'a removed node that is powered on again',

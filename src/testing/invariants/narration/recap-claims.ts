@@ -99,7 +99,7 @@ function movedClaims(moved: readonly Placement[], { truth, trace }: Observation,
 }
 
 function downClaims(
-  { down, stillRunning }: Outcome<'nodes'>,
+  { down, stillRunning, hasRecovered }: Outcome<'nodes'>,
   { truth, trace }: Observation,
   { startedAt }: Span,
 ): Claims {
@@ -121,6 +121,9 @@ function downClaims(
     );
   const { seconds } = down;
   return {
+    'no replicated service lacks tasks if the swarm has recovered':
+      !hasRecovered ||
+      truth.services.every((service) => service.spec.mode.kind !== 'replicated' || !truth.lacksTasks(service)),
     'they are Down': nodes.every((own) => own.length > 0),
     'they were marked Down after that time':
       seconds === null || lastMarks.some(([, { at }]) => areAllDownBy(at) && isDuration(seconds, startedAt, at)),

@@ -2,32 +2,18 @@
 
 import type { CaptionChoice } from '../../../diagnosis/caption/caption-choice.ts';
 import { describeFinding } from '../../../diagnosis/caption/finding-caption.ts';
-import { describePhase } from '../../../diagnosis/stories/phase-text.ts';
-import { describeRecap } from '../../../diagnosis/stories/recap-text.ts';
+import { describePhase, describeRecap } from '../../../diagnosis/stories/story-words.ts';
 import type { CaptionText } from '../../../diagnosis/words/wording.ts';
 import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import type { StoryView } from '../../../protocol/story.ts';
 import { atLevel } from '../../narration/levels.ts';
-import { ruleOf } from '../../narration/rules.ts';
 import type { NarratorLevel } from '../../state/settings.ts';
-
-/** In these phases the rule of the causing event explains the caption, so a beginner reads that rule in plain words. */
-const ruledPhases: readonly StoryView['phase']['is'][] = [
-  'election',
-  'majority',
-  'down',
-  'stored',
-  'task-failed',
-  'update-started',
-];
 
 export interface Reader {
   level: NarratorLevel;
   /** Auto speed is skipping a wait now. */
   skips: boolean;
-  /** A lesson has not shown the clients yet, so their requests would mean nothing. */
-  hidesClients?: boolean;
   /** Returns an event, if the page still has it. */
   eventWithId(id: EventId): TraceEvent | undefined;
 }
@@ -44,15 +30,11 @@ export function describeChoice(
   return { ...note, lead: text.lead, rest: `${note.lead} ${note.rest}` };
 }
 
-function describeStory(story: StoryView, { level, skips, hidesClients, eventWithId }: Reader): CaptionText {
+function describeStory(story: StoryView, { level, skips, eventWithId }: Reader): CaptionText {
   const { phase } = story;
   const cause = eventWithId(story.cause);
-  const text =
-    phase.is === 'recap'
-      ? describeRecap(hidesClients ? { ...phase, requests: null } : phase)
-      : describePhase(phase, skips);
-  const plain = cause && ruledPhases.includes(phase.is) ? ruleOf(cause)?.plain : '';
-  return { ...atLevel(text, cause, level, plain), why: subjectOf(story) };
+  const text = phase.is === 'recap' ? describeRecap(phase) : describePhase(phase, skips);
+  return { ...atLevel(text, phase.is, level, cause), why: subjectOf(story) };
 }
 
 /** No event explains what is not happening. The pages of the node and of the quorum do. */

@@ -1,7 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { describePhase } from '../../../diagnosis/stories/phase-text.ts';
-import { describeRecap } from '../../../diagnosis/stories/recap-text.ts';
+import { describePhase, describeRecap } from '../../../diagnosis/stories/story-words.ts';
 import { createCluster } from '../../../images/clusters.ts';
 import { ambientOrder } from '../../../protocol/network-call.ts';
 import { staleView } from '../../../testing/fixtures/ui/watched.ts';
@@ -90,11 +89,11 @@ describe('at rest', () => {
 
 test('a wait is called skipped only if it is', () => {
   const phase = { is: 'heartbeats', node: 'node1', seconds: 20, running: 4, counted: 6 };
-  const belief = '4 tasks are running, but the managers still count 6.';
+  const reason = 'Missing heartbeats do not show whether a node will come back.';
   expect(read(describePhase(phase, true))).toBe(
-    `Skipping to the end of the 20 s wait: the leader waits before it gives up on node1. ${belief}`,
+    `Skipping ahead: the leader waits before it gives up on node1. ${reason}`,
   );
-  expect(read(describePhase(phase, false))).toBe(`The leader waits before it gives up on node1. ${belief}`);
+  expect(read(describePhase(phase, false))).toBe(`The leader waits before it gives up on node1. ${reason}`);
 });
 
 test.each([
@@ -146,11 +145,11 @@ test.each([
       changes: {},
       error: '',
     },
-    'db was updated in 2 s. 1 task was replaced.',
+    /^db was updated in 2 s\.$/,
   ],
   [
     { is: 'service', services: [{ name: 'web', from: 2, to: 0 }], started: 0, nodes: 0, problem: null },
-    'web was scaled from 2 to 0 replicas in 2 s. The service still exists, but wants no tasks.',
+    'web was scaled from 2 to 0 replicas. The service still exists, but wants no tasks.',
   ],
   [
     { is: 'quorum', quorum: { reachable: 1, total: 3, needed: 2 }, containers: 0 },

@@ -12,7 +12,6 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { eventWithId } from '../../state/event-log.ts';
 import { useFailureTest } from '../../state/failure-test.ts';
 import { useGuide } from '../../state/guide.ts';
-import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useSettings } from '../../state/settings.ts';
 import { useShownStory } from '../../state/stories.ts';
 import { type Cluster, describeCluster } from './idle-caption.ts';
@@ -38,7 +37,6 @@ export function useCaption(parts: StoryParts | null): { text: CaptionText; story
   const healthy = useHealthyText(choice.is === 'healthy');
   const level = useSettings((state) => state.narratorLevel);
   const skips = useCluster(({ time }) => isSkipping(time));
-  const hidesClients = useHiddenParts(({ hidden }) => hidden.includes('network'));
   const branch = useCluster((state) => state.branch);
   const report = useFailureTest(({ isOpen, progress, result }) =>
     isOpen && !progress && result?.branch === branch && !result.isOutdated ? result.report : null,
@@ -52,7 +50,6 @@ export function useCaption(parts: StoryParts | null): { text: CaptionText; story
   const reader = {
     level,
     skips,
-    hidesClients,
     eventWithId: (id: number) => eventWithId(useCluster.getState().events.list, id),
   };
   return { text: parts.describeChoice(choice, findings, reader), story: choice.story };

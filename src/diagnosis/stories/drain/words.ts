@@ -1,0 +1,21 @@
+import { t } from '@lingui/core/macro';
+import { type CaptionText, say } from '../../words/wording.ts';
+import { type Outcome, type PhaseWords, taskList } from '../shared-words.ts';
+
+export const drainPhases = {
+  draining: ({ node, ...phase }) => {
+    const tasks = taskList(phase.tasks);
+    if (!tasks && phase.delayed)
+      return say(t`${node} is drained.`, t`A task that waits to start there may stay until its wait is over.`);
+    return say(t`${node} is drained.`, tasks ? t`The leader stops ${tasks} there.` : t`The leader replaces its tasks.`);
+  },
+} satisfies Partial<PhaseWords>;
+
+export function drainRecap({ node, moved, globalTasks }: Outcome<'drain'>): CaptionText {
+  return say(
+    moved.length > 0 ? t`${node} is drained, and replacement tasks run on other nodes.` : t`${node} is drained.`,
+    globalTasks > 0
+      ? t`Tasks of global services are not replaced elsewhere.`
+      : t`A drained node stays in the swarm, but gets no tasks.`,
+  );
+}

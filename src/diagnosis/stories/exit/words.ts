@@ -1,0 +1,24 @@
+import { t } from '@lingui/core/macro';
+import { isNumbered } from '../../../protocol/task-slot.ts';
+import { exitText } from '../../words/findings/task-words.ts';
+import { type CaptionText, say } from '../../words/wording.ts';
+import { type Outcome, type PhaseWords, startText } from '../shared-words.ts';
+
+export const exitPhases = {
+  'task-failed': (phase) => say(exitText(phase), t`The restart policy decides whether a new task replaces it.`),
+  'restart-delay': ({ placement: { task, node }, isDelayed }, skips) =>
+    say(
+      isNumbered(task) ? t`A new ${task} is assigned to ${node}.` : t`A new task of ${task} is assigned to ${node}.`,
+      startText(isDelayed, skips),
+    ),
+} satisfies Partial<PhaseWords>;
+
+export function exitRecap({ task, node }: Outcome<'container'>, time: string): CaptionText {
+  if (node === null) return say(t`${task} has ended.`);
+  return say(
+    isNumbered(task)
+      ? t`${task} is running again, as a new task on ${node}.`
+      : t`A new task of ${task} runs on ${node}.`,
+    t`Replacing it took ${time}, including any restart delay.`,
+  );
+}

@@ -1,0 +1,24 @@
+import { plural, t } from '@lingui/core/macro';
+import { type CaptionText, listOf, say } from '../../words/wording.ts';
+import type { Outcome, PhaseWords } from '../shared-words.ts';
+
+export const jobPhases = {
+  job: ({ service, completed, total }) =>
+    say(
+      t`The job ${service} has completed ${completed} of ${total} tasks.`,
+      t`A task of a job is done when it exits with code 0.`,
+    ),
+} satisfies Partial<PhaseWords>;
+
+export function jobRecap({ service, completed, unfinished = [] }: Outcome<'job'>, time: string): CaptionText {
+  const nodes = listOf(unfinished);
+  const lead = t`The job ${service} has finished in ${time}.`;
+  if (nodes) return say(lead, t`The managers count no completed task on ${nodes}.`);
+  return say(
+    lead,
+    plural(completed, {
+      one: 'Its task completed, and is not restarted.',
+      other: 'Its # tasks completed, and are not restarted.',
+    }),
+  );
+}

@@ -1,0 +1,78 @@
+/** The stories of a loss and of a return tell their elections in these words too. */
+import { t } from '@lingui/core/macro';
+import { type CaptionText, listOf, say } from '../../words/wording.ts';
+import type { Outcome, PhaseWords } from '../shared-words.ts';
+
+export const leaderPhases = {
+  'stepped-down': ({ leader, by }, skips) => {
+    if (!by) return say(t`${leader} has stepped down as leader.`, timerText(skips));
+    const { node } = by;
+    return say(
+      t`${node} has unseated the leader, ${leader}.`,
+      t`It came back with a higher term (election number), which makes any leader step down.`,
+    );
+  },
+  'leader-stopped': ({ leader }) =>
+    say(t`The leader, ${leader}, has stopped its manager.`, t`Its disk was too full to store a change.`),
+  timers: ({ missLeader }, skips) =>
+    say(
+      missLeader
+        ? t`The other managers expect a heartbeat from the leader.`
+        : t`A majority of the managers is up, but has no leader.`,
+      timerText(skips),
+    ),
+  election: ({ candidates, needed, isHandover }) => {
+    const candidate = listOf(candidates);
+    if (needed === 1)
+      return say(t`${candidate} starts an election.`, t`As the only manager, it needs only its own vote.`);
+    const rule = t`Winning takes the votes of a majority of the managers.`;
+    if (isHandover) return say(t`The leader has asked ${candidate} to take over.`, rule);
+    if (candidates.length > 1) return say(t`${candidate} timed out and compete in an election.`, rule);
+    return say(t`${candidate} timed out and started an election.`, rule);
+  },
+  'split-vote': ({ term, needed, awaited, behind }, skips) => {
+    const voters = listOf(awaited);
+    if (voters)
+      return say(
+        t`The election for term ${term} still waits for ${voters}.`,
+        t`If a timer runs out first, a new election starts.`,
+      );
+    return say(
+      behind
+        ? t`${behind} was refused a vote, because its Raft log is behind.`
+        : t`No candidate has ${needed} votes in term ${term}.`,
+      skips ? timerText(skips) : t`The next random timeout starts a new election.`,
+    );
+  },
+  majority: ({ leader, total }) =>
+    total === 1
+      ? say(t`${leader} is the leader.`, t`As the only manager, it needs only its own vote.`)
+      : say(t`${leader} is the new leader.`, t`A majority of the managers has voted for it.`),
+  'unknown-nodes': ({ leader, isForced, isOver }) => {
+    const rest = isOver ? t`No node is Unknown any more.` : t`A working node counts as Unknown until it reports in.`;
+    if (isForced) return say(t`${leader} has forced a new cluster, and leads it as the only manager.`, rest);
+    return say(isOver ? t`${leader} has taken over.` : t`${leader} cannot know yet which nodes are alive.`, rest);
+  },
+} satisfies Partial<PhaseWords>;
+
+const timerText = (skips: boolean): string =>
+  skips
+    ? t`Skipping ahead until a manager’s timer runs out and starts an election.`
+    : t`The first manager whose timer runs out starts an election.`;
+
+export function leaderRecap({ election, interrupted }: Outcome<'nodes'>): CaptionText {
+  const leader = election?.leader ?? '';
+  return say(t`${leader} was elected leader.`, interruptedText(interrupted));
+}
+
+export const newClusterRecap = ({ leader }: Outcome<'new-cluster'>): CaptionText =>
+  say(
+    t`${leader} now leads as the only manager.`,
+    t`It has kept the services, but needs more managers to tolerate a failure.`,
+  );
+
+/** Returns an empty string if there are no such nodes. */
+export function interruptedText(names: readonly string[] = []): string {
+  const nodes = listOf(names);
+  return nodes && t`Swarm marked ${nodes} Down for a while, which ended the tasks there.`;
+}

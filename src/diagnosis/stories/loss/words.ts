@@ -1,0 +1,77 @@
+import { t } from '@lingui/core/macro';
+import { stillRunningText } from '../../words/findings/node-words.ts';
+import { outageText } from '../../words/findings/outage-text.ts';
+import { type CaptionText, listOf, say } from '../../words/wording.ts';
+import { type Outcome, type Phase, type PhaseWords, startText, taskList } from '../shared-words.ts';
+
+export const lossPhases = {
+  failed: (phase) => say(failureText(phase), reactionText(phase)),
+  heartbeats: (phase, skips) => {
+    const node = phase.isOldEntry ? oldEntryOf(phase.node) : phase.node;
+    return say(
+      skips
+        ? t`Skipping ahead: the leader waits before it gives up on ${node}.`
+        : t`The leader waits before it gives up on ${node}.`,
+      phase.hasLeft
+        ? t`A node that leaves does not tell the managers.`
+        : t`Missing heartbeats do not show whether a node will come back.`,
+    );
+  },
+  down: ({ node, isOldEntry, isHeldUp, ...phase }) => {
+    const tasks = taskList(phase.tasks);
+    return say(
+      isOldEntry ? t`The old entry of ${node} is marked Down.` : t`${node} is marked Down.`,
+      isHeldUp
+        ? t`No node has been assigned yet to replace ${tasks}.`
+        : t`To get back to the desired count, the leader replaces ${tasks}.`,
+    );
+  },
+  rescheduling: ({ awaitsStop, isDelayed }, skips) =>
+    say(
+      t`The scheduler places each replacement task on a node.`,
+      awaitsStop ? t`New tasks wait for the old ones to stop.` : startText(isDelayed, skips),
+    ),
+} satisfies Partial<PhaseWords>;
+
+const oldEntryOf = (node: string): string => t`the old entry of ${node}`;
+
+function failureText({ nodes, outage, isAlike }: Phase<'failed'>): string {
+  const names = listOf(nodes);
+  if (nodes.length === 1 || (isAlike && outage === 'partition')) return outageText(names, outage);
+  return isAlike && outage === 'power' ? t`${names} are powered off.` : t`${names} no longer report to the swarm.`;
+}
+
+function reactionText({ nodes, role, quorum, leader, isDoubtful, awaited }: Phase<'failed'>): string {
+  const { reachable, total, needed } = quorum;
+  if (reachable < needed) return t`The swarm has no quorum, so nobody reacts.`;
+  if (role === 'leader' && nodes.length > 1)
+    return t`One of them was the leader, and the other managers do not know yet.`;
+  if (role === 'leader') return t`It was the leader, and the other managers do not know yet.`;
+  if (role === 'manager' && (awaited || isDoubtful)) return t`The other managers may not all reach each other.`;
+  if (role === 'manager') return t`${reachable} of ${total} managers are still a majority, so the quorum holds.`;
+  if (leader === null) return t`The swarm has no working leader, so nobody reacts yet.`;
+  return t`The leader does not know yet, but will notice the missing heartbeats.`;
+}
+
+export function lossRecap(outcome: Outcome<'nodes'>, lost: readonly string[]): CaptionText {
+  const { hasRecovered, rejoined = [] } = outcome;
+  const nodes = listOf(lost.map((node) => (rejoined.includes(node) ? oldEntryOf(node) : node)));
+  return say(
+    hasRecovered ? t`The swarm has recovered from losing ${nodes}.` : t`The swarm carries on without ${nodes}.`,
+    aftermathText(outcome),
+  );
+}
+
+/** A surprise comes before the good news. */
+function aftermathText({ election, moved, stillRunning, globalTasks, jobTasks }: Outcome<'nodes'>): string {
+  const leader = election?.leader;
+  if (stillRunning > 0) return stillRunningText(stillRunning);
+  if (jobTasks) return t`Tasks of jobs are not replaced elsewhere.`;
+  if (leader && moved.length === 0) return t`${leader} is the new leader.`;
+  if (leader && globalTasks > 0) return t`${leader} is the new leader, and the lost replicas run again elsewhere.`;
+  if (leader) return t`${leader} is the new leader, and the lost tasks run again elsewhere.`;
+  if (moved.length === 0) return globalTasks > 0 ? t`Tasks of global services are not replaced elsewhere.` : '';
+  return globalTasks > 0
+    ? t`The lost tasks run again, except those of global services.`
+    : t`The lost tasks run again, as new containers.`;
+}

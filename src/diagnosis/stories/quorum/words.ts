@@ -1,0 +1,55 @@
+import { plural, t } from '@lingui/core/macro';
+import { lockedText } from '../../words/findings/outage-text.ts';
+import { type CaptionText, listOf, say } from '../../words/wording.ts';
+import type { Outcome, PhaseWords } from '../shared-words.ts';
+
+export const quorumPhases = {
+  'quorum-lost': ({ quorum: { total, needed }, ...phase }) => {
+    const nodes = listOf([...new Set(phase.nodes)]);
+    if (total === 1)
+      return say(
+        t`Without ${nodes}, no manager is at work.`,
+        t`No other node can take over, because workers do not vote.`,
+      );
+    return say(
+      nodes ? t`Without ${nodes}, the quorum is lost.` : t`The quorum is lost.`,
+      t`Every change needs a majority of the managers: ${needed} of ${total}.`,
+    );
+  },
+  'stepping-down': ({ leader }, skips) =>
+    say(
+      t`${leader} still acts as leader, but cannot change anything.`,
+      skips ? t`Skipping ahead until it notices and steps down.` : t`It will notice and step down.`,
+    ),
+  'no-leader': ({ locked }) =>
+    say(t`The swarm has no leader.`, lockedText(locked) || t`Too few managers are in contact to elect one.`),
+  'changes-refused': () =>
+    say(
+      t`The swarm cannot change anything.`,
+      t`Commands such as \`docker service scale\` fail or hang, and failed tasks are not replaced.`,
+    ),
+  'still-serving': ({ containers }) =>
+    containers === 0
+      ? say(t`No container is running in the swarm.`, t`No task can be started until the quorum is back.`)
+      : say(
+          plural(containers, { one: '# container keeps running.', other: '# containers keep running.' }),
+          t`Running tasks and published ports do not need a leader.`,
+        ),
+} satisfies Partial<PhaseWords>;
+
+export function quorumRecap(outcome: Outcome<'quorum'>): CaptionText {
+  const { reachable, total } = outcome.quorum;
+  return say(
+    reachable === 0
+      ? t`With no manager at work, the swarm accepts no changes.`
+      : t`With ${reachable} of ${total} managers in contact, the swarm accepts no changes.`,
+    prospectText(outcome),
+  );
+}
+
+function prospectText({ quorum: { needed }, containers, locked, isFinal }: Outcome<'quorum'>): string {
+  if (isFinal) return t`Too few managers can return, so the quorum cannot come back by itself.`;
+  if (locked) return lockedText(locked);
+  if (containers === 0) return t`It recovers once the quorum of ${needed} is back.`;
+  return t`Containers keep running, and it recovers once the quorum of ${needed} is back.`;
+}

@@ -1,0 +1,60 @@
+import { plural, t } from '@lingui/core/macro';
+import type { ServiceChange } from '../../../protocol/story.ts';
+import { type CaptionText, listOf, say } from '../../words/wording.ts';
+import { type Outcome, type PhaseWords, startText, taskList } from '../shared-words.ts';
+
+export const scalePhases = {
+  storing: ({ services }) => say(t`The leader stores the desired state.`, desiredText(services)),
+  stored: ({ services }) => say(t`The desired state is stored.`, desiredText(services)),
+  created: (phase) => {
+    const tasks = taskList(phase.tasks);
+    return say(
+      t`The orchestrator creates ${tasks}.`,
+      phase.staysNew
+        ? t`A task is New until its networking is set up.`
+        : t`Each task is an order to run one container.`,
+    );
+  },
+  scheduled: () => say(t`The scheduler places each new task on a node.`, startText(false, false)),
+  checking: (phase) => {
+    const tasks = taskList(phase.tasks);
+    return phase.hasPassed
+      ? say(t`A health check of ${tasks} has passed.`, t`The leader has yet to learn of it.`)
+      : say(t`Swarm waits for a health check of ${tasks} to pass.`, t`Only then does a task count as Running.`);
+  },
+  verifying: (phase) => {
+    const tasks = taskList(phase.tasks, true);
+    return say(
+      plural(phase.tasks.length, { one: `${tasks} has started.`, other: `${tasks} have started.` }),
+      t`The next seconds show whether the program stays up.`,
+    );
+  },
+  stopping: ({ total }) =>
+    say(
+      plural(total, { one: 'The orchestrator removes # task.', other: 'The orchestrator removes # tasks.' }),
+      t`That brings the service down to its desired count.`,
+    ),
+} satisfies Partial<PhaseWords>;
+
+function desiredText(changes: readonly ServiceChange[]): string {
+  const services = listOf(changes.map(({ name }) => name));
+  const to = changes[0]?.to ?? null;
+  if (changes.length > 1) return t`It describes ${services}.`;
+  if (to === null) return t`${services} should have a task on every eligible node.`;
+  return plural(to, { one: `${services} should have # replica.`, other: `${services} should have # replicas.` });
+}
+
+export function scaleRecap({ services: changes, started }: Outcome<'service'>): CaptionText {
+  const services = listOf(changes.map(({ name }) => name));
+  const [{ from, to } = { from: null, to: null }] = changes;
+  const isScaled = changes.length === 1 && from !== null && to !== null;
+  const lead = isScaled
+    ? plural(to, {
+        one: `${services} was scaled from ${from} to # replica.`,
+        other: `${services} was scaled from ${from} to # replicas.`,
+      })
+    : plural(changes.length, { one: `${services} was deployed.`, other: `${services} were deployed.` });
+  if (started > 0) return say(lead, plural(started, { one: 'One new task started.', other: '# new tasks started.' }));
+  if (isScaled && to === 0) return say(lead, t`The service still exists, but wants no tasks.`);
+  return say(lead, isScaled && to < from ? t`Scaling down restarts no other task.` : t`No task had to be started.`);
+}

@@ -1,0 +1,56 @@
+/** The caption of a story is a headline and at most one more sentence. The picture shows placements, votes, timers and requests. */
+import type { StoryPhase, StoryRecap } from '../../protocol/story.ts';
+import { type CaptionText, duration } from '../words/wording.ts';
+import { drainPhases, drainRecap } from './drain/words.ts';
+import { exitPhases, exitRecap } from './exit/words.ts';
+import { jobPhases, jobRecap } from './job/words.ts';
+import { leaderPhases, leaderRecap, newClusterRecap } from './leader/words.ts';
+import { lossPhases, lossRecap } from './loss/words.ts';
+import { quorumPhases, quorumRecap } from './quorum/words.ts';
+import { returnPhases, returnRecap } from './return/words.ts';
+import { scalePhases, scaleRecap } from './scale/words.ts';
+import type { Phase, PhaseWords } from './shared-words.ts';
+import { changeRecap, updatePhases, updateRecap } from './update/words.ts';
+
+const PHASES: PhaseWords = {
+  ...drainPhases,
+  ...exitPhases,
+  ...jobPhases,
+  ...leaderPhases,
+  ...lossPhases,
+  ...quorumPhases,
+  ...returnPhases,
+  ...scalePhases,
+  ...updatePhases,
+};
+
+/** `skips`: auto speed is skipping a wait now. */
+export function describePhase<Name extends StoryPhase['is']>(phase: Phase<Name>, skips: boolean): CaptionText {
+  const name: Name = phase.is;
+  return PHASES[name](phase, skips);
+}
+
+/** Says the outcome first. A story that is stuck has the words of its finding instead. */
+export function describeRecap({ outcome, seconds }: StoryRecap): CaptionText {
+  switch (outcome.is) {
+    case 'nodes':
+      if (outcome.down) return lossRecap(outcome, outcome.down.nodes);
+      return outcome.returned.length > 0 ? returnRecap(outcome) : leaderRecap(outcome);
+    case 'new-cluster':
+      return newClusterRecap(outcome);
+    case 'quorum':
+      return quorumRecap(outcome);
+    case 'drain':
+      return drainRecap(outcome);
+    case 'container':
+      return exitRecap(outcome, duration(seconds));
+    case 'job':
+      return jobRecap(outcome, duration(seconds));
+    case 'service':
+      return scaleRecap(outcome);
+    case 'changed':
+      return changeRecap(outcome);
+    case 'update':
+      return updateRecap(outcome, duration(seconds));
+  }
+}
