@@ -5,8 +5,14 @@ import { mainChanges } from './main-changes.ts';
 
 /** Returns a phrase for each change, most important first. */
 export function changePhrases(changes: SpecChanges): string[] {
-  const { forced, settings = [] } = changes;
-  return [...mainChanges(changes), ...settings.map(settingPhrase), ...(forced ? [t`forced update`] : [])];
+  const { forced, rollback, settings = [] } = changes;
+  return [...mainChanges(changes), ...settings.map(settingPhrase), ...(forced && !rollback ? [t`forced update`] : [])];
+}
+
+/** Returns an empty string if there are no phrases. */
+export function changesText(phrases: readonly string[]): string {
+  const summary = phrases.join(', ');
+  return summary && t`Changes: ${summary}.`;
 }
 
 /** `environment (MODE added)`, or `command changed` for a setting without named entries. */

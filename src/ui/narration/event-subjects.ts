@@ -1,11 +1,11 @@
 /** Resolves the ids in an event to the names that people use. */
 
 import { t } from '@lingui/core/macro';
-import { shortId } from '../../diagnosis/words/docker-terms.ts';
+import { shortContainerName, shortId, shortImageName } from '../../diagnosis/words/docker-terms.ts';
+import type { CaptionText } from '../../diagnosis/words/wording.ts';
 import type { EventKind, EventOf, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { nodeWithId, serviceWithId, splitRef, taskName, taskWithId } from '../state/rows.ts';
-import type { Sentence } from './sentence.ts';
 import { isUncommitted } from './uncommitted.ts';
 
 /** Looks names up by id. Each returns undefined for an object that no longer exists. */
@@ -59,11 +59,14 @@ export interface Subjects {
   /** For a sentence that names no node. A task without a number is told from its service by its node. */
   taskOnNode: string;
   network: string;
+  /** From the payload's `name` and `image`, without task id and digest. */
+  container: string;
+  image: string;
 }
 
 /** A sentence for every kind in `Payloads`. The compiler rejects a missing kind and an unknown one. */
 export type SentenceTable<Payloads> = {
-  [Kind in keyof Payloads & EventKind]: (data: EventOf<Kind>['data'], subjects: Subjects) => Sentence;
+  [Kind in keyof Payloads & EventKind]: (data: EventOf<Kind>['data'], subjects: Subjects) => CaptionText;
 };
 
 /** Prefers the snapshot's names, then those in the payload, which outlive the objects, then short ids. */
@@ -85,6 +88,8 @@ export function subjectsOf({ objects, machine, data }: TraceEvent, names: Names)
     task,
     taskOnNode: task && task === service && node ? t`${task} on ${node}` : task,
     network: names.network?.(networkId) ?? shortId(networkId),
+    container: 'name' in data && data.name ? shortContainerName(data.name) : '',
+    image: 'image' in data && typeof data.image === 'string' ? shortImageName(data.image) : '',
   };
 }
 

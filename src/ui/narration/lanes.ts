@@ -2,19 +2,10 @@
 import type { EventKind, EventLane } from '../../protocol/events.ts';
 
 /** A lane of the timeline. Heartbeats are not events, so their lane is drawn from snapshots. */
-export type TimelineLane =
-  | 'commands'
-  | 'faults'
-  | 'raft'
-  | 'nodes'
-  | 'scheduling'
-  | 'tasks'
-  | 'network'
-  | 'traffic'
-  | 'heartbeats';
+export type TimelineLane = (typeof timelineLanes)[number];
 
 /** The timeline's lanes, from top to bottom. */
-export const timelineLanes: readonly TimelineLane[] = [
+export const timelineLanes = [
   'commands',
   'faults',
   'raft',
@@ -24,7 +15,7 @@ export const timelineLanes: readonly TimelineLane[] = [
   'network',
   'traffic',
   'heartbeats',
-];
+] as const;
 
 const laneOfProtocol: Readonly<Record<EventLane, TimelineLane>> = {
   you: 'commands',

@@ -5,7 +5,7 @@ import type { TraceEvent } from '../../protocol/events.ts';
 import { useCapability } from '../state/capabilities.ts';
 import { ruleOf } from './rules.ts';
 
-export function RuleLine({ event }: { event: Pick<TraceEvent, 'kind'> }) {
+export function RuleLine({ event }: { event: TraceEvent }) {
   const found = ruleOf(event);
   const hasInternals = useCapability('internals');
   if (!found) return null;
@@ -15,7 +15,7 @@ export function RuleLine({ event }: { event: Pick<TraceEvent, 'kind'> }) {
       <p className="font-semibold text-t1">{t`How Swarm works`}</p>
       <p className="mt-0.5">{rule}</p>
       {simplified && hasInternals && <p className="mt-1">{t`Simplified: ${simplified}`}</p>}
-      {url && (
+      {source && (
         <a
           href={url}
           target="_blank"

@@ -6,11 +6,11 @@ export interface Rule {
   /** Prefixes of the event kinds that it explains. */
   kinds: readonly string[];
   rule: string;
-  /** The name and address of the source. Both are empty for the simulated hardware. */
-  source: string;
-  url: string;
-  /** How the simulation differs from real Docker here. Empty if users cannot tell. */
-  simplified: string;
+  /** The name and address of the source. Both are absent for the simulated hardware. */
+  source?: string;
+  url?: string;
+  /** How the simulation differs from real Docker here. Absent if users cannot tell. */
+  simplified?: string;
 }
 
 const swarmkit = (path: string) => ({
@@ -26,32 +26,27 @@ export const rules: readonly Rule[] = [
     kinds: ['raft.election'],
     rule: t`A follower that hears from no leader within its election timeout (random, 10 to 19 s by default) becomes a candidate and requests votes.`,
     ...paper('5.2'),
-    simplified: '',
   },
   {
     kinds: ['raft.vote'],
     rule: t`A manager votes once per term, and only for a candidate whose log is at least as up to date as its own.`,
     ...paper('5.2, 5.4.1'),
-    simplified: '',
   },
   {
     kinds: ['raft.stepped-down'],
     rule: t`A leader steps down when it sees a newer term, or when it hears from no majority within an election timeout (CheckQuorum).`,
     source: 'etcd raft raft.go',
     url: 'https://github.com/etcd-io/raft/blob/main/raft.go',
-    simplified: '',
   },
   {
     kinds: ['raft.leader', 'manager.leader'],
     rule: t`The candidate with the votes of a majority becomes the leader. Only the leader runs the scheduler, the orchestrators and the dispatcher.`,
     ...swarmkit('manager/manager.go'),
-    simplified: '',
   },
   {
     kinds: ['raft.snapshot'],
     rule: t`Every 10,000 entries by default, a manager takes a snapshot and keeps only the last 500 entries. A follower that needs older ones receives the snapshot.`,
     ...swarmkit('manager/state/raft/storage.go'),
-    simplified: '',
   },
   {
     kinds: ['raft.', 'store.commit'],
@@ -87,25 +82,21 @@ export const rules: readonly Rule[] = [
     kinds: ['cluster.'],
     rule: t`The swarm's settings are one replicated object that every manager follows.`,
     ...swarmkit('manager/controlapi/cluster.go'),
-    simplified: '',
   },
   {
     kinds: ['secret.', 'config.'],
     rule: t`A secret or config is sent only to nodes with a task that uses it. A node discards it with the last such task.`,
     ...swarmkit('manager/dispatcher/assignments.go'),
-    simplified: '',
   },
   {
     kinds: ['manager.failed'],
     rule: t`A manager that cannot write its Raft log stops, and is restarted later.`,
     ...swarmkit('node/node.go'),
-    simplified: '',
   },
   {
     kinds: ['container.health'],
     rule: t`A task with a health check stays Starting until the check passes. After too many consecutive failures, its container is stopped.`,
     ...moby('daemon/health.go'),
-    simplified: '',
   },
   {
     kinds: ['node.role', 'manager.'],
@@ -123,25 +114,21 @@ export const rules: readonly Rule[] = [
     kinds: ['node.availability', 'node.updated'],
     rule: t`A drained node gets no new tasks and loses those it has, except those of jobs. A paused node keeps its tasks.`,
     ...swarmkit('manager/orchestrator/replicated/tasks.go'),
-    simplified: '',
   },
   {
     kinds: ['service.update.', 'service.update-status', 'service.rolled'],
     rule: t`A rolling update replaces a few tasks at a time and monitors each new one. On failure it pauses, continues or rolls back, as configured.`,
     ...swarmkit('manager/orchestrator/update/updater.go'),
-    simplified: '',
   },
   {
     kinds: ['task.created', 'task.desired', 'service.'],
     rule: t`The orchestrator keeps one task for each replica, or on each eligible node for a global service. If the restart policy allows, it replaces a failed task.`,
     ...swarmkit('manager/orchestrator/replicated/slot.go'),
-    simplified: '',
   },
   {
     kinds: ['task.reaped', 'task.removed'],
     rule: t`Each slot keeps a limited task history (5 tasks by default). Older tasks are deleted, and so are those of a removed slot or service.`,
     ...swarmkit('manager/orchestrator/taskreaper/task_reaper.go'),
-    simplified: '',
   },
   {
     kinds: ['container.', 'image.'],
@@ -152,15 +139,13 @@ export const rules: readonly Rule[] = [
   {
     kinds: ['task.', 'agent.'],
     rule: t`A task's state only moves forward. The agent reports each state to the dispatcher.`,
-    source: 'swarmkit design/task_model.md',
-    url: 'https://github.com/moby/swarmkit/blob/master/design/task_model.md',
+    ...swarmkit('design/task_model.md'),
     simplified: t`Containers run small stand-in programs, whose use of CPU and memory is not real.`,
   },
   {
     kinds: ['dns.'],
     rule: t`Docker's DNS server on each node resolves a service's name for containers that share a network with it, while it knows a running task.`,
     ...moby('daemon/libnetwork/resolver.go'),
-    simplified: '',
   },
   {
     kinds: ['packet.', 'input.connection', 'endpoint.', 'load.'],
@@ -178,35 +163,26 @@ export const rules: readonly Rule[] = [
   {
     kinds: ['net.dropped'],
     rule: t`A message on a broken link is lost. TCP retransmits it until it gives up.`,
-    source: '',
-    url: '',
     simplified: t`TCP is simulated as ordered messages with retransmission, without segments or windows.`,
   },
   {
     kinds: ['input.firewall'],
     rule: t`Swarm does not know about firewall rules. It notices one only if its own messages stop arriving.`,
-    source: '',
-    url: '',
-    simplified: '',
   },
   {
     kinds: ['input.fault', 'machine.', 'daemon.', 'disk.'],
     rule: t`A host that fails or is cut off cannot announce it. The other nodes notice only that its messages stop arriving.`,
-    source: '',
-    url: '',
-    simplified: '',
   },
   {
     kinds: ['input.request', 'request.refused'],
     rule: t`A docker command sends Engine API requests to one daemon. A manager forwards changes to the leader.`,
     ...moby('daemon/server/router/swarm/cluster_routes.go'),
-    simplified: '',
   },
 ];
 
 /** Returns the rule that an event follows, or null if there is none. */
-export function ruleOf(event: Pick<TraceEvent, 'kind'> | TraceEvent): Rule | null {
-  const kind = 'data' in event ? topicOf(event) : event.kind;
+export function ruleOf(event: TraceEvent): Rule | null {
+  const kind = topicOf(event);
   return rules.find(({ kinds }) => kinds.some((prefix) => kind.startsWith(prefix))) ?? null;
 }
 

@@ -16,7 +16,10 @@ const longError = `rpc error: code = Unknown desc = ${'Something went wrong. '.r
 describe('sentences', () => {
   it.each([
     ['You powered off node6.', event('input.fault', { kind: 'power-off', machine: 'node6' })],
-    ['You partitioned 5 nodes from the rest.', event('input.fault', { kind: 'partition', machines: [...'abcde'] })],
+    [
+      'You partitioned a, b, c and 2 more from the rest.',
+      event('input.fault', { kind: 'partition', machines: [...'abcde'] }),
+    ],
     [
       'You set the clock of node4 ahead by 1 h 0 min. This changes its timestamps, but not its timers.',
       event('input.fault', { kind: 'clock-jump', machine: 'node4', seconds: 3600 }),
@@ -108,7 +111,7 @@ describe('sentences', () => {
       event('scheduler.decision', { node: 'node5', candidates: 1 }, ofTask),
     ],
     [
-      'The service web has a new spec. Desired replicas: 6 → 8. Image: nginx:1.25 → nginx:1.26.',
+      'The service web has a new spec. Changes: image 1.25 to 1.26, replicas 6 to 8.',
       event('service.updated', {
         name: 'web',
         replicas: { from: 6, to: 8 },

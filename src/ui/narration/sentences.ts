@@ -1,9 +1,9 @@
 /** Describes every kind of event in a sentence or two. The tables in `sentences/` are exhaustive by type. */
 import { t } from '@lingui/core/macro';
+import { type CaptionText, say } from '../../diagnosis/words/wording.ts';
 import type { EventPayloads } from '../../protocol/event-payloads.ts';
 import type { EventKind, EventOf, TraceEvent } from '../../protocol/events.ts';
 import { type Names, type SentenceTable, subjectsOf } from './event-subjects.ts';
-import { type Sentence, say } from './sentence.ts';
 import { inputSentences } from './sentences/inputs.ts';
 import { networkSentences } from './sentences/network.ts';
 import { nodeSentences } from './sentences/nodes.ts';
@@ -29,7 +29,7 @@ const sentences: SentenceTable<EventPayloads> = {
 /** Every kind of event. */
 export const eventKinds = Object.keys(sentences) as readonly EventKind[];
 
-export function sentenceOf<Kind extends EventKind>(event: TraceEvent & EventOf<Kind>, names: Names): Sentence {
+export function sentenceOf<Kind extends EventKind>(event: TraceEvent & EventOf<Kind>, names: Names): CaptionText {
   const { kind, data }: EventOf<Kind> = event;
   const subjects = subjectsOf(event, names);
   const sentence = sentences[kind](data, subjects);
@@ -45,4 +45,4 @@ export function sentenceOf<Kind extends EventKind>(event: TraceEvent & EventOf<K
 /** Returns both parts of the sentence as plain text. */
 export const sentenceText = (event: TraceEvent, names: Names): string => plainText(sentenceOf(event, names));
 
-const plainText = ({ lead, rest }: Sentence): string => (rest ? `${lead} ${rest}` : lead);
+const plainText = ({ lead, rest }: CaptionText): string => (rest ? `${lead} ${rest}` : lead);

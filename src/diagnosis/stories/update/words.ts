@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
 import type { SpecChanges } from '../../../protocol/event-payloads.ts';
-import { changePhrases } from '../../words/change-summary.ts';
+import { changePhrases, changesText } from '../../words/change-summary.ts';
 import { newTaskFailure } from '../../words/findings/service-words.ts';
 import { type CaptionText, listOf, say } from '../../words/wording.ts';
 import { type Outcome, type Phase, type PhaseWords, taskList } from '../shared-words.ts';
@@ -43,22 +43,17 @@ function progressText(phase: Phase<'updating'>): string {
 const unplacedWaitText = (): string => t`A new task waits up to a minute for an old one that never got a node.`;
 
 /** The event log has the other changes. */
-function summaryOf(changes: SpecChanges): string {
+function firstPhrases(changes: SpecChanges): string[] {
   const phrases = changePhrases(changes);
-  return (phrases.length > 2 ? [...phrases.slice(0, 2), '…'] : phrases).join(', ');
-}
-
-function changesText(changes: SpecChanges): string {
-  const summary = summaryOf(changes);
-  return summary && t`Changes: ${summary}.`;
+  return phrases.length > 2 ? [...phrases.slice(0, 2), '…'] : phrases;
 }
 
 /** Only a watched swarm lists its changed settings. In the simulator, the user has just typed them. */
 const watchedChangesText = (changes: SpecChanges): string =>
-  changes.settings || changes.previousImage ? changesText(changes) : '';
+  changes.settings || changes.previousImage ? changesText(firstPhrases(changes)) : '';
 
 export function changeRecap({ service, changes, stopped, added }: Outcome<'changed'>): CaptionText {
-  const summary = summaryOf(changes);
+  const summary = firstPhrases(changes).join(', ');
   return say(
     summary ? t`${service} changed: ${summary}.` : t`The update of ${service} is stored.`,
     stopped || added ? t`That changes which nodes get a task.` : t`No task was replaced.`,
@@ -84,6 +79,6 @@ export function updateRecap(outcome: Outcome<'update'>, time: string): CaptionTe
     keepsImage
       ? t`${service} was rolled back, and keeps the image ${image}.`
       : t`${service} was rolled back to ${image}.`,
-    skipped || newTaskFailure(outcome) || (keepsImage ? changesText(changes) : ''),
+    skipped || newTaskFailure(outcome) || (keepsImage ? changesText(firstPhrases(changes)) : ''),
   );
 }

@@ -1,10 +1,10 @@
 /** One decision of the scheduler: the nodes that its filters rejected, and the ranking of the rest. */
 import { t } from '@lingui/core/macro';
 import { filterName } from '../../../diagnosis/words/reasons.ts';
+import { listed } from '../../../diagnosis/words/wording.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import { objectId } from '../../narration/event-subjects.ts';
 import { type DecisionText, readDecision } from '../../narration/read-decision.ts';
-import { listed } from '../../narration/sentence.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { serviceWithId } from '../../state/rows.ts';

@@ -3,12 +3,12 @@
 import { t } from '@lingui/core/macro';
 import { type KeyboardEvent, memo, useCallback, useEffect, useRef, useState } from 'react';
 import { i18n } from '#i18n';
+import { say } from '../../../diagnosis/words/wording.ts';
 import type { EventLane } from '../../../protocol/events.ts';
 import { Menu } from '../../components/menu.tsx';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
 import { namesOf } from '../../narration/event-subjects.ts';
 import { laneNames } from '../../narration/lane-names.ts';
-import { say } from '../../narration/sentence.ts';
 import { endpointNewsText } from '../../narration/sentences/network.ts';
 import { sentenceOf, sentenceText } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';

@@ -1,14 +1,11 @@
 /** Sentences for the faults that the user injects. */
-import { plural, t } from '@lingui/core/macro';
+import { t } from '@lingui/core/macro';
+import { type CaptionText, listOf, say } from '../../../diagnosis/words/wording.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { Names } from '../event-subjects.ts';
-import { listed, type Sentence, say } from '../sentence.ts';
 import { spanText } from '../time-text.ts';
 
-/** Larger groups are counted instead of named. */
-const MAX_NAMED = 4;
-
-export function faultSentence(fault: Fault, names: Names): Sentence {
+export function faultSentence(fault: Fault, names: Names): CaptionText {
   if ('machines' in fault) return groupSentence(fault);
   if ('from' in fault) return linkSentence(fault);
   const node = fault.machine;
@@ -106,7 +103,7 @@ const blockedPorts: Readonly<Record<string, string>> = {
   '2377/tcp': t`Other nodes can no longer reach it as a manager.`,
 };
 
-function linkSentence(fault: Extract<Fault, { from: string }>): Sentence {
+function linkSentence(fault: Extract<Fault, { from: string }>): CaptionText {
   const { from, to } = fault;
   switch (fault.kind) {
     case 'link-cut':
@@ -126,9 +123,8 @@ function linkSentence(fault: Extract<Fault, { from: string }>): Sentence {
   }
 }
 
-function groupSentence({ kind, machines }: Extract<Fault, { machines: string[] }>): Sentence {
-  const count = machines.length;
-  const nodes = count > MAX_NAMED ? plural(count, { one: '# node', other: '# nodes' }) : listed(machines);
+function groupSentence({ kind, machines }: Extract<Fault, { machines: string[] }>): CaptionText {
+  const nodes = listOf(machines);
   return say(
     kind === 'partition' ? t`You partitioned ${nodes} from the rest.` : t`You restored all links of ${nodes}.`,
   );

@@ -2,10 +2,10 @@
 
 import { plural, t } from '@lingui/core/macro';
 import { dockerErrorText } from '../../../diagnosis/words/reasons.ts';
+import { say } from '../../../diagnosis/words/wording.ts';
 import type { InputPayloads } from '../../../protocol/event-payloads.ts';
 import type { StaleCause } from '../../../protocol/stale-cause.ts';
 import type { SentenceTable } from '../event-subjects.ts';
-import { say } from '../sentence.ts';
 import { faultSentence } from './faults.ts';
 import { requestText } from './requests.ts';
 

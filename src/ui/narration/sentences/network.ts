@@ -2,10 +2,10 @@
 import { plural, t } from '@lingui/core/macro';
 import { shortContainerName, withoutPrefixLength } from '../../../diagnosis/words/docker-terms.ts';
 import { linkFailureText } from '../../../diagnosis/words/reasons.ts';
+import { listed, say } from '../../../diagnosis/words/wording.ts';
 import type { NetworkPayloads } from '../../../protocol/event-payloads.ts';
 import type { SentenceTable } from '../event-subjects.ts';
 import { messageName } from '../message-names.ts';
-import { listed, say } from '../sentence.ts';
 
 /** Says that `count` nodes learned the same news about an endpoint. */
 export function endpointNewsText(
@@ -62,14 +62,8 @@ export const networkSentences: SentenceTable<NetworkPayloads> = {
     say(t`A standalone container on ${node} was attached to ${network}.`),
   'attachment.removed': (_, { node }) =>
     say(t`A standalone container on ${node} was detached from an overlay network.`),
-  'endpoint.enabled': ({ name }, { host }) => {
-    const task = shortContainerName(name);
-    return say(t`${host} added ${task} to service discovery.`);
-  },
-  'endpoint.disabled': ({ name }, { host }) => {
-    const task = shortContainerName(name);
-    return say(t`${host} removed ${task} from service discovery.`);
-  },
+  'endpoint.enabled': (_, { host, container: task }) => say(t`${host} added ${task} to service discovery.`),
+  'endpoint.disabled': (_, { host, container: task }) => say(t`${host} removed ${task} from service discovery.`),
   'gossip.member.alive': ({ machine: member }, { host }) => say(t`${host} marked ${member} as alive (gossip).`),
   'gossip.member.suspect': ({ machine: member }, { host }) =>
     say(
@@ -79,10 +73,9 @@ export const networkSentences: SentenceTable<NetworkPayloads> = {
   'gossip.member.failed': ({ machine: member }, { host }) =>
     say(t`${host} marked ${member} as failed (gossip).`, t`It stops sending traffic to the tasks there.`),
   'gossip.member.left': ({ machine: member }, { host }) => say(t`${host} learned that ${member} has left (gossip).`),
-  'gossip.endpoint': (news, { host }) => {
+  'gossip.endpoint': (news, { host, container: task }) => {
     if (!news.own) return say(endpointNewsText(news, host));
     const { address, network } = news;
-    const task = shortContainerName(news.name);
     const isUp = news.what === 'new' || news.what === 'changed';
     return say(
       isUp

@@ -2,9 +2,9 @@
 import { plural, t } from '@lingui/core/macro';
 import { shortId } from '../../../diagnosis/words/docker-terms.ts';
 import { dockerErrorText, voteRefusalText } from '../../../diagnosis/words/reasons.ts';
+import { listed, say } from '../../../diagnosis/words/wording.ts';
 import type { RaftPayloads } from '../../../protocol/event-payloads.ts';
 import type { Names, SentenceTable } from '../event-subjects.ts';
-import { listed, say } from '../sentence.ts';
 import { spanText } from '../time-text.ts';
 
 /** The votes that win an election among this many managers. */

@@ -7,14 +7,10 @@ import type { Names, Subjects } from '../event-subjects.ts';
 /** `id` is the first group of the route's pattern. */
 type Wording = (host: string, id: string, names: Names) => string;
 
-const ofService =
-  (words: (service: string) => string): Wording =>
+const named =
+  (kind: 'service' | 'node', words: (name: string) => string): Wording =>
   (_, id, names) =>
-    words(names.service(id) ?? (id.length === 25 ? shortId(id) : id));
-const ofNode =
-  (words: (node: string) => string): Wording =>
-  (_, id, names) =>
-    words(names.node(id) ?? (id.length === 25 ? shortId(id) : id));
+    words(names[kind](id) ?? (id.length === 25 ? shortId(id) : id));
 
 const routes: readonly (readonly [RegExp, Wording])[] = [
   [/^POST \/swarm\/init$/, (host) => t`${host} was asked to initialise a swarm.`],
@@ -25,11 +21,14 @@ const routes: readonly (readonly [RegExp, Wording])[] = [
   [/^POST \/services\/create$/, () => t`A new service was requested.`],
   [
     /^POST \/services\/([^/]+)\/update$/,
-    ofService((service) => t`The swarm was asked to update the service ${service}.`),
+    named('service', (service) => t`The swarm was asked to update the service ${service}.`),
   ],
-  [/^DELETE \/services\/([^/]+)$/, ofService((service) => t`The swarm was asked to remove the service ${service}.`)],
-  [/^POST \/nodes\/([^/]+)\/update$/, ofNode((node) => t`The swarm was asked to update the node ${node}.`)],
-  [/^DELETE \/nodes\/([^/]+)$/, ofNode((node) => t`The swarm was asked to remove the node ${node}.`)],
+  [
+    /^DELETE \/services\/([^/]+)$/,
+    named('service', (service) => t`The swarm was asked to remove the service ${service}.`),
+  ],
+  [/^POST \/nodes\/([^/]+)\/update$/, named('node', (node) => t`The swarm was asked to update the node ${node}.`)],
+  [/^DELETE \/nodes\/([^/]+)$/, named('node', (node) => t`The swarm was asked to remove the node ${node}.`)],
   [/^POST \/networks\/create$/, () => t`A new network was requested.`],
   [/^DELETE \/networks\/[^/]+$/, (host) => t`${host} was asked to remove a network.`],
   [/^POST \/networks\/[^/]+\/connect$/, (host) => t`${host} was asked to connect a container to a network.`],

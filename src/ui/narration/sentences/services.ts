@@ -1,29 +1,10 @@
 /** Sentences for services and their rolling updates. */
 import { t } from '@lingui/core/macro';
-import { settingPhrase } from '../../../diagnosis/words/change-summary.ts';
-import { shortImageName, withoutPrefixLength } from '../../../diagnosis/words/docker-terms.ts';
-import type { ServicePayloads, SpecChanges } from '../../../protocol/event-payloads.ts';
-import { imageChange } from '../../../protocol/image-change.ts';
+import { changePhrases, changesText } from '../../../diagnosis/words/change-summary.ts';
+import { withoutPrefixLength } from '../../../diagnosis/words/docker-terms.ts';
+import { listed, say } from '../../../diagnosis/words/wording.ts';
+import type { ServicePayloads } from '../../../protocol/event-payloads.ts';
 import type { SentenceTable } from '../event-subjects.ts';
-import { listed, say } from '../sentence.ts';
-
-function specChanges(payload: SpecChanges): string[] {
-  const { replicas, forced, rollback } = payload;
-  const image = imageChange(payload);
-  const changes: string[] = [];
-  if (replicas) {
-    const { from, to } = replicas;
-    changes.push(t`Desired replicas: ${from} → ${to}.`);
-  }
-  if (image) {
-    const [from, to] = [shortImageName(image.from), shortImageName(image.to)];
-    if (from !== to) changes.push(t`Image: ${from} → ${to}.`);
-  }
-  const summary = payload.settings?.map(settingPhrase).join(', ');
-  if (summary) changes.push(t`Changes: ${summary}.`);
-  if (forced && !rollback) changes.push(t`A forced update replaces every task.`);
-  return changes;
-}
 
 export const serviceSentences: SentenceTable<ServicePayloads> = {
   'service.created': ({ name, replicas }) =>
@@ -31,10 +12,13 @@ export const serviceSentences: SentenceTable<ServicePayloads> = {
   'service.updated': ({ name, ...changes }) =>
     say(
       changes.rollback ? t`The service ${name} returned to its previous spec.` : t`The service ${name} has a new spec.`,
-      ...specChanges(changes),
+      changesText(changePhrases(changes)),
     ),
   'service.rolled-back': ({ name, ...changes }) =>
-    say(t`The service ${name} returned to its previous spec.`, ...specChanges({ ...changes, rollback: true })),
+    say(
+      t`The service ${name} returned to its previous spec.`,
+      changesText(changePhrases({ ...changes, rollback: true })),
+    ),
   'service.removed': ({ name }) => say(t`The service ${name} was removed.`),
   'service.allocated': ({ name, ...endpoint }) => {
     const [addresses, ports] = [listed(endpoint.addresses.map(withoutPrefixLength)), listed(endpoint.ports)];

@@ -1,9 +1,9 @@
 /** Sentences for membership, settings, certificates, keys, secrets and configs. */
 import { plural, t } from '@lingui/core/macro';
+import { say } from '../../../diagnosis/words/wording.ts';
 import type { SwarmCredential, SwarmPayloads } from '../../../protocol/event-payloads.ts';
 import { settingChanges } from '../cluster-settings.ts';
 import type { SentenceTable } from '../event-subjects.ts';
-import { say } from '../sentence.ts';
 
 const rotations: Record<SwarmCredential, string> = {
   'worker token': t`The worker join token was rotated.`,

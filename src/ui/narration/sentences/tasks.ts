@@ -2,10 +2,10 @@
 import { plural, t } from '@lingui/core/macro';
 import { taskStateText, withoutPrefixLength } from '../../../diagnosis/words/docker-terms.ts';
 import { allocationFailureText, dockerErrorText, taskReasonText } from '../../../diagnosis/words/reasons.ts';
+import { listed, say } from '../../../diagnosis/words/wording.ts';
 import type { TaskPayloads } from '../../../protocol/event-payloads.ts';
 import { eligibleNodes, isOwnNodeUnfit } from '../decision-figures.ts';
 import type { SentenceTable } from '../event-subjects.ts';
-import { listed, say } from '../sentence.ts';
 
 export const taskSentences: SentenceTable<TaskPayloads> = {
   'task.created': ({ reasonCode }, { taskOnNode: task }) =>

@@ -1,10 +1,10 @@
 /** Sentences for traced requests and load generators. */
 import { plural, t } from '@lingui/core/macro';
 import { dropDetailText, dropReasonText } from '../../../diagnosis/words/reasons.ts';
+import { listed, say } from '../../../diagnosis/words/wording.ts';
 import type { TrafficPayloads } from '../../../protocol/event-payloads.ts';
 import type { SentenceTable } from '../event-subjects.ts';
 import { hopRuleText } from '../hop-rule.ts';
-import { listed, say } from '../sentence.ts';
 
 /** More targets than this are not listed. */
 const MAX_NAMED = 3;
