@@ -297,7 +297,7 @@ const ENGINE_TESTS = [
   'src/worker/!(persistence)/**/*.test.ts',
 ];
 /** Simulations, recordings and whole scenarios, also without module state. `npm run test:fast` leaves them out. */
-const SIMULATION_TESTS = ['src/testing/**/*.test.ts', 'src/diagnosis/**/cases.test.ts'];
+const SIMULATION_TESTS = ['src/testing/**/*.test.ts', 'src/diagnosis/**/*cases.test.ts'];
 
 export default defineConfig({
   base: './',

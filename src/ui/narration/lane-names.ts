@@ -1,7 +1,7 @@
 /** The names of the timeline's lanes and of the event log's categories. */
 import { t } from '@lingui/core/macro';
+import type { TimelineLane } from '../../diagnosis/facts/lanes.ts';
 import type { EventLane } from '../../protocol/events.ts';
-import type { TimelineLane } from './lanes.ts';
 
 export const laneNames: Readonly<Record<TimelineLane | EventLane | 'all', string>> = {
   all: t`All categories`,

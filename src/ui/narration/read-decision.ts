@@ -1,10 +1,10 @@
 /** Prepares one decision of the scheduler for display: the task's requirements, the rejected nodes, and the ranking of the rest. */
 import { plural, t } from '@lingui/core/macro';
+import { type DecidingRule, decidingRule, nodeCounts } from '../../diagnosis/facts/decision-figures.ts';
 import { rejectionText, requirementText } from '../../diagnosis/words/reasons.ts';
 import type { RejectedNode } from '../../protocol/event-payloads.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { SchedulerFilter } from '../../protocol/reasons.ts';
-import { type DecidingRule, decidingRule, nodeCounts } from './decision-figures.ts';
 
 /** A rejected node: the first filter that rejected it, the reason as a sentence, and the filters that it would also fail. */
 export interface RejectedRow {

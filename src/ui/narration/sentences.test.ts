@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { laneOf } from '../../diagnosis/facts/lanes.ts';
 import { testEvent as event } from '../../testing/fixtures/protocol/test-event.ts';
 import { namesOf, subjectsOf } from './event-subjects.ts';
-import { laneOf } from './lanes.ts';
 import { sentenceText } from './sentences.ts';
 
 const names = {

@@ -1,6 +1,7 @@
 /** The ports that a task has open on its node in host mode, including those whose number Docker chose. */
+
+import { stopCause } from '../../diagnosis/facts/actual-state.ts';
 import type { HostPortView, MachineView, TaskView } from '../../protocol/snapshot.ts';
-import { stopCause } from './actual-state.ts';
 
 /** The managers keep the ports of a task that has ended, or whose host has failed. */
 export function openHostPorts(task: TaskView, host: MachineView | undefined): readonly HostPortView[] {

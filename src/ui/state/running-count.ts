@@ -1,5 +1,6 @@
 /** Counts the tasks that really run. After a failure this differs from the managers' count until they notice. */
 
+import { isOutOfContact, isUnreachable } from '../../diagnosis/facts/actual-state.ts';
 import { changedRows } from '../../lib/row-changes.ts';
 import { isReliedOn, isUp } from '../../protocol/really-running.ts';
 import { rowWith } from '../../protocol/row-positions.ts';
@@ -10,7 +11,6 @@ import {
   type Snapshot,
   type TaskView,
 } from '../../protocol/snapshot.ts';
-import { isOutOfContact, isUnreachable } from './actual-state.ts';
 import { machineNamed, nodeWithId, taskWithId } from './rows.ts';
 import { taskTally } from './task-tally.ts';
 

@@ -2,10 +2,10 @@
 
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { electionOf } from '../../../diagnosis/why/elections.ts';
+import { updateOf } from '../../../diagnosis/why/updates.ts';
 import type { Cluster } from '../../../engine/cluster.ts';
 import { createCluster } from '../../../images/clusters.ts';
-import { electionOf } from '../../../ui/features/inspector/elections.ts';
-import { updateOf } from '../../../ui/features/inspector/updates.ts';
 import { readDecision } from '../../../ui/narration/read-decision.ts';
 
 const SECOND = 1_000_000;

@@ -2,10 +2,10 @@
 
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
 import { NO_SERVICE } from '../../../ui/look/identity.ts';
 import { taskCounts } from '../../../ui/state/running-count.ts';
 import { statusIn } from '../../../ui/state/service-status.ts';
-import { workingQuorum } from '../../../ui/state/working-quorum.ts';
 import { diagramOf, linksOf } from '../../../ui/views/application/diagram.ts';
 import { explainHop } from '../../../ui/views/application/explain-hop.ts';
 import { explainLink } from '../../../ui/views/application/explain-link.ts';

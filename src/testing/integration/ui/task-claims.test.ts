@@ -1,10 +1,10 @@
 /** Reservations and host ports, as the page shows them for a simulated swarm and for the same swarm read through its API. */
 import { describe, expect, test } from 'vitest';
+import type { Inspected } from '../../../diagnosis/why/inspected.ts';
 import { readNode, readService, readTask } from '../../../node/watch/swarm-rows.ts';
 import { SwarmState } from '../../../node/watch/swarm-state.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { detailRowsOf } from '../../../ui/features/inspector/detail-rows.ts';
-import type { Inspected } from '../../../ui/features/inspector/subject.ts';
 import { publishedUrls } from '../../../ui/features/terminal/browser/published.ts';
 import { percentText, reservedByNode } from '../../../ui/state/reservations.ts';
 import { swarmOf, type User } from '../../fixtures/cli-user.ts';

@@ -1,15 +1,15 @@
 /** Lists the differences between two snapshots. Objects are matched by name (`web.2`, `node3`), since their ids differ. */
 
 import { plural, t } from '@lingui/core/macro';
+import { hasLeft, stopCause } from '../../../diagnosis/facts/actual-state.ts';
+import { hasNoRunningManager, workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
 import { dropReasonText } from '../../../diagnosis/words/reasons.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { LoadFailure, LoadView } from '../../../protocol/network-view.ts';
 import type { MachineView, RaftView, ServiceView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
-import { hasLeft, stopCause } from '../../state/actual-state.ts';
 import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
 import { taskCounts } from '../../state/running-count.ts';
-import { hasNoRunningManager, workingQuorum } from '../../state/working-quorum.ts';
 import { networkDifferences } from './network-differences.ts';
 import { paired } from './paired.ts';
 

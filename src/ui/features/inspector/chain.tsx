@@ -2,16 +2,16 @@
 
 import { plural, t } from '@lingui/core/macro';
 import { Fragment, useState } from 'react';
+import { isKeyEvent } from '../../../diagnosis/facts/key-events.ts';
+import { withoutMiddle, withoutSmallSteps } from '../../../diagnosis/why/why-chain.ts';
 import type { EventId, TraceEvent } from '../../../protocol/events.ts';
 import { lookAt } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { namesOf } from '../../narration/event-subjects.ts';
-import { isKeyEvent } from '../../narration/key-events.ts';
 import { sentenceOf } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { withoutMiddle, withoutSmallSteps } from './why-chain.ts';
 
 export function Chain({ chain, ends }: { chain: readonly TraceEvent[]; ends: ReadonlySet<EventId> }) {
   const [showsAll, setShowsAll] = useState(false);

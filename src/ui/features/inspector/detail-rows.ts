@@ -1,6 +1,7 @@
 /** The rows of the Details tab. `main` is what a newcomer needs; `more` opens on demand. Rows without a value are not shown. */
 
 import { plural, t } from '@lingui/core/macro';
+import type { Inspected } from '../../../diagnosis/why/inspected.ts';
 import {
   errorText,
   nodeStateText,
@@ -29,7 +30,6 @@ import { spanText, timeText } from '../../narration/time-text.ts';
 import { openHostPorts, portText } from '../../state/host-ports.ts';
 import { amountText, reservationsOf, reservedByNode, reservedName, shareText } from '../../state/reservations.ts';
 import { locateTask, machineNamed, nodeWithId, refName, taskName, taskWithId } from '../../state/rows.ts';
-import type { Inspected } from './subject.ts';
 
 export interface DetailValue {
   text: string;

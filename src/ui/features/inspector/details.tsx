@@ -2,13 +2,13 @@
 import { t } from '@lingui/core/macro';
 import { History } from 'lucide-react';
 import type { ReactNode } from 'react';
+import type { Inspected } from '../../../diagnosis/why/inspected.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { lookAt } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { type DetailRow, detailRowsOf } from './detail-rows.ts';
 import { ImageNote } from './image-note.tsx';
 import { ObjectLink } from './object-link.tsx';
-import type { Inspected } from './subject.ts';
 
 export function Details({
   snapshot,

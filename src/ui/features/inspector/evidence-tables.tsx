@@ -1,14 +1,14 @@
 /** The votes of an election and the slots of a rolling update, as tables. */
 import { plural, t } from '@lingui/core/macro';
+import { type Ballot, type ElectionEvent, electionOf } from '../../../diagnosis/why/elections.ts';
+import { updateOf } from '../../../diagnosis/why/updates.ts';
 import { taskStateText } from '../../../diagnosis/words/docker-terms.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { spanText } from '../../narration/time-text.ts';
 import { eventsShown, useCluster } from '../../state/cluster-store.ts';
-import { type Ballot, type ElectionEvent, electionOf } from './elections.ts';
 import { Evidence, Table } from './evidence.tsx';
 import { ObjectLink } from './object-link.tsx';
-import { updateOf } from './updates.ts';
 
 const answers: Record<Ballot['answer'], string> = { yes: t`Yes`, no: t`No`, none: t`No reply` };
 

@@ -1,7 +1,8 @@
 /** Filters the event log and folds its repetitions into rows. */
+
+import { isKeyEvent } from '../../../diagnosis/facts/key-events.ts';
+import { laneOf } from '../../../diagnosis/facts/lanes.ts';
 import type { EventLane, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
-import { isKeyEvent } from '../../narration/key-events.ts';
-import { laneOf } from '../../narration/lanes.ts';
 
 /** The most rows that a list shows. */
 export const MAX_ROWS = 200;

@@ -1,11 +1,11 @@
 /** Says when a stand-in or a user's definition runs in place of an image's real software. */
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
+import type { Inspected } from '../../../diagnosis/why/inspected.ts';
 import type { ContainerView, Snapshot } from '../../../protocol/snapshot.ts';
 import { ManualLink } from '../../actions/manual-link.tsx';
 import { MANUAL_PAGES } from '../../state/manual.ts';
 import { taskWithId } from '../../state/rows.ts';
-import type { Inspected } from './subject.ts';
 
 const EXAMPLE = `x-swarmscope:
   ports: [8080]

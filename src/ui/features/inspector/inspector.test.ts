@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { electionOf } from '../../../diagnosis/why/elections.ts';
+import { walkCauses, withDecision, withoutSmallSteps } from '../../../diagnosis/why/why-chain.ts';
 import { testEvent } from '../../../testing/fixtures/protocol/test-event.ts';
 import { readDecision } from '../../narration/read-decision.ts';
-import { electionOf } from './elections.ts';
 import { filterEvents } from './filter-events.ts';
 import { jsonRequest } from './subject.ts';
 import { nodeStatus, taskStatus } from './summary.ts';
-import { walkCauses, withDecision, withoutSmallSteps } from './why-chain.ts';
 
 const event = (id, cause, kind = 'task.state', data = {}, rest = {}) =>
   testEvent(kind, data, { id, at: id, cause, ...rest });

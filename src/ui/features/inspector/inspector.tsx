@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { ArrowLeft, History, X } from 'lucide-react';
 import { useState } from 'react';
+import { findingsAbout, type Inspected, objectsOf } from '../../../diagnosis/why/inspected.ts';
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { ActionButtons } from '../../actions/action-buttons.tsx';
@@ -20,7 +21,7 @@ import { EventList, LiveEvents } from './event-list.tsx';
 import { FindingList } from './finding-list.tsx';
 import { JsonView } from './json-view.tsx';
 import { RequestInspector } from './request-inspector.tsx';
-import { findingsAbout, type Inspected, inspect, jsonRequest, objectsOf } from './subject.ts';
+import { inspect, jsonRequest } from './subject.ts';
 import { summaryOf } from './summary.ts';
 import { useQuestions } from './use-questions.ts';
 import { useSlowSnapshot } from './use-snapshot.ts';

@@ -2,12 +2,12 @@
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import type { JSX } from 'react';
+import { requestQuestion } from '../../../diagnosis/why/questions/questions.ts';
 import { Button } from '../../components/button.tsx';
 import { eventsShown, useCluster } from '../../state/cluster-store.ts';
 import { routeOf } from '../../views/network/route.ts';
 import { requestTitle, routeText } from '../../views/network/route-text.ts';
 import { flowRef } from '../../views/network/shown-request.ts';
-import { requestQuestion } from './questions.ts';
 import { Answer } from './why.tsx';
 
 const noEvents: readonly never[] = [];

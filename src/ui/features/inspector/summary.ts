@@ -1,18 +1,24 @@
 /** The inspector's heading: what kind of object is selected, its name, and its state in one line. */
 
 import { t } from '@lingui/core/macro';
+import {
+  hasLeft,
+  isUnreachable,
+  liveContainer,
+  type StopCause,
+  stopCause,
+} from '../../../diagnosis/facts/actual-state.ts';
+import { type WorkingQuorum, workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
+import type { Inspected } from '../../../diagnosis/why/inspected.ts';
 import { nodeStateText, shortContainerName, shortId, taskStateText } from '../../../diagnosis/words/docker-terms.ts';
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { MachineView, NodeView, ServiceView, Snapshot, StaleView, TaskView } from '../../../protocol/snapshot.ts';
 import { namesOf } from '../../narration/event-subjects.ts';
 import { sentenceOf } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
-import { hasLeft, isUnreachable, liveContainer, type StopCause, stopCause } from '../../state/actual-state.ts';
 import { machineNamed, nodeWithId, splitRef, taskName } from '../../state/rows.ts';
 import { taskCounts } from '../../state/running-count.ts';
 import { missingTasks, statusIn } from '../../state/service-status.ts';
-import { type WorkingQuorum, workingQuorum } from '../../state/working-quorum.ts';
-import type { Inspected } from './subject.ts';
 
 interface Status {
   status: string;

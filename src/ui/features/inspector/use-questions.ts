@@ -1,13 +1,13 @@
 /** Fetches an object's events from the worker and derives the questions that they answer. */
 import { useCallback, useEffect, useMemo, useState } from 'react';
+import { isKeyEvent } from '../../../diagnosis/facts/key-events.ts';
+import { laneOf } from '../../../diagnosis/facts/lanes.ts';
+import { type Inspected, objectsOf } from '../../../diagnosis/why/inspected.ts';
+import { type Question, questionsOf } from '../../../diagnosis/why/questions/questions.ts';
 import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
-import { isKeyEvent } from '../../narration/key-events.ts';
-import { laneOf } from '../../narration/lanes.ts';
 import { eventsShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { fetchEvents } from '../../state/worker-client.ts';
-import { type Question, questionsOf } from './questions.ts';
-import { type Inspected, objectsOf } from './subject.ts';
 
 export interface KnownQuestions {
   /** The object's events, oldest first. */

@@ -1,6 +1,7 @@
 /** Answers "Why not on that node?" with the scheduler's reason, and with the smallest change that worked on a copy of the cluster. */
 import { t } from '@lingui/core/macro';
 import { useState } from 'react';
+import { workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
 import { dockerErrorText, rejectionText } from '../../../diagnosis/words/reasons.ts';
 import type { Fit, TriedChange } from '../../../protocol/fit.ts';
 import { hasSlot } from '../../../protocol/task-slot.ts';
@@ -11,7 +12,6 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { useRemedies } from '../../state/findings.ts';
 import { taskWithId } from '../../state/rows.ts';
 import { call } from '../../state/worker-client.ts';
-import { workingQuorum } from '../../state/working-quorum.ts';
 
 export function WhyNot({ task }: { task: string }) {
   /** The result, or a status message. */

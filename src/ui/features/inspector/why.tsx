@@ -3,6 +3,9 @@
 import { t } from '@lingui/core/macro';
 import { ChevronRight } from 'lucide-react';
 import { useEffect, useState } from 'react';
+import { findingsAbout, type Inspected } from '../../../diagnosis/why/inspected.ts';
+import type { Question } from '../../../diagnosis/why/questions/questions.ts';
+import { mergeChains, walkCauses, withDecision } from '../../../diagnosis/why/why-chain.ts';
 import { type EventId, isKind, type TraceEvent } from '../../../protocol/events.ts';
 import { namesOf } from '../../narration/event-subjects.ts';
 import { RuleLine } from '../../narration/rule-line.tsx';
@@ -16,10 +19,7 @@ import { Chain } from './chain.tsx';
 import { Decision } from './decision.tsx';
 import { ElectionTable, UpdateTable } from './evidence-tables.tsx';
 import { FindingList } from './finding-list.tsx';
-import type { Question } from './questions.ts';
-import { findingsAbout, type Inspected } from './subject.ts';
 import type { KnownQuestions } from './use-questions.ts';
-import { mergeChains, walkCauses, withDecision } from './why-chain.ts';
 
 const noEvents: readonly TraceEvent[] = [];
 

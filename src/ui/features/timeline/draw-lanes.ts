@@ -3,11 +3,11 @@
  * grows with the speed, so that the movement stays readable.
  */
 
+import { type TimelineLane, timelineLaneOf } from '../../../diagnosis/facts/lanes.ts';
 import type { EventId, Micros, TraceEvent } from '../../../protocol/events.ts';
 import { serviceIdentity } from '../../look/identity.ts';
 import { fontMono, fontUi, palettes, type Theme } from '../../look/palette.ts';
 import { weightOf } from '../../narration/event-weight.ts';
-import { type TimelineLane, timelineLaneOf } from '../../narration/lanes.ts';
 import { timeText } from '../../narration/time-text.ts';
 import type { Activity } from '../../state/activity.ts';
 import { firstEventAt } from '../../state/event-log.ts';

@@ -1,7 +1,7 @@
 /** Converts between times, lanes and CSS pixels, for both drawing and hit-testing. */
 
+import { type TimelineLane, timelineLanes } from '../../../diagnosis/facts/lanes.ts';
 import type { Micros } from '../../../protocol/events.ts';
-import { type TimelineLane, timelineLanes } from '../../narration/lanes.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { plainScale, type TimeScale } from './time-scale.ts';
 

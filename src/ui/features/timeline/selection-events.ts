@@ -1,7 +1,8 @@
 /** Finds the events that concern the selection. A node includes its host, a task its container, and a service its tasks. */
+
+import { laneOf } from '../../../diagnosis/facts/lanes.ts';
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { laneOf } from '../../narration/lanes.ts';
 import { nodeOfMachine, nodeWithId, splitRef, taskWithId } from '../../state/rows.ts';
 
 /** Returns a predicate for events, or null if the selection cannot have any. */

@@ -2,8 +2,9 @@
  * The time scale of the lanes. Long idle periods can be collapsed to a narrow band; positions are computed in this
  * squeezed time.
  */
+
+import { isKeyEvent } from '../../../diagnosis/facts/key-events.ts';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
-import { isKeyEvent } from '../../narration/key-events.ts';
 
 /** A period that is collapsed to the length `kept`. */
 export interface Fold {

@@ -1,9 +1,9 @@
 /** Sentences for tasks, the allocator and the scheduler. */
 import { plural, t } from '@lingui/core/macro';
+import { eligibleNodes, isOwnNodeUnfit } from '../../../diagnosis/facts/decision-figures.ts';
 import { taskStateText, withoutPrefixLength } from '../../../diagnosis/words/docker-terms.ts';
 import { allocationFailureText, dockerErrorText, taskReasonText } from '../../../diagnosis/words/reasons.ts';
 import type { TaskPayloads } from '../../../protocol/event-payloads.ts';
-import { eligibleNodes, isOwnNodeUnfit } from '../decision-figures.ts';
 import type { SentenceTable } from '../event-subjects.ts';
 import { listed, say } from '../sentence.ts';
 

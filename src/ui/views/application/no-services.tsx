@@ -2,13 +2,13 @@
 
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
+import { hasNoRunningManager } from '../../../diagnosis/facts/working-quorum.ts';
 import { Button } from '../../components/button.tsx';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { openDialog } from '../../state/dialog.ts';
 import { useFilter } from '../../state/filter.ts';
 import { useGuide } from '../../state/guide.ts';
-import { hasNoRunningManager } from '../../state/working-quorum.ts';
 
 export function NoServices({ isFiltered }: { isFiltered: boolean }): JSX.Element {
   const hasScenarios = useCapability('scenarios');

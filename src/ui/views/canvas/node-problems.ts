@@ -1,11 +1,11 @@
 /** Says why a node may not pass traffic, or may have tasks that the swarm has given up. */
 
 import { t } from '@lingui/core/macro';
+import { hasLeft } from '../../../diagnosis/facts/actual-state.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { outageOf, reachabilityOf } from '../../../protocol/reachability.ts';
 import type { LinkView, MachineView, NodeView, Snapshot } from '../../../protocol/snapshot.ts';
 import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
-import { hasLeft } from '../../state/actual-state.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
 
 /** Each problem is a word or two, and the most telling comes first. Empty for a healthy node. */

@@ -1,8 +1,8 @@
 /** Groups the nodes by the value of a label, such as their rack or data centre. */
 import { plural, t } from '@lingui/core/macro';
+import { stopCause } from '../../../diagnosis/facts/actual-state.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { carryOut } from '../../actions/effects.ts';
-import { stopCause } from '../../state/actual-state.ts';
 import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
 
 export interface Zone {

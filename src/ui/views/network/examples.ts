@@ -1,12 +1,12 @@
 /** Guided examples for the Network view. Each creates services with names of its own, so that they do not disturb each other. */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
+import { workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
-import { workingQuorum } from '../../state/working-quorum.ts';
 import { nodeProblems } from '../canvas/node-problems.ts';
 import { openPorts } from './published-ports.ts';
 

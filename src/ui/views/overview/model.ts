@@ -4,14 +4,14 @@
  */
 import { t } from '@lingui/core/macro';
 import type { AskedDrawings, Drawing } from '../../../course/format/page-parts.ts';
+import { isOutOfContact, isUnreachable } from '../../../diagnosis/facts/actual-state.ts';
+import { hasNoRunningManager, workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import { raftBlockOf } from '../../../protocol/reachability.ts';
 import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
-import { isOutOfContact, isUnreachable } from '../../state/actual-state.ts';
 import { eventsUpTo, firstEventAt } from '../../state/event-log.ts';
 import { openHostPorts } from '../../state/host-ports.ts';
 import { machineNamed, nodeOfMachine, nodeWithId, serviceWithId, taskWithId } from '../../state/rows.ts';
-import { hasNoRunningManager, workingQuorum } from '../../state/working-quorum.ts';
 import { isOffOverlay } from '../canvas/node-problems.ts';
 import { shortNames, withoutSharedPrefix } from '../canvas/short-names.ts';
 import { GHOST_MICROS, hasEnded, isVisible, isWantedDown, replacementHost } from '../canvas/task-states.ts';

@@ -1,14 +1,14 @@
 /** Describes a node under its name: one role, then notes on whatever is unusual, most important first. */
 import { plural, t } from '@lingui/core/macro';
+import { hasLeft, isOutOfContact, isStranger, isUnreachable } from '../../../diagnosis/facts/actual-state.ts';
+import { isCountdownIdle, workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
 import { nodeStateText } from '../../../diagnosis/words/docker-terms.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { ClosedPort } from '../../../protocol/firewall.ts';
 import type { MachineView, NodeView, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
 import { spanText } from '../../narration/time-text.ts';
-import { hasLeft, isOutOfContact, isStranger, isUnreachable } from '../../state/actual-state.ts';
 import { isNearlyFull, percentText, reservationsOf, reservedName, shareText } from '../../state/reservations.ts';
-import { isCountdownIdle, workingQuorum } from '../../state/working-quorum.ts';
 
 export type NodeTone = 'leader' | 'candidate' | 'member' | 'failed' | 'unreachable' | 'outside' | 'laptop';
 

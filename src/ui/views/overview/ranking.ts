@@ -1,12 +1,12 @@
 /** The scheduler's latest verdict on each node, for as long as the tasks that it placed do not run yet. */
 import { plural, t } from '@lingui/core/macro';
+import { type DecidingRule, type Decision, decidingRule } from '../../../diagnosis/facts/decision-figures.ts';
 import { nodeStateText } from '../../../diagnosis/words/docker-terms.ts';
 import { filterName, rejectionText } from '../../../diagnosis/words/reasons.ts';
 import type { RankedNode, RejectedNode } from '../../../protocol/event-payloads.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import { MAX_FAILURES } from '../../../protocol/scheduler-limits.ts';
 import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
-import { type DecidingRule, type Decision, decidingRule } from '../../narration/decision-figures.ts';
 import { splitRef, taskWithId } from '../../state/rows.ts';
 import { hasEnded, isWantedDown } from '../canvas/task-states.ts';
 import type { ServiceLook } from './tiles.ts';

@@ -1,8 +1,9 @@
 /** Each node's session with the leader's dispatcher. A follower may relay it, which the picture leaves out. */
+
+import { isOutOfContact } from '../../../diagnosis/facts/actual-state.ts';
+import { workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
-import { isOutOfContact } from '../../state/actual-state.ts';
 import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
-import { workingQuorum } from '../../state/working-quorum.ts';
 import { missedHeartbeats } from '../canvas/node-problems.ts';
 import { isAlive, type NodeStatus } from './node-status.ts';
 

@@ -4,11 +4,11 @@
  */
 
 import { t } from '@lingui/core/macro';
+import { liveContainer, stopCause } from '../../../diagnosis/facts/actual-state.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { ContainerView, MachineView, ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { hasSlot } from '../../../protocol/task-slot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
-import { liveContainer, stopCause } from '../../state/actual-state.ts';
 import { openHostPorts, portText } from '../../state/host-ports.ts';
 import { taskName } from '../../state/rows.ts';
 import { hasEnded, isWantedDown, type PreviewedTask } from '../canvas/task-states.ts';

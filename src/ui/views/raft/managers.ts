@@ -1,4 +1,6 @@
 /** Reads the managers and the state of their election from a snapshot. */
+
+import { isMemberOf } from '../../../diagnosis/facts/working-quorum.ts';
 import { logOf } from '../../../lib/raft-logs.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { dropsRaft } from '../../../protocol/reachability.ts';
@@ -27,12 +29,6 @@ export interface Tally {
   members: readonly string[];
   quorum: number;
 }
-
-/** A host gets a new Raft id whenever it joins or initialises a swarm. While no manager runs, there is no list to be missing from. */
-export const isMemberOf = (quorum: Snapshot['quorum'], { name, raft }: MachineView): boolean =>
-  quorum?.members.some(
-    ({ machine, raftId }) => machine === name && (!raft || (raftId ?? raft.raftId) === raft.raftId),
-  ) ?? true;
 
 /** Returns the managers and any other members of the Raft configuration, in the order of their creation. */
 export function managersOf({ machines, quorum }: Pick<Snapshot, 'machines' | 'quorum'>): Manager[] {

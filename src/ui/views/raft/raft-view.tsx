@@ -2,6 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useMemo, useRef, useState } from 'react';
+import { hasNoRunningManager } from '../../../diagnosis/facts/working-quorum.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { TabList } from '../../components/tabs.tsx';
 import { useIsPhone } from '../../state/breakpoints.ts';
@@ -9,7 +10,6 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { useFilter, useFiltered } from '../../state/filter.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useRaftPanel } from '../../state/raft-panel.ts';
-import { hasNoRunningManager } from '../../state/working-quorum.ts';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import { useElementSize } from '../canvas/element-size.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';

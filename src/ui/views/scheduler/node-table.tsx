@@ -2,8 +2,8 @@
 import { plural, t } from '@lingui/core/macro';
 import { Ban, Check } from 'lucide-react';
 import type { JSX } from 'react';
+import type { Criterion } from '../../../diagnosis/facts/decision-figures.ts';
 import type { Identity } from '../../look/identity.ts';
-import type { Criterion } from '../../narration/decision-figures.ts';
 import { filledText } from '../../narration/read-decision.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import type { Placement, RankedNode, RejectedNode } from './placement.ts';

@@ -1,16 +1,16 @@
 /** Reads a scheduling decision as its four stages: pending, filter, rank and assign. */
 import { t } from '@lingui/core/macro';
-import { sentences } from '../../../diagnosis/words/findings/words.ts';
-import { filterName, rejectionText, requirementText } from '../../../diagnosis/words/reasons.ts';
-import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
 import {
   type DecidingRule,
   type Decision,
   decidingRule,
   isOwnNodeUnfit,
   nodeCounts,
-} from '../../narration/decision-figures.ts';
+} from '../../../diagnosis/facts/decision-figures.ts';
+import { sentences } from '../../../diagnosis/words/findings/words.ts';
+import { filterName, rejectionText, requirementText } from '../../../diagnosis/words/reasons.ts';
+import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { splitRef, taskName, taskWithId } from '../../state/rows.ts';
 
 export interface RankedNode {

@@ -2,6 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useMemo, useState } from 'react';
+import { hasNoRunningManager } from '../../../diagnosis/facts/working-quorum.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { TabList } from '../../components/tabs.tsx';
 import { useCapability } from '../../state/capabilities.ts';
@@ -9,7 +10,6 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { useFiltered } from '../../state/filter.ts';
 import { reservedByNode } from '../../state/reservations.ts';
 import { splitRef, taskWithId } from '../../state/rows.ts';
-import { hasNoRunningManager } from '../../state/working-quorum.ts';
 import { isCompactView } from '../canvas/compact-view.ts';
 import { CommandButton } from '../canvas/controls/command-button.tsx';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';

@@ -3,13 +3,13 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { ArrowLeft, ArrowRight, RotateCw, X } from 'lucide-react';
+import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.ts';
 import { dropReasonText } from '../../../../diagnosis/words/reasons.ts';
 import type { CallFailure, CallResult } from '../../../../protocol/network-call.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { Button } from '../../../components/button.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { taskName } from '../../../state/rows.ts';
-import { hasNoRunningManager } from '../../../state/working-quorum.ts';
 import { routeOf } from '../../../views/network/route.ts';
 import { dropText } from '../../../views/network/route-text.ts';
 import { useNetworkView } from '../../../views/network/shown-request.ts';

@@ -3,10 +3,10 @@
  * described again. The others keep their objects, so `===` decides what to repaint.
  */
 import { t } from '@lingui/core/macro';
+import { isOutOfContact, isUnreachable } from '../../../../diagnosis/facts/actual-state.ts';
 import { cached } from '../../../../lib/cached.ts';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
-import { isOutOfContact, isUnreachable } from '../../../state/actual-state.ts';
 import { reservedByNode } from '../../../state/reservations.ts';
 import { nodeOfMachine, nodeWithId, taskWithId } from '../../../state/rows.ts';
 import { missedHeartbeats } from '../../canvas/node-problems.ts';

@@ -2,9 +2,9 @@
 
 import { t } from '@lingui/core/macro';
 import { type JSX, memo } from 'react';
+import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.ts';
 import { useCanFault } from '../../../actions/quick-actions.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { hasNoRunningManager } from '../../../state/working-quorum.ts';
 import { ClientRateMenu } from '../../canvas/controls/client-rate-menu.tsx';
 
 const forms = {

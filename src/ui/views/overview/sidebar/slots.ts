@@ -1,7 +1,8 @@
 /** Desired against actual: one slot for each replica that a service should have. */
+
+import { liveContainer, stopCause } from '../../../../diagnosis/facts/actual-state.ts';
 import { isUp } from '../../../../protocol/really-running.ts';
 import type { ServiceView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
-import { liveContainer, stopCause } from '../../../state/actual-state.ts';
 import { machineNamed, nodeWithId } from '../../../state/rows.ts';
 import { taskCounts } from '../../../state/running-count.ts';
 import { hasEnded, isWantedDown } from '../../canvas/task-states.ts';

@@ -1,5 +1,5 @@
 /** Walks the causes of an event back to an input or to the start of the simulation. */
-import type { EventId, TraceEvent } from '../../../protocol/events.ts';
+import type { EventId, TraceEvent } from '../../protocol/events.ts';
 import { conditionsOf } from './conditions.ts';
 import { ownCause } from './own-cause.ts';
 

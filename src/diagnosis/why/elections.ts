@@ -1,9 +1,9 @@
 /** Reconstructs one election from its events: how each manager voted, and why. */
 import { t } from '@lingui/core/macro';
-import { linkFailureText, voteRefusalText } from '../../../diagnosis/words/reasons.ts';
-import { type EventOf, isKind, type TraceEvent } from '../../../protocol/events.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { majorityOf } from '../../narration/sentences/raft.ts';
+import { type EventOf, isKind, type TraceEvent } from '../../protocol/events.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import { majorityOf } from '../../ui/narration/sentences/raft.ts';
+import { linkFailureText, voteRefusalText } from '../words/reasons.ts';
 
 export interface Ballot {
   voter: string;

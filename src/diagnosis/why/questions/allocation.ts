@@ -1,6 +1,6 @@
 /** Explains why the allocator makes an object wait. */
 import { t } from '@lingui/core/macro';
-import type { EventOf, ObjectRef } from '../../../../protocol/events.ts';
+import type { EventOf, ObjectRef } from '../../../protocol/events.ts';
 import { fixable, type Known, type Question } from './question.ts';
 
 type Waiting = EventOf<'allocator.waiting'>;

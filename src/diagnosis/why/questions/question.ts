@@ -1,7 +1,7 @@
 /** A question about an object, with the events and figures that answer it. */
-import type { TraceEvent } from '../../../../protocol/events.ts';
-import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import { isKeyEvent } from '../../../narration/key-events.ts';
+import type { TraceEvent } from '../../../protocol/events.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { isKeyEvent } from '../../facts/key-events.ts';
 import { conditionsOf } from '../conditions.ts';
 
 export interface Question {

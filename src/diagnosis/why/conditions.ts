@@ -2,12 +2,12 @@
  * Finds the events behind a precondition. A message is lost because a link was cut earlier, and a vote is refused because of an
  * earlier vote, but neither is the event's direct cause.
  */
-import { type EventOf, isKind, type Micros, type TraceEvent } from '../../../protocol/events.ts';
-import type { Fault, FaultKind } from '../../../protocol/faults.ts';
-import type { DropDetail } from '../../../protocol/hop-rules.ts';
-import { GOSSIP_PORT, MANAGER_PORT } from '../../../protocol/swarm-ports.ts';
-import { objectId } from '../../narration/event-subjects.ts';
-import { eventWithId } from '../../state/event-log.ts';
+import { type EventOf, isKind, type Micros, type TraceEvent } from '../../protocol/events.ts';
+import type { Fault, FaultKind } from '../../protocol/faults.ts';
+import type { DropDetail } from '../../protocol/hop-rules.ts';
+import { GOSSIP_PORT, MANAGER_PORT } from '../../protocol/swarm-ports.ts';
+import { objectId } from '../../ui/narration/event-subjects.ts';
+import { eventWithId } from '../../ui/state/event-log.ts';
 import { isTemplateOf, ownCause } from './own-cause.ts';
 
 type Events = readonly TraceEvent[];

@@ -1,5 +1,8 @@
 /** The cause and remedy of the well-known ways in which a container does not run, a config does not change or a restore stalls. */
 import { t } from '@lingui/core/macro';
+import { isKind, type TraceEvent } from '../../../protocol/events.ts';
+import { reachabilityOf } from '../../../protocol/reachability.ts';
+import type { MachineView, TaskView } from '../../../protocol/snapshot.ts';
 import {
   bindAdvice,
   immutableAdvice,
@@ -7,10 +10,7 @@ import {
   memoryAdvice,
   platformAdvice,
   wrongPlatformAdvice,
-} from '../../../../diagnosis/words/container-remedies.ts';
-import { isKind, type TraceEvent } from '../../../../protocol/events.ts';
-import { reachabilityOf } from '../../../../protocol/reachability.ts';
-import type { MachineView, TaskView } from '../../../../protocol/snapshot.ts';
+} from '../../words/container-remedies.ts';
 import { advised, asked, fixable, type Known, type Question } from './question.ts';
 
 const isSetback = isKind('container.out-of-memory', 'container.wrong-platform', 'image.refused');

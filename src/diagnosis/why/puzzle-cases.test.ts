@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { wordsOf } from '../../../diagnosis/findings/finding-words.ts';
-import { diagnose } from '../../../sandbox/simulation/world-diagnosis.ts';
-import { questionsOf } from '../../../ui/features/inspector/questions.ts';
-import { findingsAbout } from '../../../ui/features/inspector/subject.ts';
-import { swarmOf } from '../../fixtures/cli-user.ts';
+import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
+import { swarmOf } from '../../testing/fixtures/cli-user.ts';
+import { wordsOf } from '../findings/finding-words.ts';
+import { findingsAbout } from './inspected.ts';
+import { questionsOf } from './questions/questions.ts';
 
 async function whyAfter(...commands) {
   const swarm = swarmOf(1, 0);

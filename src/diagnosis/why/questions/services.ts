@@ -1,9 +1,9 @@
 /** Questions about a service, with those about its findings first. */
 
 import { t } from '@lingui/core/macro';
-import { withoutPrefixLength } from '../../../../diagnosis/words/docker-terms.ts';
-import { type EventId, isKind, type TraceEvent } from '../../../../protocol/events.ts';
-import type { ServiceView } from '../../../../protocol/snapshot.ts';
+import { type EventId, isKind, type TraceEvent } from '../../../protocol/events.ts';
+import type { ServiceView } from '../../../protocol/snapshot.ts';
+import { withoutPrefixLength } from '../../words/docker-terms.ts';
 import { findingQuestions, findingsOf, rootsOf } from './findings.ts';
 import { asked, type Known, newestOwn, problem, type Question } from './question.ts';
 

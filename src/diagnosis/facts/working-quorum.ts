@@ -64,3 +64,9 @@ export function isCountdownIdle(node: NodeView | undefined, snapshot: Snapshot):
 /** Returns true if a swarm exists but no manager runs, so that no node, service or task is listed. */
 export const hasNoRunningManager = ({ quorum, machines }: Topology): boolean =>
   !quorum && machines.some(({ role, known }) => role !== null && known !== 'node');
+
+/** A host gets a new Raft id whenever it joins or initialises a swarm. While no manager runs, there is no list to be missing from. */
+export const isMemberOf = (quorum: Snapshot['quorum'], { name, raft }: MachineView): boolean =>
+  quorum?.members.some(
+    ({ machine, raftId }) => machine === name && (!raft || (raftId ?? raft.raftId) === raft.raftId),
+  ) ?? true;

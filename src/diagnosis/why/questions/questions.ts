@@ -1,21 +1,21 @@
 /** Lists the questions that can be answered about the selected object, the most pressing first. */
 
 import { t } from '@lingui/core/macro';
-import { shortContainerName } from '../../../diagnosis/words/docker-terms.ts';
-import { dropRemedy } from '../../../diagnosis/words/network-remedies.ts';
 import { isKind, type TraceEvent } from '../../../protocol/events.ts';
 import type { FlowView } from '../../../protocol/network-view.ts';
 import type { SwarmNetworkView } from '../../../protocol/snapshot.ts';
-import { isOwnNodeUnfit } from '../../narration/decision-figures.ts';
-import { allocationQuestion } from './questions/allocation.ts';
-import { underlayQuestions } from './questions/host-network.ts';
-import { nodeQuestions } from './questions/nodes.ts';
-import { adviceFor, containerPuzzle, immutablePuzzle } from './questions/puzzles.ts';
-import { advised, asked, type Known, newestOwn, type Question } from './questions/question.ts';
-import { leadership, noLeader, refusalQuestion } from './questions/raft.ts';
-import { lossOfBackends, serviceQuestions } from './questions/services.ts';
-import { taskQuestions } from './questions/tasks.ts';
-import type { Inspected } from './subject.ts';
+import { isOwnNodeUnfit } from '../../facts/decision-figures.ts';
+import { shortContainerName } from '../../words/docker-terms.ts';
+import { dropRemedy } from '../../words/network-remedies.ts';
+import type { Inspected } from '../inspected.ts';
+import { allocationQuestion } from './allocation.ts';
+import { underlayQuestions } from './host-network.ts';
+import { nodeQuestions } from './nodes.ts';
+import { adviceFor, containerPuzzle, immutablePuzzle } from './puzzles.ts';
+import { advised, asked, type Known, newestOwn, type Question } from './question.ts';
+import { leadership, noLeader, refusalQuestion } from './raft.ts';
+import { lossOfBackends, serviceQuestions } from './services.ts';
+import { taskQuestions } from './tasks.ts';
 
 export type { Question };
 

@@ -2,8 +2,8 @@
  * Corrects recorded causes. The trace records what woke a node up, which is not always why it acted: a report waits for a
  * session, several objects share a write, and a timer keeps the cause with which it was set.
  */
-import type { EventKind, EventOf, Micros, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
-import type { FaultKind } from '../../../protocol/faults.ts';
+import type { EventKind, EventOf, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
+import type { FaultKind } from '../../protocol/faults.ts';
 
 type Cause = TraceEvent | undefined;
 

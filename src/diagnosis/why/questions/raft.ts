@@ -1,12 +1,11 @@
 /** Questions about leadership, votes and replication. */
 
 import { t } from '@lingui/core/macro';
-import { type EventOf, isKind } from '../../../../protocol/events.ts';
-import { electedManager, reachabilityOf } from '../../../../protocol/reachability.ts';
-import type { MachineView } from '../../../../protocol/snapshot.ts';
-import { machineNamed } from '../../../state/rows.ts';
-import { workingQuorum } from '../../../state/working-quorum.ts';
-import { isMemberOf } from '../../../views/raft/managers.ts';
+import { type EventOf, isKind } from '../../../protocol/events.ts';
+import { electedManager, reachabilityOf } from '../../../protocol/reachability.ts';
+import type { MachineView } from '../../../protocol/snapshot.ts';
+import { machineNamed } from '../../../ui/state/rows.ts';
+import { isMemberOf, workingQuorum } from '../../facts/working-quorum.ts';
 import { conditionsOf, faultBehind } from '../conditions.ts';
 import { absenceOf, rootsOf } from './findings.ts';
 import { asked, type Known, now, type Question } from './question.ts';

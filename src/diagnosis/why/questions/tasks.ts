@@ -1,13 +1,13 @@
 /** Questions about a task. */
 
 import { t } from '@lingui/core/macro';
-import { isKind, type TraceEvent } from '../../../../protocol/events.ts';
-import type { TaskView } from '../../../../protocol/snapshot.ts';
-import { hasSlot, nameOf } from '../../../../protocol/task-slot.ts';
-import { laneOf } from '../../../narration/lanes.ts';
-import { liveContainer, stopCause } from '../../../state/actual-state.ts';
-import { machineNamed, serviceWithId, taskName } from '../../../state/rows.ts';
-import { workingQuorum } from '../../../state/working-quorum.ts';
+import { isKind, type TraceEvent } from '../../../protocol/events.ts';
+import type { TaskView } from '../../../protocol/snapshot.ts';
+import { hasSlot, nameOf } from '../../../protocol/task-slot.ts';
+import { machineNamed, serviceWithId, taskName } from '../../../ui/state/rows.ts';
+import { liveContainer, stopCause } from '../../facts/actual-state.ts';
+import { laneOf } from '../../facts/lanes.ts';
+import { workingQuorum } from '../../facts/working-quorum.ts';
 import { allocationQuestion } from './allocation.ts';
 import { absenceOf } from './findings.ts';
 import { adviceFor, taskPuzzle } from './puzzles.ts';

@@ -1,27 +1,22 @@
 /** Checks the inspector's Why answers against the events of real runs. */
 
 import { describe, expect, test } from 'vitest';
-import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { wordsOf } from '../../../diagnosis/findings/finding-words.ts';
-import type { Cluster } from '../../../engine/cluster.ts';
-import { createCluster } from '../../../images/clusters.ts';
-import type { TraceEvent } from '../../../protocol/events.ts';
-import { Replayer } from '../../../sandbox/simulation/recording.ts';
-import { diagnose } from '../../../sandbox/simulation/world-diagnosis.ts';
-import { faultBehind } from '../../../ui/features/inspector/conditions.ts';
-import { type Question, questionsOf, requestQuestion } from '../../../ui/features/inspector/questions.ts';
-import { findingsAbout, inspect, objectsOf } from '../../../ui/features/inspector/subject.ts';
-import {
-  mergeChains,
-  walkCauses,
-  withDecision,
-  withoutMiddle,
-  withoutSmallSteps,
-} from '../../../ui/features/inspector/why-chain.ts';
-import { namesOf } from '../../../ui/narration/event-subjects.ts';
-import { isKeyEvent } from '../../../ui/narration/key-events.ts';
-import { sentenceText } from '../../../ui/narration/sentences.ts';
-import { optionsOfSeed, PROFILES, simulate } from '../../simulation/simulation.ts';
+import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
+import type { Cluster } from '../../engine/cluster.ts';
+import { createCluster } from '../../images/clusters.ts';
+import type { TraceEvent } from '../../protocol/events.ts';
+import { Replayer } from '../../sandbox/simulation/recording.ts';
+import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
+import { optionsOfSeed, PROFILES, simulate } from '../../testing/simulation/simulation.ts';
+import { inspect } from '../../ui/features/inspector/subject.ts';
+import { namesOf } from '../../ui/narration/event-subjects.ts';
+import { sentenceText } from '../../ui/narration/sentences.ts';
+import { isKeyEvent } from '../facts/key-events.ts';
+import { wordsOf } from '../findings/finding-words.ts';
+import { faultBehind } from './conditions.ts';
+import { findingsAbout, objectsOf } from './inspected.ts';
+import { type Question, questionsOf, requestQuestion } from './questions/questions.ts';
+import { mergeChains, walkCauses, withDecision, withoutMiddle, withoutSmallSteps } from './why-chain.ts';
 
 const SECOND = 1_000_000;
 

@@ -1,14 +1,13 @@
 /** Questions about a node, with anything abnormal first. */
 
 import { t } from '@lingui/core/macro';
-import { nodeStateText, withoutPrefixLength } from '../../../../diagnosis/words/docker-terms.ts';
-import { type EventKind, type EventLane, isKind, type TraceEvent } from '../../../../protocol/events.ts';
-import type { Finding } from '../../../../protocol/finding.ts';
-import type { MachineView, NodeView } from '../../../../protocol/snapshot.ts';
-import { laneOf } from '../../../narration/lanes.ts';
-import { hasLeft } from '../../../state/actual-state.ts';
-import { workingQuorum } from '../../../state/working-quorum.ts';
-import { isMemberOf } from '../../../views/raft/managers.ts';
+import { type EventKind, type EventLane, isKind, type TraceEvent } from '../../../protocol/events.ts';
+import type { Finding } from '../../../protocol/finding.ts';
+import type { MachineView, NodeView } from '../../../protocol/snapshot.ts';
+import { hasLeft } from '../../facts/actual-state.ts';
+import { laneOf } from '../../facts/lanes.ts';
+import { isMemberOf, workingQuorum } from '../../facts/working-quorum.ts';
+import { nodeStateText, withoutPrefixLength } from '../../words/docker-terms.ts';
 import { faultBehind, partsAgentFrom } from '../conditions.ts';
 import { availabilityQuestion, findingQuestions, findingsOf, firewallQuestion } from './findings.ts';
 import { addressQuestions } from './host-network.ts';

@@ -1,13 +1,13 @@
 /** The questions that trace findings back to their causes. */
 
 import { plural, t } from '@lingui/core/macro';
-import { TRAITS } from '../../../../diagnosis/findings/finding-traits.ts';
-import { causeOf, subjectOf } from '../../../../diagnosis/findings/finding-words.ts';
-import type { EventId, ObjectRef, TraceEvent } from '../../../../protocol/events.ts';
-import type { FaultKind } from '../../../../protocol/faults.ts';
-import type { Finding, FindingCode } from '../../../../protocol/finding.ts';
-import { eventWithId } from '../../../state/event-log.ts';
-import { workingQuorum } from '../../../state/working-quorum.ts';
+import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
+import type { FaultKind } from '../../../protocol/faults.ts';
+import type { Finding, FindingCode } from '../../../protocol/finding.ts';
+import { eventWithId } from '../../../ui/state/event-log.ts';
+import { workingQuorum } from '../../facts/working-quorum.ts';
+import { TRAITS } from '../../findings/finding-traits.ts';
+import { causeOf, subjectOf } from '../../findings/finding-words.ts';
 import { faultBehind } from '../conditions.ts';
 import { STOPS, setsTemplate } from '../own-cause.ts';
 import { asked, type Known, now, type Question } from './question.ts';

@@ -1,10 +1,10 @@
 /** Questions about the hosts' own network: several addresses, a small MTU, and subnets that overlap it. */
 import { t } from '@lingui/core/macro';
-import { mtuRemedy, overlapRemedy } from '../../../../diagnosis/words/network-remedies.ts';
-import { lanOf, subnetsOverlap, withoutPrefix } from '../../../../lib/subnets.ts';
-import { isKind, type TraceEvent } from '../../../../protocol/events.ts';
-import type { MachineView, SwarmNetworkView } from '../../../../protocol/snapshot.ts';
-import { listed } from '../../../narration/sentence.ts';
+import { lanOf, subnetsOverlap, withoutPrefix } from '../../../lib/subnets.ts';
+import { isKind, type TraceEvent } from '../../../protocol/events.ts';
+import type { MachineView, SwarmNetworkView } from '../../../protocol/snapshot.ts';
+import { listed } from '../../../ui/narration/sentence.ts';
+import { mtuRemedy, overlapRemedy } from '../../words/network-remedies.ts';
 import { fixable, type Known, type Question } from './question.ts';
 
 const VXLAN_BYTES = 50;

@@ -1,13 +1,14 @@
 /** Checks that the classic network puzzles happen, and that Why gives their cause and remedy. */
 
 import { expect, test } from 'vitest';
-import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import type { Cluster } from '../../../engine/cluster.ts';
-import { httpGet } from '../../../engine/runtime/sockets.ts';
-import { createCluster } from '../../../images/clusters.ts';
-import type { ObjectRef } from '../../../protocol/events.ts';
-import { questionsOf, requestQuestion } from '../../../ui/features/inspector/questions.ts';
-import { inspect, objectsOf } from '../../../ui/features/inspector/subject.ts';
+import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
+import type { Cluster } from '../../engine/cluster.ts';
+import { httpGet } from '../../engine/runtime/sockets.ts';
+import { createCluster } from '../../images/clusters.ts';
+import type { ObjectRef } from '../../protocol/events.ts';
+import { inspect } from '../../ui/features/inspector/subject.ts';
+import { objectsOf } from './inspected.ts';
+import { questionsOf, requestQuestion } from './questions/questions.ts';
 
 const SECOND = 1_000_000;
 

@@ -1,7 +1,7 @@
 /** Reconstructs a service's last rolling update from its events, slot by slot. */
-import { isKind, type Micros, type TraceEvent } from '../../../protocol/events.ts';
-import type { TaskStateName } from '../../../protocol/snapshot.ts';
-import { objectId } from '../../narration/event-subjects.ts';
+import { isKind, type Micros, type TraceEvent } from '../../protocol/events.ts';
+import type { TaskStateName } from '../../protocol/snapshot.ts';
+import { objectId } from '../../ui/narration/event-subjects.ts';
 
 /** The new task of one slot. */
 export interface UpdatedSlot {
