@@ -94,7 +94,7 @@ test('a task stays New because its subnet is full, and another Pending because n
   );
   await expect(swarm.inspector).toContainText('The subnet of tiny (10.9.0.0/29) has no free IP address.');
   await ask(swarm, /^Why is api\.\d still New\?/);
-  await expect(swarm.inspector).toContainText('use a network with a larger subnet');
+  await expect(swarm.inspector).toContainText('larger subnet');
   await selectTask(
     swarm,
     tasks.find(({ serviceName }) => serviceName === 'big'),

@@ -10,6 +10,7 @@ import { MAX_HOSTS } from '../protocol/start.ts';
 import type { Cluster } from './cluster.ts';
 import { isClockTrue, jumpClock, resetClock, setClockRate } from './hardware/clock.ts';
 import { SYNC_TIME } from './hardware/disk.ts';
+import { noteFaults } from './hardware/fault-origins.ts';
 import { PROGRAM_EVENTS } from './hardware/hardware.ts';
 import { applyAddressFault, checkAddressFault, ETHERNET_MTU } from './hardware/host-interfaces.ts';
 import { milliseconds, seconds } from './kernel/time.ts';
@@ -38,6 +39,7 @@ function asInput(cluster: Cluster, fault: Fault, refusal: Refusal | undefined, p
   const objects: ObjectRef[] = names.map((name) => `machine:${name}` as const);
   cluster.kernel.begin('input.fault', names[0], objects, fault, 0);
   perform();
+  if ('machine' in fault) noteFaults(cluster.hardware, fault.machine);
   cluster.kernel.cause = 0;
   return { ok: true };
 }

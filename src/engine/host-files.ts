@@ -66,7 +66,7 @@ export function changeHostFiles(cluster: Cluster, machine: Machine, change: Host
       machine.runtime.state.nfs = change.server;
       return;
     case 'firewall':
-      return changeFirewall(cluster.kernel, machine, change.firewall);
+      return changeFirewall(cluster.hardware, machine, change.firewall);
     case 'bridge-delete':
       return deleteBridgeDevice(machine.state.dockerd.disk, change.device);
     case 'swarm-copy':

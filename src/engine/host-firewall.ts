@@ -5,15 +5,17 @@ import { blockOf, closingRule, type FilteredPacket, replyTo, ruleText } from '..
 import { type ClosedPort, type FilteredPort, type Firewall, NO_FIREWALL } from '../protocol/firewall.ts';
 import type { MachineView } from '../protocol/snapshot.ts';
 import { hostNetworkInfo } from './client-connections.ts';
+import { noteOrigin } from './hardware/fault-origins.ts';
+import type { Hardware } from './hardware/hardware.ts';
 import { CLIENT_PORT, incomingPacket } from './hardware/input-filter.ts';
-import type { Kernel } from './kernel/kernel.ts';
 import type { Machine } from './machine.ts';
 import { outsideAddress } from './network/flows/routing.ts';
 
-export function changeFirewall(kernel: Kernel, machine: Machine, firewall: Firewall): void {
+export function changeFirewall(hosts: Hardware, machine: Machine, firewall: Firewall): void {
   const { hardwareState: hardware, name } = machine;
   const old = hardware.firewall ?? NO_FIREWALL;
   const before = blockedPortsOf(machine);
+  const droppedReplies = dropsReplies(machine);
   hardware.firewall = firewall;
   // A closed port becomes an ordinary rule when another rule is put in front of it.
   hardware.closedPorts = hardware.closedPorts.filter((closed) =>
@@ -28,7 +30,10 @@ export function changeFirewall(kernel: Kernel, machine: Machine, firewall: Firew
   const closed = addedTo(before.closedPorts, after.closedPorts);
   const filtered = addedTo([...before.closedPorts, ...(before.filteredPorts ?? [])], after.filteredPorts);
   const change = { closed, ...(filtered.length > 0 && { filtered }) };
-  kernel.because(0, () => kernel.emit('input.firewall', name, [`machine:${name}`], change));
+  const { kernel } = hosts;
+  const input = kernel.because(0, () => kernel.emit('input.firewall', name, [`machine:${name}`], change));
+  for (const port of [...closed, ...filtered]) noteOrigin(hosts, name, `port ${port}`, input);
+  if (!droppedReplies && dropsReplies(machine)) noteOrigin(hosts, name, 'firewall', input);
 }
 
 /** Returns the ports that faults have closed, then the swarm's and published ports that the rules close to everyone or to some. */

@@ -15,6 +15,7 @@ import { Dockerd } from './dockerd/dockerd.ts';
 import type { DockerdHost, LogBroker, Outcome, SwarmStatus } from './dockerd/host.ts';
 import { type DockerdState, newDockerdDisk, startedDockerd } from './dockerd/state.ts';
 import { diskFlush } from './hardware/disk.ts';
+import { noteFaults } from './hardware/fault-origins.ts';
 import { type Envelope, type Hardware, type MachineHardware, PROGRAM_EVENTS } from './hardware/hardware.ts';
 import type { Inference } from './inference.ts';
 import type { Kernel } from './kernel/kernel.ts';
@@ -334,6 +335,7 @@ export class Machine {
   booted(): void {
     this.state.daemon = 'running';
     this.hardwareState.listening = true;
+    noteFaults(this.hardware, this.name);
     if (this.hardwareState.cable) this.hardware.silence(this.name, 0);
     this.kernel.begin('daemon.started', this.name, [`machine:${this.name}`], {});
     this.swarmDirectory.applyDeferred();

@@ -4,7 +4,7 @@
  */
 
 import type { ApiMethod } from './api.ts';
-import type { Micros } from './events.ts';
+import type { EventId, Micros } from './events.ts';
 import type { Fault } from './faults.ts';
 import type { DropDetail } from './hop-rules.ts';
 import type { DropReason, FlowFailureReason, FlowGoal, Hop } from './network-view.ts';
@@ -23,6 +23,8 @@ import type { StaleCause } from './stale-cause.ts';
 
 type Empty = Record<never, never>;
 type Named = { name: string };
+/** `fault` is the input that was in the way, such as a cut link or a firewall rule. The event's cause is only what ran into it. */
+type Hindered = { fault?: EventId };
 type NodeRole = NodeView['role'];
 type Availability = NodeView['availability'];
 
@@ -46,7 +48,7 @@ export interface InputPayloads {
 /** Raft and the manager process. Members are given by host name. */
 export interface RaftPayloads {
   /** `silentFor`: seconds since it heard from any other manager; 0 if it never has since it started. `isHandover`: the leader asked it to stand. */
-  'raft.election.started': {
+  'raft.election.started': Hindered & {
     term: number;
     silentFor: number;
     lastLeader: string | null;
@@ -83,7 +85,7 @@ export interface RaftPayloads {
   'manager.started': Empty;
   'manager.stopped': Empty;
   'manager.removed': Empty;
-  'manager.failed': { error: string };
+  'manager.failed': Hindered & { error: string };
 }
 
 type RaftMemberChange = { raftId: string; nodeId: string | null };
@@ -110,7 +112,7 @@ export interface NodePayloads {
    * The dispatcher gave up on a node after `periods` heartbeat periods of `period` each. `afterElection`: the node never registered with
    * the new leader, which waits twice as long. `waited` is the actual wait, with the periods' jitter.
    */
-  'node.silent': {
+  'node.silent': Hindered & {
     hostname: string;
     periods: number;
     period: Micros;
@@ -124,7 +126,7 @@ export interface NodePayloads {
   'node.role.changed': { role: NodeRole };
   'agent.session': { manager: string };
   /** `isAttempt`: the manager had not opened the session. */
-  'agent.session.closed': { manager: string; reason: string; reasonCode: SessionEnd; isAttempt?: true };
+  'agent.session.closed': Hindered & { manager: string; reason: string; reasonCode: SessionEnd; isAttempt?: true };
 }
 
 export type SwarmCredential = 'worker token' | 'manager token' | 'unlock key';
@@ -316,8 +318,8 @@ export interface RuntimePayloads {
   };
   'container.health': { name: string; status: 'none' | 'starting' | 'healthy' | 'unhealthy' };
   'container.removed': Named;
-  /** `neededBytes` is null for a program that allocates without end. Without a limit, `limitBytes` is 0. */
-  'container.out-of-memory': { name: string; limitBytes: number; neededBytes: number | null };
+  /** `neededBytes` is null for a program that allocates without end. Without a limit, `limitBytes` is 0. The container survives the kill of an exec. */
+  'container.out-of-memory': { name: string; limitBytes: number; neededBytes: number | null; isExec?: true };
   /** `platform` is the image's and `architecture` is the host's. */
   'container.wrong-platform': { name: string; platform: string; architecture: string };
   /** `platform` is the host's. */
@@ -328,7 +330,11 @@ export interface RuntimePayloads {
   'volume.removed': { volume: string };
 }
 
-type GossipMember = { name: string; machine: string; before: 'alive' | 'suspect' | 'failed' | 'left' | 'unknown' };
+type GossipMember = Hindered & {
+  name: string;
+  machine: string;
+  before: 'alive' | 'suspect' | 'failed' | 'left' | 'unknown';
+};
 type Endpoint = { name: string; addresses: readonly string[] };
 type Attachment = { container: string; hostname: string };
 
@@ -362,7 +368,7 @@ export interface NetworkPayloads {
   };
   'gossip.unreadable': { from: string; key: number; keyring: readonly number[] };
   /** Emitted on the sender. `message` is the kind of the lost message. */
-  'net.dropped': { message: string; to: string; reason: string; reasonCode: LinkFailure };
+  'net.dropped': Hindered & { message: string; to: string; reason: string; reasonCode: LinkFailure };
 }
 
 /** Traced requests and load generators. */
@@ -372,7 +378,7 @@ export interface TrafficPayloads {
   /** `by` is a container id, or empty if no container answered. */
   'packet.answered': { flow: number; status: number; took: Micros; by: string };
   /** `where` is `HOST STAGE`. It is absent, like `why` and `detail`, if no packet was dropped. */
-  'packet.failed': {
+  'packet.failed': Hindered & {
     flow: number;
     reason: FlowFailureReason;
     where?: string;

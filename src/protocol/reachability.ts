@@ -23,11 +23,13 @@ export interface Reachability {
 
 type ReachabilityInput = Pick<Snapshot, 'machines' | 'quorum' | 'links'> & Partial<Pick<Snapshot, 'nodes'>>;
 
+export const majorityOf = (members: number): number => Math.floor(members / 2) + 1;
+
 /** `unlisted` members of the Raft group are no machine of the snapshot. */
 export function reachabilityOf({ machines, quorum, links, nodes }: ReachabilityInput, unlisted = 0): Reachability {
   // While no manager runs there is no member list, but stopped managers still know their role.
   const total = quorum?.members.length ?? machines.filter(({ role }) => role === 'manager').length + unlisted;
-  const needed = Math.floor(total / 2) + 1;
+  const needed = majorityOf(total);
   const running = machines.filter((machine) => isRunningMember(machine, quorum));
   const groupOf = (manager: MachineView): MachineView[] =>
     running.filter(

@@ -118,5 +118,27 @@ export function serviceRule<Code extends FindingCode>(
   };
 }
 
+/** `fault` is the key under which the host's history has the input that began it. The severity defaults to `problem`. */
+type FaultReport<Code extends FindingCode> = Pick<Report<Code>, 'key' | 'figures'> & {
+  fault: string;
+  severity?: Severity;
+};
+
+/** Makes a rule for a fault of a host, which begins with an input and has that as its cause. */
+export function faultRule<Code extends FindingCode>(
+  check: (machine: MachineView, situation: Situation) => FaultReport<Code>[],
+): Rule<Code> {
+  return {
+    needs: 'simulator',
+    find: (situation) =>
+      situation.faultyMachines.flatMap((machine) =>
+        check(machine, situation).map(({ fault, severity = 'problem', ...report }) => {
+          const since = situation.history.nodes.machines.get(machine.name)?.faults.get(fault);
+          return { ...report, severity, subject: machineSubject(machine), since, causes: [since] };
+        }),
+      ),
+  };
+}
+
 /** Such a node has no known outage, and can be heard again through another manager. */
 export const isUnheard = (entry: Entry): boolean => entry.code === 'node-silent' && entry.figures.outage === null;

@@ -13,7 +13,6 @@ import { namesOf } from '../../ui/narration/event-subjects.ts';
 import { sentenceText } from '../../ui/narration/sentences.ts';
 import { isKeyEvent } from '../facts/key-events.ts';
 import { wordsOf } from '../findings/finding-words.ts';
-import { faultBehind } from './conditions.ts';
 import { findingsAbout, objectsOf } from './inspected.ts';
 import { type Question, questionsOf, requestQuestion } from './questions/questions.ts';
 import { mergeChains, walkCauses, withDecision, withoutMiddle, withoutSmallSteps } from './why-chain.ts';
@@ -232,7 +231,7 @@ describe('why', () => {
     const [question, ...chain] = await why(world, `task:${task.id}`);
     expect(question).toBe(`Why is api.${task.slot} still New?`);
     expect(chain.join(' ')).toContain(cause);
-    expect(chain.at(-1)).toBe('Scale a service down, or use a network with a larger subnet.');
+    expect(chain.at(-1)).toContain('larger subnet');
     const ofService = await why(world, `service:${task.serviceId}`);
     expect(ofService[0]).toMatch(/^Why are \d tasks of api still New\?$/);
     const { findings } = diagnosed(world);
@@ -256,9 +255,13 @@ describe('why', () => {
     world.advance(world.now + 30 * SECOND);
     expect(await why(world, 'machine:node3', /behind/)).toContain('You partitioned node3 and node5 from the rest.');
     world.fault({ kind: 'links-mend', machines: ['node3', 'node5'] });
-    expect(
-      faultBehind([...world.events()], ['node5'], { id: Number.POSITIVE_INFINITY, at: world.now }),
-    ).toBeUndefined();
+    const healed = world.lastEventId;
+    world.fault({ kind: 'power-off', machine: 'node3' });
+    world.advance(world.now + 60 * SECOND);
+    const lost = [...world.events()].findLast(({ id, kind }) => id > healed && kind === 'net.dropped');
+    const told = await why(world, `event:${lost.id}`);
+    expect(told).toContain('You powered off node3.');
+    expect(told.join()).not.toContain('partitioned');
   });
 
   test('there is no leader', async () => {

@@ -1,8 +1,8 @@
 /** Reconstructs one election from its events: how each manager voted, and why. */
 import { t } from '@lingui/core/macro';
 import { type EventOf, isKind, type TraceEvent } from '../../protocol/events.ts';
+import { majorityOf } from '../../protocol/reachability.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { majorityOf } from '../../ui/narration/sentences/raft.ts';
 import { linkFailureText, voteRefusalText } from '../words/reasons.ts';
 
 export interface Ballot {

@@ -16,7 +16,7 @@ import { subjectOf } from '../findings/finding-words.ts';
 
 export type Inspected =
   | { kind: 'machine'; machine: MachineView; node?: NodeView }
-  | { kind: 'task'; task: TaskView; service?: ServiceView }
+  | { kind: 'task'; task: TaskView; name: string; service?: ServiceView }
   | { kind: 'service'; service: ServiceView }
   | { kind: 'container'; machine: MachineView; container: ContainerView }
   | { kind: 'network'; network: SwarmNetworkView }

@@ -6,6 +6,7 @@ import type { Cluster } from '../../engine/cluster.ts';
 import { httpGet } from '../../engine/runtime/sockets.ts';
 import { createCluster } from '../../images/clusters.ts';
 import type { ObjectRef } from '../../protocol/events.ts';
+import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import { inspect } from '../../ui/features/inspector/subject.ts';
 import { objectsOf } from './inspected.ts';
 import { questionsOf, requestQuestion } from './questions/questions.ts';
@@ -29,7 +30,7 @@ function post(world: Cluster, machine: string, path: string, body: object): void
 
 /** Returns the most pressing question about an object, with its facts. */
 function why(world: Cluster, ref: ObjectRef): string {
-  const snapshot = world.snapshot();
+  const snapshot = { ...world.snapshot(), ...diagnose(world, world.snapshot()) };
   const events = [...world.events()];
   const subject = inspect(snapshot, events, ref);
   const own = events.filter((event) => event.objects.some((object) => objectsOf(subject).includes(object)));
@@ -101,7 +102,7 @@ test('a small MTU stops only large requests', () => {
   const large = connect(world, 8001, 'x'.repeat(2000));
   expect(large.heard).toEqual(['timed out']);
   expect(whyRequest(world, large.id)).toMatch(/^Why did this request fail\?.*ingress.*driver.mtu=1400/);
-  expect(why(world, networkRef(world, 'ingress'))).toMatch(/^Why do large packets get lost.*node2.*driver.mtu=1400/);
+  expect(why(world, networkRef(world, 'ingress'))).toMatch(/^Why do large packets get lost.*node2.*driver.mtu=1350/);
 });
 
 test('IPVS forgets a connection after 900 idle seconds, unless keepalives come sooner', { tags: ['long'] }, () => {

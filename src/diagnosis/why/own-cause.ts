@@ -2,23 +2,24 @@
  * Corrects recorded causes. The trace records what woke a node up, which is not always why it acted: a report waits for a
  * session, several objects share a write, and a timer keeps the cause with which it was set.
  */
-import type { EventKind, EventOf, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
+import type { EventId, EventKind, EventOf, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import type { FaultKind } from '../../protocol/faults.ts';
 
 type Cause = TraceEvent | undefined;
 
 /** Searches the events before an effect, newest first. */
-interface Past {
+export interface Past {
   find(test: (event: TraceEvent) => boolean): Cause;
   on(host: string | null | undefined, ...kinds: EventKind[]): Cause;
   of(task: ObjectRef | undefined, ...kinds: EventKind[]): Cause;
 }
 
-const taskOf = ({ objects }: TraceEvent): ObjectRef | undefined => objects.find((object) => object.startsWith('task:'));
+export const taskOf = ({ objects }: TraceEvent): ObjectRef | undefined =>
+  objects.find((object) => object.startsWith('task:'));
 
 const isAfter = (event: Cause, other: Cause): event is TraceEvent => (event?.id ?? 0) > (other?.id ?? 0);
 
-function pastOf(effect: TraceEvent, log: readonly TraceEvent[]): Past {
+export function pastOf(effect: TraceEvent, log: readonly TraceEvent[]): Past {
   const find: Past['find'] = (test) => log.findLast((event) => event.id < effect.id && test(event));
   return {
     find,
@@ -26,6 +27,12 @@ function pastOf(effect: TraceEvent, log: readonly TraceEvent[]): Past {
     of: (task, ...kinds) => task && find(({ kind, objects }) => kinds.includes(kind) && objects.includes(task)),
   };
 }
+
+export const eventIn = (log: readonly TraceEvent[], id: EventId | undefined): Cause =>
+  id ? log.findLast((event) => event.id === id) : undefined;
+
+/** Returns the input that the engine has found in an event's way. */
+export const faultOf = ({ data }: TraceEvent): EventId | undefined => ('fault' in data ? data.fault : undefined);
 
 /** Returns the event that made `effect` happen, or undefined if no single event did. `conditionsOf` then finds the fault. */
 export function ownCause(effect: TraceEvent, recorded: TraceEvent, log: readonly TraceEvent[]): Cause {
@@ -51,18 +58,14 @@ export function ownCause(effect: TraceEvent, recorded: TraceEvent, log: readonly
       if (isAfter(start, recorded)) return start.kind === 'daemon.started' ? start : undefined;
       return taskOf(recorded) ? undefined : recorded;
     }
-    case 'node.silent': {
-      const { hostname, waited, period, afterElection } = effect.data;
-      const isLate = !afterElection && isLaterFault(recorded, effect.at - waited + period);
-      return isLate || isAfter(past.on(hostname, 'agent.session'), recorded) ? undefined : recorded;
-    }
+    case 'node.silent':
+      if (effect.data.fault) return followsFromFault(effect, recorded) ? recorded : undefined;
+      return isAfter(past.on(effect.data.hostname, 'agent.session'), recorded) ? undefined : recorded;
+    case 'raft.election.started':
+      if (effect.data.fault) return followsFromFault(effect, recorded) ? recorded : undefined;
+      return recorded.kind === 'manager.started' && effect.data.lastLeader ? undefined : recorded;
     case 'node.state':
       return effect.data.state === 'ready' ? causeOfReturn(effect, recorded, past) : recorded;
-    case 'raft.election.started': {
-      const isLate =
-        recorded.kind === 'manager.started' || isLaterFault(recorded, effect.at - effect.data.silentFor * 1e6);
-      return isLate && effect.data.lastLeader ? undefined : recorded;
-    }
     case 'raft.stepped-down': {
       // Any message could have brought back the higher term of a rival's campaign.
       const won = past.on(machine, 'raft.leader');
@@ -129,12 +132,8 @@ export function ownCause(effect: TraceEvent, recorded: TraceEvent, log: readonly
 }
 
 export const STOPS: readonly EventKind[] = ['machine.power-off', 'daemon.stopped', 'swarm.leave'];
-/** A Raft heartbeat, or the jitter of an agent's, fits into this time. */
-const HEARTBEAT_SLACK = 1_500_000;
-
-/** A fault that follows the first missed heartbeat has not begun the silence. */
-const isLaterFault = ({ kind, at }: TraceEvent, missedAt: Micros): boolean =>
-  (kind === 'input.fault' || STOPS.includes(kind)) && at > missedAt + HEARTBEAT_SLACK;
+/** A timeout records the latest fault of a host, which need not be the one that began the silence. */
+const followsFromFault = (timeout: TraceEvent, { cause }: TraceEvent): boolean => cause === faultOf(timeout);
 
 const STARTS: readonly EventKind[] = ['daemon.started', 'swarm.join', 'swarm.init'];
 const STEPS = /^(task\.created|scheduler\.decision|agent\.task|container\.(started|exited)|image\.)/;

@@ -1,7 +1,7 @@
 /** Reconstructs a service's last rolling update from its events, slot by slot. */
 import { isKind, type Micros, type TraceEvent } from '../../protocol/events.ts';
 import type { TaskStateName } from '../../protocol/snapshot.ts';
-import { objectId } from '../../ui/narration/event-subjects.ts';
+import { objectId } from '../facts/history/event-ref.ts';
 
 /** The new task of one slot. */
 export interface UpdatedSlot {
@@ -21,9 +21,10 @@ export function updateOf(own: readonly TraceEvent[]): UpdatedSlot[] {
   const start = own.findLast(isKind('service.update.started', 'service.update.rolled-back'));
   if (!start) return [];
   const slots = new Map<string, UpdatedSlot>();
-  for (const { id, at, kind, data, objects } of own) {
+  for (const event of own) {
+    const { id, at, kind, data } = event;
     if (id < start.id) continue;
-    const task = objectId(objects, 'task');
+    const task = objectId(event, 'task') ?? '';
     const known = slots.get(task);
     if (kind === 'task.created' && (data.reasonCode?.code === 'update' || data.reasonCode?.code === 'rollback'))
       slots.set(task, { task, slot: data.slot, created: at, running: null, machine: '', state: 'new' });

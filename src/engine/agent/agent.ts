@@ -13,6 +13,7 @@ import type { SessionEnd } from '../../protocol/reasons.ts';
 import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
 import { NEW_CONNECTION, OPEN_CONNECTION } from '../hardware/channel.ts';
 import { diskSet } from '../hardware/disk.ts';
+import { faultBetween } from '../hardware/fault-origins.ts';
 import type { Envelope, Hardware } from '../hardware/hardware.ts';
 import { byId } from '../kernel/by-id.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -383,6 +384,7 @@ export class Agent {
         manager: session.with,
         reason: sessionEndText(reason),
         reasonCode: reason,
+        fault: faultBetween(this.hardware, this.machine, session.with, 'agent'),
         ...(session.id === '' && { isAttempt: true }),
       },
       why,

@@ -24,6 +24,7 @@ import { milliseconds, seconds } from '../kernel/time.ts';
 import type { Channel } from './channel.ts';
 import { type ClockState, monotonicTime, trueClock, wallTime } from './clock.ts';
 import { type DiskState, diskFlush, diskLosePower, diskSynced, diskWipe, emptyDisk } from './disk.ts';
+import { type FaultOrigins, faultOfDrop, noteOrigin } from './fault-origins.ts';
 import { ownerOfExtraAddress } from './host-interfaces.ts';
 import { inputFailure } from './input-filter.ts';
 import { linkFailureText } from './link-failure.ts';
@@ -49,6 +50,8 @@ export interface MachineHardware {
   mtu?: number;
   /** The event that made the machine unreachable (power or daemon off, cable unplugged); 0 while it is reachable. */
   silencedBy: EventId;
+  /** Absent until it has had a fault. */
+  origins?: FaultOrigins;
   /** True while the daemon runs and listens on the machine's ports. */
   listening: boolean;
   cpus: number;
@@ -73,6 +76,9 @@ export interface LinkQuality {
   reordering: number;
   /** True if messages queue up until the link is unclogged. */
   clogged: boolean;
+  /** The input that cut it, and the latest that changed it otherwise. Only for the trace. */
+  cutBy?: EventId;
+  degradedBy?: EventId;
 }
 
 /** A message between two machines. `payload` is immutable data. */
@@ -358,7 +364,12 @@ export class Hardware {
 
   /** Changes one direction of a link. */
   setLink(from: string, to: string, change: Partial<LinkQuality>): void {
-    const changed = { ...this.link(from, to), ...change };
+    const before = this.link(from, to);
+    const changed = { ...before, ...change };
+    changed.cutBy = changed.cut ? (before.cutBy ?? this.kernel.cause) : undefined;
+    if (change.cut === undefined && change.clogged !== false) changed.degradedBy = this.kernel.cause;
+    const repaired = !changed.cut && (before.cutBy ?? (isDefaultLink(changed) && before.degradedBy));
+    if (repaired) for (const name of [from, to]) noteOrigin(this, name, 'links', repaired);
     const { links } = this.state;
     const row = rowOf(links, from).set(to, changed);
     if (isDefaultLink(changed)) row.delete(to);
@@ -581,6 +592,7 @@ export class Hardware {
         to: envelope.to,
         reason,
         reasonCode,
+        fault: faultOfDrop(this, reasonCode, [envelope]),
       });
       this.kernel.schedule(at - this.kernel.now + DROPPED_DISPLAY_TIME, 'net.forget', 'world', envelope.id);
     }

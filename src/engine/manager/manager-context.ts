@@ -12,6 +12,8 @@ export interface ManagerContext extends LeaderContext {
   readonly tickLength: Micros;
   /** Returns the event that made a host unreachable, or 0. Only for the trace. */
   silenceOf(host: string): EventId;
+  /** Returns the fault that has kept a host from this manager. Only for the trace. */
+  faultOf(host: string, traffic: 'agent' | 'raft', since: Micros): EventId | undefined;
   /** Replies to an agent or joining host, through the manager that relayed its request. */
   answer<K extends ManagerMessageKind>(to: Relayed, kind: K, payload: ManagerMessages[K], label?: MessageLabel): void;
   /**

@@ -8,6 +8,7 @@
  */
 
 import type { EventId, Micros, ObjectRef } from '../../protocol/events.ts';
+import { faultBetween } from '../hardware/fault-origins.ts';
 import type { Envelope, Hardware } from '../hardware/hardware.ts';
 import { byId } from '../kernel/by-id.ts';
 import { swarmId } from '../kernel/ids.ts';
@@ -392,6 +393,7 @@ export class Manager implements ManagerView {
       tickLength: raftNode.tickLength,
       sharedEndpoints: this.host.sharedEndpoints,
       silenceOf: (host) => this.hardware.silenceBetween(host, machine),
+      faultOf: (host, traffic, since) => faultBetween(this.hardware, host, machine, traffic, since),
       requestWrite: (name, data) => this.requestWrite(name, data),
       schedule: (name: string, delay: Micros, kind: string, data?: unknown): number =>
         kernel.schedule(delay, 'manager.timer', leaderOwner, { machine, name, kind, data }),

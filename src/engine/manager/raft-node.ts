@@ -10,12 +10,14 @@
  * afterwards.
  */
 
-import type { Micros } from '../../protocol/events.ts';
+import type { EventId, Micros } from '../../protocol/events.ts';
+import { majorityOf } from '../../protocol/reachability.ts';
 import type { VoteRefusal } from '../../protocol/reasons.ts';
 import type { TimingProfile } from '../../protocol/start.ts';
 import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
 import { channel } from '../hardware/channel.ts';
 import { diskAppend, diskSet } from '../hardware/disk.ts';
+import { faultBetween } from '../hardware/fault-origins.ts';
 import type { Envelope, Hardware, MessageLabel } from '../hardware/hardware.ts';
 import { LEADER } from '../kernel/decisions.ts';
 import { extended } from '../kernel/extended.ts';
@@ -640,7 +642,7 @@ export class RaftNode {
         silentFor: this.silence(),
         lastLeader,
         members: this.raft.state.configuration.members.size,
-        ...(this.state.handoverTerm === term && { isHandover: true as const }),
+        ...(this.state.handoverTerm === term ? { isHandover: true as const } : { fault: this.faultBehindElection() }),
       };
       this.kernel.begin('raft.election.started', this.machine, objects, payload, why || this.kernel.cause);
     } else if (role === 'leader') {
@@ -664,6 +666,16 @@ export class RaftNode {
     let last = 0;
     for (const id in this.state.peers) last = Math.max(last, this.state.peers[id]!.lastHeard);
     return last === 0 ? 0 : (this.kernel.now - last) / 1e6;
+  }
+
+  /** Returns the fault that parted it from its leader or, if it led itself, the one that took its majority. Only for the trace. */
+  private faultBehindElection(): EventId | undefined {
+    const faultTo = (host: string | null): EventId | undefined =>
+      faultBetween(this.hardware, host ?? '', this.machine, 'raft', this.kernel.now - this.silence() * 1e6);
+    if (this.state.lastLeader !== this.machine) return faultTo(this.state.lastLeader);
+    const hosts = [...this.raft.state.configuration.members.keys()].map((id) => this.machineOf(id));
+    const faults = hosts.flatMap((host) => faultTo(host) ?? []).sort((a, b) => a - b);
+    return faults[hosts.length - majorityOf(hosts.length)];
   }
 }
 

@@ -28,7 +28,7 @@ export interface ProcessesHost {
   pushed(): readonly string[];
   swarmStore(): ProgramContext['swarmStore'];
   readonly inference: WiringSource | undefined;
-  allocate(container: Container, bytes: number): boolean;
+  allocate(container: Container, bytes: number, isExec: boolean): boolean;
   architecture(): string;
   written(container: Container, process: ProcessState, stream: 'stdout' | 'stderr', text: string): void;
   ended(container: Container, process: ProcessState, code: number): void;
@@ -141,7 +141,7 @@ export class ProcessContext implements ProgramContext {
   }
 
   allocate(bytes: number): boolean {
-    return this.services.host.allocate(this.container, bytes);
+    return this.services.host.allocate(this.container, bytes, this.process.number !== 0);
   }
 
   get pushed(): readonly string[] {

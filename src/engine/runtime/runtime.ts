@@ -139,7 +139,7 @@ export class Runtime {
       find: (id) => state.containers.get(id),
       image: (container) => this.images.ofContainer(container) ?? null,
       files: (container) => this.filesOf(container, true),
-      allocate: (container, bytes) => this.allocate(container, bytes),
+      allocate: (container, bytes, isExec) => this.allocate(container, bytes, isExec),
       architecture: () => host.architecture(),
       pushed: () => Object.keys(state.registry.pushed),
       inference: host.inference,
@@ -359,11 +359,11 @@ export class Runtime {
   }
 
   /** Returns false if the kernel kills the process that asks for this much memory. `moby: daemon/monitor.go` */
-  private allocate(container: Container, bytes: number): boolean {
+  private allocate(container: Container, bytes: number, isExec = false): boolean {
     const { name, memoryBytes: limitBytes } = container.config;
     if (bytes <= Math.min(limitBytes || Number.POSITIVE_INFINITY, this.host.memoryBytes())) return true;
     container.oomKilled = true;
-    const data = { name, limitBytes, neededBytes: Number.isFinite(bytes) ? bytes : null };
+    const data = { name, limitBytes, neededBytes: Number.isFinite(bytes) ? bytes : null, ...(isExec && { isExec }) };
     this.kernel.begin('container.out-of-memory', this.machine, this.objectsOf(container), data);
     this.event(container, 'oom');
     return false;

@@ -15,6 +15,7 @@ import type { Executor } from '../agent/executor.ts';
 import { CERTIFICATES_EXPIRED, SWARM_LOCKED, WORKER_NODE } from '../dockerd/errors.ts';
 import type { Outcome, SwarmInit, SwarmJoin } from '../dockerd/host.ts';
 import { diskFlush } from '../hardware/disk.ts';
+import { originOf } from '../hardware/fault-origins.ts';
 import type { Envelope, Hardware } from '../hardware/hardware.ts';
 import { extended } from '../kernel/extended.ts';
 import { swarmId } from '../kernel/ids.ts';
@@ -413,7 +414,8 @@ export class SwarmNode {
   /** Stops the manager because the disk is full, and retries later. `swarmkit: manager/manager.go Run, node/node.go` */
   private raftFailed(error: string): void {
     if (!this.manager) return;
-    this.kernel.begin('manager.failed', this.machine, [`machine:${this.machine}`], { error });
+    const fault = originOf(this.hardware, this.machine, 'disk-full');
+    this.kernel.begin('manager.failed', this.machine, [`machine:${this.machine}`], { error, fault });
     this.endManager();
     this.agent?.reconnect();
     this.io.schedule(ROLE_CHANGE_TIMEOUT, 'swarm.start-manager', {});

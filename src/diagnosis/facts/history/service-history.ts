@@ -200,6 +200,7 @@ export class ServiceHistory {
         if (event.data.status === 'unhealthy') task.wasUnhealthy = true;
         return;
       case 'container.out-of-memory':
+        if (event.data.isExec) return;
         task.exitReason = {
           is: 'out-of-memory',
           limitBytes: event.data.limitBytes,

@@ -102,7 +102,7 @@ export function exitFigures({ id, node, exited, exitReason }: TaskRecord, failur
   const { kind, exitCode, streak: count, log } = failure;
   // The leader's report follows the exit and only repeats its code, so it would change the explanation with every restart.
   const error = exited && log.length === 0 && failure.error.includes('non-zero exit') ? '' : failure.error;
-  // The kernel also kills a process of `docker exec`, which the task survives.
+  // A script can outlive a command that the kernel has killed.
   const known =
     exitCode !== 0 && (exitReason?.is !== 'out-of-memory' || exitCode === 137 || exitCode === 1) ? exitReason : null;
   const reason =

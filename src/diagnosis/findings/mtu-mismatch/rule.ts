@@ -1,30 +1,19 @@
-/** A host's MTU is too small for the full packets of an overlay network on it. */
-import { machineSubject, type Rule } from '../rule.ts';
+import type { FindingFigures } from '../../../protocol/finding.ts';
+import type { OverlayView } from '../../../protocol/network-view.ts';
+import { faultRule } from '../rule.ts';
 
 const VXLAN_BYTES = 50;
 const ENCRYPTED_VXLAN_BYTES = 76;
 
-export const mtuMismatch: Rule<'mtu-mismatch'> = {
-  needs: 'simulator',
-  find: ({ snapshot: { nodes, network }, faultyMachines, history }) =>
-    faultyMachines.flatMap((machine) => {
-      const { mtu, name } = machine;
-      if (mtu === undefined || nodes.length < 2) return [];
-      const tooLarge = (network?.overlays ?? [])
-        .filter((overlay) => overlay.machine === name)
-        .map((overlay) => ({
-          network: overlay.name,
-          needed: overlay.mtu + (overlay.encrypted ? ENCRYPTED_VXLAN_BYTES : VXLAN_BYTES),
-        }))
-        .find(({ needed }) => needed > mtu);
-      if (!tooLarge) return [];
-      const since = history.nodes.machines.get(name)?.faults.get('mtu');
-      return {
-        severity: 'problem',
-        subject: machineSubject(machine),
-        since,
-        causes: [since],
-        figures: { mtu, ...tooLarge },
-      };
-    }),
-};
+export const mtuMismatch = faultRule<'mtu-mismatch'>(({ mtu, name }, { snapshot: { nodes, network } }) => {
+  if (mtu === undefined || nodes.length < 2) return [];
+  const figures = network?.overlays
+    .map((overlay) => overlay.machine === name && mismatchOf(overlay, mtu))
+    .find(Boolean);
+  return figures ? [{ fault: 'mtu', figures }] : [];
+});
+
+export function mismatchOf(overlay: OverlayView, mtu: number): FindingFigures['mtu-mismatch'] | null {
+  const needed = overlay.mtu + (overlay.encrypted ? ENCRYPTED_VXLAN_BYTES : VXLAN_BYTES);
+  return needed > mtu ? { mtu, network: overlay.name, needed } : null;
+}

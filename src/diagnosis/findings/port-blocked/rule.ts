@@ -4,28 +4,17 @@ import type { MachineView, ServiceView } from '../../../protocol/snapshot.ts';
 import { GOSSIP_PORT, MANAGER_PORT } from '../../../protocol/swarm-ports.ts';
 import { isWanted, type TaskIndex } from '../../facts/situation/task-index.ts';
 import { droppedPorts } from '../dropped-ports.ts';
-import { machineSubject, type Rule } from '../rule.ts';
+import { faultRule } from '../rule.ts';
 
-export const portBlocked: Rule<'port-blocked'> = {
-  needs: 'simulator',
-  find: ({ snapshot, faultyMachines, history, tasks }) =>
-    faultyMachines.flatMap((machine) =>
-      droppedPorts(machine, snapshot.machines).flatMap(({ port, protocol, by, from }) => {
-        const carries = machine.nodeId && trafficOn(port, protocol, machine, snapshot.services, tasks);
-        if (!carries) return [];
-        const key = `${port}/${protocol}`;
-        const since = history.nodes.machines.get(machine.name)?.faults.get(`port-close ${key}`);
-        return {
-          severity: 'problem',
-          subject: machineSubject(machine),
-          key,
-          since,
-          causes: [since],
-          figures: { port, protocol, carries, ...(by && { by }), ...(from && { from }) },
-        };
-      }),
-    ),
-};
+export const portBlocked = faultRule<'port-blocked'>((machine, { snapshot, tasks }) =>
+  droppedPorts(machine, snapshot.machines).flatMap(({ port, protocol, by, from }) => {
+    const carries = machine.nodeId && trafficOn(port, protocol, machine, snapshot.services, tasks);
+    if (!carries) return [];
+    const key = `${port}/${protocol}`;
+    const figures = { port, protocol, carries, ...(by && { by }), ...(from && { from }) };
+    return { fault: `port-close ${key}`, key, figures };
+  }),
+);
 
 function trafficOn(
   port: number,

@@ -4,16 +4,16 @@ import { plural, t } from '@lingui/core/macro';
 import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { FaultKind } from '../../../protocol/faults.ts';
 import type { Finding, FindingCode } from '../../../protocol/finding.ts';
-import { eventWithId } from '../../../ui/state/event-log.ts';
+import { LinkHistory } from '../../facts/history/link-history.ts';
 import { workingQuorum } from '../../facts/working-quorum.ts';
 import { TRAITS } from '../../findings/finding-traits.ts';
-import { causeOf, subjectOf } from '../../findings/finding-words.ts';
-import { faultBehind } from '../conditions.ts';
-import { STOPS, setsTemplate } from '../own-cause.ts';
-import { asked, type Known, now, type Question } from './question.ts';
+import { causeOf, subjectOf, wordsOf } from '../../findings/finding-words.ts';
+import { sentences } from '../../words/findings/words.ts';
+import { eventIn, STOPS, setsTemplate } from '../own-cause.ts';
+import { asked, type Known, merged, problem, type Question, withChains } from './question.ts';
 
-const eventOf = ({ own, events }: Known, id: EventId): TraceEvent | undefined =>
-  eventWithId(own, id) ?? eventWithId(events, id);
+export const eventOf = ({ own, events }: Known, id: EventId | undefined): TraceEvent | undefined =>
+  eventIn(own, id) ?? eventIn(events, id);
 
 export const findingsOf = ({ snapshot }: Known, ref: ObjectRef): Finding[] =>
   (snapshot.findings ?? []).filter((finding) => subjectOf(finding) === ref);
@@ -34,8 +34,19 @@ export function rootsOf(findings: readonly Finding[], known: Known): TraceEvent[
 function ownCut({ code, subject, figures }: Finding, known: Known): TraceEvent | undefined {
   const link = code === 'requests-failing' && figures.detail?.code === 'link-cut' ? figures.detail : null;
   const leader = workingQuorum(known.snapshot)?.leader;
-  const hosts = link ? [link.from, link.to] : subject.kind === 'node' && leader ? [subject.name, leader] : [];
-  return faultBehind(known.events, hosts, now(known), ({ kind }) => kind === 'partition' || kind === 'link-cut');
+  const [from = '', to = ''] = link
+    ? [link.from, link.to]
+    : subject.kind === 'node' && leader
+      ? [subject.name, leader]
+      : [];
+  return cutBetween(from, to, known);
+}
+
+/** Returns the fault since which the link between two hosts is cut. */
+export function cutBetween(a: string, b: string, known: Known): TraceEvent | undefined {
+  const links = new LinkHistory();
+  for (const event of known.events) links.note(event);
+  return eventOf(known, links.cutSince(a, b)?.id);
 }
 
 /** A finding has one cause, which does not always explain it alone. */
@@ -80,26 +91,20 @@ export const absenceOf = (node: string, known: Known): TraceEvent[] => rootsOfNo
 
 /** A finding has said what is so. Its question adds only the chain of events, and findings with the same question share one. */
 export function findingQuestions(findings: readonly Finding[], known: Known): Question[] {
-  const questions = new Map<string, Question>();
-  for (const finding of findings) {
+  const questions = findings.flatMap((finding) => {
     const text = finding.subject.kind === 'node' ? nodeQuestion(finding) : serviceQuestion(finding);
-    const facts = finding.code === 'node-idle' ? [t`Swarm does not rebalance, so only new tasks go there.`] : [];
-    const [own] = text ? asked(known, text, eventOf(known, finding.event), ...facts) : [];
-    if (!own) continue;
-    const first = questions.get(own.question);
-    const also = [
-      ...(first ? [...first.also, own.event] : []),
-      ...own.also,
-      ...longestWait(finding, known),
-      ...rootsOf([finding], known),
-    ];
-    questions.set(own.question, {
-      ...(first ?? own),
-      also,
-      isProblem: first?.isProblem || finding.severity === 'problem',
-    });
-  }
-  return [...questions.values()];
+    const ask = finding.severity === 'problem' ? problem : asked;
+    const own = text ? ask(known, text, eventOf(known, finding.event)) : [];
+    return withChains(own, ...longestWait(finding, known), ...rootsOf([finding], known));
+  });
+  return merged(questions);
+}
+
+/** Returns a finding's explanation and its remedy, for a question about another object than its subject. */
+export function adviceOf(finding: Finding | undefined, { snapshot }: Known): string[] {
+  if (!finding) return [];
+  const { symptom, cause, details, remedy } = wordsOf(finding, snapshot.findings ?? []);
+  return [sentences(symptom, cause, details), remedy];
 }
 
 /** Some of a service's tasks may have been Pending before the one that the finding names. */
@@ -133,9 +138,6 @@ function nodeQuestion({ code, subject: { name: node }, figures }: Finding): stri
       return code === 'node-left' && figures.hasRejoined
         ? t`Why is ${node} listed twice?`
         : t`Why is ${node} no longer in the swarm?`;
-    case 'node-drained':
-    case 'node-paused':
-      return availabilityQuestion(node, code === 'node-drained' ? 'Drain' : 'Pause');
     case 'node-idle':
       return t`Why does ${node} run no task?`;
     case 'clock-wrong':
@@ -156,23 +158,16 @@ function nodeQuestion({ code, subject: { name: node }, figures }: Finding): stri
 export const firewallQuestion = (node: string, port: string): string =>
   t`Why does the firewall of ${node} drop ${port}?`;
 
-export const availabilityQuestion = (node: string, availability: string): string =>
-  t`Why is ${node} set to ${availability}?`;
-
 function serviceQuestion(finding: Finding): string {
   const service = finding.subject.name;
+  const isOnlyAiling = finding.code === 'unhealthy' && finding.figures.stopped === 0;
+  if (TRAITS[finding.code].failure === 'repeating' && !isOnlyAiling)
+    return t`What came before the latest failure of ${service}?`;
   switch (finding.code) {
     case 'update-paused':
       return finding.figures.isRollback
         ? t`Why is the rollback of ${service} paused?`
         : t`Why is the update of ${service} paused?`;
-    case 'crash-loop':
-    case 'task-rejected':
-      return t`What came before the latest failure of ${service}?`;
-    case 'unhealthy':
-      return finding.figures.stopped > 0
-        ? t`What came before the latest failure of ${service}?`
-        : t`How did ${service} get into this state?`;
     case 'not-restarted':
     case 'service-finished':
       return t`Why is a task of ${service} not restarted?`;

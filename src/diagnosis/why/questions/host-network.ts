@@ -1,13 +1,13 @@
 /** Questions about the hosts' own network: several addresses, a small MTU, and subnets that overlap it. */
 import { t } from '@lingui/core/macro';
 import { lanOf, subnetsOverlap, withoutPrefix } from '../../../lib/subnets.ts';
-import { isKind, type TraceEvent } from '../../../protocol/events.ts';
+import { isKind } from '../../../protocol/events.ts';
 import type { MachineView, SwarmNetworkView } from '../../../protocol/snapshot.ts';
-import { listed } from '../../../ui/narration/sentence.ts';
-import { mtuRemedy, overlapRemedy } from '../../words/network-remedies.ts';
+import { mismatchOf } from '../../findings/mtu-mismatch/rule.ts';
+import { overlapRemedy } from '../../words/network-remedies.ts';
+import { listOf } from '../../words/wording.ts';
+import { adviceOf, eventOf } from './findings.ts';
 import { fixable, type Known, type Question } from './question.ts';
-
-const VXLAN_BYTES = 50;
 
 /** Lists the addresses of a host, the extra ones with their prefix length. */
 const addressesOf = ({ address, extraAddresses = [] }: MachineView): string[] => [
@@ -29,13 +29,13 @@ function refusedInit(machine: MachineView, known: Known): Question[] {
   if (!machine.extraAddresses || !refusal?.data.path.endsWith('/swarm/init')) return [];
   if (!/multiple addresses|more than one IPv4/.test(refusal.data.message)) return [];
   const { name: node, address } = machine;
-  const addresses = listed(addressesOf(machine).map(withoutPrefix));
+  const addresses = listOf(addressesOf(machine).map(withoutPrefix));
   return fixable(
     known,
     t`Why could ${node} not create a swarm?`,
     refusal,
     t`${node} has the addresses ${addresses}, and Docker does not guess which one the other nodes can reach.`,
-    t`Name it with docker swarm init --advertise-addr ${address}.`,
+    t`Name it with \`docker swarm init --advertise-addr ${address}\`.`,
   );
 }
 
@@ -57,7 +57,7 @@ function failedJoin(machine: MachineView, known: Known): Question[] {
     has(machine)
       ? t`${node} has the address ${dialled} too, so it called itself instead of ${manager}.`
       : t`${dialled} is an address of ${manager} on a network that ${node} is not connected to.`,
-    t`Create the swarm again with --advertise-addr ${address}, which all nodes can reach.`,
+    t`Create the swarm again with \`--advertise-addr ${address}\`, which all nodes can reach.`,
   );
 }
 
@@ -65,25 +65,19 @@ export function underlayQuestions(network: SwarmNetworkView, known: Known): Ques
   return [...smallMtu(network, known), ...overlap(network, known)];
 }
 
+/** The finding is about a host, and names only the first of its networks whose packets do not fit. */
 function smallMtu({ id, name: network }: SwarmNetworkView, known: Known): Question[] {
   const overlays = known.snapshot.network?.overlays.filter((one) => one.network === id) ?? [];
-  const [overlay] = overlays;
-  if (!overlay || overlays.length < 2) return [];
-  const [narrowest] = known.snapshot.machines
-    .filter(({ name, mtu }) => mtu !== undefined && overlays.some(({ machine }) => machine === name))
-    .sort((a, b) => a.mtu! - b.mtu!);
-  if (!narrowest?.mtu || narrowest.mtu >= overlay.mtu + VXLAN_BYTES) return [];
-  const { name: node, mtu } = narrowest;
-  const isChange = ({ kind, data }: TraceEvent): boolean =>
-    kind === 'input.fault' && data.kind === 'mtu' && data.machine === node;
-  const inner = overlay.mtu;
-  return fixable(
-    known,
-    t`Why do large packets get lost on ${network}?`,
-    known.events.findLast(isChange) ?? known.own.at(-1),
-    t`${network} has an MTU of ${inner}, which is too large for ${node} with its MTU of ${mtu}.`,
-    ...mtuRemedy(network, mtu),
-  );
+  const mismatches = (known.snapshot.findings ?? []).filter((one) => one.code === 'mtu-mismatch');
+  for (const finding of mismatches.sort((a, b) => a.figures.mtu - b.figures.mtu)) {
+    const overlay = overlays.length > 1 && overlays.find(({ machine }) => machine === finding.subject.name);
+    const figures = overlay && mismatchOf(overlay, finding.figures.mtu);
+    if (!figures) continue;
+    const advice = adviceOf({ ...finding, figures }, known);
+    const event = eventOf(known, finding.event) ?? known.own.at(-1);
+    return fixable(known, t`Why do large packets get lost on ${network}?`, event, ...advice);
+  }
+  return [];
 }
 
 function overlap({ name: network, subnet, ingress }: SwarmNetworkView, known: Known): Question[] {

@@ -8,11 +8,11 @@ import { hasLeft } from '../../facts/actual-state.ts';
 import { laneOf } from '../../facts/lanes.ts';
 import { isMemberOf, workingQuorum } from '../../facts/working-quorum.ts';
 import { nodeStateText, withoutPrefixLength } from '../../words/docker-terms.ts';
-import { faultBehind, partsAgentFrom } from '../conditions.ts';
-import { availabilityQuestion, findingQuestions, findingsOf, firewallQuestion } from './findings.ts';
+import { faultOf, STOPS } from '../own-cause.ts';
+import { eventOf, findingQuestions, findingsOf, firewallQuestion } from './findings.ts';
 import { addressQuestions } from './host-network.ts';
 import { backupPuzzle, immutablePuzzle } from './puzzles.ts';
-import { asked, type Known, newestOwn, now, problem, type Question } from './question.ts';
+import { asked, type Known, merged, newestOwn, problem, type Question, withChains } from './question.ts';
 import { behind, leadership, noLeader, refusedVote } from './raft.ts';
 
 /** Tasks and networks have questions of their own. */
@@ -23,24 +23,8 @@ export function nodeQuestions(machine: MachineView, row: NodeView | undefined, k
   // A host that has joined again has a new entry, whose findings say nothing about the old one.
   const isOwn = ({ subject }: Finding): boolean => !row || row.id === machine.nodeId || subject.id !== machine.nodeId;
   const found = findingQuestions(findingsOf(known, `machine:${node}`).filter(isOwn), known);
-  // A question about the state ends in the change of that state, and a finding adds what brought it about.
-  const state = stateQuestions(machine, row, known).map((one) => {
-    const same = found.find(({ question }) => question === one.question);
-    return same ? { ...one, also: [...one.also, ...same.also] } : one;
-  });
   const isMember = machine.nodeId !== null && (row ? !hasLeft(machine, row.id) : known.snapshot.nodes.length === 0);
-  const leader = workingQuorum(known.snapshot)?.leader ?? '';
-  // The fault that silenced a node may be repaired while a later one keeps it Down.
-  const lasting =
-    machine.sessionWith || !isMember
-      ? undefined
-      : (keptOutBy(machine, known) ?? faultBehind(known.events, [node], now(known), partsAgentFrom(leader)));
-  const abnormal = [
-    ...found.map((one) => state.find(({ question }) => question === one.question) ?? one),
-    ...state,
-  ].map((one) =>
-    lasting && one.question === t`Why is ${node} Down?` ? { ...one, also: [...one.also, lasting] } : one,
-  );
+  const abnormal = [...found, ...stateQuestions(machine, row, isMember, known)];
   const leaderless =
     machine.role === 'manager' && machine.power && isMemberOf(known.snapshot.quorum, machine) ? noLeader(known) : [];
   const attachments = isMember ? known.own.filter(isKind('node.attached')) : [];
@@ -48,7 +32,7 @@ export function nodeQuestions(machine: MachineView, row: NodeView | undefined, k
   const attached = attachments.find(({ data }) => data.addresses[0] === attachments.at(-1)?.data.addresses[0]);
   const address = withoutPrefixLength(attached?.data.addresses[0] ?? '');
   const backup = backupPuzzle(machine, known);
-  const questions = [
+  return merged([
     ...backup.filter(({ isProblem }) => isProblem),
     ...(found.length === 0 ? leaderless : []),
     ...addressQuestions(machine, known),
@@ -66,8 +50,7 @@ export function nodeQuestions(machine: MachineView, row: NodeView | undefined, k
       address ? attached : undefined,
       t`The node's load balancer uses ${address} to forward requests to tasks on an overlay network.`,
     ),
-  ];
-  return questions.filter((one, index) => questions.findIndex(({ question }) => question === one.question) === index);
+  ]);
 }
 
 /** The start of a manager is no key event, but it overtakes the news that it had stopped. */
@@ -80,11 +63,21 @@ function latestChange(node: string, known: Known): TraceEvent | undefined {
   );
 }
 
-/** Returns the event since which a running daemon cannot rejoin. */
-function keptOutBy({ name, swarm, dropsReplies }: MachineView, { own }: Known): TraceEvent | undefined {
-  const wanted =
-    swarm === 'locked' ? 'swarm.locked' : swarm === 'error' ? 'swarm.expired' : dropsReplies && 'input.firewall';
-  return own.findLast(({ kind, machine }) => kind === wanted && machine === name);
+const KEEPS_OUT: readonly EventKind[] = [...STOPS, 'daemon.paused', 'swarm.locked', 'swarm.expired'];
+const TRIES_AGAIN: readonly EventKind[] = ['daemon.started', 'daemon.resumed', 'swarm.unlock', 'agent.session.closed'];
+
+/** The fault that silenced a node may be repaired while a later one keeps it Down. */
+function keptOutBy(node: string, known: Known): TraceEvent[] {
+  // An agent also tries managers that it does not need.
+  const needed = [node, workingQuorum(known.snapshot)?.leader];
+  const last = known.own
+    .filter(isKind(...KEEPS_OUT, ...TRIES_AGAIN))
+    .findLast(
+      ({ kind, data, machine }) =>
+        machine === node && (kind !== 'agent.session.closed' || needed.includes(data.manager)),
+    );
+  const obstacle = last && (KEEPS_OUT.includes(last.kind) ? last : eventOf(known, faultOf(last)));
+  return obstacle ? [obstacle] : [];
 }
 
 /** A closed port that nothing needs has no finding. */
@@ -101,15 +94,16 @@ function closedPortQuestions({ name: node, closedPorts }: MachineView, known: Kn
   );
 }
 
-function stateQuestions(machine: MachineView, row: NodeView | undefined, known: Known): Question[] {
+function stateQuestions(machine: MachineView, row: NodeView | undefined, isMember: boolean, known: Known): Question[] {
   const { name: node } = machine;
   const { own } = known;
   const here = (kind: EventKind) => own.findLast((event) => event.kind === kind && event.machine === node);
   const statusChange = own.findLast(({ kind, data }) => kind === 'node.state' && data.state === row?.state);
   const availability = nodeStateText(row?.availability ?? 'active');
   const disconnected = own.findLast(({ kind, data }) => kind === 'input.fault' && data.kind === 'cable-cut');
+  const lasting = isMember && !machine.sessionWith ? keptOutBy(node, known) : [];
   return [
-    row?.state === 'down' ? problem(known, t`Why is ${node} Down?`, statusChange) : [],
+    row?.state === 'down' ? withChains(problem(known, t`Why is ${node} Down?`, statusChange), ...lasting) : [],
     machine.power ? [] : asked(known, t`Why is ${node} powered off?`, here('machine.power-off')),
     machine.cable ? [] : asked(known, t`Why is ${node} disconnected?`, disconnected),
     row?.state === 'unknown' ? problem(known, t`Why is the status of ${node} Unknown?`, statusChange) : [],
@@ -120,7 +114,11 @@ function stateQuestions(machine: MachineView, row: NodeView | undefined, known: 
       ? problem(known, t`Why is ${node} a candidate?`, here('raft.election.started'))
       : [],
     row && row.availability !== 'active'
-      ? asked(known, availabilityQuestion(node, availability), own.findLast(isKind('node.availability')))
+      ? asked(
+          known,
+          t`Why is ${node} set to ${availability}?`,
+          own.findLast(isKind('node.availability', 'node.joined')),
+        )
       : [],
   ].flat();
 }

@@ -11,6 +11,7 @@ import {
   platformAdvice,
   wrongPlatformAdvice,
 } from '../../words/container-remedies.ts';
+import { dropRemedy } from '../../words/network-remedies.ts';
 import { advised, asked, fixable, type Known, type Question } from './question.ts';
 
 const isSetback = isKind('container.out-of-memory', 'container.wrong-platform', 'image.refused');
@@ -29,6 +30,9 @@ export function adviceFor(event: TraceEvent): string[] {
       return event.data.explanation.includes('unsupported platform') ? platformAdvice() : [];
     case 'task.state':
       return bindAdvice(event.data.err, event.data.hostname ?? node);
+    case 'packet.failed':
+    case 'packet.hop':
+      return dropRemedy(event.data.detailCode);
     case 'request.refused':
       return isImmutable(event) ? immutableAdvice() : [];
     default:
@@ -40,15 +44,16 @@ const isImmutable = ({ kind, data }: TraceEvent): boolean =>
   kind === 'request.refused' && data.message.includes('only updates to Labels are allowed');
 
 /** Explains a task that failed or was rejected for one of these reasons. */
-export function taskPuzzle({ id, state, err }: TaskView, question: string, known: Known): Question[] {
+export function taskPuzzle({ id, state, exitCode }: TaskView, question: string, known: Known): Question[] {
   if (state !== 'failed' && state !== 'rejected') return [];
-  const isCause = (event: TraceEvent): boolean => event.objects.includes(`task:${id}`) && adviceFor(event).length > 0;
-  // A task survives the kill of an exec, and may have waited for a matching node before it failed for another reason.
-  const explains = (event: TraceEvent): boolean =>
-    event.kind !== 'scheduler.unfit' && (event.kind !== 'container.out-of-memory' || /exit \((137|1)\)/.test(err));
-  const event = [known.own, known.events]
-    .map((events) => events.findLast((one) => isCause(one) && explains(one)))
-    .find(Boolean);
+  // A task survives the kill of an exec, and its script can outlive a command that the kernel has killed.
+  const isFatal = (event: TraceEvent): boolean =>
+    event.kind === 'container.out-of-memory'
+      ? !event.data.isExec && (exitCode === 137 || exitCode === 1)
+      : event.kind === 'task.state' || isSetback(event);
+  const isCause = (event: TraceEvent): boolean =>
+    event.objects.includes(`task:${id}`) && isFatal(event) && adviceFor(event).length > 0;
+  const event = known.own.findLast(isCause) ?? known.events.findLast(isCause);
   return event ? fixable(known, question, event, ...adviceFor(event)) : [];
 }
 
@@ -83,7 +88,7 @@ export function backupPuzzle({ name: node, swarm, raft }: MachineView, known: Kn
       t`Why has the restore not brought the swarm back?`,
       event,
       t`The backup lists the old managers, and ${node} cannot reach a majority of them.`,
-      t`Run docker swarm init --force-new-cluster on ${node}, and then add managers again.`,
+      t`Run \`docker swarm init --force-new-cluster\` on ${node}, and then add managers again.`,
     );
   return asked(
     known,

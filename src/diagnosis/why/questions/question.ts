@@ -25,12 +25,6 @@ export interface Known {
   own: readonly TraceEvent[];
 }
 
-/** A position after all events. */
-export const now = ({ snapshot }: Known): Pick<TraceEvent, 'id' | 'at'> => ({
-  id: Number.POSITIVE_INFINITY,
-  at: snapshot.now,
-});
-
 /** Returns the question if there is an event that answers it. */
 export function asked(
   { events }: Pick<Known, 'events'>,
@@ -56,3 +50,18 @@ export const newestOwn = (
   { own }: Known,
   matches: (event: TraceEvent) => boolean = () => true,
 ): TraceEvent | undefined => own.findLast((event) => isKeyEvent(event) && matches(event));
+
+/** Adds the ends of further chains to an answer. */
+export const withChains = (questions: readonly Question[], ...ends: TraceEvent[]): Question[] =>
+  questions.map((one) => ({ ...one, also: [...one.also, ...ends] }));
+
+/** Equal questions share one answer, in the place of the first. */
+export function merged(questions: readonly Question[]): Question[] {
+  const byText = new Map<string, Question>();
+  for (const next of questions) {
+    const first = byText.get(next.question);
+    const also = first ? [...first.also, next.event, ...next.also] : next.also;
+    byText.set(next.question, { ...(first ?? next), also, isProblem: first?.isProblem || next.isProblem });
+  }
+  return [...byText.values()];
+}

@@ -6,13 +6,11 @@ import type { FlowView } from '../../../protocol/network-view.ts';
 import type { SwarmNetworkView } from '../../../protocol/snapshot.ts';
 import { isOwnNodeUnfit } from '../../facts/decision-figures.ts';
 import { shortContainerName } from '../../words/docker-terms.ts';
-import { dropRemedy } from '../../words/network-remedies.ts';
 import type { Inspected } from '../inspected.ts';
-import { allocationQuestion } from './allocation.ts';
 import { underlayQuestions } from './host-network.ts';
 import { nodeQuestions } from './nodes.ts';
 import { adviceFor, containerPuzzle, immutablePuzzle } from './puzzles.ts';
-import { advised, asked, type Known, newestOwn, type Question } from './question.ts';
+import { advised, asked, type Known, newestOwn, problem, type Question } from './question.ts';
 import { leadership, noLeader, refusalQuestion } from './raft.ts';
 import { lossOfBackends, serviceQuestions } from './services.ts';
 import { taskQuestions } from './tasks.ts';
@@ -22,7 +20,7 @@ export type { Question };
 export function questionsOf(inspected: Inspected, known: Known): Question[] {
   switch (inspected.kind) {
     case 'task':
-      return taskQuestions(inspected.task, known);
+      return taskQuestions(inspected.task, inspected.name, known);
     case 'machine':
       return nodeQuestions(inspected.machine, inspected.node, known);
     case 'service':
@@ -36,13 +34,7 @@ export function questionsOf(inspected: Inspected, known: Known): Question[] {
         ...immutablePuzzle(known.events, known),
       ];
     case 'event':
-      return advised(
-        known,
-        eventQuestion(inspected.event),
-        inspected.event,
-        ...remedyOf(inspected.event),
-        ...adviceFor(inspected.event),
-      );
+      return advised(known, eventQuestion(inspected.event), inspected.event, ...adviceFor(inspected.event));
     case 'container': {
       const container = shortContainerName(inspected.container.name);
       return [
@@ -63,12 +55,12 @@ export function questionsOf(inspected: Inspected, known: Known): Question[] {
 /** Explains a request that failed, or hangs for a known reason. Returns null for others, or if its events have left the log. */
 export function requestQuestion({ id }: Pick<FlowView, 'id'>, known: Omit<Known, 'own'>): Question | null {
   const event = known.events.findLast(({ kind, data }) => kind === 'packet.failed' && data.flow === id);
-  const [failed] = event ? advised(known, t`Why did this request fail?`, event, ...remedyOf(event)) : [];
+  const [failed] = event ? advised(known, t`Why did this request fail?`, event, ...adviceFor(event)) : [];
   if (failed) return { ...failed, also: [...failed.also, ...emptiedTarget(failed.event, known)] };
   const drop = known.events.findLast(
-    (one) => one.kind === 'packet.hop' && one.data.flow === id && remedyOf(one).length > 0,
+    (one) => one.kind === 'packet.hop' && one.data.flow === id && adviceFor(one).length > 0,
   );
-  return drop ? (advised(known, t`Why is there no answer?`, drop, ...remedyOf(drop))[0] ?? null) : null;
+  return drop ? (advised(known, t`Why is there no answer?`, drop, ...adviceFor(drop))[0] ?? null) : null;
 }
 
 /** Finds what has left the dialled service without a running task. */
@@ -83,10 +75,6 @@ function emptiedTarget({ id, kind, data }: TraceEvent, known: Omit<Known, 'own'>
   return loss ? [loss] : [];
 }
 
-function remedyOf(event: TraceEvent): string[] {
-  return event.kind === 'packet.failed' || event.kind === 'packet.hop' ? dropRemedy(event.data.detailCode) : [];
-}
-
 function eventQuestion(event: TraceEvent): string {
   if (event.kind === 'raft.vote' && !event.data.granted) return refusalQuestion(event);
   if (event.kind === 'packet.failed') return t`Why did this request fail?`;
@@ -95,7 +83,8 @@ function eventQuestion(event: TraceEvent): string {
 }
 
 function networkQuestions({ id, name: network, subnet, ingress }: SwarmNetworkView, known: Known): Question[] {
-  if (!subnet) return allocationQuestion(known, t`Why does ${network} have no subnet?`, `network:${id}`, null);
+  if (!subnet)
+    return problem(known, t`Why does ${network} have no subnet?`, known.own.findLast(isKind('allocator.waiting')));
   const hosts = new Set(
     known.snapshot.network?.overlays.filter((one) => one.network === id).map(({ machine }) => machine),
   );
@@ -114,7 +103,7 @@ function networkQuestions({ id, name: network, subnet, ingress }: SwarmNetworkVi
       known,
       t`Why does ${network} have the subnet ${subnet}?`,
       known.own.findLast(isKind('network.allocated')),
-      t`Unless you give --subnet, the allocator takes the next free subnet of the swarm's address pools.`,
+      t`Unless you give \`--subnet\`, the allocator takes the next free subnet of the swarm's address pools.`,
     ),
   ];
 }

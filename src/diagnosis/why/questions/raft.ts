@@ -1,14 +1,13 @@
 /** Questions about leadership, votes and replication. */
 
 import { t } from '@lingui/core/macro';
-import { type EventOf, isKind } from '../../../protocol/events.ts';
+import { type EventOf, isKind, type TraceEvent } from '../../../protocol/events.ts';
 import { electedManager, reachabilityOf } from '../../../protocol/reachability.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
-import { machineNamed } from '../../../ui/state/rows.ts';
 import { isMemberOf, workingQuorum } from '../../facts/working-quorum.ts';
-import { conditionsOf, faultBehind } from '../conditions.ts';
-import { absenceOf, rootsOf } from './findings.ts';
-import { asked, type Known, now, type Question } from './question.ts';
+import { conditionsOf } from '../conditions.ts';
+import { absenceOf, cutBetween, findingsOf, rootsOf } from './findings.ts';
+import { asked, type Known, type Question } from './question.ts';
 
 /** A lost message explains a follower's lag for this long. */
 const RECENT = 30_000_000;
@@ -32,10 +31,7 @@ export function noLeader(known: Known): Question[] {
   );
   const faults = quorum.members
     .filter(({ reachable }) => !reachable)
-    .flatMap(({ machine }) => {
-      const roots = absenceOf(machine, known);
-      return roots.length > 0 ? roots : faultBehind(events, [machine], now(known));
-    });
+    .flatMap(({ machine }) => obstaclesOf(machine, known));
   const findings = (snapshot.findings ?? []).filter(({ code }) => code === 'quorum-lost' || code === 'no-leader');
   const ends = [...new Set([...rootsOf(findings, known), ...faults, steppedDown, election, ...refusals.slice(-3)])]
     .filter((end) => end !== undefined)
@@ -43,6 +39,22 @@ export function noLeader(known: Known): Question[] {
   const event = ends.pop();
   const question = quorum.staleLeader ? t`Why is there no working leader?` : t`Why is there no leader?`;
   return event ? [{ question, event, also: ends, facts: timerFacts(refusals.findLast(isKind('raft.vote'))) }] : [];
+}
+
+/** Returns the roots of a manager's absence, or else of whatever hinders its part in Raft. */
+function obstaclesOf(node: string, known: Known): TraceEvent[] {
+  const absence = absenceOf(node, known);
+  if (absence.length > 0) return absence;
+  const peers = workingQuorum(known.snapshot)?.members.filter(({ reachable }) => reachable) ?? [];
+  const cuts = peers.flatMap(({ machine }) => cutBetween(node, machine, known) ?? []);
+  if (cuts.length > 0) return cuts;
+  const own = findingsOf(known, `machine:${node}`).filter(({ code, figures }) =>
+    code === 'port-blocked' ? figures.carries === 'management' : code.startsWith('disk-'),
+  );
+  const links = known.snapshot.findings?.filter(
+    ({ code, figures }) => code === 'link-degraded' && figures.nodes.includes(node),
+  );
+  return rootsOf(own.length > 0 ? own : (links ?? []), known);
 }
 
 /** A voter that adopts a higher term restarts its timer, even if it refuses the vote. */
@@ -62,7 +74,7 @@ export function leadership(node: string | null, known: Known): Question[] {
 /** Explains why a member of the Raft group has committed fewer entries than the leader. */
 export function behind(machine: MachineView, known: Known): Question[] {
   const { snapshot, events } = known;
-  const leading = machineNamed(snapshot, workingQuorum(snapshot)?.leader ?? null);
+  const leading = snapshot.machines.find(({ name }) => name === workingQuorum(snapshot)?.leader);
   const { raft, name: node } = machine;
   if (!raft || !leading?.raft?.memberIds.includes(raft.raftId) || raft.commitIndex >= leading.raft.commitIndex)
     return [];
@@ -74,7 +86,7 @@ export function behind(machine: MachineView, known: Known): Question[] {
       [from, data.to].includes(node) &&
       [from, data.to].includes(leading.name),
   );
-  const event = lost ?? faultBehind(events, [node], now(known));
+  const event = lost ?? obstaclesOf(node, known).at(-1);
   if (!event) return [];
   const [index, leaderIndex] = [raft.commitIndex, leading.raft.commitIndex];
   const facts = [t`The commit index of ${node} is ${index}, and the leader's is ${leaderIndex}.`];

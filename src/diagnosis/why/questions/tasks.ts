@@ -4,17 +4,14 @@ import { t } from '@lingui/core/macro';
 import { isKind, type TraceEvent } from '../../../protocol/events.ts';
 import type { TaskView } from '../../../protocol/snapshot.ts';
 import { hasSlot, nameOf } from '../../../protocol/task-slot.ts';
-import { machineNamed, serviceWithId, taskName } from '../../../ui/state/rows.ts';
 import { liveContainer, stopCause } from '../../facts/actual-state.ts';
 import { laneOf } from '../../facts/lanes.ts';
 import { workingQuorum } from '../../facts/working-quorum.ts';
-import { allocationQuestion } from './allocation.ts';
-import { absenceOf } from './findings.ts';
+import { absenceOf, adviceOf, findingsOf } from './findings.ts';
 import { adviceFor, taskPuzzle } from './puzzles.ts';
-import { advised, asked, type Known, newestOwn, problem, type Question } from './question.ts';
+import { advised, asked, fixable, type Known, newestOwn, problem, type Question, withChains } from './question.ts';
 
-export function taskQuestions(row: TaskView, known: Known): Question[] {
-  const task = taskName(row);
+export function taskQuestions(row: TaskView, task: string, known: Known): Question[] {
   const created = known.own.find(isKind('task.created'));
   const isReplacement = created?.data.reasonCode?.code === 'replaces';
   const puzzle = taskPuzzle(row, t`Why did ${task} fail?`, known);
@@ -33,13 +30,15 @@ export function taskQuestions(row: TaskView, known: Known): Question[] {
 }
 
 function stateQuestions(row: TaskView, task: string, known: Known): Question[] {
-  const { id, serviceId, machine: node, state, desiredState } = row;
+  const { serviceId, machine: node, state, desiredState } = row;
   const latest = newestOwn(known, ({ kind }) => laneOf(kind) !== 'network') ?? known.own.at(-1);
   if (desiredState !== 'running' && desiredState !== 'ready' && desiredState !== 'complete')
     return endQuestion(row, task, latest, known);
-  const waiting =
-    state === 'new' ? allocationQuestion(known, t`Why is ${task} still New?`, `task:${id}`, serviceId) : [];
-  if (waiting.length > 0) return waiting;
+  const waiting = state === 'new' && known.own.findLast(isKind('allocator.waiting'));
+  if (waiting) {
+    const finding = findingsOf(known, `service:${serviceId}`).find(({ code }) => code === 'unallocated');
+    return fixable(known, t`Why is ${task} still New?`, waiting, ...adviceOf(finding, known));
+  }
   // Details already shows the scheduler's error, so the answer needs no preview.
   const unfit = state === 'pending' ? known.own.findLast(isKind('scheduler.unfit')) : undefined;
   const wait = unfit ?? latest;
@@ -59,10 +58,7 @@ function stateQuestions(row: TaskView, task: string, known: Known): Question[] {
   const isEnded = state === 'failed' || state === 'rejected';
   return [
     ...(isEnded ? endQuestion(row, task, latest, known) : unnoticedQuestion(row, task, known)),
-    ...asked(known, placementQuestion(nameOf(row) || task, node), progress ?? latest).map((one) => ({
-      ...one,
-      also: [...one.also, ...placed],
-    })),
+    ...withChains(asked(known, placementQuestion(nameOf(row) || task, node), progress ?? latest), ...placed),
   ];
 }
 
@@ -92,12 +88,17 @@ function endQuestion(row: TaskView, task: string, latest: TraceEvent | undefined
 function unnoticedQuestion(row: TaskView, task: string, known: Known): Question[] {
   const { snapshot } = known;
   const { machine: node, state } = row;
-  const cause = state === 'running' && stopCause(row, machineNamed(snapshot, node));
+  const cause =
+    state === 'running' &&
+    stopCause(
+      row,
+      snapshot.machines.find(({ name }) => name === node),
+    );
   if (!cause || !node) return [];
   const exit = known.own.findLast(isKind('container.exited'));
   const hasExited = cause === 'container-ended' || cause === 'container-rerun';
   const [event, ...also] = [...absenceOf(node, known), ...(hasExited && exit ? [exit] : [])];
-  const service = serviceWithId(snapshot, row.serviceId);
+  const service = snapshot.services.find(({ id }) => id === row.serviceId);
   const isReplaced = service?.mode === 'replicated' && service.restarts === undefined;
   const fact = !workingQuorum(snapshot)?.leader
     ? t`Only a leader with a quorum can record that it has stopped, and there is none.`
@@ -107,5 +108,5 @@ function unnoticedQuestion(row: TaskView, task: string, known: Known): Question[
         ? t`The leader does not give up the task of a job, even on a node that is Down.`
         : t`The leader gives up the tasks of ${node} only after it marks that node as Down.`;
   const question = isReplaced ? t`Why has ${task} not been replaced yet?` : t`Why is ${task} still listed as Running?`;
-  return problem(known, question, event, fact).map((one) => ({ ...one, also: [...one.also, ...also] }));
+  return withChains(problem(known, question, event, fact), ...also);
 }

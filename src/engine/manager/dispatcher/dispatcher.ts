@@ -339,22 +339,8 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     session.expiryTimer = null;
     if (session.expiresAt > this.context.now) return this.watchExpiry(nodeId, session);
     delete this.state.sessions[nodeId];
-    const { context } = this;
-    if (!context.store.get('node', nodeId)) return;
-    const payload = {
-      hostname: session.agent.origin,
-      periods: GRACE_PERIODS,
-      period: this.period(),
-      waited: context.now - session.heardAt,
-      afterElection: false,
-      ...(context.clockRate !== 1 && { isClockWrong: true as const }),
-    };
-    context.begin(
-      'node.silent',
-      [`node:${nodeId}`, `machine:${session.agent.origin}`],
-      payload,
-      context.silenceOf(session.agent.origin) || context.cause,
-    );
+    if (!this.context.store.get('node', nodeId)) return;
+    this.traceSilence(nodeId, session.agent.origin, session.heardAt, false);
     this.requestWrite({ type: 'state', nodeId, state: 'down', message: 'heartbeat failure', ifUnknown: false });
   }
 
@@ -363,12 +349,20 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     const { context } = this;
     const hostname = context.store.get('node', nodeId)?.description?.hostname;
     if (hostname === undefined || context.store.get('node', nodeId)?.status.state !== 'unknown') return;
+    this.traceSilence(nodeId, hostname, this.state.startedAt, true);
+  }
+
+  private traceSilence(nodeId: string, hostname: string, since: Micros, afterElection: boolean): void {
+    const { context } = this;
+    // A manager's agent reports to its own manager, which has to follow the leader.
+    const traffic = context.store.get('node', nodeId)?.role === 'manager' ? 'raft' : 'agent';
     const payload = {
       hostname,
-      periods: GRACE_PERIODS_UNKNOWN,
+      periods: afterElection ? GRACE_PERIODS_UNKNOWN : GRACE_PERIODS,
       period: this.period(),
-      waited: context.now - this.state.startedAt,
-      afterElection: true,
+      waited: context.now - since,
+      afterElection,
+      fault: context.faultOf(hostname, traffic, since),
       ...(context.clockRate !== 1 && { isClockWrong: true as const }),
     };
     context.begin(

@@ -15,6 +15,7 @@ import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { DropDetail, HopRule } from '../../../protocol/hop-rules.ts';
 import type { DropReason, FlowView, LoadView, PacketStage } from '../../../protocol/network-view.ts';
+import { faultOfDrop } from '../../hardware/fault-origins.ts';
 import type { Envelope, Hardware } from '../../hardware/hardware.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Random } from '../../kernel/random.ts';
@@ -537,7 +538,8 @@ export class Fabric implements FabricApi, RoutingContext {
     if (reason !== 'timed out' && this.fallback.tryNext(flow, reason)) return;
     const took = this.kernel.now - flow.askedAt;
     const { dropped, remote } = flow;
-    if (flow.traced)
+    if (flow.traced) {
+      const wires = flow.legs.flatMap(({ wire }) => wire ?? []);
       flow.event = this.kernel.emit('packet.failed', originMachine(flow), flowRefs(flow), {
         flow: flow.id,
         reason,
@@ -546,8 +548,10 @@ export class Fabric implements FabricApi, RoutingContext {
           why: dropped.reason,
           detail: dropped.detail,
           detailCode: dropped.detailCode,
+          fault: faultOfDrop(this.hardware, dropped.detailCode, wires),
         }),
       });
+    }
     this.forget(flow, reason);
     const { tried } = flow.choice ?? {};
     this.finish(flow, {

@@ -17,6 +17,7 @@
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import { GOSSIP_PORT } from '../../../protocol/swarm-ports.ts';
 import { channel } from '../../hardware/channel.ts';
+import { faultBetween } from '../../hardware/fault-origins.ts';
 import type { Envelope, Hardware } from '../../hardware/hardware.ts';
 import { hexId } from '../../kernel/ids.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
@@ -392,11 +393,13 @@ export class NetworkDb {
 
   private memberChanged(member: Member, before: Member['state'] | 'unknown'): EventId {
     this.host.memberChanged?.();
+    const isMissed = member.state === 'suspect' || member.state === 'failed';
+    const fault = isMissed && faultBetween(this.hardware, member.machine, this.machine, 'gossip');
     const event = this.kernel.emit(
       `gossip.member.${member.state}`,
       this.machine,
       [`machine:${this.machine}`, `machine:${member.machine}`],
-      { name: member.name, machine: member.machine, before },
+      { name: member.name, machine: member.machine, before, ...(fault && { fault }) },
     );
     const was = before === 'alive' || before === 'suspect';
     if (member.name === this.name || (was && isPresent(member))) return event;

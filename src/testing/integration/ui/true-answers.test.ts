@@ -554,10 +554,9 @@ describe('a chain of causes', () => {
 
 describe('a repair is not the whole cause', () => {
   test('of a node without tasks', async () => {
-    const { why } = await play('!cable-cut node5', 'wait 25', '!cable-mend node5', 'wait 30');
-    expect(await why('machine:node5', /no task/)).toMatch(
-      /does not rebalance.*You disconnected node5.*You reconnected/,
-    );
+    const { why, codes } = await play('!cable-cut node5', 'wait 25', '!cable-mend node5', 'wait 30');
+    expect(codes('machine:node5')).toEqual(['node-idle']);
+    expect(await why('machine:node5', /no task/)).toMatch(/You disconnected node5.*You reconnected/);
   });
 
   test('of requests that fail at a node that has not rejoined', async () => {

@@ -13,6 +13,7 @@ import {
   nodeWithId,
   serviceWithId,
   splitRef,
+  taskName,
   taskWithId,
 } from '../../state/rows.ts';
 
@@ -31,7 +32,7 @@ export function inspect(snapshot: Snapshot, events: readonly TraceEvent[], ref: 
     }
     case 'task': {
       const task = taskWithId(snapshot, id);
-      return task ? { kind, task, service: serviceWithId(snapshot, task.serviceId) } : gone;
+      return task ? { kind, task, name: taskName(task), service: serviceWithId(snapshot, task.serviceId) } : gone;
     }
     case 'service': {
       const service = serviceWithId(snapshot, id);

@@ -3,12 +3,12 @@ import { plural, t } from '@lingui/core/macro';
 import { shortId } from '../../../diagnosis/words/docker-terms.ts';
 import { dockerErrorText, voteRefusalText } from '../../../diagnosis/words/reasons.ts';
 import type { RaftPayloads } from '../../../protocol/event-payloads.ts';
+import { majorityOf } from '../../../protocol/reachability.ts';
 import type { Names, SentenceTable } from '../event-subjects.ts';
 import { listed, say } from '../sentence.ts';
 import { spanText } from '../time-text.ts';
 
 /** The votes that win an election among this many managers. */
-export const majorityOf = (members: number): number => Math.floor(members / 2) + 1;
 
 const memberName = ({ nodeId, raftId }: RaftPayloads['raft.member.add'], names: Names): string =>
   names.node(nodeId ?? '') ?? shortId(nodeId ?? raftId);
