@@ -14,7 +14,7 @@ test('a Pending task lists the rejected nodes, and a remedy is tested before it 
   await expect(inspector).toContainText('no suitable node (scheduling constraints not satisfied on 5 nodes)');
   await inspector.getByRole('tab', { name: 'Why' }).click();
   const decision = inspector.getByRole('region', { name: "The scheduler's decision" });
-  await expect(decision).toContainText('Eligible nodes: 0. Rejected: 5.');
+  await expect(decision).toContainText('Eligible nodes: 0 of 5.');
   await expect(decision.getByRole('row', { name: /node3/ })).toContainText(
     'The task requires node.labels.zone==b, but the node has no such value.',
   );

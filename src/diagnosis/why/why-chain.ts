@@ -46,8 +46,7 @@ export function withoutMiddle(chain: readonly TraceEvent[], kept: ReadonlySet<Ev
 export function withDecision(chain: readonly TraceEvent[], own: readonly TraceEvent[]): TraceEvent[] {
   const decision = own.findLast(({ kind }) => kind === 'scheduler.decision');
   const begins = chain.some(({ id, kind }) => kind === 'task.created' && own.some((event) => event.id === id));
-  if (!decision || !begins || chain.some(({ id }) => id === decision.id)) return [...chain];
-  return [...chain, decision].sort((a, b) => a.id - b.id);
+  return mergeChains([chain, decision && begins ? [decision] : []]);
 }
 
 /** Merges chains in order of time, with each event once. */

@@ -6,6 +6,7 @@ import type { TaskView } from '../../../protocol/snapshot.ts';
 import { hasSlot, nameOf } from '../../../protocol/task-slot.ts';
 import { liveContainer, stopCause } from '../../facts/actual-state.ts';
 import { laneOf } from '../../facts/lanes.ts';
+import { isWanted } from '../../facts/situation/task-index.ts';
 import { workingQuorum } from '../../facts/working-quorum.ts';
 import { absenceOf, adviceOf, findingsOf } from './findings.ts';
 import { adviceFor, taskPuzzle } from './puzzles.ts';
@@ -30,10 +31,9 @@ export function taskQuestions(row: TaskView, task: string, known: Known): Questi
 }
 
 function stateQuestions(row: TaskView, task: string, known: Known): Question[] {
-  const { serviceId, machine: node, state, desiredState } = row;
+  const { serviceId, machine: node, state } = row;
   const latest = newestOwn(known, ({ kind }) => laneOf(kind) !== 'network') ?? known.own.at(-1);
-  if (desiredState !== 'running' && desiredState !== 'ready' && desiredState !== 'complete')
-    return endQuestion(row, task, latest, known);
+  if (!isWanted(row)) return endQuestion(row, task, latest, known);
   const waiting = state === 'new' && known.own.findLast(isKind('allocator.waiting'));
   if (waiting) {
     const finding = findingsOf(known, `service:${serviceId}`).find(({ code }) => code === 'unallocated');

@@ -6,7 +6,7 @@ import { electionOf } from '../../../diagnosis/why/elections.ts';
 import { updateOf } from '../../../diagnosis/why/updates.ts';
 import type { Cluster } from '../../../engine/cluster.ts';
 import { createCluster } from '../../../images/clusters.ts';
-import { readDecision } from '../../../ui/narration/read-decision.ts';
+import { placementOf } from '../../../ui/views/scheduler/placement.ts';
 
 const SECOND = 1_000_000;
 
@@ -28,6 +28,8 @@ function create(world: Cluster, name: string, placement: object, resources: obje
 
 const last = (world: Cluster, kind: string) => [...world.events()].findLast((event) => event.kind === kind)!;
 
+const readDecision = (event) => placementOf(event, null, 'web');
+
 describe('a decision', () => {
   test('lists the requirements, the rejected nodes and the chosen one', () => {
     const world = swarm();
@@ -36,25 +38,26 @@ describe('a decision', () => {
     create(world, 'small', { Constraints: ['node.role==worker'] }, { Reservations: { MemoryBytes: 64 * 2 ** 20 } });
     const decision = readDecision(last(world, 'scheduler.decision'));
     expect(decision).toMatchObject({
-      demands: ['64 MiB', 'node.role==worker'],
+      requirements: ['64 MiB', 'node.role==worker'],
       chosen: 'node4',
-      summary: 'Eligible nodes: 1. Rejected: 4.',
+      eligible: 1,
+      total: 5,
     });
     const rejected = (name) => decision.rejected.find(({ node }) => node === name);
-    expect(rejected('node5')).toMatchObject({ filter: 'ready', words: 'Its status is Down.' });
+    expect(rejected('node5')).toMatchObject({ filter: 'Availability', reason: 'Its status is Down.' });
     expect(rejected('node1')).toMatchObject({
-      filter: 'constraints',
-      words: "The task requires node.role==worker, but the node's value is manager.",
+      filter: 'Constraints',
+      reason: "The task requires node.role==worker, but the node's value is manager.",
     });
-    expect(decision.rows.map(([node]) => node)).toEqual(['node4']);
+    expect(decision.ranked.map(({ node }) => node)).toEqual(['node4']);
   });
 
   test('ranks the chosen node first, and says when a tie was broken at random', () => {
     const decisions = [...swarm().events()]
       .filter(({ kind }) => kind === 'scheduler.decision')
       .map((event) => readDecision(event));
-    expect(decisions[0]).toMatchObject({ tie: true, note: expect.stringContaining('at random') });
-    expect(decisions.map(({ rows }) => rows[0][0])).toEqual(decisions.map(({ chosen }) => chosen));
+    expect(decisions[0]).toMatchObject({ decidedBy: 'tie' });
+    expect(decisions.map(({ ranked }) => ranked[0].node)).toEqual(decisions.map(({ chosen }) => chosen));
   });
 
   test("without an eligible node has Docker's error and the nodes that it counts", () => {
@@ -71,8 +74,8 @@ describe('a decision', () => {
         .filter(({ filter }) => filter === name)
         .map(({ node }) => node)
         .sort();
-    expect(rejectedBy('constraints')).toEqual(['node1', 'node2', 'node3', 'node4']);
-    expect(rejectedBy('ready')).toEqual(['node5']);
+    expect(rejectedBy('Constraints')).toEqual(['node1', 'node2', 'node3', 'node4']);
+    expect(rejectedBy('Availability')).toEqual(['node5']);
     const task = world.snapshot().tasks.find(({ serviceName }) => serviceName === 'big')!;
     expect(task.err).toBe(read.error);
   });

@@ -6,11 +6,10 @@ import { moveOf } from '../../../course/format/move.ts';
 import { stateVerdict } from '../../../course/goals/state-checks.ts';
 import { requestQuestion } from '../../../diagnosis/why/questions/questions.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
-import { readDecision } from '../../../ui/narration/read-decision.ts';
 import { roleLabel } from '../../../ui/views/raft/labels.ts';
 import { managersOf } from '../../../ui/views/raft/managers.ts';
 import { raftStatus } from '../../../ui/views/raft/status-text.ts';
-import { decisionsOf, filterText, headingText, placementOf } from '../../../ui/views/scheduler/placement.ts';
+import { decisionsOf, filterText, headingText, placementOf, rankText } from '../../../ui/views/scheduler/placement.ts';
 import { slotLanes } from '../../../ui/views/scheduler/slot-lanes.ts';
 import { LessonPlayer } from '../../fixtures/lesson-player.ts';
 import { readInspector } from '../../fixtures/ui/inspector-reader.ts';
@@ -214,13 +213,13 @@ describe('the scheduler', () => {
       'wait 2',
     );
     expect(placementOf(decision('api'), snapshot, 'api').requirements).toEqual([]);
-    expect(readDecision(decision('api'))!.note).toContain('preference');
+    expect(rankText(placementOf(decision('api'), null, 'api'), 'api')).toContain('preference');
   });
 
   test('names the failures of the empty node that it passes over', async () => {
     const kill = ['node4: docker kill $(docker ps -q)', 'wait 7'];
     const { decision } = await play(...kill, ...kill, ...kill, ...kill, ...kill);
-    expect(readDecision(decision('web'))!.note).toContain('recent failures');
+    expect(rankText(placementOf(decision('web'), null, 'web'), 'web')).toContain('recent failures');
   });
 
   test('does not count the nodes that the same batch has filled as eligible', async () => {

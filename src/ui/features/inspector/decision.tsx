@@ -1,41 +1,51 @@
 /** One decision of the scheduler: the nodes that its filters rejected, and the ranking of the rest. */
 import { t } from '@lingui/core/macro';
+import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import { filterName } from '../../../diagnosis/words/reasons.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
-import { objectId } from '../../narration/event-subjects.ts';
-import { type DecisionText, readDecision } from '../../narration/read-decision.ts';
-import { listed } from '../../narration/sentence.ts';
+import type { SchedulerFilter } from '../../../protocol/reasons.ts';
+import { namesOf, objectId, subjectsOf } from '../../narration/event-subjects.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { serviceWithId } from '../../state/rows.ts';
+import {
+  filledText,
+  filterText,
+  hasDetails,
+  placementOf,
+  type RejectedNode,
+  rankText,
+} from '../../views/scheduler/placement.ts';
 import { Evidence, Table } from './evidence.tsx';
 import { ObjectLink } from './object-link.tsx';
 import { WhyNot } from './why-not.tsx';
 
 export function Decision({ event }: { event: TraceEvent }) {
-  const decision = readDecision(
-    event,
-    serviceWithId(useCluster.getState().snapshot, objectId(event.objects, 'service'))?.name,
-  );
-  if (!decision) return null;
-  const { summary, note, columns, rows, chosen, rejected: refused, rejections: refusals } = decision;
+  if (!hasDetails(event)) return null;
+  const { snapshot } = useCluster.getState();
+  const { service } = subjectsOf(event, namesOf(snapshot));
+  const placement = placementOf(event, snapshot, service);
+  const { ranked, rejected, chosen, filled } = placement;
   const time = timeText(event.at, 0);
-  const counts = refusals.map(([filter, count]) => `${filterName(filter)} (${count})`).join(', ');
+  const counts = Object.entries((event.kind === 'scheduler.decision' && event.data.filters) || {})
+    .map(([filter, count]) => `${filterName(filter as SchedulerFilter)} (${count})`)
+    .join(', ');
+  const outcome = sentences(`${filterText(placement)}.`, chosen && `${rankText(placement, service)}.`);
+  const note = sentences(t`Made at ${time}.`, outcome, filled > 0 && filledText(filled));
   return (
-    <Evidence title={t`The scheduler's decision`} note={`${t`Made at ${time}.`} ${summary} ${note}`}>
-      {rows.length > 0 && (
+    <Evidence title={t`The scheduler's decision`} note={note}>
+      {ranked.length > 0 && (
         <Table
           name={t`Eligible nodes`}
-          columns={columns}
-          rows={rows.map(([node = '', ...figures]) => ({
+          columns={[t`Node`, t`Recent failures`, t`Tasks of ${service}`, t`All tasks`]}
+          rows={ranked.map(({ node, failures, serviceTasks, allTasks }) => ({
             key: node,
             isHighlighted: node === chosen,
-            cells: [node === chosen ? `${node}\u00a0✓` : node, ...figures],
+            cells: [node === chosen ? `${node}\u00a0✓` : node, failures, serviceTasks, allTasks],
           }))}
         />
       )}
-      {refused.length > 0 ? (
-        <Rejected decision={decision} />
+      {rejected.length > 0 ? (
+        <Rejected nodes={rejected} />
       ) : (
         counts && <p className="mt-1 text-small text-t2">{t`Rejected by: ${counts}.`}</p>
       )}
@@ -44,20 +54,20 @@ export function Decision({ event }: { event: TraceEvent }) {
   );
 }
 
-function Rejected({ decision: { rejected: refused } }: { decision: DecisionText }) {
+function Rejected({ nodes }: { nodes: readonly RejectedNode[] }) {
   return (
     <Table
       name={t`Rejected nodes`}
       columns={[t`Rejected`, t`Reason`]}
-      rows={refused.map(({ node, words, also }) => {
-        const filters = listed(also.map(filterName));
+      rows={nodes.map(({ node, reason, otherFilters }) => {
+        const others = otherFilters.join(', ');
         return {
           key: node,
           cells: [
             <ObjectLink key="node" to={`machine:${node}`}>
               {node}
             </ObjectLink>,
-            filters ? `${words} ${t`It would also have failed: ${filters}.`}` : words,
+            sentences(reason, others && t`It would also have failed: ${others}.`),
           ],
         };
       })}

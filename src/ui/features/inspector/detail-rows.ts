@@ -1,6 +1,7 @@
 /** The rows of the Details tab. `main` is what a newcomer needs; `more` opens on demand. Rows without a value are not shown. */
 
 import { plural, t } from '@lingui/core/macro';
+import { isWanted } from '../../../diagnosis/facts/situation/task-index.ts';
 import type { Inspected } from '../../../diagnosis/why/inspected.ts';
 import {
   errorText,
@@ -62,8 +63,6 @@ const pairs = (labels: Readonly<Record<string, string>> = {}): string[] =>
 const nodeLink = (name: string): DetailValue => ({ text: name, ref: `machine:${name}` });
 const taskLink = (task: TaskView): DetailValue => ({ text: taskName(task), ref: `task:${task.id}` });
 const time = (at: Micros | null): Text => at !== null && timeText(at);
-const isCurrent = ({ desiredState }: TaskView): boolean =>
-  desiredState === 'running' || desiredState === 'ready' || desiredState === 'complete';
 
 function links(name: string, values: readonly DetailValue[]): DetailRow {
   const count = values.length - MAX_VALUES;
@@ -135,7 +134,7 @@ function nodeRows(snapshot: Snapshot, machine: MachineView, node: NodeView | und
       row(t`Availability`, node && nodeStateText(node.availability)),
       row(t`Raft role`, raft && raftRoleText(raftRoles[raft.role], raft.term)),
       row(t`Role change`, node?.becomes && (node.becomes === 'manager' ? t`Being promoted` : t`Being demoted`)),
-      links(t`Tasks`, own.filter(isCurrent).map(taskLink)),
+      links(t`Tasks`, own.filter(isWanted).map(taskLink)),
       ...reservations.map((one) => row(reservedName(one.resource), shareText(one))),
       hostPortsRow(snapshot, own, (task, port) => `${port} (${task.serviceName})`),
       links(
@@ -301,7 +300,7 @@ function serviceRows(snapshot: Snapshot, service: ServiceView): DetailRows {
       links(
         t`Tasks`,
         tasks
-          .filter(isCurrent)
+          .filter(isWanted)
           .sort((a, b) => a.slot - b.slot)
           .map(taskLink),
       ),

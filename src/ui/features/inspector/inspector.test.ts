@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { electionOf } from '../../../diagnosis/why/elections.ts';
 import { walkCauses, withDecision, withoutSmallSteps } from '../../../diagnosis/why/why-chain.ts';
 import { testEvent } from '../../../testing/fixtures/protocol/test-event.ts';
-import { readDecision } from '../../narration/read-decision.ts';
 import { filterEvents } from './filter-events.ts';
 import { jsonRequest } from './subject.ts';
 import { nodeStatus, taskStatus } from './summary.ts';
@@ -139,29 +138,5 @@ it('counts an election against the managers of its own term', () => {
     winner: 'node1',
     needed: 1,
     ballots: [{ voter: 'node1', answer: 'yes' }],
-  });
-});
-
-describe("the scheduler's decision", () => {
-  const decided = (data) => readDecision(testEvent('scheduler.decision', { node: 'node2', candidates: 2, ...data }));
-  const ranking = (failures, allTasks) => [
-    ['node2', 0, 1, 3],
-    ['node5', failures, 1, allTasks],
-  ];
-
-  it('says how many nodes were rejected and what decided between the rest', () => {
-    expect(decided({ filters: { constraints: 2, ready: 1 }, ranking: ranking(0, 4) })).toMatchObject({
-      summary: 'Eligible nodes: 2. Rejected: 3.',
-      note: 'Of the nodes with the fewest tasks of this service, node2 had the fewest tasks in total.',
-    });
-  });
-  it('ignores fewer than five failures, and says that a tie is broken at random', () => {
-    expect(decided({ ranking: ranking(4, 3) })).toMatchObject({
-      note: expect.stringContaining('at random'),
-    });
-    expect(decided({ ranking: ranking(5, 3) }).note).toContain('recent failures');
-  });
-  it('has nothing to show without a ranking', () => {
-    expect(decided({})).toBeNull();
   });
 });

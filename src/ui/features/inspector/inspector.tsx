@@ -11,11 +11,11 @@ import { lookAt } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { TabList } from '../../components/tabs.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
-import { networkColour } from '../../look/network-colour.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useFailureTest } from '../../state/failure-test.ts';
 import { findingsNow } from '../../state/findings.ts';
 import { type InspectorTab, useSidePanel } from '../../state/side-panel.ts';
+import { useNetworkColour } from '../../views/network/network-colour.ts';
 import { Details } from './details.tsx';
 import { EventList, LiveEvents } from './event-list.tsx';
 import { FindingList } from './finding-list.tsx';
@@ -74,7 +74,7 @@ function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspe
           tabIndex={-1}
           className={`flex items-center gap-2 font-[650] outline-none wrap-anywhere ${inspected.kind === 'event' ? 'text-large' : 'text-heading'}`}
         >
-          <Swatch snapshot={snapshot} inspected={inspected} />
+          <Swatch inspected={inspected} />
           {title}
         </h2>
         {status && <p className={`text-body wrap-anywhere ${isFailing ? 'text-danger' : 'text-t2'}`}>{status}</p>}
@@ -92,15 +92,11 @@ function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspe
 }
 
 /** Repeats the colour that the views give a service or a network. */
-function Swatch({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspected }) {
+function Swatch({ inspected }: { inspected: Inspected }) {
   const theme = useCluster((state) => state.theme);
-  if (inspected.kind === 'network') {
-    const { network } = inspected;
-    const position = network.ingress
-      ? 'ingress'
-      : (snapshot.networks ?? []).filter(({ ingress }) => !ingress).indexOf(network);
-    return <span className="h-1 w-5 flex-none rounded-full" style={{ background: networkColour(position, theme) }} />;
-  }
+  const colourOf = useNetworkColour();
+  if (inspected.kind === 'network')
+    return <span className="h-1 w-5 flex-none rounded-full" style={{ background: colourOf(inspected.network.name) }} />;
   if (!('service' in inspected) || !inspected.service) return null;
   const { fill, edge } = serviceIdentity(inspected.service.hueIndex, theme);
   return <span className="size-3.5 flex-none rounded-[3px] border" style={{ background: fill, borderColor: edge }} />;

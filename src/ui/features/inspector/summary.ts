@@ -8,7 +8,7 @@ import {
   type StopCause,
   stopCause,
 } from '../../../diagnosis/facts/actual-state.ts';
-import { type WorkingQuorum, workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
+import { hasNoRunningManager, type WorkingQuorum, workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
 import type { Inspected } from '../../../diagnosis/why/inspected.ts';
 import { nodeStateText, shortContainerName, shortId, taskStateText } from '../../../diagnosis/words/docker-terms.ts';
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
@@ -110,7 +110,7 @@ function unlistedSummary(snapshot: Snapshot, ref: ObjectRef): Summary {
     const bridge = interfaces.find((one) => one.network === id && one.kind === 'bridge');
     if (bridge) return { type: t`Network`, title: bridge.networkName, ...fine(t`It exists only on ${host}.`) };
   }
-  const hasNoManager = snapshot.machines.some(({ role, known }) => role && known !== 'node') && !snapshot.quorum;
+  const hasNoManager = hasNoRunningManager(snapshot);
   if (kind === 'swarm' && hasNoManager)
     return { type: t`Swarm`, title: t`Quorum and settings`, ...failing(t`No manager is running.`) };
   const missing = { type: t`Not found`, title };

@@ -4,6 +4,7 @@ import { isKeyEvent } from '../../../diagnosis/facts/key-events.ts';
 import { laneOf } from '../../../diagnosis/facts/lanes.ts';
 import { type Inspected, objectsOf } from '../../../diagnosis/why/inspected.ts';
 import { type Question, questionsOf } from '../../../diagnosis/why/questions/questions.ts';
+import { mergeChains } from '../../../diagnosis/why/why-chain.ts';
 import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import { eventsShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
@@ -35,8 +36,7 @@ export function useQuestions(inspected: Inspected, isShown: boolean): KnownQuest
     if (!isShown) return;
     let isCurrent = true;
     void Promise.all(objects.map((object) => fetchEvents({ object, limit: MOST_OWN_EVENTS }))).then((lists) => {
-      const byId = new Map(lists.flat().map((event) => [event.id, event]));
-      if (isCurrent) setOwn([...byId.values()].sort((a, b) => a.id - b.id));
+      if (isCurrent) setOwn(mergeChains(lists));
     });
     return () => {
       isCurrent = false;

@@ -5,11 +5,11 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { gapsOf } from '../canvas/backends/gossip-gap.ts';
 import { withoutIds } from '../canvas/task-names.ts';
 
-/** Maps each subject to the nodes that something is true of. */
-function group(pairs: readonly (readonly [subject: string, node: string])[]): [string, string[]][] {
+/** Returns each subject with the first of the nodes that something is true of, and their number. */
+function group(pairs: readonly (readonly [subject: string, node: string])[]): [string, string, number][] {
   const groups = new Map<string, Set<string>>();
   for (const [subject, node] of pairs) groups.set(subject, (groups.get(subject) ?? new Set()).add(node));
-  return [...groups].map(([subject, nodes]) => [subject, [...nodes]]);
+  return [...groups].map(([subject, nodes]) => [subject, [...nodes][0]!, nodes.size]);
 }
 
 /** One sentence for each task that some load balancer is out of date about. */
@@ -30,20 +30,18 @@ export function gapSentences(snapshot: Snapshot): string[] {
     }),
   );
   return [
-    ...group(stale).map(([task, [node, ...others]]) => {
-      const count = others.length + 1;
-      return plural(count, {
+    ...group(stale).map(([task, node, count]) =>
+      plural(count, {
         one: `${node} still sends requests to a container of ${task} that is gone.`,
         other: `# nodes still send requests to a container of ${task} that is gone.`,
-      });
-    }),
-    ...group(missing).map(([task, [node, ...others]]) => {
-      const count = others.length + 1;
-      return plural(count, {
+      }),
+    ),
+    ...group(missing).map(([task, node, count]) =>
+      plural(count, {
         one: `${node} does not know ${task}.`,
         other: `# nodes do not know ${task}.`,
-      });
-    }),
+      }),
+    ),
   ];
 }
 
@@ -56,24 +54,21 @@ export function membershipSentences(gossip: readonly GossipView[]): string[] {
       ),
     );
   const sentences = [
-    ...about('failed').map(([peer, [node, ...others]]) => {
-      const count = others.length + 1;
-      return plural(count, { one: `${node} marked ${peer} as failed.`, other: `# nodes marked ${peer} as failed.` });
-    }),
-    ...about('suspect').map(([peer, [node, ...others]]) => {
-      const count = others.length + 1;
-      return plural(count, {
+    ...about('failed').map(([peer, node, count]) =>
+      plural(count, { one: `${node} marked ${peer} as failed.`, other: `# nodes marked ${peer} as failed.` }),
+    ),
+    ...about('suspect').map(([peer, node, count]) =>
+      plural(count, {
         one: `${node} suspects that ${peer} has failed.`,
         other: `# nodes suspect that ${peer} has failed.`,
-      });
-    }),
-    ...about('left').map(([peer, [node, ...others]]) => {
-      const count = others.length + 1;
-      return plural(count, {
+      }),
+    ),
+    ...about('left').map(([peer, node, count]) =>
+      plural(count, {
         one: `${node} saw ${peer} leave the gossip cluster.`,
         other: `# nodes saw ${peer} leave the gossip cluster.`,
-      });
-    }),
+      }),
+    ),
   ];
   if (sentences.length > 0) return sentences;
   const count = gossip.length;

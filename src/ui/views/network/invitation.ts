@@ -1,5 +1,6 @@
 /** Says where a request could be sent, while the view has none to show. */
 import { t } from '@lingui/core/macro';
+import { hasNoRunningManager } from '../../../diagnosis/facts/working-quorum.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { nodeProblems } from '../canvas/node-problems.ts';
 import { openPorts, type PublishedPort } from './published-ports.ts';
@@ -26,11 +27,11 @@ export function invitation(
   };
 }
 
-function withoutPort({ quorum, machines, services }: Snapshot, isFiltered: boolean): RouteText {
-  if (!quorum && machines.some(({ role, known }) => role !== null && known !== 'node'))
+function withoutPort(snapshot: Snapshot, isFiltered: boolean): RouteText {
+  if (hasNoRunningManager(snapshot))
     return { lead: t`No manager is running.`, explanation: t`Without one, the services are not known.` };
   if (isFiltered) return { lead: t`No service that matches the filter publishes a TCP port.`, explanation: '' };
-  return services.some(({ ports }) => ports.length > 0)
+  return snapshot.services.some(({ ports }) => ports.length > 0)
     ? { lead: t`No fixed TCP port is published.`, explanation: t`This view sends its requests to such a port.` }
     : { lead: t`No port is published yet.`, explanation: t`Clients reach a service through a published port.` };
 }

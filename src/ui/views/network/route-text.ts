@@ -112,11 +112,6 @@ export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: 
         : t`${node} knew no container with the address ${address}.`;
     case 'network not here':
       return cause || t`It reached ${node}, which was not attached to this overlay network.`;
-    case 'not decrypted':
-    case 'too large':
-    case 'idle too long':
-    case 'subnets overlap':
-      return cause;
     case 'node unreachable':
     case 'port closed':
       if (hop.encapsulation && entry && hop.way === 'out')
@@ -126,9 +121,7 @@ export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: 
       return t`The packet was lost on an unreliable link.`;
     case 'does not answer':
       return t`${server} was paused, so it accepted the connection but did not answer.`;
-    case 'timed out':
-    case 'connection reset':
-    case undefined:
+    default:
       return cause || t`The connection ended on ${node}.`;
   }
 }

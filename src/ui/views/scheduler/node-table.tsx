@@ -4,9 +4,9 @@ import { Ban, Check } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Criterion } from '../../../diagnosis/facts/decision-figures.ts';
 import type { Identity } from '../../look/identity.ts';
-import { filledText } from '../../narration/read-decision.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import type { Placement, RankedNode, RejectedNode } from './placement.ts';
+import { filledText } from './placement.ts';
 
 interface Props {
   placement: Placement;

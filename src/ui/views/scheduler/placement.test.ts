@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { testEvent } from '../../../testing/fixtures/protocol/test-event.ts';
-import { filterText, placementOf, rankText } from './placement.ts';
+import { filterText, hasDetails, placementOf, rankText } from './placement.ts';
 
 const place = (ranking, rest = {}) =>
   placementOf(
@@ -34,6 +34,16 @@ describe('a scheduling decision', () => {
     expect(rankText(place([['a', 0, 1, 1]], { candidates: 5, requirements }), 'web')).toBe(
       'The placement preference comes first',
     );
+  });
+
+  it('counts the rejected nodes that are not listed', () => {
+    expect(filterText(place([['a', 0, 0, 0]], { filters: { constraints: 2, ready: 1 } }))).toBe(
+      'Eligible nodes: 1 of 4',
+    );
+  });
+
+  it('has nothing to show without a ranking', () => {
+    expect(hasDetails(testEvent('scheduler.decision', { node: 'a', candidates: 2 }))).toBe(false);
   });
 
   it('counts the rejected nodes and says why', () => {

@@ -1,5 +1,5 @@
 /** Reads a scheduling decision as its four stages: pending, filter, rank and assign. */
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import {
   type DecidingRule,
   type Decision,
@@ -11,7 +11,8 @@ import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import { filterName, rejectionText, requirementText } from '../../../diagnosis/words/reasons.ts';
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { splitRef, taskName, taskWithId } from '../../state/rows.ts';
+import { objectId } from '../../narration/event-subjects.ts';
+import { taskName, taskWithId } from '../../state/rows.ts';
 
 export interface RankedNode {
   node: string;
@@ -54,7 +55,7 @@ export interface Placement {
 /** The view can step back through this many decisions. */
 const MAX_DECISIONS = 60;
 
-const hasDetails = (event: TraceEvent): event is Decision =>
+export const hasDetails = (event: TraceEvent): event is Decision =>
   event.kind === 'scheduler.unfit' || (event.kind === 'scheduler.decision' && event.data.ranking !== undefined);
 
 /** Returns the service's latest decisions for which the trace has details. */
@@ -67,13 +68,13 @@ export function decisionsOf(events: readonly TraceEvent[], serviceId: string): D
 }
 
 export function placementOf(event: Decision, snapshot: Snapshot | null, service: string): Placement {
-  const taskId = event.objects.map(splitRef).find(({ kind }) => kind === 'task')?.id ?? null;
-  const task = taskWithId(snapshot, taskId);
+  const task = taskWithId(snapshot, objectId(event.objects, 'task'));
   const { requirements = [], gates = [], refused = [] } = event.data;
   const { eligible, filled, rejected } = nodeCounts(event);
-  const isRanked = (node: string): boolean =>
-    event.kind === 'scheduler.decision' && (event.data.ranking ?? []).some(([name]) => name === node);
-  const common = {
+  const assignment = event.kind === 'scheduler.decision' ? event.data : null;
+  const ranking = assignment?.ranking ?? [];
+  const isRanked = (node: string): boolean => ranking.some(([name]) => name === node);
+  return {
     event,
     eligible,
     filled,
@@ -87,17 +88,11 @@ export function placementOf(event: Decision, snapshot: Snapshot | null, service:
       reason: sentences(isRanked(node) && t`This is a former entry of the host.`, code ? rejectionText(code) : text),
       otherFilters: also.map(([other]) => filterName(other)),
     })),
+    ranked: ranking.map(([node, failures, serviceTasks, allTasks]) => ({ node, failures, serviceTasks, allTasks })),
+    decidedBy: assignment ? decidingRule(assignment) : 'only',
+    chosen: assignment?.node ?? null,
+    error: event.kind === 'scheduler.unfit' ? event.data.explanation : '',
   };
-  if (event.kind === 'scheduler.unfit')
-    return { ...common, ranked: [], decidedBy: 'only', chosen: null, error: event.data.explanation };
-  const { ranking = [], node: chosen } = event.data;
-  const ranked = ranking.map(([node, failures, serviceTasks, allTasks]) => ({
-    node,
-    failures,
-    serviceTasks,
-    allTasks,
-  }));
-  return { ...common, ranked, decidedBy: decidingRule(event.data), chosen, error: '' };
 }
 
 /** A task for which the scheduler found no node may since have found one, or have been removed. */
@@ -111,6 +106,12 @@ export function headingText({ event, task, chosen }: Placement, isPending: boole
 
 export const filterText = ({ eligible, total }: Placement): string =>
   total > 0 ? t`Eligible nodes: ${eligible} of ${total}` : t`Eligible nodes: ${eligible}`;
+
+export const filledText = (filled: number): string =>
+  plural(filled, {
+    one: 'Earlier tasks of this batch had filled # other node.',
+    other: 'Earlier tasks of this batch had filled # other nodes.',
+  });
 
 export function rankText({ decidedBy, chosen }: Placement, service: string): string {
   if (chosen === null) return t`No node to rank`;

@@ -115,8 +115,8 @@ export function slotLanes(
   for (const event of events) {
     if (!event.objects.some((object) => object === ref)) continue;
     if (event.kind.startsWith('service.') && isUncommitted?.(event)) continue;
-    const mark = markOf(event);
-    if (mark) marks.push(mark);
+    const text = markText(event);
+    if (text) marks.push({ at: event.at, event: event.id, text });
     versions.apply(event);
     applyEvent(histories, event);
   }
@@ -242,11 +242,6 @@ function isChanging({ bars }: Lane): boolean {
   if (open.length > 1) return true;
   const phase = open[0]?.stretches.at(-1)?.phase;
   return phase !== undefined && phase !== 'running';
-}
-
-function markOf(event: TraceEvent): Mark | null {
-  const text = markText(event);
-  return text === null ? null : { at: event.at, event: event.id, text };
 }
 
 function markText(event: TraceEvent): string | null {
