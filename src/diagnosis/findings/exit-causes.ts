@@ -7,7 +7,7 @@ import type { ServiceView } from '../../protocol/snapshot.ts';
 import { SECOND } from '../facts/history/event-ref.ts';
 import { type Failure, JUST_BEFORE } from '../facts/history/task-record.ts';
 import type { Situation } from '../facts/situation/situation.ts';
-import { GOSSIP, RECENT } from './failure-causes.ts';
+import { GOSSIP, isNamed, RECENT } from './failure-causes.ts';
 import type { Entry, Found } from './rule.ts';
 
 /** A few attempts of a crash loop fit into this time. */
@@ -102,8 +102,8 @@ const hasJustEnded = (serviceId: string, at: Micros, { history }: Situation): bo
     slot.some(({ exited }) => exited && exited.at <= at && at - exited.at < JUST_BEFORE),
   );
 
-const isOwnName = (host: string, { name, networks = [] }: ServiceView): boolean =>
-  [name, 'localhost', '127.0.0.1', ...networks.flatMap(({ aliases }) => aliases)].includes(host);
+const isOwnName = (host: string, service: ServiceView): boolean =>
+  isNamed(service, host) || host === 'localhost' || host === '127.0.0.1';
 
 export function exitCauses(
   service: ServiceView,

@@ -23,27 +23,22 @@ export interface Failing {
   isPassedOn: boolean;
 }
 
-export function explain(
-  run: FailureRun,
-  port: number,
-  caller: ServiceView | undefined,
-  target: ServiceView | undefined,
-  situation: Situation,
-  found: Found,
-): Failing {
+/** A run of failed requests, with the services at its ends. A client is no `caller`. */
+interface FailedCall {
+  run: FailureRun;
+  port: number;
+  caller?: ServiceView;
+  target: ServiceView | undefined;
+}
+
+export function explain(call: FailedCall, situation: Situation, found: Found): Failing {
+  const { run, caller, target } = call;
   if (run.reason === 'name not found' && !shareNetwork(caller, target)) return { run, cause: null, isPassedOn: false };
-  const direct = causeOf(run, port, target, situation, found);
+  const direct = causeOf(call, situation, found);
   if (direct !== null) return { run, cause: direct, isPassedOn: false };
   const behind = target && isSilent(run) ? causeBehind(target, situation, found) : undefined;
-  return {
-    run,
-    cause:
-      behind ??
-      blockedGossip(run, caller, target, situation, found) ??
-      frozenCaller(run, caller, target, situation, found) ??
-      null,
-    isPassedOn: behind !== undefined,
-  };
+  const cause = behind ?? blockedGossip(call, situation, found) ?? frozenCaller(call, situation, found) ?? null;
+  return { run, cause, isPassedOn: behind !== undefined };
 }
 
 export function targetOf({ from, to, target }: ConnectionView, situation: Situation): ServiceView | undefined {
@@ -88,18 +83,11 @@ const lockedEntry = (via: FailureRun['via'], found: Found): Entry | undefined =>
     ({ subject, figures }) => figures.outage === 'locked' && (via === null || via === subject.name),
   );
 
-function causeOf(
-  run: FailureRun,
-  port: number,
-  service: ServiceView | undefined,
-  situation: Situation,
-  found: Found,
-): Entry | null | undefined {
-  const { detail, drop, via } = run;
+function causeOf({ run, port, target: service }: FailedCall, situation: Situation, found: Found): Failing['cause'] {
+  const { detail, drop, via, refusal } = run;
   const update = found.get(service?.id, 'update-running', 'update-paused');
   const byPort = service && update && containersByPort(service, port, situation);
-  if (run.refusal?.is === 'old-task') return byPort?.old ? update : undefined;
-  const { refusal } = run;
+  if (refusal?.is === 'old-task') return byPort?.old ? update : undefined;
   const mapping = service?.ports.find(({ published }) => published === port);
   // The tasks of a removed service answer on its port for a few seconds more.
   if (refusal?.is === 'other-port' && mapping && refusal.port !== port && refusal.port !== mapping.target && !update)
@@ -242,7 +230,7 @@ function causeBehind(
       if (situation.now - run.at >= RECENT || (isFar && run.reason !== 'timed out')) continue;
       const isFurther = target && isSilent(run) && !seen.has(target.id);
       const cause =
-        causeOf(run, connection.target.port, target, situation, found) ??
+        causeOf({ run, port: connection.target.port, target }, situation, found) ??
         (isFurther ? causeBehind(target, situation, found, seen) : undefined);
       if (cause && run.at >= cause.origin.at) return cause;
     }
@@ -281,9 +269,7 @@ export const shareNetwork = (caller: ServiceView | undefined, target: ServiceVie
 
 /** Returns the absence of a node with a container of the caller, even a replaced one, that froze before the target's tasks last changed. */
 function frozenCaller(
-  run: FailureRun,
-  caller: ServiceView | undefined,
-  target: ServiceView | undefined,
+  { run, caller, target }: FailedCall,
   { absent, history }: Situation,
   found: Found,
 ): Entry | undefined {
@@ -299,9 +285,7 @@ function frozenCaller(
 
 /** Gossip finds a way around a single cut link. Behind a firewall or a partition, a node does not learn the names and tasks of a service that it could otherwise reach. */
 function blockedGossip(
-  run: FailureRun,
-  caller: ServiceView | undefined,
-  target: ServiceView | undefined,
+  { run, caller, target }: FailedCall,
   { machineNamed, tasks, history }: Situation,
   found: Found,
 ): Entry | undefined {

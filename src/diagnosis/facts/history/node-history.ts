@@ -179,7 +179,7 @@ export class NodeHistory {
       case 'manager.failed': {
         const record = machine();
         // The retries on one full disk are one failure.
-        const first = isAfter(record.managerFailed, record.faults.get('disk-full')) ? record.managerFailed : null;
+        const first = hasFailedOnDisk(record) ? record.managerFailed : null;
         record.managerFailed = { ...refOf(event), error: event.data.error, ...first, isRetrying: false };
         return;
       }
@@ -382,6 +382,10 @@ function loseDeleted(machine: MachineRecord, ref: EventRef): void {
   if (machine.deleted) lose(machine, machine.deleted, ref);
   machine.deleted = null;
 }
+
+/** Returns true if its manager has failed since its disk became full. */
+export const hasFailedOnDisk = (machine: MachineRecord | undefined): boolean =>
+  isAfter(machine?.managerFailed, machine?.faults.get('disk-full'));
 
 /** When a host's firewall last began to drop the managers' port. */
 export const raftPortClosed = (machine: MachineRecord | undefined): EventRef | undefined =>

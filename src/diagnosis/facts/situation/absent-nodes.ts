@@ -4,6 +4,7 @@ import { outageOf, type Reachability } from '../../../protocol/reachability.ts';
 import type { MachineView, NodeView, QuorumView, Snapshot } from '../../../protocol/snapshot.ts';
 import { type EventRef, earliest, isAfter, latest, refOf } from '../history/event-ref.ts';
 import type { History } from '../history/history.ts';
+import type { Situation } from './situation.ts';
 
 export interface AbsentNode {
   name: string;
@@ -31,16 +32,12 @@ export const hasDeparted = (outage: NodeOutage | null): outage is 'left' | 'stat
 export const hasNewEntry = ({ id, machine }: AbsentNode, nodeWithId: (id: string) => NodeView | undefined): boolean =>
   Boolean(machine?.nodeId && machine.nodeId !== id && nodeWithId(machine.nodeId));
 
-export function absentNodes(
-  snapshot: Snapshot,
-  reach: Reachability,
-  history: History,
-  machineNamed: (name: string) => MachineView | undefined,
-): AbsentNode[] {
+export function absentNodes(situation: Situation): AbsentNode[] {
+  const { snapshot, history, machineNamed } = situation;
   const absent: AbsentNode[] = [];
   const add = (name: string, id: string, role: NodeView['role'], node?: NodeView): void => {
     const machine = machineNamed(name);
-    const found = outageSince(name, id, machine, node, snapshot, reach, history);
+    const found = outageSince(name, id, machine, node, situation);
     if (found || isUnheard(node, machine))
       absent.push({ name, id, role, node, machine, outage: null, since: null, ...found });
   };
@@ -76,9 +73,7 @@ function outageSince(
   id: string,
   machine: MachineView | undefined,
   node: NodeView | undefined,
-  { links, quorum, nodes }: Snapshot,
-  reach: Reachability,
-  history: History,
+  { snapshot: { links, quorum, nodes }, reach, history }: Situation,
 ): Pick<AbsentNode, 'outage' | 'since' | 'silentSince' | 'wasCutOff'> | null {
   if (machine?.known === 'node') return null;
   const isSame = machine !== undefined && machine.nodeId === id;

@@ -1,36 +1,29 @@
 /** Finds the tasks that the managers count as running, although their containers do not run. */
+
+import { keepList } from '../../../lib/keep-rows.ts';
 import { isAlive } from '../../../protocol/really-running.ts';
-import type { ContainerView, MachineView, NodeView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
+import type { ContainerView, NodeView, TaskView } from '../../../protocol/snapshot.ts';
 import { type EventRef, isAfter, refOf } from '../history/event-ref.ts';
-import type { History } from '../history/history.ts';
-import type { AbsentNode } from './absent-nodes.ts';
 import type { Selections } from './selections.ts';
-import type { TaskIndex } from './task-index.ts';
+import type { Situation } from './situation.ts';
 
 export interface DeadTask {
   task: TaskView;
   since: EventRef | null;
 }
 
-interface Input {
-  snapshot: Snapshot;
-  absent: readonly AbsentNode[];
-  history: History;
-  tasks: TaskIndex;
-  machineNamed(name: string): MachineView | undefined;
-}
-
 const NO_CONTAINERS: readonly ContainerView[] = [];
 
-export function deadTasks(
-  { snapshot, absent, history, tasks, machineNamed }: Input,
-  selections: Selections,
-): DeadTask[] {
+export function deadTasks(situation: Situation, selections: Selections): DeadTask[] {
+  const { snapshot, absent, history, tasks, machineNamed } = situation;
   const deadOn = ({ id, machine: name }: NodeView): TaskView[] => {
     const machine = machineNamed(name);
     return withoutContainer(tasks.runningOn(id), machine?.power ? machine.containers : NO_CONTAINERS);
   };
-  const nodes = selections.withDeadTasks(snapshot, (node) => node.state !== 'down' && deadOn(node).length > 0);
+  const lists = snapshot.machines.map(({ power, containers }) => (power ? containers : null));
+  selections.containerLists = keepList(selections.containerLists, lists);
+  const hasDead = (node: NodeView): boolean => node.state !== 'down' && deadOn(node).length > 0;
+  const nodes = selections.withDeadTasks.select(snapshot.nodes, hasDead, [snapshot.tasks, selections.containerLists]);
   return nodes.flatMap((row) => {
     const { id, machine: name } = row;
     const halted = history.nodes.machines.get(name)?.halted;

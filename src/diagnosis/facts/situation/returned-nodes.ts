@@ -1,9 +1,9 @@
 /** Finds the nodes whose fault has been repaired recently, and tells whether they have rejoined the swarm. */
-import { blockTowards, type Reachability } from '../../../protocol/reachability.ts';
-import type { MachineView, NodeView, Snapshot } from '../../../protocol/snapshot.ts';
+import { blockTowards } from '../../../protocol/reachability.ts';
+import type { MachineView, NodeView } from '../../../protocol/snapshot.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../history/event-ref.ts';
-import type { History } from '../history/history.ts';
-import { type AbsentNode, cutLeader, disconnectedManager } from './absent-nodes.ts';
+import { cutLeader, disconnectedManager } from './absent-nodes.ts';
+import type { Situation } from './situation.ts';
 
 export interface ReturnedMachine {
   machine: MachineView;
@@ -24,65 +24,52 @@ export const REJOINS_WITHIN = 120 * SECOND;
 /** A broken session is closed within this time: a heartbeat is due, and then times out. */
 const SESSION_PROVED_AFTER = 11 * SECOND;
 
-interface Input {
-  now: number;
-  history: History;
-  reach: Reachability;
-  managers: readonly string[];
-  machines: readonly MachineView[];
-  links: Snapshot['links'];
-  absent: readonly AbsentNode[];
-  machineNamed(name: string): MachineView | undefined;
-  nodeWithId(id: string): NodeView | undefined;
-  hasNodes: boolean;
-}
-
-export function returnedMachines(input: Input): ReturnedMachine[] {
-  const { history, now } = input;
-  if (input.machines[0]?.known === 'node') return readyAgain(input);
+export function returnedMachines(situation: Situation): ReturnedMachine[] {
+  const { history, now } = situation;
+  if (situation.snapshot.machines[0]?.known === 'node') return readyAgain(situation);
   // No node can rejoin while the only manager is disconnected.
-  if (disconnectedManager(input.reach)) return [];
+  if (disconnectedManager(situation.reach)) return [];
   const repairs = new Map<string, Pick<ReturnedMachine, 'repaired' | 'isHealed'>>();
   const isRelevant = (ref: EventRef): boolean => now - ref.at < REJOINS_WITHIN || !isAfter(history.lastInput, ref);
-  const leaderless = input.reach.hasQuorum ? null : history.raft.leaderships.at(-1)?.ended;
+  const leaderless = situation.reach.hasQuorum ? null : history.raft.leaderships.at(-1)?.ended;
   const awaitsQuorum = (name: string, repaired: EventRef): boolean =>
-    Boolean(leaderless) && isAfter(repaired, leaderless) && input.machineNamed(name)?.role === 'worker';
+    Boolean(leaderless) && isAfter(repaired, leaderless) && situation.machineNamed(name)?.role === 'worker';
   const { restored } = history.links;
   if (restored && isRelevant(restored))
-    for (const name of healedBy(restored, input)) repairs.set(name, { repaired: restored, isHealed: true });
+    for (const name of healedBy(restored, situation)) repairs.set(name, { repaired: restored, isHealed: true });
   const add = (name: string, repaired: EventRef, isHealed: boolean): void => {
     if (isAfter(repaired, repairs.get(name)?.repaired)) repairs.set(name, { repaired, isHealed });
   };
   for (const [name, { repaired, reconnected }] of history.nodes.machines) {
     if (!repaired || !(isRelevant(repaired) || awaitsQuorum(name, repaired))) continue;
     // The only manager has led all along without its cable, so it is the others that return.
-    const [only, second] = repaired === reconnected ? managersAt(repaired, input) : [];
+    const [only, second] = repaired === reconnected ? managersAt(repaired, situation) : [];
     const hasLed = only === name && second === undefined;
     if (!hasLed) add(name, repaired, false);
-    else for (const other of input.machines) if (other.name !== name) add(other.name, repaired, true);
+    else for (const other of situation.snapshot.machines) if (other.name !== name) add(other.name, repaired, true);
   }
-  const out = new Set(input.absent.filter(({ outage }) => outage).map(({ id }) => id));
+  const out = new Set(situation.absent.filter(({ outage }) => outage).map(({ id }) => id));
   return [...repairs].flatMap(([name, repair]) => {
-    const machine = input.machineNamed(name);
-    const node = input.nodeWithId(machine?.nodeId ?? '');
-    if (!machine?.nodeId || out.has(machine.nodeId) || (input.hasNodes && !node)) return [];
+    const machine = situation.machineNamed(name);
+    const node = situation.nodeWithId(machine?.nodeId ?? '');
+    if (!machine?.nodeId || out.has(machine.nodeId) || (situation.snapshot.quorum && !node)) return [];
     const { removed, joined } = history.nodes.nodes.get(machine.nodeId) ?? {};
     const { departures = [], refused, entered } = history.nodes.machines.get(name) ?? {};
     if (removed || isAfter(latest([joined, entered]), repair.repaired)) return [];
     if (departures.some((departure) => isAfter(departure, repair.repaired))) return [];
-    if (isKeptOut(machine, input) || wasLostAgain(machine, repair.repaired, input)) return [];
-    const rejoined = rejoinedAt(machine, node, repair.repaired, input);
-    if (!rejoined && hasLostLeaderSince(machine, node, repair.repaired, input)) return [];
+    if (isKeptOut(machine, situation) || wasLostAgain(machine, repair.repaired, situation)) return [];
+    const rejoined = rejoinedAt(machine, node, repair.repaired, situation);
+    if (!rejoined && hasLostLeaderSince(machine, node, repair.repaired, situation)) return [];
     // A rotation of the root CA can refuse a working node for a moment.
     return refused && !(rejoined && isAfter(refused, rejoined)) ? [] : { machine, node, ...repair, rejoined };
   });
 }
 
 /** Returns true if another fault stops every connection of a node to the managers. */
-function isKeptOut(machine: MachineView, { reach, links, history }: Input): boolean {
+function isKeptOut(machine: MachineView, { reach, snapshot, history }: Situation): boolean {
   if (cutLeader(machine, reach, history)) return true;
   const isBlocked = (manager: MachineView): boolean =>
-    manager !== machine && blockTowards(machine, manager, links) !== null;
+    manager !== machine && blockTowards(machine, manager, snapshot.links) !== null;
   // A manager that drops replies still registers, so it is not marked Down, and only `node-rejoining` tells of it.
   return (
     (machine.dropsReplies === true && machine.role !== 'manager') || (reach.hasQuorum && reach.group.every(isBlocked))
@@ -90,7 +77,7 @@ function isKeptOut(machine: MachineView, { reach, links, history }: Input): bool
 }
 
 /** After a short outage, an agent goes on with its old session. */
-const hasKeptSession = (name: string, repaired: EventRef, { history, now }: Input): boolean =>
+const hasKeptSession = (name: string, repaired: EventRef, { history, now }: Situation): boolean =>
   (history.nodes.sessionless.get(name)?.at ?? now) - repaired.at >= SESSION_PROVED_AFTER;
 
 /** The session of a worker outlasted its fault, so it is the leader's loss that keeps it from being heard. */
@@ -98,7 +85,7 @@ function hasLostLeaderSince(
   { name, role }: MachineView,
   node: NodeView | undefined,
   repaired: EventRef,
-  { history }: Input,
+  { history }: Situation,
 ): boolean {
   const { sessionless, nodes } = history.nodes;
   const { down, ready } = nodes.get(node?.id ?? '') ?? {};
@@ -108,17 +95,17 @@ function hasLostLeaderSince(
 }
 
 /** Returns true if a node has been marked Down since it rejoined. */
-function wasLostAgain({ name, nodeId }: MachineView, repaired: EventRef, input: Input): boolean {
-  const { nodes, machines } = input.history.nodes;
+function wasLostAgain({ name, nodeId }: MachineView, repaired: EventRef, situation: Situation): boolean {
+  const { nodes, machines } = situation.history.nodes;
   const { down, ready } = nodes.get(nodeId ?? '') ?? {};
-  if (!down || input.nodeWithId(nodeId ?? '')?.state !== 'down') return false;
+  if (!down || situation.nodeWithId(nodeId ?? '')?.state !== 'down') return false;
   const heard = latest([ready, machines.get(name)?.firstSession]);
-  const back = isAfter(heard, repaired) ? heard : hasKeptSession(name, repaired, input) ? repaired : null;
+  const back = isAfter(heard, repaired) ? heard : hasKeptSession(name, repaired, situation) ? repaired : null;
   return back !== null && down.at - back.at >= SESSION_PROVED_AFTER;
 }
 
 /** A watched swarm shows no repair, only a node that is Ready after it was Down. */
-function readyAgain({ history, now, machineNamed, nodeWithId }: Input): ReturnedMachine[] {
+function readyAgain({ history, now, machineNamed, nodeWithId }: Situation): ReturnedMachine[] {
   return [...history.nodes.nodes].flatMap(([id, { down, ready }]) => {
     if (!down || !ready || !isAfter(ready, down) || now - ready.at >= REJOINS_WITHIN) return [];
     const node = nodeWithId(id);
@@ -130,14 +117,16 @@ function readyAgain({ history, now, machineNamed, nodeWithId }: Input): Returned
 }
 
 /** Leaves out the managers that were admitted after this event. */
-const managersAt = (event: EventRef, { managers, history, machineNamed }: Input): string[] =>
-  managers.filter((name) => !isAfter(history.raft.admitted.get(machineNamed(name)?.nodeId ?? ''), event));
+const managersAt = (event: EventRef, { snapshot, history, machineNamed }: Situation): string[] =>
+  (snapshot.quorum?.members ?? [])
+    .map(({ machine }) => machine)
+    .filter((name) => !isAfter(history.raft.admitted.get(machineNamed(name)?.nodeId ?? ''), event));
 
 /** Returns the machines that were cut off from the largest group of managers before this event, and are not now. */
-function healedBy(restored: EventRef, input: Input): string[] {
-  const { machines } = input;
-  const { links } = input.history;
-  const managers = managersAt(restored, input);
+function healedBy(restored: EventRef, situation: Situation): string[] {
+  const { machines } = situation.snapshot;
+  const { links } = situation.history;
+  const managers = managersAt(restored, situation);
   const talks = (a: string, b: string, event: number): boolean => a === b || !links.cutSince(a, b, event);
   const groupBefore = (event: number): string[] => {
     const groups = managers
@@ -154,11 +143,11 @@ function healedBy(restored: EventRef, input: Input): string[] {
   const before = after.length === 1 ? after : groupBefore(restored.id);
   const isHealed = ({ name }: MachineView): boolean =>
     !reaches(name, before, restored.id) && reaches(name, after, restored.id + 1);
-  return machines.filter((one) => isHealed(one) || regainsLeader(one, restored, input)).map(({ name }) => name);
+  return machines.filter((one) => isHealed(one) || regainsLeader(one, restored, situation)).map(({ name }) => name);
 }
 
 /** Returns true if a manager was Down for a cut link to the leader, which this event restored. */
-function regainsLeader({ name, nodeId, role }: MachineView, restored: EventRef, { history }: Input): boolean {
+function regainsLeader({ name, nodeId, role }: MachineView, restored: EventRef, { history }: Situation): boolean {
   if (role !== 'manager') return false;
   const { leader = name, ended } = history.raft.before(restored) ?? {};
   const { down, ready } = history.nodes.nodes.get(nodeId ?? '') ?? {};
@@ -171,9 +160,9 @@ function rejoinedAt(
   machine: MachineView,
   node: NodeView | undefined,
   repaired: EventRef,
-  input: Input,
+  situation: Situation,
 ): EventRef | null {
-  const { now, history, reach } = input;
+  const { now, history, reach } = situation;
   if (now < repaired.at + BOOT || machine.daemon !== 'running') return null;
   const { firstSession = null, managerFailed } = history.nodes.machines.get(machine.name) ?? {};
   const { ready = null } = history.nodes.nodes.get(machine.nodeId ?? '') ?? {};
@@ -187,7 +176,7 @@ function rejoinedAt(
   const isSettled =
     !wasMember || Boolean(managerFailed && machine.troubles?.diskFull) || isAfter(history.lastInput, moment);
   const hasSession =
-    Boolean(after(firstSession) || after(ready) || hasKeptSession(machine.name, repaired, input)) &&
+    Boolean(after(firstSession) || after(ready) || hasKeptSession(machine.name, repaired, situation)) &&
     node.state !== 'down';
   if (hasSession && isSettled) return moment;
   // Its log proves that it has followed a leader since, even if a bad link makes it lose that one now and then.

@@ -2,6 +2,8 @@
 import type { Micros } from '../../../protocol/events.ts';
 import type { QuorumFigures } from '../../../protocol/finding.ts';
 import { type Reachability, reachabilityOf } from '../../../protocol/reachability.ts';
+import { isUp } from '../../../protocol/really-running.ts';
+import { rowWith } from '../../../protocol/row-positions.ts';
 import type {
   ContainerView,
   MachineView,
@@ -10,9 +12,9 @@ import type {
   Snapshot,
   TaskView,
 } from '../../../protocol/snapshot.ts';
-
-import { isAfter } from '../history/event-ref.ts';
+import { liveContainer } from '../actual-state.ts';
 import type { History } from '../history/history.ts';
+import { hasFailedOnDisk } from '../history/node-history.ts';
 import type { ServiceRecord } from '../history/service-history.ts';
 import { predecessorOf, type TaskRecord } from '../history/task-record.ts';
 import { type AbsentNode, absentNodes, hasDeparted, lostMembers } from './absent-nodes.ts';
@@ -76,36 +78,47 @@ export class Situation {
     return this.reach.leader !== null;
   }
 
-  readonly machineNamed = (name: string): MachineView | undefined => lookUp(this.snapshot.machines, 'name', name);
+  readonly machineNamed = (name: string): MachineView | undefined => rowWith(this.snapshot.machines, nameOf, name);
+  readonly nodeWithId = (id: string): NodeView | undefined => rowWith(this.snapshot.nodes, idOf, id);
 
-  readonly nodeWithId = (id: string): NodeView | undefined => lookUp(this.snapshot.nodes, 'id', id);
-
+  /** The machines that are managers by their certificate, or that run Raft. */
   get managers(): readonly MachineView[] {
-    return this.#selections.managers(this.snapshot);
+    return this.#selections.managers.select(this.snapshot.machines, ({ role, raft }) => role === 'manager' || raft);
   }
 
+  /** The machines with a fault of their disk, clock, firewall or MTU, and the frozen ones. */
   get faultyMachines(): readonly MachineView[] {
-    return this.#selections.faulty(this.snapshot);
+    return this.#selections.faulty.select(
+      this.snapshot.machines,
+      ({ troubles, mtu, closedPorts, filteredPorts }) => troubles || mtu || closedPorts.length > 0 || filteredPorts,
+    );
   }
 
+  /** The machines with a container that fails its health check, is paused or is being stopped. */
   get withAilingContainers(): readonly MachineView[] {
-    return this.#selections.withAilingContainers(this.snapshot);
+    return this.#selections.withAilingContainers.select(this.snapshot.machines, ({ containers }) =>
+      containers.some(({ state, failedCheck, stopping }) => failedCheck || stopping || state === 'paused'),
+    );
   }
 
+  /** The machines whose node the managers do not list. */
   get strays(): readonly MachineView[] {
-    return this.#selections.strays(this.snapshot, this.nodeWithId);
+    const { machines, nodes } = this.snapshot;
+    return this.#selections.strays.select(machines, ({ nodeId }) => nodeId && !this.nodeWithId(nodeId), [nodes]);
   }
 
+  /** The nodes whose availability is Pause or Drain. */
   get inactiveNodes(): readonly NodeView[] {
-    return this.#selections.inactive(this.snapshot);
+    return this.#selections.inactive.select(this.snapshot.nodes, ({ availability }) => availability !== 'active');
   }
 
   get emptyNodes(): readonly NodeView[] {
-    return this.#selections.empty(this.snapshot, ({ id }) => this.tasks.countOn(id) === 0);
+    const { nodes, tasks } = this.snapshot;
+    return this.#selections.empty.select(nodes, ({ id }) => this.tasks.countOn(id) === 0, [tasks]);
   }
 
   serviceWithId(id: string): ServiceView | undefined {
-    return lookUp(this.snapshot.services, 'id', id);
+    return rowWith(this.snapshot.services, idOf, id);
   }
 
   historyOf({ id }: ServiceView): ServiceRecord | undefined {
@@ -117,7 +130,7 @@ export class Situation {
   }
 
   get absent(): AbsentNode[] {
-    this.#absent ??= absentNodes(this.snapshot, this.reach, this.history, this.machineNamed);
+    this.#absent ??= absentNodes(this);
     return this.#absent;
   }
 
@@ -149,21 +162,7 @@ export class Situation {
   }
 
   get returned(): ReturnedMachine[] {
-    const { now, history, reach, absent, machineNamed, nodeWithId } = this;
-    const { machines, quorum } = this.snapshot;
-    const managers = quorum?.members.map(({ machine }) => machine) ?? [];
-    this.#returned ??= returnedMachines({
-      now,
-      history,
-      reach,
-      managers,
-      machines,
-      links: this.snapshot.links,
-      absent,
-      machineNamed,
-      nodeWithId,
-      hasNodes: quorum !== null,
-    });
+    this.#returned ??= returnedMachines(this);
     return this.#returned;
   }
 
@@ -175,10 +174,7 @@ export class Situation {
   }
 
   get deadTasks(): DeadTask[] {
-    const { snapshot, absent, history, tasks, machineNamed } = this;
-    this.#dead ??= this.isWatched
-      ? []
-      : deadTasks({ snapshot, absent, history, tasks, machineNamed }, this.#selections);
+    this.#dead ??= this.isWatched ? [] : deadTasks(this, this.#selections);
     return this.#dead;
   }
 
@@ -215,12 +211,10 @@ export class Situation {
     return this.#withStaleCount;
   }
 
-  /** Returns true if the task's container is known to run. */
-  hasContainer({ id, machine: name }: TaskView): boolean {
-    const machine = this.machineNamed(name ?? '');
-    return Boolean(
-      machine?.power && machine.containers.some(({ taskId, state }) => taskId === id && state === 'running'),
-    );
+  /** Returns true if the task is up on its host, whether or not the managers have heard of that. */
+  hasContainer(task: TaskView): boolean {
+    const container = liveContainer(task, this.machineNamed(task.machine ?? ''));
+    return container !== undefined && isUp(container, task);
   }
 
   /** The names of the services with a running container whose task the managers' store lacks. It reads every container. */
@@ -258,22 +252,8 @@ export class Situation {
 /** A manager that has failed on a full disk keeps restarting, but cannot store a vote or an entry. It adds nothing to a majority. */
 function asVoter(machine: MachineView, { nodes }: History): MachineView {
   const record = machine.troubles?.diskFull ? nodes.machines.get(machine.name) : undefined;
-  return isAfter(record?.managerFailed, record?.faults.get('disk-full')) ? { ...machine, raft: null } : machine;
+  return hasFailedOnDisk(record) ? { ...machine, raft: null } : machine;
 }
 
-const indexes = new WeakMap<readonly object[], Map<unknown, object>>();
-
-/** Each list is always looked up by the same field. */
-function lookUp<Row extends object, Field extends keyof Row>(
-  rows: readonly Row[],
-  field: Field,
-  key: Row[Field],
-): Row | undefined {
-  let index = indexes.get(rows);
-  if (!index) {
-    index = new Map();
-    for (const row of rows) index.set(row[field], row);
-    indexes.set(rows, index);
-  }
-  return index.get(key) as Row | undefined;
-}
+const idOf = ({ id }: { id: string }): string => id;
+const nameOf = ({ name }: MachineView): string => name;

@@ -1,6 +1,5 @@
-/** A health check looks up its own service, whose name enters DNS only with the first healthy task. */
-import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { SECOND } from '../../facts/history/event-ref.ts';
+import { isNamed } from '../failure-causes.ts';
 import { serviceRule } from '../rule.ts';
 
 /** A check ends at most this long after its lookup has failed. */
@@ -17,13 +16,8 @@ export const checkNeedsOwnName = serviceRule<'check-needs-own-name'>('simulator'
       from?.id === service.id &&
       lastFailure?.reason === 'name not found' &&
       lastFailure.at >= unhealthy.since.at - CHECK_TIME &&
-      isOwnName(target.host, service) &&
+      isNamed(service, target.host.replace(/^tasks\./, '')) &&
       hosts.includes(target.host),
   );
   return lookup ? { severity: 'note', since: unhealthy.since, figures: { name: lookup.target.host } } : null;
 });
-
-function isOwnName(host: string, { name, networks = [] }: ServiceView): boolean {
-  const bare = host.replace(/^tasks\./, '');
-  return bare === name || networks.some(({ aliases }) => aliases.includes(bare));
-}

@@ -4,7 +4,7 @@ import type { MissingManager, NodeOutage } from '../../../protocol/finding.ts';
 import { allRunningContainers, dropsRaft, type RaftBlock, raftBlockOf } from '../../../protocol/reachability.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { type EventRef, earliest, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
-import { raftPortClosed } from '../../facts/history/node-history.ts';
+import { hasFailedOnDisk, raftPortClosed } from '../../facts/history/node-history.ts';
 import { hasDeparted, lostMembers } from '../../facts/situation/absent-nodes.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { CLUSTER, type Report, type Rule } from '../rule.ts';
@@ -150,7 +150,7 @@ function missingManagers(situation: Situation): Missing[] {
     const machine = situation.machineNamed(node);
     const record = history.nodes.machines.get(node);
     const logLost = machine?.role === 'manager' && !machine.raft ? record?.logLost : null;
-    const isOnFullDisk = machine?.troubles?.diskFull && isAfter(record?.managerFailed, record?.faults.get('disk-full'));
+    const isOnFullDisk = machine?.troubles?.diskFull && hasFailedOnDisk(record);
     const obstacle = logLost ? 'no-log' : isOnFullDisk ? 'disk-full' : null;
     const hasRejoined =
       out && hasDeparted(out.outage) && machine?.nodeId !== out.id && situation.nodeWithId(machine?.nodeId ?? '');

@@ -39,7 +39,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
       const subject = service ?? caller;
       if (!subject || (from?.kind === 'service' && !caller)) return [];
       const current = failures.filter(isRecent).flatMap((run) => {
-        const failing = explain(run, target.port, caller, service, situation, found);
+        const failing = explain({ run, port: target.port, caller, target: service }, situation, found);
         const { cause } = failing;
         const isCurrent = cause
           ? run.at >= cause.origin.at

@@ -1,14 +1,12 @@
 /** During the latest update, tasks without a health check refused connections that the load balancer had sent them. */
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
-import { isAfter, SECOND } from '../../facts/history/event-ref.ts';
+import { isAfter } from '../../facts/history/event-ref.ts';
 import type { ServiceRecord, Update } from '../../facts/history/service-history.ts';
 import type { TaskRecord } from '../../facts/history/task-record.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
+import { GOSSIP } from '../failure-causes.ts';
 import { serviceRule } from '../rule.ts';
-
-/** Gossip carries the end of a task to every load balancer within this time. */
-const NEWS_SPREADS_WITHIN = 2 * SECOND;
 
 export const updateDropsRequests = serviceRule<'update-drops-requests'>('simulator', (service, situation) => {
   const record = situation.historyOf(service);
@@ -39,7 +37,7 @@ export const updateDropsRequests = serviceRule<'update-drops-requests'>('simulat
 function followsRestart(at: number, { history }: Situation): boolean {
   return [...history.nodes.machines.values()].some(
     ({ halted, repaired, firstSession }) =>
-      halted && repaired && repaired.at <= at && at <= (firstSession?.at ?? at) + NEWS_SPREADS_WITHIN,
+      halted && repaired && repaired.at <= at && at <= (firstSession?.at ?? at) + GOSSIP,
   );
 }
 

@@ -256,3 +256,13 @@ test('an update that was rolled back long ago is not the beginning of a later sh
   expect((snapshot.now - since) / 1e6).toBeLessThan(27);
   expect(await why(`service:${subject.id}`, /lack tasks/)).toContain('You disconnected node2');
 });
+
+test('without a leader, a task counts as started only once its health check has passed', async () => {
+  const create =
+    'node1: docker service create -d --name api --constraint node.hostname==node4 --health-cmd true nginx:1.26';
+  const unreportedAfter = async (wait) => {
+    const { snapshot } = await play(create, 'wait 5', ...loseQuorum, wait);
+    return snapshot.findings.find(({ subject }) => subject.name === 'api').figures.unreported;
+  };
+  expect([await unreportedAfter('wait 5'), await unreportedAfter('wait 35')]).toEqual([undefined, 1]);
+});
