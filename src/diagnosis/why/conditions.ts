@@ -4,6 +4,8 @@
  */
 import type { EventOf, TraceEvent } from '../../protocol/events.ts';
 import type { Fault } from '../../protocol/faults.ts';
+import { latest } from '../facts/history/event-ref.ts';
+import { LinkHistory } from '../facts/history/link-history.ts';
 import { eventIn, faultOf, isTemplateOf, ownCause, type Past, pastOf, taskOf } from './own-cause.ts';
 
 type Events = readonly TraceEvent[];
@@ -30,8 +32,14 @@ function candidates(event: TraceEvent, events: Events): Condition[] {
   const past = pastOf(event, events);
   const fault = eventIn(events, faultOf(event));
   switch (event.kind) {
-    case 'node.silent':
-      return [departureBefore(event, past) ?? fault];
+    case 'node.silent': {
+      const cause = departureBefore(event, past) ?? fault;
+      if (cause?.kind !== 'input.fault' || cause.data.kind !== 'link-cut') return [cause];
+      // An agent that cannot reach the leader reports through another manager, so it takes a cut to each.
+      const earlier = events.filter(({ id }) => id < event.id);
+      const managers = earlier.flatMap(({ kind, machine }) => (kind === 'raft.member.add' && machine) || []);
+      return [lastCut(event.data.hostname, managers, earlier), cause];
+    }
     case 'raft.vote':
       return refusalConditions(event, past, events);
     case 'node.state':
@@ -51,6 +59,13 @@ function candidates(event: TraceEvent, events: Events): Condition[] {
     default:
       return [fault];
   }
+}
+
+/** Returns the newest of the faults since which a host's links to these peers are cut. */
+export function lastCut(host: string, peers: readonly string[], events: Events): Condition {
+  const links = new LinkHistory();
+  for (const event of events) links.note(event);
+  return eventIn(events, latest(peers.map((peer) => links.cutSince(host, peer)))?.id);
 }
 
 const lastFault = (host: string | null | undefined, past: Past, matches: (fault: Fault) => boolean): Condition =>

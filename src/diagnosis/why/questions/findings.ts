@@ -4,11 +4,11 @@ import { plural, t } from '@lingui/core/macro';
 import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { FaultKind } from '../../../protocol/faults.ts';
 import type { Finding, FindingCode } from '../../../protocol/finding.ts';
-import { LinkHistory } from '../../facts/history/link-history.ts';
 import { workingQuorum } from '../../facts/working-quorum.ts';
 import { TRAITS } from '../../findings/finding-traits.ts';
 import { causeOf, subjectOf, wordsOf } from '../../findings/finding-words.ts';
 import { sentences } from '../../words/findings/words.ts';
+import { lastCut } from '../conditions.ts';
 import { eventIn, STOPS, setsTemplate } from '../own-cause.ts';
 import { asked, type Known, merged, problem, type Question, withChains } from './question.ts';
 
@@ -39,14 +39,7 @@ function ownCut({ code, subject, figures }: Finding, known: Known): TraceEvent |
     : subject.kind === 'node' && leader
       ? [subject.name, leader]
       : [];
-  return cutBetween(from, to, known);
-}
-
-/** Returns the fault since which the link between two hosts is cut. */
-export function cutBetween(a: string, b: string, known: Known): TraceEvent | undefined {
-  const links = new LinkHistory();
-  for (const event of known.events) links.note(event);
-  return eventOf(known, links.cutSince(a, b)?.id);
+  return lastCut(from, [to], known.events);
 }
 
 /** A finding has one cause, which does not always explain it alone. */

@@ -5,8 +5,8 @@ import { type EventOf, isKind, type TraceEvent } from '../../../protocol/events.
 import { electedManager, reachabilityOf } from '../../../protocol/reachability.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { isMemberOf, workingQuorum } from '../../facts/working-quorum.ts';
-import { conditionsOf } from '../conditions.ts';
-import { absenceOf, cutBetween, findingsOf, rootsOf } from './findings.ts';
+import { conditionsOf, lastCut } from '../conditions.ts';
+import { absenceOf, findingsOf, rootsOf } from './findings.ts';
 import { asked, type Known, type Question } from './question.ts';
 
 /** A lost message explains a follower's lag for this long. */
@@ -45,9 +45,9 @@ export function noLeader(known: Known): Question[] {
 function obstaclesOf(node: string, known: Known): TraceEvent[] {
   const absence = absenceOf(node, known);
   if (absence.length > 0) return absence;
-  const peers = workingQuorum(known.snapshot)?.members.filter(({ reachable }) => reachable) ?? [];
-  const cuts = peers.flatMap(({ machine }) => cutBetween(node, machine, known) ?? []);
-  if (cuts.length > 0) return cuts;
+  const peers = reachabilityOf(known.snapshot).group.map(({ name }) => name);
+  const cut = lastCut(node, peers, known.events);
+  if (cut) return [cut];
   const own = findingsOf(known, `machine:${node}`).filter(({ code, figures }) =>
     code === 'port-blocked' ? figures.carries === 'management' : code.startsWith('disk-'),
   );
