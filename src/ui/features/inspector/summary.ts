@@ -1,18 +1,24 @@
 /** The inspector's heading: what kind of object is selected, its name, and its state in one line. */
 
 import { t } from '@lingui/core/macro';
+import {
+  hasLeft,
+  isUnreachable,
+  liveContainer,
+  type StopCause,
+  stopCause,
+} from '../../../diagnosis/facts/actual-state.ts';
+import { hasNoRunningManager, type WorkingQuorum, workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
+import type { Inspected } from '../../../diagnosis/why/inspected.ts';
 import { nodeStateText, shortContainerName, shortId, taskStateText } from '../../../diagnosis/words/docker-terms.ts';
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { MachineView, NodeView, ServiceView, Snapshot, StaleView, TaskView } from '../../../protocol/snapshot.ts';
 import { namesOf } from '../../narration/event-subjects.ts';
 import { sentenceOf } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
-import { hasLeft, isUnreachable, liveContainer, type StopCause, stopCause } from '../../state/actual-state.ts';
 import { machineNamed, nodeWithId, splitRef, taskName } from '../../state/rows.ts';
 import { taskCounts } from '../../state/running-count.ts';
 import { missingTasks, statusIn } from '../../state/service-status.ts';
-import { type WorkingQuorum, workingQuorum } from '../../state/working-quorum.ts';
-import type { Inspected } from './subject.ts';
 
 interface Status {
   status: string;
@@ -104,7 +110,7 @@ function unlistedSummary(snapshot: Snapshot, ref: ObjectRef): Summary {
     const bridge = interfaces.find((one) => one.network === id && one.kind === 'bridge');
     if (bridge) return { type: t`Network`, title: bridge.networkName, ...fine(t`It exists only on ${host}.`) };
   }
-  const hasNoManager = snapshot.machines.some(({ role, known }) => role && known !== 'node') && !snapshot.quorum;
+  const hasNoManager = hasNoRunningManager(snapshot);
   if (kind === 'swarm' && hasNoManager)
     return { type: t`Swarm`, title: t`Quorum and settings`, ...failing(t`No manager is running.`) };
   const missing = { type: t`Not found`, title };

@@ -3,7 +3,11 @@
 import { t } from '@lingui/core/macro';
 import { ChevronRight } from 'lucide-react';
 import { useEffect, useState } from 'react';
+import { findingsAbout, type Inspected } from '../../../diagnosis/why/inspected.ts';
+import type { Question } from '../../../diagnosis/why/questions/questions.ts';
+import { mergeChains, walkCauses, withDecision } from '../../../diagnosis/why/why-chain.ts';
 import { type EventId, isKind, type TraceEvent } from '../../../protocol/events.ts';
+import { WithCode } from '../../components/with-code.tsx';
 import { namesOf } from '../../narration/event-subjects.ts';
 import { RuleLine } from '../../narration/rule-line.tsx';
 import { sentenceText } from '../../narration/sentences.ts';
@@ -16,10 +20,7 @@ import { Chain } from './chain.tsx';
 import { Decision } from './decision.tsx';
 import { ElectionTable, UpdateTable } from './evidence-tables.tsx';
 import { FindingList } from './finding-list.tsx';
-import type { Question } from './questions.ts';
-import { findingsAbout, type Inspected } from './subject.ts';
 import type { KnownQuestions } from './use-questions.ts';
-import { mergeChains, walkCauses, withDecision } from './why-chain.ts';
 
 const noEvents: readonly TraceEvent[] = [];
 
@@ -112,7 +113,11 @@ export function Answer({ question, own }: { question: Question; own: readonly Tr
   return (
     <>
       <h3 className="text-large font-[650] wrap-anywhere">{question.question}</h3>
-      {facts.length > 0 && <p className="mt-1 text-body wrap-anywhere">{facts.join(' ')}</p>}
+      {facts.length > 0 && (
+        <p className="mt-1 text-body wrap-anywhere">
+          <WithCode text={facts.join(' ')} />
+        </p>
+      )}
       <Chain chain={chain} ends={new Set(ends.map(({ id }) => id))} />
       {election ? <ElectionTable event={election} /> : decision && <Decision key={decision.id} event={decision} />}
       <RuleLine

@@ -3,8 +3,9 @@
  * squeezed time.
  */
 import { scaleLinear } from 'd3-scale';
+
+import { isKeyEvent } from '../../../diagnosis/facts/key-events.ts';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
-import { isKeyEvent } from '../../narration/key-events.ts';
 
 /** A period that is collapsed to the length `kept`. */
 export interface Fold {

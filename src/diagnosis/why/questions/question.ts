@@ -1,7 +1,7 @@
 /** A question about an object, with the events and figures that answer it. */
-import type { TraceEvent } from '../../../../protocol/events.ts';
-import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import { isKeyEvent } from '../../../narration/key-events.ts';
+import type { TraceEvent } from '../../../protocol/events.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { isKeyEvent } from '../../facts/key-events.ts';
 import { conditionsOf } from '../conditions.ts';
 
 export interface Question {
@@ -24,12 +24,6 @@ export interface Known {
   events: readonly TraceEvent[];
   own: readonly TraceEvent[];
 }
-
-/** A position after all events. */
-export const now = ({ snapshot }: Known): Pick<TraceEvent, 'id' | 'at'> => ({
-  id: Number.POSITIVE_INFINITY,
-  at: snapshot.now,
-});
 
 /** Returns the question if there is an event that answers it. */
 export function asked(
@@ -56,3 +50,18 @@ export const newestOwn = (
   { own }: Known,
   matches: (event: TraceEvent) => boolean = () => true,
 ): TraceEvent | undefined => own.findLast((event) => isKeyEvent(event) && matches(event));
+
+/** Adds the ends of further chains to an answer. */
+export const withChains = (questions: readonly Question[], ...ends: TraceEvent[]): Question[] =>
+  questions.map((one) => ({ ...one, also: [...one.also, ...ends] }));
+
+/** Equal questions share one answer, in the place of the first. */
+export function merged(questions: readonly Question[]): Question[] {
+  const byText = new Map<string, Question>();
+  for (const next of questions) {
+    const first = byText.get(next.question);
+    const also = first ? [...first.also, next.event, ...next.also] : next.also;
+    byText.set(next.question, { ...(first ?? next), also, isProblem: first?.isProblem || next.isProblem });
+  }
+  return [...byText.values()];
+}

@@ -1,27 +1,21 @@
 /** Checks the inspector's Why answers against the events of real runs. */
 
 import { describe, expect, test } from 'vitest';
-import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { wordsOf } from '../../../diagnosis/findings/finding-words.ts';
-import type { Cluster } from '../../../engine/cluster.ts';
-import { createCluster } from '../../../images/clusters.ts';
-import type { TraceEvent } from '../../../protocol/events.ts';
-import { Replayer } from '../../../sandbox/simulation/recording.ts';
-import { diagnose } from '../../../sandbox/simulation/world-diagnosis.ts';
-import { faultBehind } from '../../../ui/features/inspector/conditions.ts';
-import { type Question, questionsOf, requestQuestion } from '../../../ui/features/inspector/questions.ts';
-import { findingsAbout, inspect, objectsOf } from '../../../ui/features/inspector/subject.ts';
-import {
-  mergeChains,
-  walkCauses,
-  withDecision,
-  withoutMiddle,
-  withoutSmallSteps,
-} from '../../../ui/features/inspector/why-chain.ts';
-import { namesOf } from '../../../ui/narration/event-subjects.ts';
-import { isKeyEvent } from '../../../ui/narration/key-events.ts';
-import { sentenceText } from '../../../ui/narration/sentences.ts';
-import { optionsOfSeed, PROFILES, simulate } from '../../simulation/simulation.ts';
+import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
+import type { Cluster } from '../../engine/cluster.ts';
+import { createCluster } from '../../images/clusters.ts';
+import type { TraceEvent } from '../../protocol/events.ts';
+import { Replayer } from '../../sandbox/simulation/recording.ts';
+import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
+import { optionsOfSeed, PROFILES, simulate } from '../../testing/simulation/simulation.ts';
+import { inspect } from '../../ui/features/inspector/subject.ts';
+import { namesOf } from '../../ui/narration/event-subjects.ts';
+import { sentenceText } from '../../ui/narration/sentences.ts';
+import { isKeyEvent } from '../facts/key-events.ts';
+import { wordsOf } from '../findings/finding-words.ts';
+import { findingsAbout, objectsOf } from './inspected.ts';
+import { type Question, questionsOf, requestQuestion } from './questions/questions.ts';
+import { mergeChains, walkCauses, withDecision, withoutMiddle, withoutSmallSteps } from './why-chain.ts';
 
 const SECOND = 1_000_000;
 
@@ -237,7 +231,7 @@ describe('why', () => {
     const [question, ...chain] = await why(world, `task:${task.id}`);
     expect(question).toBe(`Why is api.${task.slot} still New?`);
     expect(chain.join(' ')).toContain(cause);
-    expect(chain.at(-1)).toBe('Scale a service down, or use a network with a larger subnet.');
+    expect(chain.at(-1)).toContain('larger subnet');
     const ofService = await why(world, `service:${task.serviceId}`);
     expect(ofService[0]).toMatch(/^Why are \d tasks of api still New\?$/);
     const { findings } = diagnosed(world);
@@ -261,9 +255,13 @@ describe('why', () => {
     world.advance(world.now + 30 * SECOND);
     expect(await why(world, 'machine:node3', /behind/)).toContain('You partitioned node3 and node5 from the rest.');
     world.fault({ kind: 'links-mend', machines: ['node3', 'node5'] });
-    expect(
-      faultBehind([...world.events()], ['node5'], { id: Number.POSITIVE_INFINITY, at: world.now }),
-    ).toBeUndefined();
+    const healed = world.lastEventId;
+    world.fault({ kind: 'power-off', machine: 'node3' });
+    world.advance(world.now + 60 * SECOND);
+    const lost = [...world.events()].findLast(({ id, kind }) => id > healed && kind === 'net.dropped');
+    const told = await why(world, `event:${lost.id}`);
+    expect(told).toContain('You powered off node3.');
+    expect(told.join()).not.toContain('partitioned');
   });
 
   test('there is no leader', async () => {

@@ -1,5 +1,5 @@
 /** Walks the causes of an event back to an input or to the start of the simulation. */
-import type { EventId, TraceEvent } from '../../../protocol/events.ts';
+import type { EventId, TraceEvent } from '../../protocol/events.ts';
 import { conditionsOf } from './conditions.ts';
 import { ownCause } from './own-cause.ts';
 
@@ -46,8 +46,7 @@ export function withoutMiddle(chain: readonly TraceEvent[], kept: ReadonlySet<Ev
 export function withDecision(chain: readonly TraceEvent[], own: readonly TraceEvent[]): TraceEvent[] {
   const decision = own.findLast(({ kind }) => kind === 'scheduler.decision');
   const begins = chain.some(({ id, kind }) => kind === 'task.created' && own.some((event) => event.id === id));
-  if (!decision || !begins || chain.some(({ id }) => id === decision.id)) return [...chain];
-  return [...chain, decision].sort((a, b) => a.id - b.id);
+  return mergeChains([chain, decision && begins ? [decision] : []]);
 }
 
 /** Merges chains in order of time, with each event once. */

@@ -1,0 +1,117 @@
+/**
+ * Finds the events behind a precondition. A message is lost because a link was cut earlier, and a vote is refused because of an
+ * earlier vote, but neither is the event's direct cause.
+ */
+import type { EventOf, TraceEvent } from '../../protocol/events.ts';
+import type { Fault } from '../../protocol/faults.ts';
+import { latest } from '../facts/history/event-ref.ts';
+import { LinkHistory } from '../facts/history/link-history.ts';
+import { eventIn, faultOf, isTemplateOf, ownCause, type Past, pastOf, taskOf } from './own-cause.ts';
+
+type Events = readonly TraceEvent[];
+type Condition = TraceEvent | undefined;
+
+/** Whatever follows from a missed heartbeat also has the fault that silenced the node as a condition. */
+export function conditionsOf(event: TraceEvent, events: Events): TraceEvent[] {
+  const silence = silenceBehind(event, events);
+  return [event, ...(silence ? [silence] : [])]
+    .flatMap((one) => candidates(one, events))
+    .filter((one) => one !== undefined);
+}
+
+/** A replacement runs this many steps after the missed heartbeat, at most. */
+const SILENCE_WITHIN = 24;
+
+function silenceBehind(effect: TraceEvent, events: Events, steps = SILENCE_WITHIN): Condition {
+  const recorded = steps > 0 ? eventIn(events, effect.cause) : undefined;
+  const cause = recorded && ownCause(effect, recorded, events);
+  return cause && cause.kind !== 'node.silent' ? silenceBehind(cause, events, steps - 1) : cause;
+}
+
+function candidates(event: TraceEvent, events: Events): Condition[] {
+  const past = pastOf(event, events);
+  const fault = eventIn(events, faultOf(event));
+  switch (event.kind) {
+    case 'node.silent': {
+      const cause = departureBefore(event, past) ?? fault;
+      if (cause?.kind !== 'input.fault' || cause.data.kind !== 'link-cut') return [cause];
+      // An agent that cannot reach the leader reports through another manager, so it takes a cut to each.
+      const earlier = events.filter(({ id }) => id < event.id);
+      const managers = earlier.flatMap(({ kind, machine }) => (kind === 'raft.member.add' && machine) || []);
+      return [lastCut(event.data.hostname, managers, earlier), cause];
+    }
+    case 'raft.vote':
+      return refusalConditions(event, past, events);
+    case 'node.state':
+      // The wait for an Unknown node begins with the new leader's election.
+      return event.data.from === 'unknown' && event.data.state === 'down'
+        ? [past.find(({ kind }) => kind === 'manager.leader.started')]
+        : [];
+    case 'task.state':
+      if (event.data.state === 'running') return [correctionBefore(event, past)];
+      return event.data.state === 'rejected' ? [rejectionCondition(event, past)] : [];
+    case 'swarm.locked':
+      return [past.find((one) => one.kind === 'manager.unlock-key' && one.machine === event.machine && one.data.locks)];
+    case 'swarm.expired': {
+      const clock = lastFault(event.machine, past, ({ kind }) => kind.startsWith('clock-'));
+      return clock?.kind === 'input.fault' && clock.data.kind !== 'clock-mend' ? [clock] : [];
+    }
+    default:
+      return [fault];
+  }
+}
+
+/** Returns the newest of the faults since which a host's links to these peers are cut. */
+export function lastCut(host: string, peers: readonly string[], events: Events): Condition {
+  const links = new LinkHistory();
+  for (const event of events) links.note(event);
+  return eventIn(events, latest(peers.map((peer) => links.cutSince(host, peer)))?.id);
+}
+
+const lastFault = (host: string | null | undefined, past: Past, matches: (fault: Fault) => boolean): Condition =>
+  past.find(({ kind, data, machine }) => kind === 'input.fault' && machine === host && matches(data));
+
+/** A host that has joined again during the silence is another node. */
+function departureBefore({ at, data: { hostname, waited } }: EventOf<'node.silent'>, past: Past): Condition {
+  const last = past.find(
+    (one) =>
+      one.machine === hostname && (one.kind === 'swarm.leave' || (one.kind === 'swarm.join' && one.at < at - waited)),
+  );
+  return last?.kind === 'swarm.leave' ? last : undefined;
+}
+
+/** Finds the vote that went to another candidate, or the entry that the candidate lacks and the fault that made it miss it. */
+function refusalConditions(vote: EventOf<'raft.vote'>, past: Past, events: Events): Condition[] {
+  const { voter, term, candidate, reasonCode: refusal } = vote.data;
+  if (refusal?.code === 'already-voted')
+    return [
+      past.find(({ kind, data }) => kind === 'raft.vote' && data.granted && data.voter === voter && data.term === term),
+    ];
+  if (refusal?.code !== 'log-behind') return [];
+  const missed = past.find(
+    ({ kind, data }) =>
+      ((kind === 'net.dropped' && data.to === candidate && data.message.startsWith('raft.')) ||
+        (kind === 'node.silent' && data.hostname === candidate)) &&
+      data.fault !== undefined,
+  );
+  return [
+    past.find(({ kind, data }) => kind === 'store.commit' && data.index === refusal.voter.index),
+    missed && eventIn(events, faultOf(missed)),
+  ];
+}
+
+/** A task may have been created because a node was lost, but it is rejected for its spec, or for the disk of its own node. */
+function rejectionCondition(event: EventOf<'task.state'>, past: Past): Condition {
+  const { err, hostname } = event.data;
+  if (err.includes('no space left')) return lastFault(hostname, past, ({ kind }) => kind === 'disk-full');
+  const created = past.of(taskOf(event), 'task.created');
+  return created && past.find((one) => one.id < created.id && isTemplateOf(event, one));
+}
+
+/** A task that replaces another gets the newest spec, even if no update has created it. */
+function correctionBefore(event: TraceEvent, past: Past): Condition {
+  const created = past.of(taskOf(event), 'task.created');
+  if (created?.kind !== 'task.created' || created.data.reasonCode?.code !== 'replaces') return undefined;
+  const before = past.of(`task:${created.data.reasonCode.task}`, 'task.created');
+  return before && past.find((one) => one.id > before.id && one.id < created.id && isTemplateOf(event, one));
+}
