@@ -1,7 +1,7 @@
 /** The caption for a finding: its symptom, and the one sentence that helps most. The problem list has the others. */
 import { t } from '@lingui/core/macro';
 import type { Finding } from '../../protocol/finding.ts';
-import { TRAITS } from '../findings/finding-traits.ts';
+import { allowsRecovery, TRAITS } from '../findings/finding-traits.ts';
 import { causeOf, subjectOf, wordsOf } from '../findings/finding-words.ts';
 import { type CaptionText, listOf, say } from '../words/wording.ts';
 
@@ -14,9 +14,7 @@ export function describeFinding(chosen: Finding, findings: readonly Finding[]): 
   const hint = hintFor(finding, findings);
   const reason = hint ? wordsOf(hint, findings).symptom : pause ? wordsOf(pause, findings).cause : cause;
   // A service that fails by itself is better served by the reason than by the obvious result.
-  const result = TRAITS[finding.code].failure
-    ? ''
-    : failingText(effects) || recoveryText([finding, ...effects], findings);
+  const result = TRAITS[finding.code].failure ? '' : failingText(effects) || recoveryText(finding, findings);
   return {
     ...say(pause ? wordsOf(pause, findings).symptom : symptom, result || reason),
     why: subjectOf(finding),
@@ -39,9 +37,9 @@ function failingText(effects: readonly Finding[]): string {
   return services && t`Requests to ${services} are failing as a result.`;
 }
 
-function recoveryText(own: readonly Finding[], findings: readonly Finding[]): string {
-  const hadTasks = own.some((one) => one.code === 'node-down' && one.figures.listed > 0);
-  const isHarmed = ({ code, subject, severity }: Finding): boolean =>
-    subject.kind === 'service' && (severity !== 'note' || TRAITS[code].failure !== null);
-  return hadTasks && !findings.some(isHarmed) ? t`The swarm has recovered: its services run on the other nodes.` : '';
+function recoveryText({ code, figures }: Finding, findings: readonly Finding[]): string {
+  const hadTasks = code === 'node-down' && figures.listed > 0;
+  return hadTasks && findings.every(allowsRecovery)
+    ? t`The swarm has recovered: its services run on the other nodes.`
+    : '';
 }

@@ -12,8 +12,9 @@ import { type AbsentNode, hasDeparted, hasNewEntry } from '../../facts/situation
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';
 import { silencingClock } from '../../findings/clock-wrong/rule.ts';
+import { allowsRecovery } from '../../findings/finding-traits.ts';
 import { hasBadLink } from '../../findings/link-degraded/rule.ts';
-import { CLUSTER, type Entry, type Found } from '../../findings/rule.ts';
+import { CLUSTER, type Found } from '../../findings/rule.ts';
 import { electionOf, isLatestElection, nextTimeout, REGISTRATION, takingOver, voting, waiting } from '../election.ts';
 import { type Replacement, replacementOf, rescheduling, staysStuck } from '../replacement.ts';
 import { nameOfRecord, placementsOf, problemOf } from '../slot-progress.ts';
@@ -223,14 +224,9 @@ function heartbeats({ nodes }: Loss, action: EventRef, hasElection: boolean, sit
 const hasPlacedSuccessor = (record: TaskRecord): boolean =>
   record.slot.slice(record.slot.indexOf(record) + 1).some(({ nodeId }) => nodeId !== null);
 
-/** Every service has its tasks and its data. The lost nodes stay away, and the requests that failed are listed for some seconds more. */
 function isSound({ snapshot }: Situation, found: Found): boolean {
-  const isHarmless = ({ code, severity, traits }: Entry): boolean =>
-    severity === 'note'
-      ? code !== 'volume-left-behind'
-      : traits.aspect === 'absence' || (code === 'requests-failing' && severity === 'progress');
   return (
-    found.all.every(isHarmless) &&
+    found.all.every(allowsRecovery) &&
     snapshot.services.every((service) => isJob(service) || (service.live ?? service.running) >= service.desired)
   );
 }

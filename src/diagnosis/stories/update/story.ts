@@ -128,7 +128,12 @@ function read(
   const { pending, starting, started, lastStart } = slotProgress(renewed, NOTHING_REPLACED, situation, found);
   const done = Math.min(started.length, total);
   const isAdded = (task: TaskView): boolean => situation.recordOf(task)?.opensSlot === true;
-  const added = Math.min(done, started.filter(isAdded).length);
+  // Scaling down keeps the added tasks, which are up to date, in place of old ones.
+  const hasShrunk = [...record.slots.values()].some(
+    (slot) => slot.at(-1)?.stopped?.isRemoved && isAfter(slot.at(-1)?.stopped, update),
+  );
+  const hasGrown = row.mode === 'global' || !isAfter(update, record.scaled?.extended ?? null);
+  const added = hasShrunk || !hasGrown ? 0 : Math.min(done, started.filter(isAdded).length);
   const skipped = row.mode === 'global' ? skippedNodes(record, from, row, situation) : [];
   // A slot that another story has taken over meanwhile has its new task all the same.
   const isUp = ({ id, created }: TaskRecord): boolean => {
@@ -193,11 +198,23 @@ function read(
   // A change that was not committed has started nothing.
   if (!running && situation.now - stateSet.at > SEEN_WITHIN) return null;
   const wait = starting.some((task) => awaitsUnplaced(task, situation)) && { awaitsUnplaced: true as const };
+  // The tasks of a lost node are replaced meanwhile, but not by the rollback.
+  const isUntouched = (task: TaskView): boolean =>
+    !situation.isWatched &&
+    !isAdded(task) &&
+    !situation.recordOf(task)?.slot.some(({ isOfUpdate, created }) => isOfUpdate && isAfter(created, update));
   if (isRollback)
     return {
       step: isManualRollback ? 'slots' : 'rolled-back',
       cause: stateSet.id,
-      phase: { is: 'rolling-back', service, error, ...end, done: done - added, ...wait },
+      phase: {
+        is: 'rolling-back',
+        service,
+        error,
+        ...end,
+        done: Math.max(0, done - added - started.filter(isUntouched).length),
+        ...wait,
+      },
       pacing: scheduling(`rolling-back ${update.id}`, 5000, 5, true),
     };
   const underWay = sorted(pending, starting);
