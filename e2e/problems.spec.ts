@@ -46,9 +46,9 @@ test('the count moves nothing, and its list gives symptom, age, cause, command a
   await swarm.advance(10);
   await expect(entry).toContainText(/began 4\d s ago/);
 
-  await expect(entry).not.toContainText('docker service update');
+  await expect(entry).not.toContainText('Read the whole log');
   await button(entry, 'How to fix').click();
-  await expect(entry).toContainText('docker service update');
+  await expect(entry).toContainText('Read the whole log');
   await button(entryOf(listOf(swarm), /^cache/), 'docker service ps --no-trunc cache').click();
   const terminal = swarm.terminal('node1');
   await terminal.expectText('no suitable node');

@@ -92,7 +92,7 @@ test('at every size the caption keeps its height, its whole text and the kill bu
     'docker service create -d --name db --constraint node.role==worker --reserve-cpu 8 nginx:1.26',
   );
   await swarm.advance(5);
-  await expect(caption).toContainText(/db\.1 stays Pending, .* no suitable node \(.*insufficient resources.*\)\./);
+  await expect(caption).toContainText(/db\.1 stays Pending, .* Reserved per task: 8 CPUs\./);
   await check('with a long error');
   expect(heights.get(1366)).toBe(72);
 });

@@ -237,7 +237,8 @@ export interface FindingFigures {
   'node-drained': { tasks: number };
   /** `lacks` are the global services whose task on it has ended. */
   'node-paused': { lacks: string[] };
-  'node-idle': Record<never, never>;
+  /** `service` has several tasks on another node. */
+  'node-idle': { service: string };
   /** `hasLeft`: the host has left, or lost its identity. */
   'rotation-blocked': { hasLeft: boolean };
   /** The other managers that the leader lists as Unreachable. */

@@ -57,8 +57,8 @@ function timeoutText(condition: Condition, within: number, snapshot: Snapshot): 
   const troubles = findings
     .filter(({ severity, code }) => severity !== 'note' || code === 'scaled-to-zero')
     .map((finding) => {
-      const { symptom, cause, remedy } = wordsOf(finding, findings);
-      return `- ${[symptom, cause, remedy].filter(Boolean).join(' ')}`;
+      const { symptom, cause, details, remedy } = wordsOf(finding, findings);
+      return `- ${[symptom, cause, details, remedy].filter(Boolean).join(' ')}`;
     });
   return [
     `Waited ${within} virtual seconds for ${awaited.slice(0, 300)}`,

@@ -44,7 +44,7 @@ test('a second kill is named, with the lost quorum and its own remedy', async ()
   expect(await obstacleAfter(0, ['!power-off node3', '!power-off node2'])).toEqual({
     isCertain: true,
     symptoms: ['The swarm has no quorum, so it accepts no changes.', 'node2 is powered off.'],
-    remedy: 'Power on node2: docker-machine start node2.',
+    remedy: 'Power on node2: `docker-machine start node2`.',
   });
 });
 

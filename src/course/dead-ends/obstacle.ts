@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { TRAITS } from '../../diagnosis/findings/finding-traits.ts';
 import { wordsOf } from '../../diagnosis/findings/finding-words.ts';
 import { outageRemedy, outageText } from '../../diagnosis/words/findings/outage-text.ts';
+import { remedyText } from '../../diagnosis/words/findings/remedy-text.ts';
 import { sentences } from '../../diagnosis/words/findings/words.ts';
 import type { Finding, NodeOutage } from '../../protocol/finding.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
@@ -46,7 +47,8 @@ export function obstacleOf(
   return {
     isCertain: differences.some(isBlocking) || (paralysis !== undefined && needs.some(needsLeader)),
     symptoms: [...effect, ...[...new Set(symptoms)].slice(0, MAX_SYMPTOMS)],
-    remedy: outage && !['left', 'machine-removed'].includes(outage) ? outageRemedy(first.names[0]!, outage) : '',
+    remedy:
+      outage && !['left', 'machine-removed'].includes(outage) ? remedyText(outageRemedy(first.names[0]!, outage)) : '',
   };
 }
 

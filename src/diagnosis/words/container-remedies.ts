@@ -1,4 +1,4 @@
-/** Explains the well-known ways in which a container does not run. In each list, the last sentence is the remedy. */
+/** Explains the well-known ways in which a container does not run. In each list, the first sentence is the cause and the last the remedy. */
 
 import { t } from '@lingui/core/macro';
 import { parseImageReference } from '../../lib/image-reference.ts';
@@ -24,7 +24,7 @@ export function memoryAdvice({
   return [
     t`The program needs about ${need}, but its limit is ${limit}, so the kernel killed it.`,
     exitCode,
-    t`Raise the limit with --limit-memory for a service, or with --memory for a container.`,
+    t`Raise the limit with \`--limit-memory\` for a service, or with \`--memory\` for a container.`,
   ];
 }
 
@@ -37,8 +37,9 @@ export function bindAdvice(error: string, node: string): string[] {
   const path = /bind source path does not exist: (.*)/.exec(error)?.[1];
   if (path === undefined) return [];
   return [
-    t`A bind mount uses a path of the node that runs the task, and ${node} had no ${path} at the last attempt. Swarm neither creates nor copies it.`,
-    t`Provide it on every node: copy a file there, or create a folder with mkdir -p ${path}. Or use a config for a file, and a volume for a folder.`,
+    t`${node} had no ${path} to mount at the last attempt.`,
+    t`A bind mount uses a path of the node that runs the task. Swarm neither creates nor copies it.`,
+    t`Provide it on every node: copy a file there, or create a folder with \`mkdir -p ${path}\`. Or use a config for a file, and a volume for a folder.`,
   ];
 }
 
@@ -48,7 +49,7 @@ export function wrongPlatformAdvice(
 ): string[] {
   return [
     t`The image is built for ${platform}, which the ${architecture} processor of ${node} cannot execute.`,
-    t`Use an image for both platforms, or keep the service on matching nodes with a node.platform.arch constraint.`,
+    t`Use an image for both platforms, or keep the service on matching nodes with a \`node.platform.arch\` constraint.`,
   ];
 }
 
@@ -57,9 +58,9 @@ export function loginAdvice(reason: 'no-login' | 'wrong-login', image: string): 
   const login = domain === 'docker.io' ? 'docker login' : `docker login ${domain}`;
   return [
     reason === 'no-login'
-      ? t`The registry requires a login. Each node pulls for itself, and docker login applies only to the client that ran it.`
+      ? t`The registry requires a login, and the nodes do not have yours.`
       : t`The registry rejected the login that is stored with the service.`,
-    t`Run ${login}, then create, update or deploy the service with --with-registry-auth.`,
+    t`Run \`${login}\`, then create, update or deploy the service with \`--with-registry-auth\`.`,
   ];
 }
 

@@ -20,8 +20,8 @@ export function dropRemedy(detail: DropDetail | undefined): string[] {
 
 export function idleRemedy(service: string): string[] {
   return [
-    t`IPVS, the load balancer behind a virtual IP, forgets an idle connection without telling either end.`,
-    t`Send TCP keepalives sooner by updating the calling service with --sysctl-add net.ipv4.tcp_keepalive_time=600, or bypass the virtual IP of ${service} with --endpoint-mode dnsrr.`,
+    t`The load balancer, IPVS, forgets an idle connection without telling either end.`,
+    t`Send TCP keepalives sooner by updating the calling service with \`--sysctl-add net.ipv4.tcp_keepalive_time=600\`, or bypass the virtual IP of ${service} with \`--endpoint-mode dnsrr\`.`,
   ];
 }
 
@@ -32,21 +32,22 @@ const inStackFile = (): string =>
 export function mtuRemedy(network: string, mtu: number): string[] {
   const option = `--opt com.docker.network.driver.mtu=${mtu}`;
   return [
-    t`Docker does not adapt an overlay network to the hosts' MTU, and VXLAN adds 50 bytes to each packet. Small requests work, while large ones hang.`,
+    t`Small requests work, while large ones hang.`,
+    t`Docker does not adapt an overlay network to the hosts' MTU, and VXLAN adds 50 bytes to each packet.`,
     network === 'ingress'
-      ? t`While no service publishes a port, remove ${network} and create it again with -d overlay --ingress and ${option}.`
-      : `${t`While no service uses ${network}, remove it and create it again with -d overlay and ${option}.`} ${inStackFile()}`,
+      ? t`While no service publishes a port, remove ${network} and create it again with \`-d overlay --ingress\` and \`${option}\`.`
+      : `${t`While no service uses ${network}, remove it and create it again with \`-d overlay\` and \`${option}\`.`} ${inStackFile()}`,
   ];
 }
 
 export function overlapRemedy(network: string, isIngress: boolean): string[] {
   return isIngress
     ? [
-        t`The routing mesh takes a client in that subnet for a container, so its replies never leave the node.`,
-        t`While no service publishes a port, remove ${network} and create it again with -d overlay --ingress and a --subnet that your hosts and clients do not use.`,
+        t`The routing mesh takes a client in that subnet for a container, so replies get lost.`,
+        t`While no service publishes a port, remove ${network} and create it again with \`-d overlay --ingress\` and a \`--subnet\` that your hosts and clients do not use.`,
       ]
     : [
-        t`A container looks for every address of that subnet on its own network, so it cannot reach the hosts there.`,
-        `${t`While no service uses ${network}, remove it and create it again with -d overlay and a --subnet that your hosts do not use.`} ${inStackFile()}`,
+        t`Containers look for such addresses on their own network, so they cannot reach those hosts.`,
+        `${t`While no service uses ${network}, remove it and create it again with \`-d overlay\` and a \`--subnet\` that your hosts do not use.`} ${inStackFile()}`,
       ];
 }

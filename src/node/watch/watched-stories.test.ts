@@ -6,7 +6,7 @@ import { SwarmState } from './swarm-state.ts';
 
 const HEALTHY = /^All nodes are Ready, and no service lacks a task\./;
 const DOWN = 'n2 is marked Down. To get back to the desired count, the leader replaces web.2.';
-const LOOP = 'web.1 keeps exiting. Last error: task: non-zero exit (1).';
+const LOOP = 'web.1 keeps exiting. Last error: “task: non-zero exit (1)”.';
 const EPOCH = Date.UTC(2026, 0, 1);
 
 let swarm: SwarmState;
@@ -92,7 +92,7 @@ describe('a node that is marked Down', () => {
     putTask('c', 2, 'n3', 'running');
     expect(captionAfter(1)).toBe('n2 is marked Down. Running again: web.2 on n3.');
     expect(swarm.snapshot().story?.steps).toEqual(['down', 'rescheduled']);
-    expect(captionAfter(16)).toMatch(/^n2 is marked Down\..* docker service ls still counts its task as running\.$/);
+    expect(captionAfter(16)).toMatch(/^n2 is marked Down\. Its heartbeats stopped reaching the leader\.$/);
     expect(captionOf(history.at(2_000_000))).toBe(DOWN);
   });
 
@@ -100,7 +100,7 @@ describe('a node that is marked Down', () => {
     putNode('n2', 'down');
     putTask('b', 2, 'n2', 'running', 'shutdown');
     putTask('c', 2, null, 'pending', 'ready', 'no suitable node');
-    expect(captionAfter(9)).toBe('web.2 stays Pending, because no node suits it. Scheduler: no suitable node.');
+    expect(captionAfter(9)).toBe('web.2 stays Pending, because no node suits it. Scheduler: “no suitable node”.');
   });
 
   it('gives way to the failures of a replacement that cannot start', () => {
@@ -164,7 +164,7 @@ describe('a change of a service', () => {
     putService({ tag: 'v2', status: { State: 'updating', StartedAt } });
     putTask('c', 1, 'n1', 'rejected', 'shutdown', 'No such image');
     putService({ tag: 'v2', status: { State: 'paused', StartedAt } });
-    expect(captionAfter(1)).toBe('The update of web is paused. A new task failed: No such image.');
+    expect(captionAfter(1)).toBe('The update of web is paused. A new task failed: “No such image”.');
   });
 
   it('continues with a rollback, and remembers the failure', () => {
@@ -177,7 +177,7 @@ describe('a change of a service', () => {
     putTask('d', 1, 'n1', 'starting');
     putService({ status: { State: 'rollback_started', StartedAt } });
     expect(captionAfter(1)).toBe(
-      'web is rolling back to the spec from before its latest change. A new task failed: No such image.',
+      'web is rolling back to the spec from before its latest change. A new task failed: “No such image”.',
     );
     expect(swarm.snapshot().story?.trigger).toBe(trigger);
   });
@@ -215,7 +215,7 @@ describe('a task that ends by itself', () => {
       putTask(next, 1, 'n1', 'preparing', 'ready');
       return captionAfter(6);
     };
-    expect(reject('a', 'c')).toMatch(/^web\.1 cannot be started\..* Last error: No such image\./);
+    expect(reject('a', 'c')).toMatch(/^web\.1 cannot be started\..* “No such image”\./);
     reject('c', 'd');
     expect(reject('d', 'e')).toMatch(/^web\.1 cannot be started\./);
   });
@@ -231,7 +231,7 @@ describe('a task that ends by itself', () => {
 
   it('may have no replacement', () => {
     putTask('a', 1, 'n1', 'failed', 'shutdown', 'task: non-zero exit (1)');
-    expect(captionAfter(6)).toMatch(/^web\.1 has ended, and is not restarted\./);
+    expect(captionAfter(6)).toMatch(/^web\.1 is not restarted\./);
     expect(problems()).toEqual(['not-restarted web']);
   });
 
@@ -261,14 +261,12 @@ it('does not call the swarm healthy while a dead leader is not Down yet', () => 
   for (const name of ['n1', 'n2']) putNode(name, 'ready', { Reachability: 'reachable' });
   expect(captionAfter(1)).toMatch(HEALTHY);
   putNode('n1', 'unknown', { Reachability: 'unreachable' });
-  expect(captionAfter(1)).toBe(
-    'The managers do not hear from n1. It is not marked Down yet. The managers still count its task as running.',
-  );
+  expect(captionAfter(1)).toBe('The managers do not hear from n1. It is not marked Down yet.');
   expect(problems()).toEqual(['node-silent n1']);
 });
 
 it.each([
-  ['lost-quorum', /^The swarm has lost its quorum\. Last reported unreachable: n1\. Containers on working/],
+  ['lost-quorum', /^The swarm has lost its quorum\. Last reported unreachable: n1\./],
   ['stalled', /^The swarm does not respond\./],
   ['unreachable', /^No response from tcp:\/\/m1:2376\./],
   ['refused', /^The swarm cannot be read from tcp:\/\/m1:2376\./],

@@ -1,9 +1,9 @@
 /** Says why an experiment has failed. The run gives the symptoms, and the diagnosis their causes and remedies. */
 import { plural, t } from '@lingui/core/macro';
 import { SHORTAGES } from '../../diagnosis/findings/finding-traits.ts';
-import { causeOf, wordsOf } from '../../diagnosis/findings/finding-words.ts';
-import { type Prevention, preventionOf, shareStorage } from '../../diagnosis/words/findings/prevention.ts';
-import { sentences } from '../../diagnosis/words/findings/words.ts';
+import { causeOf, preventionOf, wordsOf } from '../../diagnosis/findings/finding-words.ts';
+import { shareStorage } from '../../diagnosis/words/findings/service-words.ts';
+import { type Prevention, sentences } from '../../diagnosis/words/findings/words.ts';
 import { listOf } from '../../diagnosis/words/wording.ts';
 import type { ConnectionView } from '../../protocol/connection-view.ts';
 import type { Failure } from '../../protocol/failure-test.ts';
@@ -223,7 +223,7 @@ function findingAbout({ id }: ServiceView, codes: readonly FindingCode[], { find
 function explain(finding: Finding | undefined, { findings, plan }: Evidence, isUpdate = false): Explanation | null {
   if (!finding) return null;
   const all = findings();
-  const { symptom, cause, remedy: own } = wordsOf(finding, all);
+  const { symptom, cause, details, remedy: own } = wordsOf(finding, all);
   // An effect leaves the remedy to its cause.
   const behind = causeOf(finding, all);
   const remedy = own || (behind ? wordsOf(behind, all).remedy : '');
@@ -231,7 +231,7 @@ function explain(finding: Finding | undefined, { findings, plan }: Evidence, isU
   const prevention = preventionOf(finding, isUpdate);
   return {
     finding: finding.code,
-    cause: sentences(symptom, cause),
+    cause: sentences(symptom, cause, details),
     remedy: plan.kind === 'start' || !prevention ? remedy : prevention.remedy,
     setting: prevention ? prevention.setting : [],
   };

@@ -7,7 +7,8 @@ import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Lesson } from '../../course/format/lesson.ts';
 import { moveOf } from '../../course/format/move.ts';
 import { ImpossibleMove } from '../../course/trials/move-player.ts';
-import { causeOf, wordsOf } from '../../diagnosis/findings/finding-words.ts';
+import { causeOf, remedyOf, wordsOf } from '../../diagnosis/findings/finding-words.ts';
+import { isCommand, REMOVE_NODE } from '../../diagnosis/words/findings/remedy.ts';
 import { Random, seedStream } from '../../engine/kernel/random.ts';
 import type { Finding } from '../../protocol/finding.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
@@ -50,7 +51,7 @@ export async function experiment(seed: number): Promise<Experiment> {
   const tried = new Map<string, Outcome>();
   const violations: string[] = [];
   for (const finding of findings) {
-    const moves = remedyMoves(wordsOf(finding, findings).remedy, player.world.snapshot());
+    const moves = remedyMoves(remedyOf(finding, findings), player.world.snapshot());
     if (moves.length === 0) continue;
     const outcome = tried.get(moves.join()) ?? (await follow(moves, player.fork()));
     tried.set(moves.join(), outcome);
@@ -97,8 +98,8 @@ async function follow(moves: readonly string[], player: LessonPlayer): Promise<O
 const isElecting = (findings: readonly Finding[]): boolean => findings.some(({ code }) => code === 'no-leader');
 
 function textOf(finding: Finding, findings: readonly Finding[]): string {
-  const { symptom, cause, remedy } = wordsOf(finding, findings);
-  return `“${[symptom, cause, remedy].filter(Boolean).join(' ')}”`;
+  const { symptom, cause, details, remedy } = wordsOf(finding, findings);
+  return `“${[symptom, cause, details, remedy].filter(Boolean).join(' ')}”`;
 }
 
 function rootOf(finding: Finding, findings: readonly Finding[]): Finding {
@@ -120,7 +121,8 @@ function violationsOf(finding: Finding, findings: readonly Finding[], { failure,
   const lasts = (list: readonly Finding[]): boolean =>
     list.some((one) => one.id === finding.id && wordsOf(one, list).remedy === remedy);
   if (lists.every(lasts)) return [`The remedy changes nothing: ${said}`];
-  if (isHalted || remedy.includes('docker node rm')) return [];
+  const removesNode = remedyOf(finding, findings).some((step) => isCommand(step) && step.command === REMOVE_NODE);
+  if (isHalted || removesNode) return [];
   const last = lists.at(-1) ?? [];
   return findings.flatMap((effect) => {
     const { symptom, remedy: own } = wordsOf(effect, findings);

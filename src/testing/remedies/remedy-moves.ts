@@ -1,56 +1,49 @@
-/** Reads a remedy as a student would, and returns the moves that it asks for. */
+/** Turns the steps of a remedy into moves. */
+import { type Command, commandLine, type Repair, type Step } from '../../diagnosis/words/findings/remedy.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-
-type Reading = [sentence: RegExp, moves: (words: string[], snapshot: Snapshot) => string[]];
-
-const onLeader = (command: string): string => `{{leader}}: docker ${command}`;
 
 /** Long enough for an election, and for the leader to give up on a node. */
 const UNTIL_DOWN = 'wait 60';
 
-const READINGS: Reading[] = [
-  [/^Power on \S+: docker-machine start (\S+)\.$/, ([node]) => [`!power-on ${node}`]],
-  [/^Start the daemon on (\S+): (.+)\.$/, ([node, command]) => [`${node}: ${command}`]],
-  [/^To give up that attempt, run (.+) on (\S+)\.$/, ([command, node]) => [`${node}: ${command}`]],
-  [/^Resume the daemon on (\S+): (.+)\.$/, ([node, command]) => [`${node}: ${command}`]],
-  [/^Reconnect (\S+)\.$/, ([node]) => [`!cable-mend ${node}`]],
-  [/^Restore the links to (\S+)\.$/, ([node]) => [`!links-mend ${node}`]],
-  [/^Restore the links\.$/, (_, { machines }) => machines.map(({ name }) => `!links-mend ${name}`)],
-  [/^Open port (\S+) on (\S+)\.$/, ([port, node]) => [`!port-open ${node} ${port}`]],
-  [/^Free space on (\S+)\.$/, ([node]) => [`!disk-mend ${node}`]],
-  [/^Give (\S+) a faster disk/, ([node]) => [`!disk-mend ${node}`]],
-  [/^Correct the clock of (\S+)\.$/, ([node]) => [`!clock-mend ${node}`]],
-  [/^Run (docker (?:unpause|swarm leave|swarm init).*) on (node\d+)\.$/, ([command, node]) => [`${node}: ${command}`]],
-  [
-    /^Run (docker swarm init --force-new-cluster) on a manager that is left\.$/,
-    ([command], { machines }) =>
-      machines
-        .filter(({ role, power, raft }) => role === 'manager' && power && raft)
-        .slice(0, 1)
-        .map(({ name }) => `${name}: ${command}`),
-  ],
-  [
-    /^Run docker (node demote \S+), and once it is Down, docker (.+)\.$/,
-    ([demote, remove]) => [onLeader(demote!), UNTIL_DOWN, onLeader(remove!)],
-  ],
-  [/^Once it is Down, run docker (.+)\.$/, ([command]) => [UNTIL_DOWN, onLeader(command!)]],
-  [/^Run docker (node \S+ \S+), and then docker (.+)\.$/, (commands) => commands.map(onLeader)],
-  [/^(?:Run|To use it again, run|Remove its entry:) docker (node .+)\.$/, ([command]) => [onLeader(command!)]],
-  [
-    /^To start (?:over|it again), run docker service (\S+) (.+)\.$/,
-    ([verb, rest]) => [onLeader(`service ${verb} -d ${rest}`)],
-  ],
-  [/^Correct the name with docker service update (.+), or /, ([flags]) => [onLeader(`service update -d ${flags}`)]],
-];
+/** Steps that cannot be followed without thinking give no move: advice, and the commands that depend on it. */
+export function remedyMoves(remedy: readonly Step[], snapshot: Snapshot): string[] {
+  const steps = remedy.filter((step) => typeof step !== 'string');
+  if (steps[0]?.is === 'restore-quorum') return [];
+  return steps.flatMap((step) => (step.is === 'command' ? commandMoves(step) : repairMoves(step, snapshot)));
+}
 
-/** Sentences that cannot be followed without thinking, such as those with a condition, give no move. */
-export function remedyMoves(remedy: string, snapshot: Snapshot): string[] {
-  if (remedy.startsWith('Restore the quorum first.')) return [];
-  return remedy.split(/(?<=\.) (?=[A-Z])/).flatMap((sentence) => {
-    for (const [pattern, moves] of READINGS) {
-      const words = pattern.exec(sentence)?.slice(1);
-      if (words) return moves(words, snapshot);
+function commandMoves(step: Command): string[] {
+  if (step.when === 'advice-followed' || step.when === 'node-suits') return [];
+  // An attached command would wait for ever if the service has another problem too.
+  const move = `${step.host ?? '{{leader}}'}: ${commandLine(step).replace(/^docker service \w+/, '$& -d')}`;
+  return step.when === 'node-down' ? [UNTIL_DOWN, move] : [move];
+}
+
+function repairMoves(step: Repair, { machines }: Snapshot): string[] {
+  switch (step.is) {
+    case 'power-on':
+      return [`!power-on ${step.node}`];
+    case 'start-daemon':
+      return [`${step.node}: sudo systemctl start docker`];
+    case 'resume-daemon':
+      return [`${step.node}: sudo pkill -CONT dockerd`];
+    case 'reconnect':
+      return [`!cable-mend ${step.node}`];
+    case 'restore-links':
+      return step.node ? [`!links-mend ${step.node}`] : machines.map(({ name }) => `!links-mend ${name}`);
+    case 'open-port':
+      return [`!port-open ${step.node} ${step.port}`];
+    case 'free-disk':
+    case 'speed-up-disk':
+      return [`!disk-mend ${step.node}`];
+    case 'set-clock':
+      return [`!clock-mend ${step.node}`];
+    case 'force-new-cluster': {
+      const left = machines.find(({ role, power, raft }) => role === 'manager' && power && raft);
+      return left ? [`${left.name}: docker swarm init --force-new-cluster`] : [];
     }
-    return [];
-  });
+    case 'await-election':
+    case 'restore-quorum':
+      return [];
+  }
 }

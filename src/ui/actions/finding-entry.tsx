@@ -1,13 +1,14 @@
 /** One finding in the words of the table, for the problem list and for Why: symptom, age, cause, command and remedy. */
 
 import { t } from '@lingui/core/macro';
-import { type JSX, type ReactNode, useEffect, useState } from 'react';
+import { type JSX, useEffect, useState } from 'react';
 import { subjectOf, wordsOf } from '../../diagnosis/findings/finding-words.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Finding, FindingCode, Severity } from '../../protocol/finding.ts';
 import { Button } from '../components/button.tsx';
 import { copyText } from '../components/copy-text.ts';
 import { SEVERITY_ICONS } from '../components/severity-icons.ts';
+import { WithCode } from '../components/with-code.tsx';
 import { spanText } from '../narration/time-text.ts';
 import { onlyShell, useCapability } from '../state/capabilities.ts';
 import { useCluster } from '../state/cluster-store.ts';
@@ -35,21 +36,23 @@ interface FindingEntryProps {
 }
 
 export function FindingEntry({ finding, findings, hasWhy = false }: FindingEntryProps): JSX.Element {
-  const { symptom, cause, command, host, remedy } = wordsOf(finding, findings);
+  const { symptom, cause, details, command, host, remedy } = wordsOf(finding, findings);
   const hasRemedy = !useRemedies((state) => state.areHidden) && remedy !== '';
   const [showsRemedy, setShowsRemedy] = useState(false);
   const { severity, since } = finding;
   const Icon = SEVERITY_ICONS[severity];
   return (
-    <article aria-label={symptom} className="text-body wrap-anywhere select-text">
+    <article aria-label={symptom.replaceAll('`', '')} className="text-body wrap-anywhere select-text">
       <p>
         <b className={`font-[650] ${severity === 'problem' ? 'text-danger' : ''}`}>
           <Icon size={14} role="img" aria-label={severityNames[severity]} className="mr-1 inline align-[-2px]" />
-          {symptom}
+          <WithCode text={symptom} />
         </b>{' '}
         {!finding.isUndated && <Age since={since} />}
       </p>
-      {cause && <p>{cause}</p>}
+      <p>
+        <WithCode text={`${cause} ${details}`.trim()} />
+      </p>
       <div className="mt-1 flex flex-wrap items-center gap-x-1 gap-y-0.5">
         {command && <Command command={command} host={host} />}
         <span className="flex">
@@ -79,23 +82,10 @@ export function FindingEntry({ finding, findings, hasWhy = false }: FindingEntry
 function Remedy({ text, code }: { text: string; code: FindingCode }): JSX.Element {
   return (
     <p ref={bringIntoView} className="mt-1 scroll-mb-2 rounded-control bg-accent-soft px-2 py-1">
-      {withWholeFlags(text)} <ManualLink page={`findings.html#${code}`}>{t`Manual`}</ManualLink>
+      <WithCode text={text} /> <ManualLink page={`findings.html#${code}`}>{t`Manual`}</ManualLink>
     </p>
   );
 }
-
-/** A line may break after any dash, and a flag that is broken after its dashes reads as another one. */
-const withWholeFlags = (text: string): ReactNode[] =>
-  text.split(/(?<= )(--?[a-z][\w-]*)/).map((piece, index) =>
-    index % 2 === 0 ? (
-      piece
-    ) : (
-      // biome-ignore lint/suspicious/noArrayIndexKey: a flag can occur twice, and the pieces never move.
-      <span key={index} className="whitespace-nowrap">
-        {piece}
-      </span>
-    ),
-  );
 
 function bringIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: 'nearest' });

@@ -3,7 +3,7 @@ import type { Words } from '../../words/findings/words.ts';
 
 export const words: Words<'address-unreachable'> = ({ subject: { name: node }, figures: { address } }) => ({
   symptom: t`${node} advertises ${address}, at which no other host reaches it.`,
-  cause: t`Other nodes use the advertised address to reach a manager, so they cannot join there.`,
+  cause: t`Other nodes need that address to join the swarm.`,
   command: 'docker swarm join-token worker',
-  remedy: t`If ${node} is the only manager, run docker swarm init --force-new-cluster there with another --advertise-addr. Otherwise it has to leave and join again.`,
+  remedy: t`If ${node} is the only manager, run \`docker swarm init --force-new-cluster\` there with another \`--advertise-addr\`. Otherwise it has to leave and join again.`,
 });

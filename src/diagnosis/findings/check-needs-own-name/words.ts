@@ -3,7 +3,7 @@ import type { Words } from '../../words/findings/words.ts';
 
 export const words: Words<'check-needs-own-name'> = ({ subject: { name: service }, figures: { name } }) => ({
   symptom: t`The health check of ${service} looks up ${name}, a name that resolves only once a task is healthy.`,
-  cause: t`So the check waits for its own success.`,
+  cause: t`So it waits for itself.`,
   command: `docker service inspect ${service}`,
   remedy: t`Let the check call localhost instead of ${name}.`,
 });

@@ -10,12 +10,12 @@ export const words: Words<'clock-wrong'> = ({ subject: { name: node }, figures: 
     symptom: rate === 1 ? time : t`The clock of ${node} runs at ${percent}% of the true speed.`,
     cause:
       rate === 1
-        ? t`Its timestamps are wrong, and a certificate can seem expired or not valid yet. Its timers are not affected.`
+        ? t`Its timestamps are wrong, and a certificate can seem expired or not valid yet.`
         : silences
-          ? t`The leader expects heartbeats sooner than they are sent, so it can mark a working node Down.`
+          ? t`The leader expects heartbeats too soon, so it can mark a working node Down.`
           : t`Its heartbeats and timeouts follow that clock.`,
     command: 'date',
     host: node,
-    remedy: t`Correct the clock of ${node}.`,
+    remedy: { is: 'set-clock', node },
   };
 };

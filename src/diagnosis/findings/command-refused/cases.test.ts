@@ -9,13 +9,13 @@ testSentences([
       'wait 15',
       docker('network rm n; true'),
     ],
-    says: /The service a uses it/,
+    says: /the service a uses it/,
     offers: /docker service inspect --pretty a/,
   },
   {
     name: 'a failed docker run leaves its container behind',
     moves: [docker('run -d -p 80:80 --name site nginx; true')],
-    says: /Port 80 was taken.*remove it with docker rm/,
+    says: /Port 80 was taken.*left a container, remove it/,
   },
   {
     name: 'a removed manager tries to leave',
@@ -71,7 +71,7 @@ testSentences([
     name: 'a command that only reads times out',
     moves: ['!power-off node1', docker('node ls; true', 2), 'wait 1'],
     says: /docker node ls failed on node2/,
-    never: /A change may have taken effect/,
+    never: /may take effect/,
   },
   {
     name: 'a host is still trying a wrong address',
@@ -89,30 +89,30 @@ testSentences([
     start: '1+1',
     moves: [docker('node rm -f node2'), 'wait 5', docker('node promote node2; true')],
     says: /The swarm has no node named node2\./,
-    never: /similar name/,
+    never: /did you mean/,
   },
   {
     name: 'the last manager of a swarm without a quorum wants to leave',
     start: '2+1',
     moves: [docker('swarm leave -f', 2), 'wait 30', `${docker('swarm leave')} || true`],
-    says: /docker swarm leave failed on node1.*never answers\. Restore the quorum first\.$/,
+    says: /docker swarm leave failed on node1.*demote it first\. Restore the quorum first\.$/,
   },
   {
     name: 'a write fails when its leader steps down',
     moves: ['!power-off node2', '!power-off node3', `${docker('service scale web=10')} || true`],
-    says: /docker service scale failed on node1\. The manager that got the change.*only if the next leader/,
+    says: /docker service scale failed on node1\. No leader confirmed the change, but it may take effect/,
   },
   {
     name: 'a token cannot be read during an election',
     moves: ['!power-off node1', 'wait 3', `${docker('swarm join-token worker', 2)} || true`],
     says: /join-token failed on node2.*Repeat the command/s,
-    never: /may have taken effect/,
+    never: /may take effect/,
   },
   {
     name: 'a swarm command runs on the laptop',
     start: 'laptop',
     moves: ['laptop: docker-machine create m1', 'm1: docker swarm init', 'wait 3', 'laptop: docker node ls'],
-    says: /Run the command on a manager, such as m1\..*docker-machine env m1/,
+    says: /run the command on a manager, such as m1\..*docker-machine env m1/,
   },
   {
     name: 'a host leaves that is in no swarm',
@@ -124,7 +124,7 @@ testSentences([
   {
     name: 'a swarm command runs outside a swarm that has no leader',
     moves: ['!power-off node1', 'wait 3', docker('swarm leave', 4), docker('node ls; true', 4)],
-    says: /Run the command on a manager, such as node2/,
+    says: /run the command on a manager, such as node2/,
   },
   {
     name: 'the last manager is asked for a second swarm',
@@ -176,7 +176,7 @@ testSentences([
   {
     name: 'a command that changed nothing is not said to have failed in part',
     moves: [docker('service rm wbe'), 'wait 1'],
-    says: /no service named wbe/,
+    says: /wbe was not found/,
     never: /was accepted/,
   },
   {
@@ -193,6 +193,6 @@ testSentences([
   ...['service rm web wbe', 'service scale -d web=3 wbe=2'].map((command) => ({
     name: `docker ${command} fails in part`,
     moves: [docker(command), 'wait 1'],
-    says: /no service named wbe\..* At least one of its changes was accepted\./,
+    says: /wbe was not found.* At least one of its changes was accepted\./,
   })),
 ]);

@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
 import type { Refusal } from '../../../protocol/finding.ts';
-import { sentences, type Words } from '../../words/findings/words.ts';
+import type { Words } from '../../words/findings/words.ts';
 import { explainRefusal } from './refusal-words.ts';
 
 /** The swarm that got the command lacks an object, which the one on the page may have. */
@@ -16,16 +16,14 @@ const MISSING_FROM_SWARM: ReadonlySet<Refusal> = new Set([
 
 export const words: Words<'command-refused'> = ({ subject: { name: node }, figures }) => {
   const { command } = figures;
-  const words = explainRefusal(figures, node);
   const isOtherSwarm = figures.isElsewhere && MISSING_FROM_SWARM.has(figures.reason);
   return {
-    symptom: t`${command} failed on ${node}.`,
-    ...words,
-    cause: sentences(
-      isOtherSwarm && t`${node} is in a separate swarm, which the page does not show.`,
-      words.cause,
-      figures.isPartial && t`At least one of its changes was accepted.`,
-    ),
-    ...(isOtherSwarm && { remedy: t`To reach the swarm on the page, run the command on one of its managers.` }),
+    symptom: t`\`${command}\` failed on ${node}.`,
+    ...explainRefusal(figures, node),
+    details: figures.isPartial && t`At least one of its changes was accepted.`,
+    ...(isOtherSwarm && {
+      cause: t`${node} is in a separate swarm, which the page does not show.`,
+      remedy: t`To reach the swarm on the page, run the command on one of its managers.`,
+    }),
   };
 };

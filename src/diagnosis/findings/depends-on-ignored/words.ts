@@ -1,15 +1,13 @@
 import { t } from '@lingui/core/macro';
 import { startOrderRemedy } from '../../words/findings/refusal-words.ts';
-import { servicePs } from '../../words/findings/service-words.ts';
 import type { Words } from '../../words/findings/words.ts';
 import { listOf } from '../../words/wording.ts';
 
 export const words: Words<'depends-on-ignored'> = ({ subject: { name: service }, figures }) => {
   const dependencies = listOf(figures.dependencies);
   return {
-    symptom: t`A stack ignores depends_on, so ${service} does not wait for ${dependencies}.`,
+    symptom: t`A stack ignores \`depends_on\`, so ${service} does not wait for ${dependencies}.`,
     cause: t`Swarm starts each service independently of the others.`,
-    command: servicePs(service),
     remedy: startOrderRemedy(),
   };
 };

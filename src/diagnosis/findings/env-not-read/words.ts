@@ -6,8 +6,9 @@ import { listOf } from '../../words/wording.ts';
 export const words: Words<'env-not-read'> = ({ subject: { name: service }, figures }) => {
   const variables = listOf(figures.variables);
   return {
-    symptom: t`docker stack deploy did not read .env to fill in ${variables} for ${service}.`,
-    cause: t`Unlike docker compose, it uses only the variables that the shell has exported. Any other is empty, or takes its default.`,
+    symptom: t`\`docker stack deploy\` did not read .env to fill in ${variables} for ${service}.`,
+    cause: t`Unlike \`docker compose\`, it uses only exported variables.`,
+    details: t`Any other is empty, or takes its default.`,
     command: `docker service inspect --pretty ${service}`,
     remedy: dotEnvRemedy(),
   };

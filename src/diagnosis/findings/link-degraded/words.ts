@@ -1,20 +1,31 @@
 import { plural, t } from '@lingui/core/macro';
-import { degradedText, restoreQuality } from '../../words/findings/network-words.ts';
-import { sentences, type Words } from '../../words/findings/words.ts';
+import type { FindingFigures } from '../../../protocol/finding.ts';
+import { undoTc } from '../../words/findings/network-words.ts';
+import type { Words } from '../../words/findings/words.ts';
 
 export const words: Words<'link-degraded'> = ({ figures }) => {
-  const {
-    link: [from, to],
-    pairs,
-  } = figures;
+  const { link, pairs, isClogged, isOneWay } = figures;
+  const [from, to] = link;
   return {
-    symptom: degradedText(figures),
-    cause: sentences(
-      pairs > 1 && plural(pairs - 1, { one: 'One more link is degraded.', other: '# more links are degraded.' }),
-      figures.isOneWay ? t`A connection needs both directions.` : t`All traffic between these hosts uses it.`,
-    ),
+    symptom:
+      isOneWay || isClogged
+        ? t`The link from ${from} to ${to} is degraded.`
+        : t`The link between ${from} and ${to} is degraded.`,
+    cause: isClogged ? t`It is clogged.` : qualityText(figures),
+    details: pairs > 1 && plural(pairs - 1, { one: 'One more link is degraded.', other: '# more links are degraded.' }),
     command: `ping -c 10 ${to}`,
     host: from,
-    remedy: figures.isClogged ? t`Restore the links.` : restoreQuality(),
+    remedy: [{ is: 'restore-links' }, !isClogged && undoTc()],
   };
 };
+
+/** Beside packet loss, a shorter delay would only distract. */
+const WORTH_NAMING_MS = 100;
+
+function qualityText({ loss, delayMs, jitterMs = 0 }: FindingFigures['link-degraded']): string {
+  const [percent, most] = [Number((loss * 100).toFixed(3)), Math.round(delayMs + jitterMs)];
+  if (loss === 0) return t`It delays each packet by up to ${most} ms.`;
+  return most < WORTH_NAMING_MS
+    ? t`It loses ${percent}% of its packets.`
+    : t`It loses ${percent}% of its packets, and delays each by up to ${most} ms.`;
+}

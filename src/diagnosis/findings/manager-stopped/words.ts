@@ -6,7 +6,7 @@ export const words: Words<'manager-stopped'> = ({ subject: { name: node }, figur
   const error = errorText(figures.error);
   return {
     symptom: t`The manager on ${node} has stopped.`,
-    cause: t`Last error: ${error}.`,
+    cause: t`Last error: “${error}”.`,
     command: 'docker info',
     host: node,
     remedy: t`Remove the cause of the error. The daemon on ${node} keeps trying to start the manager again.`,

@@ -1,16 +1,17 @@
 import { t } from '@lingui/core/macro';
-import { sentences, type Words } from '../../words/findings/words.ts';
+import type { Words } from '../../words/findings/words.ts';
 import { mtuRemedy } from '../../words/network-remedies.ts';
 
 export const words: Words<'mtu-mismatch'> = ({ subject: { name: node }, figures }) => {
   const { network } = figures;
   const [mtu, needed] = [String(figures.mtu), String(figures.needed)];
-  const [cause = '', recreate] = mtuRemedy(network, figures.mtu - 50);
+  const [cause = '', details, recreate] = mtuRemedy(network, figures.mtu - 50);
   return {
     symptom: t`The MTU of ${node} is ${mtu}, but the network ${network} sends packets of up to ${needed} bytes.`,
     cause,
+    details,
     command: 'ip link show eth0',
     host: node,
-    remedy: sentences(t`Raise the MTU of ${node} to ${needed}, or lower the network's.`, recreate),
+    remedy: [t`Raise the MTU of ${node} to ${needed}, or lower the network's.`, recreate],
   };
 };

@@ -9,7 +9,7 @@ testSentences([
       '!power-off node4',
       'wait 30',
     ],
-    says: /g runs nowhere.*It had a task on node4/,
+    says: /g runs nowhere.*Make node4/,
     never: /correct one or the other/,
   },
   {
@@ -21,7 +21,7 @@ testSentences([
       'wait 5',
     ],
     says: /picks its nodes when it starts.*--force j/,
-    never: /No node does/,
+    never: /there is none/,
   },
   {
     name: 'a global service loses its label before its node',
@@ -34,7 +34,6 @@ testSentences([
       'wait 30',
     ],
     says: /meets its constraints/,
-    never: /no longer available/,
   },
   {
     name: 'the drained node of a global service loses its label',
@@ -56,7 +55,7 @@ testSentences([
       docker('service create -d --name g --mode global --constraint node.hostname==node5 nginx'),
       'wait 25',
     ],
-    says: /g runs nowhere.*It had a task on node5/,
+    says: /g runs nowhere.*Make node5/,
   },
   {
     name: 'the only node of a global service returns paused',

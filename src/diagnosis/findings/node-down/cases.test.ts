@@ -5,7 +5,7 @@ testSentences([
     name: 'a firewall opens for a node that is Down',
     moves: ['!port-close node1 2377/tcp', 'wait 90', '!port-open node1 2377/tcp'],
     says: /node1 is marked Down\. A fault has been repaired/,
-    never: /managers cannot see/,
+    never: /heartbeats stopped reaching/,
   },
   {
     name: 'a node that drops all replies reboots',
@@ -66,7 +66,7 @@ testSentences([
   {
     name: "the leader's clock makes it refuse a certificate",
     moves: ['!clock-jump node1 10000000', '!daemon-restart node4', 'wait 45'],
-    says: /node4 is marked Down\. .*expired certificate.*The clock of node1 is wrong/,
+    says: /The clock of node1.*\nnode4 is marked Down\. .*expired certificate/,
     never: /has not rejoined/,
   },
   {
@@ -91,17 +91,17 @@ testSentences([
   {
     name: 'a disconnected node is also powered off',
     moves: ['!cable-cut node4', 'wait 2', '!power-off node4', 'wait 30'],
-    says: /It is powered off\. It is also disconnected\..*docker-machine start node4\. Reconnect node4\./,
+    says: /It is powered off\..*docker-machine start node4\. Reconnect node4\./,
   },
   {
     name: 'a node behind a partition is also powered off',
     moves: ['!power-off node4', '!partition node4', 'wait 30'],
-    says: /It is powered off\. Its links to the managers are cut too\..*Restore the links to node4\./,
+    says: /It is powered off\..*Restore the links to node4\./,
   },
   {
     name: 'docker service ls counts the tasks of a dead node',
     moves: ['!power-off node4', 'wait 30'],
-    says: /docker service ls still counts its task as running/,
+    says: /docker service ls still counts what ran there as running/,
   },
   {
     name: 'docker service ls cannot answer',
@@ -118,13 +118,13 @@ testSentences([
       docker('service update -d --force j'),
       'wait 5',
     ],
-    says: /docker service ls still counts its task as running/,
+    says: /docker service ls still counts what ran there as running/,
   },
   {
     name: 'a firewall drops the replies to an agent',
     moves: ['node4: sudo iptables -A INPUT -j DROP', 'wait 40'],
     says: /Its firewall drops the managers’ replies.*--ctstate ESTABLISHED -j ACCEPT/,
-    never: /keeps trying the managers/,
+    never: /heartbeats stopped reaching/,
   },
   {
     name: 'the other side fails after a cluster is forced',

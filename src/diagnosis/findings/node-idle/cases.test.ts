@@ -28,7 +28,7 @@ testSentences([
       docker('service create -d --name once --mode global-job alpine sleep 20'),
       'wait 25',
     ],
-    says: /node4 is available, but runs no task/,
+    says: /node4 is available, but runs no task.*docker service update --force web\./,
     age: ['node-idle', 3],
   },
   {

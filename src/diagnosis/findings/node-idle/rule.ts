@@ -28,9 +28,16 @@ export const nodeIdle: Rule<'node-idle'> = {
       if (silencingClock(machine, situation, found) || !inUse.has(architectureOf(machine))) return [];
       const { ready, activated } = history.nodes.nodes.get(id) ?? {};
       const since = latest([ready, activated]);
-      if (!crowded.some((service) => isAfter(since, situation.historyOf(service)?.changed))) return [];
+      const service = crowded.find((one) => isAfter(since, situation.historyOf(one)?.changed))?.name;
+      if (!service) return [];
       const emptied = latest([since, ...history.services.on(id).map(({ ended }) => ended)]);
-      return { severity: 'note', subject: nodeSubject(id, machine), since: emptied, causes: [since], figures: {} };
+      return {
+        severity: 'note',
+        subject: nodeSubject(id, machine),
+        since: emptied,
+        causes: [since],
+        figures: { service },
+      };
     });
   },
 };

@@ -1,9 +1,11 @@
 import { t } from '@lingui/core/macro';
+import { entryOf } from '../../words/findings/node-words.ts';
+import { forceUpdate } from '../../words/findings/remedy.ts';
 import type { Words } from '../../words/findings/words.ts';
 
-export const words: Words<'node-idle'> = ({ subject: { name: node } }) => ({
+export const words: Words<'node-idle'> = ({ subject: { name: node }, figures: { service } }, _cause, findings) => ({
   symptom: t`${node} is available, but runs no task.`,
   cause: t`Swarm does not rebalance, so only new tasks go there.`,
-  command: `docker node ps ${node}`,
-  remedy: t`Scale a service up, or restart its tasks with docker service update --force.`,
+  command: `docker node ps ${entryOf(node, findings)}`,
+  remedy: [t`Replacing the tasks of a service spreads them again.`, forceUpdate(service)],
 });

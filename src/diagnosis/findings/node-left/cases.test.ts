@@ -16,7 +16,7 @@ testSentences([
     name: 'a manager has left a swarm of two',
     start: '2+0',
     moves: [docker('swarm leave -f', 2), 'wait 30'],
-    says: /After a new cluster has been forced/,
+    says: /Restore the quorum first\. Once it is Down, run docker node rm node2/,
     never: /node demote/,
   },
   {
@@ -33,7 +33,7 @@ testSentences([
   {
     name: 'a wiped host is off',
     moves: ['!disk-lost node4 everything', 'wait 5'],
-    says: /node4 has lost its swarm data\. It is powered off/,
+    says: /node4 has lost its swarm data\..* node4 is powered off/,
   },
   {
     name: 'a node that has left is Down already',
@@ -66,7 +66,7 @@ testSentences([
       docker('node demote node2 && docker-machine kill node3'),
       'wait 3',
     ],
-    says: /Its demotion is unfinished/,
+    says: /Wait until it is a worker and Down/,
   },
   {
     name: 'a join is refused just before an earlier one fails',

@@ -10,6 +10,6 @@ testSentences([
       docker('kill $(docker ps -qf name=^g)', 4),
       'wait 15',
     ],
-    says: /node4 is paused\..* g has no task there/,
+    says: /node4 is paused\..* global services/,
   },
 ]);

@@ -41,7 +41,7 @@ testSentences([
   {
     name: 'a removed node is disconnected too',
     moves: ['!cable-cut node4', docker('node rm -f node4'), 'wait 20'],
-    says: /node4 was removed from the swarm.*It is also disconnected\..*Reconnect/,
+    says: /node4 was removed from the swarm.*Reconnect/,
   },
   {
     name: 'a manager is removed before it has finished joining',

@@ -33,7 +33,7 @@ testSentences([
       '!power-off node1',
       'wait 20',
     ],
-    says: /not marked Down yet\. The managers still count its 2 tasks/,
+    says: /not marked Down yet\. The managers still count what ran there/,
   },
   {
     name: 'a voter with a slow disk has voted, and not answered yet',
@@ -59,6 +59,6 @@ testSentences([
     start: '5+5',
     moves: ['!partition node1 node2', 'wait 70', '!power-off node4', '!power-off node5', 'wait 30'],
     says: /node4 is powered off/,
-    never: /links to the managers are cut too/,
+    never: /Restore the links to node4/,
   },
 ]);

@@ -7,7 +7,7 @@ testSentences([
       docker('service create -d --name j --mode replicated-job --restart-max-attempts 2 alpine false'),
       'wait 40',
     ],
-    says: /^j on node3 has ended, and is not restarted\. Its restart policy allows 2 attempts/,
+    says: /^j on node3 is not restarted\. Its restart policy allows 2 attempts/,
   },
   {
     name: 'an unhealthy task exits with code 0 and is not restarted',
@@ -15,7 +15,7 @@ testSentences([
       docker('service create -d --name h --restart-condition on-failure --health-cmd false --health-interval 2s nginx'),
       'wait 20',
     ],
-    says: /^h\.1 has ended, and is not restarted\. Its restart condition is on-failure.*stopped it as unhealthy/,
+    says: /^h\.1 is not restarted\. Its restart condition is on-failure.*stopped it as unhealthy/,
     never: /has finished with code 0/,
   },
   {
@@ -25,7 +25,7 @@ testSentences([
       docker('service create -d --name j --mode replicated-job --replicas 2 --restart-condition none alpine false'),
       'wait 20',
     ],
-    says: /^2 tasks of j have ended, and are not restarted/,
+    says: /^2 tasks of j are not restarted/,
   },
   {
     name: 'one task of a global service is killed',
@@ -35,7 +35,7 @@ testSentences([
       docker('kill $(docker ps -qf name=^g)', 4),
       'wait 5',
     ],
-    says: /^g on node4 has ended/,
+    says: /^g on node4 is not restarted/,
   },
   {
     name: 'a server that restarts only on failure is stopped',
@@ -70,17 +70,17 @@ testSentences([
       '!power-off node5',
       'wait 30',
     ],
-    says: /tasks of web are not replaced\. Its restart condition is none\. They did not all end in the same way\./,
-    never: /tasks of web have ended.*ended from outside/,
+    says: /tasks of web are not restarted\. Its restart condition is none\./,
+    never: /tasks of web are not restarted.*ended from outside/,
   },
   {
     name: 'a rejected task is not tried again',
     moves: [docker('service create -d --name h --restart-condition none nginx:nope'), 'wait 20'],
-    says: /h\.1 could not be started, and is not tried again/,
+    says: /h\.1 is not restarted.*No such image/,
   },
   {
     name: 'several tasks were rejected and are not restarted',
     moves: [docker('service create -d --name r2 --replicas 2 --restart-condition none nginx:nope'), 'wait 20'],
-    says: /2 tasks of r2 could not be started/,
+    says: /2 tasks of r2 are not restarted.*No such image/,
   },
 ]);

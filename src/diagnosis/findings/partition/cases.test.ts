@@ -10,22 +10,17 @@ testSentences([
   {
     name: 'a manager is cut off from the managers alone',
     moves: ['!link-cut node1 node2', '!link-cut node1 node3', 'wait 5'],
-    says: /node1 reaches no manager that is part of a majority/,
+    says: /cut off node1\..*no majority of the managers/,
   },
   {
     name: 'a worker is cut off',
     moves: ['!partition node4', 'wait 40'],
-    says: /node4 reaches no manager that is part of a majority/,
+    says: /cut off node4\..*no majority of the managers/,
   },
   {
     name: 'one direction of a link is cut',
     moves: ['!link-cut node4 node5'],
     says: /^The link from node4 to node5 is cut/,
-  },
-  {
-    name: 'a partition follows an unrelated cut',
-    moves: ['!link-cut node4 node5', '!partition node3', 'wait 45'],
-    says: /cut off node3.*One other link is cut too/,
   },
   {
     name: 'the only manager of a stack is disconnected',
@@ -46,11 +41,6 @@ testSentences([
     moves: ['!link-cut node4 node5', '!power-off node5', 'wait 40'],
     says: /link from node4 to node5 is cut/,
     never: /Packets still pass/,
-  },
-  {
-    name: 'one cut link takes a manager out of Raft',
-    moves: ['!link-cut node1 node3', 'wait 60'],
-    says: /is cut\..* The manager node3 is marked Unreachable\./,
   },
   {
     name: 'no command is offered on a host that is off',

@@ -1,59 +1,27 @@
 import { plural, t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
-import { outageRemedy, outageText } from '../../words/findings/outage-text.ts';
-import { type FindingWords, sentences, type Words } from '../../words/findings/words.ts';
+import { outageText } from '../../words/findings/outage-text.ts';
+import type { FindingWords, Words } from '../../words/findings/words.ts';
 import { listOf } from '../../words/wording.ts';
 
 export const words: Words<'partition'> = ({ figures }) => {
-  const {
-    link: [from, to],
-    pairs,
-    disconnected,
-    unreachable = [],
-  } = figures;
-  const { symptom, cause } = cutText(figures);
-  const managers = listOf(unreachable);
+  const { link, pairs, disconnected } = figures;
   return {
-    symptom,
-    cause: sentences(
-      cause,
-      managers &&
-        plural(unreachable.length, {
-          one: `The manager ${managers} is marked Unreachable.`,
-          other: `The managers ${managers} are marked Unreachable.`,
-        }),
-    ),
-    command: pairs === 0 ? 'ip link show eth0' : `ping -c 1 ${to}`,
-    host: from,
-    remedy: disconnected ? outageRemedy(disconnected, 'cable') : t`Restore the links.`,
+    ...cutText(figures),
+    command: pairs === 0 ? 'ip link show eth0' : `ping -c 1 ${link[1]}`,
+    host: link[0],
+    remedy: disconnected ? { is: 'reconnect', node: disconnected } : { is: 'restore-links' },
   };
 };
 
-function cutText({
-  cutOff,
-  link: [from, to],
-  pairs,
-  disconnected,
-  unrelated = 0,
-  isOneWay,
-}: FindingFigures['partition']): Pick<FindingWords, 'symptom' | 'cause'> {
-  const apart = t`A cut link stops no host, but the two sides cannot reach each other.`;
+function cutText({ cutOff, link, pairs, disconnected, isOneWay }: FindingFigures['partition']): FindingWords {
+  const [[from, to], node] = [link, listOf(cutOff)];
   if (disconnected)
-    return {
-      symptom: outageText(disconnected, 'cable'),
-      cause: pairs === 0 ? t`Its containers keep running, but no client reaches them.` : apart,
-    };
-  const node = listOf(cutOff);
+    return { symptom: outageText(disconnected, 'cable'), cause: t`That stops no container, but nothing reaches it.` };
   if (node)
     return {
-      symptom: t`A partition has cut off ${node}.`,
-      cause: sentences(
-        plural(cutOff.length, {
-          one: `A cut link stops no host, but ${node} reaches no manager that is part of a majority.`,
-          other: `A cut link stops no host, but ${node} reach no manager that is part of a majority.`,
-        }),
-        unrelated > 0 && plural(unrelated, { one: 'One other link is cut too.', other: '# other links are cut too.' }),
-      ),
+      symptom: outageText(node, 'partition'),
+      cause: t`That stops no host, but no majority of the managers can be reached from there.`,
     };
   if (pairs === 1 && isOneWay)
     return {
@@ -65,6 +33,6 @@ function cutText({
       one: `The link between ${from} and ${to} is cut.`,
       other: `# links are cut, such as the one between ${from} and ${to}.`,
     }),
-    cause: apart,
+    cause: t`A cut link stops no host, but the two sides cannot reach each other.`,
   };
 }

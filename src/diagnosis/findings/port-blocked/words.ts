@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { firewallText, listRules, openPort } from '../../words/findings/network-words.ts';
+import { firewallText, listRules } from '../../words/findings/network-words.ts';
 import type { Words } from '../../words/findings/words.ts';
 
 export const words: Words<'port-blocked'> = ({ subject: { name: node }, figures }) => {
@@ -14,6 +14,6 @@ export const words: Words<'port-blocked'> = ({ subject: { name: node }, figures 
     cause: uses[figures.carries],
     command: listRules(figures.by ?? (figures.carries === 'published' ? 'DOCKER-USER' : 'INPUT')),
     host: node,
-    remedy: openPort(node, port, figures.by),
+    remedy: { is: 'open-port', node, port, by: figures.by },
   };
 };

@@ -234,11 +234,6 @@ testSentences([
     age: ['quorum-lost', 20],
   },
   {
-    name: 'a standalone container runs on without a quorum',
-    moves: [docker('run -d --name mine nginx', 4), '!power-off node1', '!power-off node2', 'wait 5'],
-    says: /4 containers keep running/,
-  },
-  {
     name: 'the last manager in contact is the one that was cut off first',
     moves: ['!power-off node3', 'wait 30', '!partition node2', 'wait 15', '!daemon-stop node1', 'wait 8'],
     says: /has no quorum/,
@@ -247,7 +242,7 @@ testSentences([
   {
     name: 'a demotion costs the quorum',
     moves: ['!power-off node3', 'wait 0.5', docker('node demote node2'), 'wait 3'],
-    says: /no quorum.*The quorum held until a manager was taken out of the Raft group/,
+    says: /no quorum/,
     age: ['quorum-lost', 3],
   },
   {
@@ -282,14 +277,14 @@ testSentences([
       'wait 40',
     ],
     says: /node2 has missed a change of the managers, and counts the old ones/,
-    never: /recovers once the quorum of 3|is starting|held until/,
+    never: /recovers once the quorum of 3|is starting/,
   },
   {
     name: 'the only manager loses its disk',
     start: 'drupal',
     moves: ['!disk-lost node1 everything', 'wait 30'],
     says: /Restore a backup/,
-    never: /The managers were not told|has been forced/,
+    never: /The managers were not told|docker node rm/,
   },
   {
     name: 'a join is finished once the port opens',
@@ -366,7 +361,7 @@ testSentences([
   {
     name: 'a worker restarts long before the quorum is back',
     moves: ['!power-off node2', '!power-off node3', 'wait 25', '!daemon-restart node4', 'wait 130'],
-    says: /^(?=.*node4 is back, and has not rejoined)(?=.*lost tasks on node2, node3 and node4)/s,
+    says: /node4 is back, and has not rejoined/,
   },
   {
     name: 'autolock, all managers off',
@@ -407,7 +402,7 @@ testSentences([
       'wait 30',
     ],
     says: /With autolock on/,
-    never: /After a new cluster has been forced/,
+    never: /docker node rm/,
   },
   {
     name: 'only a host outside the swarm runs a container',
@@ -420,8 +415,8 @@ testSentences([
       '!power-off node3',
       'wait 30',
     ],
-    says: /No container is running in the swarm/,
-    never: /No container is running\./,
+    says: /no quorum/,
+    never: /Missing.*Running containers go on/,
   },
   {
     name: 'one manager has missed the start of autolock',
@@ -452,7 +447,7 @@ testSentences([
       '!daemon-stop node1',
       'wait 30',
     ],
-    says: /The swarm has no quorum.*No container is running/,
+    says: /The swarm has no quorum(?!.*Running containers go on)/,
   },
   {
     name: 'the only manager is disconnected and its disk fills up',

@@ -37,13 +37,13 @@ testSentences([
       'node1: for i in 1 2 3 4 5 6; do curl -s -m 1 node4; done; true',
       'wait 4',
     ],
-    says: /port 80 fail\. The Docker daemon on node4 is frozen\. It takes no part/,
+    says: /port 80 fail\. The Docker daemon on node4 is frozen\./,
     never: /update of web is unfinished/,
   },
   {
     name: 'a mildly slow link makes requests time out',
     moves: ['!link-quality node2 node4 delayMs=500', 'wait 60'],
-    says: /port 80 fail\. The link between node2 and node4 delays/,
+    says: /port 80 fail\. No reply arrives in time over a degraded link/,
     never: /cause is unknown/,
   },
   {
@@ -57,7 +57,7 @@ testSentences([
     name: 'requests time out while two links are bad',
     start: 'voting-app',
     moves: ['!link-quality node3 node4 loss=0.5', '!link-quality node1 node2 delayMs=3000', 'wait 30'],
-    says: /vote on port 80 fail\. Several links are degraded/,
+    says: /vote on port 80 fail\. No reply arrives in time over a degraded link/,
   },
   {
     name: 'an update brings a wrong target port',
@@ -73,7 +73,7 @@ testSentences([
       'wait 1',
     ],
     says: /port 80 fail\. They arrive at port 81 /,
-    never: /fewer working tasks.*Connection refused/,
+    never: /fewer working tasks/,
   },
   {
     name: 'an unrelated port is opened while a service is off its network',
@@ -107,7 +107,7 @@ testSentences([
       'wait 10',
     ],
     says: /port 80 fail\. They arrive, but no program listens/,
-    never: /fewer working tasks.*Connection refused/,
+    never: /fewer working tasks/,
   },
   {
     name: 'a new port reaches tasks that a slow update has not replaced',
@@ -171,7 +171,7 @@ testSentences([
       'wait 20',
     ],
     says: /A published port does not apply/,
-    never: /Check that the target port/,
+    never: /make it the target port/,
   },
   {
     name: 'a service is removed whose node has died',
@@ -209,7 +209,7 @@ testSentences([
   {
     name: 'a frozen node forwards to a task that has ended',
     moves: ['!daemon-pause node3', 'wait 0.3', '!daemon-stop node2', 'wait 33'],
-    says: /node3 is frozen\. It takes no part in the gossip/,
+    says: /fail\. The Docker daemon on node3 is frozen/,
   },
   {
     name: 'an old task lacks the network that its service has got',
@@ -315,7 +315,7 @@ testSentences([
       '!cable-cut node4',
       'wait 40',
     ],
-    says: /web has no running task on a node that the managers reach/,
+    says: /web has no running task that could answer/,
     never: /no node accepts/,
   },
   {
@@ -338,7 +338,7 @@ testSentences([
   {
     name: 'a published service has no task',
     moves: [docker('service update -d --image nginx:nosuch --update-parallelism 0 web'), 'wait 40'],
-    says: /web has no running task, so no node accepts its port/,
+    says: /web has no running task that could answer/,
     never: /not published/,
   },
   {
@@ -358,7 +358,7 @@ testSentences([
     name: 'a health check calls a name that no network has',
     moves: [docker("service update -d --health-cmd 'curl -f http://web' --health-interval 2s web"), 'wait 60'],
     says: /That name is unknown on the caller's networks/,
-    never: /fewer working tasks than it wants\. Result: Name not found/,
+    never: /fewer working tasks/,
   },
   {
     name: 'a called global service has no node',

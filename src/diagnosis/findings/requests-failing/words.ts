@@ -1,9 +1,8 @@
 import { plural, t } from '@lingui/core/macro';
 import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
 import type { Finding, FindingFigures } from '../../../protocol/finding.ts';
-import { degradedText } from '../../words/findings/network-words.ts';
 import { outageText } from '../../words/findings/outage-text.ts';
-import { sentences, type Words } from '../../words/findings/words.ts';
+import type { Words } from '../../words/findings/words.ts';
 import { dropDetailText, dropReasonText } from '../../words/reasons.ts';
 import { listOf } from '../../words/wording.ts';
 
@@ -15,6 +14,7 @@ export const words: Words<'requests-failing'> = ({ subject: { name: service }, f
       ? detail.node
       : (figures.via ?? ((detail && 'from' in detail && detail.from) || 'localhost'));
   const address = figures.port > 0 ? `${target}:${port}` : target;
+  const isExplained = cause || figures.refusal || figures.reason === 'name not found' || detail?.code === 'firewall';
   return {
     symptom:
       from === null
@@ -23,6 +23,7 @@ export const words: Words<'requests-failing'> = ({ subject: { name: service }, f
     cause: figures.isPassedOn
       ? t`${service} cannot answer in time, because a request between the services fails.`
       : failureCause(figures, cause),
+    details: !isExplained && !figures.isRemoved && !figures.isPassedOn && t`The cause is unknown.`,
     command: from === null ? `curl -m 2 ${entry}:${port}` : `docker service logs ${from}`,
     ...(figures.tryFrom && { host: figures.tryFrom }),
     remedy: cause ? '' : failureRemedy(service, figures),
@@ -41,14 +42,12 @@ function refusalText(refusal: ContainerRefusal): string {
 
 function failureRemedy(
   service: string,
-  { reason, detail, refusal, isUnlearned, isByName, isUnpublished }: FindingFigures['requests-failing'],
+  { reason, detail, refusal, isUnlearned, isByName }: FindingFigures['requests-failing'],
 ): string {
   if (refusal?.is === 'other-port' && isByName)
     return t`A published port does not apply to a call by service name. Call the port on which the program listens, and check that the image is the right one.`;
-  if (refusal?.is === 'other-port' && isUnpublished)
-    return t`Call the port on which the program listens, and check that the image is the right one.`;
   if (refusal?.is === 'other-port')
-    return t`Check that the target port is the one on which the program listens, and that the image is the right one.`;
+    return t`Call the port on which the program listens, or make it the target port. Check that the image is the right one.`;
   if (refusal)
     return t`Check the command and the log of the service that is called. Its program may still be starting.`;
   if (isUnlearned)
@@ -64,30 +63,16 @@ function failureRemedy(
     : t`The Network view shows where a request ends.`;
 }
 
-function failureCause(
-  {
-    reason,
-    detail,
-    refusal,
-    isUnlearned,
-    isRemoved,
-    hasOnlyOldTasks,
-    hasStaleTasks,
-  }: FindingFigures['requests-failing'],
-  cause: Finding | undefined,
-): string {
+function failureCause(figures: FindingFigures['requests-failing'], cause: Finding | undefined): string {
+  const { reason, detail, refusal, isUnlearned, isRemoved, hasOnlyOldTasks } = figures;
   if (isRemoved && !cause) return t`A service of that name has been removed.`;
-  if (refusal && cause?.code === 'update-running') {
-    const service = cause.subject.name;
-    return sentences(refusalText(refusal), t`An update of ${service} is unfinished.`);
-  }
   if (refusal) return refusalText(refusal);
   const result = dropReasonText(reason);
   const seen = detail ? dropDetailText(detail) : t`Result: ${result}.`;
   if (!cause && isUnlearned)
     return t`The service runs on a shared network, but the caller's node has not learned of its tasks.`;
   if (!cause && reason === 'name not found') return t`That name is unknown on the caller's networks.`;
-  if (!cause) return detail?.code === 'firewall' ? seen : sentences(seen, t`The cause is unknown.`);
+  if (!cause) return seen;
   const { name: service } = cause.subject;
   const node = service;
   if (cause.code === 'port-blocked' && cause.figures.carries === 'gossip')
@@ -97,33 +82,18 @@ function failureCause(
   if (cause.code === 'node-rejoining') return t`${node} is back, but has no overlay network until it has rejoined.`;
   // The node may have failed in another way since the request.
   const outage = 'outage' in cause.figures ? cause.figures.outage : null;
-  if (outage === 'paused' && (!detail || detail.code === 'no-reply'))
-    return sentences(
-      outageText(node, outage),
-      t`It takes no part in the gossip that tells the nodes where the tasks are.`,
-    );
   if (cause.code === 'node-left' && cause.figures.isOff) return outageText(node, 'power');
   if (outage) return outageText(node, outage);
   if (cause.code === 'link-degraded' && detail && ['server-silent', 'no-reply'].includes(detail.code))
-    return sentences(
-      cause.figures.pairs > 1 ? t`Several links are degraded.` : degradedText(cause.figures),
-      t`No reply arrived in time.`,
-    );
+    return t`No reply arrives in time over a degraded link.`;
   if (cause.subject.kind !== 'service') return seen;
   if (cause.code === 'task-paused') return t`A task of ${service} is paused, and does not answer.`;
   if (cause.code === 'scaled-to-zero') return t`${service} is scaled to 0 replicas.`;
   if (hasOnlyOldTasks)
     return t`All running tasks of ${service} were started before that port was published, so no node accepts it.`;
-  if (reason === 'port not published' || cause.code === 'no-eligible-node' || cause.code === 'service-finished') {
-    if (hasStaleTasks) return t`${service} has no running task on a node that the managers reach.`;
-    return reason === 'port not published'
-      ? t`${service} has no running task, so no node accepts its port.`
-      : t`${service} has no running task.`;
-  }
-  return sentences(
-    cause.code === 'update-running'
-      ? t`An update of ${service} is unfinished.`
-      : t`${service} has fewer working tasks than it wants.`,
-    seen,
-  );
+  if (reason === 'port not published' || cause.code === 'no-eligible-node' || cause.code === 'service-finished')
+    return t`${service} has no running task that could answer.`;
+  return cause.code === 'update-running'
+    ? t`An update of ${service} is unfinished.`
+    : t`${service} has fewer working tasks than it wants.`;
 }

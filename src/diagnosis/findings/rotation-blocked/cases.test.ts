@@ -4,7 +4,7 @@ testSentences([
   {
     name: 'a rotation waits for a node that is Down',
     moves: ['!power-off node5', 'wait 20', docker('swarm ca --rotate -d'), 'wait 60'],
-    says: /The rotation of the root certificate cannot finish without node5.*node5 is Down/,
+    says: /The rotation of the root certificate cannot finish without node5.*Bring node5 back/,
   },
   {
     name: 'a rotation waits for the old entry of a host',
@@ -17,6 +17,6 @@ testSentences([
       'wait 30',
     ],
     says: /cannot finish while an old entry of node5 remains/,
-    never: /node5 is Down/,
+    never: /Bring node5 back/,
   },
 ]);

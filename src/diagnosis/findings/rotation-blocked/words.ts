@@ -2,16 +2,10 @@ import { t } from '@lingui/core/macro';
 import type { Words } from '../../words/findings/words.ts';
 
 export const words: Words<'rotation-blocked'> = ({ subject: { name: node }, figures: { hasLeft } }) => ({
+  symptom: hasLeft
+    ? t`The rotation of the root certificate cannot finish while an old entry of ${node} remains.`
+    : t`The rotation of the root certificate cannot finish without ${node}.`,
+  cause: t`Every node in the list has to renew its certificate.`,
   command: "docker info --format '{{.Swarm.Cluster.RootRotationInProgress}}'",
-  ...(hasLeft
-    ? {
-        symptom: t`The rotation of the root certificate cannot finish while an old entry of ${node} remains.`,
-        cause: t`Every node in the list has to renew its certificate.`,
-        remedy: t`Remove that entry.`,
-      }
-    : {
-        symptom: t`The rotation of the root certificate cannot finish without ${node}.`,
-        cause: t`Every node has to renew its certificate, and ${node} is Down.`,
-        remedy: t`The rotation stops waiting for that node once it has returned, or its entry has been removed.`,
-      }),
+  remedy: hasLeft ? t`Remove that entry.` : t`Bring ${node} back, or remove its entry.`,
 });

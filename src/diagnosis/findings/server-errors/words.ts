@@ -5,7 +5,7 @@ export const words: Words<'server-errors'> = ({ subject: { name: service }, figu
   const [port, status] = [String(figures.port), String(figures.status)];
   return {
     symptom: t`${service} answers clients on port ${port} with HTTP ${status}.`,
-    cause: t`Their requests arrive, and the program reports an error. Swarm does not look at the replies.`,
+    cause: t`Their requests arrive, and the program reports an error that Swarm does not see.`,
     command: `docker service logs --tail 20 ${service}`,
     remedy: t`Read the reply and the log of ${service}. Check its settings and the services that it calls.`,
   };

@@ -1,5 +1,4 @@
 import { plural, t } from '@lingui/core/macro';
-import { servicePs } from '../../words/findings/service-words.ts';
 import type { Words } from '../../words/findings/words.ts';
 
 export const words: Words<'service-finished'> = ({ subject: { name: service }, figures: { count, isGlobal } }) => ({
@@ -7,11 +6,8 @@ export const words: Words<'service-finished'> = ({ subject: { name: service }, f
     one: `A task of ${service} has finished with code 0.`,
     other: `# tasks of ${service} have finished with code 0.`,
   }),
-  cause: isGlobal
-    ? t`The restart policy asks for no new task.`
-    : t`The restart policy asks for no new task, although docker service ls shows a shortage.`,
-  command: servicePs(service),
+  cause: t`The restart policy asks for no new task.`,
   remedy: isGlobal
-    ? t`For work that ends, remove the service and create it with --mode global-job.`
-    : t`For work that ends, remove the service and create it with --mode replicated-job.`,
+    ? t`For work that ends, remove the service and create it with \`--mode global-job\`.`
+    : t`For work that ends, remove the service and create it with \`--mode replicated-job\`.`,
 });

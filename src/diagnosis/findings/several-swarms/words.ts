@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { sentences, type Words } from '../../words/findings/words.ts';
+import type { Words } from '../../words/findings/words.ts';
 import { listOf } from '../../words/wording.ts';
 
 export const words: Words<'several-swarms'> = ({ figures }) => {
@@ -9,18 +9,15 @@ export const words: Words<'several-swarms'> = ({ figures }) => {
     symptom: figures.isLeaderless
       ? t`${leaders} are managers of separate swarms.`
       : t`${leaders} lead separate swarms.`,
-    cause: sentences(
-      forced
-        ? t`A new cluster was forced on ${forced}, but the other managers have a quorum too. Both sides accept changes.`
-        : t`Each docker swarm init creates a new swarm.`,
-      shown && t`The page shows only the swarm of ${shown}.`,
-    ),
-    command: 'docker node ls',
+    cause: shown ? t`The page shows only the swarm of ${shown}.` : '',
+    details: forced
+      ? t`A new cluster was forced on ${forced}, but the other managers have a quorum too. Both sides accept changes.`
+      : t`Each \`docker swarm init\` creates a new swarm.`,
     host: figures.leaders.at(-1) ?? '',
-    remedy: sentences(
-      t`Keep one swarm. On the other's nodes, run docker swarm leave --force, and then the command that docker swarm join-token prints.`,
+    remedy: [
+      t`Keep one swarm. On the other's nodes, run \`docker swarm leave --force\`, and then the command that \`docker swarm join-token worker\` prints.`,
       forced &&
         t`If the two sides meet before that, the swarm of ${forced} can take over, and then the other's changes are lost.`,
-    ),
+    ],
   };
 };

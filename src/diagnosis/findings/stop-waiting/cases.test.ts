@@ -25,14 +25,4 @@ testSentences([
     ],
     says: /The removed task s\.1 on node\d has not exited on SIGTERM/,
   },
-  {
-    name: 'several removed tasks ignore their signal',
-    moves: [
-      docker('service create -d --name slow --replicas 5 --stop-grace-period 60s alpine sleep 9999'),
-      'wait 10',
-      docker('service rm slow'),
-      'wait 10',
-    ],
-    says: /has not exited on SIGTERM\..*4 more containers have not exited either/,
-  },
 ]);

@@ -1,29 +1,22 @@
-import { plural, t } from '@lingui/core/macro';
+import { t } from '@lingui/core/macro';
 import { shortContainerName } from '../../words/docker-terms.ts';
-import { sentences, type Words } from '../../words/findings/words.ts';
+import type { Words } from '../../words/findings/words.ts';
 import { duration } from '../../words/wording.ts';
 
 export const words: Words<'stop-waiting'> = ({
-  figures: { container: name, node, isTask, isRemoved, signal, graceSeconds, others = 0 },
+  figures: { container: name, node, isTask, isRemoved, signal, graceSeconds },
 }) => {
   const [container, grace] = [shortContainerName(name), duration(graceSeconds)];
   return {
     symptom: isRemoved
       ? t`The removed task ${container} on ${node} has not exited on ${signal}.`
       : t`${container} on ${node} has not exited on ${signal}.`,
-    cause: sentences(
-      t`Docker waits for up to ${grace}, the grace period, and then kills it.`,
-      others > 0 &&
-        plural(others, {
-          one: 'One more container has not exited either.',
-          other: '# more containers have not exited either.',
-        }),
-    ),
+    cause: t`Docker waits for up to ${grace}, the grace period, and then kills it.`,
     command: 'docker ps',
     host: node,
-    remedy: sentences(
-      t`The program may still be finishing. Process 1 of a container ignores a signal that it has no handler for. Add a handler, or use --init. If the program does get the signal, it may expect another --stop-signal.`,
-      isTask ? t`To wait less, set --stop-grace-period.` : t`To wait less, use docker stop -t.`,
-    ),
+    remedy: [
+      t`The program may still be finishing. Process 1 of a container ignores a signal that it has no handler for. Add a handler, or use \`--init\`. If the program does get the signal, it may expect another \`--stop-signal\`.`,
+      isTask ? t`To wait less, set \`--stop-grace-period\`.` : t`To wait less, use \`docker stop -t 1 ${container}\`.`,
+    ],
   };
 };

@@ -2,11 +2,6 @@ import { docker, testSentences } from '../../../testing/fixtures/ui/sentence-cas
 
 testSentences([
   {
-    name: 'all containers are killed',
-    moves: [...[1, 2, 3, 4, 5].map((node) => docker('kill $(docker ps -q)', node)), 'wait 1'],
-    says: /5 more tasks have ended too/,
-  },
-  {
     name: 'a killed task container is started by hand while there is no leader',
     moves: [
       '!power-off node1',
@@ -18,7 +13,6 @@ testSentences([
       'wait 5',
     ],
     says: /Its container has been started again by hand/,
-    never: /3 of 6 tasks running.*another reason/,
   },
   {
     name: 'a restart during an update is no step of it',

@@ -8,9 +8,4 @@ testSentences([
     says: /is paused/,
     never: /The cause is unknown/,
   },
-  {
-    name: 'two tasks are paused',
-    moves: [docker('pause $(docker ps -q)'), 'wait 1'],
-    says: /One more task of the service is paused/,
-  },
 ]);

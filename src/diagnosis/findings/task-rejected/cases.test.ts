@@ -25,7 +25,7 @@ testSentences([
   {
     name: 'an image is mistyped while one disk is full',
     moves: ['!disk-full node4', docker('service create -d --name api --replicas 5 ngnix'), 'wait 40'],
-    says: /Did you mean nginx/,
+    says: /did you mean nginx/,
     never: /\d{2}\.\d {2}.*cannot be started\. The disk/,
   },
   {
@@ -35,7 +35,7 @@ testSentences([
       docker('service create -d --name a --constraint node.hostname==node4 ngnix'),
       'wait 10',
     ],
-    says: /Did you mean nginx/,
+    says: /did you mean nginx/,
   },
   {
     name: 'the name of an NFS server does not resolve',
@@ -63,7 +63,7 @@ testSentences([
     name: 'a typo meets a full disk',
     start: 'voting-app',
     moves: ['!disk-full node2', 'wait 4', docker('service update -d --image ngnix worker'), 'wait 8'],
-    says: /Did you mean nginx/,
+    says: /did you mean nginx/,
     never: /on a node whose disk was full/,
   },
 ]);

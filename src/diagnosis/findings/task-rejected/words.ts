@@ -2,9 +2,9 @@ import { plural, t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import { bindAdvice, loginAdvice, platformAdvice } from '../../words/container-remedies.ts';
 import { errorText, shortImageName } from '../../words/docker-terms.ts';
-import { servicePs, taskName } from '../../words/findings/service-words.ts';
-import { type Explanation, explanationOf } from '../../words/findings/task-words.ts';
-import { sentences, type Words } from '../../words/findings/words.ts';
+import { run } from '../../words/findings/remedy.ts';
+import { taskName } from '../../words/findings/service-words.ts';
+import { type Explanation, explanationOf, type Words } from '../../words/findings/words.ts';
 
 export const words: Words<'task-rejected'> = ({ subject: { name: service }, figures }) => {
   const { count } = figures;
@@ -14,7 +14,6 @@ export const words: Words<'task-rejected'> = ({ subject: { name: service }, figu
       ? t`The tasks of the job ${service} cannot be started.`
       : plural(count, { one: `${task} cannot be started.`, other: `# tasks of ${service} cannot be started.` }),
     ...rejection(service, figures),
-    command: servicePs(service),
   };
 };
 
@@ -23,7 +22,7 @@ const keptOptions = (): string =>
 
 function nfsCheck(why: string): string {
   if (/invalid argument|no such host|simulated/.test(why))
-    return t`Check the options: addr= names the server, and device is a colon and the exported folder.`;
+    return t`Check the options: \`addr=\` names the server, and \`device\` is a colon and the exported folder.`;
   return why.includes('timed out')
     ? t`Check that no firewall drops port 2049/tcp of the NFS server.`
     : t`Check that the NFS server runs and exports the folder to this node.`;
@@ -38,14 +37,16 @@ function rejection(
   const why = error.replace(/^.*: /, '');
   switch (reason) {
     case 'no-image':
-      if (similar)
-        return {
-          cause: t`The node cannot pull ${image}. Did you mean ${similar}?`,
-          remedy: t`Correct the name with docker service update --image ${similar} ${service}, or in the stack file. An image that you built has to be pushed to a registry.`,
-        };
       return {
-        cause: t`The node cannot pull its image. Last error: ${error}.`,
-        remedy: t`Check the name and the tag with docker pull ${image}. An image that you built has to be pushed to a registry.`,
+        cause: similar
+          ? t`The node cannot pull ${image}: did you mean ${similar}?`
+          : t`The node cannot pull its image: “${error}”.`,
+        remedy: [
+          similar
+            ? run(`docker service update --image ${similar} ${service}`)
+            : t`Check the name and the tag with \`docker pull ${image}\`.`,
+          t`In a stack, correct the file too. An image that you built has to be pushed to a registry.`,
+        ],
       };
     case 'no-login':
     case 'wrong-login':
@@ -56,16 +57,16 @@ function rejection(
       return explanationOf(bindAdvice(error, node));
     case 'nfs-mount':
       return {
-        cause: t`${node} cannot mount the NFS volume: ${why}.`,
-        remedy: sentences(nfsCheck(why), keptOptions()),
+        cause: t`${node} cannot mount the NFS volume: “${why}”.`,
+        remedy: [nfsCheck(why), keptOptions()],
       };
     case 'volume-mount':
       return {
-        cause: t`${node} cannot mount the volume: ${why}.`,
-        remedy: sentences(
-          t`Check the volume's options with docker volume inspect on ${node}. The folder of a bound volume must exist on every node that may run the task.`,
+        cause: t`${node} cannot mount the volume: “${why}”.`,
+        remedy: [
+          t`Check the volume's options. The folder of a bound volume must exist on every node that may run the task.`,
           keptOptions(),
-        ),
+        ],
       };
     case 'port-taken':
       return {
@@ -74,7 +75,7 @@ function rejection(
       };
     case 'no-address':
       return {
-        cause: t`A node needs an address of its own on each overlay network of its tasks, and ${node} had none.`,
+        cause: t`${node} had no address of its own on the task's overlay network.`,
         remedy: t`Run fewer tasks on that network, or move the service to one with a larger subnet.`,
       };
     case 'disk-full':
@@ -83,6 +84,6 @@ function rejection(
         remedy: t`If it still is, free space on ${node}.`,
       };
     case null:
-      return { cause: t`Last error: ${error}.`, remedy: t`Correct what the error names with docker service update.` };
+      return { cause: t`Last error: “${error}”.`, remedy: t`Update the service to correct what the error names.` };
   }
 }

@@ -18,12 +18,12 @@ testSentences([
   {
     name: 'a node is Down, and its task is not replaced yet',
     moves: ['wait 0.2', '!link-quality node1 node2 loss=0.9', '!link-quality node1 node3 delayMs=8000', 'wait 40'],
-    says: /web has 5 of 6 tasks running\. Old tasks on nodes that do not answer are not counted/,
+    says: /web has 5 of 6 tasks running\./,
   },
   {
     name: 'only a manager with an outdated store runs',
     moves: ['!partition node3', 'wait 40', '!power-off node1', '!power-off node2', 'wait 60'],
-    says: /of the tasks of web that the remaining managers know/,
+    says: /Some tasks of web are not running/,
     never: /web has 2 of 6/,
   },
   {
@@ -38,8 +38,8 @@ testSentences([
       '!power-on node1',
       'wait 30',
     ],
-    says: /that the remaining managers know/,
-    never: /web has \d of 6 tasks running\. The managers still count 6\. Without/,
+    says: /Some tasks of web are not running/,
+    never: /web has \d of 6 tasks running\. Without/,
   },
   {
     name: 'the successor of a frozen leader is lost',
@@ -57,7 +57,7 @@ testSentences([
     name: 'a node fails whose tasks may not restart',
     moves: [docker('service update -d --restart-condition none web'), 'wait 60', '!power-off node4', 'wait 1'],
     says: /restart condition is none/,
-    never: /replaces the tasks/,
+    never: /replaces no task/,
   },
   {
     name: 'a node fails with the task of a global service',
@@ -69,7 +69,7 @@ testSentences([
       'wait 1',
     ],
     says: /not replaced elsewhere/,
-    never: /replaces the tasks/,
+    never: /replaces no task/,
   },
   {
     name: 'a drained task is slow to stop',
@@ -79,7 +79,7 @@ testSentences([
       docker('node update --availability drain node4'),
       'wait 10',
     ],
-    says: /a has 4 of 5 tasks running\. Old tasks that are still stopping are not counted/,
+    says: /a has 4 of 5 tasks running\./,
   },
   {
     name: 'a health check has a long start period',
@@ -91,11 +91,6 @@ testSentences([
     never: /do not run yet/,
   },
   {
-    name: 'new tasks start as the quorum is lost',
-    moves: [docker('service scale -d web=10'), 'wait 0.3', '!power-off node1', '!power-off node2', 'wait 30'],
-    says: /3 more have started, but cannot report it/,
-  },
-  {
     name: 'a node fails beside a mistyped global service',
     moves: [
       docker('service create -d --name g --mode global nginx:1.26'),
@@ -105,7 +100,7 @@ testSentences([
       '!power-off node1',
       'wait 22',
     ],
-    says: /g has 0 of 5 tasks running\. Some are missing for another reason/,
+    says: /g has 0 of 5 tasks running\./,
   },
   {
     name: 'a service starts beside a dead node that never ran it',
@@ -123,7 +118,7 @@ testSentences([
   {
     name: 'a node is drained just after another has died',
     moves: ['!power-off node4', 'wait 3', docker('node update --availability drain node5'), 'wait 1'],
-    says: /web has 4 of 6 tasks running\..* Old tasks that are still stopping are not counted\. (?!The managers still count 5)/,
+    says: /web has 4 of 6 tasks running\./,
   },
   {
     name: 'the node with the new volume fails',
@@ -135,7 +130,6 @@ testSentences([
     name: 'a node fails that only had rejected tasks',
     moves: [docker('service update -d --image ngnix web'), 'wait 10', '!power-off node2', '!power-off node3', 'wait 5'],
     says: /web has 4 of 6 tasks running/,
-    never: /lost tasks on node2/,
   },
   {
     name: 'the quorum is lost in the gap of an update',
@@ -151,7 +145,7 @@ testSentences([
   {
     name: 'one node with a task is Down after leaving, and another is only silent',
     moves: [docker('swarm leave', 4), 'wait 11', '!power-off node2', 'wait 4'],
-    says: /The leader replaces the tasks of node2 once/,
+    says: /The leader replaces no task of node2 until/,
   },
   {
     name: 'a stuck update does not account for missing tasks',
@@ -187,7 +181,7 @@ testSentences([
       '!daemon-restart node1',
       'wait 30',
     ],
-    says: /web has 1 of 6 tasks running\. One of these is paused\./,
+    says: /web has 1 of 6 tasks running\./,
     never: /No task is running/,
   },
   {

@@ -56,7 +56,7 @@ testSentences([
       docker('service create -d --name a --network tiny --replicas 3 nginx'),
       'wait 10',
     ],
-    says: /^2 tasks of a stay Preparing, because their nodes have no address on its network\..*tiny/,
+    says: /^2 tasks of a stay Preparing, waiting for a network address\..*tiny/,
   },
   {
     name: 'a full subnet leaves tasks New and others Preparing',

@@ -1,32 +1,28 @@
 import { plural, t } from '@lingui/core/macro';
 import type { FindingFigures } from '../../../protocol/finding.ts';
-import { servicePs } from '../../words/findings/service-words.ts';
-import { sentences, type Words } from '../../words/findings/words.ts';
+import { taskStateText } from '../../words/docker-terms.ts';
+import type { Explanation, Words } from '../../words/findings/words.ts';
 import { allocationFailureText } from '../../words/reasons.ts';
 
 export const words: Words<'unallocated'> = ({ subject: { name: service }, figures }) => {
   const { task, count } = figures;
+  const state = taskStateText(figures.isOfNode ? 'preparing' : 'new');
   return {
-    symptom: figures.isOfNode
-      ? plural(count, {
-          one: `${task} stays Preparing, because its node has no address on its network.`,
-          other: `# tasks of ${service} stay Preparing, because their nodes have no address on its network.`,
-        })
-      : plural(count, {
-          one: `${task} stays New, waiting for a network address.`,
-          other: `# tasks of ${service} stay New, waiting for a network address.`,
-        }),
+    symptom: plural(count, {
+      one: `${task} stays ${state}, waiting for a network address.`,
+      other: `# tasks of ${service} stay ${state}, waiting for a network address.`,
+    }),
     ...allocationObstacle(figures),
-    command: servicePs(service),
   };
 };
 
-function allocationObstacle({ reason, ofNetwork }: FindingFigures['unallocated']): { cause: string; remedy: string } {
+function allocationObstacle({ reason, ofNetwork }: FindingFigures['unallocated']): Explanation {
   if (reason?.code === 'network-pending' && ofNetwork) {
     const { network } = reason;
     return {
-      cause: sentences(t`The network ${network} cannot be set up.`, allocationFailureText(ofNetwork)),
-      remedy: t`Remove the services on ${network}, and then the network. Create it again with -d overlay and a --subnet that no other network uses.`,
+      cause: t`The network ${network} cannot be set up.`,
+      details: allocationFailureText(ofNetwork),
+      remedy: t`Remove the services on ${network}, and then the network. Create it again with \`-d overlay\` and a \`--subnet\` that no other network uses.`,
     };
   }
   return {

@@ -5,20 +5,19 @@ testSentences([
     name: 'only a replaced task reaches db',
     start: 'blog',
     moves: ['wait 0.5', '!cable-cut node1', 'wait 80', '!cable-mend node1', 'wait 2'],
-    says: /blogstack_app\.1 fails its health check.*why it cannot reach db/,
-    never: /It reaches db again/,
+    says: /blogstack_app\.1 fails its health check.*can reach db/,
   },
   {
     name: 'a health check fails because the database is gone',
     start: 'blog',
     moves: ['!power-off node2', 'wait 120'],
-    says: /unhealthy.*First find out why it cannot reach/,
+    says: /unhealthy.*First check that it can reach/,
   },
   {
     name: 'the service that an unhealthy one needs is back',
     start: 'blog',
     moves: ['!power-off node2', 'wait 110', '!power-on node2', 'wait 15'],
-    says: /stopped as unhealthy.*It reaches db again/,
+    says: /stopped as unhealthy.*can reach db/,
   },
   {
     name: 'a health check takes too long',
@@ -32,16 +31,6 @@ testSentences([
     name: 'a health check needs a shell that the image lacks',
     moves: [docker('service create -d --name w --health-cmd true --health-interval 2s traefik/whoami'), 'wait 30'],
     says: /The image has no shell/,
-  },
-  {
-    name: 'several tasks fail their health check',
-    moves: [
-      docker(
-        'service create -d --name api --replicas 3 --health-cmd false --health-interval 2s --health-retries 30 nginx',
-      ),
-      'wait 10',
-    ],
-    says: /fails its health check\. 2 more tasks have failed the check/,
   },
   {
     name: 'a check passes while its task is being stopped as unhealthy',

@@ -36,7 +36,7 @@ testSentences([
       docker('service update -d --force web'),
       'wait 60',
     ],
-    says: /No constraint rules out node2, but it is not available.*Make node2 available/,
+    says: /Not available: node2.*Make node2 available/,
     never: /--label-add/,
   },
   {
@@ -54,7 +54,7 @@ testSentences([
     name: 'a node fails that is too small anyway',
     moves: [docker('service update -d --reserve-memory 100G web'), 'wait 40', '!power-off node4', 'wait 40'],
     says: /Reserve less/,
-    never: /rules out node4/,
+    never: /Not available: node4/,
   },
   {
     name: 'Pending tasks still have the old reservation',
@@ -76,7 +76,7 @@ testSentences([
       'wait 10',
     ],
     says: /Raise --replicas-max-per-node/,
-    never: /rules out node4/,
+    never: /Not available: node4/,
   },
   {
     name: 'a constraint is about no node label',
@@ -94,7 +94,7 @@ testSentences([
       docker('node update --availability drain node4'),
       'wait 5',
     ],
-    says: /Bring node4 back\. Run docker node update --availability active node4/,
+    says: /Run docker node update --availability active node4\. node4 has to be Ready again/,
   },
   {
     name: 'a paused update has not reached a Pending task whose constraint was removed',
@@ -106,7 +106,7 @@ testSentences([
       docker('service update -d --constraint-rm node.role==wroker --image nginx:typo web'),
       'wait 30',
     ],
-    says: /stays Pending.*previous spec.*First get the paused update going/,
+    says: /stays Pending.*previous spec.*paused or stuck, fix that first/,
   },
   {
     name: 'the only node that meets a constraint is full',
@@ -138,17 +138,6 @@ testSentences([
     ],
     says: /still ha(s|ve) the previous spec/,
     never: /--update-parallelism/,
-  },
-  {
-    name: 'Pending tasks have two specs',
-    moves: [
-      docker('service create -d --name a --replicas 3 --constraint node.role==manger nginx'),
-      'wait 10',
-      docker('node update --availability drain node4'),
-      docker('service update -d --constraint-rm node.role==manger --constraint-add node.hostname==node4 a'),
-      'wait 40',
-    ],
-    says: /2 of them are older than the latest change of the spec/,
   },
   {
     name: 'the only node with room is Down',
@@ -232,7 +221,7 @@ testSentences([
       docker('node update --label-add a=1 node4'),
       'wait 5',
     ],
-    says: /Reserve less, or add a node with more room that meets its constraints\.$/,
+    says: /Reserve less, or add a node with more room that suits the service\.$/,
   },
   {
     name: 'a paused node loses the label that a task needs',
@@ -298,7 +287,7 @@ testSentences([
       docker('service create -d --name big --constraint node.hostname==node4 --reserve-memory 64G nginx'),
       'wait 10',
     ],
-    says: /add a node with more room that meets its constraints/,
+    says: /add a node with more room that suits the service/,
   },
   {
     name: 'a start-first update has a constraint that no node meets',
@@ -334,7 +323,7 @@ testSentences([
       docker('service update -d --update-order start-first --image nginx:1.27 big'),
       'wait 40',
     ],
-    says: /With start-first, the old task keeps its ports, its reservations/,
+    says: /With start-first, the old task keeps its place/,
   },
   {
     name: 'start-first is not blamed if the replicas fit in no order',
@@ -380,8 +369,8 @@ testSentences([
       docker('service update -d --constraint-rm node.role==wroker web'),
       'wait 300',
     ],
-    says: /First get the stuck update going again/,
-    never: /Wait until the update|until their turn comes/,
+    says: /paused or stuck, fix that first/,
+    never: /until their turn comes/,
   },
   {
     name: 'a global service would retake the port',
@@ -429,7 +418,6 @@ testSentences([
       docker('service update -d --update-order start-first --image nginx:1.27 h'),
       'wait 25',
     ],
-    says: /2 tasks of h stay Pending.*They still have the previous spec.*One more task is Pending for now/,
-    never: /Wait until the update/,
+    says: /2 tasks of h stay Pending.*They still have the previous spec/,
   },
 ]);

@@ -1,17 +1,21 @@
 import { plural, t } from '@lingui/core/macro';
-import type { Finding, FindingFigures } from '../../../protocol/finding.ts';
+import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { SchedulerFilter } from '../../../protocol/reasons.ts';
-import { constraintRemedy, servicePs, taskName } from '../../words/findings/service-words.ts';
-import { sentences, type Words } from '../../words/findings/words.ts';
+import { activate, type Remedy, run, stepsOf } from '../../words/findings/remedy.ts';
+import { constraintRemedy, taskName } from '../../words/findings/service-words.ts';
+import { type Prevention, sentences, type Words } from '../../words/findings/words.ts';
 import { requirementText } from '../../words/reasons.ts';
-import { listOf } from '../../words/wording.ts';
+import { code, listOf } from '../../words/wording.ts';
 
-export const words: Words<'unschedulable'> = ({ subject: { name: service }, figures }, cause) => {
-  const { count, error, outdated = 0, recent = 0 } = figures;
+type Figures = FindingFigures['unschedulable'];
+
+export const words: Words<'unschedulable'> = ({ subject: { name: service }, figures }) => {
+  const { count, error, isGlobal, isRuledOut } = figures;
   const task = taskName(figures.task, null);
-  const reasons = updateObstacle(service, figures) ?? refusals(figures, cause);
+  const filters: SchedulerFilter[] = isRuledOut ? [...figures.filters, 'constraints'] : figures.filters;
+  const [cause = '', ...details] = [...reasons(figures, filters), t`Scheduler: “${error}”.`].filter(Boolean);
   return {
-    symptom: figures.isGlobal
+    symptom: isGlobal
       ? plural(count, {
           one: `${task} stays Pending, because its node does not suit it.`,
           other: `# tasks of ${service} stay Pending, because their nodes do not suit them.`,
@@ -20,123 +24,109 @@ export const words: Words<'unschedulable'> = ({ subject: { name: service }, figu
           one: `${task} stays Pending, because no node suits it.`,
           other: `# tasks of ${service} stay Pending, because no node suits them.`,
         }),
-    cause: sentences(
-      reasons.cause,
-      t`Scheduler: ${error}.`,
-      outdated > 0 &&
-        plural(outdated, {
-          one: 'One of them is older than the latest change of the spec.',
-          other: '# of them are older than the latest change of the spec.',
-        }),
-      recent > 0 &&
-        plural(recent, { one: 'One more task is Pending for now.', other: '# more tasks are Pending for now.' }),
-    ),
-    command: servicePs(service),
-    remedy: reasons.remedy,
+    cause,
+    details: sentences(...details),
+    remedy: remedyFor(service, figures, filters),
+    prevention: (isUpdate) => roomFor(figures.filters, isUpdate),
   };
 };
 
-function updateObstacle(
-  service: string,
-  { count, recent, isOutdated, isPaused, isBehindOld }: FindingFigures['unschedulable'],
-): { cause: string; remedy: string } | null {
-  if (isOutdated)
-    return {
-      cause: plural(count, { one: 'It still has the previous spec.', other: 'They still have the previous spec.' }),
-      remedy: isPaused
-        ? t`First get the paused update going again.`
-        : recent
-          ? t`The update or the rollback goes on only once its own new tasks have found a node.`
-          : t`Wait until the update or the rollback reaches them.`,
-    };
-  if (!isBehindOld) return null;
-  return {
-    cause: t`With start-first, the old task keeps its ports, its reservations and its place on the node until the new one runs.`,
-    remedy: t`If nothing has changed since this update, run docker service rollback ${service}, and then update it with --update-order stop-first. Otherwise create the service again with that order. Either helps only if the nodes have room for all replicas.`,
-  };
+const asked = ({ requirements }: Figures, ...codes: string[]): string[] =>
+  requirements.filter((one) => codes.includes(one.code)).map(requirementText);
+
+/** Docker's message counts the nodes that each filter refused. These sentences, some empty, add what the task asks for. */
+function reasons(figures: Figures, filters: readonly SchedulerFilter[]): string[] {
+  const [count, crowded] = [figures.count, listOf(figures.crowded ?? [])];
+  if (figures.isOutdated)
+    return [plural(count, { one: 'It still has the previous spec.', other: 'They still have the previous spec.' })];
+  if (figures.isBehindOld) return [t`With \`start-first\`, the old task keeps its place until the new one runs.`];
+  const [drained, paused, down] = ['drain', 'pause', 'down'].map((state) =>
+    listOf(figures.unavailable.filter(({ is }) => is === state).map(({ node }) => node)),
+  );
+  const constraints = filters.includes('constraints') && listOf(asked(figures, 'constraint').map((one) => code(one)));
+  const resources = filters.includes('resources') && listOf(asked(figures, 'memory', 'cpus', 'generic'));
+  return [
+    drained ? t`Suitable but drained: ${drained}.` : '',
+    paused ? t`Suitable but paused: ${paused}.` : '',
+    down ? t`Suitable but Down: ${down}.` : '',
+    crowded && t`Not available: ${crowded}.`,
+    resources && !figures.isRuledOut ? t`Reserved per task: ${resources}.` : '',
+    filters.includes('host-ports') ? t`A host-mode port allows one task per node.` : '',
+    filters.includes('max-replicas') ? t`The service limits its replicas per node.` : '',
+    filters.includes('platform') ? t`The image is built for another platform.` : '',
+    constraints ? t`Required: ${constraints}.` : '',
+  ];
 }
 
-function returnRemedy(node: string, absence: Finding | undefined): string {
-  if (absence?.code !== 'node-down' || absence.subject.name !== node) return t`Bring ${node} back.`;
-  const { agent, outage, isRepaired } = absence.figures;
-  if (isRepaired) return '';
-  return agent || outage === 'partition'
-    ? t`${node} runs. Remove what keeps the managers from hearing it.`
-    : t`Bring ${node} back.`;
-}
-
-/** Docker's message counts the nodes that each filter refused. These sentences add what the task asks for. */
-function refusals(
-  {
-    isGlobal,
-    isConstrained,
-    isRuledOut,
-    isAtLimit,
-    filters: reported,
-    requirements,
-    unavailable,
-    crowded = [],
-    portRival: rival,
-  }: FindingFigures['unschedulable'],
-  absence: Finding | undefined,
-): {
-  cause: string;
-  remedy: string;
-} {
-  const filters: SchedulerFilter[] = isRuledOut ? [...reported, 'constraints'] : reported;
-  const asked = (...codes: string[]): string =>
-    listOf(requirements.filter(({ code }) => codes.includes(code)).map(requirementText));
-  const [constraints, resources] = [asked('constraint'), asked('memory', 'cpus', 'generic')];
-  const named = (is: string): string[] => unavailable.filter((node) => node.is === is).map(({ node }) => node);
-  const [drained, paused, down] = [listOf(named('drain')), listOf(named('pause')), listOf(named('down'))];
+function remedyFor(service: string, figures: Figures, filters: readonly SchedulerFilter[]): Remedy {
+  const { isGlobal, isOutdated, isBehindOld, isAtLimit, unavailable, crowded = [], portRival: rival } = figures;
+  if (isOutdated) return t`The update or the rollback has to go on. If it is paused or stuck, fix that first.`;
+  if (isBehindOld)
+    return [
+      t`Check that the nodes have room for all replicas, and that nothing has changed since this update.`,
+      run(`docker service rollback ${service}`, { when: 'advice-followed' }),
+      t`Repeat the update with \`--update-order stop-first\`, or create the service again with that order.`,
+    ];
   // These filters see only nodes that meet the constraints.
   const hasCandidate =
     unavailable.length + crowded.length > 0 ||
     filters.some((one) => one === 'platform' || one === 'host-ports' || one === 'max-replicas');
   const nodes = listOf(crowded);
-  const node = unavailable[0]?.node;
-  const states = unavailable.filter((one) => one.node === node).map(({ is }) => is);
-  const [isDown, isClosed] = [states.includes('down'), states.some((is) => is !== 'down')];
-  const remedies: Record<SchedulerFilter, string> = {
-    ready: sentences(
+  const remedies: Record<SchedulerFilter, Remedy> = {
+    ready: [
       nodes && t`Make ${nodes} available again.`,
-      node && isDown && returnRemedy(node, absence),
-      node && isClosed && t`Run docker node update --availability active ${node}.`,
-    ),
+      unavailable
+        .filter(({ node }) => node === unavailable[0]?.node)
+        .map(({ node, is }) => (is === 'down' ? t`${node} has to be Ready again.` : activate(node))),
+    ],
     resources: isGlobal
       ? t`Reserve less. A global task cannot move to a node with more room.`
-      : isConstrained
-        ? t`Reserve less, or add a node with more room that meets its constraints.`
-        : t`Reserve less, or add a node with more room.`,
+      : t`Reserve less, or add a node with more room that suits the service.`,
     plugins: t`Install the plugin on a node, or use another driver.`,
-    constraints: hasCandidate
-      ? ''
-      : sentences(
-          constraintRemedy(constraints),
-          filters.includes('ready') && t`That node must also be Ready and Active.`,
-        ),
+    constraints: !hasCandidate && [
+      constraintRemedy(asked(figures, 'constraint').join()),
+      filters.includes('ready') && t`That node must also be Ready and Active.`,
+    ],
     platform: t`Use an image or tag for their platform, or add a node that matches the image.`,
     'host-ports': rival
-      ? t`A host-mode port allows one task per node, and ${rival} publishes the same port. Give one of the two services another port.`
-      : t`A host-mode port allows one task per node. Run fewer replicas, or publish the port through the routing mesh.`,
-    'max-replicas': t`Raise --replicas-max-per-node, run fewer replicas, or add a node that suits the service.`,
+      ? t`${rival} publishes the same port. Give one of the two services another port.`
+      : t`Run fewer replicas, or publish the port through the routing mesh.`,
+    'max-replicas': t`Raise \`--replicas-max-per-node\`, run fewer replicas, or add a node that suits the service.`,
     volumes: t`Make the volume available on a node.`,
   };
-  return {
-    cause: sentences(
-      drained && t`Suitable but drained: ${drained}.`,
-      paused && t`Suitable but paused: ${paused}.`,
-      down && t`Suitable but Down: ${down}.`,
-      nodes &&
-        plural(crowded.length, {
-          one: `No constraint rules out ${nodes}, but it is not available.`,
-          other: `No constraint rules out ${nodes}, but they are not available.`,
-        }),
-      filters.includes('constraints') && constraints && t`Required: ${constraints}.`,
-      filters.includes('resources') && resources && t`Reserved per task: ${resources}.`,
-    ),
-    remedy:
-      sentences(...filters.map((filter) => remedies[filter]), isAtLimit && remedies['max-replicas']) ||
-      t`Add a node, or make one available.`,
-  };
+  const steps = stepsOf([filters.map((filter) => remedies[filter]), isAtLimit && remedies['max-replicas']]);
+  return steps.length > 0 ? steps : t`Add a node, or make one available.`;
+}
+
+/** Constraints come last, because the other filters only see the nodes that meet them. */
+function roomFor(filters: readonly SchedulerFilter[], isUpdate: boolean): Prevention | null {
+  const isFull = filters.some((filter) => ['host-ports', 'max-replicas', 'resources'].includes(filter));
+  if (isUpdate && isFull)
+    return {
+      remedy: t`Use \`order: stop-first\`, so that the old task makes room for the new one.`,
+      setting: ['deploy', 'update_config', 'order'],
+    };
+  if (filters.includes('max-replicas'))
+    return {
+      remedy: t`Raise \`max_replicas_per_node\`, run fewer replicas, or add a node that suits the service.`,
+      setting: ['deploy', 'placement', 'max_replicas_per_node'],
+    };
+  if (filters.includes('host-ports'))
+    return {
+      remedy: t`A host-mode port allows one task per node. Use \`mode: global\`, run fewer replicas, or publish the port through the routing mesh.`,
+      setting: ['ports'],
+    };
+  if (filters.includes('resources'))
+    return {
+      remedy: t`Reserve less, or add a node, so that the others have room for the tasks of any one.`,
+      setting: ['deploy', 'resources', 'reservations'],
+    };
+  if (filters.includes('constraints'))
+    return {
+      remedy: t`Remove the constraint, or let a second node meet it.`,
+      setting: ['deploy', 'placement', 'constraints'],
+    };
+  return filters.every((filter) => filter === 'ready')
+    ? { remedy: t`Add a node that can take over.`, setting: null }
+    : null;
 }

@@ -44,7 +44,7 @@ testSentences([
       '!disk-mend node2',
       'wait 30',
     ],
-    says: /is paused\. A new task failed: No such image/,
+    says: /is paused\. A new task failed: “No such image/,
     never: /because the disk/,
   },
   {
@@ -55,12 +55,12 @@ testSentences([
       docker('service update -d --image nginx:oops --update-failure-action rollback web'),
       'wait 12',
     ],
-    says: /rollback of web is paused\. A new task failed: No such image: nginx:typo/,
+    says: /rollback of web is paused\. A new task failed: “No such image: nginx:typo/,
   },
   {
     name: 'a new task of an update is killed',
     moves: [docker('service update -d --image nginx:1.27 web'), 'wait 6', docker('kill $(docker ps -q)', 2), 'wait 40'],
-    says: /is paused\. A new task was ended from outside.*To start over, run docker service update --force web/,
+    says: /is paused\. A new task was ended from outside.*Run docker service update --force web/,
   },
   {
     name: 'a killed task has paused the update',
@@ -96,7 +96,7 @@ testSentences([
       docker('service update -d --image nginx:1.27 --update-failure-action rollback web'),
       'wait 40',
     ],
-    says: /--force web finishes the rollback/,
+    says: /rollback of web is paused.*--force web/,
   },
   {
     name: 'a drain pauses an update',

@@ -8,7 +8,7 @@ testSentences([
       '!power-off node5',
       'wait 60',
     ],
-    says: /An update of web failed, and Swarm has rolled it back\. A new task failed: No such image/,
+    says: /An update of web failed, and Swarm has rolled it back\. A new task failed: “No such image/,
   },
   {
     name: 'a rollback undoes only a later scale',

@@ -1,27 +1,24 @@
 import { t } from '@lingui/core/macro';
-import { servicePs, waitText } from '../../words/findings/service-words.ts';
-import { sentences, type Words } from '../../words/findings/words.ts';
+import { forceUpdate } from '../../words/findings/remedy.ts';
+import { waitText } from '../../words/findings/service-words.ts';
+import type { Words } from '../../words/findings/words.ts';
 
 export const words: Words<'update-running'> = ({
   subject: { name: service },
   figures: { isRollback, hasLeader, awaits, isUnreported, isIdle },
   severity,
 }) => {
-  const { task = '', node = '' } = awaits ?? {};
   const isStuck = severity === 'problem';
   if (isIdle)
     return {
       symptom: t`The rollback of ${service} has no task to replace.`,
-      cause: t`Its tasks were created with the restored spec. No updater had to run, so Docker does not report the rollback as completed.`,
-      command: servicePs(service),
-      remedy: '',
+      cause: t`Its tasks already have the restored spec, so Docker never reports it as completed.`,
     };
   if (isUnreported && !isStuck)
     return {
       symptom: t`The update of ${service} is unfinished.`,
       cause: t`A later command has cleared its status, so Docker reports neither its end nor a pause.`,
-      command: servicePs(service),
-      remedy: t`If no more tasks are replaced, start over with docker service update --force ${service}.`,
+      remedy: [t`Check that no more tasks are being replaced.`, forceUpdate(service, 'advice-followed')],
     };
   const going = isRollback ? t`${service} is being rolled back.` : t`${service} is being updated.`;
   return {
@@ -32,10 +29,8 @@ export const words: Words<'update-running'> = ({
       : hasLeader
         ? going
         : t`The update of ${service} waits for a leader.`,
-    cause: sentences(awaits && waitText(task, node), isStuck && t`A replacement on another node does not count.`),
-    command: servicePs(service),
-    remedy: isStuck
-      ? t`Once an available node suits the service and nothing else is wrong with it, start over with docker service update --force ${service}.`
-      : '',
+    cause: awaits ? waitText(awaits.node) : '',
+    details: isStuck && t`A replacement on another node does not count.`,
+    remedy: isStuck && forceUpdate(service, 'node-suits'),
   };
 };

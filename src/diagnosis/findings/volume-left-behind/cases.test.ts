@@ -10,7 +10,7 @@ testSentences([
       docker('service update -d --constraint-rm node.hostname==node4 --constraint-add node.hostname==node5 v'),
       'wait 20',
     ],
-    says: /First remove any constraint that rules out node4/,
+    says: /node4 is Ready and Active, and that no constraint rules it out/,
   },
   {
     name: 'a task moves twice',
@@ -106,7 +106,7 @@ testSentences([
       `!${fault}`,
       'wait 40',
     ],
-    says: /with a new volume named dat\. Whatever it had stored on node\d is gone/,
+    says: /its data on node\d is gone/,
     never: /manager has to be demoted/,
   })),
 ]);

@@ -27,6 +27,6 @@ testSentences([
   {
     name: 'a rule drops VXLAN from one node',
     moves: [dropFrom('node4', 105, 'udp', 4789), 'wait 5'],
-    says: /A firewall on node4 blocks port 4789\/udp from node5\..*no such packet from node5 reaches node4/,
+    says: /A firewall on node4 blocks port 4789\/udp from node5\..*overlay traffic/,
   },
 ]);

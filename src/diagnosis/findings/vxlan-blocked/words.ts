@@ -1,17 +1,12 @@
 import { t } from '@lingui/core/macro';
-import { firewallText, listRules, openPort } from '../../words/findings/network-words.ts';
+import { firewallText, listRules } from '../../words/findings/network-words.ts';
 import type { Words } from '../../words/findings/words.ts';
-import { listOf } from '../../words/wording.ts';
 
-export const words: Words<'vxlan-blocked'> = ({ subject: { name: node }, figures: { port, by, from } }) => {
-  const senders = listOf(from ?? []);
-  return {
-    symptom: firewallText(node, `${port}/udp`, from),
-    cause: from
-      ? t`That port carries overlay traffic as VXLAN, so no such packet from ${senders} reaches ${node}. The managers do not check that port.`
-      : t`That port carries overlay traffic as VXLAN, so no such packet from another node reaches ${node}. The managers do not check that port.`,
-    command: listRules(by),
-    host: node,
-    remedy: openPort(node, `${port}/udp`, by),
-  };
-};
+export const words: Words<'vxlan-blocked'> = ({ subject: { name: node }, figures: { port, by, from } }) => ({
+  symptom: firewallText(node, `${port}/udp`, from),
+  cause: t`That port carries overlay traffic (VXLAN) between containers on different nodes.`,
+  details: t`The managers do not check that port.`,
+  command: listRules(by),
+  host: node,
+  remedy: { is: 'open-port', node, port: `${port}/udp`, by },
+});

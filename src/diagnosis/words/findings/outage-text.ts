@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro';
 import type { NodeOutage } from '../../../protocol/finding.ts';
 import { listOf } from '../wording.ts';
+import { REMOVE_NODE, run, type Step } from './remedy.ts';
 
 export function outageText(node: string, outage: NodeOutage): string {
   switch (outage) {
@@ -55,26 +56,26 @@ export function outageReason(outage: NodeOutage): string {
   }
 }
 
-export function outageRemedy(node: string, outage: NodeOutage | null): string {
+export function outageRemedy(node: string, outage: NodeOutage | null): Step {
   switch (outage) {
     case 'power':
-      return t`Power on ${node}: docker-machine start ${node}.`;
+      return { is: 'power-on', node };
     case 'daemon':
-      return t`Start the daemon on ${node}: sudo systemctl start docker. If that fails, check /etc/docker/daemon.json.`;
+      return { is: 'start-daemon', node };
     case 'paused':
-      return t`Resume the daemon on ${node}: sudo pkill -CONT dockerd.`;
+      return { is: 'resume-daemon', node };
     case 'cable':
-      return t`Reconnect ${node}.`;
+      return { is: 'reconnect', node };
     case 'partition':
-      return t`Restore the links to ${node}.`;
+      return { is: 'restore-links', node };
     case 'locked':
-      return t`Run docker swarm unlock on ${node}, with the key that was valid when it stopped.`;
+      return t`Run \`docker swarm unlock\` on ${node}, with the key that was valid when it stopped.`;
     case 'error':
-      return t`Read the error with docker info on ${node}, remove its cause, and restart the daemon.`;
+      return t`Read the error with \`docker info\` on ${node}, remove its cause, and restart the daemon.`;
     case 'left':
     case 'state-lost':
     case 'machine-removed':
-      return t`Remove its entry: docker node rm ${node}.`;
+      return run(REMOVE_NODE, { node });
     case null:
       return t`Check that ${node} is on, that its Docker daemon runs, and that it reaches port 2377 of a manager.`;
   }

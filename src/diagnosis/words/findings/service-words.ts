@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import type { QuietEnd } from '../../../protocol/story.ts';
 import { isNumbered } from '../../../protocol/task-slot.ts';
 import { errorText } from '../docker-terms.ts';
+import { type Remedy, run } from './remedy.ts';
 import { sentences } from './words.ts';
 
 /** Names a task at the start of a sentence. That of a global service has no number, so its node tells it from the service. */
@@ -18,24 +19,22 @@ export const constraintRemedy = (constraints = ''): string =>
   sentences(
     t`One node has to meet all constraints. Compare them with each node's role, name and labels, and change one or the other.`,
     (constraints === '' || constraints.includes('node.labels.')) &&
-      t`docker node update --label-add gives a node a label.`,
+      t`\`docker node update --label-add KEY=VALUE NODE\` gives a node a label.`,
   );
 
 export const servicePs = (service: string): string => `docker service ps --no-trunc ${service}`;
 
-export const stackFileRemedy = (): string => t`Put the change in the stack file too, or the next deployment undoes it.`;
+export const waitText = (node: string): string =>
+  t`It waits for a task on ${node}, which does not answer, and has no time limit.`;
 
-export const waitText = (task: string, node: string): string =>
-  isNumbered(task)
-    ? t`It waits for ${task} on ${node}, which does not answer, and has no time limit.`
-    : t`It waits for its task on ${node}, which does not answer, and has no time limit.`;
+export const shareStorage = (): string =>
+  t`Keep the data on storage that all nodes share, such as a volume with the \`driver_opts\` of an NFS server (\`type: nfs\`, \`o: addr=SERVER\`, \`device: :/PATH\`). Two tasks of a database must never run on it at once.`;
 
-export const pinRemedy = (service: string, from: string, isConstrained = false): string =>
-  sentences(
-    isConstrained && t`First remove any constraint that rules out ${from}.`,
-    t`Once ${from} is Ready and Active, keep the service with its data: docker service update --constraint-add node.hostname==${from} ${service}. Or use storage that all nodes share.`,
-    t`Nothing that it has written on another node moves with it.`,
-  );
+export const pinRemedy = (service: string, from: string): Remedy => [
+  t`To keep the service with that data, make sure that ${from} is Ready and Active, and that no constraint rules it out.`,
+  run(`docker service update --constraint-add node.hostname==${from} ${service}`, { when: 'advice-followed' }),
+  t`In a stack, put that in the file too. Nothing written on another node moves with it. Storage that all nodes share needs no constraint.`,
+];
 
 /** Returns an empty string if no task of the update is known to have failed. */
 export function newTaskFailure({ error: message, end }: { error: string; end?: QuietEnd }): string {
@@ -45,7 +44,7 @@ export function newTaskFailure({ error: message, end }: { error: string; end?: Q
   if (end === 'drained') return t`A new task was stopped, because its node was drained.`;
   if (end === 'down') return t`A new task was given up, because its node was marked Down.`;
   const error = errorText(message);
-  if (error) return t`A new task failed: ${error}.`;
+  if (error) return t`A new task failed: “${error}”.`;
   if (!end) return '';
   return end === 'unhealthy' ? t`A new task failed its health check.` : t`A new task ended with code 0.`;
 }

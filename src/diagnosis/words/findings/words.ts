@@ -1,21 +1,45 @@
 /** The shape of a finding's words. Each is a whole sentence, or empty if there is nothing to say. */
+
 import type { Finding, FindingCode, FindingOf } from '../../../protocol/finding.ts';
+import type { Remedy } from './remedy.ts';
 
 export interface FindingWords {
   symptom: string;
   /** One sentence on why it is so, or on what follows from it. With the symptom it makes the caption, of about 25 words. */
   cause: string;
   /** Further sentences, which the problem list has room for. */
-  details?: string;
-  /** The command that shows it on a real swarm. */
-  command: string;
+  details?: string | false | null;
+  /** The command that shows it on a real swarm. Absent: the list of the service's tasks, or that of the nodes. */
+  command?: string;
   /** The host to run the command on. Absent: any manager. */
   host?: string;
-  remedy: string;
+  remedy?: Remedy;
+  /** For the failure test. `isUpdate`: its experiment updates the service. Null if the remedy is all there is. */
+  prevention?(isUpdate: boolean): Prevention | null;
 }
 
-/** `cause` is the finding that this one follows from, if any. */
-export type Words<Code extends FindingCode> = (finding: FindingOf<Code>, cause: Finding | undefined) => FindingWords;
+export type Explanation = Omit<FindingWords, 'symptom'>;
+
+/** A change to the stack file or the swarm that keeps a finding from arising. */
+export interface Prevention {
+  remedy: string;
+  /** The keys, below the service, of the setting that it is about. Null if it is about the swarm and not the file. */
+  setting: readonly string[] | null;
+}
+
+/** `cause` is the finding that this one follows from, if any. `findings` are all current ones. */
+export type Words<Code extends FindingCode> = (
+  finding: FindingOf<Code>,
+  cause: Finding | undefined,
+  findings: readonly Finding[],
+) => FindingWords;
 
 export const sentences = (...parts: readonly (string | false | null | undefined)[]): string =>
   parts.filter(Boolean).join(' ');
+
+/** Reads the advice that Why shows too: a cause, any details, and a remedy. */
+export const explanationOf = ([cause = '', ...rest]: readonly string[]): Explanation => ({
+  cause,
+  details: sentences(...rest.slice(0, -1)),
+  remedy: rest.at(-1),
+});

@@ -32,7 +32,7 @@ describe('a mistyped image', () => {
     deploy('site: {image: ngnix:1.27}'),
   ])('gets a suggestion: %s', async (move) => {
     const reader = await play(move, 'wait 30');
-    expect(reader.caption, reader.transcript).toContain('Did you mean nginx:1.27?');
+    expect(reader.caption, reader.transcript).toContain('did you mean nginx:1.27?');
   });
 
   it('gets none if no well-known image is near', async () => {
@@ -43,8 +43,8 @@ describe('a mistyped image', () => {
 
 describe('a volume that cannot be mounted', () => {
   it.each([
-    ['type=nfs,volume-opt=device=:/srv,volume-opt=o=addr=192.168.99.101', 'the NFS volume: connection refused.'],
-    ['type=none,volume-opt=device=/mnt/data,volume-opt=o=bind', 'the volume: no such file or directory.'],
+    ['type=nfs,volume-opt=device=:/srv,volume-opt=o=addr=192.168.99.101', 'the NFS volume: “connection refused”.'],
+    ['type=none,volume-opt=device=/mnt/data,volume-opt=o=bind', 'the volume: “no such file or directory”.'],
   ])('is named with its cause: %s', async (options, words) => {
     const reader = await play(
       `node1: docker service create -d --name site --mount src=files,dst=/srv,volume-opt=${options} nginx`,
@@ -86,7 +86,7 @@ describe('.env', () => {
 
   it('explains a stack file that does not load without it', async () => {
     const reader = await play('node1: echo TAG=1.27 > .env', deploy('app: {image: "nginx:$TAG"}'));
-    expect(reader.caption).toContain('The stack file needs TAG.');
+    expect(reader.caption).toContain('The stack file needs TAG,');
     await reader.play(deploy('app: {image: "nginx:$TAG", colour: red}'));
     expect(has(reader, 'command-refused')).toBe(false);
   });
@@ -129,7 +129,7 @@ describe('a local rebuild', () => {
     await reader.play(build('two'));
     expect(reader.caption).toContain('app:latest was built on node1, but tasks of app still run the old image.');
     await reader.play('node1: docker service update -d --image app app', 'wait 3');
-    expect(reader.caption).toContain('Swarm saw no reason to replace a task');
+    expect(reader.caption).toContain('so nothing was replaced');
     await reader.play('node1: docker service update -d --force app');
     expect(has(reader, 'image-rebuilt')).toBe(false);
   });
@@ -269,7 +269,7 @@ describe('a command that hangs', () => {
     await reader.play('wait 4');
     expect(reader.caption).toContain('node3 got no answer from a leader in time.');
     await reader.play('wait 10', 'node3: docker node ls');
-    expect(reader.caption).toContain('node3 knew of no leader.');
+    expect(reader.caption).toContain('node3 knew of no leader,');
   });
 
   it('is mentioned with the crash loop that it waits for', async () => {
@@ -345,20 +345,20 @@ describe('a refused command', () => {
     ['A manager that leaves still counts', 'node2: docker swarm leave'],
     ['keeps the mode', deploy('app: {image: nginx}'), deploy('app: {image: nginx, deploy: {mode: global}}')],
     ['A global service', 'node1: docker service create -d --name all --mode global nginx; docker service scale all=2'],
-    ['no service named wbe. A similar name is web.', 'node1: docker service scale wbe=3'],
-    ['no service named wbe', 'node1: docker service ps wbe'],
-    ['no service named wbe', 'node1: docker service logs wbe'],
-    ['no service named wbe', 'node1: docker service inspect wbe'],
-    ['no service named wbe', 'node1: docker service inspect --pretty wbe'],
-    ['no service named web.1. A similar name is web.', 'node1: docker service rm web.1'],
-    ['no service named app. A similar name is s_app.', deploy('app: {image: nginx}'), 'node1: docker service rm app'],
-    ['no image ngnix that node1 may pull. Did you mean nginx?', 'node1: docker run -d ngnix:1.27'],
-    ['Did you mean redis:7-alpine?', 'node1: docker pull redis:7-alpnie'],
-    ['no node named Node4. A similar name is node4.', 'node1: docker node promote Node4'],
+    ['wbe was not found: did you mean web?', 'node1: docker service scale wbe=3'],
+    ['wbe was not found', 'node1: docker service ps wbe'],
+    ['wbe was not found', 'node1: docker service logs wbe'],
+    ['wbe was not found', 'node1: docker service inspect wbe'],
+    ['wbe was not found', 'node1: docker service inspect --pretty wbe'],
+    ['web.1 was not found: did you mean web?', 'node1: docker service rm web.1'],
+    ['app was not found: did you mean s_app?', deploy('app: {image: nginx}'), 'node1: docker service rm app'],
+    ['ngnix was not found: did you mean nginx?', 'node1: docker run -d ngnix:1.27'],
+    ['did you mean redis:7-alpine?', 'node1: docker pull redis:7-alpnie'],
+    ['Node4 was not found: did you mean node4?', 'node1: docker node promote Node4'],
     ['no secret named kye', SECRET, 'node1: docker service create --secret kye nginx'],
     ['no config named page', 'node1: docker config rm page'],
     ['no task of a stack named web', 'node1: docker stack ps web'],
-    ['node1 found no network named bakc. A similar name is back.', NETWORK, 'node1: docker network rm bakc'],
+    ['bakc was not found: did you mean back?', NETWORK, 'node1: docker network rm bakc'],
     ['node1 has no container named web.5', 'node1: docker exec web.5 ls'],
     ['node1 has no volume named data', 'node1: docker volume rm data'],
     ['A rollback restores', 'node1: docker service rollback web'],

@@ -69,7 +69,7 @@ test.each([
   {
     name: 'a worker that fails without a quorum',
     moves: ['!power-off node2', '!power-off node3', 'wait 35', '!power-off node4', 'wait 5'],
-    told: [/^node4 is powered off\. The swarm has no quorum/, /^The swarm has no quorum.* Missing: node2 and node3\./],
+    told: [/^node4 is powered off\. The swarm has no quorum/, /^The swarm has no quorum.* Managers in contact: 1 of 3/],
     never: /Without node4|leader does not know/,
   },
   {
@@ -178,7 +178,7 @@ test.each([
   {
     name: 'an update that hands a task to a dead node',
     moves: ['!power-off node4', 'wait 1', docker('service update -d --image nginx:1.27 web'), 'wait 60'],
-    told: [/^The update of web is stuck\. It waits for web\.\d on node4/],
+    told: [/^The update of web is stuck\. It waits for a task on node4/],
     never: /update delay/,
   },
   {
@@ -276,7 +276,7 @@ test.each([
   {
     name: 'a crash loop in every slot',
     moves: [docker('service create -d --name c --replicas 5 alpine false'), 'wait 20'],
-    told: [/^5 tasks of c keep exiting with code 1/],
+    told: [/^Tasks of c keep exiting with code 1/],
   },
   {
     name: 'a rollback of a scaling',
@@ -289,13 +289,13 @@ test.each([
     told: [
       /^The leader, node1, has stopped its manager\. Its disk was too full/,
       /^node[23] cannot know yet/,
-      /^The disk of node1 is full\..* Its manager has stopped/,
+      /^The disk of node1 is full\. A manager stops/,
     ],
   },
   {
     name: 'a node that is Down, named once',
     moves: ['!power-off node4', 'wait 40', docker('node update --label-add a=b node5'), 'wait 1'],
-    told: [/^node4 is marked Down\. It is powered off\. docker service ls still counts its task as running\.$/],
+    told: [/^node4 is marked Down\. It is powered off\.$/],
   },
   {
     name: 'a split brain that heals',
@@ -307,7 +307,7 @@ test.each([
       '!links-mend node3',
       'wait 90',
     ],
-    told: [/lead separate swarms\. A new cluster was forced on node3.* only the swarm of node3\./, /have rejoined/],
+    told: [/lead separate swarms\. The page shows only the swarm of node3\./, /have rejoined/],
     never: /node3 has rejoined/,
   },
   {
@@ -337,7 +337,7 @@ test.each([
       move,
       'wait 40',
     ],
-    told: [/^A task of o is not replaced\. Its restart condition is none\./],
+    told: [/^o\.\d is not restarted\. Its restart condition is none\./],
     never: /replaces .*\bo\.\d|has ended/,
   })),
   {

@@ -5,6 +5,7 @@ import type { JSX, ReactNode } from 'react';
 import type { Experiment, FilePlace } from '../../../protocol/failure-test.ts';
 import { watchExperiment } from '../../actions/failure-test.ts';
 import { Button } from '../../components/button.tsx';
+import { WithCode } from '../../components/with-code.tsx';
 import { useFailureTest } from '../../state/failure-test.ts';
 import { type Card, cardsOf, type FailedExperiment, type PassedGroup, passedGroupsOf } from './group-experiments.ts';
 
@@ -97,11 +98,16 @@ function Failed(props: FailedExperiment & ShowsPlaces & { isAlike?: boolean }): 
       {failures.map((failure, index) => (
         <div key={`${failure.is} ${failure.service}`} className="space-y-1">
           <p>
-            {failure.symptom} {!isAlike && <span className="text-t2">{causeText(failure, experiment)}</span>}
+            {failure.symptom}{' '}
+            {!isAlike && (
+              <span className="text-t2">
+                <WithCode text={causeText(failure, experiment)} />
+              </span>
+            )}
           </p>
           {!failure.toldIn && failure.remedy && (
             <p>
-              <b>{t`Remedy:`}</b> {failure.remedy}
+              <b>{t`Remedy:`}</b> <WithCode text={failure.remedy} />
             </p>
           )}
           <div className="flex flex-wrap gap-1.5 empty:hidden">

@@ -4,6 +4,7 @@ import type { JSX } from 'react';
 import { causeOf, subjectOf, wordsOf } from '../../../diagnosis/findings/finding-words.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import { FindingEntry } from '../../actions/finding-entry.tsx';
+import { WithCode } from '../../components/with-code.tsx';
 import { ObjectLink } from './object-link.tsx';
 
 /** `own` are those about the object, among all current `findings`. */
@@ -20,7 +21,10 @@ export function FindingList({ own, findings }: Record<'own' | 'findings', readon
             <FindingEntry finding={finding} findings={findings} />
             {isNamedHere && (
               <p className="mt-1 text-body text-t2">
-                {t`Cause:`} <ObjectLink to={subjectOf(cause)}>{wordsOf(cause, findings).symptom}</ObjectLink>
+                {t`Cause:`}{' '}
+                <ObjectLink to={subjectOf(cause)}>
+                  <WithCode text={wordsOf(cause, findings).symptom} />
+                </ObjectLink>
               </p>
             )}
           </li>

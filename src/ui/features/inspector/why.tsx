@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import { ChevronRight } from 'lucide-react';
 import { useEffect, useState } from 'react';
 import { type EventId, isKind, type TraceEvent } from '../../../protocol/events.ts';
+import { WithCode } from '../../components/with-code.tsx';
 import { namesOf } from '../../narration/event-subjects.ts';
 import { RuleLine } from '../../narration/rule-line.tsx';
 import { sentenceText } from '../../narration/sentences.ts';
@@ -112,7 +113,11 @@ export function Answer({ question, own }: { question: Question; own: readonly Tr
   return (
     <>
       <h3 className="text-large font-[650] wrap-anywhere">{question.question}</h3>
-      {facts.length > 0 && <p className="mt-1 text-body wrap-anywhere">{facts.join(' ')}</p>}
+      {facts.length > 0 && (
+        <p className="mt-1 text-body wrap-anywhere">
+          <WithCode text={facts.join(' ')} />
+        </p>
+      )}
       <Chain chain={chain} ends={new Set(ends.map(({ id }) => id))} />
       {election ? <ElectionTable event={election} /> : decision && <Decision key={decision.id} event={decision} />}
       <RuleLine

@@ -5,6 +5,7 @@ import { History, TriangleAlert } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Obstacle } from '../../../course/dead-ends/obstacle.ts';
 import { Button } from '../../components/button.tsx';
+import { WithCode } from '../../components/with-code.tsx';
 import { singlePress } from '../../player/controls/single-press.ts';
 import { restoreCluster } from '../../player/play/lesson-state.ts';
 import { type RestoreReason, useObstacle } from '../../player/play/obstacle-store.ts';
@@ -48,7 +49,9 @@ function Warning({ obstacle: { isCertain, symptoms, remedy } }: { obstacle: Obst
   return (
     <div data-obstacle="" className="mt-1.5 space-y-1 rounded-control bg-danger-soft px-2.5 py-1.5">
       <ObstacleTitle isCertain={isCertain} />
-      <p>{[...symptoms, ...(showsRemedy && remedy ? [remedy] : [])].join(' ')}</p>
+      <p>
+        <WithCode text={[...symptoms, ...(showsRemedy && remedy ? [remedy] : [])].join(' ')} />
+      </p>
       <Button
         size="small"
         icon={History}
