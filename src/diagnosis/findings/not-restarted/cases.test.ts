@@ -15,7 +15,7 @@ testSentences([
       docker('service create -d --name h --restart-condition on-failure --health-cmd false --health-interval 2s nginx'),
       'wait 20',
     ],
-    says: /^h\.1 is not restarted\. Its restart condition is on-failure.*stopped it as unhealthy/,
+    says: /^h\.1 is not restarted\. Its restart condition is on-failure.*stopped it as unhealthy/s,
     never: /has finished with code 0/,
   },
   {
