@@ -147,6 +147,9 @@ export type Refusal =
   | 'mode-change'
   | 'not-replicated'
   | 'no-previous-spec'
+  | 'misplaced-option'
+  | 'option-after-image'
+  | 'outside-deploy'
   | 'depends-on-condition'
   | 'env-not-read';
 

@@ -1,6 +1,21 @@
 import { docker, joinSwarm, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 testSentences([
+  ...[
+    ['service create -v data:/data redis', /Use --mount source=VOLUME,target=PATH in place of -v/],
+    ['service create --restart always redis', /Use --restart-condition any in place of --restart/],
+    ['service create -it alpine', /-i belongs to docker run/],
+    ['service update -p 81:80 web', /Use --publish-add in place of -p/],
+    ['service update --constraint a==b web', /Use --constraint-add in place of --constraint/],
+    ['run --replicas 3 nginx', /--replicas belongs to docker service create/],
+    ['run alpine -it', /-it came after the image/],
+    ['service create --nonsense redis', /^A swarm of/],
+  ].map(([command, says]) => ({ name: `docker ${command}`, moves: [docker(command)], says })),
+  ...['replicas: 3', 'placement: {}'].map((key) => ({
+    name: `${key} stands outside deploy`,
+    moves: [`node1: echo 'services: { app: { image: nginx, ${key} } }' > s.yml`, docker('stack deploy -c s.yml s')],
+    says: /(replicas|placement) belongs under deploy:/,
+  })),
   {
     name: 'a network is in use by a service on another node',
     moves: [

@@ -14,6 +14,7 @@ import {
 import { DEMOTE, leave, type Remedy, run } from '../../words/findings/remedy.ts';
 import type { Explanation } from '../../words/findings/words.ts';
 import { listOf } from '../../words/wording.ts';
+import { counterpartOf } from './misplaced-options.ts';
 
 const explain = (cause: string, remedy: Remedy, command?: string, host?: string): Explanation => ({
   cause,
@@ -28,6 +29,11 @@ const joinRemedy = (node: string): Remedy => [
   run(JOIN_TOKEN),
   t`On a manager, that prints the whole command for ${node}, with the address that it has to reach.`,
 ];
+
+function counterpartText(given: string, name: string): string {
+  const { option, command = '' } = counterpartOf(given, name) ?? {};
+  return option ? t`Use \`${option}\` in place of \`${name}\`.` : t`The option \`${name}\` belongs to \`${command}\`.`;
+}
 
 /** `node` is the host whose daemon the command was for. */
 export function explainRefusal(
@@ -340,6 +346,16 @@ export function explainRefusal(
         t`Update the service to the settings that you want.`,
         '',
       );
+    case 'misplaced-option':
+      return explain(counterpartText(command, name), null, `${command} --help`);
+    case 'option-after-image':
+      return explain(
+        t`\`${name}\` came after the image, so Docker took it for the container's command.`,
+        t`Put Docker's own options before the image.`,
+        '',
+      );
+    case 'outside-deploy':
+      return explain(t`In a stack file, \`${name}\` belongs under \`deploy:\`, one level further in.`, null, '');
     case 'depends-on-condition':
       return explain(
         t`Conditions in \`depends_on\` work only with \`docker compose\`, and a stack ignores even a plain list.`,

@@ -1,6 +1,7 @@
 /** Recognises the commonest errors of `docker` commands by Docker's own words. */
 import { type CommandError, onlyReads } from '../../../protocol/command-report.ts';
 import type { Refusal } from '../../../protocol/finding.ts';
+import { counterpartOf } from './misplaced-options.ts';
 
 /** The first match wins. `name` is what the error is about, and `user` is what holds on to it. */
 const PATTERNS: readonly (readonly [Refusal, RegExp, command?: RegExp])[] = [
@@ -62,6 +63,11 @@ const PATTERNS: readonly (readonly [Refusal, RegExp, command?: RegExp])[] = [
   ['mode-change', /service mode change is not allowed/],
   ['not-replicated', /scale can only be used with replicated/],
   ['no-previous-spec', /does not have a previous spec/],
+  ['option-after-image', /exec: "(?<name>--[\w-]+|-\w{1,3})[="].*executable file not found/, / (run|start)$/],
+  [
+    'outside-deploy',
+    /services\.[^.\s]+ Additional property (?<name>replicas|mode|placement|resources|restart_policy|(update|rollback)_config|endpoint_mode) is not/,
+  ],
   ['depends-on-condition', /depends_on must be a list/, /^docker stack /],
 ];
 
@@ -71,6 +77,8 @@ export function refusalOf(
   { message, variables }: CommandError,
 ): { reason: Refusal; names: readonly string[]; user: string } | null {
   if (variables) return { reason: 'env-not-read', names: variables, user: '' };
+  const option = /^unknown (?:shorthand )?flag: (?:'.' in )?(--\S+|-.)/.exec(message)?.[1];
+  if (option && counterpartOf(command, option)) return { reason: 'misplaced-option', names: [option], user: '' };
   for (const [reason, pattern, commands] of PATTERNS) {
     const match = pattern.exec(message);
     if (!match || commands?.test(command) === false || (reason === 'lost-leadership' && onlyReads(command))) continue;

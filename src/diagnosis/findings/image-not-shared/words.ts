@@ -1,6 +1,6 @@
 import { t } from '@lingui/core/macro';
 import { shortImageName } from '../../words/docker-terms.ts';
-import { servicePs } from '../../words/findings/service-words.ts';
+import { run } from '../../words/findings/remedy.ts';
 import type { Words } from '../../words/findings/words.ts';
 import { listOf } from '../../words/wording.ts';
 
@@ -9,7 +9,9 @@ export const words: Words<'image-not-shared'> = ({ subject: { name: service }, f
   return {
     symptom: t`${node} has the image ${image}, but ${others} could not pull it from a registry.`,
     cause: t`Swarm does not copy images between nodes.`,
-    command: servicePs(service),
-    remedy: '',
+    remedy: [
+      t`Push the image to a registry under a new tag.`,
+      run(`docker service update --image IMAGE:TAG ${service}`, { when: 'advice-followed' }),
+    ],
   };
 };

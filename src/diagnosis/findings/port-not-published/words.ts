@@ -16,6 +16,5 @@ export const words: Words<'port-not-published'> = ({
         ? t`${service} publishes its port ${port} as ${published}, so try that.`
         : t`A service or container gets requests from outside only with ${option}.`,
     command: '',
-    remedy: '',
   };
 };

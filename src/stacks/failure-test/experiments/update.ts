@@ -1,6 +1,6 @@
 /** Each service gets a forced rolling update, which must lose no request if there are several replicas. */
 import { plural, t } from '@lingui/core/macro';
-import { preventionOf } from '../../../diagnosis/words/findings/prevention.ts';
+import { preventionOf } from '../../../diagnosis/findings/finding-words.ts';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import { LABEL_PREFIX } from '../../../lib/behaviour/labels.ts';
 import type { Service } from '../../../protocol/engine-api.ts';
