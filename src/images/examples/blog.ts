@@ -7,10 +7,10 @@
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppResponse, httpResponse, type IncomingRequest } from '../../engine/runtime/sockets.ts';
 import { escapeHtml } from '../../lib/escape-html.ts';
+import { type Call, callingServer, nodeError, type Replies, type Step } from '../servers/calling-server.ts';
 import { sqlAnswerOf, sqlRequest } from '../servers/database.ts';
 import { html, json, page, pathOf, secretVariable, variable } from '../servers/http-server.ts';
 import { quote } from '../servers/sql-text.ts';
-import { type Call, callingServer, nodeError, type Replies, type Step } from './calling-server.ts';
 import { blogSourceOf } from './recognition.ts';
 import { errorLine, submittedFields } from './web-page.ts';
 

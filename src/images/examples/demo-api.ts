@@ -6,8 +6,8 @@
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppResponse, httpGet, type IncomingRequest, textRequest } from '../../engine/runtime/sockets.ts';
 import { parseResp } from '../../lib/clients/redis-cli.ts';
+import { type Call, callingServer, nodeError, type Replies, type Reply, type Step } from '../servers/calling-server.ts';
 import { imageParts, json, jsonObject, pathOf, variable } from '../servers/http-server.ts';
-import { type Call, callingServer, nodeError, type Replies, type Reply, type Step } from './calling-server.ts';
 import { submittedFields } from './web-page.ts';
 
 export const API_PORT = 8080;

@@ -1,8 +1,8 @@
 /** The gateway of `embair/swarm-demo`: an nginx that sends API paths to their services and the rest to the web app. */
 
 import type { Program } from '../../engine/runtime/program.ts';
+import { callingServer } from '../servers/calling-server.ts';
 import { html, page, pathOf, served } from '../servers/http-server.ts';
-import { callingServer } from './calling-server.ts';
 import { API_PORT, COLLECTIONS } from './demo-api.ts';
 
 const SERVER = 'nginx/1.27.4';

@@ -6,8 +6,8 @@
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { httpResponse, type IncomingRequest } from '../../engine/runtime/sockets.ts';
 import { escapeHtml } from '../../lib/escape-html.ts';
+import { callingServer, type Replies, type Step } from '../servers/calling-server.ts';
 import { html, page, pathOf } from '../servers/http-server.ts';
-import { callingServer, type Replies, type Step } from './calling-server.ts';
 import { COLLECTIONS, type Collection, getFrom, readReply } from './demo-api.ts';
 import { errorLine, submittedFields } from './web-page.ts';
 

@@ -2,7 +2,7 @@
 import { seconds } from '../../engine/kernel/time.ts';
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import type { AppRequest, AppResponse, FlowFailureReason, IncomingRequest } from '../../engine/runtime/sockets.ts';
-import { endsOnSignal, withoutBody } from '../servers/http-server.ts';
+import { endsOnSignal, withoutBody } from './http-server.ts';
 
 export interface Call {
   /** Its reply is given to the handler under this name. */
