@@ -3,11 +3,12 @@ declare const TextDecoder: new (encoding: string, options: object) => { decode(b
 declare const TextEncoder: new () => { encode(text: string): Uint8Array };
 
 const encoder = new TextEncoder();
+const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 /** A lone surrogate becomes U+FFFD. */
 export const encodeUtf8 = (text: string): Uint8Array => encoder.encode(text);
 
 /** Invalid bytes become U+FFFD, and a byte order mark stays. */
-export const decodeUtf8 = (bytes: Uint8Array): string => new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
+export const decodeUtf8 = (bytes: Uint8Array): string => decoder.decode(bytes);
 
 /** Decodes a text file: UTF-16 if it has that byte order mark, as PowerShell's files do, and otherwise UTF-8. */
 export function decodeText(bytes: Uint8Array): string {

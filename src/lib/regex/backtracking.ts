@@ -69,7 +69,7 @@ function run(
     for (let alive = true; alive; ) {
       if (--budget.left <= 0) return null;
       const instruction = instructions[at]!;
-      switch (instruction.op) {
+      switch (instruction.type) {
         case 'match':
           if (wanted === undefined || position === wanted) return position;
           alive = false;
@@ -89,7 +89,7 @@ function run(
           alive = slots[instruction.slot] !== position;
           at++;
           break;
-        case 'assert':
+        case 'assertion':
           alive = holds(instruction.kind, text, position);
           at++;
           break;

@@ -4,7 +4,7 @@
 import { createPattern, type Match, type Pattern, type PatternResult } from './pattern.ts';
 import { type PerlOptions, parsePerl } from './perl-parser.ts';
 import { type PosixOptions, parsePosix } from './posix-parser.ts';
-import { type AssertionKind, type RegexNode, type RegexParse, sequence } from './syntax-tree.ts';
+import { type AssertionKind, literal, type RegexParse, RegexSyntaxError, sequence } from './syntax-tree.ts';
 
 /** The boundaries that a match must have. */
 export type Edges = 'word' | 'line' | null;
@@ -14,42 +14,43 @@ const edgeAssertions: Readonly<Record<'word' | 'line', [AssertionKind, Assertion
   line: ['text-start', 'text-end'],
 };
 
-function between(parsed: RegexParse, edges: Edges): RegexParse {
-  if (!parsed.ok || edges === null) return parsed;
-  const [before, after] = edgeAssertions[edges];
-  const node: RegexNode = {
-    type: 'sequence',
-    nodes: [{ type: 'assertion', kind: before }, parsed.node, { type: 'assertion', kind: after }],
-  };
-  return { ...parsed, node };
+interface MatchOptions {
+  ignoreCase?: boolean;
+  edges?: Edges;
+}
+
+function compiled(
+  parse: () => RegexParse,
+  { ignoreCase = false, edges }: MatchOptions,
+  longest = false,
+): PatternResult {
+  try {
+    const parsed = parse();
+    if (edges) {
+      const [before, after] = edgeAssertions[edges];
+      parsed.node = sequence([{ type: 'assertion', kind: before }, parsed.node, { type: 'assertion', kind: after }]);
+    }
+    return createPattern(parsed, { ignoreCase, longest });
+  } catch (error) {
+    if (!(error instanceof RegexSyntaxError)) throw error;
+    return { ok: false, error: { kind: 'regex', message: error.message } };
+  }
 }
 
 /** Compiles a POSIX expression, which prefers the longest match at a position. */
-export function posixPattern(
-  source: string,
-  options: PosixOptions & { ignoreCase?: boolean; edges?: Edges },
-): PatternResult {
-  return createPattern(between(parsePosix(source, options), options.edges ?? null), {
-    ignoreCase: options.ignoreCase ?? false,
-    longest: true,
-  });
+export function posixPattern(source: string, options: PosixOptions & MatchOptions): PatternResult {
+  return compiled(() => parsePosix(source, options), options, true);
 }
 
 /** A Perl expression. */
-export function perlPattern(
-  source: string,
-  options: PerlOptions & { ignoreCase?: boolean; edges?: Edges } = {},
-): PatternResult {
-  const ignoreCase = (options.ignoreCase ?? false) || /^\(\?[a-z]*i[a-z]*\)/.test(source);
-  return createPattern(between(parsePerl(source, options), options.edges ?? null), { ignoreCase });
+export function perlPattern(source: string, options: PerlOptions & MatchOptions = {}): PatternResult {
+  const ignoreCase = options.ignoreCase || /^\(\?[a-z]*i[a-z]*\)/.test(source);
+  return compiled(() => parsePerl(source, options), { ...options, ignoreCase });
 }
 
 /** Compiles a fixed string. */
-export function literalPattern(text: string, options: { ignoreCase?: boolean; edges?: Edges } = {}): PatternResult {
-  const node = sequence([...text].map((char): RegexNode => ({ type: 'char', code: char.codePointAt(0)! })));
-  return createPattern(between({ ok: true, node, groups: 0, names: new Map() }, options.edges ?? null), {
-    ignoreCase: options.ignoreCase ?? false,
-  });
+export function literalPattern(text: string, options: MatchOptions = {}): PatternResult {
+  return compiled(() => ({ node: sequence([...text].map(literal)), groups: 0 }), options);
 }
 
 /** Replaces up to `limit` matches. */

@@ -4,8 +4,10 @@
  */
 import {
   alternatives,
+  boundsOf,
   type CharacterSet,
   characterClasses,
+  literal,
   MAX_DEPTH,
   type RegexNode,
   sequence,
@@ -15,6 +17,13 @@ import {
 export function parseGlob(pattern: string): RegexNode {
   return new GlobReader(pattern).sequence(0, null);
 }
+
+const repeated = (node: RegexNode, sign: string): RegexNode => ({
+  type: 'repeat',
+  node,
+  ...boundsOf(sign),
+  lazy: false,
+});
 
 class GlobReader {
   readonly #chars: string[];
@@ -55,13 +64,7 @@ class GlobReader {
     const node = alternatives(nodes);
     if (operator === '@') return node;
     if (operator === '!') return { type: 'except', node };
-    return {
-      type: 'repeat',
-      node,
-      min: operator === '+' ? 1 : 0,
-      max: operator === '?' ? 1 : Number.POSITIVE_INFINITY,
-      lazy: false,
-    };
+    return repeated(node, operator);
   }
 
   #single(char: string, before: readonly RegexNode[]): RegexNode {
@@ -73,18 +76,12 @@ class GlobReader {
     if (char === '?') return { type: 'any', newline: true };
     if (char === '*') {
       const last = before.at(-1);
-      const star: RegexNode = {
-        type: 'repeat',
-        node: { type: 'any', newline: true },
-        min: 0,
-        max: Number.POSITIVE_INFINITY,
-        lazy: false,
-      };
+      const star = repeated({ type: 'any', newline: true }, '*');
       // Two stars match what one matches.
       return last?.type === 'repeat' && last.node.type === 'any' ? { type: 'sequence', nodes: [] } : star;
     }
     const meant = char === '\\' && this.#at < this.#chars.length ? this.#chars[this.#at++]! : char;
-    return { type: 'char', code: meant.codePointAt(0)! };
+    return literal(meant);
   }
 
   #bracket(): CharacterSet | null {

@@ -63,11 +63,15 @@ export class GlobPattern {
     return this.#backwards.prefix([...text].reverse().join(''), length);
   }
 
+  /** Removes the shortest (`#`, `%`) or longest (`##`, `%%`) matching prefix or suffix. */
+  trim(text: string, operator: string): string {
+    const length = operator.length > 1 ? 'longest' : 'shortest';
+    if (operator.startsWith('#')) return text.slice(this.prefix(text, length) ?? 0);
+    return text.slice(0, text.length - (this.suffix(text, length) ?? 0));
+  }
+
   #compile(node: RegexNode): Pattern {
-    const result = createPattern(
-      { ok: true, node, groups: 0, names: new Map() },
-      { ignoreCase: this.#ignoreCase, longest: true },
-    );
+    const result = createPattern({ node, groups: 0 }, { ignoreCase: this.#ignoreCase, longest: true });
     // A pattern that is too large to compile matches nothing.
     return result.ok ? result.pattern : this.#compile({ type: 'set', set: { ranges: [], negated: false } });
   }

@@ -2,7 +2,7 @@
  * Translates a syntax tree to the source of a JavaScript `RegExp` with the `u` flag. That engine is fast but can take
  * exponential time, so `pattern.ts` uses it only for texts that are short enough.
  */
-import { type AssertionKind, characterClasses, isInSet, type RegexNode } from './syntax-tree.ts';
+import type { AssertionKind, RegexNode } from './syntax-tree.ts';
 
 /** Returns null if the tree cannot be translated. */
 export function nativeSource(node: RegexNode): string | null {
@@ -37,7 +37,6 @@ function write(node: RegexNode): string {
     case 'char':
       return code(node.code);
     case 'set':
-      if (node.set.ranges.length === 0) return node.set.negated ? '[^]' : '[]';
       return `[${node.set.negated ? '^' : ''}${node.set.ranges.map(([from, to]) => (from === to ? code(from) : `${code(from)}-${code(to)}`)).join('')}]`;
     case 'any':
       return node.newline ? '[^]' : '[^\\n]';
@@ -45,13 +44,8 @@ function write(node: RegexNode): string {
       return node.nodes.map(write).join('');
     case 'alternatives':
       return `(?:${node.nodes.map(write).join('|')})`;
-    case 'repeat': {
-      const inner =
-        node.node.type === 'char' || node.node.type === 'set' || node.node.type === 'any'
-          ? write(node.node)
-          : `(?:${write(node.node)})`;
-      return `${inner}${quantifier(node.min, node.max)}${node.lazy ? '?' : ''}`;
-    }
+    case 'repeat':
+      return `(?:${write(node.node)}){${node.min},${Number.isFinite(node.max) ? node.max : ''}}${node.lazy ? '?' : ''}`;
     case 'group':
       return `(${write(node.node)})`;
     case 'assertion':
@@ -67,14 +61,4 @@ function write(node: RegexNode): string {
   }
 }
 
-function quantifier(min: number, max: number): string {
-  if (min === 0 && max === Number.POSITIVE_INFINITY) return '*';
-  if (min === 1 && max === Number.POSITIVE_INFINITY) return '+';
-  if (min === 0 && max === 1) return '?';
-  return `{${min},${max === Number.POSITIVE_INFINITY ? '' : max}}`;
-}
-
-function code(point: number): string {
-  const isPlain = isInSet({ ranges: characterClasses.alnum!, negated: false }, point, false) && point < 128;
-  return isPlain ? String.fromCharCode(point) : `\\u{${point.toString(16)}}`;
-}
+const code = (point: number): string => `\\u{${point.toString(16)}}`;

@@ -5,7 +5,7 @@
 
 import { runBacktracking } from './backtracking.ts';
 import { nativeSource } from './native-source.ts';
-import { MAX_EFFORT, runPikeVm } from './pike-vm.ts';
+import { MAX_EFFORT, type Preference, runPikeVm } from './pike-vm.ts';
 import { compile, type Program } from './program.ts';
 import type { RegexNode, RegexParse } from './syntax-tree.ts';
 
@@ -37,10 +37,9 @@ const NATIVE_STEPS = 4_000_000;
 
 /** Compiles a parser's result. */
 export function createPattern(parsed: RegexParse, options: PatternOptions = {}): PatternResult {
-  if (!parsed.ok) return parsed;
   const program = compile(parsed.node, parsed.groups, options.ignoreCase ?? false);
   if (!program) return { ok: false, error: { kind: 'regex', message: 'Regular expression too big' } };
-  return { ok: true, pattern: new Pattern(parsed.node, program, parsed.groups, parsed.names, options) };
+  return { ok: true, pattern: new Pattern(parsed, program, options) };
 }
 
 export class Pattern {
@@ -55,13 +54,7 @@ export class Pattern {
   /** True if `RegExp` finds exactly the wanted match, not just its start. */
   readonly #sameMatch: boolean;
 
-  constructor(
-    node: RegexNode,
-    program: Program,
-    groups: number,
-    names: ReadonlyMap<string, number>,
-    options: PatternOptions,
-  ) {
+  constructor({ node, groups, names = new Map() }: RegexParse, program: Program, options: PatternOptions) {
     this.groups = groups;
     this.names = names;
     this.#program = program;
@@ -95,16 +88,18 @@ export class Pattern {
     return { index: found.index, end, groups: [found[0]], spans: [[found.index, end]] };
   }
 
-  #search(text: string, from: number, search: boolean): Match | null {
+  #run(text: string, from: number, preference: Preference, search: boolean): number[] | null {
     const program = this.#program;
     const slots = program.needsBacktracking
       ? runBacktracking(program, text, from, search)
-      : runPikeVm(program, text, from, this.#longest ? 'longest' : 'preferred', search);
+      : runPikeVm(program, text, from, preference, search);
     if (slots === 'too-costly') throw new TooCostlyError(`more than ${MAX_EFFORT} steps`);
-    return slots && this.#match(text, slots);
+    return slots;
   }
 
-  #match(text: string, slots: readonly number[]): Match {
+  #search(text: string, earliest: number, search: boolean): Match | null {
+    const slots = this.#run(text, earliest, this.#longest ? 'longest' : 'preferred', search);
+    if (!slots) return null;
     const restart = this.#program.restart === null ? -1 : slots[this.#program.restart]!;
     const spans = Array.from({ length: this.groups + 1 }, (_, group): [number, number] | undefined => {
       const [start, to] = [slots[group * 2]!, slots[group * 2 + 1]!];
@@ -138,12 +133,7 @@ export class Pattern {
 
   /** Returns the end of the shortest or longest match at the start of the text, or null. */
   prefix(text: string, length: 'shortest' | 'longest'): number | null {
-    const program = this.#program;
-    const slots = program.needsBacktracking
-      ? runBacktracking(program, text, 0, false)
-      : runPikeVm(program, text, 0, length, false);
-    if (slots === 'too-costly') throw new TooCostlyError(`more than ${MAX_EFFORT} steps`);
-    return slots && slots[1]!;
+    return this.#run(text, 0, length, false)?.[1] ?? null;
   }
 }
 

@@ -3,15 +3,18 @@
  * Simplified: no recursion, conditionals, callouts or Unicode properties beyond letters, digits, punctuation and blanks.
  */
 import { ownValue } from '../go-template/own-value.ts';
-import { RegexSyntaxError } from './posix-parser.ts';
+import { controlCharacters } from '../text/escapes.ts';
 import {
   alternatives,
+  boundsOf,
   type CharacterSet,
   characterClasses,
+  literal,
   MAX_DEPTH,
   MAX_REPEAT,
   type RegexNode,
   type RegexParse,
+  RegexSyntaxError,
   sequence,
 } from './syntax-tree.ts';
 
@@ -24,20 +27,16 @@ export interface PerlOptions {
   multiline?: boolean;
 }
 
-/** Parses a pattern. */
+/** Throws a `RegexSyntaxError`. */
 export function parsePerl(pattern: string, options: PerlOptions = {}): RegexParse {
   const reader = new PerlReader(pattern, options);
-  try {
-    const node = reader.whole();
-    if (reader.highestReference > reader.groups) throw new RegexSyntaxError('reference to non-existent subpattern');
-    return { ok: true, node, groups: reader.groups, names: reader.names };
-  } catch (error) {
-    if (!(error instanceof RegexSyntaxError)) throw error;
-    return { ok: false, error: { kind: 'regex', message: error.message } };
-  }
+
+  const node = reader.whole();
+  if (reader.highestReference > reader.groups) throw new RegexSyntaxError('reference to non-existent subpattern');
+  return { node, groups: reader.groups, names: reader.names };
 }
 
-const escapeChars: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', f: '\f', a: '\x07', e: '\x1b' };
+const escapeChars = controlCharacters('aefnrt');
 
 const classes: Readonly<Record<string, [number, number][]>> = {
   d: characterClasses.digit!,
@@ -125,16 +124,8 @@ class PerlReader {
     if (!found || (!found[1] && !found[2] && !(found[3] && found[4]))) return atom;
     this.#at += found[0].length;
     const [, sign, low = '', comma, high = '', mode] = found;
-    const min = sign ? Number(sign === '+') : Number(low || '0');
-    const most = sign
-      ? sign === '?'
-        ? 1
-        : Number.POSITIVE_INFINITY
-      : high !== ''
-        ? Number(high)
-        : comma
-          ? Number.POSITIVE_INFINITY
-          : min;
+    const upper = comma && high === '' ? Number.POSITIVE_INFINITY : Number(high || low);
+    const { min, max: most } = sign ? boundsOf(sign) : { min: Number(low), max: upper };
     if (min > MAX_REPEAT || (most !== Number.POSITIVE_INFINITY && most > MAX_REPEAT))
       throw new RegexSyntaxError('number too big in {} quantifier');
     if (most < min) throw new RegexSyntaxError('numbers out of order in {} quantifier');
@@ -163,7 +154,7 @@ class PerlReader {
       case '?':
         throw new RegexSyntaxError('quantifier does not follow a repeatable item');
       default:
-        return { type: 'char', code: char.codePointAt(0)! };
+        return literal(char);
     }
   }
 
@@ -239,7 +230,7 @@ class PerlReader {
       const rest = this.#chars.slice(this.#at).join('');
       const text = rest.split('\\E')[0]!;
       this.#at += [...text].length + (rest.includes('\\E') ? 2 : 0);
-      return sequence([...text].map((each): RegexNode => ({ type: 'char', code: each.codePointAt(0)! })));
+      return sequence([...text].map(literal));
     }
     if (char === 'K') return { type: 'restart' };
     if (char === 'G') throw new RegexSyntaxError('\\G is not modelled here');

@@ -45,7 +45,7 @@ export function runPikeVm(
       visited[way.at] = position;
       work++;
       const instruction = instructions[way.at]!;
-      switch (instruction.op) {
+      switch (instruction.type) {
         case 'jump':
           stack.push({ at: instruction.to, slots: way.slots });
           break;
@@ -62,7 +62,7 @@ export function runPikeVm(
         case 'progress':
           stack.push({ at: way.at + 1, slots: way.slots });
           break;
-        case 'assert':
+        case 'assertion':
           if (holds(instruction.kind, text, position)) stack.push({ at: way.at + 1, slots: way.slots });
           break;
         default:
@@ -85,7 +85,7 @@ export function runPikeVm(
     for (const way of ways) {
       work++;
       const instruction = instructions[way.at]!;
-      if (instruction.op === 'match') {
+      if (instruction.type === 'match') {
         // Threads that started earlier, or that Perl prefers, have priority, so a surviving one may still replace this
         // match.
         if (best === null || way.slots[0]! < best[0]! || preference === 'preferred' || position > best[1]!) {
@@ -116,7 +116,7 @@ export function runPikeVm(
 
 /** Returns true if the instruction accepts this character. */
 export function takes(instruction: Instruction, code: number, ignoreCase: boolean): boolean {
-  switch (instruction.op) {
+  switch (instruction.type) {
     case 'char':
       return instruction.code === code || (ignoreCase && sameLetter(instruction.code, code));
     case 'set':

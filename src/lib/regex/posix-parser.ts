@@ -3,14 +3,19 @@
  * error messages.
  * Source: POSIX.1-2024 chapter 9, grep(1).
  */
+
+import { controlCharacters } from '../text/escapes.ts';
 import {
   alternatives,
+  boundsOf,
   type CharacterSet,
   characterClasses,
+  literal,
   MAX_DEPTH,
   MAX_REPEAT,
   type RegexNode,
   type RegexParse,
+  RegexSyntaxError,
   sequence,
 } from './syntax-tree.ts';
 
@@ -22,24 +27,13 @@ export interface PosixOptions {
   escapes?: boolean;
 }
 
-/** Parses a pattern. */
+/** Throws a `RegexSyntaxError`. */
 export function parsePosix(pattern: string, options: PosixOptions): RegexParse {
   const reader = new PosixReader(pattern, options);
-  try {
-    const node = reader.whole();
-    return { ok: true, node, groups: reader.groups, names: new Map() };
-  } catch (error) {
-    if (!(error instanceof RegexSyntaxError)) throw error;
-    return { ok: false, error: { kind: 'regex', message: error.message } };
-  }
+  return { node: reader.whole(), groups: reader.groups };
 }
 
-/** Thrown inside a regular expression parser and caught at its entry point. */
-export class RegexSyntaxError extends Error {
-  override name = 'RegexSyntaxError';
-}
-
-const escapeChars: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', f: '\f', v: '\v', a: '\x07' };
+const escapeChars = controlCharacters('afnrtv');
 
 class PosixReader {
   groups = 0;
@@ -121,7 +115,7 @@ class PosixReader {
   #bounds(special: string): { min: number; max: number } | null {
     if (special !== '{') {
       this.#skipSpecial();
-      return { min: special === '+' ? 1 : 0, max: special === '?' ? 1 : Number.POSITIVE_INFINITY };
+      return boundsOf(special);
     }
     const rest = this.#chars.slice(this.#at, this.#at + 20).join('');
     const found = (this.#extended ? /^\{(\d*)(,?)(\d*)\}/ : /^\\\{(\d*)(,?)(\d*)\\\}/).exec(rest);
@@ -267,10 +261,6 @@ class PosixReader {
     }
     return { code: char.codePointAt(0)!, next: at + 1 };
   }
-}
-
-export function literal(char: string): RegexNode {
-  return { type: 'char', code: char.codePointAt(0)! };
 }
 
 /** Returns the set for a class such as `\w` or `\d`. */

@@ -3,24 +3,20 @@
  * program length, and `backtracking.ts`, for features such as back references.
  * Source of the idea: R. Cox, "Regular Expression Matching: the Virtual Machine Approach".
  */
-import type { AssertionKind, CharacterSet, RegexNode } from './syntax-tree.ts';
+import type { RegexNode } from './syntax-tree.ts';
 
 export type Instruction =
-  | { op: 'char'; code: number }
-  | { op: 'set'; set: CharacterSet }
-  | { op: 'any'; newline: boolean }
+  | Extract<RegexNode, { type: 'char' | 'set' | 'any' | 'assertion' | 'back-reference' }>
   /** Two ways; `first` is preferred. */
-  | { op: 'split'; first: number; second: number }
-  | { op: 'jump'; to: number }
-  | { op: 'save'; slot: number }
+  | { type: 'split'; first: number; second: number }
+  | { type: 'jump'; to: number }
+  | { type: 'save'; slot: number }
   /** Leaves a loop whose last round matched nothing. */
-  | { op: 'progress'; slot: number }
-  | { op: 'assert'; kind: AssertionKind }
-  | { op: 'back-reference'; index: number }
-  | { op: 'look'; program: Program; behind: boolean; negative: boolean }
-  | { op: 'atomic'; program: Program }
-  | { op: 'except'; program: Program }
-  | { op: 'match' };
+  | { type: 'progress'; slot: number }
+  | { type: 'look'; program: Program; behind: boolean; negative: boolean }
+  | { type: 'atomic'; program: Program }
+  | { type: 'except'; program: Program }
+  | { type: 'match' };
 
 export interface Program {
   instructions: Instruction[];
@@ -47,7 +43,7 @@ export function compile(node: RegexNode, groups: number, ignoreCase: boolean): P
   };
   const compiler = new Compiler(program);
   compiler.emit(node);
-  compiler.add({ op: 'match' });
+  compiler.add({ type: 'match' });
   return compiler.isTooLong ? null : program;
 }
 
@@ -74,13 +70,10 @@ class Compiler {
     if (this.isTooLong) return;
     switch (node.type) {
       case 'char':
-        this.add({ op: 'char', code: node.code });
-        return;
       case 'set':
-        this.add({ op: 'set', set: node.set });
-        return;
       case 'any':
-        this.add({ op: 'any', newline: node.newline });
+      case 'assertion':
+        this.add(node);
         return;
       case 'sequence':
         for (const part of node.nodes) this.emit(part);
@@ -90,27 +83,24 @@ class Compiler {
       case 'repeat':
         return this.#emitRepeat(node);
       case 'group':
-        this.add({ op: 'save', slot: node.index * 2 });
+        this.add({ type: 'save', slot: node.index * 2 });
         this.emit(node.node);
-        this.add({ op: 'save', slot: node.index * 2 + 1 });
-        return;
-      case 'assertion':
-        this.add({ op: 'assert', kind: node.kind });
+        this.add({ type: 'save', slot: node.index * 2 + 1 });
         return;
       case 'back-reference':
         this.program.needsBacktracking = true;
-        this.add({ op: 'back-reference', index: node.index });
+        this.add(node);
         return;
       case 'restart':
         this.program.restart ??= this.program.slots++;
-        this.add({ op: 'save', slot: this.program.restart });
+        this.add({ type: 'save', slot: this.program.restart });
         return;
       case 'look':
-        this.add({ op: 'look', program: this.#inner(node.node), behind: node.behind, negative: node.negative });
+        this.add({ type: 'look', program: this.#inner(node.node), behind: node.behind, negative: node.negative });
         return;
       case 'atomic':
       case 'except':
-        this.add({ op: node.type, program: this.#inner(node.node) });
+        this.add({ type: node.type, program: this.#inner(node.node) });
         return;
     }
   }
@@ -118,16 +108,10 @@ class Compiler {
   /** Compiles a subprogram that shares this program's slots. */
   #inner(node: RegexNode): Program {
     this.program.needsBacktracking = true;
-    const inner: Program = {
-      instructions: [],
-      slots: this.program.slots,
-      ignoreCase: this.program.ignoreCase,
-      restart: this.program.restart,
-      needsBacktracking: true,
-    };
+    const inner: Program = { ...this.program, instructions: [] };
     const compiler = new Compiler(inner);
     compiler.emit(node);
-    compiler.add({ op: 'match' });
+    compiler.add({ type: 'match' });
     this.isTooLong ||= compiler.isTooLong;
     this.program.slots = inner.slots;
     return inner;
@@ -135,16 +119,13 @@ class Compiler {
 
   #emitAlternatives(nodes: readonly RegexNode[]): void {
     const ends: number[] = [];
-    nodes.forEach((node, index) => {
-      if (index === nodes.length - 1) {
-        this.emit(node);
-        return;
-      }
-      const split = this.add({ op: 'split', first: this.#next + 1, second: 0 });
+    for (const node of nodes.slice(0, -1)) {
+      const split = this.add({ type: 'split', first: this.#next + 1, second: 0 });
       this.emit(node);
-      ends.push(this.add({ op: 'jump', to: 0 }));
+      ends.push(this.add({ type: 'jump', to: 0 }));
       this.#aim(split, this.#next);
-    });
+    }
+    this.emit(nodes.at(-1)!);
     for (const end of ends) this.#aim(end, this.#next);
   }
 
@@ -153,25 +134,25 @@ class Compiler {
     if (max === Number.POSITIVE_INFINITY) return this.#emitStar(node, lazy);
     const splits: number[] = [];
     for (let i = min; i < max && !this.isTooLong; i++) {
-      splits.push(this.add({ op: 'split', first: 0, second: 0 }));
+      splits.push(this.add({ type: 'split', first: 0, second: 0 }));
       this.emit(node);
     }
     for (const split of splits) this.#branch(split, split + 1, this.#next, lazy);
   }
 
   #emitStar(node: RegexNode, lazy: boolean): void {
-    const split = this.add({ op: 'split', first: 0, second: 0 });
+    const split = this.add({ type: 'split', first: 0, second: 0 });
     const slot = canBeEmpty(node) ? this.program.slots++ : null;
-    if (slot !== null) this.add({ op: 'save', slot });
+    if (slot !== null) this.add({ type: 'save', slot });
     this.emit(node);
-    if (slot !== null) this.add({ op: 'progress', slot });
-    this.add({ op: 'jump', to: split });
+    if (slot !== null) this.add({ type: 'progress', slot });
+    this.add({ type: 'jump', to: split });
     this.#branch(split, split + 1, this.#next, lazy);
   }
 
   #branch(at: number, into: number, past: number, lazy: boolean): void {
     const instruction = this.program.instructions[at];
-    if (instruction?.op !== 'split') return;
+    if (instruction?.type !== 'split') return;
     instruction.first = lazy ? past : into;
     instruction.second = lazy ? into : past;
   }
@@ -179,8 +160,8 @@ class Compiler {
   /** Patches the target of a jump, or of a split's second branch. */
   #aim(at: number, to: number): void {
     const instruction = this.program.instructions[at];
-    if (instruction?.op === 'split') instruction.second = to;
-    else if (instruction?.op === 'jump') instruction.to = to;
+    if (instruction?.type === 'split') instruction.second = to;
+    else if (instruction?.type === 'jump') instruction.to = to;
   }
 }
 

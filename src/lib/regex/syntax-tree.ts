@@ -43,9 +43,14 @@ export interface CharacterSet {
   negated: boolean;
 }
 
-export type RegexParse =
-  | { ok: true; node: RegexNode; groups: number; names: Map<string, number> }
-  | { ok: false; error: { kind: 'regex'; message: string } };
+export interface RegexParse {
+  node: RegexNode;
+  groups: number;
+  /** Groups that have a name. */
+  names?: ReadonlyMap<string, number>;
+}
+
+export class RegexSyntaxError extends Error {}
 
 /** More repetitions than this are refused, as by `regcomp`. */
 export const MAX_REPEAT = 32_767;
@@ -104,14 +109,16 @@ function otherCases(code: number): number[] {
 }
 
 export function isWordCode(code: number | undefined): boolean {
-  return (
-    code !== undefined &&
-    (code === 95 ||
-      (code >= 48 && code <= 57) ||
-      (code >= 65 && code <= 90) ||
-      (code >= 97 && code <= 122) ||
-      (code > 127 && isInRanges(characterClasses.alpha!, code)))
-  );
+  return code !== undefined && isInRanges(code < 128 ? characterClasses.word! : alpha, code);
+}
+
+export function literal(char: string): RegexNode {
+  return { type: 'char', code: char.codePointAt(0)! };
+}
+
+/** The repetitions that `*`, `+` or `?` allows. */
+export function boundsOf(sign: string): { min: number; max: number } {
+  return { min: sign === '+' ? 1 : 0, max: sign === '?' ? 1 : Number.POSITIVE_INFINITY };
 }
 
 export function sequence(nodes: RegexNode[]): RegexNode {

@@ -12,7 +12,7 @@ export function expr(process: ToolProcess): number {
   try {
     const value = new ExprReader(process.args[0] === '--' ? process.args.slice(1) : process.args).whole();
     process.stdout.write(`${value}\n`);
-    return value === '' || /^-?0+$/.test(value) ? 1 : 0;
+    return isNothing(value) ? 1 : 0;
   } catch (error) {
     if (error instanceof TooCostlyError || error instanceof RangeError)
       return fail(process, 'expr', 'memory exhausted', 3);
@@ -98,16 +98,8 @@ function apply(operator: string, a: string, b: string): string {
   if (operator === ':') return match(a, b);
   if ('+-*/%'.includes(operator)) return calculate(operator, a, b);
   const order = isNumber(a) && isNumber(b) ? compare(BigInt(a), BigInt(b)) : compare(a, b);
-  return ({
-    '<': order < 0,
-    '<=': order <= 0,
-    '=': order === 0,
-    '==': order === 0,
-    '!=': order !== 0,
-    '>=': order >= 0,
-  }[operator] ?? order > 0)
-    ? '1'
-    : '0';
+  const holds = operator === '!=' ? order !== 0 : operator.includes(order < 0 ? '<' : order > 0 ? '>' : '=');
+  return holds ? '1' : '0';
 }
 
 function compare<Value extends bigint | string>(a: Value, b: Value): number {

@@ -154,19 +154,20 @@ function* search(process: ToolProcess, patterns: Pattern[], operands: string[], 
 
 /** Returns true if the name passes `--include` and `--exclude`. */
 function isWanted(name: string, options: ParsedOptions): boolean {
-  const isIn = (letter: string): boolean =>
-    options.values(letter).some((pattern) => globPattern(pattern).matches(name.split('/').findLast(Boolean) ?? ''));
-  return !isIn('X') && (!options.has('S') || isIn('S'));
+  return !isNamedBy(options, 'X', name) && (!options.has('S') || isNamedBy(options, 'S', name));
+}
+
+function isNamedBy(options: ParsedOptions, letter: string, path: string): boolean {
+  return options
+    .values(letter)
+    .some((pattern) => globPattern(pattern).matches(path.split('/').findLast(Boolean) ?? ''));
 }
 
 /** The files below a folder, or the file itself. */
 function filesIn(process: ToolProcess, name: string, options: ParsedOptions, isOperand: boolean): string[] {
   const path = name || '.';
   if (!process.files.isDirectory(path)) return isWanted(name, options) ? [name] : [];
-  const isLeftOut = options
-    .values('D')
-    .some((pattern) => globPattern(pattern).matches(name.split('/').findLast(Boolean) ?? ''));
-  if (isLeftOut && !isOperand) return [];
+  if (isNamedBy(options, 'D', name) && !isOperand) return [];
   return (process.files.list(path) ?? []).flatMap((each) =>
     filesIn(process, name === '' ? each : `${name.replace(/\/$/, '')}/${each}`, options, false),
   );

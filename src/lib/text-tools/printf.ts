@@ -3,33 +3,25 @@
 import { joinedBytes, textOf } from '../text/bytes.ts';
 import { formatFloat, formatInteger, pad } from '../text/c-format.ts';
 import { formatDate } from '../text/date-format.ts';
+import { controlCharacters } from '../text/escapes.ts';
 import { quoteWithBackslashes } from '../text/quoting.ts';
 import type { ToolProcess } from './tool.ts';
 
 const simpleEscapes: Readonly<Record<string, string>> = {
-  a: '\x07',
-  b: '\b',
-  e: '\x1b',
-  E: '\x1b',
-  f: '\f',
-  n: '\n',
-  r: '\r',
-  t: '\t',
-  v: '\v',
+  ...controlCharacters('abeEfnrtv'),
   '\\': '\\',
   '"': '"',
   "'": "'",
 };
 
+const escapeWith = (octal: string): RegExp =>
+  new RegExp(String.raw`\\(${octal}|x[0-9a-fA-F]{1,2}|u[0-9a-fA-F]{1,4}|U[0-9a-fA-F]{1,8}|[\s\S])`, 'y');
+const ESCAPES = { echo: escapeWith('0[0-7]{0,3}'), '%b': escapeWith('0?[0-7]{1,3}'), format: escapeWith('[0-7]{1,3}') };
+
 /** Backslash escapes; `ended` is true after `\c`, which ends all output. */
 export function unescapeText(text: string, kind: 'echo' | 'format' | '%b'): { text: string; ended: boolean } {
   let result = '';
-  const pattern =
-    kind === 'echo'
-      ? /\\(0[0-7]{0,3}|x[0-9a-fA-F]{1,2}|u[0-9a-fA-F]{1,4}|U[0-9a-fA-F]{1,8}|[\s\S])/y
-      : kind === '%b'
-        ? /\\(0[0-7]{1,3}|[0-7]{1,3}|x[0-9a-fA-F]{1,2}|u[0-9a-fA-F]{1,4}|U[0-9a-fA-F]{1,8}|[\s\S])/y
-        : /\\([0-7]{1,3}|x[0-9a-fA-F]{1,2}|u[0-9a-fA-F]{1,4}|U[0-9a-fA-F]{1,8}|[\s\S])/y;
+  const pattern = ESCAPES[kind];
   for (let i = 0; i < text.length; i++) {
     pattern.lastIndex = i;
     const match = text[i] === '\\' ? pattern.exec(text) : null;

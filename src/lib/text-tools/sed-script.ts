@@ -1,4 +1,4 @@
-/** Reads a sed script into commands. Errors in GNU sed's words, without the `-e expression #1, ` in front. */
+/** Reads a sed script into commands. Errors in GNU sed's words. */
 import { posixPattern } from '../regex/compile.ts';
 import type { Pattern } from '../regex/pattern.ts';
 
@@ -29,20 +29,11 @@ export interface SedCommand {
   target?: number;
 }
 
-export type SedScript =
-  | { ok: true; commands: SedCommand[] }
-  | { ok: false; error: { kind: 'script'; message: string } };
+export class ScriptError extends Error {}
 
-class ScriptError extends Error {}
-
-/** Compiles a script. */
-export function compileSed(source: string, extended: boolean): SedScript {
-  try {
-    return { ok: true, commands: new SedParser(source, extended).parse() };
-  } catch (error) {
-    if (!(error instanceof ScriptError)) throw error;
-    return { ok: false, error: { kind: 'script', message: error.message } };
-  }
+/** Throws a `ScriptError`. */
+export function compileSed(source: string, extended: boolean): SedCommand[] {
+  return new SedParser(source, extended).parse();
 }
 
 class SedParser {
@@ -62,10 +53,7 @@ class SedParser {
     for (;;) {
       this.#skip(/[\s;]*/y);
       if (this.#at >= this.#source.length) break;
-      if (this.#peek() === '#') {
-        this.#skip(/[^\n]*/y);
-        continue;
-      }
+      if (this.#skip(/#[^\n]*/y)) continue;
       const command = this.#command();
       if (command.name === '{') open.push(commands.length);
       if (command.name === '}') {
@@ -75,7 +63,7 @@ class SedParser {
       }
       commands.push(command);
     }
-    if (open.length > 0) throw new ScriptError("char 0: unmatched `{'");
+    if (open.length > 0) throw new ScriptError("-e expression #1, char 0: unmatched `{'");
     this.#resolveLabels(commands);
     return commands;
   }
@@ -90,7 +78,7 @@ class SedParser {
   }
 
   #fail(message: string): never {
-    throw new ScriptError(`char ${this.#at}: ${message}`);
+    throw new ScriptError(`-e expression #1, char ${this.#at}: ${message}`);
   }
 
   #peek(): string | undefined {
@@ -108,9 +96,7 @@ class SedParser {
     const from = this.#address(false);
     let to: SedAddress | null = null;
     this.#skip(/\s*/y);
-    if (from && this.#peek() === ',') {
-      this.#at++;
-      this.#skip(/\s*/y);
+    if (from && this.#skip(/,\s*/y)) {
       to = this.#address(true);
       if (!to) this.#fail("unexpected `,'");
     }
@@ -118,11 +104,7 @@ class SedParser {
       this.#fail('invalid usage of line address 0');
     this.#skip(/\s*/y);
     const negated = this.#skip(/!\s*/y) !== '';
-    const name = this.#source[this.#at++];
-    if (name === undefined) {
-      this.#at--;
-      this.#fail('missing command');
-    }
+    const name = this.#skip(/./sy) || this.#fail('missing command');
     const command: SedCommand = { name, from, to, negated };
     this.#arguments(command);
     return command;
@@ -191,25 +173,19 @@ class SedParser {
 
   #endOfCommand(): void {
     this.#skip(/[ \t]*/y);
-    const next = this.#peek();
-    if (next === undefined || next === ';' || next === '\n' || next === '}' || next === '#') return;
-    this.#at++;
-    this.#fail('extra characters after command');
+    if (this.#skip(/[^;\n}#]/y)) this.#fail('extra characters after command');
   }
 
   #address(second: boolean): SedAddress | null {
     const number = this.#skip(/\d+/y);
     if (number !== '') {
-      const step = /^~(\d+)/.exec(this.#source.slice(this.#at));
-      if (!step) return { kind: 'line', number: Number(number) };
-      this.#at += step[0].length;
-      return { kind: 'step', first: Number(number), step: Number(step[1]) };
+      const step = this.#skip(/~\d+/y).slice(1);
+      return step
+        ? { kind: 'step', first: Number(number), step: Number(step) }
+        : { kind: 'line', number: Number(number) };
     }
     const char = this.#peek();
-    if (char === '$') {
-      this.#at++;
-      return { kind: 'last' };
-    }
+    if (this.#skip(/\$/y)) return { kind: 'last' };
     if (second && (char === '+' || char === '~')) {
       this.#at++;
       return { kind: char === '+' ? 'offset' : 'multiple', number: Number(this.#skip(/\d+/y)) };
@@ -235,7 +211,7 @@ class SedParser {
         text += next === delimiter && delimiter !== '\\' ? next : `\\${next}`;
         continue;
       }
-      if (char === '[' && !inSet && problem !== '') inSet = /^\[\^?\]?[^\]]*\]/.test(this.#source.slice(this.#at));
+      if (char === '[' && !inSet) inSet = /^\[\^?\]?[^\]]*\]/.test(this.#source.slice(this.#at));
       else if (char === ']' && inSet && !/\[\^?$/.test(text)) inSet = false;
       text += char;
     }
@@ -263,11 +239,8 @@ class SedParser {
     const replacement = this.#replacementText(delimiter);
     const letters = this.#skip(/[gpiImM\d]*/y);
     const file = this.#skip(/w/y) === '' ? null : this.#fileName();
-    const unknown = this.#peek();
-    if (unknown !== undefined && /[a-zA-Z]/.test(unknown)) {
-      this.#at++;
-      this.#fail("unknown option to `s'");
-    }
+    if (this.#skip(/[a-zA-Z]/y)) this.#fail("unknown option to `s'");
+
     const occurrence = /\d+/.exec(letters)?.[0];
     if (occurrence === '0') this.#fail("number option to `s' command may not be zero");
     return {

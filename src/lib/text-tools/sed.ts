@@ -6,8 +6,9 @@
 import { replaceMatches } from '../regex/compile.ts';
 import { TooCostlyError } from '../regex/pattern.ts';
 import { bytesOf } from '../text/bytes.ts';
+import { controlEscapes } from '../text/escapes.ts';
 import type { ParsedOptions } from '../text/getopt.ts';
-import { compileSed, type SedAddress, type SedCommand } from './sed-script.ts';
+import { compileSed, ScriptError, type SedAddress, type SedCommand } from './sed-script.ts';
 import {
   fail,
   INTERRUPTED,
@@ -15,16 +16,13 @@ import {
   recordsOf,
   type Steps,
   splitLines,
-  type ToolFiles,
   type ToolInput,
   type ToolProcess,
   wait,
 } from './tool.ts';
 
 /** A line and whether it is the last one, which `$` asks for. */
-interface SedLine {
-  text: string;
-  terminated: boolean;
+interface SedLine extends Line {
   last: boolean;
 }
 
@@ -35,6 +33,7 @@ export function* sed(process: ToolProcess): Steps<number> {
   try {
     return yield* runSed(process);
   } catch (error) {
+    if (error instanceof ScriptError) return fail(process, 'sed', error.message);
     if (error instanceof SedMemoryError || error instanceof TooCostlyError)
       return fail(process, 'sed', 'couldn’t allocate memory', 4);
     throw error;
@@ -71,19 +70,15 @@ function* runSed(process: ToolProcess): Steps<number> {
   const operands = [...options.operands];
   const script = scriptOf(process, options, operands);
   if (typeof script === 'number') return script;
-  const compiled = compileSed(script, options.has('E') || options.has('r'));
-  if (!compiled.ok) {
-    const hasPlace = compiled.error.message.startsWith('char ');
-    return fail(process, 'sed', `${hasPlace ? '-e expression #1, ' : ''}${compiled.error.message}`);
-  }
-  for (const name of filesWritten(compiled.commands)) process.files.write(name, '');
-  if (options.has('i')) return yield* editInPlace(process, compiled.commands, operands, options);
+  const commands = compileSed(script, options.has('E') || options.has('r'));
+  for (const name of filesWritten(commands)) process.files.write(name, '');
+  if (options.has('i')) return yield* editInPlace(process, commands, operands, options);
   let status = 0;
   const inputs = process.open(operands, (name, reason) => {
     status = cannotRead(process, name, reason);
   });
   const run = (group: Iterable<ToolInput>): Steps<number | null> => {
-    const machine = new SedMachine(process, compiled.commands, options, (text) => process.stdout.write(text));
+    const machine = new SedMachine(process, commands, options, (text) => process.stdout.write(text));
     return machine.run(linesOf(sourcesOf(group, options.has('z'))));
   };
   let code: number | null = null;
@@ -204,22 +199,19 @@ class SedMachine {
   #isOver = false;
   #lacksEnd = false;
 
-  readonly #pace: ToolProcess['pace'];
+  readonly #process: ToolProcess;
   readonly #isAborted: () => boolean;
-
-  readonly #files: ToolFiles;
   readonly #end: string;
   readonly #width: number;
 
   constructor(process: ToolProcess, commands: SedCommand[], options: ParsedOptions, write: (text: string) => void) {
-    this.#files = process.files;
+    this.#process = process;
     this.#end = options.has('z') ? '\0' : '\n';
     this.#width = Number(options.value('l') ?? DEFAULT_WIDTH);
     // A range from line 0 on has begun before the first line.
     for (const command of commands)
       if (command.from?.kind === 'line' && command.from.number === 0)
         this.#activeRanges.set(command, Number.POSITIVE_INFINITY);
-    this.#pace = process.pace;
     this.#isAborted = () => process.signal.aborted || process.stdout.closed;
     this.#commands = commands;
     this.#quiet = options.has('n');
@@ -245,19 +237,13 @@ class SedMachine {
   }
 
   *#readNext(): Steps<boolean> {
-    const line = yield* this.#advance();
+    const line = yield* this.#input!();
     if (!line) return false;
+    this.#line = line;
     this.#pattern = line.text;
-    return true;
-  }
-
-  *#advance(): Steps<SedLine | null> {
-    const value = yield* this.#input!();
-    if (!value) return null;
-    this.#line = value;
     this.#number++;
     this.#substituted = false;
-    return value;
+    return true;
   }
 
   #print(text: string): void {
@@ -273,11 +259,11 @@ class SedMachine {
   /** Runs the script once over the pattern space. */
   *#cycle(): Steps<'print' | 'delete' | 'restart'> {
     for (let pc = 0; pc < this.#commands.length; pc++) {
-      yield* wait(this.#pace());
+      yield* wait(this.#process.pace());
       if (this.#isAborted()) return 'delete';
       if (this.#pattern.length + this.#hold.length > MAX_SPACE) throw new SedMemoryError();
       const command = this.#commands[pc]!;
-      if (!this.#isSelected(command)) {
+      if (this.#inAddress(command) === command.negated) {
         if (command.name === '{') pc = command.target!;
         continue;
       }
@@ -321,9 +307,8 @@ class SedMachine {
     if (this.#line.last) return false;
     if (name === 'n' && !this.#quiet) this.#print(this.#pattern);
     const before = this.#pattern;
-    const line = yield* this.#advance();
-    if (!line) return false;
-    this.#pattern = name === 'N' ? `${before}\n${line.text}` : line.text;
+    if (!(yield* this.#readNext())) return false;
+    if (name === 'N') this.#pattern = `${before}\n${this.#pattern}`;
     return true;
   }
 
@@ -341,7 +326,7 @@ class SedMachine {
         this.#appended.push(`${command.text}\n`);
         return;
       case 'r':
-        this.#appended.push(this.#files.read(command.text!) ?? '');
+        this.#appended.push(this.#process.files.read(command.text!) ?? '');
         return;
       case 'R':
         return this.#appendLine(command.text!);
@@ -379,7 +364,7 @@ class SedMachine {
 
   /** `R`: the next line of a file. */
   #appendLine(name: string): void {
-    const lines = this.#unread.get(name) ?? splitLines(this.#files.read(name) ?? '');
+    const lines = this.#unread.get(name) ?? splitLines(this.#process.files.read(name) ?? '');
     this.#unread.set(name, lines);
     const line = lines.shift();
     if (line !== undefined) this.#appended.push(`${line}\n`);
@@ -387,29 +372,23 @@ class SedMachine {
 
   #writeTo(name: string, text: string): void {
     if (name === '/dev/stdout') return this.#write(`${text}\n`);
-    this.#files.write(name, `${this.#files.read(name) ?? ''}${text}\n`);
+    this.#process.files.write(name, `${this.#process.files.read(name) ?? ''}${text}\n`);
   }
 
   #substitute(command: SedCommand): void {
     const { regex, replacement, flags } = command.substitution!;
     const wanted = flags.occurrence ?? 1;
     let count = 0;
-    let changed = false;
     const limit = flags.global ? Number.POSITIVE_INFINITY : wanted;
     const { text: result } = replaceMatches(this.#pattern, regex, limit, (match) => {
       if (++count < wanted) return match.groups[0]!;
-      changed = true;
       return replacement(match.groups[0]!, match.groups.slice(1));
     });
-    if (!changed) return;
+    if (count === 0 || count < wanted) return;
     this.#pattern = result;
     this.#substituted = true;
     if (flags.print) this.#print(this.#pattern);
     if (flags.file !== null) this.#writeTo(flags.file, this.#pattern);
-  }
-
-  #isSelected(command: SedCommand): boolean {
-    return this.#inAddress(command) !== command.negated;
   }
 
   #inAddress(command: SedCommand): boolean {
@@ -456,16 +435,7 @@ class SedMachine {
 }
 
 const DEFAULT_WIDTH = 70;
-const escapes: Readonly<Record<string, string>> = {
-  '\\': '\\\\',
-  '\x07': '\\a',
-  '\b': '\\b',
-  '\f': '\\f',
-  '\n': '\\n',
-  '\r': '\\r',
-  '\t': '\\t',
-  '\v': '\\v',
-};
+const escapes: Readonly<Record<string, string>> = { ...controlEscapes('abfnrtv'), '\\': '\\\\' };
 
 /** `l` escapes unprintable characters, folds long lines and appends a dollar sign. */
 function visible(text: string, width: number): string {

@@ -1,32 +1,12 @@
 /** `tr` translates or deletes characters. Source: GNU coreutils manual, "Translating". */
 
+import { ownValue } from '../go-template/own-value.ts';
+import { characterClasses, isInSet } from '../regex/syntax-tree.ts';
+import { controlCharacters } from '../text/escapes.ts';
 import type { ParsedOptions } from '../text/getopt.ts';
 import { fail, INTERRUPTED, type Steps, standardInput, type ToolProcess, wait } from './tool.ts';
 
-const namedSets: Readonly<Record<string, RegExp>> = {
-  alpha: /[A-Za-z]/,
-  digit: /\d/,
-  alnum: /[A-Za-z0-9]/,
-  upper: /[A-Z]/,
-  lower: /[a-z]/,
-  space: /\s/,
-  blank: /[ \t]/,
-  punct: /[!-/:-@[-`{-~]/,
-  cntrl: /[^ -~]/,
-  print: /[ -~]/,
-  graph: /[!-~]/,
-  xdigit: /[0-9A-Fa-f]/,
-};
-
-const escapes: Readonly<Record<string, string>> = {
-  n: '\n',
-  t: '\t',
-  r: '\r',
-  a: '\x07',
-  b: '\b',
-  f: '\f',
-  v: '\v',
-};
+const escapes = controlCharacters('abfnrtv');
 
 /** An invalid set. */
 class SetError extends Error {
@@ -44,10 +24,10 @@ function expandSet(text: string, length = 0): string[] {
   for (const { groups = {} } of text.matchAll(ITEM)) {
     const { named, same, repeated, times, from, to } = groups;
     if (named !== undefined) {
-      const set = Object.hasOwn(namedSets, named) ? namedSets[named]! : null;
-      if (!set) throw new SetError(`invalid character class ‘${named}’`);
+      const ranges = ownValue(characterClasses, named);
+      if (!ranges || named === 'word') throw new SetError(`invalid character class ‘${named}’`);
       for (let code = 0; code < 128; code++)
-        if (set.test(String.fromCharCode(code))) chars.push(String.fromCharCode(code));
+        if (isInSet({ ranges, negated: false }, code, false)) chars.push(String.fromCharCode(code));
     } else if (same !== undefined) chars.push(same);
     else if (repeated !== undefined) {
       const count = Number(times) || length - chars.length;

@@ -3,7 +3,7 @@
  * which nothing else uses.
  * Source of the idea: Python, PEP 383.
  */
-import { encodeUtf8 } from '../decode-text.ts';
+import { decodeUtf8, encodeUtf8 } from '../decode-text.ts';
 
 const RAW = 0xdc00;
 
@@ -39,33 +39,17 @@ export function byteLength(text: string): number {
 
 /** Decodes UTF-8, keeping invalid bytes as escapes. */
 export function textOf(bytes: readonly number[]): string {
-  const parts: string[] = [];
-  for (let at = 0; at < bytes.length; ) {
-    const length = sequenceLength(bytes, at);
-    parts.push(length === 0 ? String.fromCharCode(RAW + bytes[at]!) : String.fromCodePoint(codeAt(bytes, at, length)));
-    at += length || 1;
-  }
-  return parts.join('');
+  return joinedBytes(bytes.map(charOfByte).join(''));
 }
+
+/** An escaped lead byte with its continuation bytes. */
+const SEQUENCE = /[\udcc2-\udcdf][\udc80-\udcbf]|[\udce0-\udcef][\udc80-\udcbf]{2}|[\udcf0-\udcf4][\udc80-\udcbf]{3}/gu;
 
 /** Recombines escaped bytes that were written one by one into characters. */
 export function joinedBytes(text: string): string {
-  return /[\udc80-\udcff]/.test(text) ? textOf(bytesOf(text)) : text;
-}
-
-/** Returns the length of the UTF-8 sequence at `at`, or 0 if it is invalid. */
-function sequenceLength(bytes: readonly number[], at: number): number {
-  const first = bytes[at]!;
-  if (first < 0x80) return 1;
-  const length = first >= 0xf5 || first < 0xc2 ? 0 : first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : 2;
-  for (let next = 1; next < length; next++) if (((bytes[at + next] ?? 0) & 0xc0) !== 0x80) return 0;
-  const code = codeAt(bytes, at, length);
-  const isOverlong = length > 2 && code < (length === 3 ? 0x800 : 0x10000);
-  return isOverlong || (code >= 0xd800 && code <= 0xdfff) || code > 0x10ffff ? 0 : length;
-}
-
-function codeAt(bytes: readonly number[], at: number, length: number): number {
-  let code = length <= 1 ? bytes[at]! : bytes[at]! & (0xff >> (length + 1));
-  for (let next = 1; next < length; next++) code = (code << 6) | (bytes[at + next]! & 0x3f);
-  return code;
+  return text.replace(SEQUENCE, (escaped) => {
+    const char = decodeUtf8(Uint8Array.from(bytesOf(escaped)));
+    // An overlong form or a surrogate decodes to several replacement characters.
+    return [...char].length === 1 ? char : escaped;
+  });
 }

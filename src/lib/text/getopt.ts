@@ -21,23 +21,8 @@ export interface Leniency {
   anyOption: boolean;
 }
 
-/**
- * Skips an option that is not simulated, with a note. Returns null if it is an error instead, and otherwise whether it
- * takes a value.
- */
-function skipOption(
-  tool: string,
-  option: string,
-  unsimulated = '',
-  leniency?: Leniency,
-): { takesValue: boolean } | null {
-  const declared = unsimulated.split(/\s+/).find((one) => one === option || one === `${option}=`);
-  if (!leniency || (declared === undefined && !leniency.anyOption)) return null;
-  leniency.note(`swarmscope: ${tool} ${option} is not simulated, and is ignored.\n`);
-  return { takesValue: declared?.endsWith('=') ?? false };
-}
-
-type Skip = (option: string) => ReturnType<typeof skipOption>;
+/** Skips an option that is not simulated, with a note. Returns null if it is an error instead. */
+type Skip = (option: string) => { takesValue: boolean } | null;
 
 /** The options and operands of a command line. */
 export interface ParsedOptions {
@@ -85,7 +70,12 @@ export function readOptions(
   tool = '',
   leniency?: Leniency,
 ): { ok: true; options: ParsedOptions } | { ok: false; error: OptionError } {
-  const skip: Skip = (option) => skipOption(tool, option, spec.unsimulated, leniency);
+  const skip: Skip = (option) => {
+    const declared = spec.unsimulated?.split(/\s+/).find((one) => one === option || one === `${option}=`);
+    if (!leniency || (declared === undefined && !leniency.anyOption)) return null;
+    leniency.note(`swarmscope: ${tool} ${option} is not simulated, and is ignored.\n`);
+    return { takesValue: declared?.endsWith('=') ?? false };
+  };
   const given: [string, string][] = [];
   const operands: string[] = [];
   const rest = [...args];
@@ -132,7 +122,7 @@ function longOption(
   given: [string, string][],
   skip: Skip,
 ): OptionError | null {
-  const [name, inline] = splitOnce(argument.slice(2), '=');
+  const [name = '', inline = null] = argument.slice(2).split(/=(.*)/s);
   const unknown = (message: string): OptionError => ({ kind: 'unknown', option: argument, message });
   const candidates = Object.keys(spec.long ?? {}).filter((long) =>
     spec.isGnu ? long.startsWith(name) : long === name || long === `${name}=`,
@@ -189,9 +179,4 @@ function shortOptions(
     return null;
   }
   return null;
-}
-
-function splitOnce(text: string, separator: string): [string, string | null] {
-  const at = text.indexOf(separator);
-  return at < 0 ? [text, null] : [text.slice(0, at), text.slice(at + 1)];
 }

@@ -1,4 +1,5 @@
 /** Quotes strings so that the shell can read them back: `${x@Q}`, `printf %q`, `set -x`, `declare -p`. */
+import { controlEscapes } from './escapes.ts';
 
 const hasControl = (text: string): boolean => /[\x00-\x1f\x7f]/.test(text);
 
@@ -16,23 +17,10 @@ export function quoteWithBackslashes(text: string): string {
 
 /** As `set -x` shows a word: quoted only where it must be. */
 export function quoteForTrace(text: string): string {
-  if (text === '') return "''";
-  if (hasControl(text)) return ansiQuoted(text);
-  return /^[\w@%+=:,./^-]+$/.test(text) || /^[{}]$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`;
+  return /^[\w@%+=:,./^-]+$/.test(text) || /^[{}]$/.test(text) ? text : quoteForReading(text);
 }
 
-const escapes: Readonly<Record<string, string>> = {
-  '\n': '\\n',
-  '\t': '\\t',
-  '\r': '\\r',
-  '\x07': '\\a',
-  '\b': '\\b',
-  '\f': '\\f',
-  '\v': '\\v',
-  '\x1b': '\\E',
-  '\\': '\\\\',
-  "'": "\\'",
-};
+const escapes: Readonly<Record<string, string>> = { ...controlEscapes('abEfnrtv'), '\\': '\\\\', "'": "\\'" };
 
 function ansiQuoted(text: string): string {
   const inside = text.replace(

@@ -4,6 +4,7 @@
  * that signed. A block that was made by a real tool is accepted, but its fields are unknown.
  */
 import { decodeBase64Text, encodeBase64, utf8Bytes } from '../base64.ts';
+import { parseJson } from '../parse-json.ts';
 
 export interface PrivateKey {
   readonly key: string;
@@ -62,14 +63,11 @@ const TEXT_FIELDS = {
 function fieldsOf<Kind extends keyof Contents>(kind: Kind, body: string): Contents[Kind] | null {
   const json = decodeBase64Text(body.trim().slice(PREFIX.length));
   if (!json.startsWith('{"')) return null;
-  try {
-    const fields = JSON.parse(json);
-    const hasNames = Array.isArray(fields.names) && fields.names.every((name: unknown) => typeof name === 'string');
-    const hasTexts = TEXT_FIELDS[kind].every((name) => typeof fields[name] === 'string');
-    return hasTexts && (hasNames || kind === 'PRIVATE KEY') ? fields : null;
-  } catch {
-    return null; // A block that was edited by hand is as opaque as a real one.
-  }
+  // A block that was edited by hand is as opaque as a real one.
+  const fields = (parseJson(json) ?? {}) as Contents[Kind] & Record<string, unknown>;
+  const hasNames = Array.isArray(fields.names) && fields.names.every((name: unknown) => typeof name === 'string');
+  const hasTexts = TEXT_FIELDS[kind].every((name) => typeof fields[name] === 'string');
+  return hasTexts && (hasNames || kind === 'PRIVATE KEY') ? fields : null;
 }
 
 /** Returns the `CN` of a subject, or an empty string. */

@@ -4,9 +4,9 @@
  */
 
 import type { TestExpression, Word } from 'unbash';
+import { posixPattern } from '../../lib/regex/compile.ts';
 import { globPattern } from '../../lib/regex/glob.ts';
-import { createPattern } from '../../lib/regex/pattern.ts';
-import { parsePosix } from '../../lib/regex/posix-parser.ts';
+import { isOrdered } from '../../lib/shell/comparison.ts';
 import {
   arithmeticValue,
   type ExpansionScope,
@@ -63,34 +63,14 @@ async function binary(
     return globPattern(await expandPattern(right, scope), ignoreCase).matches(left) === (operator !== '!=');
   const text = await expandText(right, scope);
   if (/^-(eq|ne|lt|le|gt|ge)$/.test(operator))
-    return compare(await arithmeticValue(left, scope), operator, await arithmeticValue(text, scope));
+    return isOrdered(await arithmeticValue(left, scope), operator, await arithmeticValue(text, scope));
   const answer = testBinary(left, operator, text, test);
   return typeof answer === 'string' ? scope.fail(`[[: ${answer}`) : answer;
 }
 
-function compare(a: bigint, operator: string, b: bigint): boolean {
-  switch (operator) {
-    case '-eq':
-      return a === b;
-    case '-ne':
-      return a !== b;
-    case '-lt':
-      return a < b;
-    case '-le':
-      return a <= b;
-    case '-gt':
-      return a > b;
-    default:
-      return a >= b;
-  }
-}
-
 /** Stores the match and its groups in `BASH_REMATCH`. */
 async function matchesRegex(text: string, right: Word, ignoreCase: boolean, scope: ExpansionScope): Promise<boolean> {
-  const compiled = createPattern(parsePosix(await regexSource(right, scope), { extended: true }), {
-    ignoreCase,
-    longest: true,
-  });
+  const compiled = posixPattern(await regexSource(right, scope), { extended: true, ignoreCase });
   if (!compiled.ok) {
     scope.state.lastStatus = 2;
     return scope.fail(`[[: invalid regular expression: ${compiled.error.message}`);

@@ -285,7 +285,7 @@ async function operate(
   switch (operation.type) {
     case 'Remove': {
       const pattern = globPattern(await scope.pattern(operation.operand));
-      return values.map((value) => removeMatch(value, operation.operator, pattern));
+      return values.map((value) => pattern.trim(value, operation.operator));
     }
     case 'Replace': {
       const source = await scope.pattern(operation.pattern);
@@ -309,12 +309,6 @@ async function operate(
         return values.map((value) => changeCase(value, operation.operator, null));
       return scope.fail(`${part.text}: bad substitution`);
   }
-}
-
-function removeMatch(value: string, operator: string, pattern: GlobPattern): string {
-  const length = operator.length === 1 ? 'shortest' : 'longest';
-  if (operator.startsWith('#')) return value.slice(pattern.prefix(value, length) ?? 0);
-  return value.slice(0, value.length - (pattern.suffix(value, length) ?? 0));
 }
 
 /** An unquoted `&` in the replacement stands for the match. */

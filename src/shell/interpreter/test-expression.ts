@@ -1,5 +1,6 @@
 /** The string, number and file operators of `test`, `[ ]` and `[[ ]]`. */
 
+import { isOrdered } from '../../lib/shell/comparison.ts';
 import { resolvePath } from '../os/paths.ts';
 import type { FileSystem } from '../process.ts';
 
@@ -99,25 +100,10 @@ export function testBinary(left: string, operator: string, right: string, scope:
 
 function compareAges(left: string, operator: string, right: string, scope: TestScope): boolean {
   const age = (path: string): number => scope.files.modifiedAt?.(resolvePath(scope.cwd, path)) ?? -1;
-  return operator === '-nt' ? age(left) > age(right) : age(left) < age(right);
+  return isOrdered(age(left), operator, age(right));
 }
 
 function compareNumbers(left: string, operator: string, right: string): boolean | string {
   for (const text of [left, right]) if (!/^\s*[-+]?\d+\s*$/.test(text)) return `${text}: integer expression expected`;
-  const a = Number(left);
-  const b = Number(right);
-  switch (operator) {
-    case '-eq':
-      return a === b;
-    case '-ne':
-      return a !== b;
-    case '-lt':
-      return a < b;
-    case '-le':
-      return a <= b;
-    case '-gt':
-      return a > b;
-    default:
-      return a >= b;
-  }
+  return isOrdered(Number(left), operator, Number(right));
 }
