@@ -90,9 +90,7 @@ class ClientRun {
       writeFile: (path, text) => host.files.write(resolvePath(cwd, path), text),
       connect: (token, call) => {
         const target = { ...call.target, host: addressInHostsFile(host, call.target.host) ?? call.target.host };
-        const connection = host.network.connect({ ...call, target }, (body) =>
-          this.#act((io) => this.#client.pushed?.(io, this.#state, token, body)),
-        );
+        const connection = host.network.connect({ ...call, target });
         this.#connections.set(token, connection);
         void connection.result.then((result) => {
           if (!call.hold || !result.ok) this.#connections.delete(token);

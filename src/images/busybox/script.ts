@@ -67,9 +67,6 @@ export const script: Program<ScriptState> = {
   resolved(context, state, token, answer) {
     notifyClient(context, state, (client, io, inner) => client.resolved?.(io, inner, token, lookUpResultOf(answer)));
   },
-  chunk(context, state, token, body) {
-    notifyClient(context, state, (client, io, inner) => client.pushed?.(io, inner, token, body));
-  },
   closed(context, state, token) {
     notifyClient(context, state, (client, io, inner) => client.closed?.(io, inner, token));
   },

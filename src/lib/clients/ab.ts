@@ -5,7 +5,7 @@
  */
 import type { CallRequest, CallResult } from '../../protocol/network-call.ts';
 import { type ParsedOptions, readOptions } from '../text/getopt.ts';
-import { type Client, type ClientIo, leniencyOf, refuse } from './client.ts';
+import { type Client, type ClientIo, leniencyOf, refuse, tcpCall } from './client.ts';
 import { parseUrl } from './http.ts';
 
 interface AbState {
@@ -44,7 +44,7 @@ const FAILURES: Readonly<Record<Extract<CallResult, { ok: false }>['reason'], re
   'timed out': ['apr_pollset_poll: The timeout specified has expired (70007)', 119],
 };
 
-export const ab: Client<AbState | null> = {
+export const ab: Client<AbState> = {
   name: 'ab',
   start(io, args) {
     const unsimulated =
@@ -57,7 +57,6 @@ export const ab: Client<AbState | null> = {
     return state;
   },
   answered(io, state, token, result) {
-    if (!state) return;
     if (!result.ok) {
       const [message, code] = FAILURES[result.reason];
       if (state.completed > 0) io.write('stdout', `Total of ${state.completed} requests completed\n`);
@@ -75,7 +74,7 @@ export const ab: Client<AbState | null> = {
     }
   },
   interrupted(io, state) {
-    if (state && state.completed > 0) io.write('stdout', report(state, io.nowMs));
+    if (state.completed > 0) io.write('stdout', report(state, io.nowMs));
   },
 };
 
@@ -123,7 +122,7 @@ function initialState(io: ClientIo, options: ParsedOptions): AbState | string {
 function send(io: ClientIo, state: AbState, token: string): void {
   const { host, port, request, timeoutMs } = state;
   state.sent++;
-  io.connect(token, { kind: 'connect', target: { host, port, protocol: 'tcp' }, request, timeoutMs });
+  io.connect(token, tcpCall(host, port, request, timeoutMs));
 }
 
 function hangUp(io: ClientIo, { concurrency }: AbState): void {

@@ -18,31 +18,29 @@ import { netstat, ss } from './sockets.ts';
 import { wget } from './wget.ts';
 
 export const clients: ReadonlyMap<string, Client> = new Map(
-  (
-    [
-      ab,
-      curl,
-      dig,
-      getent,
-      host,
-      mysql,
-      nc,
-      netstat,
-      nslookup,
-      pgIsReady,
-      ping,
-      psql,
-      redisCli,
-      ss,
-      wget,
-      ...packageManagers,
-      createdb,
-      ...mysqlTools,
-      ...readinessChecks,
-      ...rpmManagers,
-      { ...redisCli, name: 'valkey-cli' },
-    ] as readonly Client[]
-  ).map((client) => [client.name, client]),
+  [
+    ab,
+    curl,
+    dig,
+    getent,
+    host,
+    mysql,
+    nc,
+    netstat,
+    nslookup,
+    pgIsReady,
+    ping,
+    psql,
+    redisCli,
+    ss,
+    wget,
+    ...packageManagers,
+    createdb,
+    ...mysqlTools,
+    ...readinessChecks,
+    ...rpmManagers,
+    { ...redisCli, name: 'valkey-cli' },
+  ].map((client) => [client.name, client]),
 );
 
 export const clientNamed = (name: string): Client | undefined => clients.get(name);

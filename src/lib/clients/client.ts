@@ -5,11 +5,12 @@
  */
 
 import type {
+  CallFailure,
   CallRequest,
   CallResult,
+  ConnectCall,
   HostNetworkInfo,
   LookUpResult,
-  NetworkCall,
 } from '../../protocol/network-call.ts';
 import type { Leniency } from '../text/getopt.ts';
 
@@ -35,7 +36,7 @@ export interface ClientIo {
   /** Reports the packages that a package manager has installed. Hosts have every tool already. */
   installed?(packages: readonly string[]): void;
   /** Opens a connection. The result goes to `answered(token, ...)`. */
-  connect(token: string, call: Extract<NetworkCall, { kind: 'connect' }>): void;
+  connect(token: string, call: ConnectCall): void;
   close(token: string): void;
   /** Sends a further request on a held connection. Absent where only the first request can be sent. */
   send?(token: string, request: CallRequest): void;
@@ -49,12 +50,11 @@ export interface ClientIo {
 
 export interface Client<State = unknown> {
   readonly name: string;
-  /** Starts the client. `args` excludes the program name. No handler is called before it returns. */
-  start(io: ClientIo, args: readonly string[]): State;
+  /** `args` excludes the program name. Returns null if it has exited. No handler is called before it returns. */
+  start(io: ClientIo, args: readonly string[]): State | null;
   answered?(io: ClientIo, state: State, token: string, result: CallResult): void;
   resolved?(io: ClientIo, state: State, token: string, result: LookUpResult): void;
   woke?(io: ClientIo, state: State, token: string): void;
-  pushed?(io: ClientIo, state: State, token: string, body: string): void;
   closed?(io: ClientIo, state: State, token: string): void;
   /** Receives the line that `readLine` asked for, or null at the end of the input. */
   typed?(io: ClientIo, state: State, line: string | null): void;
@@ -86,3 +86,20 @@ export function skip(io: ClientIo, what: string): null {
 export function textCall(body: string): CallRequest {
   return { protocol: 'text', method: '', path: '', host: '', headers: {}, body };
 }
+
+/** Linux's own connect timeout: six SYN retransmissions. */
+export const CONNECT_LIMIT_MS = 130_000;
+
+export function tcpCall(host: string, port: number, request: CallRequest, timeoutMs = CONNECT_LIMIT_MS): ConnectCall {
+  return { kind: 'connect', target: { host, port, protocol: 'tcp' }, request, timeoutMs };
+}
+
+/** glibc's words. */
+export const FAILURE_TEXTS: Readonly<Record<CallFailure, string>> = {
+  'name not found': 'Name or service not known',
+  'connection refused': 'Connection refused',
+  'timed out': 'Connection timed out',
+  'host unreachable': 'No route to host',
+  'network unreachable': 'Network is unreachable',
+  'connection reset': 'Connection reset by peer',
+};

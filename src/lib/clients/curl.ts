@@ -4,13 +4,22 @@
  * Simplified: there are no client certificates, no HTTP/2 and no URL globbing.
  */
 
-import type { CallResult, NetworkCall, TlsHello } from '../../protocol/network-call.ts';
+import type { CallRequest, CallResult, TlsHello } from '../../protocol/network-call.ts';
 import { encodeBase64, utf8Bytes } from '../base64.ts';
 import { headerOf } from '../header-of.ts';
 import { isIpv4 } from '../subnets.ts';
 import { type ParsedOptions, readOptions } from '../text/getopt.ts';
 import { readPem } from '../tls/pem.ts';
-import { type Client, type ClientIo, leniencyOf, noteIgnored, refuse } from './client.ts';
+import {
+  type Client,
+  type ClientIo,
+  CONNECT_LIMIT_MS,
+  FAILURE_TEXTS,
+  leniencyOf,
+  noteIgnored,
+  refuse,
+  tcpCall,
+} from './client.ts';
 import { type Cookie, cookiesFor, readJar, withSetCookie, writeJar } from './cookie-jar.ts';
 import { certificateLines, tlsError } from './curl-tls.ts';
 import { UNSIMULATED_OPTIONS } from './curl-unsimulated.ts';
@@ -18,10 +27,9 @@ import { follow, parseUrl, statusText, type Url } from './http.ts';
 
 const VERSION = '8.5.0';
 
-/** Linux's own connect timeout: six SYN retransmissions. */
-const CONNECT_LIMIT_MS = 130_000;
 const NO_LIMIT_MS = 24 * 3600 * 1000;
 const MOST_REDIRECTS = 50;
+const HINT = "curl: try 'curl --help' or 'curl --manual' for more information";
 
 interface Settings {
   method: string | null;
@@ -72,24 +80,21 @@ interface CurlState {
   cookies: Cookie[] | null;
 }
 
-export const curl: Client<CurlState | null> = {
+export const curl: Client<CurlState> = {
   name: 'curl',
   start(io, args) {
     const read = readOptions(args, OPTIONS, 'curl', leniencyOf(io));
-    if (!read.ok) return usage(io, read.error.kind, read.error.option);
+    if (!read.ok) {
+      const problem = read.error.kind === 'unknown' ? 'is unknown' : 'requires parameter';
+      return refuse(io, `curl: option ${read.error.option}: ${problem}\n${HINT}`, 2);
+    }
     const { options } = read;
     if (options.has('V')) return version(io);
     if (options.has('F')) noteIgnored(io, 'the multipart encoding of curl -F');
     const settings = settingsOf(io, options);
     if (typeof settings === 'string') return refuse(io, settings, 2);
     const urls = [...options.values('url'), ...options.operands];
-    if (urls.length === 0) {
-      return refuse(
-        io,
-        "curl: (2) no URL specified\ncurl: try 'curl --help' or 'curl --manual' for more information",
-        2,
-      );
-    }
+    if (urls.length === 0) return refuse(io, `curl: (2) no URL specified\n${HINT}`, 2);
     const authority = options.has('k') ? null : options.value('cacert');
     if (authority !== null && readPem('CERTIFICATE', settings.trusted ?? '').length === 0)
       return refuse(io, `curl: (77) error setting certificate file: ${authority}`, 77);
@@ -116,13 +121,10 @@ export const curl: Client<CurlState | null> = {
     return state;
   },
   answered(io, state, _token, result) {
-    if (!state) return;
     if (result.ok) answered(io, state, result);
     else failed(io, state, result);
   },
-  woke(io, state) {
-    if (state) ask(io, state);
-  },
+  woke: ask,
 };
 
 const OPTIONS = {
@@ -172,21 +174,12 @@ const OPTIONS = {
     'url=': 'url',
     'retry=': 'retry',
     'retry-delay=': 'retry-delay',
-    'connect-timeout=': 'connect',
+    'connect-timeout=': 'connect-timeout',
     'resolve=': 'resolve',
     'cacert=': 'cacert',
     'dump-header=': 'D',
   },
 };
-
-function usage(io: ClientIo, kind: 'unknown' | 'value missing', option: string): null {
-  const words = kind === 'unknown' ? 'is unknown' : 'requires parameter';
-  return refuse(
-    io,
-    `curl: option ${option}: ${words}\ncurl: try 'curl --help' or 'curl --manual' for more information`,
-    2,
-  );
-}
 
 function version(io: ClientIo): null {
   io.write('stdout', `curl ${VERSION} (x86_64-pc-linux-gnu) libcurl/${VERSION}\n`);
@@ -199,9 +192,9 @@ function settingsOf(io: ClientIo, options: ParsedOptions): Settings | string {
     const text = options.value(name);
     return text === null ? null : Number(text) * 1000;
   };
-  for (const name of ['m', 'connect', 'retry', 'retry-delay']) {
+  for (const name of ['m', 'connect-timeout', 'retry', 'retry-delay']) {
     if (options.has(name) && Number.isNaN(seconds(name)))
-      return `curl: option ${LONG_NAMES[name]}: expected a proper numerical parameter\ncurl: try 'curl --help' or 'curl --manual' for more information`;
+      return `curl: option ${name === 'm' ? '-' : '--'}${name}: expected a proper numerical parameter\n${HINT}`;
   }
   const headers: Record<string, string> = { 'User-Agent': `curl/${VERSION}`, Accept: '*/*' };
   const set = (name: string, value: string): void => {
@@ -241,7 +234,7 @@ function settingsOf(io: ClientIo, options: ParsedOptions): Settings | string {
     fail: options.has('f'),
     location: options.has('L'),
     maxTimeMs: seconds('m'),
-    connectMs: seconds('connect'),
+    connectMs: seconds('connect-timeout'),
     retries: Number(options.value('retry') ?? 0),
     retryDelayMs: seconds('retry-delay'),
     retryRefused: options.has('retry-refused'),
@@ -255,13 +248,6 @@ function settingsOf(io: ClientIo, options: ParsedOptions): Settings | string {
     headerFile: options.value('D'),
   };
 }
-
-const LONG_NAMES: Readonly<Record<string, string>> = {
-  m: '-m',
-  connect: '--connect-timeout',
-  retry: '--retry',
-  'retry-delay': '--retry-delay',
-};
 
 /** Reads `@file` and `@-`, removing newlines. */
 function dataOf(io: ClientIo, text: string): string {
@@ -319,23 +305,15 @@ function ask(io: ClientIo, state: CurlState): void {
   const { settings, url } = state;
   const asQuery = state.body !== '' && state.method === 'GET' && isGet(settings);
   const path = asQuery ? `${url.path}${url.path.includes('?') ? '&' : '?'}${state.body}` : url.path;
-  const headers = headersOf(state);
+  const { Host: host = url.authority, ...headers } = headersOf(state);
   if (state.body !== '' && !asQuery) headers['Content-Length'] = String(state.body.length);
-  const host = headers.Host ?? url.authority;
-  delete headers.Host;
-  const call: Extract<NetworkCall, { kind: 'connect' }> = {
-    kind: 'connect',
-    target: { host: addressOf(state), port: url.port, protocol: 'tcp' },
-    request: { protocol: 'http', method: state.method, path, host, headers, body: asQuery ? '' : state.body },
-    timeoutMs: Math.min(
-      settings.maxTimeMs ?? NO_LIMIT_MS,
-      settings.connectMs ?? NO_LIMIT_MS,
-      settings.maxTimeMs === null && settings.connectMs === null ? CONNECT_LIMIT_MS : NO_LIMIT_MS,
-    ),
-  };
-  if (url.scheme === 'https') call.request.tls = helloOf(io, state);
+  const limits = [settings.maxTimeMs, settings.connectMs].filter((ms) => ms !== null);
+  const timeoutMs = limits.length > 0 ? Math.min(...limits, NO_LIMIT_MS) : CONNECT_LIMIT_MS;
+  const body = asQuery ? '' : state.body;
+  const request: CallRequest = { protocol: 'http', method: state.method, path, host, headers, body };
+  if (url.scheme === 'https') request.tls = helloOf(io, state);
   state.requests++;
-  io.connect(`request-${state.requests}`, call);
+  io.connect(`request-${state.requests}`, tcpCall(addressOf(state), url.port, request, timeoutMs));
 }
 
 function helloOf(io: ClientIo, { url, settings }: CurlState): TlsHello {
@@ -417,9 +395,8 @@ const RETRIED = new Set([408, 429, 500, 502, 503, 504]);
 function output(io: ClientIo, settings: Settings, text: string, part: 'head' | 'body', url?: Url): void {
   const name =
     settings.output ?? (settings.remoteName && url ? (url.path.split('?')[0]!.split('/').at(-1) ?? '') : null);
-  if (name === null || name === '-' || name === '') io.write('stdout', text);
-  else if (name !== '/dev/null')
-    io.writeFile(name, part === 'body' && settings.include ? (io.readFile(name) ?? '') + text : text);
+  const isAppended = name && name !== '-' && part === 'body' && settings.include;
+  save(io, name || '-', isAppended ? (io.readFile(name) ?? '') + text : text);
 }
 
 function headText({ response }: Answer): string {
@@ -453,7 +430,6 @@ function trace(io: ClientIo, state: CurlState, { response, remote, tried }: Answ
     '< ',
   );
   io.write('stderr', lines.map((line) => `${line}\n`).join(''));
-  state.settings = { ...settings };
   io.write('stderr', `* Connection #0 to host ${url.host} left intact\n`);
 }
 
@@ -510,16 +486,11 @@ function reasonOf(
 }
 
 function traceFailure(io: ClientIo, { url }: CurlState, { reason, remote, tried }: Failure, text: string): void {
-  const lines: string[] = [];
-  if (reason === 'name not found') lines.push(`* Could not resolve host: ${url.host}`);
-  else {
-    lines.push(...triedLines(tried, url.port));
-    if (remote) lines.push(`*   Trying ${remote.address}:${remote.port}...`);
-    if (reason === 'connection refused' && remote)
-      lines.push(`* connect to ${remote.address} port ${remote.port} failed: Connection refused`);
-    lines.push(`* ${text}`);
-  }
-  lines.push('* Closing connection');
+  const lines = triedLines(tried, url.port);
+  if (remote) lines.push(`*   Trying ${remote.address}:${remote.port}...`);
+  if (reason === 'connection refused' && remote)
+    lines.push(`* connect to ${remote.address} port ${remote.port} failed: Connection refused`);
+  lines.push(`* ${text}`, '* Closing connection');
   io.write('stderr', lines.map((line) => `${line}\n`).join(''));
 }
 
@@ -529,15 +500,9 @@ function triedLines(tried: CallResult['tried'], port: number): string[] {
     `*   Trying ${address}:${port}...`,
     reason === 'timed out'
       ? `* ipv4 connect timeout after ${tookMs}ms, move on!`
-      : `* connect to ${address} port ${port} failed: ${TRY_WORDS[reason] ?? reason}`,
+      : `* connect to ${address} port ${port} failed: ${FAILURE_TEXTS[reason]}`,
   ]);
 }
-
-const TRY_WORDS: Readonly<Record<string, string>> = {
-  'connection refused': 'Connection refused',
-  'host unreachable': 'No route to host',
-  'network unreachable': 'Network is unreachable',
-};
 
 /** Retries after a delay, if attempts remain. */
 function retry(io: ClientIo, state: CurlState, problem: string): boolean {

@@ -14,7 +14,7 @@ interface DigState {
 const TTL = 600;
 const TYPES = ['A', 'AAAA', 'PTR', 'ANY', 'SRV', 'TXT', 'MX', 'NS', 'CNAME', 'SOA'];
 
-export const dig: Client<DigState | null> = {
+export const dig: Client<DigState> = {
   name: 'dig',
   start(io, args) {
     const state: DigState = { name: '', type: 'A', short: args.includes('+short'), startedMs: io.nowMs };
@@ -37,7 +37,6 @@ export const dig: Client<DigState | null> = {
     return state;
   },
   resolved(io, state, _token, reply) {
-    if (!state) return;
     const result = replyTo(state.name, reply);
     const noServer = !result.ok && result.reason === 'no answer';
     if (noServer) {

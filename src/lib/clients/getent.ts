@@ -5,7 +5,7 @@ import { type Client, noteIgnored, skip } from './client.ts';
 /** The exit status for a key that was not found. */
 const NOT_FOUND = 2;
 
-export const getent: Client<{ database: string; name: string } | null> = {
+export const getent: Client<{ database: string; name: string }> = {
   name: 'getent',
   start(io, [database = '', name, ...more]) {
     if (!/^(hosts|ahosts|ahostsv4)$/.test(database) || name === undefined) return skip(io, `getent ${database}`);
@@ -15,7 +15,7 @@ export const getent: Client<{ database: string; name: string } | null> = {
     return { database, name };
   },
   resolved(io, state, _token, result) {
-    if (!state || !result.ok) return io.exit(NOT_FOUND);
+    if (!result.ok) return io.exit(NOT_FOUND);
     const entries = state.database === 'hosts' ? [state.name] : [`STREAM ${state.name}`, 'DGRAM', 'RAW'];
     for (const address of result.addresses)
       for (const entry of entries) io.write('stdout', `${address.padEnd(15)} ${entry}\n`);

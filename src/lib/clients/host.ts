@@ -6,7 +6,7 @@ import { failureCode, noteOtherServer, query, replyTo, reverseName } from './nsl
 
 const OPTIONS = { short: '4t:', unsimulated: '-c= -m= -N= -p= -R= -W=' };
 
-export const host: Client<{ name: string } | null> = {
+export const host: Client<string> = {
   name: 'host',
   start(io, args) {
     const read = readOptions(args, OPTIONS, 'host', leniencyOf(io, true));
@@ -16,11 +16,9 @@ export const host: Client<{ name: string } | null> = {
     if (type !== null && !/^(a|ptr)$/i.test(type)) return skip(io, `host -t ${type}`);
     noteOtherServer(io, 'host', server);
     query(io, name);
-    return { name };
+    return name;
   },
-  resolved(io, state, _token, reply) {
-    if (!state) return;
-    const { name } = state;
+  resolved(io, name, _token, reply) {
     const result = replyTo(name, reply);
     const asked = isIpv4(name) ? reverseName(name) : name;
     if (result.ok && isIpv4(name)) io.write('stdout', `${asked} domain name pointer ${result.pointer}.\n`);

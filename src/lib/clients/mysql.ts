@@ -3,8 +3,8 @@
  * It uses the same protocol as `psql`. Simplified: it supports only `-e` and standard input.
  */
 import type { CallResult } from '../../protocol/network-call.ts';
-import { type Client, type ClientIo, noteIgnored, refuse, textCall } from './client.ts';
-import { outcomesOf, type SqlAnswer, type SqlResult } from './psql.ts';
+import { type Client, type ClientIo, noteIgnored, refuse, tcpCall, textCall } from './client.ts';
+import { loginLine, outcomesOf, type SqlAnswer, type SqlResult } from './psql.ts';
 
 interface MysqlState {
   host: string;
@@ -50,7 +50,7 @@ function readArguments(io: ClientIo, args: readonly string[]): { values: Record<
   return { values, operands };
 }
 
-export const mysql: Client<MysqlState | null> = {
+export const mysql: Client<MysqlState> = {
   name: 'mysql',
   start(io, args) {
     const { values, operands } = readArguments(io, args);
@@ -58,15 +58,13 @@ export const mysql: Client<MysqlState | null> = {
     if (query !== '') return ask(io, 'mysql', { D: operands[0] ?? '', ...values }, query);
     return refuse(io, 'swarmscope: the prompt of mysql is not simulated. Pass a statement with -e.', 1);
   },
-  answered(io, state, _token, result) {
-    if (state) print(io, state, result);
-  },
+  answered: print,
 };
 
 const UPTIME = "SHOW STATUS LIKE 'Uptime'";
 
 /** Supports `ping`, `status`, `version`, `password NEW` and `create DATABASE`. */
-const mysqladmin: Client<(MysqlState & { verb: string }) | null> = {
+const mysqladmin: Client<MysqlState & { verb: string }> = {
   name: 'mysqladmin',
   start(io, args) {
     const { values, operands } = readArguments(io, args);
@@ -86,7 +84,6 @@ const mysqladmin: Client<(MysqlState & { verb: string }) | null> = {
     return { ...ask(io, 'mysqladmin', values, ''), verb };
   },
   answered(io, state, _token, result) {
-    if (!state) return;
     const answer = answerOf(state, result);
     if (typeof answer === 'string' || !answer.ok) {
       const error = (typeof answer === 'string' ? answer : mysqlError(answer)).replace(/^.*?: /, '');
@@ -132,16 +129,8 @@ function ask(io: ClientIo, name: string, values: Readonly<Record<string, string>
   if (values.p)
     io.write('stderr', `${name}: [Warning] Using a password on the command line interface can be insecure.\n`);
   const isSocket = state.host === 'localhost' && values.P === undefined;
-  io.connect('query', {
-    kind: 'connect',
-    target: {
-      host: state.host,
-      port: isSocket ? Number(io.readFile(MYSQL_SOCKET)) || state.port : state.port,
-      protocol: 'tcp',
-    },
-    request: textCall(`startup user=${state.user} database=${values.D ?? ''} password=${password}\n${query}`),
-    timeoutMs: 130_000,
-  });
+  const port = isSocket ? Number(io.readFile(MYSQL_SOCKET)) || state.port : state.port;
+  io.connect('query', tcpCall(state.host, port, textCall(loginLine(state.user, password, values.D ?? '') + query)));
   return state;
 }
 
@@ -165,7 +154,7 @@ function answerOf(state: MysqlState, result: CallResult): SqlAnswer | string {
   return `ERROR 1045 (28000): Access denied for user '${user}'@'${from}' (using password: ${hasPassword ? 'YES' : 'NO'})`;
 }
 
-function print(io: ClientIo, state: MysqlState, result: CallResult): void {
+function print(io: ClientIo, state: MysqlState, _token: string, result: CallResult): void {
   const answer = answerOf(state, result);
   if (typeof answer === 'string') return void refuse(io, answer, 1);
   for (const outcome of outcomesOf(io, answer))
@@ -175,19 +164,11 @@ function print(io: ClientIo, state: MysqlState, result: CallResult): void {
 }
 
 function connectionError({ host, port }: MysqlState, reason: Extract<CallResult, { ok: false }>['reason']): string {
-  switch (reason) {
-    case 'name not found':
-      return `ERROR 2005 (HY000): Unknown MySQL server host '${host}' (-2)`;
-    case 'connection refused':
-      return host === 'localhost'
-        ? "ERROR 2002 (HY000): Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (2)"
-        : `ERROR 2003 (HY000): Can't connect to MySQL server on '${host}:${port}' (111)`;
-    case 'host unreachable':
-    case 'network unreachable':
-      return `ERROR 2003 (HY000): Can't connect to MySQL server on '${host}:${port}' (113)`;
-    default:
-      return `ERROR 2003 (HY000): Can't connect to MySQL server on '${host}:${port}' (110)`;
-  }
+  if (reason === 'name not found') return `ERROR 2005 (HY000): Unknown MySQL server host '${host}' (-2)`;
+  if (reason === 'connection refused' && host === 'localhost')
+    return "ERROR 2002 (HY000): Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (2)";
+  const errno = reason === 'connection refused' ? 111 : reason.endsWith('unreachable') ? 113 : 110;
+  return `ERROR 2003 (HY000): Can't connect to MySQL server on '${host}:${port}' (${errno})`;
 }
 
 function cellsOf({ rows }: SqlResult): string[][] {

@@ -3,10 +3,10 @@
  * containers.
  */
 
-import type { CallResult } from '../../protocol/network-call.ts';
+import type { CallFailure, CallResult } from '../../protocol/network-call.ts';
 import { isIpv4 } from '../subnets.ts';
 import { readOptions } from '../text/getopt.ts';
-import { type Client, type ClientIo, leniencyOf, refuse, textCall } from './client.ts';
+import { type Client, type ClientIo, CONNECT_LIMIT_MS, FAILURE_TEXTS, leniencyOf, refuse, textCall } from './client.ts';
 
 interface NcState {
   host: string;
@@ -19,14 +19,12 @@ interface NcState {
   code: number;
 }
 
-const CONNECT_LIMIT_MS = 130_000;
-
 const OPTIONS = {
   short: 'zvun4lkNdw:q:',
   unsimulated: '-6 -b -C -D -F -h -r -S -t -U -Z -e= -i= -I= -M= -m= -o= -O= -P= -p= -s= -T= -V= -W= -X= -x=',
 };
 
-export const nc: Client<NcState | null> = {
+export const nc: Client<NcState> = {
   name: 'nc',
   start(io, args) {
     const read = readOptions(args, OPTIONS, 'nc', leniencyOf(io));
@@ -56,9 +54,7 @@ export const nc: Client<NcState | null> = {
     next(io, state);
     return state;
   },
-  answered(io, state, _token, result) {
-    if (state) answered(io, state, result);
-  },
+  answered,
 };
 
 function next(io: ClientIo, state: NcState): void {
@@ -74,7 +70,7 @@ function next(io: ClientIo, state: NcState): void {
   });
 }
 
-function answered(io: ClientIo, state: NcState, result: CallResult): void {
+function answered(io: ClientIo, state: NcState, _token: string, result: CallResult): void {
   const port = state.ports[state.at]!;
   const protocol = state.udp ? 'udp' : 'tcp';
   const address = result.remote?.address ?? '';
@@ -96,7 +92,7 @@ function answered(io: ClientIo, state: NcState, result: CallResult): void {
   next(io, state);
 }
 
-function printError(io: ClientIo, state: NcState, reason: string, place: string, port: number): void {
+function printError(io: ClientIo, state: NcState, reason: CallFailure, place: string, port: number): void {
   const { host, verbose, scan } = state;
   const busybox = io.flavour === 'busybox';
   if (reason === 'name not found') {
@@ -105,7 +101,7 @@ function printError(io: ClientIo, state: NcState, reason: string, place: string,
       : `nc: getaddrinfo for host "${host}" port ${port}: Name or service not known`;
     return io.write('stderr', `${text}\n`);
   }
-  const problem = PROBLEMS[reason] ?? reason;
+  const problem = reason === 'timed out' ? 'Operation timed out' : FAILURE_TEXTS[reason];
   if (busybox) {
     if (verbose || !scan) io.write('stderr', `nc: ${host} (${place.replace(/^.*\(|\)$/g, '')}:${port}): ${problem}\n`);
   } else if (verbose || reason === 'timed out')
@@ -114,11 +110,3 @@ function printError(io: ClientIo, state: NcState, reason: string, place: string,
       `nc: connect to ${place} port ${port} (${state.udp ? 'udp' : 'tcp'}) ${reason === 'timed out' ? 'timed out: Operation now in progress' : `failed: ${problem}`}\n`,
     );
 }
-
-const PROBLEMS: Readonly<Record<string, string>> = {
-  'connection refused': 'Connection refused',
-  'timed out': 'Operation timed out',
-  'host unreachable': 'No route to host',
-  'network unreachable': 'Network is unreachable',
-  'connection reset': 'Connection reset by peer',
-};

@@ -4,11 +4,7 @@ import type { LookUpResult } from '../../protocol/network-call.ts';
 import { isIpv4 } from '../subnets.ts';
 import { type Client, type ClientIo, noteIgnored, refuse } from './client.ts';
 
-interface LookUpState {
-  name: string;
-}
-
-export const nslookup: Client<LookUpState | null> = {
+export const nslookup: Client<string> = {
   name: 'nslookup',
   start(io, args) {
     const [name, server] = args.filter((word) => !word.startsWith('-'));
@@ -16,11 +12,9 @@ export const nslookup: Client<LookUpState | null> = {
     noteOtherServer(io, 'nslookup', server);
     if (name === undefined) return refuse(io, 'Usage: nslookup [-type=QUERY_TYPE] [-debug] HOST [DNS_SERVER]', 1);
     query(io, name);
-    return { name };
+    return name;
   },
-  resolved(io, state, _token, result) {
-    if (state) print(io, state.name, replyTo(state.name, result));
-  },
+  resolved: (io, name, _token, result) => print(io, name, replyTo(name, result)),
 };
 
 function print(io: ClientIo, name: string, result: LookUpResult): void {
@@ -43,13 +37,9 @@ function print(io: ClientIo, name: string, result: LookUpResult): void {
     return io.exit(0);
   }
   io.write('stdout', 'Non-authoritative answer:\n');
-  if (busybox) {
-    // It sends one query for IPv6 addresses, of which there are none, and one for IPv4.
-    io.write(
-      'stdout',
-      `\nNon-authoritative answer:\n${result.addresses.map((a) => `Name:\t${name}\nAddress: ${a}\n`).join('')}\n`,
-    );
-  } else io.write('stdout', `${result.addresses.map((a) => `Name:\t${name}\nAddress: ${a}\n`).join('')}\n`);
+  // Busybox sends one query for IPv6 addresses, of which there are none, and one for IPv4.
+  const secondHeading = busybox ? '\nNon-authoritative answer:\n' : '';
+  io.write('stdout', `${secondHeading}${result.addresses.map((a) => `Name:\t${name}\nAddress: ${a}\n`).join('')}\n`);
   io.exit(0);
 }
 

@@ -5,8 +5,10 @@
  * Simplified: installing a package only makes its tools available, and needs no `update` first. Every package exists,
  * unless its name says otherwise.
  */
+
+import type { CallRequest } from '../../protocol/network-call.ts';
 import { saysAbsent } from '../says-absent.ts';
-import { type Client, type ClientIo, refuse, skip } from './client.ts';
+import { type Client, type ClientIo, refuse, skip, tcpCall } from './client.ts';
 
 type Family = 'apk' | 'apt' | 'rpm';
 
@@ -68,7 +70,7 @@ const UNPACK_MS = 700;
 export const packageManagers = [manager('apk', 'apk'), manager('apt-get', 'apt'), manager('apt', 'apt')];
 export const rpmManagers = ['yum', 'dnf', 'microdnf'].map((name) => manager(name, 'rpm'));
 
-function manager(name: string, family: Family): Client<PackagesState | null> {
+function manager(name: string, family: Family): Client<PackagesState> {
   return {
     name,
     start(io, args) {
@@ -76,22 +78,17 @@ function manager(name: string, family: Family): Client<PackagesState | null> {
       const isUpdate = verb === (family === 'rpm' ? 'makecache' : 'update');
       if ((!isUpdate && verb !== (family === 'apk' ? 'add' : 'install')) || args.some((word) => DRY_RUN.test(word)))
         return skip(io, [name, ...args].join(' '));
-      io.connect('lists', {
-        kind: 'connect',
-        target: { host: PLACES[family], port: 443, protocol: 'tcp' },
-        request: { protocol: 'http', method: 'GET', path: '/', host: PLACES[family], headers: {}, body: '' },
-        timeoutMs: 10_000,
-      });
+      const host = PLACES[family];
+      const request: CallRequest = { protocol: 'http', method: 'GET', path: '/', host, headers: {}, body: '' };
+      io.connect('lists', tcpCall(host, 443, request, 10_000));
       const isQuiet = args.some((word) => (family === 'apt' ? /^-y?qq/ : /^(-y?qy?|--quiet)$/).test(word));
       return { isUpdate, isQuiet, names: words.map(packageOf) };
     },
     answered(io, state, _token, result) {
-      if (!state) return;
       if (result.ok) io.wait(FETCH_MS, 'fetched');
       else unreachable(io, family, state);
     },
     woke(io, state, token) {
-      if (!state) return;
       const { isUpdate, isQuiet, names } = state;
       const absent = names.find(saysAbsent);
       if (token === 'installed') return io.exit(0);

@@ -36,7 +36,7 @@ const OPTIONS = {
   unsimulated: '-6 -a -A -b -B -C -d -D -f -h -L -O -r -R -U -V -e= -F= -I= -l= -m= -N= -p= -Q= -S= -t= -T=',
 };
 
-export const ping: Client<PingState | null> = {
+export const ping: Client<PingState> = {
   name: 'ping',
   start(io, args) {
     const read = readOptions(args, OPTIONS, 'ping', leniencyOf(io));
@@ -77,7 +77,6 @@ export const ping: Client<PingState | null> = {
     return state;
   },
   resolved(io, state, _token, result) {
-    if (!state) return;
     const address = result.ok ? result.addresses[0] : undefined;
     if (address !== undefined) return begin(io, state, address);
     const busybox = io.flavour === 'busybox';
@@ -87,14 +86,10 @@ export const ping: Client<PingState | null> = {
         : 'Temporary failure in name resolution';
     refuse(io, busybox ? `ping: bad address '${state.host}'` : `ping: ${state.host}: ${problem}`, busybox ? 1 : 2);
   },
-  answered(io, state, token, result) {
-    if (state) answered(io, state, Number(token), result);
-  },
-  woke(io, state) {
-    if (state) sendOrEnd(io, state);
-  },
+  answered: (io, state, token, result) => answered(io, state, Number(token), result),
+  woke: sendOrEnd,
   interrupted(io, state) {
-    if (!state || state.address === '') return io.exit(130);
+    if (state.address === '') return io.exit(130);
     statistics(io, state);
   },
 };

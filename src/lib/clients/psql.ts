@@ -8,7 +8,7 @@
 import type { CallResult } from '../../protocol/network-call.ts';
 import { identityOf } from '../accounts.ts';
 import { readOptions } from '../text/getopt.ts';
-import { type Client, type ClientIo, refuse, textCall } from './client.ts';
+import { type Client, type ClientIo, refuse, tcpCall, textCall } from './client.ts';
 
 export interface SqlResult {
   tag: string;
@@ -26,6 +26,9 @@ export type SqlAnswer = SqlOutcome & { earlier?: SqlOutcome[]; notes?: string[] 
 
 /** The first line of a script that goes on after an error. */
 export const KEEP_GOING = '\\unset ON_ERROR_STOP\n';
+
+export const loginLine = (user: string, password: string, database: string): string =>
+  `startup user=${user} database=${database} password=${password}\n`;
 
 /** Prints the answer's notes, and returns its outcomes in order. */
 export function outcomesOf(io: ClientIo, answer: SqlAnswer): SqlOutcome[] {
@@ -78,7 +81,7 @@ const OPTIONS = {
   },
 };
 
-export const psql: Client<PsqlState | null> = {
+export const psql: Client<PsqlState> = {
   name: 'psql',
   start(io, args) {
     const read = readOptions(args, OPTIONS);
@@ -109,16 +112,14 @@ export const psql: Client<PsqlState | null> = {
       errorCode,
     };
     const password = given.password ?? io.env.PGPASSWORD ?? '';
-    const login = `startup user=${user} database=${database} password=${password}\n`;
+    const login = loginLine(user, password, database);
     if (query === '') state.session = { login, database, unfinished: '', ended: false };
     ask(io, state, `${login}${errorCode === 0 && query !== '' ? KEEP_GOING : ''}${query}`);
     return state;
   },
-  answered(io, state, _token, result) {
-    if (state) print(io, state, result);
-  },
+  answered: print,
   typed(io, state, line) {
-    if (!state?.session) return;
+    if (!state.session) return;
     const { session } = state;
     const text = `${session.unfinished}${line ?? ''}`.trim();
     session.ended = line === null;
@@ -148,7 +149,7 @@ function connectionOf(text: string): Partial<Record<string, string>> {
 }
 
 /** Simplified: the owner, template, encoding and locale have no effect. */
-export const createdb: Client<PsqlState | null> = {
+export const createdb: Client<PsqlState> = {
   ...psql,
   name: 'createdb',
   start(io, args) {
@@ -168,15 +169,10 @@ function nextLine(io: ClientIo, { database, unfinished, ended }: Session): void 
 }
 
 function ask(io: ClientIo, { host, port }: { host: string; port: number }, body: string): void {
-  io.connect('query', {
-    kind: 'connect',
-    target: { host, port, protocol: 'tcp' },
-    request: textCall(body),
-    timeoutMs: 130_000,
-  });
+  io.connect('query', tcpCall(host, port, textCall(body)));
 }
 
-function print(io: ClientIo, state: PsqlState, result: CallResult): void {
+function print(io: ClientIo, state: PsqlState, _token: string, result: CallResult): void {
   const { host, port, session, errorCode = 1 } = state;
   if (!result.ok) {
     if (result.reason === 'name not found')
@@ -227,7 +223,7 @@ function centred(text: string, width: number): string {
 }
 
 /** `pg_isready` checks whether postgres accepts connections. */
-export const pgIsReady: Client<PsqlState | null> = {
+export const pgIsReady: Client<PsqlState> = {
   name: 'pg_isready',
   start(io, args) {
     const read = readOptions(args, {
@@ -242,11 +238,10 @@ export const pgIsReady: Client<PsqlState | null> = {
       port: Number(given.port || (options.value('p') ?? io.env.PGPORT ?? 5432)),
       tuplesOnly: options.has('q'),
     };
-    ask(io, state, 'startup user=postgres database=postgres password=\n');
+    ask(io, state, loginLine('postgres', '', 'postgres'));
     return state;
   },
   answered(io, state, _token, result) {
-    if (!state) return;
     const place = state.host === '127.0.0.1' ? '/var/run/postgresql' : state.host;
     const words = result.ok ? 'accepting connections' : 'no response';
     if (!state.tuplesOnly) io.write('stdout', `${place}:${state.port} - ${words}\n`);

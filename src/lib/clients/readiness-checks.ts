@@ -3,7 +3,7 @@
  * `rabbitmq-diagnostics`. Simplified: each connects to its server's port and reports whether that worked. It does not
  * run the command that it was given, and says so unless that is a readiness check.
  */
-import { type Client, refuse, textCall } from './client.ts';
+import { type Client, refuse, tcpCall, textCall } from './client.ts';
 
 interface Check {
   names: string;
@@ -76,12 +76,7 @@ function clientOf(name: string, check: Check): Client<CheckState> {
       const line = args.join(' ');
       const [, host = '127.0.0.1', ownPort] = HOST.exec(line) ?? [];
       const port = Number(ownPort ?? /--port[ =](\d+)/.exec(line)?.[1] ?? check.port);
-      io.connect('check', {
-        kind: 'connect',
-        target: { host, port, protocol: 'tcp' },
-        request: textCall(''),
-        timeoutMs: 30_000,
-      });
+      io.connect('check', tcpCall(host, port, textCall(''), 30_000));
       const question = `${line} ${io.stdin}`.trim();
       const output = /\.ok\b|--eval 1$/.test(question) ? '1' : check.ready;
       return { place: `${host}:${port}`, output, isReadinessCheck: check.asks.test(question) };

@@ -1,7 +1,7 @@
 /** `redis-cli` sends one command, or repeats it with `-r`, and prints the RESP reply in readable form. Source: `redis: src/redis-cli.c`. */
 import type { CallResult } from '../../protocol/network-call.ts';
 import { readOptions } from '../text/getopt.ts';
-import { type Client, type ClientIo, refuse, textCall } from './client.ts';
+import { type Client, type ClientIo, CONNECT_LIMIT_MS, FAILURE_TEXTS, refuse, tcpCall, textCall } from './client.ts';
 
 interface RedisState {
   host: string;
@@ -18,25 +18,23 @@ interface RedisState {
 }
 
 const URL = /^\w+:\/\/(?:(?:[^:@]*:)?(.*)@)?([^:/]+)(?::(\d+))?(?:\/(\d+))?/;
-const TIMEOUT_MS = 130_000;
 /** Simplified: a blocking pop gives up after a day. The real client waits for ever. */
 const BLOCKING_TIMEOUT_MS = 86_400_000;
 /** Keeps an endless repetition from stopping the clock. */
 const LEAST_INTERVAL_MS = 1;
 
-export const redisCli: Client<RedisState | null> = {
+export const redisCli: Client<RedisState> = {
   name: 'redis-cli',
   start(io, args) {
-    // Options end where the command begins.
-    const begin = commandAt(args);
-    const read = readOptions(args.slice(0, begin), {
+    const read = readOptions(args, {
+      stopAtOperand: true,
       short: 'ech:p:n:a:u:r:i:',
       long: { raw: 'raw', 'no-raw': 'no-raw', 'no-auth-warning': 'quiet', 'pass=': 'a', 'user=': 'user' },
     });
     if (!read.ok)
       return refuse(io, `swarmscope: redis-cli ${read.error.option} is not simulated, or lacks its value.`, 1);
     const { options } = read;
-    const words = args.slice(begin);
+    const words = options.operands;
     const line = words.length > 0 ? words.map(quoted).join(' ') : io.stdin.trim();
     if (line === '') return refuse(io, 'swarmscope: the prompt of redis-cli is not simulated. Pass a command.', 1);
     const [, urlPassword, urlHost, urlPort, urlDatabase] = URL.exec(options.value('u') ?? '') ?? [];
@@ -55,7 +53,7 @@ export const redisCli: Client<RedisState | null> = {
       raw: options.has('raw') || (!io.isTerminal && !options.has('no-raw')),
       isStrict: options.has('e'),
       body,
-      timeoutMs: /^b[lr]pop /i.test(line) ? BLOCKING_TIMEOUT_MS : TIMEOUT_MS,
+      timeoutMs: /^b[lr]pop /i.test(line) ? BLOCKING_TIMEOUT_MS : CONNECT_LIMIT_MS,
       repeats: Math.trunc(Number(options.value('r') ?? 1)) || 0,
       intervalMs: Math.max(LEAST_INTERVAL_MS, Number(options.value('i')) * 1000 || 0),
       isConnected: false,
@@ -63,12 +61,8 @@ export const redisCli: Client<RedisState | null> = {
     sendNext(io, state);
     return state;
   },
-  answered(io, state, _token, result) {
-    if (state) print(io, state, result);
-  },
-  woke(io, state) {
-    if (state) sendNext(io, state);
-  },
+  answered: print,
+  woke: sendNext,
   closed(io) {
     refuse(io, 'Error: Server closed the connection', 1);
   },
@@ -82,37 +76,18 @@ function sendNext(io: ClientIo, state: RedisState): void {
   const request = textCall(body);
   if (state.isConnected && io.send) return io.send('command', request);
   const isKept = state.repeats !== 0 && io.send !== undefined;
-  io.connect('command', {
-    kind: 'connect',
-    target: { host, port, protocol: 'tcp' },
-    request,
-    timeoutMs,
-    ...(isKept && { hold: true }),
-  });
-}
-
-function commandAt(args: readonly string[]): number {
-  let at = 0;
-  while (at < args.length && args[at]!.startsWith('-')) at += /^(-[hpnauri]|--pass|--user)$/.test(args[at]!) ? 2 : 1;
-  return at;
+  io.connect('command', { ...tcpCall(host, port, request, timeoutMs), ...(isKept && { hold: true }) });
 }
 
 function quoted(word: string): string {
   return /[\s"']/.test(word) || word === '' ? JSON.stringify(word) : word;
 }
 
-function print(io: ClientIo, state: RedisState, result: CallResult): void {
+function print(io: ClientIo, state: RedisState, _token: string, result: CallResult): void {
   const { host, port, raw, isStrict } = state;
   if (!result.ok) {
     if (result.reason === 'connection reset') return void refuse(io, 'Error: Connection reset by peer', 1);
-    const problem =
-      result.reason === 'name not found'
-        ? 'Name or service not known'
-        : result.reason === 'connection refused'
-          ? 'Connection refused'
-          : result.reason === 'timed out'
-            ? 'Connection timed out'
-            : 'No route to host';
+    const problem = FAILURE_TEXTS[result.reason === 'network unreachable' ? 'host unreachable' : result.reason];
     return void refuse(io, `Could not connect to Redis at ${host}:${port}: ${problem}`, 1);
   }
   const [, note, reply = ''] = /^(?:(swarmscope: .*?)\r\n)?(.*)$/s.exec(result.response.body) ?? [];
@@ -128,8 +103,7 @@ function print(io: ClientIo, state: RedisState, result: CallResult): void {
 }
 
 export type RespValue =
-  | { kind: 'status' | 'error' | 'text'; text: string }
-  | { kind: 'integer'; text: string }
+  | { kind: 'status' | 'error' | 'text' | 'integer'; text: string }
   | { kind: 'nil' }
   | { kind: 'list'; items: RespValue[] };
 

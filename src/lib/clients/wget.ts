@@ -4,17 +4,16 @@
  * retry.
  */
 
-import type { CallResult, TlsHello } from '../../protocol/network-call.ts';
+import type { CallRequest, CallResult, TlsHello } from '../../protocol/network-call.ts';
 import { isIpv4 } from '../subnets.ts';
 import { formatDate } from '../text/date-format.ts';
 import { readOptions } from '../text/getopt.ts';
 import { rejectionOf } from '../tls/verify.ts';
-import { type Client, type ClientIo, leniencyOf, noteIgnored, refuse } from './client.ts';
+import { type Client, type ClientIo, FAILURE_TEXTS, leniencyOf, noteIgnored, refuse, tcpCall } from './client.ts';
 import { follow, parseUrl, statusText, type Url } from './http.ts';
 
 interface WgetState {
   url: Url;
-  text: string;
   quiet: boolean;
   /** `-` for standard output. */
   output: string;
@@ -31,7 +30,7 @@ interface WgetState {
 const MOST_REDIRECTS = 20;
 const READ_LIMIT_MS = 900_000;
 
-export const wget: Client<WgetState | null> = {
+export const wget: Client<WgetState> = {
   name: 'wget',
   start(io, args) {
     const read = readOptions(
@@ -82,7 +81,6 @@ export const wget: Client<WgetState | null> = {
     if (body !== null) headers['Content-Type'] = 'application/x-www-form-urlencoded';
     const state: WgetState = {
       url,
-      text,
       quiet: options.has('q'),
       output: options.value('O') ?? fileName(url),
       spider: options.has('spider'),
@@ -103,7 +101,6 @@ export const wget: Client<WgetState | null> = {
     return state;
   },
   answered(io, state, _token, result) {
-    if (!state) return;
     if (result.ok) answered(io, state, result);
     else failed(io, state, result);
   },
@@ -118,13 +115,9 @@ function ask(io: ClientIo, state: WgetState): void {
   const { Host: host = url.authority, ...headers } = state.headers;
   const tls = url.scheme === 'https' && { tls: helloOf(io, state) };
   const method = spider && io.flavour === 'debian' ? 'HEAD' : body === null ? 'GET' : 'POST';
-  io.connect(`request-${redirects}`, {
-    kind: 'connect',
-    target: { host: url.host, port: url.port, protocol: 'tcp' },
-    request: { protocol: 'http', method, path: url.path, host, headers, body: body ?? '', ...tls },
-    timeoutMs,
-    firstAddressOnly: io.flavour === 'busybox',
-  });
+  const request: CallRequest = { protocol: 'http', method, path: url.path, host, headers, body: body ?? '', ...tls };
+  const call = tcpCall(url.host, url.port, request, timeoutMs);
+  io.connect(`request-${redirects}`, { ...call, firstAddressOnly: io.flavour === 'busybox' });
 }
 
 function answered(io: ClientIo, state: WgetState, result: Extract<CallResult, { ok: true }>): void {
@@ -132,15 +125,17 @@ function answered(io: ClientIo, state: WgetState, result: Extract<CallResult, { 
   const { url } = state;
   const isBusybox = io.flavour === 'busybox';
   if (url.scheme === 'https' && result.servedBy) {
-    if (response.certificate === undefined) return fail(io, 'Unable to establish SSL connection.', isBusybox ? 1 : 4);
+    if (response.certificate === undefined)
+      return void refuse(io, 'Unable to establish SSL connection.', isBusybox ? 1 : 4);
     if (rejectionOf(helloOf(io, state), response.certificate))
       return isBusybox
-        ? fail(io, 'ssl_client: SSL_connect: certificate verify failed', 1)
-        : fail(io, `ERROR: The certificate of ‘${url.host}’ is not trusted.`, 5);
+        ? void refuse(io, 'ssl_client: SSL_connect: certificate verify failed', 1)
+        : void refuse(io, `ERROR: The certificate of ‘${url.host}’ is not trusted.`, 5);
   }
   if (isBusybox) say(io, state, `Connecting to ${url.authority} (${remote.address}:${remote.port})\n`);
   else {
-    resolving(io, state, remote.address);
+    if (!isIpv4(url.host)) say(io, state, `Resolving ${url.host} (${url.host})... ${remote.address}\n`);
+    say(io, state, `Connecting to ${placeOf(url, remote.address)}... connected.\n`);
     say(io, state, `HTTP request sent, awaiting response... ${statusText(response.status)}\n`);
   }
   if (state.showHead) {
@@ -154,14 +149,14 @@ function answered(io: ClientIo, state: WgetState, result: Extract<CallResult, { 
   if (response.status >= 300 && response.status < 400 && location !== undefined) {
     const target = parseUrl(follow(url, location));
     if (!target || ++state.redirects > MOST_REDIRECTS)
-      return fail(io, 'wget: too many redirections', isBusybox ? 1 : 8);
+      return void refuse(io, 'wget: too many redirections', isBusybox ? 1 : 8);
     state.url = target;
-    if (state.body !== null) state.body = null;
+    state.body = null;
     if (!isBusybox) say(io, state, `Location: ${location} [following]\n`);
     return ask(io, state);
   }
   if (response.status >= 400) {
-    if (isBusybox) return fail(io, `wget: server returned error: HTTP/1.1 ${statusText(response.status)}`, 1);
+    if (isBusybox) return void refuse(io, `wget: server returned error: HTTP/1.1 ${statusText(response.status)}`, 1);
     say(io, state, `${stamp(io.nowMs)} ERROR ${response.status}: ${statusText(response.status).slice(4)}.\n\n`);
     return io.exit(8);
   }
@@ -202,13 +197,15 @@ function save(io: ClientIo, state: WgetState, body: string, type: string): void 
 function failed(io: ClientIo, state: WgetState, { reason, remote }: Extract<CallResult, { ok: false }>): void {
   const { url } = state;
   if (io.flavour === 'busybox') {
-    if (reason === 'name not found') return fail(io, `wget: bad address '${url.authority}'`, 1);
+    if (reason === 'name not found') return void refuse(io, `wget: bad address '${url.authority}'`, 1);
     say(io, state, `Connecting to ${url.authority} (${remote?.address ?? url.host}:${url.port})\n`);
-    if (reason === 'timed out' && state.timeoutMs < READ_LIMIT_MS) return fail(io, 'wget: download timed out', 1);
-    if (reason === 'connection reset') return fail(io, 'wget: error getting response: Connection reset by peer', 1);
-    return fail(
+    if (reason === 'timed out' && state.timeoutMs < READ_LIMIT_MS)
+      return void refuse(io, 'wget: download timed out', 1);
+    if (reason === 'connection reset')
+      return void refuse(io, 'wget: error getting response: Connection reset by peer', 1);
+    return void refuse(
       io,
-      `wget: can't connect to remote host (${remote?.address ?? url.host}): ${PROBLEMS[reason] ?? reason}`,
+      `wget: can't connect to remote host (${remote?.address ?? url.host}): ${FAILURE_TEXTS[reason]}`,
       1,
     );
   }
@@ -217,31 +214,12 @@ function failed(io: ClientIo, state: WgetState, { reason, remote }: Extract<Call
     if (!state.quiet) io.write('stderr', `wget: unable to resolve host address ‘${url.host}’\n`);
     return io.exit(4);
   }
-  const place = isIpv4(url.host)
-    ? `${url.host}:${url.port}`
-    : `${url.host} (${url.host})|${remote?.address ?? ''}|:${url.port}`;
-  say(io, state, `Connecting to ${place}... failed: ${PROBLEMS[reason] ?? reason}.\n`);
+  say(io, state, `Connecting to ${placeOf(url, remote?.address)}... failed: ${FAILURE_TEXTS[reason]}.\n`);
   io.exit(4);
 }
 
-const PROBLEMS: Readonly<Record<string, string>> = {
-  'connection refused': 'Connection refused',
-  'timed out': 'Connection timed out',
-  'host unreachable': 'No route to host',
-  'network unreachable': 'Network is unreachable',
-  'connection reset': 'Connection reset by peer',
-};
-
-function resolving(io: ClientIo, state: WgetState, address: string): void {
-  const { host, port } = state.url;
-  const place = isIpv4(host) ? `${host}:${port}` : `${host} (${host})|${address}|:${port}`;
-  if (!isIpv4(host)) say(io, state, `Resolving ${host} (${host})... ${address}\n`);
-  say(io, state, `Connecting to ${place}... connected.\n`);
-}
-
-function fail(io: ClientIo, text: string, code: number): void {
-  io.write('stderr', `${text}\n`);
-  io.exit(code);
+function placeOf({ host, port }: Url, address = ''): string {
+  return isIpv4(host) ? `${host}:${port}` : `${host} (${host})|${address}|:${port}`;
 }
 
 function say(io: ClientIo, { quiet }: WgetState, text: string): void {
