@@ -5,6 +5,7 @@ import type { Program } from '../engine/runtime/program.ts';
 import { behaviourOf, definesApplication } from '../lib/behaviour/labels.ts';
 import { formatDuration } from '../lib/go-template/go-duration.ts';
 import { MAIN_SHELL } from './launch.ts';
+import { programNamed } from './program-registry.ts';
 import { definedApplication, endsBySignal } from './servers/defined-application.ts';
 
 interface Launch {
@@ -13,37 +14,28 @@ interface Launch {
   missing: string | null;
 }
 
-const SLOW_START = 'slow-start';
-
-/** Creates the program that waits for the `startup` time, and then runs the program that its first argument names. */
-export function slowStart(named: (name: string) => Program): Program<{ argv: readonly string[] }> {
-  return {
-    name: SLOW_START,
-    start(context, argv) {
-      const { startup = 0 } = behaviourOf(context.config.labels);
-      context.log('stdout', `starting, which takes ${formatDuration(startup * 1000)}`);
-      context.schedule(startup, 'started');
-      return { argv };
-    },
-    timer: (context, { argv: [name = '', ...argv] }) => context.exec(named(name), argv),
-    signal: endsBySignal,
-  };
-}
+/** Waits for the `startup` time, and then runs the program that its first argument names. */
+export const slowStart: Program<{ argv: readonly string[] }> = {
+  name: 'slow-start',
+  start(context, argv) {
+    const { startup = 0 } = behaviourOf(context.config.labels);
+    context.log('stdout', `starting, which takes ${formatDuration(startup * 1000)}`);
+    context.schedule(startup, 'started');
+    return { argv };
+  },
+  timer: (context, { argv: [name = '', ...argv] }) => context.exec(programNamed(name), argv),
+  signal: endsBySignal,
+};
 
 /** Returns what runs in place of the `usual` program. */
-export function withDefinedBehaviour(
-  usual: Launch,
-  config: ContainerConfig,
-  image: Image,
-  named: (name: string) => Program,
-): Launch {
+export function withDefinedBehaviour(usual: Launch, config: ContainerConfig, image: Image): Launch {
   const behaviour = behaviourOf(config.labels);
   if (isOneOffCommand(usual, config, image)) return usual;
   const launch = definesApplication(behaviour)
     ? { program: definedApplication as Program, argv: usual.argv, missing: null }
     : usual;
   if (!behaviour.startup) return launch;
-  return { ...launch, program: named(SLOW_START), argv: [launch.program.name, ...launch.argv] };
+  return { ...launch, program: slowStart, argv: [launch.program.name, ...launch.argv] };
 }
 
 /** `docker run IMAGE ls` and `docker compose run SERVICE sh` run their command, and not the application. */

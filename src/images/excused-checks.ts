@@ -1,7 +1,7 @@
 /** Health checks that pass although their command fails, because the simulation is the reason. */
 
 import type { Container } from '../engine/runtime/container.ts';
-import { saysAbsent } from './catalogue/published.ts';
+import { saysAbsent } from '../lib/says-absent.ts';
 import { runsStandIn } from './launch.ts';
 
 /** A command, a query or an array was skipped, so the rest of the check lacks the output that it looks for. */

@@ -19,12 +19,12 @@ import { saysAbsent } from '../lib/says-absent.ts';
 import { busyboxHttpd } from './busybox/httpd.ts';
 import { baseName, imageLists, isOneShot, lacksTool, mayBeInstalled } from './catalogue/image-tools.ts';
 import { isPlainServer, metadataOfImage, originOf } from './catalogue/metadata.ts';
-import { derived } from './servers/derived-context.ts';
+import { programNamed } from './program-registry.ts';
+import { derived, type Step } from './servers/derived-context.ts';
 import { standIn } from './servers/stand-in.ts';
 
 /** Program lookups, passed in by the catalogue. */
 interface Catalogue {
-  named(name: string): Program;
   /** Returns the modelled program that a command line starts, or null. */
   serverFor(image: Image, words: readonly string[]): { program: Program; argv: readonly string[] } | null;
   /** Returns true if the image may contain an executable that the simulator does not know. */
@@ -57,8 +57,6 @@ interface LauncherState {
   shell: unknown;
   launcher: Launches;
 }
-
-type Step = (program: Program, context: ProgramContext, state: unknown) => void;
 
 /** Returns `shell` with the ability to launch. `isMain` is true for a container's main process. */
 export function launching(shell: Program, catalogue: Catalogue, isMain: boolean): Program<LauncherState> {
@@ -178,7 +176,7 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
 
   const inServer = (context: ProgramContext, { launcher }: LauncherState, step: Step): void => {
     const { server } = launcher;
-    if (server) step(catalogue.named(server.name), serverContext(context, launcher, server), server.state);
+    if (server) step(programNamed(server.name), serverContext(context, launcher, server), server.state);
   };
 
   /** Passes a timer or a network message to the one that asked for it. */

@@ -31,12 +31,8 @@ export const imageLibrary: ImageLibrary = {
   lacksAccount,
   programNamed,
   mainProcess(config, image) {
-    const main = withDefinedBehaviour(
-      programFor(image, config.entrypoint, config.command, config.mounts),
-      config,
-      image,
-      programNamed,
-    );
+    const usual = programFor(image, config.entrypoint, config.command, config.mounts);
+    const main = withDefinedBehaviour(usual, config, image);
     return memoryDemandOf(main.argv) ? { ...main, program: memoryHog as Program } : main;
   },
   companion: ({ labels }) => (definesFailures(labels) ? (definedFailures as Program) : null),

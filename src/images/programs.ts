@@ -4,11 +4,11 @@ import type { ContainerMount, Image } from '../engine/runtime/container.ts';
 import { copiedCommand } from '../engine/runtime/copied-command.ts';
 import type { Program } from '../engine/runtime/program.ts';
 import { runcFailed } from '../engine/runtime/validate-config.ts';
+import { saysAbsent } from '../lib/says-absent.ts';
 import { busyboxHttpd, isBusyboxHttpd } from './busybox/httpd.ts';
 import { isWaitForIt } from './busybox/wait-for-it.ts';
 import { baseName, imageLacks, imageLists } from './catalogue/image-tools.ts';
 import { isPlainServer, metadataOfImage, originOf, programOfExecutable } from './catalogue/metadata.ts';
-import { saysAbsent } from './catalogue/published.ts';
 import { isBlog, isHitCounter } from './examples/recognition.ts';
 import { MAIN_SHELL } from './launch.ts';
 import { isExecutable, programNamed } from './program-registry.ts';
@@ -17,7 +17,7 @@ import { fileServer, isFileServer } from './servers/file-server.ts';
 import { standIn } from './servers/stand-in.ts';
 
 /** The lookups of a shell that starts a server. */
-export const launches = { named: programNamed, serverFor, mayContain, isServer };
+export const launches = { serverFor, mayContain, isServer };
 
 const mainShell = (): Program => programNamed(MAIN_SHELL);
 
@@ -135,8 +135,7 @@ function isUnknownServer(image: Image, [path]: readonly string[]): boolean {
 
 /** Returns true if a file of this name was copied into the image. */
 function hasFile(image: Image, path: string): boolean {
-  const name = path.slice(path.lastIndexOf('/') + 1);
-  return Object.keys(image.files ?? {}).some((file) => file.endsWith(`/${name}`));
+  return Object.keys(image.files ?? {}).some((file) => file.endsWith(`/${baseName(path)}`));
 }
 
 /** Returns the runtime's error for a missing executable. Source: runc's `libcontainer`, as relayed by containerd. */

@@ -3,6 +3,7 @@
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { clientNamed } from '../../lib/clients/catalogue.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
+import { baseName } from '../catalogue/image-tools.ts';
 import { bad, noteIgnored, type Output, skipped } from './command.ts';
 import { isUnsimulatedFile } from './file-commands.ts';
 import { type MemoryDemand, memoryDemandOf, pipedDemandOf, STRESS_FAILURE } from './memory-hog.ts';
@@ -14,13 +15,13 @@ import { current, give, type ScriptState } from './script-state.ts';
 import { BUILTINS, type Call, isShell, scriptArguments, startShell, xargs } from './shell-builtins.ts';
 import { childContext, pushFrame } from './shell-state.ts';
 import { inputSource } from './shell-streams.ts';
-import { smallCommand } from './small-commands.ts';
+import { SMALL_COMMANDS } from './small-commands.ts';
 import { awaitFiles, startFollowing } from './tail-follow.ts';
 
 /** Runs a function, builtin, script or executable. */
 export function dispatch(call: Call, state: ScriptState, path: string): number | 'wait' {
   const { args, streams } = call;
-  const name = path.slice(path.lastIndexOf('/') + 1);
+  const name = baseName(path);
   const body = ownValue(state.scope.functions, path);
   const builtin = ownValue(BUILTINS, path);
   if (body) {
@@ -31,10 +32,7 @@ export function dispatch(call: Call, state: ScriptState, path: string): number |
   if (body || builtin) return 0;
   if (name === 'read') return readLine(call, state);
   const context = childContext(call.context, state);
-  if (context.launcher?.admits(path) === false) {
-    give(context, state, notFound(state, path));
-    return 0;
-  }
+  if (context.launcher?.admits(path) === false) return give(context, state, notFound(state, path));
   const scriptFile = path.includes('/') || !isExecutable(path) ? scriptArguments(context, path) : null;
   const source = inputSource(state, streams);
   let stdin = source?.input ?? '';
@@ -60,14 +58,19 @@ export function dispatch(call: Call, state: ScriptState, path: string): number |
   const demand = memoryDemandOf([name, ...args]) ?? pipedDemandOf(state, [name, ...args], isPiped);
   if (demand) return takeMemory(context, state, demand);
   if (readsZeros) noteIgnored(context, 'the content of /dev/zero');
-  const special = executeSpecial(context, state, name, args);
-  if (special !== null) return special;
+  if (name === 'sleep') return sleep(context, state, args);
+  if (name === 'wait') return awaitBackground(context, state);
+  if (name === 'kill') return give(context, state, kill(context, args));
+  if (name === 'watch') {
+    context.log('stderr', 'swarmscope: watch is not simulated in containers, and only waits.');
+    return 'wait';
+  }
   const client = clientNamed(name);
   if (client) {
     begin(context, state, client, args, stdin, !source && state.input !== null);
     return 'wait';
   }
-  const command = smallCommand(name);
+  const command = ownValue(SMALL_COMMANDS, name);
   if (!command) return launch(context, state, [path, ...args]);
   if (name === 'tail' && args.some((word) => /^-\w*[fF]|^--follow/.test(word))) awaitFiles(context, args);
   const unknown = READS_NO_FILES.test(name) ? undefined : args.find((word) => isUnsimulatedFile(context, word));
@@ -105,8 +108,7 @@ function takeMemory(
 ): number | 'wait' {
   if (context.allocate(bytes) || parent === 'stress-ng') return holds ?? 'wait';
   const killed = { code: 137, out: '', err: state.direct ? '' : 'Killed\n' };
-  give(context, state, parent ? { code: 1, out: '', err: STRESS_FAILURE } : killed);
-  return 0;
+  return give(context, state, parent ? { code: 1, out: '', err: STRESS_FAILURE } : killed);
 }
 
 function notFound(state: ScriptState, path: string): Output {
@@ -117,36 +119,13 @@ function notFound(state: ScriptState, path: string): Output {
   );
 }
 
-/** Executables that `executeSpecial` implements. Shell builtins such as `:` are not files, so they are not listed. */
+/** Executables that the shell runs itself. Shell builtins such as `:` are not files, so they are not listed. */
 const SPECIAL = new Set('sleep watch kill sh bash ash dash time nohup nice timeout xargs'.split(' '));
 const SHELL_ONLY = new Set([':', '[[', 'cd', 'exit', 'read', 'wait', 'exec']);
 
 /** Returns true if an executable of this name exists. */
 export function isExecutable(path: string): boolean {
-  const name = path.slice(path.lastIndexOf('/') + 1);
+  const name = baseName(path);
   if (SHELL_ONLY.has(name)) return false;
-  return SPECIAL.has(name) || smallCommand(name) !== undefined || clientNamed(name) !== undefined;
-}
-
-/** Runs shell builtins, and commands that take time without using the network. */
-function executeSpecial(
-  context: ProgramContext,
-  state: ScriptState,
-  name: string,
-  args: readonly string[],
-): number | 'wait' | null {
-  switch (name) {
-    case 'sleep':
-      return sleep(context, state, args);
-    case 'wait':
-      return awaitBackground(context, state);
-    case 'watch':
-      context.log('stderr', 'swarmscope: watch is not simulated in containers, and only waits.');
-      return 'wait';
-    case 'kill':
-      give(context, state, kill(context, args));
-      return 0;
-    default:
-      return null;
-  }
+  return SPECIAL.has(name) || Object.hasOwn(SMALL_COMMANDS, name) || clientNamed(name) !== undefined;
 }

@@ -11,7 +11,7 @@ import { saysAbsent } from '../../lib/says-absent.ts';
 import { byteLength } from '../../lib/text/bytes.ts';
 import type { ParsedOptions } from '../../lib/text/getopt.ts';
 import { serverTraces } from '../catalogue/server-traces.ts';
-import { listingDate } from '../servers/http-server.ts';
+import { formatDate } from '../servers/http-server.ts';
 import { bad, type Command, declared, good, Result, skipped } from './command.ts';
 import { procMounts } from './mount-table.ts';
 
@@ -139,7 +139,7 @@ function longLine(node: FileNode, name: string, { has }: ParsedOptions): string 
   const power = has('h') && bytes >= 1024 ? Math.floor(Math.log2(bytes) / 10) : 0;
   const size = (power === 0 ? String(bytes) : (bytes / 1024 ** power).toFixed(1) + ' KMG'[power]).padStart(9);
   const type = node.link !== undefined ? 'l' : node.text === null ? 'd' : '-';
-  return `${type}${letters.join('')}    1 ${owner(node.uid)} ${owner(node.gid)} ${size} ${listingDate(node.writtenAt)} ${name}${node.link === undefined ? '' : ` -> ${node.link}`}`;
+  return `${type}${letters.join('')}    1 ${owner(node.uid)} ${owner(node.gid)} ${size} ${formatDate(node.writtenAt, '%b %e %H:%M')} ${name}${node.link === undefined ? '' : ` -> ${node.link}`}`;
 }
 
 const mkdir = declared({ short: 'pm:', long: { parents: 'p', mode: 'm' }, operands: 1 }, ({ files }, options) => {

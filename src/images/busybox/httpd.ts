@@ -7,7 +7,7 @@ import { decoded } from '../../lib/percent-decoded.ts';
 import { parseOptions } from '../../lib/text/getopt.ts';
 import { baseName, imageLists } from '../catalogue/image-tools.ts';
 import { metadataOfImage } from '../catalogue/metadata.ts';
-import { html, pathOf, withoutBody } from '../servers/http-server.ts';
+import { html, pathOf, sendResponse } from '../servers/http-server.ts';
 import { typeOf } from '../servers/web.ts';
 import { noteIgnored } from './command.ts';
 
@@ -47,7 +47,7 @@ export const busyboxHttpd: Program<{ root: string; isVerbose: boolean }> = {
     const response = responseTo(context, root, incoming);
     const { address, port } = incoming.peer;
     if (isVerbose) context.log('stderr', `[::ffff:${address}]:${port}: response:${response.status}`);
-    context.sockets.respond(incoming.connection, withoutBody(incoming, response));
+    sendResponse(context, incoming, response);
   },
   // It has no handler for SIGTERM, so as PID 1 it outlasts `docker stop`.
   signal(context, _state, signal) {

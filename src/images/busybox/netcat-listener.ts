@@ -84,10 +84,9 @@ export function listen(
   reply: string,
 ): 0 | 'wait' {
   const settings = listenerSettings(args, (line) => context.write('stderr', line));
-  if (typeof settings === 'string' || listenerAt(state, settings)) {
-    give(context, state, bad(typeof settings === 'string' ? settings : 'nc: bind: Address in use'));
-    return 0;
-  }
+  if (typeof settings === 'string' || listenerAt(state, settings))
+    return give(context, state, bad(typeof settings === 'string' ? settings : 'nc: bind: Address in use'));
+
   const background = current(state).background === true;
   state.listeners = [...state.listeners, { ...settings, reply, sinks: state.sinks, background }];
   context.sockets.listen(settings.port, settings.protocol);

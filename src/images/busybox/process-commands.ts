@@ -6,18 +6,16 @@ import { signalName } from '../../engine/runtime/signals.ts';
 import { parseInterval } from '../../lib/sleep-interval.ts';
 import { bad, good, type Output, skipped } from './command.ts';
 import { current, give, type ScriptState } from './script-state.ts';
-import { builtinOptions, type Call } from './shell-builtins.ts';
+import { builtinOptions, type Call, fail } from './shell-builtins.ts';
 import { BACKGROUND_PID } from './shell-expansion.ts';
 import { pushFrame } from './shell-state.ts';
-import { writeTo } from './shell-streams.ts';
 import { compileCommand } from './shell-syntax.ts';
 
 export function sleep(context: ProgramContext, state: ScriptState, args: readonly string[]): number | 'wait' {
   const invalid = args.length === 0 ? '' : args.find((word) => sleepTime(word) === 0);
-  if (invalid !== undefined) {
-    give(context, state, bad(invalid === '' ? 'sleep: missing operand' : `sleep: invalid number '${invalid}'`));
-    return 0;
-  }
+  if (invalid !== undefined)
+    return give(context, state, bad(invalid === '' ? 'sleep: missing operand' : `sleep: invalid number '${invalid}'`));
+
   const time = args.map(sleepTime).reduce((sum, one) => (sum === 'wait' || one === 'wait' ? 'wait' : sum + one));
   return current(state).background ? sendToBackground(context, state, time) : time;
 }
@@ -67,11 +65,7 @@ export function startTimeout(call: Call): void {
   const spec = { short: '', unsimulated: '-s= --signal= -k= --kill-after=' };
   const [time, ...command] = builtinOptions(call, 'timeout', spec)?.operands ?? [];
   const limit = sleepTime(time);
-  if (limit === 0 || command.length === 0) {
-    writeTo(context, state, streams.stderr, 'Usage: timeout SECS PROG ARGS\n');
-    state.status = 1;
-    return;
-  }
+  if (limit === 0 || command.length === 0) return fail(call, 'Usage: timeout SECS PROG ARGS', 1);
   const deadline = limit === 'wait' || time === '0' ? Number.MAX_SAFE_INTEGER : context.now + limit;
   pushFrame(context, state, 'subshell', compileCommand(command), { ...streams, deadline });
   if (deadline < Number.MAX_SAFE_INTEGER) context.schedule(deadline - context.now, TIMEOUT);

@@ -88,11 +88,13 @@ export function current(state: ScriptState): SimpleCommand {
   return instruction;
 }
 
-export function give(context: ProgramContext, state: ScriptState, { code, out, err, notes }: Output): void {
+/** Ends a command that takes no time, and returns that duration. */
+export function give(context: ProgramContext, state: ScriptState, { code, out, err, notes }: Output): 0 {
   state.status = code;
   if (notes) context.write('stderr', notes);
   if (out !== '') write(context, state, 'stdout', out);
   if (err !== '') write(context, state, 'stderr', err);
+  return 0;
 }
 
 export function write(context: ProgramContext, state: ScriptState, stream: 'stdout' | 'stderr', text: string): void {

@@ -132,7 +132,7 @@ function print({ context, state, streams }: Call, text: string): void {
   writeTo(context, state, streams.stdout, text);
 }
 
-function fail({ context, state, streams }: Call, message: string, status: number): void {
+export function fail({ context, state, streams }: Call, message: string, status: number): void {
   writeTo(context, state, streams.stderr, `${message}\n`);
   state.status = status;
 }
@@ -194,9 +194,7 @@ export interface Reader {
 /** Implements `read`: each name gets one field, and the last gets the rest. Null means end of input. */
 export function assignLine(state: ShellState, { variables: names, isRaw }: Reader, line: string | null): void {
   const own = state.prefix.findLast((entry) => entry.startsWith('IFS='))?.slice(4);
-  const separator = separators(
-    own === undefined ? state : { ...state, scope: { ...state.scope, variables: { IFS: own } } },
-  );
+  const separator = separators(own ?? state.scope.variables.IFS);
   const text = isRaw ? (line ?? '') : (line ?? '').replace(/\\(.)/g, '$1');
   let rest = separator.test(' ') ? text.trim() : text;
   for (const [i, name] of names.entries()) {
@@ -279,11 +277,7 @@ export function startShell(call: Call, name: string, stdin: string): void {
   const [first, ...rest] = operands;
   const isInline = options.includes('c');
   const text = isInline ? (first ?? '') : first === undefined ? stdin : readFile(context, first);
-  if (text === null) {
-    writeTo(context, state, streams.stderr, `${name}: can't open '${first}': ${readError(context, first!)}\n`);
-    state.status = 2;
-    return;
-  }
+  if (text === null) return fail(call, `${name}: can't open '${first}': ${readError(context, first!)}`, 2);
   const environment = variablesOf(childContext(context, state));
   const unset = [...variablesOf(context).keys()].map((variable) => [variable, null]);
   const parameters = isInline ? rest : operands;

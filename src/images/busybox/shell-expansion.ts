@@ -1,7 +1,7 @@
 /** Expands the words of a container's shell: parameters, substitutions, fields and file names. Source: POSIX sh, 2.6. */
 
 import type { ProgramContext } from '../../engine/runtime/program.ts';
-import { escapePattern, type GlobPattern, globPattern } from '../../lib/regex/glob.ts';
+import { escapePattern, type GlobPattern, globPattern, unescapePattern } from '../../lib/regex/glob.ts';
 import { type ArithmeticProblem, evaluateArithmetic } from '../../lib/shell/arithmetic.ts';
 import { finishNow } from '../../lib/text-tools/tool.ts';
 import { noteIgnored } from './command.ts';
@@ -31,7 +31,7 @@ export function expandWord(context: ProgramContext, state: ShellState, word: Wor
     const isList = part.kind === 'parameter' && part.name === '@' && part.operator === '' && part.quoted;
     const value = isList ? '' : partValue(context, state, part, part === word[0]);
     const isWhole = part.quoted || part.kind === 'text';
-    const separator = isWhole ? null : separators(state);
+    const separator = isWhole ? null : separators(state.scope.variables.IFS);
     const pieces = isList ? state.scope.parameters.slice(1) : separator ? value.split(separator) : [value];
     for (const [i, piece] of pieces.entries()) {
       if (i > 0) isOpen = false;
@@ -73,8 +73,8 @@ export function expandPattern(context: ProgramContext, state: ShellState, word: 
 }
 
 /** Matches a separator of `$IFS`. Only white space separates in runs. */
-export function separators({ scope }: ShellState): RegExp {
-  const characters = scope.variables.IFS ?? ' \t\n';
+export function separators(ifs: string | null | undefined): RegExp {
+  const characters = ifs ?? ' \t\n';
   return new RegExp(`[${characters.replace(/[\\\]^-]/g, '\\$&')}]${/\s/.test(characters) ? '+' : ''}`);
 }
 
@@ -166,15 +166,8 @@ function parameterValue(context: ProgramContext, state: ShellState, part: WordPa
       return replaced(value, globPattern(pattern), replacement.join('/').replace(/\\(.)/g, '$1'), operator === '//');
     }
     default:
-      return trimmed(value, operator, globPattern(expandPattern(context, state, operand)));
+      return globPattern(expandPattern(context, state, operand)).trim(value, operator);
   }
-}
-
-/** Removes the shortest (`#`, `%`) or longest (`##`, `%%`) matching prefix or suffix. */
-function trimmed(value: string, operator: string, pattern: GlobPattern): string {
-  const length = operator.length > 1 ? 'longest' : 'shortest';
-  if (operator.startsWith('#')) return value.slice(pattern.prefix(value, length) ?? 0);
-  return value.slice(0, value.length - (pattern.suffix(value, length) ?? 0));
 }
 
 function replaced(value: string, pattern: GlobPattern, replacement: string, isGlobal: boolean): string {
@@ -200,7 +193,7 @@ function matchingPaths(context: ProgramContext, pattern: string): string[] {
     const glob = globPattern(segment);
     paths = paths.flatMap((folder) => {
       if (/^\.{0,2}$/.test(segment)) return context.files.isFolder(folder || '.') ? [folder + segment + slash] : [];
-      const plain = segment.replace(/\\(.)/gs, '$1');
+      const plain = unescapePattern(segment);
       if (slash && !hasWildcard(segment)) return [folder + plain + slash];
       return (listFolder(context, folder || '.') ?? [])
         .filter((name) => glob.matches(name) && (!name.startsWith('.') || plain.startsWith('.')))

@@ -35,18 +35,13 @@ function envsubst(context: ProgramContext, { operands: [only] }: ParsedOptions, 
   return { ...good(text), readInput: true };
 }
 
-/** Returns the command with this name, or undefined. */
-export function smallCommand(name: string): Command | undefined {
-  return Object.hasOwn(COMMANDS, name) ? COMMANDS[name] : undefined;
-}
-
 /** Prints a line for each answer, and fails if one is missing. */
 function answers(found: readonly (string | null | undefined)[]): Output {
   const lines = found.filter((line) => typeof line === 'string');
   return { ...good(lines.map((line) => `${line}\n`).join('')), code: lines.length < found.length ? 1 : 0 };
 }
 
-const COMMANDS: Readonly<Record<string, Command>> = {
+export const SMALL_COMMANDS: Readonly<Record<string, Command>> = {
   ...SHARED_TOOLS,
   ...FILE_COMMANDS,
   ...{ awk, base64, df, find, mount, seq, sha256sum, test, '[': test, '[[': test },

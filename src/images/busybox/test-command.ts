@@ -2,6 +2,7 @@
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { posixPattern } from '../../lib/regex/compile.ts';
 import { globPattern } from '../../lib/regex/glob.ts';
+import { isOrdered } from '../../lib/shell/comparison.ts';
 import { pathOfTool } from '../catalogue/image-tools.ts';
 import { bad, type Command, good, skipped } from './command.ts';
 import { nodeOf } from './file-commands.ts';
@@ -94,5 +95,5 @@ function compare(
     if (/^\s*[-+]?\d+\s*$/.test(word) || (hasPatterns && word === '')) return Number(word);
     throw new TestError(word === '' ? 'out of range' : `${word}: bad number`);
   });
-  return (x < y ? /ne|l|ot/ : x > y ? /ne|g|nt/ : /eq|[lg]e/).test(operator);
+  return isOrdered(x, operator, y);
 }

@@ -5,6 +5,7 @@
  */
 import type { Image } from '../../engine/runtime/container.ts';
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
+import { derived, type Step } from '../servers/derived-context.ts';
 
 /** Returns true if the path has this script's name. */
 export function isWaitForIt(path: string): boolean {
@@ -29,7 +30,6 @@ interface WaitState {
 interface Catalogue {
   named(name: string): Program;
   forImage(image: Image): { program: Program; argv: readonly string[] };
-  script: Program;
 }
 
 const TIMED_OUT = 124;
@@ -37,14 +37,10 @@ const TIMED_OUT = 124;
 /** Creates the program. It looks up its command in `catalogue`. */
 export function waitingProgram(catalogue: Catalogue): Program<WaitState> {
   /** Runs a step of the inner program, and starts the command when the loop exits. */
-  const within = (
-    context: ProgramContext,
-    state: WaitState,
-    act: (program: Program, context: ProgramContext, inner: unknown) => void,
-  ): void => {
+  const within = (context: ProgramContext, state: WaitState, act: Step): void => {
     let ended: number | null = null;
     const exit = state.isOver ? context.exit : (code: number) => void (ended ??= code);
-    act(catalogue.named(state.inner.name), Object.assign(Object.create(context), { exit }), state.inner.state);
+    act(catalogue.named(state.inner.name), derived(context, { exit }), state.inner.state);
     if (ended !== null) goOn(context, state, ended);
   };
 
@@ -81,7 +77,7 @@ export function waitingProgram(catalogue: Catalogue): Program<WaitState> {
             : `wait-for-it.sh: waiting for ${state.target} without a timeout`,
         );
       const loop = loopFor(state);
-      state.inner = { name: catalogue.script.name, state: catalogue.script.start(context, ['sh', '-c', loop]) };
+      state.inner = { name: 'script', state: catalogue.named('script').start(context, ['sh', '-c', loop]) };
       return state;
     },
     timer: (context, state, kind) => within(context, state, (inner, own, its) => inner.timer?.(own, its, kind)),

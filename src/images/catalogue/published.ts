@@ -49,5 +49,3 @@ export function contentOf(reference: ImageReference): ImageContent {
     ...exampleImage(familiarName(reference)),
   };
 }
-
-export { saysAbsent };

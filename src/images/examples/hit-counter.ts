@@ -6,58 +6,39 @@
  * contains a number.
  */
 
-import { seconds } from '../../engine/kernel/time.ts';
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppResponse, type FlowTarget, type IncomingRequest, textRequest } from '../../engine/runtime/sockets.ts';
 import { parseResp } from '../../lib/clients/redis-cli.ts';
-import { endsOnSignal, html, logDate, pathOf, served, variable, withoutBody } from '../servers/http-server.ts';
+import { callingServer } from '../servers/calling-server.ts';
+import { html, logDate, pathOf, served, variable } from '../servers/http-server.ts';
 import { redisProblem } from '../servers/redis.ts';
-
-interface HitCounterState {
-  /** The path of its source file. */
-  file: string;
-  port: number;
-  /** Requests that wait for their count from redis. */
-  waiting: Record<string, IncomingRequest>;
-  next: number;
-}
 
 const FLASK_PORT = 5000;
 const SERVER = 'Werkzeug/3.1.3 Python/3.13.1';
-const REDIS_TIME = seconds(10);
 
-export const hitCounter: Program<HitCounterState> = {
+export const hitCounter: Program = callingServer({
   name: 'hit-counter',
-  start(context, argv) {
+  timeoutSeconds: 10,
+  start(context, argv, notes) {
     const named = argv.find((word) => word.endsWith('.py')) ?? variable(context, 'FLASK_APP') ?? fromImage(context);
     const name = named.endsWith('.py') ? named : `${named}.py`;
     const folder = context.config.workingDir || context.image?.workingDir || '';
-    const file = name.startsWith('/') ? name : `${folder}/${name}`;
-    const port = portOf(context, argv, context.files.read(file) ?? '');
+    notes.file = name.startsWith('/') ? name : `${folder}/${name}`;
+    const port = portOf(context, argv, context.files.read(notes.file) ?? '');
     context.log('stdout', ` * Serving Flask app '${name.replace(/\.py$/, '')}'`);
     context.log('stderr', ` * Running on all addresses (0.0.0.0)\n * Running on http://127.0.0.1:${port}`);
     context.sockets.listen(port);
-    return { file, port, waiting: {}, next: 1 };
   },
-  request(context, state, incoming) {
+  handle(context, incoming, { redis }, { file = '' }) {
     if (pathOf(incoming) !== '/') return answer(context, incoming, 404, page('404 Not Found', 'Not Found'));
-    const source = context.files.read(state.file) ?? '';
-    const token = String(state.next++);
-    state.waiting[token] = incoming;
+    const source = context.files.read(file) ?? '';
     const key = /\.incr\(\s*['"]([^'"]+)/.exec(source)?.[1] ?? 'hits';
-    context.sockets.connect(token, redisOf(source), textRequest(`INCR ${key}`), { timeout: REDIS_TIME });
+    if (!redis) return { calls: [{ name: 'redis', ...redisOf(source), request: textRequest(`INCR ${key}`) }] };
+    if (!('failure' in redis)) return answer(context, incoming, 200, wordsOf(source, parseResp(redis.body)));
+    context.log('stderr', `redis.exceptions.ConnectionError: ${redisProblem(redisOf(source), redis.failure)}`);
+    return answer(context, incoming, 500, page('500 Internal Server Error', 'Internal Server Error'));
   },
-  answer(context, state, token, result) {
-    const incoming = state.waiting[token];
-    delete state.waiting[token];
-    if (!incoming) return;
-    const source = context.files.read(state.file) ?? '';
-    if (result.ok) return answer(context, incoming, 200, wordsOf(source, parseResp(result.response.body)));
-    context.log('stderr', `redis.exceptions.ConnectionError: ${redisProblem(redisOf(source), result)}`);
-    answer(context, incoming, 500, page('500 Internal Server Error', 'Internal Server Error'));
-  },
-  signal: endsOnSignal,
-};
+});
 
 /** Returns the file named by the image's variable, or Flask's default. */
 function fromImage({ image }: ProgramContext): string {
@@ -92,10 +73,9 @@ function page(title: string, heading: string): string {
   return `<!doctype html>\n<html lang=en>\n<title>${title}</title>\n<h1>${heading}</h1>\n`;
 }
 
-function answer(context: ProgramContext, incoming: IncomingRequest, status: number, text: string): void {
+function answer(context: ProgramContext, incoming: IncomingRequest, status: number, text: string): AppResponse {
   const { method, path } = incoming.request;
   const date = logDate(context.now).replace(/:(.*) .*/, ' $1');
   context.log('stderr', `${incoming.peer.address} - - [${date}] "${method} ${path} HTTP/1.1" ${status} -`);
-  const response: AppResponse = served(context, SERVER, html(status, text));
-  context.sockets.respond(incoming.connection, withoutBody(incoming, response));
+  return served(context, SERVER, html(status, text));
 }

@@ -17,9 +17,11 @@ import {
   httpResponse,
   textRequest,
 } from '../../engine/runtime/sockets.ts';
+import type { SqlResult } from '../../lib/clients/psql.ts';
 import { parseResp } from '../../lib/clients/redis-cli.ts';
 import { escapeHtml } from '../../lib/escape-html.ts';
 import type { Micros } from '../../protocol/events.ts';
+import { callingServer } from '../servers/calling-server.ts';
 import { sqlAnswerOf, sqlRequest } from '../servers/database.ts';
 import {
   cookieOf,
@@ -30,9 +32,9 @@ import {
   jsonObject,
   page,
   pathOf,
+  sendResponse,
   served,
   variable,
-  withoutBody,
 } from '../servers/http-server.ts';
 import { redisProblem } from '../servers/redis.ts';
 import { quote } from '../servers/sql-text.ts';
@@ -48,51 +50,34 @@ function choices(context: ProgramContext): { a: string; b: string } {
 
 // ---- vote
 
-interface VoteState {
-  /** Requests whose vote is on its way to redis. */
-  pending: Record<string, { connection: number; voter: string; vote: string }>;
-  next: number;
-}
-
-export const vote: Program<VoteState> = {
+export const vote: Program = callingServer({
   name: 'vote',
+  timeoutSeconds: 5,
   start(context) {
     context.log('stderr', '[INFO] Starting gunicorn 20.1.0');
     context.log('stderr', '[INFO] Listening at: http://0.0.0.0:80 (1)');
     context.sockets.listen(80);
-    return { pending: {}, next: 1 };
   },
-  request(context, state, incoming) {
-    const { connection, request } = incoming;
-    const voter = cookieOf(incoming, 'voter_id') ?? voterId(context);
+  handle(context, incoming, { redis }, notes) {
+    const { request } = incoming;
+    notes.voter ??= cookieOf(incoming, 'voter_id') ?? voterId(context);
     const { vote: chosen } = request.method === 'POST' ? formFields(request.body) : {};
     if (pathOf(incoming) !== '/')
-      return context.sockets.respond(
-        connection,
-        served(context, SERVER, html(404, page('404 Not Found', ['<h1>Not Found</h1>']))),
-      );
-    if (chosen !== 'a' && chosen !== 'b') {
-      return context.sockets.respond(connection, withoutBody(incoming, votePage(context, voter, null)));
+      return served(context, SERVER, html(404, page('404 Not Found', ['<h1>Not Found</h1>'])));
+    if (chosen !== 'a' && chosen !== 'b') return votePage(context, notes.voter, null);
+    if (!redis) {
+      context.log('stdout', `[INFO] Received vote for ${chosen}`);
+      const data = JSON.stringify({ voter_id: notes.voter, vote: chosen });
+      return { calls: [{ name: 'redis', ...REDIS, request: textRequest(`RPUSH votes ${JSON.stringify(data)}`) }] };
     }
-    context.log('stdout', `[INFO] Received vote for ${chosen}`);
-    const token = String(state.next++);
-    state.pending[token] = { connection, voter, vote: chosen };
-    const data = JSON.stringify({ voter_id: voter, vote: chosen });
-    context.sockets.connect(token, REDIS, textRequest(`RPUSH votes ${JSON.stringify(data)}`), { timeout: QUERY_TIME });
-  },
-  answer(context, state, token, result) {
-    const waiting = state.pending[token];
-    delete state.pending[token];
-    if (!waiting) return;
-    if (result.ok) return context.sockets.respond(waiting.connection, votePage(context, waiting.voter, waiting.vote));
-    context.log('stderr', `redis.exceptions.ConnectionError: ${redisProblem(REDIS, result)}`);
+    if (!('failure' in redis)) return votePage(context, notes.voter, chosen);
+    context.log('stderr', `redis.exceptions.ConnectionError: ${redisProblem(REDIS, redis.failure)}`);
     const body = page('500 Internal Server Error', [
       '<h1>Internal Server Error</h1>\n<p>The server encountered an internal error.</p>',
     ]);
-    context.sockets.respond(waiting.connection, served(context, SERVER, html(500, body)));
+    return served(context, SERVER, html(500, body));
   },
-  signal: endsOnSignal,
-};
+});
 
 const SERVER = 'gunicorn';
 
@@ -298,7 +283,7 @@ export const result: Program<ResultState> = {
         httpResponse(200, scores(state), { 'Content-Type': 'application/json' }),
       );
     }
-    context.sockets.respond(connection, withoutBody(incoming, resultPage(context, state)));
+    sendResponse(context, incoming, resultPage(context, state));
   },
   hungUp(_context, state, connection) {
     state.watchers = state.watchers.filter((one) => one !== connection);
@@ -333,11 +318,7 @@ function later(context: ProgramContext, state: ResultState): void {
   context.schedule(POLL, `turn/${state.turn}`);
 }
 
-function count(
-  context: ProgramContext,
-  state: ResultState,
-  rows: readonly (readonly (string | number | null)[])[],
-): void {
+function count(context: ProgramContext, state: ResultState, rows: SqlResult['rows']): void {
   const of = (name: string): number => Number(rows.find(([vote]) => vote === name)?.[1] ?? 0);
   const counts = { a: of('a'), b: of('b') };
   if (counts.a === state.counts.a && counts.b === state.counts.b) return;

@@ -5,6 +5,7 @@
 import type { ServiceFacts, WiredCall, Wiring } from '../../engine/runtime/wiring.ts';
 import type { ContainerSpec } from '../../engine/store/objects.ts';
 import { NOT_HTTP } from '../../lib/behaviour/settings.ts';
+import { cached } from '../../lib/cached.ts';
 import { switchLabel } from '../../protocol/inferred-call.ts';
 import { proxiedPorts } from '../servers/own-ports.ts';
 import { type Address, addressesInFile, type Mention, mentionsOf } from './mentions.ts';
@@ -31,7 +32,7 @@ class Swarm {
   /** By name and alias, in lower case. */
   private readonly named = new Map<string, ServiceFacts[]>();
   private readonly ids: ReadonlySet<string>;
-  private readonly servers = new Map<ServiceFacts, Server>();
+  private readonly servers = new WeakMap<ServiceFacts, Server>();
   private readonly opened = new Map<ServiceFacts, Set<number>>();
 
   constructor(services: readonly ServiceFacts[]) {
@@ -177,8 +178,7 @@ class Swarm {
   }
 
   private serverOf(facts: ServiceFacts): Server {
-    if (!this.servers.has(facts)) this.servers.set(facts, serverOf(facts));
-    return this.servers.get(facts)!;
+    return cached(this.servers, facts, serverOf);
   }
 }
 

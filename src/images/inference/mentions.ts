@@ -1,5 +1,6 @@
 /** Finds the addresses in variables, arguments and configuration files. Whether a service has such a name is decided later. */
 import type { ContainerSpec } from '../../engine/store/objects.ts';
+import { cached } from '../../lib/cached.ts';
 import type { InferredCall } from '../../protocol/inferred-call.ts';
 
 export interface Address {
@@ -77,14 +78,10 @@ interface Setting {
 const known = new WeakMap<ContainerSpec, readonly Mention[]>();
 
 export function mentionsOf(spec: ContainerSpec): readonly Mention[] {
-  if (!known.has(spec)) {
+  return cached(known, spec, () => {
     const settings = [...spec.env.map(variableSetting), ...argumentSettings([...spec.command, ...spec.args])];
-    known.set(
-      spec,
-      settings.flatMap((setting) => mentionsIn(setting, settings)),
-    );
-  }
-  return known.get(spec)!;
+    return settings.flatMap((setting) => mentionsIn(setting, settings));
+  });
 }
 
 function keyOf(name: string): string {

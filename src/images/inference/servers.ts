@@ -5,6 +5,7 @@ import type { Behaviour } from '../../lib/behaviour/settings.ts';
 import { metadataOfImage } from '../catalogue/metadata.ts';
 import { MAIN_SHELL } from '../launch.ts';
 import { programFor } from '../programs.ts';
+import { tcpPorts } from '../servers/http-server.ts';
 import { configuredPorts, proxiedPorts } from '../servers/own-ports.ts';
 import { standIn } from '../servers/stand-in.ts';
 
@@ -76,9 +77,7 @@ export function serverOf({ service: { spec }, seen, image: imageOf }: ServiceFac
     .at(-1)!;
   const product = TOOL.test(imageName) ? undefined : usualPort(imageName);
   // An unknown image is only assumed to expose port 80.
-  const exposed = (metadata || image?.history ? image!.exposed : [])
-    .filter((port) => !port.endsWith('/udp'))
-    .map((port) => Number.parseInt(port, 10));
+  const exposed = metadata || image?.history ? tcpPorts(image!.exposed) : [];
   const guessed = [
     ...proxiedPorts(spec.annotations.labels, container.env),
     ...published.flatMap(({ protocol, targetPort }) => (protocol === 'tcp' ? targetPort : [])),

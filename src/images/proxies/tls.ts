@@ -4,7 +4,7 @@ import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppRequest, type AppResponse, type IncomingRequest, textResponse } from '../../engine/runtime/sockets.ts';
 import { readPem } from '../../lib/tls/pem.ts';
 import { rejectionOf } from '../../lib/tls/verify.ts';
-import { withoutBody } from '../servers/http-server.ts';
+import { sendResponse } from '../servers/http-server.ts';
 
 export type KeyPairProblem = 'no certificate' | 'no key' | 'encrypted key' | 'mismatch';
 
@@ -35,13 +35,13 @@ export function shakeHands({ sockets }: ProgramContext, incoming: IncomingReques
 
 /** Answers a client, with the proxy's own certificate in place of an upstream's. */
 export function respond(
-  { sockets }: ProgramContext,
+  context: ProgramContext,
   incoming: IncomingRequest,
   { status, headers, body }: AppResponse,
   certificate: string | null,
 ): void {
   const response = { status, headers, body, ...(certificate !== null && { certificate }) };
-  sockets.respond(incoming.connection, withoutBody(incoming, response));
+  sendResponse(context, incoming, response);
 }
 
 /** Returns the request for an upstream. Simplified: a proxy never verifies an upstream's certificate. */

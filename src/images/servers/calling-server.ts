@@ -1,8 +1,8 @@
-/** An HTTP server that calls other services before it responds. Its handler keeps no state between the calls. */
+/** An HTTP server that calls other services before it responds. Its handler runs again after each step. */
 import { seconds } from '../../engine/kernel/time.ts';
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import type { AppRequest, AppResponse, FlowFailureReason, IncomingRequest } from '../../engine/runtime/sockets.ts';
-import { endsOnSignal, withoutBody } from './http-server.ts';
+import { endsOnSignal, sendResponse } from './http-server.ts';
 
 export interface Call {
   /** Its reply is given to the handler under this name. */
@@ -20,7 +20,11 @@ export type Replies = Readonly<Record<string, Reply | undefined>>;
 /** The response, or calls to make in parallel. The handler runs again when all of them have ended. */
 export type Step = AppResponse | { readonly calls: readonly Call[] };
 
+/** The values that a handler keeps for one request. They begin as those that the server has noted at its start. */
+type Notes = Record<string, string | undefined>;
+
 interface Exchange {
+  notes: Notes;
   incoming: IncomingRequest;
   replies: Record<string, Reply>;
   /** The calls of the latest step. */
@@ -29,6 +33,7 @@ interface Exchange {
 }
 
 interface ServerState {
+  notes: Notes;
   /** By connection. */
   exchanges: Map<number, Exchange>;
 }
@@ -37,20 +42,20 @@ interface Server {
   name: string;
   /** How long it waits for a reply. A caller must wait longer than the services that it calls. */
   timeoutSeconds: number;
-  start(context: ProgramContext): void;
-  handle(context: ProgramContext, incoming: IncomingRequest, replies: Replies): Step;
+  start(context: ProgramContext, argv: readonly string[], notes: Notes): void;
+  handle(context: ProgramContext, incoming: IncomingRequest, replies: Replies, notes: Notes): Step;
 }
 
 export function callingServer({ name, timeoutSeconds, start, handle }: Server): Program {
   const options = { timeout: seconds(timeoutSeconds) };
   const proceed = (context: ProgramContext, state: ServerState, exchange: Exchange): void => {
     const { incoming } = exchange;
-    const step = handle(context, incoming, exchange.replies);
+    const step = handle(context, incoming, exchange.replies, exchange.notes);
     if (!('calls' in step)) {
       state.exchanges.delete(incoming.connection);
       // A new table is cheaper than an old one that keeps changing; see `Renewal`.
       if (state.exchanges.size === 0) state.exchanges = new Map();
-      context.sockets.respond(incoming.connection, withoutBody(incoming, step));
+      sendResponse(context, incoming, step);
       return;
     }
     state.exchanges.set(incoming.connection, exchange);
@@ -63,11 +68,13 @@ export function callingServer({ name, timeoutSeconds, start, handle }: Server): 
   };
   const program: Program<ServerState> = {
     name,
-    start(context) {
-      start(context);
-      return { exchanges: new Map() };
+    start(context, argv) {
+      const notes: Notes = {};
+      start(context, argv, notes);
+      return { notes, exchanges: new Map() };
     },
-    request: (context, state, incoming) => proceed(context, state, { incoming, replies: {}, calls: [], pending: 0 }),
+    request: (context, state, incoming) =>
+      proceed(context, state, { incoming, notes: { ...state.notes }, replies: {}, calls: [], pending: 0 }),
     answer(context, state, token, result) {
       const slash = token.indexOf('/');
       const exchange = state.exchanges.get(Number(token.slice(0, slash)));

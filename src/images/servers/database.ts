@@ -11,7 +11,7 @@ import { milliseconds, seconds } from '../../engine/kernel/time.ts';
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppRequest, textRequest, textResponse } from '../../engine/runtime/sockets.ts';
 import { MYSQL_SOCKET, mysqlError } from '../../lib/clients/mysql.ts';
-import type { SqlAnswer } from '../../lib/clients/psql.ts';
+import { loginLine, type SqlAnswer } from '../../lib/clients/psql.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { metadataOfImage } from '../catalogue/metadata.ts';
@@ -293,7 +293,7 @@ function query(
 
 /** Builds a request from the credentials and a query. */
 export function sqlRequest(user: string, password: string, database: string, query: string): AppRequest {
-  return textRequest(`startup user=${user} database=${database} password=${password}\n${query}`);
+  return textRequest(loginLine(user, password, database) + query);
 }
 
 /** Parses a database's response. Returns null if it came from something else. */

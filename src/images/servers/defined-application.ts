@@ -19,16 +19,7 @@ import {
   identityOf,
   reportFailure,
 } from './dependency-calls.ts';
-import {
-  exposedPorts,
-  imageName,
-  imageParts,
-  jsonObject,
-  pathOf,
-  served,
-  variable,
-  withoutBody,
-} from './http-server.ts';
+import { imageName, imageParts, jsonObject, pathOf, sendResponse, served, tcpPorts, variable } from './http-server.ts';
 
 /** One pass through `calls`, in order. */
 interface Round {
@@ -101,7 +92,7 @@ export function endsBySignal(context: ProgramContext, _state: unknown, signal: s
 function expectedPorts(context: ProgramContext): number[] {
   const { meshPorts = [], ports } = context.config;
   const published = ports.flatMap(({ protocol, target }) => (protocol === 'tcp' ? target : []));
-  const all = [...exposedPorts(context), ...meshPorts, ...published];
+  const all = [...tcpPorts(context.image?.exposed), ...meshPorts, ...published];
   return all.length > 0 ? all : [80];
 }
 
@@ -142,5 +133,5 @@ function respond(context: ProgramContext, incoming: IncomingRequest, status: num
   context.log('stdout', `${incoming.peer.address} ${method} ${path} ${status}`);
   const type = jsonObject(text) ? 'application/json' : `text/${isHtml(text) ? 'html' : 'plain'}; charset=utf-8`;
   const response = httpResponse(status, text.endsWith('\n') ? text : `${text}\n`, { 'Content-Type': type });
-  context.sockets.respond(incoming.connection, withoutBody(incoming, served(context, 'swarmscope', response)));
+  sendResponse(context, incoming, served(context, 'swarmscope', response));
 }

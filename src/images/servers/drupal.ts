@@ -4,75 +4,57 @@
  */
 
 import * as v from 'valibot';
-import { seconds } from '../../engine/kernel/time.ts';
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
-import { type AppResponse, httpResponse } from '../../engine/runtime/sockets.ts';
+import { type AppResponse, httpResponse, type IncomingRequest } from '../../engine/runtime/sockets.ts';
 import { escapeHtml } from '../../lib/escape-html.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
+import { callingServer, type Reply, type Step } from './calling-server.ts';
 import { foreignData, readData, writeData } from './data-file.ts';
 import { sqlAnswerOf, sqlRequest } from './database.ts';
-import { endsOnSignal, formFields, html, imageParts, page, pathOf, served, withoutBody } from './http-server.ts';
+import { formFields, html, imageVersion, page, pathOf, served } from './http-server.ts';
 
 const SITE = v.object({ database: v.object({ host: v.string(), name: v.string() }), name: v.string() });
-
-interface DrupalState {
-  pending: Record<string, { connection: number; fields: Record<string, string> }>;
-  next: number;
-}
 
 const SITE_FILE = '/var/www/html/sites/default/swarmscope.json';
 const INSTALLER = '/core/install.php';
 const PORTS: Readonly<Record<string, number>> = { pgsql: 5432, mysql: 3306 };
 
-export const drupal: Program<DrupalState> = {
+export const drupal: Program = callingServer({
   name: 'drupal',
+  timeoutSeconds: 30,
   start(context) {
     context.log('stderr', 'AH00163: Apache/2.4.38 (Debian) PHP/7.3 configured -- resuming normal operations');
     context.sockets.listen(80);
-    return { pending: {}, next: 1 };
   },
-  request(context, state, incoming) {
-    const { connection, request } = incoming;
-    const site = readData(context, SITE_FILE, SITE);
-    const path = pathOf(incoming);
-    const answer = (response: AppResponse): void =>
-      context.sockets.respond(connection, withoutBody(incoming, served(context, 'Apache/2.4.38 (Debian)', response)));
-    if (site === 'foreign') return answer(html(500, foreignData(SITE_FILE)));
-    if (site) return answer(path === INSTALLER ? redirect('/') : html(200, homePage(context, site)));
-    if (path !== INSTALLER) return answer(redirect(INSTALLER));
-    if (request.method !== 'POST') return answer(html(200, installerPage(context, {}, null)));
-    const fields = formFields(request.body);
-    const token = String(state.next++);
-    state.pending[token] = { connection, fields };
-    const port = Number(fields.port || (ownValue(PORTS, fields.driver ?? 'pgsql') ?? 5432));
-    const query = sqlRequest(fields.username ?? '', fields.password ?? '', fields.database ?? '', 'SELECT 1');
-    context.sockets.connect(token, { host: fields.host || 'localhost', port, protocol: 'tcp' }, query, {
-      timeout: seconds(30),
-    });
+  handle(context, incoming, { db }) {
+    const step = db ? install(context, formFields(incoming.request.body), db) : route(context, incoming);
+    return 'calls' in step ? step : served(context, 'Apache/2.4.38 (Debian)', step);
   },
-  answer(context, state, token, result) {
-    const waiting = state.pending[token];
-    delete state.pending[token];
-    if (!waiting) return;
-    const { fields, connection } = waiting;
-    const reply = (response: AppResponse): void =>
-      context.sockets.respond(connection, served(context, 'Apache/2.4.38 (Debian)', response));
-    const answer = result.ok ? sqlAnswerOf(result.response.body) : null;
-    if (answer?.ok) {
-      const database = { host: fields.host ?? '', name: fields.database ?? '' };
-      const written = writeData(context, SITE_FILE, { database, name: fields.site_name || 'Drupal' });
-      if (!written.ok) return reply(html(200, installerPage(context, fields, `${SITE_FILE}: ${written.message}`)));
-      return reply(redirect('/'));
-    }
-    const problem = !result.ok
-      ? (PROBLEMS[result.reason] ?? result.reason)
-      : answer && !answer.ok
-        ? `${answer.severity}: ${answer.message}`
-        : 'the server does not speak this protocol';
-    reply(html(200, installerPage(context, fields, problem)));
-  },
-  signal: endsOnSignal,
-};
+});
+
+function route(context: ProgramContext, incoming: IncomingRequest): Step {
+  const site = readData(context, SITE_FILE, SITE);
+  const path = pathOf(incoming);
+  if (site === 'foreign') return html(500, foreignData(SITE_FILE));
+  if (site) return path === INSTALLER ? redirect('/') : html(200, homePage(context, site));
+  if (path !== INSTALLER) return redirect(INSTALLER);
+  if (incoming.request.method !== 'POST') return html(200, installerPage(context, {}, null));
+  const fields = formFields(incoming.request.body);
+  const port = Number(fields.port || (ownValue(PORTS, fields.driver ?? 'pgsql') ?? 5432));
+  const query = sqlRequest(fields.username ?? '', fields.password ?? '', fields.database ?? '', 'SELECT 1');
+  return { calls: [{ name: 'db', host: fields.host || 'localhost', port, request: query }] };
+}
+
+function install(context: ProgramContext, fields: Readonly<Record<string, string>>, db: Reply): AppResponse {
+  const refuse = (problem: string): AppResponse => html(200, installerPage(context, fields, problem));
+  if ('failure' in db) return refuse(PROBLEMS[db.failure] ?? db.failure);
+  const answer = sqlAnswerOf(db.body);
+  if (!answer) return refuse('the server does not speak this protocol');
+  if (!answer.ok) return refuse(`${answer.severity}: ${answer.message}`);
+  const database = { host: fields.host ?? '', name: fields.database ?? '' };
+  const written = writeData(context, SITE_FILE, { database, name: fields.site_name || 'Drupal' });
+  return written.ok ? redirect('/') : refuse(`${SITE_FILE}: ${written.message}`);
+}
 
 /** The database driver's error messages. */
 const PROBLEMS: Readonly<Record<string, string>> = {
@@ -84,10 +66,6 @@ const PROBLEMS: Readonly<Record<string, string>> = {
 
 function redirect(path: string): AppResponse {
   return httpResponse(302, '', { Location: path });
-}
-
-function version(context: ProgramContext): string {
-  return /^\d+(\.\d+)*/.exec(imageParts(context).tag)?.[0] ?? '8.9.20';
 }
 
 function installerPage(
@@ -102,7 +80,7 @@ function installerPage(
   const option = (name: string, label: string): string =>
     `<label><input type="radio" name="driver" value="${name}"${driver === name ? ' checked' : ''}> ${label}</label>`;
   return page('Set up database | Drupal', [
-    `<h1>Drupal <small>${version(context)}</small></h1>`,
+    `<h1>Drupal <small>${imageVersion(context, '8.9.20')}</small></h1>`,
     '<h2>Database configuration</h2>',
     ...(problem === null
       ? []

@@ -4,7 +4,7 @@ import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppResponse, httpResponse, type IncomingRequest } from '../../engine/runtime/sockets.ts';
 import { escapeHtml } from '../../lib/escape-html.ts';
 import { decoded } from '../../lib/percent-decoded.ts';
-import { html, logDate, pathOf, served, withoutBody } from './http-server.ts';
+import { html, logDate, pathOf, sendResponse, served } from './http-server.ts';
 import { typeOf } from './web.ts';
 
 const SERVER = 'SimpleHTTP/0.6 Python/3.13.1';
@@ -33,7 +33,7 @@ export const fileServer: Program<{ root: string }> = {
     const date = logDate(context.now).replace(/:(.*) .*/, ' $1');
     if (protocol === 'http')
       context.log('stderr', `${incoming.peer.address} - - [${date}] "${method} ${path} HTTP/1.1" ${response.status} -`);
-    context.sockets.respond(incoming.connection, withoutBody(incoming, served(context, SERVER, response)));
+    sendResponse(context, incoming, served(context, SERVER, response));
   },
   // Python handles only SIGINT, so as PID 1 it outlasts `docker stop`'s SIGTERM.
   signal(context, _state, signal) {

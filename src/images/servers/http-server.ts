@@ -36,16 +36,14 @@ export function answering(
       begin(context, argv);
       return {};
     },
-    request(context, _state, incoming) {
-      context.sockets.respond(incoming.connection, withoutBody(incoming, answer(context, incoming)));
-    },
+    request: (context, _state, incoming) => sendResponse(context, incoming, answer(context, incoming)),
     signal: endsOnSignal,
   };
 }
 
-/** Strips the body from the response to a HEAD request. */
-export function withoutBody({ request }: IncomingRequest, response: AppResponse): AppResponse {
-  return request.method === 'HEAD' ? { ...response, body: '' } : response;
+/** The response to a HEAD request loses its body. */
+export function sendResponse({ sockets }: ProgramContext, incoming: IncomingRequest, response: AppResponse): void {
+  sockets.respond(incoming.connection, incoming.request.method === 'HEAD' ? { ...response, body: '' } : response);
 }
 
 /** Returns a container's image without its digest, such as `traefik/whoami:v1.10`. */
@@ -56,6 +54,11 @@ export function imageName({ config }: ProgramContext): string {
 /** Repository and tag of a container's image. */
 export function imageParts({ config }: ProgramContext): Readonly<{ repository: string; tag: string }> {
   return partsOfImage(config.image);
+}
+
+/** An alias such as `latest` stands for the newest version. */
+export function imageVersion(context: ProgramContext, newest: string): string {
+  return /^\d+(\.\d+)*/.exec(imageParts(context).tag)?.[0] ?? newest;
 }
 
 const partsOfImage = memoized((image) => parseReference(image) ?? { repository: image.split('@')[0]!, tag: 'latest' });
@@ -123,17 +126,12 @@ export function secretVariable(context: ProgramContext, name: string): string | 
   return variable(context, name) ?? (file === undefined ? undefined : context.files.read(file)?.replace(/\n+$/, ''));
 }
 
-/** Returns the TCP ports that the image exposes. */
-export function exposedPorts({ image }: ProgramContext): number[] {
-  return (image?.exposed ?? []).filter((port) => !port.endsWith('/udp')).map((port) => Number.parseInt(port, 10));
+/** Returns the numbers of the TCP ports among entries such as `80/tcp`. */
+export function tcpPorts(exposed: readonly string[] = []): number[] {
+  return exposed.filter((port) => !port.endsWith('/udp')).map((port) => Number.parseInt(port, 10));
 }
 
 // ---- dates
-
-/** Formats a time as `ls -l` does: `Jan  1 00:00`. */
-export function listingDate(at: Micros): string {
-  return formatDate(at, '%b %e %H:%M');
-}
 
 /** Days from the Unix epoch to the start of the simulation, 2026-01-01. */
 const WORLD_BEGINS_DAY = 20_454;

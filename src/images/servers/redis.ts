@@ -8,10 +8,10 @@ import * as v from 'valibot';
 import { byId } from '../../engine/kernel/by-id.ts';
 import { seconds } from '../../engine/kernel/time.ts';
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
-import { type FlowResult, type FlowTarget, textResponse } from '../../engine/runtime/sockets.ts';
+import { type FlowFailureReason, type FlowTarget, textResponse } from '../../engine/runtime/sockets.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import { foreignData, noteOptions, readData, writeData } from './data-file.ts';
-import { imageParts } from './http-server.ts';
+import { imageVersion } from './http-server.ts';
 import { REDIS_FILE } from './stored-data.ts';
 
 type Value = string | string[];
@@ -24,6 +24,7 @@ interface RedisState {
   blocked: { connection: number; key: string; side: 'left' | 'right'; until: number }[];
 }
 
+const NEWEST = '7.4.2';
 const DEFAULTS = { port: '6379', appendonly: 'no', requirepass: '', maxmemory: '0', 'maxmemory-policy': 'noeviction' };
 const SENTINEL = { port: '26379', sentinel: '' };
 /** Simplified: `appendonly yes` writes this file too. */
@@ -37,7 +38,7 @@ const SIMULATED = ['port', 'appendonly', 'requirepass', 'dir', 'dbfilename', ...
 export const redis: Program<RedisState> = {
   name: 'redis',
   start(context, argv) {
-    const version = versionOf(context);
+    const version = imageVersion(context, NEWEST);
     const settings = settingsOf(context, argv);
     if (typeof settings === 'string' || argv[1] === '--version' || argv[1] === '-v') {
       context.log('stdout', typeof settings === 'string' ? settings : `Redis server v=${version} bits=64`);
@@ -94,10 +95,6 @@ export const redis: Program<RedisState> = {
 
 const WRITE = /^\s*(set|incr|decr|del|flush|[lr]push|b?[lr]pop)/i;
 
-function versionOf(context: ProgramContext): string {
-  return /^\d+(\.\d+)*/.exec(imageParts(context).tag)?.[0] ?? '7.4.2';
-}
-
 function isInGroup({ settings }: RedisState): boolean {
   return GROUP_SETTINGS.some((name) => (settings[name] ?? 'no') !== 'no');
 }
@@ -153,7 +150,7 @@ const OTHER_COMMANDS =
 function info(context: ProgramContext, state: RedisState, [asked = 'all']: readonly string[]): string {
   const keys = Object.keys(state.values).length;
   const sections = Object.entries({
-    Server: [`redis_version:${versionOf(context)}`, `tcp_port:${state.settings.port}`],
+    Server: [`redis_version:${imageVersion(context, NEWEST)}`, `tcp_port:${state.settings.port}`],
     Persistence: ['loading:0', `aof_enabled:${Number(state.settings.appendonly === 'yes')}`],
     ...(!isInGroup(state) && { Replication: ['role:master', 'connected_slaves:0'] }),
     Keyspace: keys > 0 ? [`db0:keys=${keys},expires=0,avg_ttl=0`] : [],
@@ -344,7 +341,7 @@ function wordsOf(line: string): string[] {
 }
 
 /** Returns the Python client's error for an unreachable redis. Source: `redis-py: redis/connection.py`. */
-export function redisProblem({ host, port }: FlowTarget, { reason }: Extract<FlowResult, { ok: false }>): string {
+export function redisProblem({ host, port }: FlowTarget, reason: FlowFailureReason): string {
   if (reason === 'name not found') return `Error -2 connecting to ${host}:${port}. Name or service not known.`;
   if (reason === 'connection refused') return `Error 111 connecting to ${host}:${port}. Connection refused.`;
   return `Error 110 connecting to ${host}:${port}. Connection timed out.`;

@@ -12,13 +12,13 @@ import { HEALTH_PATH, reportFailure } from './dependency-calls.ts';
 import { RELAY_PORT, relayResponse, socketMounts } from './docker-socket.ts';
 import {
   endsOnSignal,
-  exposedPorts,
   GATEWAYS,
   imageName,
   imageParts,
   pathOf,
+  sendResponse,
   served,
-  withoutBody,
+  tcpPorts,
 } from './http-server.ts';
 import { configuredPorts, isPort } from './own-ports.ts';
 import { guessedFailureOf, serviceIdOf, startCalls } from './stand-in-calls.ts';
@@ -54,7 +54,7 @@ export const standIn: Program<StandInState> = {
     const isPage = request.protocol === 'http' ? !HEALTH_PATH.test(pathOf(incoming)) : GATEWAYS.includes(request.body);
     const calls = isPage && !request.isCheck ? startCalls(context, incoming, `${connection}/`) : [];
     if (calls.length > 0) state.waiting[connection] = { incoming, calls, left: calls.length };
-    else respond(context, incoming, responseTo(context, incoming));
+    else sendResponse(context, incoming, responseTo(context, incoming));
   },
   answer(context, state, token, result) {
     const [connection = '', index] = token.split('/');
@@ -62,18 +62,14 @@ export const standIn: Program<StandInState> = {
     const failure = guessedFailureOf(result);
     if (!round || (failure === null && --round.left > 0)) return;
     delete state.waiting[connection];
-    if (failure === null) return respond(context, round.incoming, responseTo(context, round.incoming));
+    if (failure === null) return sendResponse(context, round.incoming, responseTo(context, round.incoming));
     const message = reportFailure(context, round.calls[Number(index)]!, failure);
     const { repository } = imageParts(context);
     const text = `${message}\nThis is a stand-in: Swarmscope does not simulate ${repository}, which may not need this call.\n`;
-    respond(context, round.incoming, served(context, repository, httpResponse(502, text)));
+    sendResponse(context, round.incoming, served(context, repository, httpResponse(502, text)));
   },
   signal: endsOnSignal,
 };
-
-function respond(context: ProgramContext, incoming: IncomingRequest, response: AppResponse): void {
-  context.sockets.respond(incoming.connection, withoutBody(incoming, response));
-}
 
 function becomeReady(context: ProgramContext, state: StandInState): void {
   state.isReady = true;
@@ -130,7 +126,7 @@ function portsOf(context: ProgramContext, argv: readonly string[]): number[] {
   const { config } = context;
   const isKnown = !context.image?.history && (metadataFor(context)?.exposed.length ?? 0) > 0;
   const ports = [
-    ...exposedPorts(context),
+    ...tcpPorts(context.image?.exposed),
     ...(isKnown ? [] : targetPorts(config)),
     ...configuredPorts(config, argv),
   ].filter(isPort);
@@ -143,7 +139,7 @@ function targetPorts({ meshPorts = [], ports, exposed = [], labels }: ContainerC
   return [
     ...meshPorts,
     ...ports.flatMap(({ protocol, target }) => (protocol === 'tcp' ? target : [])),
-    ...exposed.flatMap((port) => (port.endsWith('/udp') ? [] : Number.parseInt(port, 10))),
+    ...tcpPorts(exposed),
     ...Object.entries(labels).flatMap(([key, value]) => (/^traefik\..*port$/.test(key) ? Number(value) : [])),
   ];
 }

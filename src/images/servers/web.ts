@@ -3,20 +3,27 @@
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { hash64 } from '../../engine/runtime/registry.ts';
 import { type AppResponse, httpResponse, type IncomingRequest } from '../../engine/runtime/sockets.ts';
+import { statusText } from '../../lib/clients/http.ts';
 import { decoded } from '../../lib/percent-decoded.ts';
 import { HTTPD_PAGES, NGINX_PAGES } from '../catalogue/image-files.ts';
-import { answering, formatDate, httpDate, imageParts, json, logDate, pathOf, served, variable } from './http-server.ts';
-
-/** Maps alias tags to a version. Any other tag is used as it is. */
-function version(tag: string, newest: string): string {
-  return /^\d+(\.\d+)*/.exec(tag)?.[0] ?? newest;
-}
+import {
+  answering,
+  formatDate,
+  httpDate,
+  imageParts,
+  imageVersion,
+  json,
+  logDate,
+  pathOf,
+  served,
+  variable,
+} from './http-server.ts';
 
 // ---- nginx
 
 /** `nginx/1.27.4` */
 export function nginxVersion(context: ProgramContext): string {
-  return `nginx/${version(imageParts(context).tag, '1.27.4')}`;
+  return `nginx/${imageVersion(context, '1.27.4')}`;
 }
 
 /** nginx with the image's own configuration. `proxies/nginx` handles any other. */
@@ -35,7 +42,7 @@ export const nginx = answering(
     // A POST is refused only once the file has been found.
     const isAllowed = method === 'GET' || method === 'HEAD' || (method === 'POST' && found.page === null);
     const { status, page, type } = isAllowed ? found : { status: 405, page: null, type: 'text/html' };
-    const text = page ?? nginxError(status, server);
+    const text = page ?? nginxError(status === 405 ? '405 Not Allowed' : statusText(status), server);
     accessLog(context, incoming, status, text.length);
     const headers = {
       'Content-Type': type,
@@ -46,8 +53,7 @@ export const nginx = answering(
   },
 );
 
-function nginxError(status: number, server: string): string {
-  const title = status === 403 ? '403 Forbidden' : status === 405 ? '405 Not Allowed' : '404 Not Found';
+export function nginxError(title: string, server: string): string {
   return `<html>\n<head><title>${title}</title></head>\n<body>\n<center><h1>${title}</h1></center>\n<hr><center>${server}</center>\n</body>\n</html>\n`;
 }
 
@@ -98,24 +104,20 @@ export function logTime(context: ProgramContext): string {
 
 // ---- httpd
 
+const apacheVersion = (context: ProgramContext): string => `Apache/${imageVersion(context, '2.4.65')} (Unix)`;
+
 export const httpd = answering(
   'httpd',
   (context, argv) => {
     if (argv[1] === '-t' || argv[1] === '-v') {
-      context.log(
-        'stderr',
-        argv[1] === '-t' ? 'Syntax OK' : `Server version: Apache/${version(imageParts(context).tag, '2.4.65')} (Unix)`,
-      );
+      context.log('stderr', argv[1] === '-t' ? 'Syntax OK' : `Server version: ${apacheVersion(context)}`);
       return context.exit(0);
     }
     context.log(
       'stderr',
       `AH00558: httpd: Could not reliably determine the server's fully qualified domain name, using ${context.hostname}`,
     );
-    context.log(
-      'stderr',
-      `Apache/${version(imageParts(context).tag, '2.4.65')} (Unix) configured -- resuming normal operations`,
-    );
+    context.log('stderr', `${apacheVersion(context)} configured -- resuming normal operations`);
     context.sockets.listen(80);
   },
   (context, incoming) => {
@@ -125,8 +127,7 @@ export const httpd = answering(
       page ??
       `<!DOCTYPE HTML PUBLIC "-//IETF//DTD HTML 2.0//EN">\n<html><head>\n<title>${status} ${title}</title>\n</head><body>\n<h1>${title}</h1>\n</body></html>\n`;
     accessLog(context, incoming, status, text.length);
-    const server = `Apache/${version(imageParts(context).tag, '2.4.65')} (Unix)`;
-    return served(context, server, httpResponse(status, text, { 'Content-Type': type }));
+    return served(context, apacheVersion(context), httpResponse(status, text, { 'Content-Type': type }));
   },
 );
 
@@ -147,8 +148,7 @@ export const whoami = answering(
     const path = pathOf(incoming);
     if (/^\/(bench|data|echo)$/.test(path) || (path === '/health' && request.method === 'POST'))
       return httpResponse(501, `swarmscope: ${request.method} ${path} of whoami is not simulated.\n`);
-    if (path === '/health')
-      return { status: 200, headers: { Date: httpDate(context.now), 'Content-Length': '0' }, body: '' };
+    if (path === '/health') return dated(context, httpResponse(200, '', {}));
     if (path === '/api') {
       const { headers, method, path: url, host } = request;
       const listed = Object.fromEntries(Object.entries(headers).map(([key, value]) => [key, [value]]));
@@ -211,7 +211,7 @@ export const elasticsearch = answering(
     const name = nodeName(context);
     context.log(
       'stdout',
-      `[INFO ][node                     ] [${name}] version[${version(imageParts(context).tag, '2.4.6')}], pid[1]`,
+      `[INFO ][node                     ] [${name}] version[${imageVersion(context, '2.4.6')}], pid[1]`,
     );
     context.log('stdout', `[INFO ][http                     ] [${name}] publish_address {127.0.0.1:9200}`);
     context.log('stdout', `[INFO ][node                     ] [${name}] started`);
@@ -220,7 +220,7 @@ export const elasticsearch = answering(
   },
   (context, incoming) => {
     const { tag } = imageParts(context);
-    const number = tag === '2' || tag === 'latest' ? '2.4.6' : version(tag, '2.4.6');
+    const number = tag === '2' || tag === 'latest' ? '2.4.6' : imageVersion(context, '2.4.6');
     if (pathOf(incoming) === '/_cluster/health')
       return json(200, { cluster_name: 'elasticsearch', status: 'green', timed_out: false, number_of_nodes: 1 });
     if (pathOf(incoming) === '/_cat/health') return httpResponse(200, 'elasticsearch green 1 1\n');
@@ -250,5 +250,3 @@ function nodeName(context: ProgramContext): string {
   const major = Number.parseInt(imageParts(context).tag, 10);
   return major >= 5 ? context.hostname : heroOf(context.containerId);
 }
-
-// ---- visualizer

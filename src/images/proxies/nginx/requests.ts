@@ -16,7 +16,7 @@ import { headerOf } from '../../../lib/header-of.ts';
 import { isIpv4 } from '../../../lib/subnets.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { httpDate, served } from '../../servers/http-server.ts';
-import { logTime, nginxVersion } from '../../servers/web.ts';
+import { logTime, nginxError, nginxVersion } from '../../servers/web.ts';
 import {
   durationOf,
   hostName,
@@ -110,14 +110,9 @@ function act(context: ProgramContext, site: Site, visit: Visit, outcome: Outcome
       80,
       gatewayRequest(outcome.protocol, visit.incoming.request),
     );
-  if (outcome.kind === 'content') {
-    const headers = { 'Content-Type': outcome.type, Connection: 'keep-alive' };
-    return finish(
-      context,
-      visit,
-      served(context, nginxVersion(context), httpResponse(outcome.status, outcome.body, headers)),
-    );
-  }
+  if (outcome.kind === 'content')
+    return finish(context, visit, ownResponse(context, outcome.status, outcome.body, outcome.type));
+
   const { status, location, error, realm } = outcome;
   if (error !== undefined) logError(context, visit, error);
   if (status === 444 || isStream(visit)) return context.sockets.respond(visit.incoming.connection, textResponse(''));
@@ -149,9 +144,12 @@ function absolute({ incoming, certificate }: Visit, location: string): string {
 }
 
 function statusPage(context: ProgramContext, status: number, title = statusText(status)): AppResponse {
-  const server = nginxVersion(context);
-  const body = `<html>\n<head><title>${title}</title></head>\n<body>\n<center><h1>${title}</h1></center>\n<hr><center>${server}</center>\n</body>\n</html>\n`;
-  return served(context, server, httpResponse(status, body, { 'Content-Type': 'text/html', Connection: 'keep-alive' }));
+  return ownResponse(context, status, nginxError(title, nginxVersion(context)), 'text/html');
+}
+
+function ownResponse(context: ProgramContext, status: number, body: string, type: string): AppResponse {
+  const headers = { 'Content-Type': type, Connection: 'keep-alive' };
+  return served(context, nginxVersion(context), httpResponse(status, body, headers));
 }
 
 const COMBINED =
@@ -223,12 +221,8 @@ function proxy(
   port: number,
   upstreamRequest: AppRequest,
 ): void {
-  if (isFull(site))
-    return act(context, site, visit, {
-      kind: 'status',
-      status: 500,
-      error: `${MAX_WAITING} worker_connections are not enough`,
-    });
+  const fail = (status: number, error: string): void => act(context, site, visit, { kind: 'status', status, error });
+  if (isFull(site)) return fail(500, `${MAX_WAITING} worker_connections are not enough`);
   const endpoint = endpointOf(authority, port);
   const configured =
     groupNamed(site.config.upstreams, authority) ?? groupNamed(site.config.upstreams, addressOf(endpoint));
@@ -236,22 +230,13 @@ function proxy(
   if (configured === undefined && (site.expiries[group] ?? 0) <= context.now) {
     const resolver = setting(visit.scope, 'resolver');
     if (!isIpv4(endpoint.host)) {
-      if (resolver.length === 0)
-        return act(context, site, visit, {
-          kind: 'status',
-          status: 502,
-          error: `no resolver defined to resolve ${endpoint.host}`,
-        });
+      if (resolver.length === 0) return fail(502, `no resolver defined to resolve ${endpoint.host}`);
       // Only Docker's own DNS server knows the names of services.
       if (
         !endpoint.host.includes('.') &&
         !resolver.some((word) => endpointOf(word, 53).host === context.network.nameserver)
       )
-        return act(context, site, visit, {
-          kind: 'status',
-          status: 502,
-          error: `${endpoint.host} could not be resolved (3: Host not found)`,
-        });
+        return fail(502, `${endpoint.host} could not be resolved (3: Host not found)`);
       context.sockets.resolve(`${DYNAMIC}${group}`, endpoint.host);
     }
     // This request goes by name. The lookup's answer serves the later ones.
@@ -259,7 +244,7 @@ function proxy(
     site.expiries[group] = context.now + (durationOf(parameter(resolver, 'valid'), 's') ?? DNS_TTL);
   }
   if (tryNext(context, site, { ...visit, group, upstreamRequest, tried: [] })) return;
-  act(context, site, visit, { kind: 'status', status: 502, error: 'no live upstreams while connecting to upstream' });
+  fail(502, 'no live upstreams while connecting to upstream');
 }
 
 /** Returns false if no peer is left. */
