@@ -4,8 +4,8 @@
  * `prebuilt-gossip.ts` and `prebuilt-tasks.ts`.
  */
 
+import type { Node, ServiceSpec } from '../lib/engine-api.ts';
 import type { ApiResponse } from '../protocol/api.ts';
-import type { Node, ServiceSpec } from '../protocol/engine-api.ts';
 import type { Micros } from '../protocol/events.ts';
 import type { Start, StartHost, StartRequest, StartService } from '../protocol/start.ts';
 import type { Cluster } from './cluster.ts';

@@ -2,8 +2,9 @@
  * Completes flag values: enumerations, object names, filters and files. Completers are keyed by flag name, because a
  * name means the same in every command. Only `--filter` depends on the command.
  */
+
+import type { Node, Service } from '../../lib/engine-api.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
-import type { Node, Service } from '../../protocol/engine-api.ts';
 import type { Flag } from '../flags/flag.ts';
 import type { CompleteWord, CompletionContext } from './command.ts';
 import {

@@ -9,7 +9,7 @@ import type {
   Service,
   Task,
   VolumeList,
-} from '../../protocol/engine-api.ts';
+} from '../../lib/engine-api.ts';
 import { describeError } from './client.ts';
 import type { CompleteWord, CompletionContext } from './command.ts';
 

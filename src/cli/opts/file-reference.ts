@@ -3,9 +3,9 @@
  * Source: `cli: opts/swarmopts/secret.go`, `config.go`; errors checked against the real client.
  */
 
+import type { FileTarget } from '../../lib/engine-api.ts';
 import { parseUint } from '../../lib/go-template/go-strconv.ts';
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
-import type { FileTarget } from '../../protocol/engine-api.ts';
 import { parseCsv } from './csv.ts';
 import { cut } from './cut.ts';
 

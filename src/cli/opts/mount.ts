@@ -3,11 +3,11 @@
  * Source: `cli: opts/mount.go`; errors checked against the real client.
  */
 
+import type { Mount, MountType } from '../../lib/engine-api.ts';
 import { parseBool } from '../../lib/go-template/go-strconv.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import { parseMemoryBytes } from '../../lib/memory-bytes.ts';
-import type { Mount, MountType } from '../../protocol/engine-api.ts';
 import { parseCsv } from './csv.ts';
 import { cut } from './cut.ts';
 import { parseOctal } from './go-number.ts';

@@ -3,8 +3,8 @@
  * Source: `cli: opts/network.go`; errors checked against the real client. Addresses are read and, for services, not sent.
  */
 
+import type { NetworkAttachmentConfig } from '../../lib/engine-api.ts';
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
-import type { NetworkAttachmentConfig } from '../../protocol/engine-api.ts';
 import { parseCsv } from './csv.ts';
 import { cut } from './cut.ts';
 import { parseDecimalInt } from './go-number.ts';

@@ -1,7 +1,7 @@
 /** Placement preferences: `spread=node.labels.zone`. Source: `cli: cli/command/service/opts.go`. */
 
+import type { Placement } from '../../lib/engine-api.ts';
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
-import type { Placement } from '../../protocol/engine-api.ts';
 import { cut } from './cut.ts';
 
 /** One entry of a placement's `Preferences`. */

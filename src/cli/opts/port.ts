@@ -3,8 +3,8 @@
  * Source: `cli: opts/swarmopts/port.go`, `go-connections: nat/nat.go`; errors checked against the real client.
  */
 
+import type { PortConfig, PortProtocol, PublishMode } from '../../lib/engine-api.ts';
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
-import type { PortConfig, PortProtocol, PublishMode } from '../../protocol/engine-api.ts';
 import { parseCsv } from './csv.ts';
 import { cut } from './cut.ts';
 import { decimalOrFault } from './go-number.ts';

@@ -7,8 +7,8 @@
  */
 
 import { behaviourLabels } from '../../lib/behaviour/labels.ts';
+import type * as api from '../../lib/engine-api.ts';
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
-import type * as api from '../../protocol/engine-api.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Agent } from '../agent/agent.ts';
 import type { Executor, OperationResult, TaskOperation } from '../agent/executor.ts';

@@ -3,8 +3,9 @@
  * has named are shared, so other files stay out of the recording.
  * Simplified: the content of a source larger than a megabyte is not shared.
  */
+
+import type { ContainerSpec, Mount } from '../../lib/engine-api.ts';
 import type { ApiRequest } from '../../protocol/api.ts';
-import type { ContainerSpec, Mount } from '../../protocol/engine-api.ts';
 import { HOSTS_FILE, type HostFilesView, isWithin } from '../../protocol/host-files.ts';
 import type { MemoryFiles } from '../../shell/os/memory-files.ts';
 import { resolvePath } from '../../shell/os/paths.ts';

@@ -1,5 +1,5 @@
 /** Writes a file wherever a task keeps data, and later looks for it in the task that has taken its place. */
-import type { ContainerInspect, MountPoint } from '../../protocol/engine-api.ts';
+import type { ContainerInspect, MountPoint } from '../../lib/engine-api.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Trial } from '../../sandbox/copy/trial.ts';
 import { type LiveTask, standingsOf } from './standing.ts';

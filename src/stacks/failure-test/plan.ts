@@ -1,6 +1,6 @@
 /** The contract between the failure test and its experiments. */
 
-import type { Node, Service } from '../../protocol/engine-api.ts';
+import type { Node, Service } from '../../lib/engine-api.ts';
 import type { ExperimentKind, Failure } from '../../protocol/failure-test.ts';
 import type { NodeView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Trial } from '../../sandbox/copy/trial.ts';

@@ -5,7 +5,7 @@
  */
 
 import type { Node, Resources, Service, Task } from '../../engine/store/objects.ts';
-import type { Mount } from '../../protocol/engine-api.ts';
+import type { Mount } from '../../lib/engine-api.ts';
 import type { CommittedHistory } from './committed-history.ts';
 
 const PENDING = 64;

@@ -5,9 +5,9 @@
 
 import { t } from '@lingui/core/macro';
 import { writeDotEnv } from '../../cli/compose/project/dot-env.ts';
+import type { Node } from '../../lib/engine-api.ts';
 import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import { CallError } from '../../protocol/call-error.ts';
-import type { Node } from '../../protocol/engine-api.ts';
 import { isWithin } from '../../protocol/host-files.ts';
 import type { Assumption, Deployment, DeployRequest } from '../../protocol/import.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';

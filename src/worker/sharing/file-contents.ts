@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { addressesInFile } from '../../images/inference/mentions.ts';
 import { decodeBase64Text, encodeBase64, utf8Bytes } from '../../lib/base64.ts';
-import type { ContainerSpec, Mount, ServiceSpec } from '../../protocol/engine-api.ts';
+import type { ContainerSpec, Mount, ServiceSpec } from '../../lib/engine-api.ts';
 import { isWithin } from '../../protocol/host-files.ts';
 import type { Start } from '../../protocol/start.ts';
 import { fieldsOf } from '../../protocol/untrusted.ts';

@@ -2,10 +2,11 @@
  * `docker compose ps`, `ls`, `images`, `top`, `port`, `version`. Source: `compose: cmd/compose/ps.go, list.go, images.go, top.go, port.go,
  * version.go`, `cmd/formatter/container.go`.
  */
+
+import type { ContainerInspect, ContainerSummary } from '../../../lib/engine-api.ts';
 import { jsonString } from '../../../lib/go-template/go-json.ts';
 import { familiarString, parseImageReference, withDefaultTag } from '../../../lib/image-reference.ts';
 import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
-import type { ContainerInspect, ContainerSummary } from '../../../protocol/engine-api.ts';
 import { truncateId } from '../../table/display-width.ts';
 import { type Listing, renderListing } from '../../table/listing.ts';
 import { alignTabs } from '../../table/tab-writer.ts';

@@ -1,6 +1,7 @@
 /** `docker compose logs`. Source: `compose: cmd/compose/logs.go`, `pkg/compose/logs.go`. */
+
+import type { ContainerSummary } from '../../../lib/engine-api.ts';
 import { StreamError } from '../../../protocol/api.ts';
-import type { ContainerSummary } from '../../../protocol/engine-api.ts';
 import { parseSince } from '../../opts/since.ts';
 import type { CommandContext } from '../command.ts';
 import { interruptedStatus } from '../root.ts';

@@ -4,8 +4,8 @@
  * Simplified: an existing volume is kept even if its configuration changed. Compose offers to recreate it.
  */
 
+import type { Info, Network, Volume } from '../../../lib/engine-api.ts';
 import { sha256 } from '../../../lib/sha256.ts';
-import type { Info, Network, Volume } from '../../../protocol/engine-api.ts';
 import { jsonOf } from '../../compose/project/print-project.ts';
 import type { NetworkConfig, VolumeConfig } from '../../compose/project/project.ts';
 import { networksShape, volumesShape } from '../../compose/project/project.ts';

@@ -1,7 +1,7 @@
 /** `docker config create`. Source: `cli: cli/command/config/create.go`. */
 
+import type { ConfigSpec } from '../../../lib/engine-api.ts';
 import { quote } from '../../../lib/go-template/go-strconv.ts';
-import type { ConfigSpec } from '../../../protocol/engine-api.ts';
 import { listFlag } from '../../flags/flag.ts';
 import { stringFlag } from '../../flags/flag-types.ts';
 import { parseLabel, toRecord } from '../../opts/key-value.ts';

@@ -1,6 +1,7 @@
 /** `docker config ls`. Source: `cli: cli/command/config/ls.go, formatter.go`. */
+
+import type { Config } from '../../../lib/engine-api.ts';
 import { ownValue } from '../../../lib/go-template/own-value.ts';
-import type { Config } from '../../../protocol/engine-api.ts';
 import { filterFlag } from '../../flags/flag-types.ts';
 import { ageMilliseconds, humanDuration } from '../../opts/human-duration.ts';
 import { type Listing, renderListing } from '../../table/listing.ts';

@@ -4,9 +4,9 @@
  * Source: `cli: cli/command/container/opts.go` (`addFlags`, `parse`).
  */
 
+import type { Mount, NetworkAttachmentConfig } from '../../../lib/engine-api.ts';
 import { parseDuration } from '../../../lib/go-template/go-duration.ts';
 import { parseMemoryBytes } from '../../../lib/memory-bytes.ts';
-import type { Mount, NetworkAttachmentConfig } from '../../../protocol/engine-api.ts';
 import type { Process } from '../../../shell/process.ts';
 import { type Flag, listFlag, type ParseResult, parsed, unparsable, valueFlag } from '../../flags/flag.ts';
 import { boolFlag, intFlag, stringFlag, stringListFlag } from '../../flags/flag-types.ts';

@@ -1,10 +1,10 @@
 /** The table of `docker ps`. Source: `cli: cli/command/formatter/container.go`. */
 
+import type { ContainerPort, ContainerSummary } from '../../../lib/engine-api.ts';
 import { quote } from '../../../lib/go-template/go-strconv.ts';
 import { ownValue } from '../../../lib/go-template/own-value.ts';
 import { familiarString, parseImageReference } from '../../../lib/image-reference.ts';
 import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
-import type { ContainerPort, ContainerSummary } from '../../../protocol/engine-api.ts';
 import { utcText } from '../../opts/calendar.ts';
 import { ellipsis } from '../../opts/ellipsis.ts';
 import { humanDuration } from '../../opts/human-duration.ts';

@@ -2,8 +2,9 @@
  * `docker exec`: a command in a running container, its output and its exit status.
  * Source: `cli: cli/command/container/exec.go`.
  */
+
+import type { ContainerIdResponse, ExecCreateRequest, ExecInspect } from '../../../lib/engine-api.ts';
 import { StreamError } from '../../../protocol/api.ts';
-import type { ContainerIdResponse, ExecCreateRequest, ExecInspect } from '../../../protocol/engine-api.ts';
 import { listFlag } from '../../flags/flag.ts';
 import { boolFlag, stringFlag, stringListFlag } from '../../flags/flag-types.ts';
 import { readVariables } from '../../opts/environment.ts';

@@ -1,7 +1,7 @@
 /** `docker ps`, `docker container ls`. Source: `cli: cli/command/container/list.go`. */
 
+import type { ContainerSummary } from '../../../lib/engine-api.ts';
 import { createTemplate } from '../../../lib/go-template/template.ts';
-import type { ContainerSummary } from '../../../protocol/engine-api.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import { boolFlag, filterFlag, intFlag } from '../../flags/flag-types.ts';
 import { renderListing } from '../../table/listing.ts';

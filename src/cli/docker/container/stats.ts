@@ -3,9 +3,9 @@
  * formatter_stats.go`.
  */
 
+import type { ContainerSummary } from '../../../lib/engine-api.ts';
 import { formatBinarySize, formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import type { ApiChunk } from '../../../protocol/api.ts';
-import type { ContainerSummary } from '../../../protocol/engine-api.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
 import { type Listing, renderListing } from '../../table/listing.ts';
 import { describeError } from '../client.ts';

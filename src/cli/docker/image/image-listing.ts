@@ -1,7 +1,7 @@
 /** A row of `docker images`. Source: `cli: cli/command/formatter/image.go`. */
 
+import type { ImageSummary } from '../../../lib/engine-api.ts';
 import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
-import type { ImageSummary } from '../../../protocol/engine-api.ts';
 import { utcText } from '../../opts/calendar.ts';
 import { humanDuration } from '../../opts/human-duration.ts';
 import type { Listing } from '../../table/listing.ts';

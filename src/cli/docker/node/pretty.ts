@@ -3,9 +3,9 @@
  * Source: `docker/cli: cli/command/node/formatter.go` (the pretty template).
  */
 
+import type { Node } from '../../../lib/engine-api.ts';
 import { printTime } from '../../../lib/go-types/time.ts';
 import { formatBinarySize } from '../../../lib/memory-bytes.ts';
-import type { Node } from '../../../protocol/engine-api.ts';
 import { capitalize } from '../capitalize.ts';
 
 /** Several lines. Tabs are docker's own. */

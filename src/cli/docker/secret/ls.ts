@@ -1,6 +1,7 @@
 /** `docker secret ls`. Source: `cli: cli/command/secret/ls.go, formatter.go`. */
+
+import type { Secret } from '../../../lib/engine-api.ts';
 import { ownValue } from '../../../lib/go-template/own-value.ts';
-import type { Secret } from '../../../protocol/engine-api.ts';
 import { filterFlag } from '../../flags/flag-types.ts';
 import { ageMilliseconds, humanDuration } from '../../opts/human-duration.ts';
 import { type Listing, renderListing } from '../../table/listing.ts';

@@ -13,7 +13,7 @@ import type {
   ServiceSpec,
   TaskSpec,
   UpdateConfig,
-} from '../../../protocol/engine-api.ts';
+} from '../../../lib/engine-api.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import type { ParsedFlags } from '../../flags/flag-set.ts';
 import { newCapabilities } from '../../opts/capability.ts';

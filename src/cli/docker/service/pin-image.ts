@@ -4,9 +4,9 @@
  * Source: `moby: client/service_create.go` (`resolveContainerSpecImage`).
  */
 
+import type { DistributionInspect, Platform, TaskSpec } from '../../../lib/engine-api.ts';
 import { withDefaultTag, withDigest } from '../../../lib/image-reference.ts';
 import { ConnectionError } from '../../../protocol/api.ts';
-import type { DistributionInspect, Platform, TaskSpec } from '../../../protocol/engine-api.ts';
 import { withoutEmpty } from '../../spec/omit-empty.ts';
 import { ApiError, type DockerClient, EmptyReference } from '../client.ts';
 

@@ -3,15 +3,15 @@
  * Source: `cli: cli/command/service/formatter.go` (`serviceInspectPrettyTemplate`).
  */
 
-import { formatDuration } from '../../../lib/go-template/go-duration.ts';
-import { formatBinarySize } from '../../../lib/memory-bytes.ts';
 import type {
   HealthConfig,
   ResourceRequirements,
   Service,
   ServiceSpec,
   UpdateConfig,
-} from '../../../protocol/engine-api.ts';
+} from '../../../lib/engine-api.ts';
+import { formatDuration } from '../../../lib/go-template/go-duration.ts';
+import { formatBinarySize } from '../../../lib/memory-bytes.ts';
 import { ageMilliseconds, humanDuration } from '../../opts/human-duration.ts';
 import { sortedRecord } from '../../opts/key-value.ts';
 

@@ -8,7 +8,7 @@ import type {
   NetworkAttachmentConfig,
   Service,
   ServiceSpec,
-} from '../../../protocol/engine-api.ts';
+} from '../../../lib/engine-api.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import { isNoCredentialSpec } from '../../opts/credential-spec.ts';
 import { privilegesWith, sentContainerSpec } from '../../spec/spec-parts.ts';

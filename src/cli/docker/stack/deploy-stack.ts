@@ -3,8 +3,9 @@
  * Source: `cli: cli/command/stack/swarm/deploy.go, deploy_composefile.go`.
  * Simplified: objects are processed in name order. Docker iterates over Go maps, whose order is random.
  */
+
+import type { Config, Info, Network, Secret, Service, ServiceSpec } from '../../../lib/engine-api.ts';
 import type { DeployedService } from '../../../protocol/command-report.ts';
-import type { Config, Info, Network, Secret, Service, ServiceSpec } from '../../../protocol/engine-api.ts';
 import { convertConfigs, convertSecrets } from '../../compose/convert-file-objects.ts';
 import { convertNetworks, type StackNetworks } from '../../compose/convert-networks.ts';
 import { isUserDefined } from '../../compose/convert-service.ts';

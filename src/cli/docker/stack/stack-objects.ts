@@ -3,8 +3,8 @@
  * Source: `cli: cli/command/stack/swarm/common.go, common.go`.
  */
 
+import type { Config, Network, Secret, Service, Task } from '../../../lib/engine-api.ts';
 import { quote } from '../../../lib/go-template/go-strconv.ts';
-import type { Config, Network, Secret, Service, Task } from '../../../protocol/engine-api.ts';
 import { namespaceLabel } from '../../compose/namespace.ts';
 import type { Filters } from '../../flags/flag-types.ts';
 import { type DockerClient, describeError, filtersQuery } from '../client.ts';

@@ -1,6 +1,7 @@
 /** `docker swarm init`. Source: `docker/cli: cli/command/swarm/init.go`. */
+
+import type { SwarmInitRequest } from '../../../lib/engine-api.ts';
 import { formatAddress, parseSubnet } from '../../../lib/subnets.ts';
-import type { SwarmInitRequest } from '../../../protocol/engine-api.ts';
 import { type Flag, type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import { boolFlag, stringFlag, uint32Flag } from '../../flags/flag-types.ts';
 import { cut } from '../../opts/cut.ts';

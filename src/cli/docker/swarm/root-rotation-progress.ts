@@ -3,8 +3,8 @@
  * Source: `cli: cli/command/swarm/progress/root_rotation.go`.
  */
 
+import type { Node, Swarm } from '../../../lib/engine-api.ts';
 import { sha256 } from '../../../lib/sha256.ts';
-import type { Node, Swarm } from '../../../protocol/engine-api.ts';
 import type { ProgressOutput } from '../progress/progress-lines.ts';
 import type { Waiting } from '../progress/service-progress.ts';
 

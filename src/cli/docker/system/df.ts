@@ -2,11 +2,12 @@
  * `docker system df`. Source: `cli: cli/command/system/df.go, formatter/disk_usage.go`.
  * Simplified: images here share no layers, and nothing is built.
  */
+
+import type { ContainerSummary, ImageSummary, Volume } from '../../../lib/engine-api.ts';
 import { type GoStruct, sliceOf } from '../../../lib/go-template/go-value.ts';
 import { createTemplate } from '../../../lib/go-template/template.ts';
 import { struct } from '../../../lib/go-types/struct.ts';
 import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
-import type { ContainerSummary, ImageSummary, Volume } from '../../../protocol/engine-api.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
 import { type Listing, renderListing, rowType, withControls } from '../../table/listing.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';

@@ -4,10 +4,10 @@
  * Source: `cli: cli/command/system/events.go`.
  */
 
+import type { EventMessage } from '../../../lib/engine-api.ts';
 import { createTemplate, type Template } from '../../../lib/go-template/template.ts';
 import { eventType } from '../../../lib/go-types/events.ts';
 import { type ApiChunk, StreamError } from '../../../protocol/api.ts';
-import type { EventMessage } from '../../../protocol/engine-api.ts';
 import { filterFlag, stringFlag } from '../../flags/flag-types.ts';
 import { clockOf, dateOf } from '../../opts/calendar.ts';
 import { parseSince } from '../../opts/since.ts';

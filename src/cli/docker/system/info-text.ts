@@ -3,8 +3,8 @@
  * Source: `docker/cli: cli/command/system/info.go` (`prettyPrintServerInfo`).
  */
 
+import type { ClusterInfo, Info, SwarmInfo } from '../../../lib/engine-api.ts';
 import { formatBinarySize } from '../../../lib/memory-bytes.ts';
-import type { ClusterInfo, Info, SwarmInfo } from '../../../protocol/engine-api.ts';
 import { humanDuration } from '../../opts/human-duration.ts';
 
 /** All lines, an empty one after them. */

@@ -3,6 +3,7 @@
  * Source: `docker/cli: cli/command/system/inspect.go`.
  */
 
+import type { Info } from '../../../lib/engine-api.ts';
 import { quote } from '../../../lib/go-template/go-strconv.ts';
 import type { GoType } from '../../../lib/go-template/go-value.ts';
 import { containerType } from '../../../lib/go-types/container.ts';
@@ -16,7 +17,6 @@ import {
   taskType,
   volumeType,
 } from '../../../lib/go-types/swarm.ts';
-import type { Info } from '../../../protocol/engine-api.ts';
 import { boolFlag, stringFlag } from '../../flags/flag-types.ts';
 import { ApiError, type DockerClient, describeError, isNotFound } from '../client.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';

@@ -4,8 +4,8 @@
  * Source: `cli: cli/command/task/print.go`, `formatter.go`.
  */
 
+import type { Task } from '../../../lib/engine-api.ts';
 import { withoutDigest } from '../../../lib/image-reference.ts';
-import type { Task } from '../../../protocol/engine-api.ts';
 import { boolFlag, stringFlag } from '../../flags/flag-types.ts';
 import { ellipsis } from '../../opts/ellipsis.ts';
 import { ageMilliseconds, compareTimes, humanDuration } from '../../opts/human-duration.ts';

@@ -1,7 +1,8 @@
 /** A row of `docker volume ls`. Source: `cli: cli/command/formatter/volume.go`. */
+
+import type { Volume } from '../../../lib/engine-api.ts';
 import { ownValue } from '../../../lib/go-template/own-value.ts';
 import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
-import type { Volume } from '../../../protocol/engine-api.ts';
 import type { Listing } from '../../table/listing.ts';
 import { labelsText } from '../labels-text.ts';
 

@@ -3,8 +3,8 @@
  * `moby: api/types/container`
  */
 import type { HostFiles } from '../../../lib/archive.ts';
+import type * as api from '../../../lib/engine-api.ts';
 import { parseImageReference } from '../../../lib/image-reference.ts';
-import type * as api from '../../../protocol/engine-api.ts';
 import { seconds } from '../../kernel/time.ts';
 import { type ContainerConfig, type ContainerMount, volumeOptionsOf } from '../../runtime/container.ts';
 import { type Conversion, converted, invalid } from './conversion.ts';

@@ -2,7 +2,7 @@
  * Converts a service's container spec to and from Docker's JSON. `moby: daemon/cluster/convert/container.go`,
  * `api/types/swarm/container.go`
  */
-import type * as api from '../../../protocol/engine-api.ts';
+import type * as api from '../../../lib/engine-api.ts';
 import type { ContainerSpec, FileReference, HealthConfig, Mount } from '../../store/objects.ts';
 import { filled, list, sortedMap, struct } from '../go-json.ts';
 import { type Conversion, converted, invalid } from './conversion.ts';

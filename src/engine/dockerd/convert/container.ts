@@ -1,6 +1,7 @@
 /** Containers of a host as Docker's JSON. `moby: daemon/list.go`, `daemon/inspect.go`, `container/state.go` */
+
+import type * as api from '../../../lib/engine-api.ts';
 import { isPrefixedAddress, parseSubnet } from '../../../lib/subnets.ts';
-import type * as api from '../../../protocol/engine-api.ts';
 import type { Container, ContainerConfig, Image } from '../../runtime/container.ts';
 import { sharedNetworkOf } from '../../runtime/container.ts';
 import { DEFAULT_PATH } from '../../runtime/copied-command.ts';

@@ -2,7 +2,7 @@
  * Converts networks to Docker's JSON, with the containers attached on this host. `moby: daemon/network.go
  * buildNetworkResource`
  */
-import type * as api from '../../../protocol/engine-api.ts';
+import type * as api from '../../../lib/engine-api.ts';
 import type { NetworkServiceInfo } from '../../network/network-inspect.ts';
 import type { Network } from '../../store/objects.ts';
 import type { Daemon } from '../daemon.ts';

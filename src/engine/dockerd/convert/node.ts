@@ -1,7 +1,7 @@
 /**
  * Converts nodes between the store and Docker's JSON. `moby: daemon/cluster/convert/node.go`, `api/types/swarm/node.go`
  */
-import type * as api from '../../../protocol/engine-api.ts';
+import type * as api from '../../../lib/engine-api.ts';
 import type { NodeWithStatus } from '../../manager/controlapi/control-request.ts';
 import type { Availability, GenericResource, NodeDescription, NodeRole, NodeSpec } from '../../store/objects.ts';
 import { filled, sortedMap, struct } from '../go-json.ts';

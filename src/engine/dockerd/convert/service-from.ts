@@ -4,7 +4,7 @@
  * others.
  */
 import { validateBehaviourLabels } from '../../../lib/behaviour/labels.ts';
-import type * as api from '../../../protocol/engine-api.ts';
+import type * as api from '../../../lib/engine-api.ts';
 import { DEFAULT_RESTART, DEFAULT_UPDATE, NO_PLACEMENT, NO_RESOURCES } from '../../manager/controlapi/defaults.ts';
 import type {
   EndpointSpec,

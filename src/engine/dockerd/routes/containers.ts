@@ -1,8 +1,8 @@
 /** `/containers`. `moby: daemon/server/router/container`, `daemon/list.go`, `stop.go`, `kill.go`, `delete.go`, `rename.go` */
 
 import { isArchive } from '../../../lib/archive.ts';
+import type * as api from '../../../lib/engine-api.ts';
 import { containerCreateRequest, containerUpdateRequest } from '../../../lib/go-types/requests.ts';
-import type * as api from '../../../protocol/engine-api.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
 import { type Container, type ContainerConfig, isUp } from '../../runtime/container.ts';
 import { cannotRemove } from '../../runtime/container-errors.ts';

@@ -3,13 +3,13 @@
  * `moby: daemon/server/router/network/network_routes.go`, `daemon/network.go`, `daemon/cluster/networks.go`
  */
 
+import type * as api from '../../../lib/engine-api.ts';
 import {
   networkConnectRequest,
   networkCreateRequest,
   networkDisconnectRequest,
 } from '../../../lib/go-types/requests.ts';
 import { formatAddress, isPrefixedAddress, overlaps, parseSubnet, type Subnet } from '../../../lib/subnets.ts';
-import type * as api from '../../../protocol/engine-api.ts';
 import { hexId } from '../../kernel/ids.ts';
 import type { Filters } from '../../manager/controlapi/control-request.ts';
 import { hasLabels } from '../../manager/controlapi/list-filters.ts';

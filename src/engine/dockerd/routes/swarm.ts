@@ -1,7 +1,8 @@
 /** `/swarm`. `moby: daemon/cluster/swarm.go` */
+
+import type * as api from '../../../lib/engine-api.ts';
 import { initRequest, joinRequest, unlockRequest } from '../../../lib/go-types/requests.ts';
 import { swarmSpec } from '../../../lib/go-types/swarm.ts';
-import type * as api from '../../../protocol/engine-api.ts';
 import { LIVE_RESTORE_CONFLICT } from '../../../protocol/faults.ts';
 import { isUnlockKey } from '../../manager/ca/unlock-key.ts';
 import type { NodeWithStatus } from '../../manager/controlapi/control-request.ts';

@@ -4,8 +4,8 @@
  */
 
 import { parseConstraints } from '../../../lib/constraints.ts';
+import type { Privileges } from '../../../lib/engine-api.ts';
 import { parseImageReference } from '../../../lib/image-reference.ts';
-import type { Privileges } from '../../../protocol/engine-api.ts';
 import { milliseconds } from '../../kernel/time.ts';
 import {
   type EndpointSpec,

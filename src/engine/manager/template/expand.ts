@@ -5,9 +5,9 @@
  */
 
 import { decodeBase64Text } from '../../../lib/base64.ts';
+import type * as api from '../../../lib/engine-api.ts';
 import { quote } from '../../../lib/go-template/go-strconv.ts';
 import { type ParseResult, parsed, unparsable } from '../../../lib/go-template/parse-result.ts';
-import type * as api from '../../../protocol/engine-api.ts';
 import type { Config, ContainerSpec, FileReference, Mount, Secret, Task } from '../../store/objects.ts';
 import { expandTemplate, type TemplateNode, templateContext, textFunction } from './template-context.ts';
 

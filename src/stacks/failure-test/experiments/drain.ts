@@ -1,6 +1,6 @@
 /** Each node is drained, as for maintenance. */
 import { t } from '@lingui/core/macro';
-import type { Node } from '../../../protocol/engine-api.ts';
+import type { Node } from '../../../lib/engine-api.ts';
 import { changeSpec, type Plan, type Subjects } from '../plan.ts';
 
 export function drains({ nodes }: Subjects): Plan[] {

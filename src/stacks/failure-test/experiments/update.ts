@@ -3,7 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import { preventionOf } from '../../../diagnosis/words/findings/prevention.ts';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import { LABEL_PREFIX } from '../../../lib/behaviour/labels.ts';
-import type { Service } from '../../../protocol/engine-api.ts';
+import type { Service } from '../../../lib/engine-api.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { DropReason } from '../../../protocol/network-view.ts';
 import type { Trial } from '../../../sandbox/copy/trial.ts';

@@ -3,8 +3,8 @@
  * service first gets the nodes that it needs to run, and then, in turns, those that its replicas can use.
  */
 import { acceptedConstraints, type Constraint } from '../../../lib/constraints.ts';
+import type { ServiceSpec } from '../../../lib/engine-api.ts';
 import { isIpv4, isWithin } from '../../../lib/subnets.ts';
-import type { ServiceSpec } from '../../../protocol/engine-api.ts';
 import type { StartHost } from '../../../protocol/start.ts';
 import { isGlobal, replicasOf } from './needs.ts';
 

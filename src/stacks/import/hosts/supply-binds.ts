@@ -1,7 +1,7 @@
 /** Puts the sources of a stack's bind mounts on every host. */
 import { t } from '@lingui/core/macro';
+import type { Mount, ServiceSpec } from '../../../lib/engine-api.ts';
 import { CallError } from '../../../protocol/call-error.ts';
-import type { Mount, ServiceSpec } from '../../../protocol/engine-api.ts';
 import { isWithin } from '../../../protocol/host-files.ts';
 import type { Assumption } from '../../../protocol/import.ts';
 import type { Start, StartHost } from '../../../protocol/start.ts';

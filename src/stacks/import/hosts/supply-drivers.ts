@@ -1,7 +1,7 @@
 /** Supplies the volume plugins, log plugins and file servers that a stack uses. */
 import { LOG_DRIVERS } from '../../../engine/runtime/validate-logging.ts';
 import { remoteFolder } from '../../../engine/runtime/volume-options.ts';
-import type { ServiceSpec } from '../../../protocol/engine-api.ts';
+import type { ServiceSpec } from '../../../lib/engine-api.ts';
 import type { Assumption } from '../../../protocol/import.ts';
 import type { Start } from '../../../protocol/start.ts';
 import { resolvePath } from '../../../shell/os/paths.ts';

@@ -1,9 +1,9 @@
 /** Sizes the nodes so that a stack's reservations fit, also after the loss of one node. All nodes are alike. */
 import { t } from '@lingui/core/macro';
 import { DEFAULT_CPUS, DEFAULT_MEMORY_BYTES } from '../../../engine/hardware/hardware.ts';
+import type { ServiceSpec } from '../../../lib/engine-api.ts';
 import { formatBinarySize, memoryBytesOrNull } from '../../../lib/memory-bytes.ts';
 import { CallError } from '../../../protocol/call-error.ts';
-import type { ServiceSpec } from '../../../protocol/engine-api.ts';
 import type { Assumption } from '../../../protocol/import.ts';
 import type { StartHost } from '../../../protocol/start.ts';
 import { assumed, type Choices, isGlobal, replicasOf } from './needs.ts';

@@ -2,7 +2,7 @@
 import { CLUSTER_REGISTRY, parseReference } from '../../../engine/runtime/registry.ts';
 import { denialOf } from '../../../engine/runtime/registry-access.ts';
 import { isPublished } from '../../../images/catalogue/published.ts';
-import type { ServiceSpec } from '../../../protocol/engine-api.ts';
+import type { ServiceSpec } from '../../../lib/engine-api.ts';
 import type { Assumption } from '../../../protocol/import.ts';
 import type { Start } from '../../../protocol/start.ts';
 import { addTo, assumed, chosen, type HostNeeds } from './needs.ts';

@@ -5,8 +5,8 @@ import { choosePlatform, platformOfHost } from '../../../engine/runtime/platform
 import { parseReference } from '../../../engine/runtime/registry.ts';
 import { platformsOf } from '../../../images/catalogue/platforms.ts';
 import type { Constraint } from '../../../lib/constraints.ts';
+import type { ServiceSpec } from '../../../lib/engine-api.ts';
 import { CallError } from '../../../protocol/call-error.ts';
-import type { ServiceSpec } from '../../../protocol/engine-api.ts';
 import type { Assumption } from '../../../protocol/import.ts';
 import type { Start, StartHost } from '../../../protocol/start.ts';
 import { assumed, type Choices, chosen, type HostNeeds } from './needs.ts';

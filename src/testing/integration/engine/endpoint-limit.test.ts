@@ -3,8 +3,8 @@ import { mixedScenario } from '../../../content/scenarios/scenarios.ts';
 import type { Cluster } from '../../../engine/cluster.ts';
 import { seconds } from '../../../engine/kernel/time.ts';
 import { createCluster } from '../../../images/clusters.ts';
+import type { Service } from '../../../lib/engine-api.ts';
 import type { ApiRequest, ApiResponse } from '../../../protocol/api.ts';
-import type { Service } from '../../../protocol/engine-api.ts';
 
 const NODES = 51;
 const TaskTemplate = { ContainerSpec: { Image: 'nginx:1.26' } };

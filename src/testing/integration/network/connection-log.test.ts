@@ -7,9 +7,9 @@ import { seconds } from '../../../engine/kernel/time.ts';
 import { MAX_CONNECTIONS } from '../../../engine/network/flows/connection-log.ts';
 import { MAX_TRACES } from '../../../engine/network/flows/request-traces.ts';
 import { createCluster, restoreCluster } from '../../../images/clusters.ts';
+import type { Service } from '../../../lib/engine-api.ts';
 import { applyDelta } from '../../../protocol/apply-delta.ts';
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
-import type { Service } from '../../../protocol/engine-api.ts';
 import { diffSnapshots } from '../../../worker/playback/snapshot-delta.ts';
 
 const formed = createCluster(scenarioNamed('voting-app')!).checkpoint();

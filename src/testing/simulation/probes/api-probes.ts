@@ -3,8 +3,8 @@
  * change nothing (A7). Random commands are invalid only when they race with each other, which is rare.
  */
 import type { StoreObject } from '../../../engine/store/objects.ts';
+import type * as api from '../../../lib/engine-api.ts';
 import type { ApiRequest, ApiResponse } from '../../../protocol/api.ts';
-import type * as api from '../../../protocol/engine-api.ts';
 import { Violation } from '../../invariants/violation.ts';
 import type { RunContext } from '../run-context.ts';
 import { serviceNamed } from './lookups.ts';

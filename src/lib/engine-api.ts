@@ -5,7 +5,7 @@
  * Durations are nanoseconds, CPUs are billionths, sizes are bytes, times are RFC 3339 with nanoseconds.
  * Source: `moby: api/types/swarm/*.go`, `api/types/system/info.go`, `api/types/container/*.go`, `api/swagger.yaml`.
  *
- * Intended use: `import type * as api from '../protocol/engine-api.ts'`, then `api.Service`.
+ * Intended use: `import type * as api from './engine-api.ts'`, then `api.Service`.
  */
 
 /** Nanoseconds. */
