@@ -21,6 +21,15 @@ export type GoType =
   | GoStruct
   | { kind: 'interface'; read?: GoReader };
 
+/** Tells the compiler which JSON a Go type has. The field is never set. */
+export interface HasJson<Json> {
+  readonly jsonType?: Json;
+}
+
+export type Typed<Json> = GoType & HasJson<Json>;
+
+export type JsonOf<Type> = Type extends HasJson<infer Json> ? Json : unknown;
+
 /** A type's `UnmarshalJSON()`. Returns the value or the type's own error message. */
 export type GoReader = (
   json: unknown,
@@ -68,27 +77,27 @@ export const invalid = null;
 /** A value, or none. */
 export type MaybeValue = GoValue | null;
 
-export const goString: GoType = { kind: 'string', name: 'string' };
-export const goBool: GoType = { kind: 'bool', name: 'bool' };
-export const goInt: GoType = { kind: 'int', name: 'int' };
-export const goInt64: GoType = { kind: 'int', name: 'int64' };
-export const goUint64: GoType = { kind: 'uint', name: 'uint64' };
-export const goUint32: GoType = { kind: 'uint', name: 'uint32' };
-export const goFloat64: GoType = { kind: 'float', name: 'float64' };
+export const goString: Typed<string> = { kind: 'string', name: 'string' };
+export const goBool: Typed<boolean> = { kind: 'bool', name: 'bool' };
+export const goInt: Typed<number> = { kind: 'int', name: 'int' };
+export const goInt64: Typed<number> = { kind: 'int', name: 'int64' };
+export const goUint64: Typed<number> = { kind: 'uint', name: 'uint64' };
+export const goUint32: Typed<number> = { kind: 'uint', name: 'uint32' };
+export const goFloat64: Typed<number> = { kind: 'float', name: 'float64' };
 export const goInterface: GoType = { kind: 'interface' };
 
 /** `[]T`. */
-export function sliceOf(element: GoType): GoType {
+export function sliceOf<Json>(element: Typed<Json>): Typed<Json[]> {
   return { kind: 'slice', element };
 }
 
 /** `map[string]T`. */
-export function mapOf(element: GoType): GoType {
+export function mapOf<Json>(element: Typed<Json>): Typed<Record<string, Json>> {
   return { kind: 'map', element };
 }
 
 /** `*T`. */
-export function pointerTo(to: GoType): GoType {
+export function pointerTo<Json>(to: Typed<Json>): Typed<Json> {
   return { kind: 'pointer', to };
 }
 

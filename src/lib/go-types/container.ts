@@ -4,36 +4,39 @@
  * `api/types/network/endpoint.go`.
  */
 import {
-  type GoType,
   goBool,
   goInt,
   goInt64,
   goInterface,
   goString,
+  type JsonOf,
   mapOf,
   pointerTo,
   sliceOf,
+  type Typed,
 } from '../go-template/go-value.ts';
-import { omit, optional, stringMap, strings, struct } from './struct.ts';
+import { nullable, omit, optional, stringMap, strings, stringType, struct } from './struct.ts';
 import { mount } from './swarm.ts';
 
-const portMap: GoType = {
-  ...mapOf(sliceOf(struct('nat.PortBinding', { HostIp: goString, HostPort: goString }))),
+const portMap = {
+  ...mapOf(nullable(sliceOf(struct('nat.PortBinding', { HostIp: goString, HostPort: goString })))),
   name: 'nat.PortMap',
-} as GoType;
+};
 
 const endpointSettings = struct('network.EndpointSettings', {
-  IPAMConfig: pointerTo(
-    struct('network.EndpointIPAMConfig', {
-      IPv4Address: omit(goString),
-      IPv6Address: omit(goString),
-      LinkLocalIPs: omit(strings),
-    }),
+  IPAMConfig: nullable(
+    pointerTo(
+      struct('network.EndpointIPAMConfig', {
+        IPv4Address: omit(goString),
+        IPv6Address: omit(goString),
+        LinkLocalIPs: omit(strings),
+      }),
+    ),
   ),
-  Links: strings,
-  Aliases: strings,
+  Links: nullable(strings),
+  Aliases: nullable(strings),
   MacAddress: goString,
-  DriverOpts: stringMap,
+  DriverOpts: nullable(stringMap),
   GwPriority: goInt,
   NetworkID: goString,
   EndpointID: goString,
@@ -43,10 +46,14 @@ const endpointSettings = struct('network.EndpointSettings', {
   IPv6Gateway: goString,
   GlobalIPv6Address: goString,
   GlobalIPv6PrefixLen: goInt,
-  DNSNames: strings,
+  DNSNames: nullable(strings),
 });
 
-const health = struct('container.Health', { Status: goString, FailingStreak: goInt, Log: goInterface });
+const health = struct('container.Health', {
+  Status: stringType<'none' | 'starting' | 'healthy' | 'unhealthy'>(),
+  FailingStreak: goInt,
+  Log: goInterface as Typed<{ Start: string; End: string; ExitCode: number; Output: string }[] | null>,
+});
 
 const healthcheck = struct('container.HealthConfig', {
   Test: omit(strings),
@@ -58,7 +65,7 @@ const healthcheck = struct('container.HealthConfig', {
 });
 
 const mountPoint = struct('container.MountPoint', {
-  Type: omit(goString),
+  Type: omit(stringType<NonNullable<JsonOf<typeof mount>['Type']>>()),
   Name: omit(goString),
   Source: goString,
   Destination: goString,
@@ -69,14 +76,14 @@ const mountPoint = struct('container.MountPoint', {
 });
 
 /** `GET /containers/{id}/json`. */
-export const containerType: GoType = struct('container.InspectResponse', {
+export const containerType = struct('container.InspectResponse', {
   Id: goString,
   Created: goString,
   Path: goString,
   Args: strings,
   State: pointerTo(
     struct('container.State', {
-      Status: goString,
+      Status: stringType<'created' | 'running' | 'paused' | 'restarting' | 'removing' | 'exited' | 'dead'>(),
       Running: goBool,
       Paused: goBool,
       Restarting: goBool,
@@ -102,10 +109,10 @@ export const containerType: GoType = struct('container.InspectResponse', {
   MountLabel: goString,
   ProcessLabel: goString,
   AppArmorProfile: goString,
-  ExecIDs: strings,
+  ExecIDs: nullable(strings),
   HostConfig: pointerTo(
     struct('container.HostConfig', {
-      Binds: strings,
+      Binds: nullable(strings),
       ContainerIDFile: goString,
       LogConfig: struct('container.LogConfig', { Type: goString, Config: stringMap }),
       NetworkMode: goString,
@@ -113,24 +120,24 @@ export const containerType: GoType = struct('container.InspectResponse', {
       RestartPolicy: struct('container.RestartPolicy', { Name: goString, MaximumRetryCount: goInt }),
       AutoRemove: goBool,
       VolumeDriver: goString,
-      VolumesFrom: strings,
-      CapAdd: strings,
-      CapDrop: strings,
+      VolumesFrom: nullable(strings),
+      CapAdd: nullable(strings),
+      CapDrop: nullable(strings),
       CgroupnsMode: goString,
       Dns: strings,
       DnsOptions: strings,
       DnsSearch: strings,
-      ExtraHosts: strings,
-      GroupAdd: strings,
+      ExtraHosts: nullable(strings),
+      GroupAdd: nullable(strings),
       IpcMode: goString,
       Cgroup: goString,
-      Links: strings,
+      Links: nullable(strings),
       OomScoreAdj: goInt,
       PidMode: goString,
       Privileged: goBool,
       PublishAllPorts: goBool,
       ReadonlyRootfs: goBool,
-      SecurityOpt: strings,
+      SecurityOpt: nullable(strings),
       Tmpfs: omit(stringMap),
       UTSMode: goString,
       UsernsMode: goString,
@@ -148,14 +155,14 @@ export const containerType: GoType = struct('container.InspectResponse', {
       CpusetCpus: goString,
       CpusetMems: goString,
       Devices: goInterface,
-      DeviceCgroupRules: strings,
+      DeviceCgroupRules: nullable(strings),
       DeviceRequests: goInterface,
       MemoryReservation: goInt64,
       MemorySwap: goInt64,
-      MemorySwappiness: pointerTo(goInt64),
-      OomKillDisable: pointerTo(goBool),
-      PidsLimit: pointerTo(goInt64),
-      Ulimits: sliceOf(struct('units.Ulimit', { Name: goString, Hard: goInt64, Soft: goInt64 })),
+      MemorySwappiness: nullable(pointerTo(goInt64)),
+      OomKillDisable: nullable(pointerTo(goBool)),
+      PidsLimit: nullable(pointerTo(goInt64)),
+      Ulimits: nullable(sliceOf(struct('units.Ulimit', { Name: goString, Hard: goInt64, Soft: goInt64 }))),
       Mounts: omit(sliceOf(mount)),
       Init: omit(goInterface),
     }),
@@ -174,14 +181,14 @@ export const containerType: GoType = struct('container.InspectResponse', {
       Tty: goBool,
       OpenStdin: goBool,
       StdinOnce: goBool,
-      Env: strings,
-      Cmd: strings,
+      Env: nullable(strings),
+      Cmd: nullable(strings),
       Healthcheck: optional(healthcheck),
       Image: goString,
-      Volumes: mapOf(struct('struct {}', {})),
+      Volumes: nullable(mapOf(struct('struct {}', {}))),
       WorkingDir: goString,
-      Entrypoint: strings,
-      OnBuild: strings,
+      Entrypoint: nullable(strings),
+      OnBuild: nullable(strings),
       Labels: stringMap,
       StopSignal: omit(goString),
       StopTimeout: omit(pointerTo(goInt)),

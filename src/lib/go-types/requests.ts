@@ -3,6 +3,8 @@
  * Source: `moby: api/types/swarm/swarm.go`, `api/types/network/network.go`, `api/types/container`, `api/types/volume`,
  * `api/types/strslice/strslice.go`.
  */
+
+import type { HostFiles } from '../archive.ts';
 import {
   type GoType,
   goBool,
@@ -13,10 +15,11 @@ import {
   mapOf,
   pointerTo,
   sliceOf,
+  type Typed,
 } from '../go-template/go-value.ts';
 import { decode } from './decode.ts';
-import { embed, keyed, optional, stringMap, strings, stringType, struct } from './struct.ts';
-import { healthConfig, mount, swarmSpec } from './swarm.ts';
+import { embed, keyed, nullable, optional, stringMap, strings, stringType, struct } from './struct.ts';
+import { availability, healthConfig, ipam, mount, swarmSpec } from './swarm.ts';
 
 /** `POST /swarm/init`. */
 export const initRequest = struct('swarm.InitRequest', {
@@ -27,8 +30,8 @@ export const initRequest = struct('swarm.InitRequest', {
   ForceNewCluster: goBool,
   Spec: swarmSpec,
   AutoLockManagers: goBool,
-  Availability: stringType('swarm.NodeAvailability'),
-  DefaultAddrPool: strings,
+  Availability: availability,
+  DefaultAddrPool: nullable(strings),
   SubnetSize: goUint32,
 });
 
@@ -37,9 +40,9 @@ export const joinRequest = struct('swarm.JoinRequest', {
   ListenAddr: goString,
   AdvertiseAddr: goString,
   DataPathAddr: goString,
-  RemoteAddrs: strings,
+  RemoteAddrs: nullable(strings),
   JoinToken: goString,
-  Availability: stringType('swarm.NodeAvailability'),
+  Availability: availability,
 });
 
 /** `POST /swarm/unlock`. */
@@ -51,19 +54,6 @@ export const volumeCreateRequest = struct('volume.CreateOptions', {
   DriverOpts: stringMap,
   Labels: stringMap,
   Name: goString,
-});
-
-const ipam = struct('network.IPAM', {
-  Driver: goString,
-  Options: stringMap,
-  Config: sliceOf(
-    struct('network.IPAMConfig', {
-      Subnet: goString,
-      IPRange: goString,
-      Gateway: goString,
-      AuxAddress: keyed('AuxiliaryAddresses', stringMap, true),
-    }),
-  ),
 });
 
 /** `POST /networks/create`. */
@@ -79,7 +69,7 @@ export const networkCreateRequest = struct('network.CreateRequest', {
       Attachable: goBool,
       Ingress: goBool,
       ConfigOnly: goBool,
-      ConfigFrom: pointerTo(struct('network.ConfigReference', { Network: goString })),
+      ConfigFrom: optional(struct('network.ConfigReference', { Network: goString })),
       Options: stringMap,
       Labels: stringMap,
     }),
@@ -87,7 +77,7 @@ export const networkCreateRequest = struct('network.CreateRequest', {
   Name: goString,
 });
 
-const endpointSettings = struct('network.EndpointSettings', {
+export const endpointSettings = struct('network.EndpointSettings', {
   IPAMConfig: pointerTo(
     struct('network.EndpointIPAMConfig', { IPv4Address: goString, IPv6Address: goString, LinkLocalIPs: strings }),
   ),
@@ -107,7 +97,7 @@ export const networkConnectRequest = struct('network.ConnectOptions', {
 export const networkDisconnectRequest = struct('network.DisconnectOptions', { Container: goString, Force: goBool });
 
 /** A string or a list of strings, as in Dockerfiles. */
-const words: GoType = {
+const words: Typed<string | string[]> = {
   kind: 'interface',
   read: (json) => {
     const several = decode(strings, json);
@@ -227,7 +217,7 @@ export const containerCreateRequest = struct('container.CreateRequest', {
     struct('network.NetworkingConfig', { EndpointsConfig: mapOf(pointerTo(endpointSettings)) }),
   ),
   // This field exists only in the simulator (`lib/archive.ts`).
-  HostFiles: optional({ kind: 'interface' }),
+  HostFiles: optional<HostFiles>({ kind: 'interface' }),
 });
 
 /** `POST /containers/{id}/exec`. */
@@ -235,12 +225,12 @@ export const execCreateRequest = struct('container.ExecOptions', {
   User: goString,
   Privileged: goBool,
   Tty: goBool,
-  ConsoleSize: optional({ kind: 'interface' }),
+  ConsoleSize: optional<[rows: number, columns: number]>({ kind: 'interface' }),
   AttachStdin: goBool,
   AttachStderr: goBool,
   AttachStdout: goBool,
   DetachKeys: goString,
-  Env: strings,
+  Env: nullable(strings),
   WorkingDir: goString,
   Cmd: strings,
 });

@@ -2,9 +2,10 @@
  * Go's types of swarm objects, for templates of `inspect`: which fields there are, also where JSON leaves them out.
  * Source: `moby: api/types/swarm/*.go`, `api/types/mount`, `api/types/container` (health).
  */
+
+import type { UpdateStateName } from '../../protocol/event-payloads.ts';
+import type { TaskStateName } from '../../protocol/snapshot.ts';
 import {
-  type GoStruct,
-  type GoType,
   goBool,
   goInt,
   goInt64,
@@ -15,30 +16,46 @@ import {
   mapOf,
   pointerTo,
   sliceOf,
+  type Typed,
 } from '../go-template/go-value.ts';
-import { embed, goBytes, goDuration, keyed, omit, optional, stringMap, strings, stringType, struct } from './struct.ts';
+import {
+  alwaysSent,
+  embed,
+  goBytes,
+  goDuration,
+  keyed,
+  nullable,
+  omit,
+  optional,
+  stringMap,
+  strings,
+  stringType,
+  struct,
+} from './struct.ts';
 import { goTime } from './time.ts';
 
 /** `os.FileMode`: `-r--r--r--` in print. */
-const fileMode: GoType = { kind: 'uint', name: 'fs.FileMode', print: (value) => printMode(Number(value)) };
+const fileMode: Typed<number> = { kind: 'uint', name: 'fs.FileMode', print: (value) => printMode(Number(value)) };
 
 function printMode(mode: number): string {
   const bits = [...'rwxrwxrwx'].map((letter, i) => ((mode >> (8 - i)) & 1 ? letter : '-'));
   return `-${bits.join('')}`;
 }
 
-const version: GoStruct = {
-  ...struct('swarm.Version', { Index: omit(goUint64) }),
-  print: (value) => String((value as { Index?: number } | null)?.Index ?? 0),
+/** The Raft index of an object's last change. An update must name it. */
+const version = {
+  ...struct('swarm.Version', { Index: alwaysSent(goUint64) }),
+  print: (value: unknown) => String((value as { Index?: number } | null)?.Index ?? 0),
 };
 
-const meta = struct('swarm.Meta', { Version: omit(version), CreatedAt: omit(goTime), UpdatedAt: omit(goTime) });
+export const meta = struct('swarm.Meta', { Version: version, CreatedAt: goTime, UpdatedAt: goTime });
 
-const annotations = struct('swarm.Annotations', { Name: omit(goString), Labels: stringMap });
+export const annotations = struct('swarm.Annotations', { Name: omit(goString), Labels: stringMap });
 
 export const driver = struct('swarm.Driver', { Name: omit(goString), Options: omit(stringMap) });
 
 const tlsInfo = struct('swarm.TLSInfo', {
+  /** PEM of the swarm's root certificate. The other two are DER. */
   TrustRoot: omit(goString),
   CertIssuerSubject: omit(goBytes),
   CertIssuerPublicKey: omit(goBytes),
@@ -46,12 +63,15 @@ const tlsInfo = struct('swarm.TLSInfo', {
 
 const platform = struct('swarm.Platform', { Architecture: omit(goString), OS: omit(goString) });
 
+/** Exactly one field is set. */
 const genericResource = struct('swarm.GenericResource', {
   NamedResourceSpec: optional(struct('swarm.NamedGenericResource', { Kind: omit(goString), Value: omit(goString) })),
   DiscreteResourceSpec: optional(
     struct('swarm.DiscreteGenericResource', { Kind: omit(goString), Value: omit(goInt64) }),
   ),
-});
+}) as Typed<
+  { NamedResourceSpec: { Kind?: string; Value?: string } } | { DiscreteResourceSpec: { Kind?: string; Value?: number } }
+>;
 
 const resources = struct('swarm.Resources', {
   NanoCPUs: omit(goInt64),
@@ -59,11 +79,13 @@ const resources = struct('swarm.Resources', {
   GenericResources: omit(sliceOf(genericResource)),
 });
 
+export const availability = stringType<'active' | 'pause' | 'drain'>('swarm.NodeAvailability');
+
 /** Body of `POST /nodes/{id}/update`. */
 export const nodeSpec = struct('swarm.NodeSpec', {
   Annotations: embed(annotations),
-  Role: omit(stringType('swarm.NodeRole')),
-  Availability: omit(stringType('swarm.NodeAvailability')),
+  Role: alwaysSent(stringType<'worker' | 'manager'>('swarm.NodeRole')),
+  Availability: alwaysSent(availability),
 });
 
 const nodeDescription = struct('swarm.NodeDescription', {
@@ -82,22 +104,20 @@ const nodeDescription = struct('swarm.NodeDescription', {
 });
 
 /** `GET /nodes/{id}`. */
-export const nodeType: GoType = struct('swarm.Node', {
+export const nodeType = struct('swarm.Node', {
   ID: goString,
   Meta: embed(meta),
-  Spec: omit(nodeSpec),
-  Description: omit(nodeDescription),
-  Status: omit(
-    struct('swarm.NodeStatus', {
-      State: omit(stringType('swarm.NodeState')),
-      Message: omit(goString),
-      Addr: omit(goString),
-    }),
-  ),
+  Spec: nodeSpec,
+  Description: nodeDescription,
+  Status: struct('swarm.NodeStatus', {
+    State: omit(stringType<'unknown' | 'down' | 'ready' | 'disconnected'>('swarm.NodeState')),
+    Message: omit(goString),
+    Addr: omit(goString),
+  }),
   ManagerStatus: optional(
     struct('swarm.ManagerStatus', {
       Leader: omit(goBool),
-      Reachability: omit(stringType('swarm.Reachability')),
+      Reachability: omit(stringType<'unknown' | 'unreachable' | 'reachable'>('swarm.Reachability')),
       Addr: omit(goString),
     }),
   ),
@@ -105,7 +125,7 @@ export const nodeType: GoType = struct('swarm.Node', {
 
 /** A mount, of services and of containers. */
 export const mount = struct('mount.Mount', {
-  Type: omit(stringType('mount.Type')),
+  Type: omit(stringType<'bind' | 'volume' | 'tmpfs' | 'npipe' | 'cluster' | 'image'>('mount.Type')),
   Source: omit(goString),
   Target: omit(goString),
   ReadOnly: omit(goBool),
@@ -148,15 +168,19 @@ export const healthConfig = struct('v1.HealthcheckConfig', {
 const fileTarget = (name: string) => struct(name, { Name: goString, UID: goString, GID: goString, Mode: fileMode });
 
 const privileges = struct('swarm.Privileges', {
-  CredentialSpec: pointerTo(struct('swarm.CredentialSpec', { Config: goString, File: goString, Registry: goString })),
-  SELinuxContext: pointerTo(
-    struct('swarm.SELinuxContext', {
-      Disable: goBool,
-      User: goString,
-      Role: goString,
-      Type: goString,
-      Level: goString,
-    }),
+  CredentialSpec: nullable(
+    pointerTo(struct('swarm.CredentialSpec', { Config: goString, File: goString, Registry: goString })),
+  ),
+  SELinuxContext: nullable(
+    pointerTo(
+      struct('swarm.SELinuxContext', {
+        Disable: goBool,
+        User: goString,
+        Role: goString,
+        Type: goString,
+        Level: goString,
+      }),
+    ),
   ),
   Seccomp: optional(
     struct('swarm.SeccompOpts', { Mode: omit(stringType('swarm.SeccompMode')), Profile: omit(goBytes) }),
@@ -239,7 +263,7 @@ const taskSpec = struct('swarm.TaskSpec', {
   ),
   RestartPolicy: optional(
     struct('swarm.RestartPolicy', {
-      Condition: omit(stringType('swarm.RestartPolicyCondition')),
+      Condition: omit(stringType<'none' | 'on-failure' | 'any'>('swarm.RestartPolicyCondition')),
       Delay: optional(goDuration),
       MaxAttempts: optional(goUint64),
       Window: optional(goDuration),
@@ -261,46 +285,46 @@ const taskSpec = struct('swarm.TaskSpec', {
   ),
   Networks: omit(sliceOf(networkAttachmentConfig)),
   LogDriver: optional(driver),
+  /** Changes whenever `service update --force` is given. */
   ForceUpdate: goUint64,
   Runtime: omit(stringType('swarm.RuntimeType')),
 });
 
 const updateConfig = struct('swarm.UpdateConfig', {
+  /** Tasks at once; 0 = all. */
   Parallelism: goUint64,
   Delay: omit(goDuration),
-  FailureAction: omit(goString),
+  FailureAction: omit(stringType<'pause' | 'continue' | 'rollback'>()),
   Monitor: omit(goDuration),
-  MaxFailureRatio: { kind: 'float', name: 'float32' },
-  Order: goString,
+  MaxFailureRatio: { kind: 'float', name: 'float32' } as Typed<number>,
+  Order: stringType<'stop-first' | 'start-first'>(),
 });
 
 const portConfig = struct('swarm.PortConfig', {
   Name: omit(goString),
-  Protocol: omit(stringType('swarm.PortConfigProtocol')),
+  Protocol: omit(stringType<'tcp' | 'udp' | 'sctp'>('swarm.PortConfigProtocol')),
   TargetPort: omit(goUint32),
   PublishedPort: omit(goUint32),
-  PublishMode: omit(stringType('swarm.PortConfigPublishMode')),
+  PublishMode: omit(stringType<'ingress' | 'host'>('swarm.PortConfigPublishMode')),
 });
 
 const endpointSpec = struct('swarm.EndpointSpec', {
-  Mode: omit(stringType('swarm.ResolutionMode')),
+  Mode: omit(stringType<'vip' | 'dnsrr'>('swarm.ResolutionMode')),
   Ports: omit(sliceOf(portConfig)),
 });
 
 /** Body of `POST /services/create` and of updates. */
 export const serviceSpec = struct('swarm.ServiceSpec', {
   Annotations: embed(annotations),
-  TaskTemplate: omit(taskSpec),
-  Mode: omit(
-    struct('swarm.ServiceMode', {
-      Replicated: optional(struct('swarm.ReplicatedService', { Replicas: optional(goUint64) })),
-      Global: optional(struct('swarm.GlobalService', {})),
-      ReplicatedJob: optional(
-        struct('swarm.ReplicatedJob', { MaxConcurrent: optional(goUint64), TotalCompletions: optional(goUint64) }),
-      ),
-      GlobalJob: optional(struct('swarm.GlobalJob', {})),
-    }),
-  ),
+  TaskTemplate: taskSpec,
+  Mode: struct('swarm.ServiceMode', {
+    Replicated: optional(struct('swarm.ReplicatedService', { Replicas: optional(goUint64) })),
+    Global: optional(struct('swarm.GlobalService', {})),
+    ReplicatedJob: optional(
+      struct('swarm.ReplicatedJob', { MaxConcurrent: optional(goUint64), TotalCompletions: optional(goUint64) }),
+    ),
+    GlobalJob: optional(struct('swarm.GlobalJob', {})),
+  }),
   UpdateConfig: optional(updateConfig),
   RollbackConfig: optional(updateConfig),
   Networks: omit(sliceOf(networkAttachmentConfig)),
@@ -308,26 +332,25 @@ export const serviceSpec = struct('swarm.ServiceSpec', {
 });
 
 /** `GET /services/{id}`. */
-export const serviceType: GoType = struct('swarm.Service', {
+export const serviceType = struct('swarm.Service', {
   ID: goString,
   Meta: embed(meta),
-  Spec: omit(serviceSpec),
+  Spec: serviceSpec,
   PreviousSpec: optional(serviceSpec),
-  Endpoint: omit(
-    struct('swarm.Endpoint', {
-      Spec: omit(endpointSpec),
-      Ports: omit(sliceOf(portConfig)),
-      VirtualIPs: omit(sliceOf(struct('swarm.EndpointVirtualIP', { NetworkID: omit(goString), Addr: omit(goString) }))),
-    }),
-  ),
+  Endpoint: struct('swarm.Endpoint', {
+    Spec: endpointSpec,
+    Ports: omit(sliceOf(portConfig)),
+    VirtualIPs: omit(sliceOf(struct('swarm.EndpointVirtualIP', { NetworkID: omit(goString), Addr: omit(goString) }))),
+  }),
   UpdateStatus: optional(
     struct('swarm.UpdateStatus', {
-      State: omit(stringType('swarm.UpdateState')),
+      State: omit(stringType<UpdateStateName>('swarm.UpdateState')),
       StartedAt: optional(goTime),
       CompletedAt: optional(goTime),
       Message: omit(goString),
     }),
   ),
+  /** Present with `GET /services?status=true`. */
   ServiceStatus: optional(
     struct('swarm.ServiceStatus', { RunningTasks: goUint64, DesiredTasks: goUint64, CompletedTasks: goUint64 }),
   ),
@@ -344,87 +367,80 @@ const ipamOptions = struct('swarm.IPAMOptions', {
 const swarmNetwork = struct('swarm.Network', {
   ID: goString,
   Meta: embed(meta),
-  Spec: omit(
-    struct('swarm.NetworkSpec', {
-      Annotations: embed(annotations),
-      DriverConfiguration: optional(driver),
-      IPv6Enabled: omit(goBool),
-      Internal: omit(goBool),
-      Attachable: omit(goBool),
-      Ingress: omit(goBool),
-      IPAMOptions: optional(ipamOptions),
-      ConfigFrom: optional(struct('network.ConfigReference', { Network: goString })),
-      Scope: omit(goString),
-    }),
-  ),
+  Spec: struct('swarm.NetworkSpec', {
+    Annotations: embed(annotations),
+    DriverConfiguration: optional(driver),
+    IPv6Enabled: omit(goBool),
+    Internal: omit(goBool),
+    Attachable: omit(goBool),
+    Ingress: omit(goBool),
+    IPAMOptions: optional(ipamOptions),
+    ConfigFrom: optional(struct('network.ConfigReference', { Network: goString })),
+    Scope: omit(goString),
+  }),
   DriverState: omit(driver),
   IPAMOptions: optional(ipamOptions),
 });
 
+const taskState = stringType<TaskStateName | 'allocated'>('swarm.TaskState');
+
 /** `GET /tasks/{id}`. */
-export const taskType: GoType = struct('swarm.Task', {
+export const taskType = struct('swarm.Task', {
   ID: goString,
   Meta: embed(meta),
   Annotations: embed(annotations),
-  Spec: omit(taskSpec),
+  Spec: taskSpec,
   ServiceID: omit(goString),
+  /** 0 or absent for global services. */
   Slot: omit(goInt),
   NodeID: omit(goString),
-  Status: omit(
-    struct('swarm.TaskStatus', {
-      Timestamp: omit(goTime),
-      State: omit(stringType('swarm.TaskState')),
-      Message: omit(goString),
-      Err: omit(goString),
-      ContainerStatus: optional(
-        struct('swarm.ContainerStatus', { ContainerID: goString, PID: goInt, ExitCode: goInt }),
-      ),
-      PortStatus: omit(struct('swarm.PortStatus', { Ports: omit(sliceOf(portConfig)) })),
-    }),
-  ),
-  DesiredState: omit(stringType('swarm.TaskState')),
+  Status: struct('swarm.TaskStatus', {
+    Timestamp: omit(goTime),
+    State: omit(taskState),
+    Message: omit(goString),
+    Err: omit(goString),
+    ContainerStatus: optional(struct('swarm.ContainerStatus', { ContainerID: goString, PID: goInt, ExitCode: goInt })),
+    PortStatus: omit(struct('swarm.PortStatus', { Ports: omit(sliceOf(portConfig)) })),
+  }),
+  DesiredState: omit(taskState),
   NetworksAttachments: omit(
     sliceOf(struct('swarm.NetworkAttachment', { Network: omit(swarmNetwork), Addresses: omit(strings) })),
   ),
   GenericResources: omit(sliceOf(genericResource)),
   JobIteration: optional(version),
-  Volumes: sliceOf(goInterface),
+  Volumes: nullable(sliceOf(goInterface)),
 });
 
 /** Body of `POST /swarm/update`. */
 export const swarmSpec = struct('swarm.Spec', {
   Annotations: embed(annotations),
-  Orchestration: omit(struct('swarm.OrchestrationConfig', { TaskHistoryRetentionLimit: optional(goInt64) })),
-  Raft: omit(
-    struct('swarm.RaftConfig', {
-      SnapshotInterval: omit(goUint64),
-      KeepOldSnapshots: optional(goUint64),
-      LogEntriesForSlowFollowers: omit(goUint64),
-      ElectionTick: goInt,
-      HeartbeatTick: goInt,
-    }),
-  ),
-  Dispatcher: omit(struct('swarm.DispatcherConfig', { HeartbeatPeriod: omit(goDuration) })),
-  CAConfig: omit(
-    struct('swarm.CAConfig', {
-      NodeCertExpiry: omit(goDuration),
-      ExternalCAs: omit(
-        sliceOf(
-          struct('swarm.ExternalCA', {
-            Protocol: goString,
-            URL: goString,
-            Options: omit(stringMap),
-            CACert: goString,
-          }),
-        ),
+  Orchestration: struct('swarm.OrchestrationConfig', { TaskHistoryRetentionLimit: optional(goInt64) }),
+  Raft: struct('swarm.RaftConfig', {
+    SnapshotInterval: omit(goUint64),
+    KeepOldSnapshots: optional(goUint64),
+    LogEntriesForSlowFollowers: omit(goUint64),
+    ElectionTick: goInt,
+    HeartbeatTick: goInt,
+  }),
+  Dispatcher: struct('swarm.DispatcherConfig', { HeartbeatPeriod: omit(goDuration) }),
+  CAConfig: struct('swarm.CAConfig', {
+    NodeCertExpiry: omit(goDuration),
+    ExternalCAs: omit(
+      sliceOf(
+        struct('swarm.ExternalCA', {
+          Protocol: goString,
+          URL: goString,
+          Options: omit(stringMap),
+          CACert: goString,
+        }) as Typed<{ Protocol: string; URL: string; Options?: Record<string, string>; CACert?: string }>,
       ),
-      SigningCACert: omit(goString),
-      SigningCAKey: omit(goString),
-      ForceRotate: omit(goUint64),
-    }),
-  ),
-  TaskDefaults: omit(struct('swarm.TaskDefaults', { LogDriver: optional(driver) })),
-  EncryptionConfig: omit(struct('swarm.EncryptionConfig', { AutoLockManagers: goBool })),
+    ),
+    SigningCACert: omit(goString),
+    SigningCAKey: omit(goString),
+    ForceRotate: omit(goUint64),
+  }),
+  TaskDefaults: struct('swarm.TaskDefaults', { LogDriver: optional(driver) }),
+  EncryptionConfig: struct('swarm.EncryptionConfig', { AutoLockManagers: goBool }),
 });
 
 /** `GET /swarm` and the cluster in `GET /info`, without tokens. */
@@ -434,7 +450,7 @@ const clusterInfoType = struct('swarm.ClusterInfo', {
   Spec: swarmSpec,
   TLSInfo: tlsInfo,
   RootRotationInProgress: goBool,
-  DefaultAddrPool: strings,
+  DefaultAddrPool: nullable(strings),
   SubnetSize: goUint32,
   DataPathPort: goUint32,
 });
@@ -443,29 +459,21 @@ const clusterInfoType = struct('swarm.ClusterInfo', {
 export const swarmInfoType = struct('swarm.Info', {
   NodeID: goString,
   NodeAddr: goString,
-  LocalNodeState: stringType('swarm.LocalNodeState'),
+  LocalNodeState: stringType<'inactive' | 'pending' | 'active' | 'error' | 'locked'>('swarm.LocalNodeState'),
   ControlAvailable: goBool,
   Error: goString,
-  RemoteManagers: sliceOf(struct('swarm.Peer', { NodeID: goString, Addr: goString })),
+  RemoteManagers: nullable(sliceOf(struct('swarm.Peer', { NodeID: goString, Addr: goString }))),
   Nodes: omit(goInt),
   Managers: omit(goInt),
   Cluster: optional(clusterInfoType),
   Warnings: omit(strings),
 });
 
-/** `GET /networks/{id}`. */
-export const networkType: GoType = struct('network.Inspect', {
-  Name: goString,
-  ID: keyed('Id', goString),
-  Created: goTime,
-  Scope: goString,
+export const ipam = struct('network.IPAM', {
   Driver: goString,
-  EnableIPv4: goBool,
-  EnableIPv6: goBool,
-  IPAM: struct('network.IPAM', {
-    Driver: goString,
-    Options: stringMap,
-    Config: sliceOf(
+  Options: nullable(stringMap),
+  Config: nullable(
+    sliceOf(
       struct('network.IPAMConfig', {
         Subnet: omit(goString),
         IPRange: omit(goString),
@@ -473,7 +481,19 @@ export const networkType: GoType = struct('network.Inspect', {
         AuxAddress: keyed('AuxiliaryAddresses', stringMap, true),
       }),
     ),
-  }),
+  ),
+});
+
+/** `GET /networks/{id}`. */
+export const networkType = struct('network.Inspect', {
+  Name: goString,
+  ID: keyed('Id', goString),
+  Created: goTime,
+  Scope: stringType<'local' | 'swarm' | 'global'>(),
+  Driver: goString,
+  EnableIPv4: goBool,
+  EnableIPv6: goBool,
+  IPAM: ipam,
   Internal: goBool,
   Attachable: goBool,
   Ingress: goBool,
@@ -488,9 +508,10 @@ export const networkType: GoType = struct('network.Inspect', {
       IPv6Address: goString,
     }),
   ),
-  Options: stringMap,
-  Labels: stringMap,
+  Options: nullable(stringMap),
+  Labels: nullable(stringMap),
   Peers: omit(sliceOf(struct('network.PeerInfo', { Name: goString, IP: goString }))),
+  /** Only with `?verbose=true`. */
   Services: omit(
     mapOf(
       struct('network.ServiceInfo', {
@@ -506,16 +527,17 @@ export const networkType: GoType = struct('network.Inspect', {
 });
 
 /** `GET /volumes/{name}`. */
-export const volumeType: GoType = struct('volume.Volume', {
+export const volumeType = struct('volume.Volume', {
   ClusterVolume: optional(goInterface),
   CreatedAt: omit(goString),
   Driver: goString,
-  Labels: stringMap,
+  Labels: nullable(stringMap),
   Mountpoint: goString,
   Name: goString,
-  Options: stringMap,
-  Scope: goString,
+  Options: nullable(stringMap),
+  Scope: stringType<'local' | 'global'>(),
   Status: omit(mapOf(goInterface)),
+  /** In `GET /system/df` only. */
   UsageData: optional(struct('volume.UsageData', { RefCount: goInt64, Size: goInt64 })),
 });
 
@@ -528,7 +550,7 @@ export const secretSpec = struct('swarm.SecretSpec', {
 });
 
 /** `GET /secrets/{id}`. */
-export const secretType: GoType = struct('swarm.Secret', {
+export const secretType = struct('swarm.Secret', {
   ID: goString,
   Meta: embed(meta),
   Spec: secretSpec,
@@ -542,7 +564,7 @@ export const configSpec = struct('swarm.ConfigSpec', {
 });
 
 /** `GET /configs/{id}`. */
-export const configType: GoType = struct('swarm.Config', {
+export const configType = struct('swarm.Config', {
   ID: goString,
   Meta: embed(meta),
   Spec: configSpec,

@@ -3,7 +3,6 @@
  * Source: `moby: api/types/system/info.go`, `docker/cli: cli/command/system/info.go, version.go`.
  */
 import {
-  type GoStruct,
   goBool,
   goInt,
   goInt64,
@@ -12,18 +11,19 @@ import {
   mapOf,
   pointerTo,
   sliceOf,
+  type Typed,
 } from '../go-template/go-value.ts';
-import { embed, keyed, omit, optional, stringMap, strings, struct } from './struct.ts';
+import { alwaysSent, embed, keyed, nullable, omit, optional, stringMap, strings, struct } from './struct.ts';
 import { swarmInfoType } from './swarm.ts';
 
 const commit = struct('system.Commit', { ID: goString });
 
-const pairs = sliceOf(strings);
+const pairs = sliceOf(strings as Typed<[string, string]>);
 
 const platform = struct('system.platformInfo', { Name: omit(goString) });
 
 /** `GET /info`. */
-export const serverInfo: GoStruct = struct('system.Info', {
+export const serverInfo = struct('system.Info', {
   ID: goString,
   Containers: goInt,
   ContainersRunning: goInt,
@@ -33,7 +33,12 @@ export const serverInfo: GoStruct = struct('system.Info', {
   Driver: goString,
   DriverStatus: pairs,
   SystemStatus: omit(pairs),
-  Plugins: struct('system.PluginsInfo', { Volume: strings, Network: strings, Authorization: strings, Log: strings }),
+  Plugins: struct('system.PluginsInfo', {
+    Volume: strings,
+    Network: strings,
+    Authorization: nullable(strings),
+    Log: strings,
+  }),
   MemoryLimit: goBool,
   SwapLimit: goBool,
   CPUCfsPeriod: keyed('CpuCfsPeriod', goBool),
@@ -57,18 +62,22 @@ export const serverInfo: GoStruct = struct('system.Info', {
   OSType: goString,
   Architecture: goString,
   IndexServerAddress: goString,
-  RegistryConfig: pointerTo(
-    struct('registry.ServiceConfig', {
-      IndexConfigs: mapOf(
-        pointerTo(struct('registry.IndexInfo', { Mirrors: strings, Name: goString, Official: goBool, Secure: goBool })),
-      ),
-      InsecureRegistryCIDRs: strings,
-      Mirrors: strings,
-    }),
+  RegistryConfig: nullable(
+    pointerTo(
+      struct('registry.ServiceConfig', {
+        IndexConfigs: mapOf(
+          pointerTo(
+            struct('registry.IndexInfo', { Mirrors: strings, Name: goString, Official: goBool, Secure: goBool }),
+          ),
+        ),
+        InsecureRegistryCIDRs: strings,
+        Mirrors: strings,
+      }),
+    ),
   ),
   NCPU: goInt,
   MemTotal: goInt64,
-  GenericResources: sliceOf(goInterface),
+  GenericResources: nullable(sliceOf(goInterface)),
   DockerRootDir: goString,
   HTTPProxy: keyed('HttpProxy', goString),
   HTTPSProxy: keyed('HttpsProxy', goString),
@@ -95,7 +104,7 @@ export const serverInfo: GoStruct = struct('system.Info', {
   ProductLicense: omit(goString),
   DefaultAddressPools: omit(sliceOf(struct('system.NetworkAddressPool', { Base: goString, Size: goInt }))),
   CDISpecDirs: strings,
-  Warnings: strings,
+  Warnings: nullable(strings),
 });
 
 const clientVersion = struct('system.clientVersion', {
@@ -124,34 +133,34 @@ const clientFields = {
 };
 
 /** The client's part of `docker info` alone. */
-export const clientInfoType: GoStruct = struct('system.sparseInfo', clientFields);
+export const clientInfoType = struct('system.sparseInfo', clientFields);
 
 /** The value passed to templates of `docker info`. */
-export const infoType: GoStruct = struct('system.dockerInfo', {
+export const infoType = struct('system.dockerInfo', {
   Info: embed(serverInfo),
   ServerErrors: omit(strings),
   ...clientFields,
 });
 
 /** The value passed to templates of `docker version`. */
-export const versionType: GoStruct = struct('system.versionInfo', {
+export const versionType = struct('system.versionInfo', {
   Client: clientVersion,
   Server: pointerTo(
     struct('types.Version', {
-      Platform: omit(struct('struct { Name string }', { Name: goString })),
-      Components: omit(
+      Platform: struct('struct { Name string }', { Name: goString }),
+      Components: alwaysSent(
         sliceOf(struct('types.ComponentVersion', { Name: goString, Version: goString, Details: omit(stringMap) })),
       ),
       Version: goString,
       APIVersion: keyed('ApiVersion', goString),
-      MinAPIVersion: omit(goString),
+      MinAPIVersion: alwaysSent(goString),
       GitCommit: goString,
       GoVersion: goString,
       Os: goString,
       Arch: goString,
-      KernelVersion: omit(goString),
+      KernelVersion: alwaysSent(goString),
       Experimental: omit(goBool),
-      BuildTime: omit(goString),
+      BuildTime: alwaysSent(goString),
     }),
   ),
 });

@@ -5,11 +5,11 @@
 import {
   boolValue,
   type GoMethod,
-  type GoStruct,
   type GoType,
   goInt,
   goInt64,
   stringValue,
+  type Typed,
 } from '../go-template/go-value.ts';
 import { type Calendar, calendarOf, days, months } from '../text/date-format.ts';
 
@@ -36,7 +36,7 @@ function number(read: (parts: TimeParts) => number, type = goInt): GoMethod {
 const itself: GoMethod = { parameters: 0, call: (value) => ({ type: goTime, value }) };
 
 /** `time.Time`: printed as `2026-11-21 00:33:16.115 +0000 UTC`. */
-export const goTime: GoStruct = {
+export const goTime: Typed<string> = {
   kind: 'struct',
   name: 'time.Time',
   fields: [],
