@@ -5,7 +5,7 @@ import { quote } from '../../../lib/go-template/go-strconv.ts';
 import { ownValue } from '../../../lib/go-template/own-value.ts';
 import { familiarString, parseImageReference } from '../../../lib/image-reference.ts';
 import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
-import { utcText } from '../../opts/calendar.ts';
+import { utcText } from '../../../lib/text/calendar.ts';
 import { ellipsis } from '../../opts/ellipsis.ts';
 import { humanDuration } from '../../opts/human-duration.ts';
 import { truncateId } from '../../table/display-width.ts';

@@ -1,9 +1,9 @@
 /** `docker history`. Source: `cli: cli/command/image/history.go, formatter_history.go`. */
 
 import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
+import { clockOf, dateOf } from '../../../lib/text/calendar.ts';
 import { flagLines } from '../../flags/flag-lines.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
-import { clockOf, dateOf } from '../../opts/calendar.ts';
 import { humanDuration } from '../../opts/human-duration.ts';
 import { type Listing, renderListing } from '../../table/listing.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';

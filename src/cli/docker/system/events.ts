@@ -7,9 +7,9 @@
 import type { EventMessage } from '../../../lib/engine-api.ts';
 import { createTemplate, type Template } from '../../../lib/go-template/template.ts';
 import { eventType } from '../../../lib/go-types/events.ts';
+import { clockOf, dateOf } from '../../../lib/text/calendar.ts';
 import { type ApiChunk, StreamError } from '../../../protocol/api.ts';
 import { filterFlag, stringFlag } from '../../flags/flag-types.ts';
-import { clockOf, dateOf } from '../../opts/calendar.ts';
 import { parseSince } from '../../opts/since.ts';
 import { filtersQuery } from '../client.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';
