@@ -12,7 +12,7 @@ import { GOSSIP_PORT, MANAGER_PORT } from '../protocol/swarm-ports.ts';
 import { hostNetworkInfo } from './client-connections.ts';
 import { recreateBridgeDevices } from './dockerd/bridge-devices.ts';
 import { Dockerd } from './dockerd/dockerd.ts';
-import type { DockerdHost, LogBroker, Outcome, SwarmStatus } from './dockerd/host.ts';
+import type { DockerdHost, Outcome, SwarmStatus } from './dockerd/host.ts';
 import { type DockerdState, newDockerdDisk, startedDockerd } from './dockerd/state.ts';
 import { diskFlush } from './hardware/disk.ts';
 import { type Envelope, type Hardware, type MachineHardware, PROGRAM_EVENTS } from './hardware/hardware.ts';
@@ -43,6 +43,7 @@ import type { RegistryUsers } from './runtime/registry-access.ts';
 import { initialRuntime, Runtime, type RuntimeState } from './runtime/runtime.ts';
 import type { RuntimeResult } from './runtime/runtime-host.ts';
 import { initialTaskExecutor, TaskExecutor, type TaskExecutorState } from './runtime/task-executor.ts';
+import { LOG_DRIVERS } from './runtime/validate-logging.ts';
 import type { NodeDescription } from './store/objects.ts';
 import { initialSwarmDirectory, SwarmDirectory, type SwarmDirectoryState } from './swarm-node/swarm-directory.ts';
 import { SwarmNode } from './swarm-node/swarm-node.ts';
@@ -87,10 +88,7 @@ const BOOT_TIME = { least: milliseconds(450), most: milliseconds(700) };
 export const ANSWER_TIME: Micros = milliseconds(1);
 
 const PLUGINS: NodeDescription['plugins'] = [
-  ...['awslogs', 'fluentd', 'gcplogs', 'gelf', 'journald', 'json-file', 'local', 'splunk', 'syslog'].map((name) => ({
-    type: 'Log',
-    name,
-  })),
+  ...LOG_DRIVERS.map((name) => ({ type: 'Log', name })),
   ...['bridge', 'host', 'ipvlan', 'macvlan', 'null', 'overlay'].map((name) => ({ type: 'Network', name })),
   { type: 'Volume', name: 'local' },
 ];
@@ -551,7 +549,7 @@ export class Machine {
       swarmUnlock: (token, key) => this.swarm.unlock(token, key),
       runtime: this.runtime,
       attachments: this.attachments,
-      logs: this.logBroker(),
+      logs: this.logs,
       schedule: (delay, kind, data) =>
         kernel.schedule(delay, 'machine.dockerd-timer', state.name, { machine: state.name, kind, data }),
       cancel: (handle) => kernel.cancel(handle),
@@ -600,13 +598,6 @@ export class Machine {
   private leaderMachine(): string | null {
     const { manager } = this.swarm;
     return manager?.isLeading ? this.name : (manager?.raftNode.leaderMachine() ?? null);
-  }
-
-  private logBroker(): LogBroker {
-    return {
-      subscribe: (token, selection) => this.logs.subscribe(token, selection),
-      unsubscribe: (token) => this.logs.unsubscribe(token),
-    };
   }
 
   /** Containers as the page shows them. */

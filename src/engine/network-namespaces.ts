@@ -1,12 +1,13 @@
 /** The network namespaces in a host's `/var/run/docker/netns`. `moby: libnetwork/osl GenerateKey` */
+
 import type { InterfaceInfo, NetworkNamespace } from '../protocol/network-call.ts';
-import { derivedHex } from './dockerd/convert/endpoint.ts';
 import { macOf } from './network/ipv4.ts';
 import { GATEWAY_BRIDGE } from './network/local-bridges.ts';
 import { bridgeMtu } from './network/mtu.ts';
 import type { NodeNetwork } from './network/node-network.ts';
 import type { HostOverlay } from './network/node-state.ts';
 import { interfacesOf } from './network/process-sockets.ts';
+import { hash64 } from './runtime/registry.ts';
 
 export function namespacesOf(node: NodeNetwork): NetworkNamespace[] {
   const overlays = [...node.state.present.values()];
@@ -15,7 +16,7 @@ export function namespacesOf(node: NodeNetwork): NetworkNamespace[] {
     ...overlays.map(({ id }) => ({ name: `1-${id.slice(0, 10)}`, interfaces: null, services: [] })),
     ...overlays.map((overlay) => balancerOf(node, overlay)),
     ...containers.map((sandbox) => ({
-      name: derivedHex(`sandbox ${sandbox.container}`).slice(0, 12),
+      name: hash64(`sandbox ${sandbox.container}`).slice(0, 12),
       interfaces: interfacesOf(node, sandbox),
       services: [],
     })),

@@ -5,6 +5,7 @@
  *
  * Simplified: the copies have no past. Neither the trace nor `docker events` reports their placement and start.
  */
+
 import { withoutPrefix } from '../lib/subnets.ts';
 import type { Start } from '../protocol/start.ts';
 import type { Cluster } from './cluster.ts';
@@ -20,8 +21,8 @@ import type { Sandbox } from './network/node-state.ts';
 import type { Progress } from './progress.ts';
 import type { Container, ProcessState } from './runtime/container.ts';
 import type { MainProcess } from './runtime/image-library.ts';
-import { containerName } from './runtime/task-executor.ts';
 import type { Service, StoreObject, Task } from './store/objects.ts';
+import { taskName } from './store/task-name.ts';
 
 /** A running task, with what it consists of on its machine. */
 interface Original {
@@ -155,7 +156,7 @@ function attachmentsOf({ networks }: Task, taskId: string, leader: Manager): Tas
  */
 function copyContainer({ container: original, idle }: Original, task: Task): Container {
   const { id, pid } = task.status.container!;
-  const name = containerName(task);
+  const name = taskName(task);
   const labels = {
     ...original.config.labels,
     'com.docker.swarm.node.id': task.nodeId,

@@ -2,6 +2,7 @@
  * One host's terminal session: a prompt with line editing and the commands run from it, over a byte stream to and from
  * an xterm. Input typed during a command waits until the command reads it, or until the next prompt.
  */
+
 import type { CancelSignal } from '../protocol/api.ts';
 import { parseShell } from './interpreter/syntax.ts';
 import { type Completions, commonPrefix, completeLine, displayNames, writeWord } from './line-editor/completion.ts';
@@ -13,6 +14,7 @@ import { LinePainter } from './line-editor/line-painter.ts';
 import { pasteHint } from './line-editor/paste-hint.ts';
 import { TypeAhead } from './line-editor/type-ahead.ts';
 import { CancelSource } from './os/cancel.ts';
+import { INTERRUPTED } from './os/exit-status.ts';
 import type { ShellInput } from './os/streams.ts';
 import type { Completer, InputStream, OutputStream } from './process.ts';
 import type { Shell } from './shell.ts';
@@ -20,7 +22,6 @@ import { layOutColumns } from './text/columns.ts';
 
 const PASTE_ON = '\x1b[?2004h';
 const PASTE_OFF = '\x1b[?2004l';
-const INTERRUPTED = 130;
 
 /** More candidates than this are not listed without being narrowed down first. */
 const MAX_LISTED = 200;

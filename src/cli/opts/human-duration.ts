@@ -2,6 +2,8 @@
  * Human-readable ages: `Less than a second`, `5 seconds`, `About a minute`, `3 weeks`.
  * Source: `go-units: duration.go`. Whole units are cut off, only hours are rounded.
  */
+import { zoneSeconds } from '../../lib/text/calendar.ts';
+import { unixMsOf } from '../../lib/text/date-format.ts';
 
 const SECOND = 1000;
 const MINUTE = 60 * SECOND;
@@ -33,26 +35,10 @@ export function epochMilliseconds(time: string | undefined): number {
   const match = /^(\d{4})-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)(?:\.(\d+))?(Z|[+-]\d\d:\d\d)$/.exec(time ?? '');
   if (!match || match[1] === '0001') return Number.NaN;
   const [, year, month, day, hour, minute, second, fraction] = match;
-  const days = daysSinceEpoch(Number(year), Number(month), Number(day));
+  const midnight = unixMsOf({ year: Number(year), month: Number(month) - 1, day: Number(day) });
   const clock = (Number(hour) * 60 + Number(minute)) * 60 + Number(second);
   const millis = Number((fraction ?? '').padEnd(3, '0').slice(0, 3));
-  return (days * 86_400 + clock - zoneSeconds(match[8]!)) * 1000 + millis;
-}
-
-/** Days from 1970-01-01 in the Gregorian calendar (Howard Hinnant's `days_from_civil`). */
-function daysSinceEpoch(year: number, month: number, day: number): number {
-  const shifted = month <= 2 ? year - 1 : year;
-  const era = Math.floor(shifted / 400);
-  const yearOfEra = shifted - era * 400;
-  const dayOfYear = Math.floor((153 * (month + (month > 2 ? -3 : 9)) + 2) / 5) + day - 1;
-  const dayOfEra = yearOfEra * 365 + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100) + dayOfYear;
-  return era * 146_097 + dayOfEra - 719_468;
-}
-
-function zoneSeconds(zone: string): number {
-  if (zone === 'Z') return 0;
-  const seconds = (Number(zone.slice(1, 3)) * 60 + Number(zone.slice(4, 6))) * 60;
-  return zone.startsWith('-') ? -seconds : seconds;
+  return midnight + (clock - zoneSeconds(match[8]!)) * 1000 + millis;
 }
 
 /** The longest age that Go's durations can hold: that of the zero time. */

@@ -5,7 +5,8 @@
 
 import { isArchive } from '../../lib/archive.ts';
 import { API_VERSION, DOCKER_VERSION } from '../../lib/docker-version.ts';
-import { type Decoded, decode } from '../../lib/go-types/decode.ts';
+import type { ParseResult } from '../../lib/go-template/parse-result.ts';
+import { decode } from '../../lib/go-types/decode.ts';
 import type { ApiRequest } from '../../protocol/api.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
@@ -43,12 +44,12 @@ const STREAM_TYPES: Readonly<Record<StreamForm, string>> = {
   terminal: 'application/vnd.docker.raw-stream',
 };
 
-function readBody({ body }: Route, request: ApiRequest): Decoded {
+function readBody({ body }: Route, request: ApiRequest): ParseResult<unknown> {
   if (body === 'archive') return { ok: true, value: isArchive(request.body) ? request.body : undefined };
   return body ? decode(body, request.body) : NO_BODY;
 }
 
-const NO_BODY: Decoded = { ok: true, value: undefined };
+const NO_BODY: ParseResult<unknown> = { ok: true, value: undefined };
 
 /**
  * Delay from joining a swarm until the ingress sandbox exists. In the recording it was absent at 0.7 s and present at

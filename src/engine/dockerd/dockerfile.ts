@@ -1,4 +1,7 @@
 /** Reads a Dockerfile. Source: Dockerfile reference; `moby/buildkit: frontend/dockerfile/parser`. */
+
+import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
+import { parseJson } from '../../lib/parse-json.ts';
 import type { HealthCheck } from '../runtime/container.ts';
 import { parseHealthCheck } from './dockerfile-health.ts';
 
@@ -37,9 +40,7 @@ const NAMES = new Set(
 const TAKES_DOCUMENTS = new Set(['ADD', 'COPY', 'RUN']);
 const WORD = /(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s"'])+/g;
 
-export type ParsedDockerfile = { ok: true; value: Instruction[] } | { ok: false; message: string };
-
-export function parseDockerfile(text: string): ParsedDockerfile {
+export function parseDockerfile(text: string): ParseResult<Instruction[]> {
   const instructions: Instruction[] = [];
   const lines = text.split(/\r?\n/);
   for (let i = 0; i < lines.length; i++) {
@@ -55,20 +56,16 @@ export function parseDockerfile(text: string): ParsedDockerfile {
     const [word = ''] = line.split(/\s/);
     const name = word.toUpperCase();
     if (!NAMES.has(name))
-      return {
-        ok: false,
-        message: `dockerfile parse error on line ${first}: unknown instruction: ${word}${hint(name)}`,
-      };
+      return unparsable(`dockerfile parse error on line ${first}: unknown instruction: ${word}${hint(name)}`);
     const rest = line.slice(word.length).trim();
     if (rest === '' && name !== 'CMD' && name !== 'ENTRYPOINT')
-      return { ok: false, message: `dockerfile parse error on line ${first}: ${argumentsWanted(name)}` };
+      return unparsable(`dockerfile parse error on line ${first}: ${argumentsWanted(name)}`);
     const list = listOf(name === 'COPY' || name === 'ADD' ? rest.replace(/^(--\S+\s+)+/, '') : rest);
     const documents = list === null && TAKES_DOCUMENTS.has(name) ? hereDocuments(rest, lines.slice(i + 1)) : [];
-    if (!documents) return { ok: false, message: `dockerfile parse error on line ${first}: unterminated heredoc` };
+    if (!documents) return unparsable(`dockerfile parse error on line ${first}: unterminated heredoc`);
     for (const document of documents) i += document.text.split('\n').length;
     const health = name === 'HEALTHCHECK' ? parseHealthCheck(rest, listOf) : null;
-    if (health && !health.ok)
-      return { ok: false, message: `dockerfile parse error on line ${first}: ${health.message}` };
+    if (health && !health.ok) return unparsable(`dockerfile parse error on line ${first}: ${health.message}`);
     const original = `${name} ${rest}`.trim();
     instructions.push({
       name,
@@ -80,8 +77,8 @@ export function parseDockerfile(text: string): ParsedDockerfile {
       ...(health && { health: health.value }),
     });
   }
-  if (instructions.length === 0) return { ok: false, message: 'the Dockerfile (Dockerfile) cannot be empty' };
-  return { ok: true, value: instructions };
+  if (instructions.length === 0) return unparsable('the Dockerfile (Dockerfile) cannot be empty');
+  return parsed(instructions);
 }
 
 /** Reads the here-documents that `rest` opens from the lines after it. Returns null if one does not end. */
@@ -128,12 +125,8 @@ function isNear(a: string, b: string): boolean {
 
 function listOf(rest: string): string[] | null {
   if (!rest.startsWith('[')) return null;
-  try {
-    const value: unknown = JSON.parse(rest);
-    return Array.isArray(value) && value.every((item) => typeof item === 'string') ? value : null;
-  } catch {
-    return null; // It is the shell form.
-  }
+  const value = parseJson(rest);
+  return Array.isArray(value) && value.every((item) => typeof item === 'string') ? value : null;
 }
 
 /** Splits on unquoted whitespace. */

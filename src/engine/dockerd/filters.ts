@@ -2,6 +2,7 @@
  * Parses the `filters` parameter: JSON of `{key: [values]}`, or `{key: {value: true}}` from older clients.
  * Source: `moby: api/types/filters/parse.go`.
  */
+import { parseJson } from '../../lib/parse-json.ts';
 import type { Filters } from '../manager/controlapi/control-request.ts';
 import type { Failure } from './errors.ts';
 
@@ -27,12 +28,7 @@ function refuse(message: string): ParsedFilters {
 
 function read(text: string | undefined): Record<string, string[]> | null {
   if (!text) return {};
-  let json: unknown;
-  try {
-    json = JSON.parse(text);
-  } catch {
-    return null; // The caller reports the invalid JSON.
-  }
+  const json = parseJson(text);
   if (typeof json !== 'object' || json === null || Array.isArray(json)) return null;
   const filters: Record<string, string[]> = {};
   for (const [key, values] of Object.entries(json)) {

@@ -2,21 +2,21 @@
  * Checks the network mode `container:NAME`.
  * `moby: runconfig/hostconfig.go validateNetContainerMode`, `daemon/container_operations.go getNetworkedContainer`
  */
+import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import { type Container, type ContainerConfig, carriedList, isUp, sharedNetworkOf } from '../runtime/container.ts';
 import type { RuntimeError } from '../runtime/runtime-host.ts';
 import type { GivenContainer } from './convert/container-from.ts';
-import { type Conversion, converted, invalid } from './convert/conversion.ts';
 import type { Daemon } from './daemon.ts';
 
 /** Rejects the options that belong to the other container, and replaces its name with its ID. */
 export function withSharedNetwork(
   config: ContainerConfig,
-  { HostConfig: host }: Partial<GivenContainer>,
+  { HostConfig: host }: GivenContainer,
   daemon: Daemon,
-): Conversion<ContainerConfig> {
+): ParseResult<ContainerConfig> {
   const ref = sharedNetworkOf(config);
-  if (ref === null) return converted(config);
-  if (ref === '') return invalid('Invalid network mode: invalid container format container:<name|id>');
+  if (ref === null) return parsed(config);
+  if (ref === '') return unparsable('Invalid network mode: invalid container format container:<name|id>');
   const conflicts: [boolean, string][] = [
     [config.hostname !== '', 'hostname and the network mode'],
     [
@@ -30,9 +30,9 @@ export function withSharedNetwork(
     [config.exposed !== undefined, 'port exposing and the container type network mode'],
   ];
   const conflict = conflicts.find(([isGiven]) => isGiven);
-  if (conflict) return invalid(`conflicting options: ${conflict[1]}`);
+  if (conflict) return unparsable(`conflicting options: ${conflict[1]}`);
   const mode = `container:${daemon.host.runtime.find(ref)?.id ?? ref}`;
-  return converted({ ...config, mode, networks: [], offline: true });
+  return parsed({ ...config, mode, networks: [], offline: true });
 }
 
 /** Returns why a container cannot join the other one's network now, or null. */

@@ -392,7 +392,7 @@ export function fileNode(text: string | null, writtenAt: Micros): FileNode {
   return { text, mode: text === null ? FOLDER_MODE : FILE_MODE, uid: '0', gid: '0', writtenAt };
 }
 
-function parentOf(path: string): string {
+export function parentOf(path: string): string {
   return path.slice(0, path.lastIndexOf('/')) || '/';
 }
 

@@ -16,6 +16,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
 import { expandContainerSpec, expandPayload } from '../manager/template/expand.ts';
 import type { Mount, Task, TaskStatus } from '../store/objects.ts';
+import { taskName } from '../store/task-name.ts';
 import { type Container, type ContainerConfig, type ContainerMount, isUp, volumeOptionsOf } from './container.ts';
 import { CONNECT_TO_HOST } from './container-errors.ts';
 import type { MountedFile } from './container-files.ts';
@@ -337,7 +338,7 @@ export class TaskExecutor implements Executor {
     if (!expanded.ok) return expanded;
     const container = expanded.value;
     const { limits } = task.spec;
-    const name = containerName(task);
+    const name = taskName(task);
     return parsed({
       name,
       image: container.image,
@@ -492,13 +493,7 @@ function mountOf({ options, ...mount }: Mount): ContainerMount {
   return { ...mount, ...volumeOptionsOf((options as api.Mount).VolumeOptions) };
 }
 
-/** Returns `SERVICE.SLOT.TASKID`. The node ID replaces slot 0, which global services and a job's first task have. */
-export function containerName(task: Task): string {
-  const slot = task.slot > 0 ? String(task.slot) : task.nodeId;
-  return task.annotations.name || `${task.serviceAnnotations.name}.${slot}.${task.id}`;
-}
-
-const noContainer = (task: Task): OperationResult => failure(`No such container: ${containerName(task)}`, null);
+const noContainer = (task: Task): OperationResult => failure(`No such container: ${taskName(task)}`, null);
 
 function failure(message: string, container: TaskStatus['container']): OperationResult {
   return { ok: false, temporary: false, message, container };

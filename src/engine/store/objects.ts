@@ -3,6 +3,7 @@
  * Vocabulary and shapes: `swarmkit: api/specs.proto`, `api/objects.proto`, `api/types.proto`. Objects are immutable: a
  * change creates a new object, and the old one stays valid. Times and durations are virtual microseconds.
  */
+import type { UpdateStateName } from '../../protocol/event-payloads.ts';
 import type { Micros } from '../../protocol/events.ts';
 
 /**
@@ -288,13 +289,7 @@ export interface Endpoint {
   readonly virtualIps: readonly { readonly networkId: string; readonly address: string }[];
 }
 
-export type UpdateState =
-  | 'updating'
-  | 'paused'
-  | 'completed'
-  | 'rollback_started'
-  | 'rollback_paused'
-  | 'rollback_completed';
+export type UpdateState = UpdateStateName;
 
 export interface UpdateStatus {
   readonly state: UpdateState;

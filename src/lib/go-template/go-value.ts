@@ -4,6 +4,7 @@
  * swarm.Service`). JSON of unknown type is `interface {}`, as in Go.
  * Source: Go `reflect`, `encoding/json`.
  */
+import type { ParseResult } from './parse-result.ts';
 
 /** A Go type. Maps have string keys, as in JSON. */
 export type GoType =
@@ -31,9 +32,7 @@ export type Typed<Json> = GoType & HasJson<Json>;
 export type JsonOf<Type> = Type extends HasJson<infer Json> ? Json : unknown;
 
 /** A type's `UnmarshalJSON()`. Returns the value or the type's own error message. */
-export type GoReader = (
-  json: unknown,
-) => { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly message: string };
+export type GoReader = (json: unknown) => ParseResult<unknown>;
 
 /** A struct. Its value is a JSON object (or anything that its methods and fields can read). */
 export interface GoStruct {

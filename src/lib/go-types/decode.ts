@@ -4,13 +4,29 @@
  * Source: Go `encoding/json: decode.go`. Simplified: numbers are JavaScript's, so those above 2^53 lose their last
  * digits.
  */
-import { type GoField, type GoStruct, type GoType, typeName, zeroIfAbsent } from '../go-template/go-value.ts';
 
-/** The decoded value, or Go's error for the first mismatch. */
-export type Decoded = { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly message: string };
+import { cached } from '../cached.ts';
+import {
+  type GoField,
+  type GoStruct,
+  type GoType,
+  type JsonOf,
+  typeName,
+  zeroIfAbsent,
+} from '../go-template/go-value.ts';
+import type { ParseResult } from '../go-template/parse-result.ts';
+
+/** The JSON that `decode` returns for a type. A client may leave out any field of any struct. */
+export type Given<Type> = Sparse<JsonOf<Type>>;
+
+type Sparse<Json> = Json extends readonly (infer Element)[]
+  ? Sparse<Element>[]
+  : string extends keyof Json
+    ? { [K in keyof Json]: Sparse<Json[K]> }
+    : { [K in keyof Json]?: Sparse<Json[K]> };
 
 /** Decodes `json` into `type`. `json` is already parsed, or `undefined` if there was none. */
-export function decode(type: GoType, json: unknown): Decoded {
+export function decode(type: GoType, json: unknown): ParseResult<unknown> {
   try {
     return { ok: true, value: read(type, json, { struct: '', path: [] }) };
   } catch (error) {
@@ -54,15 +70,17 @@ function read(type: GoType, json: unknown, at: FieldPath): unknown {
   }
 }
 
-function readByItself(reader: (json: unknown) => Decoded, json: unknown): unknown {
+function readByItself(reader: (json: unknown) => ParseResult<unknown>, json: unknown): unknown {
   const result = reader(json);
   if (!result.ok) throw new TypeMismatch(result.message);
   return result.value;
 }
 
+const knownFields = new WeakMap<GoStruct, ReturnType<typeof fieldsOf>>();
+
 function readStruct(type: GoStruct, json: Record<string, unknown>, at: FieldPath): unknown {
   const struct = type.name.replace(/^.*\./, '');
-  const fields = knownFieldsOf(type);
+  const fields = cached(knownFields, type, fieldsOf);
   const given: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(json)) {
     const found = fields.find(({ name }) => name === key) ?? fields.find(({ name }) => sameFold(name, key));
@@ -157,13 +175,4 @@ function kindOf(json: unknown): string {
 
 function isObject(json: unknown): json is Record<string, unknown> {
   return typeof json === 'object' && json !== null && !Array.isArray(json);
-}
-
-const knownFields = new WeakMap<GoStruct, ReturnType<typeof fieldsOf>>();
-
-/** Caches `fieldsOf` for each type. */
-function knownFieldsOf(type: GoStruct): ReturnType<typeof fieldsOf> {
-  let fields = knownFields.get(type);
-  if (!fields) knownFields.set(type, (fields = fieldsOf(type)));
-  return fields;
 }

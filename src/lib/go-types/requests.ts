@@ -4,7 +4,6 @@
  * `api/types/strslice/strslice.go`.
  */
 
-import type { HostFiles } from '../archive.ts';
 import {
   type GoType,
   goBool,
@@ -217,7 +216,7 @@ export const containerCreateRequest = struct('container.CreateRequest', {
     struct('network.NetworkingConfig', { EndpointsConfig: mapOf(pointerTo(endpointSettings)) }),
   ),
   // This field exists only in the simulator (`lib/archive.ts`).
-  HostFiles: optional<HostFiles>({ kind: 'interface' }),
+  HostFiles: optional({ kind: 'interface' }),
 });
 
 /** `POST /containers/{id}/exec`. */

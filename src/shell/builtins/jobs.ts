@@ -4,11 +4,11 @@ import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
 import { waitInForeground } from '../interpreter/job-control.ts';
 import { type Job, stateOf } from '../interpreter/jobs.ts';
 import { signalShell } from '../interpreter/traps.ts';
+import { INTERRUPTED } from '../os/exit-status.ts';
 import { signalList, signalName, signalNumber } from '../os/signals.ts';
 import { DAEMON_PID, signalDaemon } from '../tools/daemon-signals.ts';
 import { builtinOptions, reportError } from './builtin-support.ts';
 
-const INTERRUPTED = 130;
 const NOT_FOUND = 127;
 
 const tableOf = ({ shell }: BuiltinCall) => shell.services.jobs;

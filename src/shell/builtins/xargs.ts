@@ -2,12 +2,11 @@
 
 import { type ParsedOptions, parseOptions } from '../../lib/text/getopt.ts';
 import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
+import { INTERRUPTED } from '../os/exit-status.ts';
 import { readAll } from '../os/line-reader.ts';
 import { resolvePath } from '../os/paths.ts';
 import { TextInput } from '../os/streams.ts';
 import { isKnown, printError } from './builtin-support.ts';
-
-const INTERRUPTED = 130;
 
 const spec = {
   short: '0a:d:E:e::I:i::L:n:P:rs:txo',

@@ -67,3 +67,15 @@ export function whenAborted(signal: CancelSignal): { promise: Promise<void>; for
   });
   return { promise, forget: () => signal.removeEventListener('abort', listener) };
 }
+
+/** Resolves when the function that `register` gets is called, or when `signal` is aborted. */
+export function whenWoken(register: (wake: () => void) => void, signal?: CancelSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const wake = (): void => {
+      signal?.removeEventListener('abort', wake);
+      resolve();
+    };
+    register(wake);
+    signal?.addEventListener('abort', wake);
+  });
+}

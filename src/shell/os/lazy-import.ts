@@ -1,8 +1,8 @@
 /** Loads the code of commands on first use, with the virtual clock paused, so that loading takes no simulated time. */
+
 import { requiredCode } from '../../lib/required-code.ts';
 import type { HostContext, Process, Program } from '../process.ts';
-
-const INTERRUPTED = 130;
+import { INTERRUPTED } from './exit-status.ts';
 
 export class LazyCode<Code> {
   readonly #load: () => Promise<Code>;

@@ -2,8 +2,10 @@
  * Streams between programs: in-memory pipes, fixed input, captured output and files. As with SIGPIPE, a pipe breaks
  * when it is written to after its reader is gone.
  */
+
 import type { CancelSignal } from '../../protocol/api.ts';
 import type { FileSystem, InputStream, OutputStream } from '../process.ts';
+import { whenWoken } from './cancel.ts';
 
 /** An input that can take back unread text, because `read` in a loop consumes one line of a chunk. */
 export interface ShellInput extends InputStream {
@@ -53,14 +55,7 @@ export class Pipe implements ShellInput, OutputStream {
   /** Resolves when the reader has caught up or is gone. An endless writer must await it. */
   async whenReady(signal?: CancelSignal): Promise<void> {
     while (this.#text.length > PIPE_CAPACITY && !this.#readerGone && !signal?.aborted) {
-      await new Promise<void>((resolve) => {
-        const wake = (): void => {
-          signal?.removeEventListener('abort', wake);
-          resolve();
-        };
-        this.#writers.push(wake);
-        signal?.addEventListener('abort', wake);
-      });
+      await whenWoken((wake) => this.#writers.push(wake), signal);
     }
   }
 

@@ -3,8 +3,10 @@
  * block and its writes are held back.
  * Simplified: a program keeps running between those calls, which users cannot observe.
  */
+
 import type { CancelSignal } from '../../protocol/api.ts';
 import type { HostContext, InputStream, OutputStream } from '../process.ts';
+import { whenWoken } from './cancel.ts';
 
 export class Gate {
   #isOpen = true;
@@ -31,14 +33,7 @@ export class Gate {
   /** Resolves when the gate is open or the signal is aborted. */
   async pass(signal?: CancelSignal): Promise<void> {
     while (!this.#isOpen && !signal?.aborted) {
-      await new Promise<void>((resolve) => {
-        const wake = (): void => {
-          signal?.removeEventListener('abort', wake);
-          resolve();
-        };
-        this.#waiting.push(wake);
-        signal?.addEventListener('abort', wake);
-      });
+      await whenWoken((wake) => this.#waiting.push(wake), signal);
     }
   }
 }

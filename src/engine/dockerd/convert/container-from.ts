@@ -2,57 +2,19 @@
  * Converts the body of `POST /containers/create` to a runtime configuration, dropping fields that the engine ignores.
  * `moby: api/types/container`
  */
+
 import type { HostFiles } from '../../../lib/archive.ts';
 import type * as api from '../../../lib/engine-api.ts';
+import { type ParseResult, parsed, unparsable } from '../../../lib/go-template/parse-result.ts';
+import type { Given } from '../../../lib/go-types/decode.ts';
+import type { containerCreateRequest } from '../../../lib/go-types/requests.ts';
 import { parseImageReference } from '../../../lib/image-reference.ts';
 import { seconds } from '../../kernel/time.ts';
 import { type ContainerConfig, type ContainerMount, volumeOptionsOf } from '../../runtime/container.ts';
-import { type Conversion, converted, invalid } from './conversion.ts';
-import { endpointFrom, type GivenEndpoint } from './endpoint.ts';
-import { fromNanos } from './time.ts';
+import { healthFrom } from './container-spec.ts';
+import { endpointFrom } from './endpoint.ts';
 
-type Words = string | readonly string[] | null;
-
-export interface GivenContainer {
-  Hostname: string;
-  User: string;
-  Tty: boolean;
-  OpenStdin: boolean;
-  StdinOnce: boolean;
-  Env: readonly string[] | null;
-  Cmd: Words;
-  Entrypoint: Words;
-  Image: string;
-  ExposedPorts: Record<string, object> | null;
-  Labels: Record<string, string> | null;
-  WorkingDir: string;
-  StopSignal: string;
-  StopTimeout: number | null;
-  Volumes: Record<string, object> | null;
-  /** Older clients give the first network's MAC address here. */
-  MacAddress: string;
-  Healthcheck: api.HealthConfig | null;
-  NetworkingConfig: {
-    EndpointsConfig?: Record<string, GivenEndpoint | null> | null;
-  } | null;
-  HostConfig: {
-    Binds?: readonly string[] | null;
-    Mounts?: readonly api.Mount[] | null;
-    Tmpfs?: Record<string, string> | null;
-    VolumesFrom?: readonly string[] | null;
-    NetworkMode?: string;
-    Links?: readonly string[] | null;
-    PortBindings?: Record<string, readonly { HostIp?: string; HostPort?: string }[] | null> | null;
-    RestartPolicy?: { Name?: string; MaximumRetryCount?: number };
-    PublishAllPorts?: boolean;
-    AutoRemove?: boolean;
-    Init?: boolean | null;
-    Memory?: number;
-    NanoCpus?: number;
-  };
-  /** The host's files at the paths that the container bind-mounts. */
-  HostFiles: HostFiles;
-}
+export type GivenContainer = Omit<Given<typeof containerCreateRequest>, 'HostFiles'> & { HostFiles?: HostFiles };
 
 /** Fields that inspect reports unchanged. For a zero value it reports the default. */
 const CARRIED = [
@@ -74,23 +36,23 @@ const CARRIED = [
 
 export const RESTARTS = ['no', 'always', 'on-failure', 'unless-stopped'] as const;
 
-export function containerConfigFrom(given: Partial<GivenContainer>, name: string): Conversion<ContainerConfig> {
+export function containerConfigFrom(given: GivenContainer, name: string): ParseResult<ContainerConfig> {
   const image = given.Image ?? '';
-  if (image === '') return invalid('no command specified');
+  if (image === '') return unparsable('no command specified');
   if (!parseImageReference(image) && !/^(sha256:)?[0-9a-f]{12,64}$/.test(image))
-    return invalid('invalid reference format');
+    return unparsable('invalid reference format');
   const host = given.HostConfig ?? {};
   const restart = RESTARTS.find((policy) => policy === (host.RestartPolicy?.Name || 'no'));
   if (!restart)
-    return invalid(
+    return unparsable(
       `invalid restart policy: unknown policy '${host.RestartPolicy?.Name}'; use one of 'no', 'always', 'on-failure', or 'unless-stopped'`,
     );
   const tooShort = HEALTH_DURATIONS.find((field) => isBelowMinimum(given.Healthcheck?.[field] ?? 0));
-  if (tooShort) return invalid(`${tooShort} in Healthcheck cannot be less than 1ms`);
+  if (tooShort) return unparsable(`${tooShort} in Healthcheck cannot be less than 1ms`);
   const network = host.NetworkMode ?? 'default';
   const exposed = Object.keys(given.ExposedPorts ?? {});
   const volumes = Object.keys(given.Volumes ?? {});
-  return converted({
+  return parsed({
     name,
     image,
     entrypoint: words(given.Entrypoint),
@@ -108,7 +70,7 @@ export function containerConfigFrom(given: Partial<GivenContainer>, name: string
     stopGrace: seconds(given.StopTimeout ?? 10),
     ...(typeof given.StopTimeout === 'number' && { stopTimeout: given.StopTimeout }),
     ...(volumes.length > 0 && { volumes }),
-    health: healthFrom(given.Healthcheck),
+    health: given.Healthcheck ? healthFrom(given.Healthcheck) : null,
     mounts: [
       ...(host.Binds ?? []).map(bindFrom),
       ...(host.Mounts ?? []).map(mountFrom),
@@ -149,7 +111,7 @@ function networksFrom(
 
 const DEFAULTS = ['default', 'bridge', ''];
 
-function words(given: Words | undefined): string[] {
+function words(given: GivenContainer['Cmd']): string[] {
   if (!given) return [];
   return typeof given === 'string' ? [given] : [...given];
 }
@@ -159,18 +121,6 @@ const HEALTH_DURATIONS = ['Interval', 'Timeout', 'StartPeriod', 'StartInterval']
 /** Zero means the default. `moby: api/types/container MinimumDuration` */
 function isBelowMinimum(nanoseconds: number): boolean {
   return nanoseconds !== 0 && nanoseconds < 1_000_000;
-}
-
-function healthFrom(given: api.HealthConfig | null | undefined): ContainerConfig['health'] {
-  if (!given) return null;
-  return {
-    test: [...(given.Test ?? [])],
-    interval: fromNanos(given.Interval ?? 0),
-    timeout: fromNanos(given.Timeout ?? 0),
-    startPeriod: fromNanos(given.StartPeriod ?? 0),
-    startInterval: fromNanos(given.StartInterval ?? 0),
-    retries: given.Retries ?? 0,
-  };
 }
 
 /** Parses `source:target[:ro,nocopy]`. A path gives a bind mount, a name gives a volume. */

@@ -2,10 +2,11 @@
  * Converts a service's container spec to and from Docker's JSON. `moby: daemon/cluster/convert/container.go`,
  * `api/types/swarm/container.go`
  */
+
 import type * as api from '../../../lib/engine-api.ts';
+import { type ParseResult, parsed, unparsable } from '../../../lib/go-template/parse-result.ts';
 import type { ContainerSpec, FileReference, HealthConfig, Mount } from '../../store/objects.ts';
 import { filled, list, sortedMap, struct } from '../go-json.ts';
-import { type Conversion, converted, invalid } from './conversion.ts';
 import { fromNanos, nanos } from './time.ts';
 
 /** Fields that the engine stores in Docker's spelling without interpreting them. */
@@ -24,21 +25,22 @@ const MOUNT_OPTIONS = ['BindOptions', 'VolumeOptions', 'TmpfsOptions', 'ImageOpt
 
 const PROPAGATIONS: readonly string[] = ['rprivate', 'private', 'rshared', 'shared', 'rslave', 'slave'];
 
-export function containerSpecFrom(given: api.ContainerSpec): Conversion<ContainerSpec> {
+export function containerSpecFrom(given: api.ContainerSpec): ParseResult<ContainerSpec> {
   for (const { Type: type, BindOptions } of given.Mounts ?? []) {
-    if (type && !MOUNT_TYPES.includes(type.toLowerCase())) return invalid(`invalid MountType: ${JSON.stringify(type)}`);
+    if (type && !MOUNT_TYPES.includes(type.toLowerCase()))
+      return unparsable(`invalid MountType: ${JSON.stringify(type)}`);
     const propagation = BindOptions?.Propagation;
     if (propagation && !PROPAGATIONS.includes(propagation.toLowerCase()))
-      return invalid(`invalid MountPropagation: ${JSON.stringify(propagation)}`);
+      return unparsable(`invalid MountPropagation: ${JSON.stringify(propagation)}`);
   }
   const account = given.Privileges?.CredentialSpec;
   const problem = account && validateCredentialSpec(account);
-  if (problem) return invalid(`invalid CredentialSpec: ${problem}`);
+  if (problem) return unparsable(`invalid CredentialSpec: ${problem}`);
   for (const { File, Runtime } of given.Configs ?? []) {
-    if (!File && !Runtime) return invalid('invalid Config: either File or Runtime should be set');
-    if (File && Runtime) return invalid('invalid Config: cannot specify both File and Runtime');
+    if (!File && !Runtime) return unparsable('invalid Config: either File or Runtime should be set');
+    if (File && Runtime) return unparsable('invalid Config: cannot specify both File and Runtime');
   }
-  return converted({
+  return parsed({
     image: given.Image ?? '',
     labels: { ...given.Labels },
     command: [...(given.Command ?? [])],
@@ -83,7 +85,7 @@ function carriedFrom(given: api.ContainerSpec): Record<string, unknown> {
   return carried;
 }
 
-function healthFrom(given: api.HealthConfig): HealthConfig {
+export function healthFrom(given: api.HealthConfig): HealthConfig {
   return {
     test: [...(given.Test ?? [])],
     interval: fromNanos(given.Interval ?? 0),

@@ -5,11 +5,13 @@ import { isPrefixedAddress, parseSubnet } from '../../../lib/subnets.ts';
 import type { Container, ContainerConfig, Image } from '../../runtime/container.ts';
 import { sharedNetworkOf } from '../../runtime/container.ts';
 import { DEFAULT_PATH } from '../../runtime/copied-command.ts';
+import { hash64 } from '../../runtime/registry.ts';
 import type { Daemon } from '../daemon.ts';
 import { filled, list, sortedMap, struct } from '../go-json.ts';
 import { humanDuration } from '../human-duration.ts';
-import { attachmentsOf, derivedHex, macAddress } from './endpoint.ts';
-import { nanos, unixSeconds, ZERO_TIME } from './time.ts';
+import { healthJson } from './container-spec.ts';
+import { attachmentsOf, macAddress } from './endpoint.ts';
+import { unixSeconds, ZERO_TIME } from './time.ts';
 
 export function containerSummary(container: Container, daemon: Daemon): api.ContainerSummary {
   const { config } = container;
@@ -145,7 +147,7 @@ function endpointSettings(
     DriverOpts: driverOptions ? sortedMap(driverOptions) : null,
     GwPriority: 0,
     NetworkID: local?.id ?? id,
-    EndpointID: isUp ? derivedHex(`endpoint ${id} ${config.name}`) : '',
+    EndpointID: isUp ? hash64(`endpoint ${id} ${config.name}`) : '',
     Gateway: cidr && !local?.internal ? (local?.gateway ?? '') : '',
     IPAddress: cidr ? address.split('/')[0]! : '',
     IPPrefixLen: cidr ? cidr.bits : 0,
@@ -193,7 +195,7 @@ export function containerInspect(container: Container, daemon: Daemon): api.Cont
   const image = daemon.host.runtime.images.ofContainer(container);
   const [path = '', ...args] = commandLine(container, image);
   const isUp = container.state === 'running' || container.state === 'paused';
-  const sandbox = derivedHex(`sandbox ${container.id}`);
+  const sandbox = hash64(`sandbox ${container.id}`);
   const hasSandbox = isUp && sharedNetworkOf(container.config) === null;
   return {
     Id: container.id,
@@ -236,7 +238,7 @@ export function containerInspect(container: Container, daemon: Daemon): api.Cont
 
 /** Simplified: an image has one layer. */
 function graphDriver({ id, imageId }: Container): object {
-  const [own, image] = [id, imageId].map((of) => `/var/lib/docker/overlay2/${derivedHex(`layer ${of}`)}`);
+  const [own, image] = [id, imageId].map((of) => `/var/lib/docker/overlay2/${hash64(`layer ${of}`)}`);
   return {
     Data: {
       ID: id,
@@ -364,16 +366,7 @@ function configJson({ config }: Container, image: Image | undefined): api.Contai
     StdinOnce: false,
     Env: mergedEnv(config.env, image),
     Cmd: command.length > 0 ? list(command) : null,
-    Healthcheck: config.health
-      ? struct({
-          Test: filled(list(config.health.test)),
-          Interval: filled(nanos(config.health.interval)),
-          Timeout: filled(nanos(config.health.timeout)),
-          StartPeriod: filled(nanos(config.health.startPeriod)),
-          StartInterval: filled(nanos(config.health.startInterval)),
-          Retries: filled(config.health.retries),
-        })
-      : undefined,
+    Healthcheck: config.health ? healthJson(config.health) : undefined,
     Image: config.image,
     Volumes: volumes.length > 0 ? Object.fromEntries(volumes.sort().map((path) => [path, {}])) : null,
     WorkingDir: config.workingDir,

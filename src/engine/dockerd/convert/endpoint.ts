@@ -1,17 +1,13 @@
 /** A container's network endpoints. IDs and default MAC addresses are derived, so they need no state. */
 
+import type { Given } from '../../../lib/go-types/decode.ts';
+import type { endpointSettings } from '../../../lib/go-types/requests.ts';
 import { isIpv4, withoutPrefix } from '../../../lib/subnets.ts';
 import { macOf } from '../../network/ipv4.ts';
 import type { Container } from '../../runtime/container.ts';
-import { hash64 } from '../../runtime/registry.ts';
 
 /** The settings that a client may choose for an endpoint. */
-export interface GivenEndpoint {
-  Aliases?: readonly string[] | null;
-  IPAMConfig?: { IPv4Address?: string } | null;
-  MacAddress?: string;
-  DriverOpts?: Readonly<Record<string, string>> | null;
-}
+type GivenEndpoint = Given<typeof endpointSettings>;
 
 export function endpointFrom(
   given: GivenEndpoint | null | undefined,
@@ -46,9 +42,4 @@ const DEFAULT_BRIDGE: Container['config']['networks'][number] = {
 /** Docker derives a MAC address from the IPv4 address. `moby: daemon/libnetwork/netutils GenerateMACFromIP` */
 export function macAddress(address: string): string {
   return isIpv4(withoutPrefix(address)) ? macOf(address) : '';
-}
-
-/** Derives 64 hex digits from a string. */
-export function derivedHex(text: string): string {
-  return hash64(text);
 }

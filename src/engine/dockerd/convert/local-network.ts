@@ -2,13 +2,15 @@
  * Converts networks to Docker's JSON, with the containers attached on this host. `moby: daemon/network.go
  * buildNetworkResource`
  */
+
 import type * as api from '../../../lib/engine-api.ts';
 import type { NetworkServiceInfo } from '../../network/network-inspect.ts';
+import { hash64 } from '../../runtime/registry.ts';
 import type { Network } from '../../store/objects.ts';
 import type { Daemon } from '../daemon.ts';
 import { filled, sortedMap, struct } from '../go-json.ts';
 import type { LocalNetwork } from '../state.ts';
-import { attachmentsOf, derivedHex, macAddress } from './endpoint.ts';
+import { attachmentsOf, macAddress } from './endpoint.ts';
 import { networkJson } from './network.ts';
 
 /** Converts a swarm network that is present on this host. */
@@ -89,7 +91,7 @@ function gatewaysOn(network: LocalNetwork, daemon: Daemon): Record<string, api.N
   const mask = network.subnet.split('/')[1] ?? '16';
   const attached: Record<string, api.NetworkContainer> = {};
   for (const { container, address } of daemon.host.swarm.gateways?.() ?? []) {
-    const name = container === 'ingress-sbox' ? container : derivedHex(`sandbox ${container}`).slice(0, 12);
+    const name = container === 'ingress-sbox' ? container : hash64(`sandbox ${container}`).slice(0, 12);
     attached[container] = endpointJson(network.id, `gateway_${name}`, `${address}/${mask}`);
   }
   return sortedMap(attached);
@@ -109,7 +111,7 @@ function containersOn(id: string, name: string, daemon: Daemon): Record<string, 
 function endpointJson(network: string, name: string, address: string, mac = macAddress(address)): api.NetworkContainer {
   return {
     Name: name,
-    EndpointID: derivedHex(`endpoint ${network} ${name}`),
+    EndpointID: hash64(`endpoint ${network} ${name}`),
     MacAddress: mac,
     IPv4Address: address,
     IPv6Address: '',

@@ -1,11 +1,12 @@
 /**
  * Converts nodes between the store and Docker's JSON. `moby: daemon/cluster/convert/node.go`, `api/types/swarm/node.go`
  */
+
 import type * as api from '../../../lib/engine-api.ts';
+import { type ParseResult, parsed, unparsable } from '../../../lib/go-template/parse-result.ts';
 import type { NodeWithStatus } from '../../manager/controlapi/control-request.ts';
 import type { Availability, GenericResource, NodeDescription, NodeRole, NodeSpec } from '../../store/objects.ts';
 import { filled, sortedMap, struct } from '../go-json.ts';
-import { type Conversion, converted, invalid } from './conversion.ts';
 import { head } from './meta.ts';
 import { tlsInfoJson } from './swarm.ts';
 import type { EpochMs } from './time.ts';
@@ -78,13 +79,13 @@ export function genericFrom(resource: api.GenericResource): GenericResource {
 const ROLES: readonly string[] = ['worker', 'manager'] satisfies NodeRole[];
 const AVAILABILITIES: readonly string[] = ['active', 'pause', 'drain'] satisfies Availability[];
 
-export function nodeSpecFrom(spec: Partial<api.NodeSpec>): Conversion<NodeSpec> {
+export function nodeSpecFrom(spec: Partial<api.NodeSpec>): ParseResult<NodeSpec> {
   const role: string = spec.Role ?? '';
   const availability: string = spec.Availability ?? '';
-  if (!ROLES.includes(role.toLowerCase())) return invalid(`invalid Role: ${JSON.stringify(role)}`);
+  if (!ROLES.includes(role.toLowerCase())) return unparsable(`invalid Role: ${JSON.stringify(role)}`);
   if (!AVAILABILITIES.includes(availability.toLowerCase()))
-    return invalid(`invalid Availability: ${JSON.stringify(availability)}`);
-  return converted({
+    return unparsable(`invalid Availability: ${JSON.stringify(availability)}`);
+  return parsed({
     annotations: { name: spec.Name ?? '', labels: { ...spec.Labels } },
     desiredRole: role.toLowerCase() as NodeRole,
     availability: availability.toLowerCase() as Availability,

@@ -3,8 +3,10 @@
  * Network targets must already be IDs. `present` records which optional groups were given, so that responses omit the
  * others.
  */
+
 import { validateBehaviourLabels } from '../../../lib/behaviour/labels.ts';
 import type * as api from '../../../lib/engine-api.ts';
+import { type ParseResult, parsed, unparsable } from '../../../lib/go-template/parse-result.ts';
 import { DEFAULT_RESTART, DEFAULT_UPDATE, NO_PLACEMENT, NO_RESOURCES } from '../../manager/controlapi/defaults.ts';
 import type {
   EndpointSpec,
@@ -18,7 +20,6 @@ import type {
   UpdateConfig,
 } from '../../store/objects.ts';
 import { containerSpecFrom } from './container-spec.ts';
-import { type Conversion, converted, invalid } from './conversion.ts';
 import { genericFrom } from './node.ts';
 import { fromNanos } from './time.ts';
 
@@ -26,7 +27,7 @@ import { fromNanos } from './time.ts';
 export type GivenServiceSpec = Partial<api.ServiceSpec>;
 
 /** `name` is used if the spec has none. */
-export function serviceSpecFrom(given: GivenServiceSpec, name: string): Conversion<ServiceSpec> {
+export function serviceSpecFrom(given: GivenServiceSpec, name: string): ParseResult<ServiceSpec> {
   const task = taskSpecFrom(given.TaskTemplate ?? { ForceUpdate: 0 });
   if (!task.ok) return task;
   const update = updateConfigFrom(given.UpdateConfig);
@@ -38,8 +39,8 @@ export function serviceSpecFrom(given: GivenServiceSpec, name: string): Conversi
   const mode = modeFrom(given.Mode ?? {});
   if (!mode.ok) return mode;
   const problem = validateBehaviourLabels(given.Labels ?? {}) ?? validateBehaviourLabels(task.value.container.labels);
-  if (problem !== null) return invalid(problem);
-  return converted({
+  if (problem !== null) return unparsable(problem);
+  return parsed({
     annotations: { name: given.Name || name, labels: { ...given.Labels } },
     task: task.value,
     mode: mode.value,
@@ -51,16 +52,16 @@ export function serviceSpecFrom(given: GivenServiceSpec, name: string): Conversi
 
 const MISMATCH = 'mismatched Runtime and *Spec fields';
 
-function taskSpecFrom(given: api.TaskSpec): Conversion<TaskSpec> {
-  if (given.Runtime === 'plugin') return invalid(MISMATCH);
-  if (given.Runtime && given.Runtime !== 'container') return invalid('unsupported runtime');
-  if (!given.ContainerSpec) return invalid(MISMATCH);
+function taskSpecFrom(given: api.TaskSpec): ParseResult<TaskSpec> {
+  if (given.Runtime === 'plugin') return unparsable(MISMATCH);
+  if (given.Runtime && given.Runtime !== 'container') return unparsable('unsupported runtime');
+  if (!given.ContainerSpec) return unparsable(MISMATCH);
   const container = containerSpecFrom(given.ContainerSpec);
   if (!container.ok) return container;
   const restart = restartFrom(given.RestartPolicy);
   if (!restart.ok) return restart;
   const { Limits: limits, Reservations: reservations } = given.Resources ?? {};
-  return converted({
+  return parsed({
     container: container.value,
     limits: resourcesFrom(limits),
     pidsLimit: limits?.Pids ?? 0,
@@ -92,12 +93,7 @@ function presentGroups(given: api.TaskSpec): string[] {
   return groups.filter(([, value]) => value !== undefined && value !== null).map(([name]) => name);
 }
 
-function resourcesFrom(
-  given:
-    | { NanoCPUs?: number; MemoryBytes?: number; GenericResources?: api.GenericResource[] | null }
-    | undefined
-    | null,
-): Resources {
+function resourcesFrom(given: api.ResourceRequirements['Reservations']): Resources {
   if (!given) return NO_RESOURCES;
   return {
     nanoCpus: given.NanoCPUs ?? 0,
@@ -106,12 +102,12 @@ function resourcesFrom(
   };
 }
 
-function restartFrom(given: api.RestartPolicy | undefined | null): Conversion<RestartPolicy> {
-  if (!given) return converted(DEFAULT_RESTART);
+function restartFrom(given: api.RestartPolicy | undefined | null): ParseResult<RestartPolicy> {
+  if (!given) return parsed(DEFAULT_RESTART);
   const condition: string = given.Condition || 'any';
   if (condition !== 'none' && condition !== 'on-failure' && condition !== 'any')
-    return invalid(`invalid RestartCondition: ${JSON.stringify(condition)}`);
-  return converted({
+    return unparsable(`invalid RestartCondition: ${JSON.stringify(condition)}`);
+  return parsed({
     condition,
     delay: given.Delay === undefined || given.Delay === null ? DEFAULT_RESTART.delay : fromNanos(given.Delay),
     maxAttempts: given.MaxAttempts ?? 0,
@@ -130,14 +126,14 @@ function placementFrom(given: api.Placement | undefined | null): Placement {
 }
 
 /** Simplified: a monitor period of 0 is stored as the default it stands for, so responses always show it. */
-function updateConfigFrom(given: Partial<api.UpdateConfig> | undefined | null): Conversion<UpdateConfig | null> {
-  if (!given) return converted(null);
+function updateConfigFrom(given: Partial<api.UpdateConfig> | undefined | null): ParseResult<UpdateConfig | null> {
+  if (!given) return parsed(null);
   const failureAction: string = given.FailureAction || 'pause';
   if (failureAction !== 'pause' && failureAction !== 'continue' && failureAction !== 'rollback')
-    return invalid(`unrecognized update failure action ${failureAction}`);
+    return unparsable(`unrecognized update failure action ${failureAction}`);
   const order: string = given.Order || 'stop-first';
-  if (order !== 'stop-first' && order !== 'start-first') return invalid(`unrecognized update order ${order}`);
-  return converted({
+  if (order !== 'stop-first' && order !== 'start-first') return unparsable(`unrecognized update order ${order}`);
+  return parsed({
     parallelism: given.Parallelism ?? 0,
     delay: fromNanos(given.Delay ?? 0),
     monitor: given.Monitor ? fromNanos(given.Monitor) : DEFAULT_UPDATE.monitor,
@@ -147,11 +143,11 @@ function updateConfigFrom(given: Partial<api.UpdateConfig> | undefined | null): 
   });
 }
 
-function endpointFrom(given: api.EndpointSpec | undefined | null): Conversion<EndpointSpec | null> {
-  if (!given) return converted(null);
+function endpointFrom(given: api.EndpointSpec | undefined | null): ParseResult<EndpointSpec | null> {
+  if (!given) return parsed(null);
   const mode: string = given.Mode || 'vip';
-  if (mode !== 'vip' && mode !== 'dnsrr') return invalid(`invalid resolution mode: ${JSON.stringify(mode)}`);
-  return converted({ mode, ports: (given.Ports ?? []).map(portFrom) });
+  if (mode !== 'vip' && mode !== 'dnsrr') return unparsable(`invalid resolution mode: ${JSON.stringify(mode)}`);
+  return parsed({ mode, ports: (given.Ports ?? []).map(portFrom) });
 }
 
 /** Unknown enum values fall back to the first value, as in Go's enum tables. */
@@ -166,19 +162,19 @@ function portFrom(given: api.PortConfig): PortConfig {
   };
 }
 
-function modeFrom(given: api.ServiceMode): Conversion<ServiceMode> {
+function modeFrom(given: api.ServiceMode): ParseResult<ServiceMode> {
   const { Global, Replicated, ReplicatedJob, GlobalJob } = given;
   if ([Global, Replicated, ReplicatedJob, GlobalJob].filter(Boolean).length > 1)
-    return invalid('must specify only one service mode');
-  if (Global) return converted({ kind: 'global' });
-  if (GlobalJob) return converted({ kind: 'global-job' });
+    return unparsable('must specify only one service mode');
+  if (Global) return parsed({ kind: 'global' });
+  if (GlobalJob) return parsed({ kind: 'global-job' });
   if (ReplicatedJob) {
     const maxConcurrent = ReplicatedJob.MaxConcurrent ?? 1;
-    return converted({
+    return parsed({
       kind: 'replicated-job',
       maxConcurrent,
       totalCompletions: ReplicatedJob.TotalCompletions ?? maxConcurrent,
     });
   }
-  return converted({ kind: 'replicated', replicas: Replicated?.Replicas ?? 1 });
+  return parsed({ kind: 'replicated', replicas: Replicated?.Replicas ?? 1 });
 }

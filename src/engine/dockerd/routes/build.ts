@@ -8,6 +8,7 @@
 import { type ArchiveEntry, isArchive } from '../../../lib/archive.ts';
 import { validateBehaviourLabels } from '../../../lib/behaviour/labels.ts';
 import { familiarString, parseImageReference } from '../../../lib/image-reference.ts';
+import { parseJson } from '../../../lib/parse-json.ts';
 import { hexId } from '../../kernel/ids.ts';
 import { milliseconds } from '../../kernel/time.ts';
 import type { Image, ImageStep } from '../../runtime/container.ts';
@@ -22,6 +23,7 @@ import { isTrue } from '../filters.ts';
 import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
 import { withCopied } from './copied-files.ts';
+import { emptyImage } from './image-archives.ts';
 import { absent } from './images.ts';
 import { filesAfterRun } from './run-step.ts';
 
@@ -118,11 +120,8 @@ function upToStage(instructions: readonly Instruction[], target: string): readon
 }
 
 function argumentsOf(json: string | undefined): Record<string, string> {
-  try {
-    return json ? (JSON.parse(json) as Record<string, string>) : {};
-  } catch {
-    return {}; // Invalid JSON counts as no arguments.
-  }
+  // Invalid JSON counts as no arguments.
+  return (parseJson(json ?? '') ?? {}) as Record<string, string>;
 }
 
 function writeOutput(daemon: Daemon, call: Call, text: string): void {
@@ -220,18 +219,7 @@ function basePulled(daemon: Daemon, call: Call): void {
   beginStage(daemon, call, build, image);
 }
 
-const SCRATCH: Image = {
-  id: `sha256:${'0'.repeat(64)}`,
-  tags: [],
-  isTagged: false,
-  digest: '',
-  sizeBytes: 0,
-  createdAt: 0,
-  exposed: [],
-  entrypoint: [],
-  command: [],
-  volumes: [],
-};
+const SCRATCH: Image = { ...emptyImage(), id: `sha256:${'0'.repeat(64)}` };
 
 function beginStage(daemon: Daemon, call: Call, build: Build, base: Image): void {
   const inherited = base.history ?? [

@@ -7,6 +7,7 @@ import { ARCHIVE_TYPE, type ArchiveEntry, FOLDER_BIT, isArchive, PATH_STAT_HEADE
 import { encodeBase64, utf8Bytes } from '../../../lib/base64.ts';
 import type { Container } from '../../runtime/container.ts';
 import type { ContainerFiles } from '../../runtime/container-files.ts';
+import { parentOf } from '../../runtime/container-files.ts';
 import type { Daemon } from '../daemon.ts';
 import { containerAttributes } from '../event-log.ts';
 import type { Route } from '../route.ts';
@@ -38,10 +39,6 @@ function changesOf({ files, createdAt }: Container, seen: ContainerFiles): { Pat
   }
   const changes = [...kinds].map(([Path, Kind]) => ({ Path, Kind }));
   return changes.sort((a, b) => (a.Path < b.Path ? -1 : 1));
-}
-
-function parentOf(path: string): string {
-  return path.slice(0, path.lastIndexOf('/')) || '/';
 }
 
 /** `HEAD` describes the path. `GET` returns it and everything below it as an archive. */

@@ -2,6 +2,7 @@
 
 import { isArchive } from '../../../lib/archive.ts';
 import type * as api from '../../../lib/engine-api.ts';
+import type { Given } from '../../../lib/go-types/decode.ts';
 import { containerCreateRequest, containerUpdateRequest } from '../../../lib/go-types/requests.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
 import { type Container, type ContainerConfig, isUp } from '../../runtime/container.ts';
@@ -23,6 +24,7 @@ import type { Route } from '../route.ts';
 import { withSharedNetwork } from '../shared-network.ts';
 import type { Call } from '../state.ts';
 import { findContainer } from './find-container.ts';
+import { withTag } from './images.ts';
 
 const NAME = /^\/?[a-zA-Z0-9][a-zA-Z0-9_.-]+$/;
 
@@ -95,7 +97,7 @@ export const createContainer: Route = {
 };
 
 /** `moby: daemon/daemon_unix.go verifyPlatformContainerSettings` */
-function warningsOf({ HostConfig: host = {} }: Partial<GivenContainer>): string[] {
+function warningsOf({ HostConfig: host = {} }: GivenContainer): string[] {
   const discarded = Object.entries(NOT_MODELLED)
     .filter(([field]) => isGiven((host as Record<string, unknown>)[field]))
     .map(([, what]) => `swarmscope: ${what} not modelled here. Discarded.`);
@@ -131,17 +133,13 @@ function isGiven(value: unknown): boolean {
   return Boolean(value);
 }
 
-function portWarnings(host: NonNullable<Partial<GivenContainer>['HostConfig']>): string[] {
+function portWarnings(host: NonNullable<GivenContainer['HostConfig']>): string[] {
   const publishes = host.PublishAllPorts || Object.keys(host.PortBindings ?? {}).length > 0;
   return host.NetworkMode === 'host' && publishes ? ['Published ports are discarded when using host network mode'] : [];
 }
 
 /** Implements `--publish-all`: publishes every exposed port on an ephemeral host port. */
-function withAllPorts(
-  config: ContainerConfig,
-  given: Partial<GivenContainer>,
-  exposed: readonly string[],
-): ContainerConfig {
+function withAllPorts(config: ContainerConfig, given: GivenContainer, exposed: readonly string[]): ContainerConfig {
   if (!given.HostConfig?.PublishAllPorts) return config;
   const wanted = [...new Set([...exposed, ...Object.keys(given.ExposedPorts ?? {})])].map((port) => port.split('/'));
   const free = wanted.filter(([target]) => !config.ports.some((port) => port.target === Number(target)));
@@ -152,10 +150,6 @@ function withAllPorts(
     ip: '',
   }));
   return { ...config, ports: [...config.ports, ...ports] };
-}
-
-function withTag(image: string): string {
-  return /[:@][^/]*$/.test(image) ? image : `${image}:latest`;
 }
 
 export const startContainer: Route = {
@@ -331,7 +325,7 @@ export const updateContainer: Route = {
   start(daemon, call) {
     const container = findContainer(daemon, call);
     if (!container) return;
-    const given = daemon.body<GivenUpdate>(call);
+    const given = daemon.body<Given<typeof containerUpdateRequest>>(call);
     const policy = given.RestartPolicy?.Name;
     if (policy && container.config.autoRemove)
       return daemon.refuse(call, {
@@ -363,13 +357,6 @@ export const updateContainer: Route = {
     daemon.reply(call, { Warnings: null });
   },
 };
-
-interface GivenUpdate {
-  Memory: number;
-  MemorySwap: number;
-  NanoCpus: number;
-  RestartPolicy: { Name: string; MaximumRetryCount: number };
-}
 
 /** For `docker pause` and `docker unpause`. */
 export function pauseContainer(paused: boolean): Route {

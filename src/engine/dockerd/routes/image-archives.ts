@@ -4,8 +4,10 @@
  * Simplified: an archive holds the image's metadata and the files committed from containers, but not the base image's
  * files.
  */
+
 import { ARCHIVE_TYPE, type Archive, isArchive } from '../../../lib/archive.ts';
 import { familiarString, parseImageReference } from '../../../lib/image-reference.ts';
+import { parseJson } from '../../../lib/parse-json.ts';
 import type { Image } from '../../runtime/container.ts';
 import type { FileNode } from '../../runtime/container-files.ts';
 import { hash64 } from '../../runtime/registry.ts';
@@ -91,11 +93,7 @@ export const loadImages: Route = {
 };
 
 function parsed<T>(json: string | undefined): T | null {
-  try {
-    return json === undefined ? null : (JSON.parse(json) as T);
-  } catch {
-    return null; // It is not an image archive.
-  }
+  return (parseJson(json ?? '') ?? null) as T | null;
 }
 
 /** `moby: daemon/commit.go` */
@@ -156,7 +154,7 @@ export function importImage(daemon: Daemon, call: Call): void {
   daemon.endStream(call);
 }
 
-function emptyImage(): Image {
+export function emptyImage(): Image {
   return {
     id: '',
     tags: [],

@@ -1,5 +1,6 @@
 /** `/images` and `/distribution`. `moby: daemon/server/router/image`, `daemon/server/router/distribution` */
 
+import type { Given } from '../../../lib/go-types/decode.ts';
 import { authRequest } from '../../../lib/go-types/requests.ts';
 import { familiarRepository, familiarString, parseImageReference } from '../../../lib/image-reference.ts';
 import type { Micros } from '../../../protocol/events.ts';
@@ -84,7 +85,7 @@ function findImage(daemon: Daemon, call: Call): NamedImage | undefined {
   return undefined;
 }
 
-function withTag(ref: string): string {
+export function withTag(ref: string): string {
   return /[:@][^/]*$/.test(ref) ? ref : `${ref}:latest`;
 }
 
@@ -338,7 +339,7 @@ const loginOf = ({ request }: Call): Login | null => readLogin(request.headers?.
 export const login: Route = {
   body: authRequest,
   start(daemon, call) {
-    const { username = '', password = '', serveraddress = '' } = daemon.body<LoginRequest>(call);
+    const { username = '', password = '', serveraddress = '' } = daemon.body<Given<typeof authRequest>>(call);
     if (username === '' || password === '')
       return daemon.refuse(call, {
         status: 401,
@@ -352,12 +353,6 @@ export const login: Route = {
     daemon.reply(call, { IdentityToken: '', Status: 'Login Succeeded' });
   },
 };
-
-interface LoginRequest {
-  username: string;
-  password: string;
-  serveraddress: string;
-}
 
 /** Returns the registry's digest for a name. The CLI pins services to it. */
 export const distribution: Route = {

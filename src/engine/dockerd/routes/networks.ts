@@ -4,6 +4,7 @@
  */
 
 import type * as api from '../../../lib/engine-api.ts';
+import type { Given } from '../../../lib/go-types/decode.ts';
 import {
   networkConnectRequest,
   networkCreateRequest,
@@ -15,10 +16,10 @@ import type { Filters } from '../../manager/controlapi/control-request.ts';
 import { hasLabels } from '../../manager/controlapi/list-filters.ts';
 import { GATEWAY_BRIDGE } from '../../network/local-bridges.ts';
 import type { Container, ContainerConfig, SwarmEndpoint } from '../../runtime/container.ts';
-import { sharedNetworkOf } from '../../runtime/container.ts';
+import { isUp, sharedNetworkOf } from '../../runtime/container.ts';
 import { CONNECT_TO_HOST, DISCONNECT_FROM_HOST } from '../../runtime/container-errors.ts';
 import type { Network } from '../../store/objects.ts';
-import { attachmentsOf, endpointFrom, type GivenEndpoint } from '../convert/endpoint.ts';
+import { attachmentsOf, endpointFrom } from '../convert/endpoint.ts';
 import { localNetworkJson, presentNetworkJson } from '../convert/local-network.ts';
 import { networkJson, networkSpecFrom } from '../convert/network.ts';
 import type { Daemon } from '../daemon.ts';
@@ -423,11 +424,6 @@ function pruneNext(daemon: Daemon, call: Call, wasRemoved = false): void {
 
 // ---- containers and networks
 
-interface ConnectRequest {
-  Container: string;
-  EndpointConfig?: GivenEndpoint | null;
-}
-
 /** A running container is attached to a swarm network now, any other when it starts. */
 export const connectNetwork: Route = {
   body: networkConnectRequest,
@@ -436,10 +432,10 @@ export const connectNetwork: Route = {
     if (!container) return;
     const ref = call.params.id!;
     const local = findLocal(daemon, ref);
-    const isKnown = local !== undefined || isHere(daemon, ref) || isRunning(container);
+    const isKnown = local !== undefined || isHere(daemon, ref) || isUp(container);
     const conflict = isKnown ? modeConflict(container, local?.name ?? ref) : null;
     if (conflict) return daemon.refuse(call, conflict);
-    if (!isRunning(container)) return connect(daemon, call, container, local?.name ?? ref);
+    if (!isUp(container)) return connect(daemon, call, container, local?.name ?? ref);
     const name = local?.name ?? swarmName(daemon, ref);
     if (local && isConnected(container, local.id, name))
       return refuseConnect(
@@ -474,7 +470,7 @@ export const disconnectNetwork: Route = {
     const ref = call.params.id!;
     const local = findLocal(daemon, ref);
     const name = local?.name ?? swarmName(daemon, ref);
-    if (!isRunning(container)) {
+    if (!isUp(container)) {
       if (isConnected(container, local?.id ?? ref, name)) return disconnect(daemon, call, container, name);
       const message = `container ${container.id} is not connected to the network ${ref}`;
       return refuseConnect(daemon, call, message);
@@ -492,7 +488,7 @@ function refuseConnect(daemon: Daemon, call: Call, message: string): void {
 }
 
 function containerOf(daemon: Daemon, call: Call): Container | null {
-  const ref = daemon.body<ConnectRequest>(call).Container ?? '';
+  const ref = daemon.body<Given<typeof networkConnectRequest>>(call).Container ?? '';
   const container = daemon.host.runtime.find(ref);
   if (container) return container;
   daemon.refuse(call, { status: 404, message: `No such container: ${ref}` });
@@ -519,10 +515,6 @@ function modeConflict(container: Container, name: string): Failure | null {
   };
 }
 
-function isRunning({ state }: Container): boolean {
-  return state === 'running' || state === 'paused';
-}
-
 function isConnected(container: Container, id: string, name: string): boolean {
   return attachmentsOf(container).some((one) => one.id === id || one.name === name);
 }
@@ -538,7 +530,7 @@ function isHere(daemon: Daemon, ref: string): boolean {
 }
 
 function endpointOf(daemon: Daemon, call: Call): ReturnType<typeof endpointFrom> {
-  return endpointFrom(daemon.body<ConnectRequest>(call).EndpointConfig);
+  return endpointFrom(daemon.body<Given<typeof networkConnectRequest>>(call).EndpointConfig);
 }
 
 /** Returns the networks in a container's configuration, including the default bridge. */
@@ -583,7 +575,7 @@ function change(
   }
   if (!changed.ok) return refuseConnect(daemon, call, changed.error.message);
   const type = local?.driver ?? 'overlay';
-  if (isRunning(container))
+  if (isUp(container))
     daemon.event({ type: 'network', action, id, attributes: { container: container.id, name, type } });
   daemon.reply(call, null);
 }

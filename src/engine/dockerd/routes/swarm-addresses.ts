@@ -5,6 +5,7 @@
  * Simplified: managers are reached on port 2377 whichever port they listen on, and container traffic always uses
  * `eth0`.
  */
+import { type ParseResult, parsed, unparsable } from '../../../lib/go-template/parse-result.ts';
 import { isIpv4, isPrefixedAddress, parseSubnet, withoutPrefix } from '../../../lib/subnets.ts';
 import { MANAGER_PORT, VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
 import type { Daemon } from '../daemon.ts';
@@ -20,16 +21,11 @@ const BAD_DATA_PATH_ADDRESS =
 const NO_LOCAL_ADDRESS =
   "must specify a listening address because the address to advertise is not recognized as a system address, and a system's IP address to use could not be uniquely identified";
 
-/** A resolved address, or an error. */
-export type Resolved<T = string> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly message: string };
-
 /** Resolves the manager's listen address to `ip:port`. */
-export function resolveListenAddress(given: string | undefined, daemon: Daemon): Resolved {
+export function resolveListenAddress(given: string | undefined, daemon: Daemon): ParseResult<string> {
   const [host, port] = splitPort(given || '0.0.0.0');
   const ip = resolveHost(host, daemon, BAD_LISTEN_ADDRESS);
-  return ip.ok ? ok(`${ip.value}:${port || MANAGER_PORT}`) : ip;
+  return ip.ok ? parsed(`${ip.value}:${port || MANAGER_PORT}`) : ip;
 }
 
 /** The listen address must belong to the host. Without one, the advertised address or the host's only one stands in. */
@@ -47,12 +43,16 @@ export function checkOwnAddress(listenAddress: string, advertiseAddress: string,
 }
 
 /** Resolves the advertised `ip:port`. It defaults to the machine's only address and the listen port. */
-export function resolveAdvertiseAddress(given: string | undefined, listenAddress: string, daemon: Daemon): Resolved {
+export function resolveAdvertiseAddress(
+  given: string | undefined,
+  listenAddress: string,
+  daemon: Daemon,
+): ParseResult<string> {
   const [host, port] = splitPort(given ?? '');
   const ip = given ? resolveHost(host, daemon, BAD_ADVERTISE_ADDRESS) : systemAddress(daemon);
   if (!ip.ok) return ip;
-  if (ip.value === '0.0.0.0') return { ok: false, message: BAD_ADVERTISE_ADDRESS };
-  return ok(`${ip.value}:${port || splitPort(listenAddress)[1]}`);
+  if (ip.value === '0.0.0.0') return unparsable(BAD_ADVERTISE_ADDRESS);
+  return parsed(`${ip.value}:${port || splitPort(listenAddress)[1]}`);
 }
 
 /** Lists the addresses of the host's own devices in the kernel's order, without Docker's bridges. */
@@ -64,17 +64,14 @@ function cardAddresses({ host }: Daemon): { device: string; address: string }[] 
 }
 
 /** Returns the host's address if it has only one. `moby: daemon/cluster/listen_addr_linux.go resolveSystemAddr` */
-function systemAddress(daemon: Daemon): Resolved {
+function systemAddress(daemon: Daemon): ParseResult<string> {
   const [first, second] = cardAddresses(daemon).filter(({ address }) => !/^(127|169\.254)\./.test(address));
-  if (!first || !second) return ok(daemon.host.address);
+  if (!first || !second) return parsed(daemon.host.address);
   const where =
     first.device === second.device
       ? `interface ${first.device} (${first.address} and ${second.address})`
       : `different interfaces (${first.address} on ${first.device} and ${second.address} on ${second.device})`;
-  return {
-    ok: false,
-    message: `could not choose an IP address to advertise since this system has multiple addresses on ${where}`,
-  };
+  return unparsable(`could not choose an IP address to advertise since this system has multiple addresses on ${where}`);
 }
 
 /** Checks that container traffic can use this address. */
@@ -85,70 +82,59 @@ export function checkDataPathAddress(given: string | undefined, daemon: Daemon):
   return ip.value === '0.0.0.0' ? BAD_DATA_PATH_ADDRESS : null;
 }
 
-export function resolveDataPathPort(given: number | undefined): Resolved<number> {
-  if (!given) return ok(VXLAN_PORT);
-  if (given >= 1024 && given <= 49_151) return ok(given);
-  return { ok: false, message: `Datapath port number is not in valid range (1024-49151) : ${given}` };
+export function resolveDataPathPort(given: number | undefined): ParseResult<number> {
+  if (!given) return parsed(VXLAN_PORT);
+  if (given >= 1024 && given <= 49_151) return parsed(given);
+  return unparsable(`Datapath port number is not in valid range (1024-49151) : ${given}`);
 }
 
 /** Resolves the prefix length of the subnets allocated from the pools. */
 export function resolveSubnetSize(
   pools: readonly string[] | null | undefined,
   size: number | undefined,
-): Resolved<number> {
+): ParseResult<number> {
   const bits = size || SUBNET_SIZE;
   // An empty list is checked too, because the CLI always sends one.
-  if (!pools) return ok(bits);
-  if (bits > 29) return { ok: false, message: `subnet size is out of range: ${bits}` };
+  if (!pools) return parsed(bits);
+  if (bits > 29) return unparsable(`subnet size is out of range: ${bits}`);
   for (const pool of pools) {
-    if (!isPrefixedAddress(pool)) return { ok: false, message: `invalid CIDR address: ${pool}` };
+    if (!isPrefixedAddress(pool)) return unparsable(`invalid CIDR address: ${pool}`);
     if (parseSubnet(pool).bits > bits)
-      return {
-        ok: false,
-        message: `invalid CIDR: ${JSON.stringify(pool)}. Subnet size is too small for pool: ${bits}`,
-      };
+      return unparsable(`invalid CIDR: ${JSON.stringify(pool)}. Subnet size is too small for pool: ${bits}`);
   }
-  return ok(bits);
+  return parsed(bits);
 }
 
 /**
  * Resolves a manager's `HOST[:PORT]` to `ip:port`.
  * Simplified: a name is resolved once, and an unknown one fails at once. Docker looks it up again at each attempt.
  */
-export function resolveManagerAddress(given: string, daemon: Daemon): Resolved {
+export function resolveManagerAddress(given: string, daemon: Daemon): ParseResult<string> {
   const [host, port] = splitPort(given);
   const ip = /^[a-z\d][\w.-]*$/i.test(host) && !isIpv4(host) ? daemon.host.lookUp(host) : host;
-  if (ip !== null) return ok(`${ip}:${port || MANAGER_PORT}`);
+  if (ip !== null) return parsed(`${ip}:${port || MANAGER_PORT}`);
   const nameserver = daemon.host.address.replace(/\d+$/, '1');
-  return {
-    ok: false,
-    message: `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial tcp: lookup ${host} on ${nameserver}:53: no such host"`,
-  };
+  return unparsable(
+    `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial tcp: lookup ${host} on ${nameserver}:53: no such host"`,
+  );
 }
 
 /** Resolves an interface name or IP address. Anything else gets the error `invalid`. */
-function resolveHost(host: string, daemon: Daemon, invalid: string): Resolved {
-  if (host === 'lo') return ok('127.0.0.1');
+function resolveHost(host: string, daemon: Daemon, invalid: string): ParseResult<string> {
+  if (host === 'lo') return parsed('127.0.0.1');
   const [first, second] = cardAddresses(daemon).filter(({ device }) => device === host);
   if (first && second)
-    return {
-      ok: false,
-      message: `interface ${host} has more than one IPv4 address (${first.address} and ${second.address})`,
-    };
-  if (first) return ok(first.address);
+    return unparsable(`interface ${host} has more than one IPv4 address (${first.address} and ${second.address})`);
+  if (first) return parsed(first.address);
   for (const { name, options, gateway } of daemon.state.disk.networks) {
     const bridge = options['com.docker.network.bridge.name'];
-    if (gateway && (host === bridge || (host === 'docker0' && name === 'bridge'))) return ok(gateway);
+    if (gateway && (host === bridge || (host === 'docker0' && name === 'bridge'))) return parsed(gateway);
   }
-  return isIpv4(host) ? ok(host) : { ok: false, message: invalid };
+  return isIpv4(host) ? parsed(host) : unparsable(invalid);
 }
 
 /** Splits host and port. A missing port is 0. */
 function splitPort(address: string): [string, number] {
   const at = address.lastIndexOf(':');
   return at < 0 ? [address, 0] : [address.slice(0, at), Number(address.slice(at + 1)) || 0];
-}
-
-function ok<T>(value: T): Resolved<T> {
-  return { ok: true, value };
 }

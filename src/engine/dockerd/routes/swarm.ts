@@ -1,6 +1,7 @@
 /** `/swarm`. `moby: daemon/cluster/swarm.go` */
 
 import type * as api from '../../../lib/engine-api.ts';
+import { type ParseResult, parsed, unparsable } from '../../../lib/go-template/parse-result.ts';
 import { initRequest, joinRequest, unlockRequest } from '../../../lib/go-types/requests.ts';
 import { swarmSpec } from '../../../lib/go-types/swarm.ts';
 import { LIVE_RESTORE_CONFLICT } from '../../../protocol/faults.ts';
@@ -19,7 +20,6 @@ import type { Call } from '../state.ts';
 import {
   checkDataPathAddress,
   checkOwnAddress,
-  type Resolved,
   resolveAdvertiseAddress,
   resolveDataPathPort,
   resolveListenAddress,
@@ -72,37 +72,34 @@ export const initSwarm: Route = {
 };
 
 /** Resolves the request's addresses, or returns the first error in the order that Docker checks. */
-function readInit(body: Partial<api.SwarmInitRequest>, daemon: Daemon): Resolved<SwarmInit> {
+function readInit(body: Partial<api.SwarmInitRequest>, daemon: Daemon): ParseResult<SwarmInit> {
   const name = body.Spec?.Name;
-  if (name && name !== 'default') return { ok: false, message: 'swarm spec must be named "default"' };
+  if (name && name !== 'default') return unparsable('swarm spec must be named "default"');
   const listen = resolveListenAddress(body.ListenAddr, daemon);
   if (!listen.ok) return listen;
   const advertise = resolveAdvertiseAddress(body.AdvertiseAddr, listen.value, daemon);
   if (!advertise.ok) return advertise;
   const wrongPath = checkDataPathAddress(body.DataPathAddr, daemon);
-  if (wrongPath !== null) return { ok: false, message: wrongPath };
+  if (wrongPath !== null) return unparsable(wrongPath);
   const subnetSize = resolveSubnetSize(body.DefaultAddrPool, body.SubnetSize);
   if (!subnetSize.ok) return subnetSize;
   const dataPathPort = resolveDataPathPort(body.DataPathPort);
   if (!dataPathPort.ok) return dataPathPort;
   if (!AVAILABILITIES.includes(availability(body.Availability)))
-    return { ok: false, message: `invalid Availability: ${JSON.stringify(body.Availability)}` };
+    return unparsable(`invalid Availability: ${JSON.stringify(body.Availability)}`);
   const foreign = checkOwnAddress(listen.value, advertise.value, daemon);
-  if (foreign !== null) return { ok: false, message: foreign };
+  if (foreign !== null) return unparsable(foreign);
   const spec = mergeSwarmSpec(body.Spec ?? {});
-  return {
-    ok: true,
-    value: {
-      listenAddress: listen.value,
-      advertiseAddress: advertise.value,
-      dataPathPort: dataPathPort.value,
-      forceNewCluster: body.ForceNewCluster ?? false,
-      spec: { ...spec, autoLock: spec.autoLock || (body.AutoLockManagers ?? false) },
-      availability: availability(body.Availability),
-      defaultAddressPool: [...(body.DefaultAddrPool ?? [BUILT_IN_POOL])],
-      subnetSize: subnetSize.value,
-    },
-  };
+  return parsed({
+    listenAddress: listen.value,
+    advertiseAddress: advertise.value,
+    dataPathPort: dataPathPort.value,
+    forceNewCluster: body.ForceNewCluster ?? false,
+    spec: { ...spec, autoLock: spec.autoLock || (body.AutoLockManagers ?? false) },
+    availability: availability(body.Availability),
+    defaultAddressPool: [...(body.DefaultAddrPool ?? [BUILT_IN_POOL])],
+    subnetSize: subnetSize.value,
+  });
 }
 
 export const joinSwarm: Route = {
@@ -117,34 +114,31 @@ export const joinSwarm: Route = {
   stages: { joined: (daemon, call) => daemon.reply(call, null) },
 };
 
-function readJoin(body: Partial<api.SwarmJoinRequest>, daemon: Daemon): Resolved<SwarmJoin> {
+function readJoin(body: Partial<api.SwarmJoinRequest>, daemon: Daemon): ParseResult<SwarmJoin> {
   const remotes = body.RemoteAddrs ?? [];
-  if (remotes.length === 0) return { ok: false, message: 'at least 1 RemoteAddr is required to join' };
+  if (remotes.length === 0) return unparsable('at least 1 RemoteAddr is required to join');
   const listen = resolveListenAddress(body.ListenAddr, daemon);
   if (!listen.ok) return listen;
   const wrongPath = checkDataPathAddress(body.DataPathAddr, daemon);
-  if (wrongPath !== null) return { ok: false, message: wrongPath };
+  if (wrongPath !== null) return unparsable(wrongPath);
   const token = body.JoinToken ?? '';
   // A missing token is left for the managers to reject.
-  if (token !== '' && !JOIN_TOKEN.test(token)) return { ok: false, message: 'invalid join token' };
+  if (token !== '' && !JOIN_TOKEN.test(token)) return unparsable('invalid join token');
   if (!AVAILABILITIES.includes(availability(body.Availability)))
-    return { ok: false, message: `invalid Availability: ${JSON.stringify(body.Availability)}` };
+    return unparsable(`invalid Availability: ${JSON.stringify(body.Availability)}`);
   // An unusable address is not an error, because the managers see the node's source address.
   const advertise = resolveAdvertiseAddress(body.AdvertiseAddr, listen.value, daemon);
   const own = resolveAdvertiseAddress(daemon.host.address, listen.value, daemon);
   // As in Docker, only the first address is tried.
   const manager = resolveManagerAddress(remotes[0]!, daemon);
   if (!manager.ok) return manager;
-  return {
-    ok: true,
-    value: {
-      listenAddress: listen.value,
-      advertiseAddress: advertise.ok ? advertise.value : own.ok ? own.value : '',
-      remoteAddresses: [manager.value],
-      token,
-      availability: availability(body.Availability),
-    },
-  };
+  return parsed({
+    listenAddress: listen.value,
+    advertiseAddress: advertise.ok ? advertise.value : own.ok ? own.value : '',
+    remoteAddresses: [manager.value],
+    token,
+    availability: availability(body.Availability),
+  });
 }
 
 export const leaveSwarm: Route = {

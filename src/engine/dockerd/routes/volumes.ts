@@ -1,5 +1,6 @@
 /** `/volumes`. `moby: daemon/server/router/volume`, `volume/service` */
 
+import type { Given } from '../../../lib/go-types/decode.ts';
 import { volumeCreateRequest } from '../../../lib/go-types/requests.ts';
 import { hexId } from '../../kernel/ids.ts';
 import { hasLabels } from '../../manager/controlapi/list-filters.ts';
@@ -47,12 +48,7 @@ export const inspectVolume: Route = {
 export const createVolume: Route = {
   body: volumeCreateRequest,
   start(daemon, call) {
-    const body = daemon.body<{
-      Name: string;
-      Driver: string;
-      DriverOpts: Record<string, string>;
-      Labels: Record<string, string>;
-    }>(call);
+    const body = daemon.body<Given<typeof volumeCreateRequest>>(call);
     const name = body.Name || hexId(daemon.host.random('ids'));
     const driver = body.Driver || 'local';
     if (!volumeDrivers(daemon.host.provisions).includes(driver))
