@@ -53,7 +53,8 @@ export function calendarOf(unixMs: number): Calendar {
   let year = 1970 + Math.floor(days / 365.2425);
   if (daysBefore(year + 1, 0) <= days) year++;
   if (daysBefore(year, 0) > days) year--;
-  let month = 11;
+  // The daemon dates every task, so the search starts close. Dividing by 29 never gives too early a month.
+  let month = Math.min(11, Math.floor((days - daysBefore(year, 0)) / 29));
   while (daysBefore(year, month) > days) month--;
   return {
     unixMs,
