@@ -51,7 +51,10 @@ export function harmOf(entries: readonly Entry[], now: Micros): number {
   const counts = ({ traits, cause, since, severity }: Entry): boolean =>
     !isEntry(cause) ||
     (severity === 'problem' && (!traits.isFleeting || cause.traits.failure === null || now - since.at >= LASTING_FROM));
-  return entries.filter(counts).reduce((worst, { traits }) => Math.max(worst, HARMS.indexOf(traits.harm)), 0);
+  // A service's own calls that fail for no known reason come and go with its tasks, whose trouble is told first.
+  const levelOf = ({ code, cause, figures, traits }: Entry): number =>
+    HARMS.indexOf(code === 'requests-failing' && !cause && figures.from ? 'latent' : traits.harm);
+  return entries.filter(counts).reduce((worst, entry) => Math.max(worst, levelOf(entry)), 0);
 }
 
 /** Each root cause is followed by its effects. The root with the worst severity comes first, then the most harmful, then the newest. */

@@ -76,14 +76,11 @@ function holds(story: Outline & Ended, { now, history, isWatched }: Situation, f
   if (story.outcome.is === 'quorum') return true;
   if (found.standstill) return false;
   const own = findingsOf(story, found);
-  const problems = found.all.filter(
-    ({ severity, traits }) => severity === 'problem' && traits.harm !== 'worked-around',
+  const others = found.all.filter(
+    (entry) => entry.severity === 'problem' && entry.traits.harm !== 'worked-around' && !own.includes(entry),
   );
-  const others = problems.filter((entry) => !own.includes(entry));
   if (story.stuck?.finding.severity === 'problem')
     return age < OUTRANKS_PROBLEMS_FOR || harmOf(own, now) >= harmOf(others, now);
-  // The story has not ended well while requests fail because of it.
-  if (problems.some((entry) => entry.traits.harm === 'requests' && own.includes(entry))) return false;
   if (others.length === 0) return true;
   // The end of the task may have paused its service's update.
   const hasPaused = ({ code, since }: Entry): boolean => code === 'update-paused' && since.at >= story.trigger.at;

@@ -25,7 +25,7 @@ export function chooseCaption(story: StoryView | null, findings: readonly Findin
   }
   if (story?.phase.is === 'recap') {
     const { blockedBy } = story.phase;
-    const blocker = findings.find(({ id }) => id === blockedBy);
+    const blocker = findings.find(({ id }) => id === blockedBy) ?? failingRequestsOf(story, findings);
     if (blocker) return { is: 'finding', finding: blocker, story };
     const note = notes.find(
       (one) => one.since >= story.startedAt && TRAITS[one.code].told !== 'by-recap' && !isBesideThePoint(one, story),
@@ -38,6 +38,15 @@ export function chooseCaption(story: StoryView | null, findings: readonly Findin
     findings.find(({ severity }) => severity !== 'note') ??
     notes[0];
   return finding ? { is: 'finding', finding, story: null } : { is: 'healthy' };
+}
+
+/** A story has not ended well while requests fail because of it. Only a lost quorum does more harm. */
+function failingRequestsOf(story: StoryView, findings: readonly Finding[]): Finding | undefined {
+  if (story.steps.includes('quorum-lost')) return undefined;
+  return findings.find(
+    ({ id, code, severity }) =>
+      severity === 'problem' && TRAITS[code].harm === 'requests' && story.findings.includes(id),
+  );
 }
 
 /** A note shortens the recap, which must not lose the tasks that have moved. */

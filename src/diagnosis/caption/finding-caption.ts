@@ -30,8 +30,12 @@ function hintFor({ code, subject }: Finding, findings: readonly Finding[]): Find
 
 function failingText(effects: readonly Finding[]): string {
   // Requests to a service that no longer exists have their caller as the subject.
-  const names = effects.flatMap(({ code, subject, figures }) =>
-    code !== 'requests-failing' ? [] : figures.from === subject.name ? figures.target : subject.name,
+  const names = effects.flatMap(({ code, severity, subject, figures }) =>
+    code !== 'requests-failing' || severity !== 'problem'
+      ? []
+      : figures.from === subject.name
+        ? figures.target
+        : subject.name,
   );
   const services = listOf([...new Set(names)]);
   return services && t`Requests to ${services} are failing as a result.`;

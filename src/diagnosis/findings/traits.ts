@@ -20,8 +20,9 @@ export interface Traits {
   /**
    * When the caption mentions it, if it is a note.
    * - `as-answer`: it explains the latest command's error, and comes before all else.
-   * - `as-cause`: if tasks of its service fail, it is the likeliest reason. Otherwise it is told beside the recap.
+   * - `as-cause`: if tasks of its service fail, it is the likeliest reason. Otherwise it takes the recap's place.
    * - `at-once`: it explains the story's delay or its failed requests, so it cannot wait for the recap.
+   * - `beside-recap`: its symptom follows the recap's headline.
    * - `by-recap`: every recap that leads to it says so itself.
    */
   told: 'as-answer' | 'as-cause' | 'at-once' | 'beside-recap' | 'by-recap';

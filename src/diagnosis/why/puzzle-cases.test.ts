@@ -26,7 +26,7 @@ describe('Why', () => {
     ['--mount type=bind,src=/srv/books,dst=/b nginx', /node1 had no \/srv\/books.*Provide it on every node/],
     ['--limit-memory 16M -e MYSQL_ROOT_PASSWORD=x mysql', /limit is 16 MiB.*--limit-memory/],
     ['--limit-memory 16M debian tail /dev/zero', /more and more memory.*only delays/],
-    ['arm64v8/nginx', /stays Pending.*unsupported platform.*image or tag for their platform/],
+    ['arm64v8/nginx', /stays Pending.*another platform.*image or tag for their platform/],
     ['--no-resolve-image arm64v8/nginx', /linux\/arm64.*x86_64.*node.platform.arch/],
     ['acme/private-shop', /requires a login.*--with-registry-auth/],
   ])('gives the cause and remedy for a service with %s', async (rest, answer) => {

@@ -96,7 +96,7 @@ describe('a node that is marked Down', () => {
       'The swarm has recovered from losing n2. The lost tasks run again, as new containers.',
     );
     expect(swarm.snapshot().story?.steps).toEqual(['down', 'rescheduled']);
-    expect(captionAfter(16)).toMatch(/^n2 is marked Down\. Its heartbeats stopped reaching the leader\.$/);
+    expect(captionAfter(16)).toMatch(/^n2 is marked Down\. The swarm has recovered/);
     expect(captionOf(history.at(2_000_000))).toBe(DOWN);
   });
 
@@ -253,7 +253,7 @@ it('tells no story about an outage of the connection, but finds what has happene
   putNode('n2', 'down');
   putService({ tag: 'v2', status: { State: 'updating', StartedAt: timeAt() } });
   swarm.setStale(null);
-  expect(captionAfter(1)).toMatch(/^n2 is marked Down\./);
+  expect(captionAfter(1)).toBe('web is being updated.');
   const { story, findings } = swarm.snapshot();
   expect(story).toBeNull();
   expect(findings.map(({ code }) => code)).toContain('update-running');

@@ -60,5 +60,9 @@ export function writeSetting(name: string, value: string): boolean {
 }
 
 export function onSettingFromOtherTab(name: string, listener: (value: string | null) => void): void {
-  globalThis.addEventListener?.('storage', ({ key, newValue }) => key === name && listener(newValue));
+  globalThis.addEventListener?.(
+    'storage',
+    ({ key, newValue = null }: Event & { key?: string | null; newValue?: string | null }) =>
+      key === name && listener(newValue),
+  );
 }

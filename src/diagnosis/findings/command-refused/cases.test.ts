@@ -208,6 +208,6 @@ testSentences([
   ...['service rm web wbe', 'service scale -d web=3 wbe=2'].map((command) => ({
     name: `docker ${command} fails in part`,
     moves: [docker(command), 'wait 1'],
-    says: /wbe was not found.* At least one of its changes was accepted\./,
+    says: /no service named wbe\. At least one of its changes was accepted\./,
   })),
 ]);

@@ -1,3 +1,4 @@
+/** A host's disk has no space left. */
 import { hasFailedOnDisk } from '../../facts/history/node-history.ts';
 import { faultRule } from '../rule.ts';
 

@@ -4,7 +4,7 @@ export const traits: Traits = {
   isDated: false,
   harm: 'latent',
   isFleeting: false,
-  told: 'beside-recap',
+  told: 'at-once',
   outage: null,
   aspect: null,
   failure: null,

@@ -30,7 +30,7 @@ testSentences([
   ...['!link-clog node1 node2', '!link-quality node1 node2 delayMs=4000'].map((fault) => ({
     name: `requests time out after ${fault}`,
     moves: [fault, 'wait 20'],
-    says: /Requests to web have failed as a result/,
+    says: /Requests to web are failing as a result/,
     never: /cause is unknown|did not respond/,
   })),
 ]);

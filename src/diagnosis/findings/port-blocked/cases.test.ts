@@ -48,7 +48,7 @@ testSentences([
   {
     name: 'a firewall rejects a published port',
     moves: ['node5: sudo iptables -I DOCKER-USER -p tcp --dport 80 -j REJECT', 'wait 30'],
-    says: /^A firewall on node5 blocks port 80\/tcp\..*Requests to web have failed as a result/,
+    says: /^A firewall on node5 blocks port 80\/tcp\..*Requests to web are failing as a result/,
     never: /cause is unknown/,
   },
 ]);

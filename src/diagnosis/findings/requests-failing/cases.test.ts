@@ -96,7 +96,7 @@ testSentences([
       'wait 40',
     ],
     says: /port 80 fail\. They arrive at port 8080 of a task, whose program listens on port 80\./,
-    never: /Requests to web have failed as a result/,
+    never: /Requests to web are failing as a result/,
   },
   {
     name: 'a task is paused in a service whose program listens nowhere',

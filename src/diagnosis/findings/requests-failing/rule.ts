@@ -197,8 +197,9 @@ function isUnexplained(
 }
 
 /** Requests that were on their way to a node fail for a while after it has been marked Down. */
-function severityOf(cause: Entry | null | undefined, { now }: Situation): Severity {
-  const isPassing =
-    cause?.severity === 'progress' || (cause?.code === 'node-down' && now - cause.since.at < 2 * RECENT);
+function severityOf(cause: Entry | null | undefined, { now, history }: Situation): Severity {
+  const down =
+    cause?.traits.harm === 'worked-around' && latest([cause.since, history.nodes.nodes.get(cause.subject.id)?.down]);
+  const isPassing = cause?.severity === 'progress' || (down && now - down.at < 2 * RECENT);
   return isPassing ? 'progress' : 'problem';
 }

@@ -94,7 +94,7 @@ testSentences([
   },
   {
     name: 'workers that one fault has silenced share a recap',
-    moves: [docker('node demote node2 node3'), 'wait 5', '!cable-cut node1', 'wait 30'],
+    moves: ['clients 0', docker('node demote node2 node3'), 'wait 5', '!cable-cut node1', 'wait 30'],
     says: /^The swarm carries on without (node\d, ){2}node\d and node\d/,
   },
   {
@@ -275,6 +275,6 @@ testSentences([
       'wait 15',
     ],
     says: /node5 is (marked Down|drained)/,
-    never: /has recovered|tasks run again|replacement tasks run/,
+    never: /recovered from|tasks run again|replacement tasks run/,
   })),
 ]);

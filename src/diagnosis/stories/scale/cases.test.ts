@@ -70,7 +70,8 @@ testSentences([
   {
     name: 'a service is scaled to 0 while a disconnected node runs its task',
     moves: ['!cable-cut node4', 'wait 20', docker('service scale -d web=0'), 'wait 5'],
-    says: /web was scaled from 6 to 0 replicas/,
+    says: /^web is scaled to 0 replicas/,
+    phase: { outcome: { services: [{ from: 6, to: 0 }] } },
     never: /runs no tasks/,
   },
   {

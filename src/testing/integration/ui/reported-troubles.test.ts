@@ -151,7 +151,7 @@ describe('a stop', () => {
     );
     expect(reader.transcript).not.toContain('grace period');
     await reader.play('node1: docker service update -d --force box', 'wait 8');
-    expect(reader.caption).toMatch(/^Updating box.*box\.1 on node\d has not exited on SIGTERM.*20 s/);
+    expect(reader.caption).toMatch(/^box\.1 on node\d has not exited on SIGTERM.*20 s/);
   });
 });
 
@@ -272,9 +272,11 @@ describe('a command that hangs', () => {
     expect(reader.caption).toContain('node3 knew of no leader,');
   });
 
-  it('is mentioned with the crash loop that it waits for', async () => {
+  it('is listed under the crash loop that it waits for', async () => {
     const reader = await play('node1: docker service create -q --name db postgres &', 'wait 12');
-    expect(reader.caption).toMatch(/^db\.1 keeps exiting.*docker service create is still waiting for the tasks of db/);
+    expect(reader.caption).toMatch(/^db\.1 keeps exiting/);
+    const [loop, wait] = reader.verdict.findings;
+    expect(wait).toMatchObject({ code: 'command-waiting', cause: { finding: loop.id } });
   });
 
   it('is not one that follows logs or is merely slow', async () => {

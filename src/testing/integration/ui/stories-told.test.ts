@@ -80,7 +80,7 @@ test.each([
   {
     name: 'a closed VXLAN port',
     moves: ['!port-close node4 4789/udp', 'wait 20', '!port-open node4 4789/udp', 'wait 5'],
-    told: [/4789\/udp.* Requests to web have failed as a result/, /^A swarm of 5 nodes runs/],
+    told: [/4789\/udp.* Requests to web are failing as a result/, /^A swarm of 5 nodes runs/],
   },
   {
     name: 'a partition whose healing unseats the leader',
@@ -292,7 +292,7 @@ test.each([
   {
     name: 'a node that is Down, named once',
     moves: ['!power-off node4', 'wait 40', docker('node update --label-add a=b node5'), 'wait 1'],
-    told: [/^node4 is marked Down\. It is powered off\.$/],
+    told: [/^node4 is marked Down\. The swarm has recovered/],
   },
   {
     name: 'a split brain that heals',

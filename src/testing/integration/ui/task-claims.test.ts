@@ -100,7 +100,7 @@ test('a host port that Docker chose is shown on its node, its task and its servi
     expect(nodeRows(snapshot, 1)['Host ports']).toEqual([`${port}→80/tcp (edge)`]);
     expect(nodeRows(snapshot, 1)).not.toHaveProperty('Reserved CPUs');
   }
-  expect(publishedUrls(swarm.world.snapshot())).toMatchObject([{ url: { host: 'node2', port: Number(port) } }]);
+  expect(publishedUrls(swarm.world.snapshot())).toMatchObject([{ address: `http://node2:${port}/` }]);
   swarm.powerOff('node2');
   await swarm.wait(1);
   expect(nodeRows(swarm.world.snapshot(), 1)).not.toHaveProperty('Host ports');

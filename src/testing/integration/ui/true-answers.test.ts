@@ -47,7 +47,7 @@ describe('a task', () => {
     );
     for (const { id, serviceName, state } of snapshot.tasks)
       if (serviceName === 'api' && state === 'running')
-        expect(await why(`task:${id}`, / on node/)).toContain('→ nginx');
+        expect(await why(`task:${id}`, / on node/)).toContain('to nginx');
   });
 
   test('that shares a pull with another has its own placement', async () => {
@@ -496,7 +496,7 @@ describe('a chain of causes', () => {
   });
 
   test.each<[string, string[], string]>([
-    ['the spec', [service('update -d --image ngnix web'), 'wait 6', '!power-off node4'], 'nginx:1.26 → ngnix'],
+    ['the spec', [service('update -d --image ngnix web'), 'wait 6', '!power-off node4'], 'nginx:1.26 to ngnix'],
     ['the full disk', ['!power-off node4', '!disk-full node5', service('scale -d web=10')], 'You filled the disk'],
   ])('names %s for which the replacement of a lost task is rejected', async (_, moves, cause) => {
     const { why, snapshot } = await play(...moves, 'wait 25');
@@ -599,7 +599,7 @@ describe('an answer names the moves without which it would be different', () => 
     {
       moves: ['!power-off node3', 'wait 15', service('scale -d web=0'), 'wait 30', '!power-on node3', 'wait 3'],
       question: /refuse requests/,
-      says: /replicas: 6 → 0/,
+      says: /replicas 6 to 0/,
       never: /powered/,
     },
     {
@@ -635,7 +635,7 @@ describe('an answer names the moves without which it would be different', () => 
     const { why, snapshot } = await playOn('voting-app', ...moves);
     const { id } = snapshot.services.find(({ name }) => name === 'result');
     const answer = await why(`service:${id}`, /requests fail/);
-    expect(answer).toContain('→ alpine');
+    expect(answer).toContain('to alpine');
     expect(answer).not.toContain('disconnected');
   });
 
@@ -674,7 +674,7 @@ describe('an answer names the moves without which it would be different', () => 
 });
 
 test.each([
-  [80, /replicas: 6 → 0/],
+  [80, /replicas 6 to 0/],
   [9999, /The request failed/],
 ])('a request to the closed port %i is not blamed on another service', async (port, says) => {
   const { snapshot, events, chainOf } = await play(

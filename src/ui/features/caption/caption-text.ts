@@ -2,6 +2,7 @@
 
 import type { CaptionChoice } from '../../../diagnosis/caption/caption-choice.ts';
 import { describeFinding } from '../../../diagnosis/caption/finding-caption.ts';
+import { TRAITS } from '../../../diagnosis/findings/finding-traits.ts';
 import { describePhase, describeRecap } from '../../../diagnosis/stories/story-words.ts';
 import type { CaptionText } from '../../../diagnosis/words/wording.ts';
 import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
@@ -27,6 +28,7 @@ export function describeChoice(
   const text = describeStory(choice.story, reader);
   if (!choice.note) return text;
   const note = describeFinding(choice.note, findings);
+  if (TRAITS[choice.note.code].told !== 'beside-recap') return note;
   return { ...note, lead: text.lead, rest: note.lead };
 }
 

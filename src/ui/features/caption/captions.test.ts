@@ -28,7 +28,7 @@ describe('at rest', () => {
     const workers = Array.from({ length: 195 }, (_, n) => ({ ...healthy.nodes[4], machine: `node${n + 6}` }));
     const large = { ...healthy, nodes: [...healthy.nodes, ...workers] };
     expect(describeCluster(large, 'cluster', true).rest).toMatch(
-      /^To kill a worker, run docker-machine kill node200\./,
+      /^To kill a worker, run `docker-machine kill node200`\./,
     );
     expect(describeCluster(large, 'cluster', false).rest).toBe('');
   });
@@ -38,7 +38,7 @@ describe('at rest', () => {
       'cluster',
       'A swarm of 5 nodes runs the web service. The leader keeps 6 tasks (containers) running, but what happens when it fails?',
     ],
-    ['raft', /^node1 is the leader in term 2\. .* 2 of the 3 managers .* tolerates one manager failure\.$/],
+    ['raft', /^node1 is the leader in term 2\. .* 2 of the 3 managers.* tolerates one manager failure\.$/],
     ['network', /^Every node accepts port 80\./],
     ['orchestration', /^6 tasks are running, and none is pending\./],
     ['application', /^The application has one service\./],
