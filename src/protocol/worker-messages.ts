@@ -99,77 +99,135 @@ export interface RunResult {
   truncated: boolean;
 }
 
-/** Requests that get an answer with the same `id`. */
-export type PageCall =
+/** The requests that get an answer with the same `id`, each with its fields and those of its answer. */
+interface Calls {
   /** `paused` starts the simulation with time paused. `clients` sends client traffic to published ports. */
-  | { call: 'load'; start: Start | string; paused?: boolean; clients?: boolean }
-  | { call: 'button'; request: ButtonRequest }
+  load(call: { start: Start | string; paused?: boolean; clients?: boolean }): { now: Micros };
+  /** `eventCount`: a snapshot with this many events shows the outcome. */
+  button(call: { request: ButtonRequest }): { result: ButtonResult; eventCount: number };
   /** `timeout` is in virtual seconds. */
-  | { call: 'run'; host: string; command: string; columns?: number; timeout?: number }
-  | { call: 'request'; host: string; request: ApiRequest }
-  | { call: 'fault'; fault: Fault }
-  /** A request of the page's browser window. `channel` identifies the connection in later messages. */
-  | { call: 'browse'; channel: number; connect: ConnectCall }
-  | { call: 'load-start'; order: LoadOrder }
-  | { call: 'load-stop'; id: number }
-  /** A question about a file that is open in an editor. */
-  | { call: 'editor'; editor: number; question: EditorQuestion }
-  | { call: 'snapshot' }
+  run(call: { host: string; command: string; columns?: number; timeout?: number }): { result: RunResult };
+  request(call: { host: string; request: ApiRequest }): { response: ApiResponse };
+  fault(call: { fault: Fault }): { result: FaultResult };
+  /**
+   * A request of the page's browser window. `channel` identifies the connection in later messages. The result is null
+   * if the page cancelled the request first.
+   */
+  browse(call: { channel: number; connect: ConnectCall }): { result: CallResult | null };
+  'load-start'(call: { order: LoadOrder }): { id: number };
+  'load-stop'(call: { id: number }): void;
+  /** A question about a file that is open in an editor. The answer is null if the editor has been closed meanwhile. */
+  editor(call: { editor: number; question: EditorQuestion }): { answer: EditorAnswer | null };
+  snapshot(): { snapshot: Snapshot };
   /** The settings of the shown simulation. */
-  | { call: 'inventory' }
+  inventory(): { inventory: Inventory };
   /** The time and event count of the snapshot, without its rows. */
-  | { call: 'moment' }
-  | { call: 'advance'; seconds: number }
+  moment(): Pick<Snapshot, 'now' | 'eventCount'>;
+  advance(call: { seconds: number }): { result: AdvanceResult };
   /** Advances until a stop condition holds or is met, for at most `seconds`. */
-  | { call: 'wait-for'; condition: string; seconds: number }
-  | { call: 'step' }
+  'wait-for'(call: { condition: string; seconds: number }): { isMet: boolean };
+  step(): { event: TraceEvent | null };
   /** Seeks to a target and pauses there. `startsOver` also begins a branch there, without announcing it. */
-  | { call: 'look'; target: LookTarget; startsOver?: boolean }
-  | { call: 'branch'; id: number }
+  look(call: { target: LookTarget; startsOver?: boolean }): { at: Micros };
+  branch(call: { id: number }): void;
   /** Starts a comparison with a shared clock. The other side is shown through a port of its own (`beside`). */
-  | { call: 'compare'; with: CompareWith }
-  | { call: 'compare-end' }
+  compare(call: { with: CompareWith }): void;
+  'compare-end'(): void;
   /** Commands, faults and load are sent to both sides from now on, or to one only. */
-  | { call: 'compare-both'; on: boolean }
+  'compare-both'(call: { on: boolean }): void;
   /** Replaces the breakpoints (`worker/playback/stop-conditions.ts`). */
-  | { call: 'stop-at'; conditions: string[] }
-  | { call: 'events'; from?: EventId; limit?: number; object?: string }
+  'stop-at'(call: { conditions: string[] }): void;
+  events(call: { from?: EventId; limit?: number; object?: string }): { events: TraceEvent[] };
   /** Finds why a task is not on a node and what would bring it there, using copies of the shown simulation. */
-  | { call: 'make-fit'; task: string; machine: string }
-  /** Runs the failure test on copies of the shown simulation. Time stands still meanwhile. */
-  | { call: 'failure-test' }
+  'make-fit'(call: { task: string; machine: string }): { fit: Fit | null };
+  /**
+   * Runs the failure test on copies of the shown simulation. Time stands still meanwhile. The report is null if the
+   * test was cancelled.
+   */
+  'failure-test'(): { report: FailureReport | null };
   /** Tries one of a lesson's checks on a copy of the shown simulation. */
-  | { call: 'try'; check: object }
+  try(call: { check: object }): { verdict: Verdict };
   /** Plays a lesson's actions on a copy of the shown simulation, to see whether all these checks then hold. */
-  | { call: 'rehearse'; actions: string[]; checks: object[] }
+  rehearse(call: { actions: string[]; checks: object[] }): { completes: boolean };
   /** Lists the files of the disks that have changed. */
-  | { call: 'list-files' }
-  /** Writes such files back without overwriting any. With `inPlace`, they keep their paths where that is safe. */
-  | { call: 'return-files'; files: SavedFile[]; inPlace: boolean }
-  /** Builds the cluster of a graded challenge, a `Challenge` of `course/grading`. The running cluster does not change. */
-  | { call: 'prepare-challenge'; challenge: object; seed: number }
-  /** Records the shown run of a graded challenge. */
-  | { call: 'record-challenge'; hints: number; metAt?: Micros }
-  /** Replays a recording against a challenge. The running cluster does not change. */
-  | { call: 'replay-challenge'; challenge: object; recording: ChallengeRecording; withSession?: boolean }
+  'list-files'(): { files: SavedFile[] };
+  /**
+   * Writes such files back without overwriting any. With `inPlace`, they keep their paths where that is safe. `moved`
+   * has the `host:path` of each file that got another path.
+   */
+  'return-files'(call: { files: SavedFile[]; inPlace: boolean }): { moved: string[] };
+  /**
+   * Builds the cluster of a graded challenge, a `Challenge` of `course/grading`. The running cluster does not change.
+   * `file` is a session file.
+   */
+  'prepare-challenge'(call: { challenge: object; seed: number }): { file: string };
+  /**
+   * Records the shown run of a graded challenge. The recording is null if the shown moment does not descend from the
+   * start of a challenge.
+   */
+  'record-challenge'(call: { hints: number; metAt?: Micros }): { recording: ChallengeRecording | null };
+  /**
+   * Replays a recording against a challenge. The running cluster does not change. A text is the reason why it cannot be
+   * replayed.
+   */
+  'replay-challenge'(call: { challenge: object; recording: ChallengeRecording; withSession?: boolean }): {
+    replay: ChallengeReplay | string;
+  };
   /** Repeats an experiment of the latest failure test in a branch of the cluster, and plays it. */
-  | { call: 'watch-experiment'; id: string }
+  'watch-experiment'(call: { id: string }): void;
   /** Reads stack files or docker output. The running cluster does not change. */
-  | ({ call: 'read-import' } & ImportRequest)
+  'read-import'(call: ImportRequest): { plan: ImportPlan };
   /** The scenario's files that the user has changed on a host, each in its latest version. */
-  | { call: 'edited-files' }
+  'edited-files'(): { files: Record<string, string> };
   /** Deploys a stack onto the running cluster, and supplies what it lacks. */
-  | ({ call: 'deploy' } & DeployRequest)
-  /** Encodes the shown time as a link and a file, with the view (`lens`) and the bookmarks up to then. */
-  | { call: 'share'; lens: string; marks?: readonly SavedBookmark[]; privateValues?: boolean }
+  deploy(call: DeployRequest): { deployment: Deployment };
+  /**
+   * Encodes the shown time as a link and a file, with the view (`lens`) and the bookmarks up to then. `link` is the
+   * part of the URL that follows `#s=`, and `file` is the same session as JSON.
+   */
+  share(call: { lens: string; marks?: readonly SavedBookmark[]; privateValues?: boolean }): {
+    link: string;
+    file: string;
+    at: Micros;
+    inputs: number;
+    hash: string;
+    contents?: SharedItem[];
+  };
   /** Takes the private values of an import out of the texts of a JSON value. */
-  | { call: 'mask'; value: unknown; as: MaskedAs }
-  /** Opens saved work. `otherwise` is loaded if that fails and no cluster is loaded yet. */
-  | { call: 'open'; moment: SessionSource; otherwise?: Start; clients?: boolean }
-  /** Turns autosave on, with the page's view state. */
-  | { call: 'keep'; view: SavedView }
+  mask(call: { value: unknown; as: MaskedAs }): { value: unknown };
+  /**
+   * Opens saved work. `otherwise` is loaded if that fails and no cluster is loaded yet. `failure` is why it could not
+   * be opened, or null on success.
+   */
+  open(call: { moment: SessionSource; otherwise?: Start; clients?: boolean }): {
+    failure: string | null;
+    lens: string | null;
+    hash: string;
+    marks?: readonly SavedBookmark[];
+    kept?: AutosaveOutcome;
+    /** The source, if its replay was cancelled. */
+    cancelled?: SessionSource;
+    /** If nothing was opened: whether there was a cluster before, which has stayed as it was. */
+    keepsCluster?: boolean;
+    /** The files of an item that could not be opened. */
+    rescued?: readonly SavedFile[];
+    /** How the replay compares with what was saved. Absent if nothing was opened. */
+    replay?: ReplayReport;
+  };
+  /**
+   * Turns autosave on, with the page's view state. `kept` is false if this browser has no store. `id` is the tab's
+   * entry, if it has one yet. `besideNewer` is true if the default database belongs to a newer version.
+   */
+  keep(call: { view: SavedView }): { kept: boolean; id: string | null; besideNewer: boolean };
   /** Lists the autosave entries, exports one as text, or deletes one. */
-  | { call: 'kept'; ask: 'list' | { text: string } | { drop: string } };
+  kept(call: { ask: 'list' | { text: string } | { drop: string } }): { list: AutosaveSummary[]; text: string | null };
+}
+
+export type CallKind = keyof Calls;
+export type AnswerOf<Kind extends CallKind> = ReturnType<Calls[Kind]>;
+type Tagged<Kind, Fields> = { call: Kind } & (Fields extends object ? Fields : unknown);
+export type PageCall<Kind extends CallKind = CallKind> = { [K in Kind]: Tagged<K, Parameters<Calls[K]>[0]> }[Kind];
+export type PageCallResult<Kind extends CallKind = CallKind> = { [K in Kind]: Tagged<K, AnswerOf<K>> }[Kind];
 
 /**
  * The source of a session. `kept` opens the first of these autosave entries that no other tab has, and `copy` opens a
@@ -187,77 +245,6 @@ export type AutosaveOutcome =
   | { is: 'aside'; id: string; why: string }
   /** The user cancelled the replay. */
   | { is: 'stopped' };
-
-export type PageCallResult =
-  | { call: 'load'; now: Micros }
-  | { call: 'run'; result: RunResult }
-  /** `eventCount`: a snapshot with this many events shows the outcome. */
-  | { call: 'button'; result: ButtonResult; eventCount: number }
-  | { call: 'request'; response: ApiResponse }
-  | { call: 'fault'; result: FaultResult }
-  /** The result is null if the page cancelled the request first. */
-  | { call: 'browse'; result: CallResult | null }
-  | { call: 'load-start'; id: number }
-  | { call: 'load-stop' }
-  /** Null: the editor has been closed meanwhile. */
-  | { call: 'editor'; answer: EditorAnswer | null }
-  | { call: 'snapshot'; snapshot: Snapshot }
-  | { call: 'inventory'; inventory: Inventory }
-  | ({ call: 'moment' } & Pick<Snapshot, 'now' | 'eventCount'>)
-  | { call: 'advance'; result: AdvanceResult }
-  | { call: 'wait-for'; isMet: boolean }
-  | { call: 'step'; event: TraceEvent | null }
-  | { call: 'look'; at: Micros }
-  | { call: 'branch' }
-  | { call: 'compare' }
-  | { call: 'compare-end' }
-  | { call: 'compare-both' }
-  | { call: 'stop-at' }
-  | { call: 'events'; events: TraceEvent[] }
-  | { call: 'make-fit'; fit: Fit | null }
-  /** The report is null if the test was cancelled. */
-  | { call: 'failure-test'; report: FailureReport | null }
-  | { call: 'try'; verdict: Verdict }
-  | { call: 'rehearse'; completes: boolean }
-  | { call: 'list-files'; files: SavedFile[] }
-  /** `moved` has the `host:path` of each file that got another path. */
-  | { call: 'return-files'; moved: string[] }
-  /** `file` is a session file. */
-  | { call: 'prepare-challenge'; file: string }
-  /** The recording is null if the shown moment does not descend from the start of a challenge. */
-  | { call: 'record-challenge'; recording: ChallengeRecording | null }
-  /** A text is the reason why it cannot be replayed. */
-  | { call: 'replay-challenge'; replay: ChallengeReplay | string }
-  | { call: 'watch-experiment' }
-  | { call: 'read-import'; plan: ImportPlan }
-  | { call: 'edited-files'; files: Record<string, string> }
-  | { call: 'deploy'; deployment: Deployment }
-  /** `link` is the part of the URL that follows `#s=`, and `file` is the same session as JSON. */
-  | { call: 'share'; link: string; file: string; at: Micros; inputs: number; hash: string; contents?: SharedItem[] }
-  | { call: 'mask'; value: unknown }
-  /** `failure` is why it could not be opened, or null on success. */
-  | {
-      call: 'open';
-      failure: string | null;
-      lens: string | null;
-      hash: string;
-      marks?: readonly SavedBookmark[];
-      kept?: AutosaveOutcome;
-      /** The source, if its replay was cancelled. */
-      cancelled?: SessionSource;
-      /** If nothing was opened: whether there was a cluster before, which has stayed as it was. */
-      keepsCluster?: boolean;
-      /** The files of an item that could not be opened. */
-      rescued?: readonly SavedFile[];
-      /** How the replay compares with what was saved. Absent if nothing was opened. */
-      replay?: ReplayReport;
-    }
-  /**
-   * `kept` is false if this browser has no store. `id` is the tab's entry, if it has one yet. `besideNewer` is true
-   * if the default database belongs to a newer version.
-   */
-  | { call: 'keep'; kept: boolean; id: string | null; besideNewer: boolean }
-  | { call: 'kept'; list: AutosaveSummary[]; text: string | null };
 
 /** Page to worker. */
 export type PageMessage =

@@ -2,5 +2,5 @@
 import type { ScriptingPort } from './scripting.ts';
 
 export async function maskedReport<Value>(call: ScriptingPort['call'], value: Value): Promise<Value> {
-  return (await call<'mask'>({ call: 'mask', value, as: 'report' })).value as Value;
+  return (await call({ call: 'mask', value, as: 'report' })).value as Value;
 }

@@ -9,7 +9,14 @@ import type { Fault, FaultArguments, FaultKind, FaultResult } from '../protocol/
 import type { Deployment, DeployOptions, ImportRequest } from '../protocol/import.ts';
 import type { Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
-import type { AdvanceResult, LookTarget, PageCall, PageCallResult, RunResult } from '../protocol/worker-messages.ts';
+import type {
+  AdvanceResult,
+  CallKind,
+  LookTarget,
+  PageCall,
+  PageCallResult,
+  RunResult,
+} from '../protocol/worker-messages.ts';
 import { maskedReport } from './masked-report.ts';
 import { checkOptions, checkSeconds } from './options.ts';
 
@@ -76,9 +83,7 @@ export interface Scripting {
 
 /** How scripts reach a session. The page also updates its own state in some of these. */
 export interface ScriptingPort {
-  call<Kind extends PageCall['call']>(
-    request: Extract<PageCall, { call: Kind }>,
-  ): Promise<Extract<PageCallResult, { call: Kind }>>;
+  call<Kind extends CallKind>(request: PageCall<Kind>): Promise<PageCallResult<Kind>>;
   causeFault(fault: Fault): Promise<FaultResult>;
   load(start: Start): Promise<void>;
   /** Reads stack files from the local disk. Returns null if they are on the hosts. */
@@ -99,19 +104,14 @@ export function createScripting(port: ScriptingPort): Scripting {
     async run(host, command, options) {
       checkOptions('run', options, ['timeout']);
       checkSeconds('run: timeout', options?.timeout);
-      return (await call<'run'>({ call: 'run', host, command, ...options })).result;
+      return (await call({ call: 'run', host, command, ...options })).result;
     },
     async request(host, method, path, body) {
-      const { response } = await call<'request'>({
-        call: 'request',
-        host,
-        request: { method, ...splitPath(path), body },
-      });
-      return response;
+      return (await call({ call: 'request', host, request: { method, ...splitPath(path), body } })).response;
     },
     fault: async (kind, ...args) => causeFault(faultFromArguments(kind, args)),
     async snapshot() {
-      return (await call<'snapshot'>({ call: 'snapshot' })).snapshot;
+      return (await call({ call: 'snapshot' })).snapshot;
     },
     time: {
       now: () => virtualNow() / 1e6,
@@ -119,7 +119,7 @@ export function createScripting(port: ScriptingPort): Scripting {
       play: () => setTime({ playing: true }),
       speed: (rate) => setTime({ speed: rate }),
       async advance(seconds) {
-        return (await call<'advance'>({ call: 'advance', seconds })).result;
+        return (await call({ call: 'advance', seconds })).result;
       },
       stopAt: (...conditions) => stopAt(conditions),
       look: async (moment) =>
@@ -127,11 +127,11 @@ export function createScripting(port: ScriptingPort): Scripting {
     },
     async traffic(perSecond, ...targets) {
       const { loadOrder } = await retrying(() => import('./traffic.ts'));
-      const order = loadOrder(perSecond, targets, (await call<'snapshot'>({ call: 'snapshot' })).snapshot.machines);
-      return (await call<'load-start'>({ call: 'load-start', order })).id;
+      const order = loadOrder(perSecond, targets, (await call({ call: 'snapshot' })).snapshot.machines);
+      return (await call({ call: 'load-start', order })).id;
     },
     async stopTraffic(id) {
-      await call<'load-stop'>({ call: 'load-stop', id });
+      await call({ call: 'load-stop', id });
     },
     importSwarm: async (source) => (await loadStacks()).importSwarm(port, source),
     deploy: async (paths, options) => (await loadStacks()).deploy(port, paths, options),
@@ -139,7 +139,7 @@ export function createScripting(port: ScriptingPort): Scripting {
       (await retrying(() => import('./wait-for.ts'))).waitFor(call, condition, options),
     async failureTest(options?: unknown) {
       checkOptions('failureTest', options, []);
-      const { report } = await call<'failure-test'>({ call: 'failure-test' });
+      const { report } = await call({ call: 'failure-test' });
       if (!report) throw new Error('The failure test was cancelled.');
       return maskedReport(call, report);
     },

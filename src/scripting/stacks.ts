@@ -25,7 +25,7 @@ export async function deploy(
   const request = { call: 'deploy', paths, ...options } as const;
   check('deploy', request);
   const local = readLocal?.(paths, options?.env ?? {});
-  const { deployment } = await call<'deploy'>({ ...request, ...(local && { local }) });
+  const { deployment } = await call({ ...request, ...(local && { local }) });
   return { ...deployment, notes: await maskedReport(call, deployment.notes) };
 }
 
@@ -45,9 +45,9 @@ export async function importSwarm({ call, load }: ScriptingPort, given: string |
   ]);
   const request = { ...wanted, call: 'read-import' } as const;
   check('importSwarm', request);
-  const { start, command, notes } = (await call<'read-import'>(request)).plan;
+  const { start, command, notes } = (await call(request)).plan;
   await load(start);
-  if (command) await call<'run'>({ call: 'run', host: start.hosts[0]!.name, command });
+  if (command) await call({ call: 'run', host: start.hosts[0]!.name, command });
   const { imported } = start;
   return {
     notes: await maskedReport(call, notes),

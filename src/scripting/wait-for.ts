@@ -17,12 +17,12 @@ export async function waitFor(call: ScriptingPort['call'], given: Condition, opt
   checkOptions('waitFor', options, ['within']);
   checkSeconds('waitFor: within', options?.within);
   const within = options?.within ?? DEFAULT_SECONDS;
-  const look = async (): Promise<Snapshot> => (await call<'snapshot'>({ call: 'snapshot' })).snapshot;
+  const look = async (): Promise<Snapshot> => (await call({ call: 'snapshot' })).snapshot;
   const timeout = async (): Promise<Error> =>
     new Error(await maskedReport(call, timeoutText(given, within, await look())));
   const condition = given === 'converged' ? isConverged : given;
   if (typeof condition === 'string') {
-    const { isMet } = await call<'wait-for'>({ call: 'wait-for', condition, seconds: within });
+    const { isMet } = await call({ call: 'wait-for', condition, seconds: within });
     if (!isMet) throw await timeout();
     return look();
   }
@@ -32,9 +32,9 @@ export async function waitFor(call: ScriptingPort['call'], given: Condition, opt
   const deadline = snapshot.now + Math.round(within * 1e6);
   while (!(await condition(snapshot))) {
     // A predicate that runs commands takes time of its own.
-    const left = deadline - (await call<'moment'>({ call: 'moment' })).now;
+    const left = deadline - (await call({ call: 'moment' })).now;
     if (left <= 0) throw await timeout();
-    await call<'advance'>({ call: 'advance', seconds: Math.min(STEP_MICROS, left) / 1e6 });
+    await call({ call: 'advance', seconds: Math.min(STEP_MICROS, left) / 1e6 });
     snapshot = await look();
   }
   return snapshot;

@@ -36,7 +36,6 @@ function firstMomentOnly(): Session {
     later: () => {},
     turn: () => Promise.resolve(),
     createWorld: (start) => createCluster(start),
-    restoreWorld: notHere,
     loadCommands: notHere,
     startNamed: scenarioNamed,
   });

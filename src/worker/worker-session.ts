@@ -1,7 +1,6 @@
 /** The worker's session, on the browser's platform with the real clock and timers. */
 
 import { scenarioNamed } from '../content/scenarios/scenarios.ts';
-import type { Checkpoint } from '../engine/checkpoint.ts';
 import { Cluster } from '../engine/cluster.ts';
 import { imageLibrary } from '../images/partial-library.ts';
 import { hasAllPrograms } from '../images/program-registry.ts';
@@ -30,7 +29,6 @@ const session = new Session({
   turn: createMessageTurn(),
   createWorld: (start) => Cluster.create(start, imageLibrary),
   formWorld: (start) => Cluster.forming(start, imageLibrary),
-  restoreWorld: (checkpoint) => Cluster.restore(checkpoint as Checkpoint, imageLibrary),
   startNamed: scenarioNamed,
   loadCommands,
   loadPrograms,

@@ -12,7 +12,7 @@ import { branchesOf } from '../../sandbox/saved/saved-branches.ts';
 import { InvalidSessionError, type SavedSession } from '../../sandbox/saved/saved-session.ts';
 import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
 import { type RecordedInput, Replayer, SessionRecording } from '../../sandbox/simulation/recording.ts';
-import type { World } from '../../sandbox/simulation/world.ts';
+import { restoreWorld, type World } from '../../sandbox/simulation/world.ts';
 import type { StepState } from '../goals/step-watch.ts';
 import type { Challenge } from '../grading/challenge.ts';
 import { needsCloseLook, playChallenge } from './challenge-player.ts';
@@ -52,7 +52,7 @@ export class Challenges {
   /** Returns the session in which a student with this seed takes over. Throws `InvalidSessionError`. */
   async begin(challenge: Challenge, seed: number, onProgress: OnProgress): Promise<SavedSession> {
     const prepared = await this.#prepare(challenge, onProgress);
-    const world = this.#platform.restoreWorld(prepared.checkpoint);
+    const world = restoreWorld(prepared.checkpoint);
     const recording = new SessionRecording(prepared.start, prepared.inputs);
     recording.apply(world, { kind: 'reseed', seed });
     return { ...sessionOf(world, prepared, recording.inputs), files: prepared.files };
@@ -82,7 +82,7 @@ export class Challenges {
     const takeover = saved.inputs[takeoverIn(saved.inputs)];
     if (takeover?.kind !== 'reseed') throw new InvalidSessionError(t`This is not the recording of a challenge.`);
     const prepared = await this.#prepare(challenge, onProgress);
-    const { now, executed } = this.#platform.restoreWorld(prepared.checkpoint);
+    const { now, executed } = restoreWorld(prepared.checkpoint);
     const isSameStart = playsAsSaved(saved) && takeover.at === now && takeover.after === executed;
     const play = (from: PreparedChallenge, how: 'exactly' | 'by time'): Promise<Played> =>
       this.#play(challenge, from, saved, recording, how, onProgress);
@@ -122,7 +122,7 @@ export class Challenges {
     const platform = this.#platform;
     const first = takeoverIn(saved.inputs);
     const once = async (isClose: boolean): Promise<Played> => {
-      const world = platform.restoreWorld(prepared.checkpoint);
+      const world = restoreWorld(prepared.checkpoint);
       const began = world.now;
       const delay = began - saved.inputs[first]!.at;
       const inputs = saved.inputs.slice(first).map((input) => ({ ...input, at: input.at + delay }));
@@ -130,7 +130,7 @@ export class Challenges {
       const end = saved.at + delay;
       const run = { ...branchesOf(saved)[0]!, inputs: saved.inputs.slice(first) };
       const replayer = how === 'exactly' ? new Replayer(world, inputs) : null;
-      const adaptive = new AdaptiveReplay({ world, recording }, run, delay, (one) => platform.restoreWorld(one));
+      const adaptive = new AdaptiveReplay({ world, recording }, run, delay);
       const playTo = (until: number): void => {
         if (!replayer) adaptive.playTo(Math.max(until, world.now));
         else if (until < end) replayer.playTo(until);

@@ -57,7 +57,7 @@ async function openCluster(
 ): Promise<{ start: Start; travel: TimeTravel; files: SavedFiles }> {
   if (moment === undefined) {
     const start = decisions ? { ...written, decisions } : written;
-    const travel = new TimeTravel(start, platform.createWorld(start), (saved) => platform.restoreWorld(saved));
+    const travel = new TimeTravel(start, platform.createWorld(start));
     startAmbientClients(travel);
     return { start, travel, files: {} };
   }

@@ -4,7 +4,6 @@ import { ambientOrder } from '../../protocol/network-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { CommandResult } from '../../sandbox/commands/command-runner.ts';
 import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
-import { applyInput, type SessionInput } from '../../sandbox/simulation/recording.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import { resolveFault } from '../format/fault-text.ts';
 import type { Step } from '../format/lesson.ts';
@@ -73,15 +72,11 @@ export class MovePlayer<Simulation extends World = World> {
   }
 
   protected setClientRate(perSecond: number): void {
+    const { driver } = this.sandbox.runner;
     const load = this.world.snapshot().network?.loads.find(({ ambient }) => ambient);
-    if (perSecond > 0) this.#apply({ kind: 'load-start', order: ambientOrder(perSecond) });
-    else if (load) this.#apply({ kind: 'load-stop', id: load.id });
-    this.sandbox.runner.driver.touch();
-  }
-
-  #apply(input: SessionInput): void {
-    applyInput(this.world, input);
-    this.sandbox.note?.(input);
+    if (perSecond > 0) driver.apply({ kind: 'load-start', order: ambientOrder(perSecond) });
+    else if (load) driver.apply({ kind: 'load-stop', id: load.id });
+    driver.touch();
   }
 
   #cause({ fault, words }: Extract<Move, { kind: 'fault' }>): null {

@@ -22,7 +22,7 @@ export async function checkStack(
   const typed = typedPaths(request);
   const session = await openLocalSession(scenarioOfSize(1, 0), onProgress);
   const { plan } = await session
-    .call<'read-import'>({ call: 'read-import', ...request, ...settings, asWritten: true })
+    .call({ call: 'read-import', ...request, ...settings, asWritten: true })
     .catch(({ message }: Error) => {
       const located = message.replace(/^(.+?)(?=:\d+: )/, typed);
       throw new InputError(request.files ? located : `${paths.join(', ')}: ${message}`);
@@ -32,14 +32,14 @@ export async function checkStack(
   const mistake = unknownChoice(settings.choices, plan);
   if (mistake !== null) throw new InputError(await mask(mistake));
   if (plan.command) {
-    const { result } = await session.call<'run'>({
+    const { result } = await session.call({
       call: 'run',
       host: plan.start.hosts[0]!.name,
       command: plan.command,
     });
     if (result.exit !== 0) throw new InputError(await mask(result.screen));
   }
-  const { report } = await session.call<'failure-test'>({ call: 'failure-test' });
+  const { report } = await session.call({ call: 'failure-test' });
   if (!report) throw new Error('The failure test was cancelled.');
   // The page shows these notes before the import. Here the report is all that the user sees.
   const repeated = notesOnAssumptions(plan.start.imported?.assumptions ?? []);

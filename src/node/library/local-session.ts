@@ -1,8 +1,7 @@
 /** A session in this process, reached with the messages that the page sends to its worker. */
 
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
-import type { Checkpoint } from '../../engine/checkpoint.ts';
-import { createCluster, restoreCluster } from '../../images/clusters.ts';
+import { createCluster } from '../../images/clusters.ts';
 import type { FailureTestProgress } from '../../protocol/failure-test.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
@@ -22,7 +21,6 @@ export const localPlatform: SessionPlatform = {
   later: (callback, ms) => void setTimeout(callback, ms),
   turn: () => new Promise((resolve) => void setImmediate(resolve)),
   createWorld: (start) => createCluster(start),
-  restoreWorld: (checkpoint) => restoreCluster(checkpoint as Checkpoint),
   startNamed: scenarioNamed,
   loadCommands: () => import('../../worker/commands.ts'),
 };
@@ -55,7 +53,7 @@ export async function openLocalSession(
   };
 
   const load = async (scenario: Start): Promise<void> => {
-    await call<'load'>({ call: 'load', start: scenario, paused: true });
+    await call({ call: 'load', start: scenario, paused: true });
   };
 
   await load(start);
@@ -64,15 +62,15 @@ export async function openLocalSession(
   return {
     call,
     load,
-    causeFault: async (fault) => (await call<'fault'>({ call: 'fault', fault })).result,
+    causeFault: async (fault) => (await call({ call: 'fault', fault })).result,
     virtualNow: () => session.now,
     async setTime(change) {
       if ('speed' in change && !Number.isFinite(change.speed)) throw new TypeError('The speed must be a number.');
       link.receive({ type: 'time', ...change });
     },
-    lookAt: async (target) => (await call<'look'>({ call: 'look', target })).at,
+    lookAt: async (target) => (await call({ call: 'look', target })).at,
     async stopAt(conditions) {
-      await call<'stop-at'>({ call: 'stop-at', conditions });
+      await call({ call: 'stop-at', conditions });
     },
   };
 }

@@ -260,7 +260,7 @@ class WatchPage {
     }
   }
 
-  #lookAt(target: Extract<PageCall, { call: 'look' }>['target']): Micros {
+  #lookAt(target: PageCall<'look'>['target']): Micros {
     const record = this.#recordOf();
     const moment = this.#shownAt ?? record.now;
     const events = record.events({ limit: Number.POSITIVE_INFINITY });

@@ -13,8 +13,6 @@ export interface Sandbox<Simulation extends World = World> {
   world: Simulation;
   runner: CommandRunner;
   platform: TrialPlatform;
-  /** Records the inputs that do not pass through the runner's driver. */
-  note?(input: SessionInput): void;
 }
 
 export function copySandbox({ world, runner, platform }: Sandbox, { keepsShells = false } = {}): Sandbox {
@@ -27,8 +25,8 @@ export function sandboxOf(
   start: Start,
   files: SavedFiles,
   platform: TrialPlatform,
-  note?: Sandbox['note'],
+  note?: (input: SessionInput) => void,
 ): Sandbox {
   const driver = new WorldDriver(world, { turn: () => platform.turn(), onInput: note });
-  return { world, runner: new CommandRunner(driver, start.hosts, start.files, files), platform, note };
+  return { world, runner: new CommandRunner(driver, start.hosts, start.files, files), platform };
 }

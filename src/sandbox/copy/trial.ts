@@ -4,7 +4,7 @@ import type { Micros } from '../../protocol/events.ts';
 import type { LoadOrder } from '../../protocol/network-call.ts';
 import type { SandboxPlatform } from '../simulation/platform.ts';
 import { applyInput, type RecordedInput, type SessionInput } from '../simulation/recording.ts';
-import type { World, WorldCheckpoint } from '../simulation/world.ts';
+import { restoreWorld, type World, type WorldCheckpoint } from '../simulation/world.ts';
 
 export const SECOND: Micros = 1_000_000;
 
@@ -31,18 +31,16 @@ export class Trial {
   readonly world: World;
   /** Since the original was copied. */
   readonly inputs: RecordedInput[] = [];
-  readonly #platform: TrialPlatform;
   readonly #yieldIfDue: () => Promise<void>;
 
-  private constructor(checkpoint: WorldCheckpoint, platform: TrialPlatform, yieldIfDue: () => Promise<void>) {
-    this.world = platform.restoreWorld(checkpoint);
-    this.#platform = platform;
+  private constructor(checkpoint: WorldCheckpoint, yieldIfDue: () => Promise<void>) {
+    this.world = restoreWorld(checkpoint);
     this.#yieldIfDue = yieldIfDue;
   }
 
   /** The copy begins as a new branch does: without the clients of pending requests, and without a saved run's decisions. */
   static of(original: World, platform: TrialPlatform, isCancelled?: () => boolean): Trial {
-    const trial = new Trial(original.checkpoint(), platform, createYield(platform, isCancelled));
+    const trial = new Trial(original.checkpoint(), createYield(platform, isCancelled));
     trial.apply({ kind: 'abandon' });
     if (trial.world.isSteered) trial.apply({ kind: 'steer', decisions: null });
     return trial;
@@ -52,7 +50,7 @@ export class Trial {
   freeze(): () => Trial {
     const [checkpoint, inputs] = [this.world.checkpoint(), [...this.inputs]];
     return () => {
-      const copy = new Trial(checkpoint, this.#platform, this.#yieldIfDue);
+      const copy = new Trial(checkpoint, this.#yieldIfDue);
       copy.inputs.push(...inputs);
       return copy;
     };

@@ -1,7 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import { scenarioOfSize } from '../../content/scenarios/scenarios.ts';
-import type { Checkpoint } from '../../engine/checkpoint.ts';
-import { createCluster, restoreCluster } from '../../images/clusters.ts';
+import { createCluster } from '../../images/clusters.ts';
 import { outcomeOf, quickOutcomeOf } from '../saved/outcome.ts';
 import { TimeTravel } from './time-travel.ts';
 
@@ -13,7 +12,7 @@ function open() {
   const world = createCluster(start);
   vi.spyOn(world, 'isLarge', 'get').mockReturnValue(true);
   const checkpoint = vi.spyOn(world, 'checkpoint');
-  return { world, checkpoint, travel: new TimeTravel(start, world, (kept) => restoreCluster(kept as Checkpoint)) };
+  return { world, checkpoint, travel: new TimeTravel(start, world) };
 }
 
 test('a large cluster is copied once it is shown and then only after enough work, and rewinds to the same states', () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { defaultScenario, scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import { MAX_INTERVALS } from '../../engine/network/flows/request-history.ts';
-import { createCluster, restoreCluster } from '../../images/clusters.ts';
+import { createCluster } from '../../images/clusters.ts';
 import { ambientOrder } from '../../protocol/network-call.ts';
 import { TimeTravel } from './time-travel.ts';
 
@@ -38,7 +38,7 @@ test('a request that is answered after a retransmission is slow', () => {
 test('any request can be replayed with its hops, which changes nothing that follows', () => {
   const { world, run } = underLoad(ambientOrder(2));
   world.fault({ kind: 'power-off', machine: 'node5' });
-  const travel = new TimeTravel(start, world, restoreCluster);
+  const travel = new TimeTravel(start, world);
   run(8);
   for (const { first, outcome } of world.requestHistory.groups) {
     travel.look({ at: first.endedAt, request: first });

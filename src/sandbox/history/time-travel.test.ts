@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { Checkpoint } from '../../engine/checkpoint.ts';
-import { createCluster, restoreCluster } from '../../images/clusters.ts';
+import { createCluster } from '../../images/clusters.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { World } from '../simulation/world.ts';
@@ -19,7 +18,6 @@ const start: Start = {
 };
 
 const SECOND = 1_000_000;
-const restore = (checkpoint: unknown): World => restoreCluster(checkpoint as Checkpoint);
 
 /** Summarises the snapshot and the history, briefly enough for a readable diff. */
 function picture(world: World): string {
@@ -32,7 +30,7 @@ function picture(world: World): string {
 /** A simulation whose state is noted every second. */
 class Course {
   readonly world: World = createCluster(start);
-  readonly travel = new TimeTravel(start, this.world, restore);
+  readonly travel = new TimeTravel(start, this.world);
   readonly pictures = new Map<number, string>();
 
   fault(fault: Fault): void {

@@ -9,7 +9,7 @@ import type { EventId, Micros } from '../../protocol/events.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { BranchView, LookTarget } from '../../protocol/worker-messages.ts';
 import { type Position, type RecordedInput, Replayer, SessionRecording } from '../simulation/recording.ts';
-import type { World, WorldCheckpoint } from '../simulation/world.ts';
+import { restoreWorld, type World } from '../simulation/world.ts';
 import { Checkpoints, type StoredCheckpoint } from './checkpoints.ts';
 
 /** One line of history. */
@@ -34,7 +34,6 @@ export interface PlayOptions extends Pick<AdvanceOptions, 'stopOnHop' | 'stopOn'
 }
 
 export class TimeTravel {
-  readonly #restore: (checkpoint: WorldCheckpoint) => World;
   readonly #branches: Branch[];
   #current: Branch;
   #past: Replayer | null = null;
@@ -46,11 +45,9 @@ export class TimeTravel {
   constructor(
     start: Start | null,
     world: World,
-    restore: (checkpoint: WorldCheckpoint) => World,
     inputs: readonly RecordedInput[] = [],
     shared?: { branches: Branch[]; branch: Branch },
   ) {
-    this.#restore = restore;
     if (shared) {
       this.#branches = shared.branches;
       this.#current = shared.branch;
@@ -67,7 +64,7 @@ export class TimeTravel {
   forComparison(id: number): TimeTravel | null {
     const branch = this.#branches.find((one) => one.id === id);
     if (!branch) return null;
-    return new TimeTravel(null, branch.world, this.#restore, [], { branches: this.#branches, branch });
+    return new TimeTravel(null, branch.world, [], { branches: this.#branches, branch });
   }
 
   /** The branch that is shown. */
@@ -178,7 +175,7 @@ export class TimeTravel {
     const kept = parent.checkpoints
       .upTo({ at, inputs: count, executed: executed ?? Number.POSITIVE_INFINITY })
       .before(time);
-    const replayer = new Replayer(this.#restore(kept.checkpoint), recorded, kept.inputs);
+    const replayer = new Replayer(restoreWorld(kept.checkpoint), recorded, kept.inputs);
     replayer.playToPosition({ at: time, inputs: count, executed: executed ?? 0 });
     return this.#addBranch(parent, replayer, inputs);
   }
@@ -240,7 +237,7 @@ export class TimeTravel {
   #from(kept: StoredCheckpoint, at: Micros | null): Replayer {
     const shown = this.#past;
     if (shown && at !== null && shown.world.now <= at && shown.world.now >= kept.at) return shown;
-    const replayer = new Replayer(this.#restore(kept.checkpoint), this.#current.recording.inputs, kept.inputs);
+    const replayer = new Replayer(restoreWorld(kept.checkpoint), this.#current.recording.inputs, kept.inputs);
     this.#past = replayer;
     return replayer;
   }
@@ -249,7 +246,7 @@ export class TimeTravel {
   #lastBefore(event: EventId): Position {
     const { world, checkpoints: history, recording } = this.#current;
     const kept = history.beforeEvent(event);
-    const replayer = new Replayer(this.#restore(kept.checkpoint), recording.inputs, kept.inputs);
+    const replayer = new Replayer(restoreWorld(kept.checkpoint), recording.inputs, kept.inputs);
     let { position } = replayer;
     while (replayer.step(world.now)) {
       if (replayer.world.lastEventId >= event) break;

@@ -13,7 +13,7 @@ import type { Branch } from '../history/time-travel.ts';
 import { isWrite } from '../saved/outcome.ts';
 import type { SavedBranch } from '../saved/saved-session.ts';
 import type { RecordedInput, SessionInput } from '../simulation/recording.ts';
-import type { World, WorldCheckpoint } from '../simulation/world.ts';
+import { restoreWorld } from '../simulation/world.ts';
 import { IdResolver } from './id-resolver.ts';
 
 type RecordedWorld = Pick<Branch, 'world' | 'recording'>;
@@ -36,7 +36,6 @@ export class AdaptiveReplay {
   readonly #branch: RecordedWorld;
   readonly #saved: SavedBranch;
   readonly #delay: Micros;
-  readonly #restore: (checkpoint: WorldCheckpoint) => World;
   readonly #resolver: IdResolver;
   /** From recorded ids of requests and connections to those of this run. */
   readonly #ids = new Map<number, number>();
@@ -46,16 +45,10 @@ export class AdaptiveReplay {
   #next: number;
 
   /** `delay` is added to all saved times. */
-  constructor(
-    branch: RecordedWorld,
-    saved: SavedBranch,
-    delay: Micros,
-    restore: (checkpoint: WorldCheckpoint) => World,
-  ) {
+  constructor(branch: RecordedWorld, saved: SavedBranch, delay: Micros) {
     this.#branch = branch;
     this.#saved = saved;
     this.#delay = delay;
-    this.#restore = restore;
     this.#resolver = new IdResolver(branch.world);
     this.#next = saved.from?.inputs ?? 0;
     this.recorded.set(this.#next, branch.recording.inputs.length);
@@ -92,7 +85,7 @@ export class AdaptiveReplay {
       const followsPull = isPull(recorded.request) && recorded.host === next.host;
       const patience = !isWrite(next) ? PATIENCE.read : followsPull ? PATIENCE.afterPull : PATIENCE.write;
       const limit = Math.min(world.now + patience, this.#saved.at + this.#delay);
-      const copy = this.#restore(world.checkpoint());
+      const copy = restoreWorld(world.checkpoint());
       let isAnswered = false;
       while (!isAnswered && copy.now < limit) {
         copy.advance(limit, { stopOnReply: true });

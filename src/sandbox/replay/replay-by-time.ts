@@ -22,9 +22,8 @@ export async function replayByTime(
   const first = saved[0]!;
   const start = first.outcome ? { ...session.start, decisions: first.outcome.decisions } : session.start;
   const slices = slicesFor(saved, platform, onProgress);
-  const restore: SandboxPlatform['restoreWorld'] = (checkpoint) => platform.restoreWorld(checkpoint);
   const world = await slices.form(start, platform);
-  const travel = new TimeTravel(start, world, restore);
+  const travel = new TimeTravel(start, world);
   const lateness = world.now - (first.inputs[0]?.at ?? first.at);
   const delay = lateness > CATCH_UP ? lateness : 0;
   const shownId = session.branch ?? 1;
@@ -42,7 +41,7 @@ export async function replayByTime(
       branch = travel.restoreBranch(from.branch, { at: from.at + delay, inputs });
       if (outcome) branch.recording.apply(branch.world, { kind: 'steer', decisions: outcome.decisions });
     }
-    const replay = new AdaptiveReplay(branch, run, delay, restore);
+    const replay = new AdaptiveReplay(branch, run, delay);
     replays.set(id, replay);
     await slices.play(branch, run.at + delay, (until) => {
       replay.playTo(until);

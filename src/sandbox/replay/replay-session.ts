@@ -65,7 +65,7 @@ async function replayExactly(
   const saved = branchesOf(session);
   const slices = slicesFor(saved, platform, onProgress);
   const formed = await slices.form(start, platform);
-  const travel = new TimeTravel(start, formed, (checkpoint) => platform.restoreWorld(checkpoint), saved[0]!.inputs);
+  const travel = new TimeTravel(start, formed, saved[0]!.inputs);
   for (const run of saved) {
     const { from, inputs } = run;
     const branch = from ? travel.restoreBranch(from.branch, from, inputs.slice(from.inputs)) : travel.branch;

@@ -15,6 +15,7 @@ import type { HostFileChange } from '../../protocol/host-files.ts';
 import type {
   CallOrigin,
   CallResult,
+  LoadOrder,
   LookUpResult,
   NetworkCall,
   NetworkClient,
@@ -22,6 +23,7 @@ import type {
   WorldReply,
 } from '../../protocol/network-call.ts';
 import { Polling } from './polling.ts';
+import { applyInput, type SessionInput } from './recording.ts';
 import type { World } from './world.ts';
 
 /** An input from a program. `id` identifies the request. */
@@ -40,13 +42,16 @@ export interface WorldDriverOptions {
   turn(): Promise<void>;
   /** See `SessionPlatform.loadPrograms`. A write may start any program, so it is sent when they are all there. */
   loadPrograms?(): Promise<unknown> | null;
-  /** Called before a program's input. It may replace the simulation (see `rebind`). */
+  /** Called before an input. It may replace the simulation (see `rebind`). */
   beforeInput?(): void;
-  /** Receives every input from a program. */
-  onInput?(input: DriverInput): void;
+  /** Receives every input. */
+  onInput?(input: SessionInput): void;
   /** Called after each slice of time. */
   onAdvanced?(): void;
 }
+
+/** A higher rate of a load generator would starve the rest of the worker. */
+const MAX_PER_SECOND = 1000;
 
 interface Waiting {
   resolve(response: ApiResponse): void;
@@ -161,9 +166,25 @@ export class WorldDriver {
 
   /** Passes on a shell's change to a file that the engine uses too. */
   changeHostFiles(host: string, change: HostFileChange): void {
+    this.apply({ kind: 'files', host, change });
+  }
+
+  /** Applies and records an input that has no answer. */
+  apply(input: SessionInput): void {
     this.#options.beforeInput?.();
-    this.world.changeHostFiles(host, change);
-    this.#options.onInput?.({ kind: 'files', host, change });
+    applyInput(this.world, input);
+    this.#options.onInput?.(input);
+  }
+
+  /** Starts a load generator and returns its id, or null if the order is invalid. */
+  startLoad(order: LoadOrder): number | null {
+    const { targets, perSecond, timeoutMs, ambient } = order;
+    if ((targets.length === 0 && !ambient) || !(perSecond >= 1 && perSecond <= MAX_PER_SECOND) || !(timeoutMs > 0))
+      return null;
+    this.#options.beforeInput?.();
+    const id = this.world.startLoad(order);
+    this.#options.onInput?.({ kind: 'load-start', order });
+    return id;
   }
 
   /** Passes on a command's report. It changes no event, so it starts no branch while the past is shown. */

@@ -1,5 +1,8 @@
 /** A simulation as its drivers see it. */
-import type { Cluster } from '../../engine/cluster.ts';
+
+import type { Checkpoint } from '../../engine/checkpoint.ts';
+import { Cluster } from '../../engine/cluster.ts';
+import { imageLibrary } from '../../images/partial-library.ts';
 import type { Start } from '../../protocol/start.ts';
 
 /** The engine's parts are hidden, because a change that bypasses the inputs could not be replayed. */
@@ -17,3 +20,6 @@ export interface WorldCheckpoint {
   /** Set if it holds no state, because the simulation is formed again from this scenario. */
   readonly start?: Start;
 }
+
+export const restoreWorld = (checkpoint: WorldCheckpoint): World =>
+  Cluster.restore(checkpoint as Checkpoint, imageLibrary);

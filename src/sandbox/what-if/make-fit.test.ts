@@ -2,8 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
-import type { Checkpoint } from '../../engine/checkpoint.ts';
-import { createCluster, restoreCluster } from '../../images/clusters.ts';
+import { createCluster } from '../../images/clusters.ts';
 import { CommandRunner } from '../commands/command-runner.ts';
 import { createMessageTurn } from '../simulation/message-turn.ts';
 import { WorldDriver } from '../simulation/world-driver.ts';
@@ -11,7 +10,7 @@ import { makeFit } from './make-fit.ts';
 
 const start = scenarioNamed('first-swarm')!;
 const turn = createMessageTurn();
-const platform = { wallNow: () => 0, restoreWorld: (kept: unknown) => restoreCluster(kept as Checkpoint), turn };
+const platform = { wallNow: () => 0, turn };
 
 class Ground {
   readonly world = createCluster(start);

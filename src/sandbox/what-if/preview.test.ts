@@ -1,7 +1,6 @@
 /** A preview runs on a copy and leaves the simulation untouched. */
 
 import { beforeEach, describe, expect, test } from 'vitest';
-import type { Checkpoint } from '../../engine/checkpoint.ts';
 import type { Cluster } from '../../engine/cluster.ts';
 import { createCluster, restoreCluster } from '../../images/clusters.ts';
 import type { Preview } from '../../protocol/preview.ts';
@@ -12,7 +11,6 @@ import { previewCommand } from './preview.ts';
 
 const turn = createMessageTurn();
 const platform = {
-  restoreWorld: (checkpoint: unknown) => restoreCluster(checkpoint as Checkpoint),
   wallNow: () => 0,
   turn,
 };

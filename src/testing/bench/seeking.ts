@@ -1,10 +1,9 @@
 /** Measures how long it takes to seek to any time in the last hour, and in the last day. */
 
 import { defaultScenario, scenarioNamed } from '../../content/scenarios/scenarios.ts';
-import type { Checkpoint } from '../../engine/checkpoint.ts';
 import type { Cluster } from '../../engine/cluster.ts';
 import { Random, seedStream } from '../../engine/kernel/random.ts';
-import { createCluster, restoreCluster } from '../../images/clusters.ts';
+import { createCluster } from '../../images/clusters.ts';
 import { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import { type Measurement, milliseconds, type Section } from './measurement.ts';
 
@@ -46,7 +45,7 @@ function seeks(what: string, length: number, everyMinutes: number, aim: number):
 function runFor(length: number, everyMinutes: number): { travel: TimeTravel; world: Cluster } {
   const start = scenarioNamed(defaultScenario)!;
   const world = createCluster(start);
-  const travel = new TimeTravel(start, world, (checkpoint) => restoreCluster(checkpoint as Checkpoint));
+  const travel = new TimeTravel(start, world);
   const { recording } = travel.branch;
   const fault = (given: Parameters<Cluster['fault']>[0]): void => {
     if (world.fault(given).ok) recording.note(world, { kind: 'fault', fault: given });

@@ -1,8 +1,7 @@
 /** A session without a page or a wall clock, driven by the page's calls. */
 
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
-import type { Checkpoint } from '../../engine/checkpoint.ts';
-import { createCluster, restoreCluster } from '../../images/clusters.ts';
+import { createCluster } from '../../images/clusters.ts';
 import type { PageCall, PageCallResult } from '../../protocol/worker-messages.ts';
 import * as commands from '../../worker/commands.ts';
 import { Session } from '../../worker/session/session.ts';
@@ -21,7 +20,6 @@ export function connect(wallNow = (): number => 0): Call {
     later: () => {},
     turn: () => new Promise((resolve) => void setImmediate(resolve)),
     createWorld: (start) => createCluster(start),
-    restoreWorld: (checkpoint) => restoreCluster(checkpoint as Checkpoint),
     startNamed: scenarioNamed,
     loadCommands: async () => commands,
   }).attach((message) => {

@@ -100,7 +100,7 @@ async function shown(condition: (snapshot: Snapshot) => boolean): Promise<void> 
 
 async function press(request: ButtonRequest): Promise<ButtonResult> {
   ensureSession(request.terminal);
-  const { result, eventCount } = await call<'button'>({ call: 'button', request });
+  const { result, eventCount } = await call({ call: 'button', request });
   await shown((snapshot) => snapshot.eventCount >= eventCount);
   return result;
 }

@@ -54,7 +54,7 @@ export async function runFailureTest(): Promise<void> {
   const { branch } = useCluster.getState();
   useFailureTest.setState({ progress: { done: 0, total: 0, title: '' }, error: '' });
   await reportingErrors(async () => {
-    const { report } = await call<'failure-test'>({ call: 'failure-test' });
+    const { report } = await call({ call: 'failure-test' });
     if (run !== lastRun) return;
     if (!report) return useFailureTest.setState(({ isOpen, result }) => ({ isOpen: isOpen && result !== null }));
     // The recap of the deployment would keep the headline out of the caption.
@@ -75,7 +75,7 @@ export function watchExperiment(experiment: Experiment): Promise<void> {
   const { id } = experiment;
   useFailureTest.setState({ selected: id, error: '' });
   return reportingErrors(async () => {
-    await call<'watch-experiment'>({ call: 'watch-experiment', id });
+    await call({ call: 'watch-experiment', id });
     const { branch, setView } = useCluster.getState();
     updateResult(({ watched }) => ({ watched: { ...watched, [branch]: id } }));
     setView(viewFor(experiment));

@@ -5,5 +5,5 @@ import { call } from '../state/worker-client.ts';
 
 export async function masked<Value>(value: Value, as: MaskedAs): Promise<Value> {
   const { start } = useCluster.getState();
-  return start && isImported(start) ? ((await call<'mask'>({ call: 'mask', value, as })).value as Value) : value;
+  return start && isImported(start) ? ((await call({ call: 'mask', value, as })).value as Value) : value;
 }

@@ -100,7 +100,7 @@ export function beginLessonFromUrl(): void {
 
 /** Replays a session. Returns true if it is shown; otherwise a dialog or a notice explains why not. */
 export async function openSession(moment: SessionSource): Promise<boolean> {
-  const { failure, kept: outcome } = await call<'open'>({ call: 'open', moment });
+  const { failure, kept: outcome } = await call({ call: 'open', moment });
   return failure === null && (outcome === undefined || outcome.is === 'here');
 }
 
@@ -124,7 +124,7 @@ export interface Shared {
 export async function shareMoment(options?: { privateValues?: boolean }): Promise<Shared> {
   const { view } = useCluster.getState();
   const privateValues = options?.privateValues === true;
-  const { link, file, at, hash, contents } = await call<'share'>({
+  const { link, file, at, hash, contents } = await call({
     call: 'share',
     lens: view,
     marks: exportBookmarks(),

@@ -51,13 +51,13 @@ export function startPace(): void {
 /** Pauses and steps to the next event. */
 export async function stepToNextEvent(): Promise<TraceEvent | null> {
   if (wantedTime(useCluster.getState()).playing) setPlaying(false);
-  const { event } = await afterSetup(() => call<'step'>({ call: 'step' }));
+  const { event } = await afterSetup(() => call({ call: 'step' }));
   return event;
 }
 
 /** Shows another moment, paused. Acting there starts a branch. */
 export async function lookAt(target: LookTarget): Promise<Micros> {
-  const { at } = await afterSetup(() => call<'look'>({ call: 'look', target }));
+  const { at } = await afterSetup(() => call({ call: 'look', target }));
   return at;
 }
 
@@ -83,12 +83,12 @@ export async function scrubTo(at: Micros): Promise<void> {
 
 /** Shows the newest moment of another branch. */
 export async function showBranch(id: number): Promise<void> {
-  await call<'branch'>({ call: 'branch', id });
+  await call({ call: 'branch', id });
 }
 
 /** Sets the conditions at which time stops. Throws the worker's message for an invalid one. */
 export async function stopAt(conditions: readonly string[]): Promise<void> {
-  await call<'stop-at'>({ call: 'stop-at', conditions: [...conditions] });
+  await call({ call: 'stop-at', conditions: [...conditions] });
   useCluster.getState().setStops(conditions);
 }
 

@@ -25,7 +25,7 @@ export async function startAutosave(): Promise<void> {
   });
   const { autosaveNotice } = useOpening.getState();
   if (autosaveNotice?.is === 'here') await resumeSavedLesson(autosaveNotice.view);
-  const { kept: isSaved, id, besideNewer } = await call<'keep'>({ call: 'keep', view: currentView() });
+  const { kept: isSaved, id, besideNewer } = await call({ call: 'keep', view: currentView() });
   if (!isSaved) return;
   if (id !== null) rememberSavedCluster(id);
   onCommandRun(() => void askForPersistentStorage());

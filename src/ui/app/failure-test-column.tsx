@@ -29,7 +29,7 @@ function EditedFiles(): JSX.Element | null {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the count drops when a file is saved.
   useEffect(() => {
     void reportingErrors(async () => {
-      const { files } = await call<'edited-files'>({ call: 'edited-files' });
+      const { files } = await call({ call: 'edited-files' });
       setNames(Object.keys(files).join(', '));
     });
   }, [unsaved]);

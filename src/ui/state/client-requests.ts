@@ -26,7 +26,7 @@ export function openRequest(connect: ConnectCall, listener?: ChannelListener): O
   lastChannel += 1;
   const channel = lastChannel;
   if (listener) listeners.set(channel, listener);
-  const asked = call<'browse'>({ call: 'browse', channel, connect: { ...connect, hold: listener !== undefined } });
+  const asked = call({ call: 'browse', channel, connect: { ...connect, hold: listener !== undefined } });
   return {
     result: asked.then(({ result }) => result),
     close: () => {
@@ -45,9 +45,9 @@ onMessage('channel-closed', ({ channel }) => {
 
 /** Starts a load generator and resolves to its id. */
 export async function startLoad(order: LoadOrder): Promise<number> {
-  return (await call<'load-start'>({ call: 'load-start', order })).id;
+  return (await call({ call: 'load-start', order })).id;
 }
 
 export async function stopLoad(id: number): Promise<void> {
-  await call<'load-stop'>({ call: 'load-stop', id });
+  await call({ call: 'load-stop', id });
 }

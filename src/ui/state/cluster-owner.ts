@@ -53,9 +53,9 @@ export async function deleteClustersOf(students: readonly string[]): Promise<voi
   useClusterOwner.setState(({ deleted }) => ({ deleted: [...deleted, ...students] }));
   await replacing;
   if (!hasOwnWorker()) return;
-  const { list } = await call<'kept'>({ call: 'kept', ask: 'list' });
+  const { list } = await call({ call: 'kept', ask: 'list' });
   for (const { id, elsewhere } of list.filter(({ student }) => student !== null && students.includes(student)))
-    if (!elsewhere) await call<'kept'>({ call: 'kept', ask: { drop: id } });
+    if (!elsewhere) await call({ call: 'kept', ask: { drop: id } });
 }
 
 onNewSession(() => useClusterOwner.setState({ student: null }));

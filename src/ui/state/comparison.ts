@@ -76,7 +76,7 @@ export async function compare(wanted: Omit<Comparison, 'id'>): Promise<boolean> 
   }
   set({ isPreparing: true, failure: '' });
   try {
-    await call<'compare'>({ call: 'compare', with: wanted.with });
+    await call({ call: 'compare', with: wanted.with });
     const { port1, port2 } = new MessageChannel();
     openComparisonPort(port2);
     window.swarmscopeBeside = { port: port1, left: useCluster, attach };
@@ -113,7 +113,7 @@ function ofBranches(branch: number, id: number): Omit<Comparison, 'id'> {
 /** Ends the comparison; the left cluster stays. */
 export async function endComparison(): Promise<void> {
   forget();
-  await call<'compare-end'>({ call: 'compare-end' });
+  await call({ call: 'compare-end' });
 }
 
 function forget(): void {
@@ -124,14 +124,14 @@ function forget(): void {
 /** Sets whether later commands, faults and load apply to both sides. */
 export async function setBoth(on: boolean): Promise<void> {
   set({ both: on });
-  await call<'compare-both'>({ call: 'compare-both', on });
+  await call({ call: 'compare-both', on });
 }
 
 /** Applies an action of a preset. */
 export async function makeMove({ command, faults = [], load }: Move): Promise<void> {
   await Promise.all(faults.map(causeFault));
-  if (load) await call<'load-start'>({ call: 'load-start', order: load });
-  if (command) await call<'run'>({ call: 'run', ...command });
+  if (load) await call({ call: 'load-start', order: load });
+  if (command) await call({ call: 'run', ...command });
 }
 
 /** Selects an object on each side. */

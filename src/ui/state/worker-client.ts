@@ -30,9 +30,6 @@ export interface WorkerConnection {
   onmessage: ((event: { data: WorkerMessage }) => void) | null;
 }
 
-type ResultOf<Kind extends PageCall['call']> = Extract<PageCallResult, { call: Kind }>;
-type CallOf<Kind extends PageCall['call']> = Extract<PageCall, { call: Kind }>;
-
 interface Pending {
   kind: PageCall['call'];
   /** The cluster that was shown when the call was made. */
@@ -74,10 +71,10 @@ export function openComparisonPort(port: MessagePort): void {
   link.postMessage(message, [port]);
 }
 
-let sessionListener: (result: ResultOf<'open'>) => void = () => {};
+let sessionListener: (result: PageCallResult<'open'>) => void = () => {};
 
 /** Sets the listener for the outcome of opening a session. */
-export function onSession(listener: (result: ResultOf<'open'>) => void): void {
+export function onSession(listener: (result: PageCallResult<'open'>) => void): void {
   sessionListener = listener;
 }
 
@@ -115,17 +112,17 @@ export function send(message: PageMessage): void {
 }
 
 /** Makes a call and resolves to its result. Rejects if the worker reports a failure. */
-export function call<Kind extends PageCall['call']>(request: CallOf<Kind>): Promise<ResultOf<Kind>> {
+export function call<Kind extends PageCall['call']>(request: PageCall<Kind>): Promise<PageCallResult<Kind>> {
   return new Promise((resolve, reject) => {
     lastCall += 1;
     const { sessionNumber } = useCluster.getState();
     pending.set(lastCall, {
       kind: request.call,
       sessionNumber,
-      resolve: (result) => resolve(result as ResultOf<Kind>),
+      resolve: (result) => resolve(result as PageCallResult<Kind>),
       reject,
     });
-    send({ type: 'call', id: lastCall, call: request });
+    send({ type: 'call', id: lastCall, call: request as PageCall });
   });
 }
 
@@ -141,12 +138,12 @@ export const isReplacingCluster = (): boolean =>
 
 /** Loads another cluster and resolves when its first snapshot is in the store. `clients` sends traffic to its published ports. */
 export async function loadScenario(start: Start | string, { clients = false, paused = false } = {}): Promise<void> {
-  await call<'load'>({ call: 'load', start, paused, clients: clients && hasOwnWorker() });
+  await call({ call: 'load', start, paused, clients: clients && hasOwnWorker() });
 }
 
 /** Injects a fault, or ends one. */
 export async function causeFault(fault: Fault): Promise<FaultResult> {
-  const { result } = await call<'fault'>({ call: 'fault', fault });
+  const { result } = await call({ call: 'fault', fault });
   if (result.ok) for (const listener of faultListeners) listener(fault);
   return result;
 }
@@ -172,7 +169,7 @@ export async function fetchEvents(query: {
   limit?: number;
   object?: ObjectRef;
 }): Promise<readonly TraceEvent[]> {
-  const { events } = await call<'events'>({ call: 'events', ...query });
+  const { events } = await call({ call: 'events', ...query });
   return useCluster.getState().withheld ? [] : events;
 }
 
@@ -182,7 +179,7 @@ export async function revealWithheld(): Promise<void> {
   if (!withheld) return;
   // The worker may be ahead of the snapshot, so half of the limit is left for newer events.
   const from = Math.max(0, withheld.truth.eventCount - EVENT_CAP / 2);
-  const { events } = await call<'events'>({ call: 'events', from, limit: EVENT_CAP });
+  const { events } = await call({ call: 'events', from, limit: EVENT_CAP });
   if (useCluster.getState().sessionNumber === sessionNumber) useCluster.getState().reveal(events);
 }
 

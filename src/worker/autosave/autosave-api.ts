@@ -4,6 +4,7 @@
 import type { AutosaveSummary, SavedView } from '../../protocol/autosave.ts';
 import type { ReplayReport } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
+import type { WorkerMessage } from '../../protocol/worker-messages.ts';
 import type { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import type { SavedSession } from '../../sandbox/saved/saved-session.ts';
 import type { AutosaveHead, SavedShells } from './autosave-entry.ts';
@@ -72,12 +73,9 @@ export interface Autosave {
   saveProgress(world: AutosaveSource, pace: SavedPace, wall: number): Promise<void> | null;
 }
 
-/** Receives why autosave failed, and whether the storage is full. */
-export type OnFailed = (why: string, isFull: boolean) => void;
-
 /** The module `autosave.ts`. Opening rejects where there is no store. */
 export interface AutosaveModule {
-  openAutosave(unixNow: () => number, onId: (id: string) => void, onFailed: OnFailed): Promise<Autosave>;
+  openAutosave(unixNow: () => number, post: (message: WorkerMessage) => void): Promise<Autosave>;
 }
 
 /** The part of the platform that autosave needs. Both members are absent outside a browser. */

@@ -5,9 +5,10 @@
 import { t } from '@lingui/core/macro';
 import type { SavedView } from '../../protocol/autosave.ts';
 import type { ReplayReport } from '../../protocol/replay.ts';
+import type { WorkerMessage } from '../../protocol/worker-messages.ts';
 import { quickOutcomeOf } from '../../sandbox/saved/outcome.ts';
 import { saveBranches } from '../../sandbox/saved/saved-branches.ts';
-import type { Autosave, AutosaveSource, OnFailed, RestoredEntry, SavedPace } from './autosave-api.ts';
+import type { Autosave, AutosaveSource, RestoredEntry, SavedPace } from './autosave-api.ts';
 import type { SavedShells } from './autosave-entry.ts';
 import { type AutosaveStore, openAutosaveStore } from './autosave-store.ts';
 import { type AutosaveState, AutosaveWriter } from './autosave-writer.ts';
@@ -23,17 +24,12 @@ const RETRY_MS = 10_000;
 const MAX_SCREEN = 20_000;
 
 /** Rejects where IndexedDB is unavailable (private windows, pages opened from a file). */
-export async function openAutosave(
-  unixNow: () => number,
-  onId: (id: string) => void,
-  onFailed: OnFailed,
-): Promise<Autosave> {
-  return new Autosaver(await openAutosaveStore(), unixNow, onId, onFailed);
+export async function openAutosave(unixNow: () => number, post: (message: WorkerMessage) => void): Promise<Autosave> {
+  return new Autosaver(await openAutosaveStore(), unixNow, post);
 }
 
 export class Autosaver extends AutosaveWriter implements Autosave {
-  readonly #onId: (id: string) => void;
-  readonly #onFailed: OnFailed;
+  readonly #post: (message: WorkerMessage) => void;
   #view: SavedView = {};
   #hasFailed = false;
   #retryAt = 0;
@@ -44,10 +40,9 @@ export class Autosaver extends AutosaveWriter implements Autosave {
   /** The state at the last save. */
   #last = { wall: 0, executed: -1, playing: false, speed: 0, files: '', shown: -1, view: this.#view };
 
-  constructor(store: AutosaveStore, unixNow: () => number, onId: (id: string) => void, onFailed: OnFailed) {
+  constructor(store: AutosaveStore, unixNow: () => number, post: (message: WorkerMessage) => void) {
     super(store, unixNow);
-    this.#onId = onId;
-    this.#onFailed = onFailed;
+    this.#post = post;
   }
 
   get usesFallbackStore(): boolean {
@@ -99,7 +94,8 @@ export class Autosaver extends AutosaveWriter implements Autosave {
     const { branch, shown } = world.travel;
     const { executed } = branch.world;
     const stamp = stampOf(world);
-    this.#last = { ...pace, wall, executed, files: this.#last.files, shown: shown.now, view: this.#view };
+    const { playing, speed } = pace;
+    this.#last = { playing, speed, wall, executed, files: this.#last.files, shown: shown.now, view: this.#view };
     const { complete } = branch.recording;
     const saved = complete ? this.save(world, this.#stateOf(world, pace)) : this.#saveOverflowed(world);
     return saved.then(
@@ -142,7 +138,7 @@ export class Autosaver extends AutosaveWriter implements Autosave {
     if (this.#overflowed !== world) {
       this.#overflowed = world;
       this.#announcedId = null;
-      this.#onFailed(t`this cluster's history is too long to replay`, false);
+      this.#post({ type: 'kept-failed', why: t`this cluster's history is too long to replay`, isFull: false });
     }
     return this.saveShells(world, shellsOf(world));
   }
@@ -151,7 +147,7 @@ export class Autosaver extends AutosaveWriter implements Autosave {
     const { id } = this;
     if (id === null || id === this.#announcedId) return;
     this.#announcedId = id;
-    this.#onId(id);
+    this.#post({ type: 'kept', id });
   }
 
   /**
@@ -166,7 +162,7 @@ export class Autosaver extends AutosaveWriter implements Autosave {
     this.#announcedId = null;
     // Some browsers give a storage error a name and no message.
     const { name, message } = error instanceof Error ? error : new Error(String(error));
-    this.#onFailed(message || name, name === 'QuotaExceededError');
+    this.#post({ type: 'kept-failed', why: message || name, isFull: name === 'QuotaExceededError' });
   }
 }
 

@@ -1,15 +1,15 @@
 /** Answers the pages' autosave calls. The autosave code is loaded, and its store opened, on the first call. */
 import { t } from '@lingui/core/macro';
 import type { SavedView } from '../../protocol/autosave.ts';
-import type { PageCall, PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
+import type { AnswerOf, PageCall, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { InvalidSessionError, type SavedSession } from '../../sandbox/saved/saved-session.ts';
-import type { Autosave, AutosavePlatform, AutosaveSource, SavedPace } from './autosave-api.ts';
+import type { Autosave, AutosavePlatform } from './autosave-api.ts';
 
 export class LazyAutosave {
   readonly #platform: AutosavePlatform;
   readonly #postAll: (message: WorkerMessage) => void;
   /** Null until a page asks for autosave, and where there is no store. */
-  #autosave: Autosave | null = null;
+  current: Autosave | null = null;
 
   constructor(platform: AutosavePlatform, postAll: (message: WorkerMessage) => void) {
     this.#platform = platform;
@@ -19,39 +19,30 @@ export class LazyAutosave {
   /** Opens the store. Returns null if there is none. */
   async open(): Promise<Autosave | null> {
     const { loadAutosave, unixTime } = this.#platform;
-    if (this.#autosave || !loadAutosave || !unixTime) return this.#autosave;
+    if (this.current || !loadAutosave || !unixTime) return this.current;
     const { openAutosave } = await loadAutosave();
     try {
-      this.#autosave = await openAutosave(
-        unixTime,
-        (id) => this.#postAll({ type: 'kept', id }),
-        (why, isFull) => this.#postAll({ type: 'kept-failed', why, isFull }),
-      );
+      this.current = await openAutosave(unixTime, this.#postAll);
     } catch (error) {
       // The simulation still runs without a store (private windows, pages opened from a file, a damaged database).
       this.#postAll({ type: 'kept-failed', why: error instanceof Error ? error.message : String(error) });
     }
-    return this.#autosave;
+    return this.current;
   }
 
   /** Turns autosave on for this tab, with the page's view state. */
-  async enable(view: SavedView): Promise<Extract<PageCallResult, { call: 'keep' }>> {
+  async enable(view: SavedView): Promise<AnswerOf<'keep'>> {
     const autosave = await this.open();
     autosave?.setView(view);
-    return {
-      call: 'keep',
-      kept: autosave !== null,
-      id: autosave?.id ?? null,
-      besideNewer: autosave?.usesFallbackStore ?? false,
-    };
+    return { kept: autosave !== null, id: autosave?.id ?? null, besideNewer: autosave?.usesFallbackStore ?? false };
   }
 
-  async answer(ask: Extract<PageCall, { call: 'kept' }>['ask']): Promise<Extract<PageCallResult, { call: 'kept' }>> {
+  async answer(ask: PageCall<'kept'>['ask']): Promise<AnswerOf<'kept'>> {
     const autosave = await this.open();
-    if (!autosave) return { call: 'kept', list: [], text: null };
+    if (!autosave) return { list: [], text: null };
     if (ask !== 'list' && 'drop' in ask) await autosave.drop(ask.drop);
     const text = ask !== 'list' && 'text' in ask ? await autosave.text(ask.text) : null;
-    return { call: 'kept', list: await autosave.list(), text };
+    return { list: await autosave.list(), text };
   }
 
   /** Reads an entry that another tab may have open. Throws `InvalidSessionError` if it is gone. */
@@ -59,23 +50,5 @@ export class LazyAutosave {
     const restored = await (await this.open())?.copy(id);
     if (!restored) throw new InvalidSessionError(t`That cluster is no longer saved in this browser.`);
     return restored.session;
-  }
-
-  /** Sets the page's view state for later saves. */
-  setView(view: SavedView): void {
-    this.#autosave?.setView(view);
-  }
-
-  /**
-   * Saves new inputs, which must happen before they are acknowledged. Returns null if there are none. `wall` is in
-   * milliseconds.
-   */
-  saveInputs(world: AutosaveSource | null, pace: SavedPace, wall: number): Promise<void> | null {
-    return (world && this.#autosave?.saveInputs(world, pace, wall)) ?? null;
-  }
-
-  /** Saves the progress of time if a save is due. */
-  saveProgress(world: AutosaveSource, pace: SavedPace, wall: number): void {
-    void this.#autosave?.saveProgress(world, pace, wall);
   }
 }

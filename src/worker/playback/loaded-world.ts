@@ -9,6 +9,7 @@ import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { PageMessage, WorkerMessage } from '../../protocol/worker-messages.ts';
 import type { CommandRunner, TypedCommand } from '../../sandbox/commands/command-runner.ts';
+import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
 import { sampleOutages } from '../../sandbox/history/sample-outages.ts';
 import { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
@@ -20,19 +21,21 @@ import type { HostTerminal } from '../terminals/host-terminal.ts';
 import { OpenEditors } from '../terminals/open-editors.ts';
 import type { TerminalSessions } from '../terminals/terminal-sessions.ts';
 import { LiveInvariants } from './live-invariants.ts';
-import type { Inputs } from './page-network.ts';
+import type { Pacer } from './pacer.ts';
 
 type TerminalMessage = Extract<PageMessage, { type: `terminal-${string}` }>;
 
-/** Callbacks from a loaded simulation to its session. */
-export interface WorldListener {
+/** The parts of the session that a loaded simulation uses. */
+export interface WorldHost {
+  readonly platform: SessionPlatform;
+  readonly pacer: Pacer;
   /** Called before an input. It may start a branch, which replaces the simulation (`WorldDriver.rebind`). */
-  beforeInput(world: LoadedWorld): void;
+  beforeInput(): void;
   /** Sends a message to all pages. */
   post(message: WorkerMessage): void;
   /** Schedules a tick, because there is work to do or output to send. */
   wake(): void;
-  /** A command line is run. */
+  /** A command line was entered in a terminal. */
   onCommand(host: string, command: string): void;
   /** The user has asked for a preview of a command line. */
   onPreview(world: LoadedWorld, typed: TypedCommand): void;
@@ -46,7 +49,6 @@ export class LoadedWorld {
   readonly travel: TimeTravel;
   /** Runs programs against the live end of the current branch. */
   readonly driver: WorldDriver;
-  readonly inputs: Inputs;
   /** Texts that programs have open in the pages' editors. */
   readonly editors: OpenEditors;
   /** Null until the command code has loaded. */
@@ -58,8 +60,7 @@ export class LoadedWorld {
   wasPlaying = true;
   /** Reset whenever time jumps. */
   checks = new LiveInvariants();
-  readonly #platform: SessionPlatform;
-  readonly #listener: WorldListener;
+  readonly #session: WorldHost;
   #runner: CommandRunner | null = null;
   #loading: Promise<CommandRunner> | null = null;
   readonly #early: TerminalMessage[] = [];
@@ -69,37 +70,24 @@ export class LoadedWorld {
   isGone = false;
 
   /** `from` is a cluster that has just formed, or the history of a session that has been replayed. */
-  constructor(
-    platform: SessionPlatform,
-    listener: WorldListener,
-    start: Start,
-    from: World | TimeTravel,
-    shells: SavedShells | null = null,
-  ) {
-    this.#platform = platform;
-    this.#listener = listener;
+  constructor(session: WorldHost, start: Start, from: World | TimeTravel, shells: SavedShells | null = null) {
+    const { platform } = session;
+    this.#session = session;
     this.start = start;
-    this.travel =
-      from instanceof TimeTravel
-        ? from
-        : new TimeTravel(start, from, (checkpoint) => platform.restoreWorld(checkpoint));
+    this.travel = from instanceof TimeTravel ? from : new TimeTravel(start, from);
     this.restoredShells = shells;
-    this.inputs = {
-      before: () => listener.beforeInput(this),
-      note: (input) => {
+    this.driver = new WorldDriver(this.travel.branch.world, {
+      turn: () => platform.turn(),
+      loadPrograms: () => platform.loadPrograms?.() ?? null,
+      beforeInput: () => this.beforeInput(),
+      onInput: (input) => {
         // Restoring a backup sets a Raft log back on purpose.
         if (input.kind === 'files' && input.change.kind === 'swarm-replace') this.checks = new LiveInvariants();
         this.travel.branch.recording.note(this.travel.branch.world, input);
       },
-    };
-    this.driver = new WorldDriver(this.travel.branch.world, {
-      turn: () => platform.turn(),
-      loadPrograms: () => platform.loadPrograms?.() ?? null,
-      beforeInput: this.inputs.before,
-      onInput: this.inputs.note,
       onAdvanced: () => sampleOutages(this.travel.branch),
     });
-    this.editors = new OpenEditors(listener.post);
+    this.editors = new OpenEditors(session.post);
   }
 
   /** The snapshot of the live end, even while the past is shown. */
@@ -118,6 +106,14 @@ export class LoadedWorld {
     return this.#runner?.changedFiles() ?? this.restoredShells?.files ?? {};
   }
 
+  beforeInput(): void {
+    if (!this.isGone) this.#session.beforeInput();
+  }
+
+  sandbox(runner: CommandRunner): Sandbox {
+    return { world: this.travel.shown, runner, platform: this.#session.platform };
+  }
+
   /** Asks the moment that is shown, because an input in the past continues from there. */
   hasHost(host: string): boolean {
     return this.travel.shown.snapshot().machines.some(({ name }) => name === host);
@@ -131,25 +127,25 @@ export class LoadedWorld {
     this.restoredShells = { ...this.restoredShells, files };
   }
 
-  /** Only a graded challenge records its command lines, because its goals can depend on them. */
+  /** Tells the pages. Only a graded challenge records its command lines, because its goals can depend on them. */
   noteCommand(host: string, command: string): void {
-    if (!this.travel.branch.recording.inputs.some(({ kind }) => kind === 'reseed')) return;
-    this.inputs.before();
-    this.inputs.note({ kind: 'typed', host, command });
+    if (this.travel.branch.recording.inputs.some(({ kind }) => kind === 'reseed'))
+      this.driver.apply({ kind: 'typed', host, command });
+    this.#session.post({ type: 'ran', host, command });
   }
 
   /** Loads the command code on first use, and returns the runner. */
   commands(): Promise<CommandRunner> {
     if (!this.#loading) {
       this.#loading = this.#load();
-      this.#loading.catch((error: unknown) => this.#listener.crash(error));
+      this.#loading.catch((error: unknown) => this.#session.crash(error));
     }
     return this.#loading;
   }
 
   async #load(): Promise<CommandRunner> {
-    const { Buttons, CommandRunner, TerminalSessions } = await this.#platform.loadCommands();
-    const listener = this.#listener;
+    const { Buttons, CommandRunner, TerminalSessions } = await this.#session.platform.loadCommands();
+    const session = this.#session;
     const described = new Map(this.start.hosts.map((host) => [host.name, host]));
     const runner = new CommandRunner(
       this.driver,
@@ -159,28 +155,26 @@ export class LoadedWorld {
     );
     const terminals = new TerminalSessions(runner, {
       hasPower: (host) => this.#snapshot.machines.find(({ name }) => name === host)?.power ?? false,
-      onOutput: () => listener.wake(),
+      onOutput: () => session.wake(),
       onCommand: (host, command) => {
         this.noteCommand(host, command);
-        listener.onCommand(host, command);
+        session.pacer.noteCommand();
+        session.onCommand(host, command);
       },
       edit: (host, text, signal) => this.editors.open(host, text, signal),
-      onDestructive: (host, isDestructive) => listener.post({ type: 'terminal-line', host, isDestructive }),
-      onPreview: (typed) => listener.onPreview(this, typed),
+      onDestructive: (host, isDestructive) => session.post({ type: 'terminal-line', host, isDestructive }),
+      onPreview: (typed) => session.onPreview(this, typed),
     });
     runner.onFault = () => terminals.powerMayHaveChanged();
     this.#runner = runner;
     this.terminals = terminals;
-    this.buttons = new Buttons(runner, terminals, (host, command) => {
-      this.noteCommand(host, command);
-      listener.post({ type: 'ran', host, command });
-    });
+    this.buttons = new Buttons(runner, terminals, (host, command) => this.noteCommand(host, command));
     if (this.restoredShells) terminals.restore(this.restoredShells.screens);
     this.restoredShells = null;
     if (!this.isGone) {
       for (const message of this.#early.splice(0)) this.handleTerminal(message);
       this.driver.touch();
-      listener.wake();
+      session.wake();
     }
     return runner;
   }

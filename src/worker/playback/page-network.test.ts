@@ -6,7 +6,7 @@ import type { WorkerMessage } from '../../protocol/worker-messages.ts';
 import { createMessageTurn } from '../../sandbox/simulation/message-turn.ts';
 import { Replayer, SessionRecording } from '../../sandbox/simulation/recording.ts';
 import { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
-import { type Inputs, PageNetwork } from './page-network.ts';
+import { PageNetwork } from './page-network.ts';
 
 const SECOND = 1_000_000;
 
@@ -31,12 +31,14 @@ const start: Start = {
 function open() {
   const world = createCluster(start);
   const recording = new SessionRecording(start);
-  const inputs: Inputs = { before: () => {}, note: (input) => recording.note(world, input) };
-  const driver = new WorldDriver(world, { turn: createMessageTurn(), onInput: inputs.note });
+  const driver = new WorldDriver(world, {
+    turn: createMessageTurn(),
+    onInput: (input) => recording.note(world, input),
+  });
   const told: WorkerMessage[] = [];
-  const network = new PageNetwork(driver, inputs, (message) => told.push(message));
+  const network = new PageNetwork(driver, (message) => told.push(message));
   const pass = (seconds: number) => driver.advance(world.now + seconds * SECOND);
-  return { world, recording, network, told, pass };
+  return { world, driver, recording, network, told, pass };
 }
 
 function get(host: string, port: number, path = '/', hold = false): ConnectCall {
@@ -99,11 +101,11 @@ describe('a request from the browser window', () => {
 
 describe('a load generator', () => {
   test('sends at its rate, counts by container, and stops', async () => {
-    const { world, network, pass } = open();
+    const { world, driver, pass } = open();
     const targets = [{ host: 'node1', port: 80 }];
-    const id = network.startLoad({ targets, path: '/', perSecond: 50, timeoutMs: 1000 });
+    const id = driver.startLoad({ targets, path: '/', perSecond: 50, timeoutMs: 1000 });
     await pass(4);
-    network.stopLoad(id!);
+    driver.apply({ kind: 'load-stop', id });
     await pass(2);
     const load = world.snapshot().network?.loads.find((one) => one.id === id);
     expect(load).toMatchObject({ running: false, failed: 0, inFlight: 0 });
@@ -116,20 +118,20 @@ describe('a load generator', () => {
 
   test.each([0, 1001, Number.NaN])('is refused at %d requests per second', (perSecond) => {
     const targets = [{ host: 'node1', port: 80 }];
-    expect(open().network.startLoad({ targets, path: '/', perSecond, timeoutMs: 1000 })).toBeNull();
+    expect(open().driver.startLoad({ targets, path: '/', perSecond, timeoutMs: 1000 })).toBeNull();
   });
 });
 
 test("the page's traffic is recorded, and a replay gives the same events", async () => {
-  const { world, network, recording, pass } = open();
+  const { world, driver, network, recording, pass } = open();
   await pass(5);
   void network.browse(1, get('node2', 80));
   void network.browse(2, get('node1', 5001, '/socket.io/', true));
   await pass(0.5);
-  const id = network.startLoad({ targets: [{ host: 'node2', port: 80 }], path: '/', perSecond: 20, timeoutMs: 1000 });
+  const id = driver.startLoad({ targets: [{ host: 'node2', port: 80 }], path: '/', perSecond: 20, timeoutMs: 1000 });
   await pass(1.3);
   network.closeChannel(2);
-  network.stopLoad(id!);
+  driver.apply({ kind: 'load-stop', id });
   await pass(1);
   const again = createCluster(start);
   new Replayer(again, recording.session.inputs).playTo(world.now);

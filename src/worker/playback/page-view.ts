@@ -11,7 +11,7 @@ import type { TimeState, WorkerMessage } from '../../protocol/worker-messages.ts
 import type { Branch } from '../../sandbox/history/time-travel.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import type { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
-import { type Inputs, PageNetwork } from './page-network.ts';
+import { PageNetwork } from './page-network.ts';
 import { diffSnapshots, isOnlyLater } from './snapshot-delta.ts';
 
 /** The most events sent with one snapshot. The page can request the rest. */
@@ -48,8 +48,8 @@ export class PageView {
   }
 
   /** Attaches the page to a simulation, starting from this snapshot. */
-  begin(driver: WorldDriver, inputs: Inputs, snapshot: Snapshot, executed: number, wall: number): void {
-    const network = new PageNetwork(driver, inputs, (message) => {
+  begin(driver: WorldDriver, snapshot: Snapshot, executed: number, wall: number): void {
+    const network = new PageNetwork(driver, (message) => {
       if (this.network === network) this.post(message);
     });
     this.network = network;

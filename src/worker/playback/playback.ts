@@ -15,29 +15,22 @@ import type { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import { type Position, type RecordedInput, Replayer } from '../../sandbox/simulation/recording.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import { concernsStories, diagnose, noteEvents } from '../../sandbox/simulation/world-diagnosis.ts';
-import type { SessionPlatform } from '../platform.ts';
 import { Breakpoints } from './breakpoints.ts';
 import { FrameSnapshot } from './frame-snapshot.ts';
 import { isNotable, waitedFor } from './idle-wait.ts';
 import { LiveInvariants } from './live-invariants.ts';
-import type { LoadedWorld } from './loaded-world.ts';
-import { limitIn, type Pacer } from './pacer.ts';
+import type { LoadedWorld, WorldHost } from './loaded-world.ts';
+import { limitIn } from './pacer.ts';
 import type { PageView } from './page-view.ts';
 import { PublishThrottle } from './publish-throttle.ts';
 import { holdsNow } from './stop-conditions.ts';
 
 /** The parts of the session that a playback uses. They outlive it when another cluster is loaded. */
-export interface PlaybackHost {
-  readonly platform: SessionPlatform;
-  readonly pacer: Pacer;
+export interface PlaybackHost extends WorldHost {
   readonly breakpoints: Breakpoints;
   readonly pages: ReadonlySet<PageView>;
   /** True for the follower of a comparison, whose time comes from the leader. */
   readonly isLed: boolean;
-  /** Sends a message to all pages. */
-  post(message: WorkerMessage): void;
-  /** Schedules a tick, because there is work to do or output to send. */
-  wake(): void;
   /** Marks the playback state as changed for all pages. */
   timeChanged(): void;
   /** Moves the other side of a comparison to the time that is shown here. */
@@ -444,9 +437,9 @@ export class Playback {
 
   /** Sends a page its first snapshot of this simulation. */
   show(page: PageView): void {
-    const { travel, driver, inputs, start, terminals, editors } = this.loaded;
+    const { travel, driver, start, terminals, editors } = this.loaded;
     const snapshot = this.snapshot();
-    page.begin(driver, inputs, snapshot, travel.shown.executed, this.#host.platform.wallNow());
+    page.begin(driver, snapshot, travel.shown.executed, this.#host.platform.wallNow());
     page.post({ type: 'world', snapshot, time: this.#timeState, start });
     page.showHistory(travel.branch);
     if (travel.views().length > 1) page.post(branches(travel, 0));

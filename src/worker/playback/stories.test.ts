@@ -1,7 +1,6 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import type { Checkpoint } from '../../engine/checkpoint.ts';
 import { Cluster } from '../../engine/cluster.ts';
-import { createCluster, restoreCluster } from '../../images/clusters.ts';
+import { createCluster } from '../../images/clusters.ts';
 import { applyDelta } from '../../protocol/apply-delta.ts';
 import type { Fault } from '../../protocol/faults.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
@@ -57,7 +56,6 @@ class Viewer {
       later: (callback, ms) => void this.#timers.push({ at: this.wallMs + ms, callback }),
       turn: this.#turn,
       createWorld: (start) => createCluster(start),
-      restoreWorld: (checkpoint) => restoreCluster(checkpoint as Checkpoint),
       startNamed: () => null,
       loadCommands: async () => commands,
     }).attach((message) => this.#receive(message));

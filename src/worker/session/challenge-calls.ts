@@ -3,39 +3,32 @@
 import { Challenges } from '../../course/challenges/challenges.ts';
 import { recordChallenge } from '../../course/challenges/record-challenge.ts';
 import type { Challenge } from '../../course/grading/challenge.ts';
+import { cached } from '../../lib/cached.ts';
 import { CallError } from '../../protocol/call-error.ts';
-import type { PageCall, PageCallResult } from '../../protocol/worker-messages.ts';
+import type { AnswerOf, CallKind, PageCall } from '../../protocol/worker-messages.ts';
 import { InvalidSessionError } from '../../sandbox/saved/saved-session.ts';
 import type { SessionPlatform } from '../platform.ts';
-import type { ReplayMonitor } from './replay-monitor.ts';
 import type { SessionContext } from './session-context.ts';
-
-type ChallengeCall = Extract<PageCall, { call: `${string}-challenge` }>;
 
 const known = new WeakMap<SessionPlatform, Challenges>();
 
-export async function answerChallengeCall(
-  call: ChallengeCall,
-  { platform, current, exclusive }: Pick<SessionContext, 'platform' | 'current' | 'exclusive'>,
-  replays: ReplayMonitor,
-): Promise<PageCallResult> {
-  if (call.call === 'record-challenge') {
-    const recording = await exclusive(() => recordChallenge(current().loaded, call.hints, call.metAt));
-    return { call: call.call, recording };
-  }
-  const challenges = known.get(platform) ?? new Challenges(platform);
-  known.set(platform, challenges);
-  const challenge = call.challenge as Challenge;
-  if (call.call === 'replay-challenge') {
-    const { recording, withSession } = call;
-    const replay = await replays.watch('recording', (onProgress) =>
-      challenges.replay(challenge, recording, { withSession, onProgress }),
-    );
-    return { call: call.call, replay };
-  }
-  const preparing = replays.watch('session', (onProgress) => challenges.begin(challenge, call.seed, onProgress));
-  const session = await preparing.catch((error: unknown) => {
-    throw error instanceof InvalidSessionError ? new CallError(error.message) : error;
-  });
-  return { call: call.call, file: JSON.stringify(session) };
-}
+const challengesOf = (platform: SessionPlatform): Challenges => cached(known, platform, () => new Challenges(platform));
+
+type Handler<Kind extends CallKind> = (session: SessionContext, call: PageCall<Kind>) => Promise<AnswerOf<Kind>>;
+
+export const record: Handler<'record-challenge'> = ({ current, exclusive }, { hints, metAt }) =>
+  exclusive(async () => ({ recording: await recordChallenge(current().loaded, hints, metAt) }));
+
+export const replay: Handler<'replay-challenge'> = ({ platform, replays }, { challenge, recording, withSession }) =>
+  replays.watch('recording', async (onProgress) => ({
+    replay: await challengesOf(platform).replay(challenge as Challenge, recording, { withSession, onProgress }),
+  }));
+
+export const prepare: Handler<'prepare-challenge'> = async ({ platform, replays }, { challenge, seed }) => {
+  const session = await replays
+    .watch('session', (onProgress) => challengesOf(platform).begin(challenge as Challenge, seed, onProgress))
+    .catch((error: unknown) => {
+      throw error instanceof InvalidSessionError ? new CallError(error.message) : error;
+    });
+  return { file: JSON.stringify(session) };
+};

@@ -2,8 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { hostsNamed } from '../../content/scenarios/scenarios.ts';
-import type { Checkpoint } from '../../engine/checkpoint.ts';
-import { createCluster, restoreCluster } from '../../images/clusters.ts';
+import { createCluster } from '../../images/clusters.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { PageCall, PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
@@ -41,7 +40,6 @@ class Pages {
       later: (callback, ms) => void this.#timers.push({ at: this.#wall + ms, callback }),
       turn: this.#turn,
       createWorld: (given) => createCluster(given),
-      restoreWorld: (checkpoint) => restoreCluster(checkpoint as Checkpoint),
       startNamed: () => null,
       loadCommands: async () => commands,
     });

@@ -63,7 +63,7 @@ export async function deployStack(
     await loaded.driver.advance(before.now);
     host = stack.start.hosts[0]!.name;
   } else {
-    loaded.inputs.before();
+    loaded.beforeInput();
     const supplied = await supplyWhileRunning(loaded, runner, host, base, stack.start, notes);
     // A placeholder from an earlier deployment is still an assumption.
     const find = (among: readonly Assumption[], id: string): Assumption | undefined =>

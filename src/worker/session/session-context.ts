@@ -1,12 +1,19 @@
-/** The view of a session that its helpers get: `session-inputs.ts` and `comparison.ts`. */
-import type { WorkerMessage } from '../../protocol/worker-messages.ts';
-import type { SessionPlatform } from '../platform.ts';
-import type { Pacer } from '../playback/pacer.ts';
-import type { Playback } from '../playback/playback.ts';
+/** The view of a session that its helpers get. */
 
-export interface SessionContext {
-  readonly platform: SessionPlatform;
-  readonly pacer: Pacer;
+import type { Start } from '../../protocol/start.ts';
+import type { TimeTravel } from '../../sandbox/history/time-travel.ts';
+import type { SavedShells } from '../autosave/autosave-entry.ts';
+import type { LazyAutosave } from '../autosave/lazy-autosave.ts';
+import type { Playback, PlaybackHost } from '../playback/playback.ts';
+import type { ReplayMonitor } from './replay-monitor.ts';
+
+export interface SessionContext extends PlaybackHost {
+  readonly autosave: LazyAutosave;
+  readonly replays: ReplayMonitor;
+  /** Begins a new cluster; `clients` starts client traffic to its published ports. */
+  loadNew(start: Start, clients: boolean): Promise<unknown>;
+  /** Replaces the current simulation with a replayed one. */
+  load(start: Start, travel: TimeTravel, shells: SavedShells): Playback;
   hasWorld(): boolean;
   hasCrashed(): boolean;
   /** Throws `CallError` if no cluster is loaded. */
@@ -15,9 +22,4 @@ export interface SessionContext {
   follower(): SessionContext | null;
   /** Serialises operations on the simulation. */
   exclusive<Result>(work: () => Promise<Result>): Promise<Result>;
-  /** Schedules a tick. */
-  wake(): void;
-  /** Sends a message to all pages. */
-  post(message: WorkerMessage): void;
-  crash(error: unknown): void;
 }

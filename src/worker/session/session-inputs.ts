@@ -7,13 +7,12 @@ import type { ApiChunk, ApiClient, ApiRequest, ApiResponse } from '../../protoco
 import type { ButtonRequest } from '../../protocol/buttons.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { Micros } from '../../protocol/events.ts';
-import { type Fault, type FaultResult, withReachable } from '../../protocol/faults.ts';
+import type { Fault, FaultResult } from '../../protocol/faults.ts';
 import type { CallResult, ConnectCall, LoadOrder } from '../../protocol/network-call.ts';
-import type { ComparedStart, PageCallResult, RunResult } from '../../protocol/worker-messages.ts';
-import type { World } from '../../sandbox/simulation/world.ts';
+import type { AnswerOf, ComparedStart, PageCall, RunResult } from '../../protocol/worker-messages.ts';
+import { restoreWorld, type World } from '../../sandbox/simulation/world.ts';
 import { isRead, WorldDriver } from '../../sandbox/simulation/world-driver.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
-import { PageNetwork } from '../playback/page-network.ts';
 import type { PageView } from '../playback/page-view.ts';
 import type { SessionContext } from './session-context.ts';
 
@@ -29,7 +28,7 @@ const WRITE_LIMIT = 30_000_000;
 /** While time is paused, a button may take this much of it. A new node has to boot first. */
 const BUTTON_LIMIT: Record<ButtonRequest['kind'], Micros> = { command: 1_000_000, 'add-node': 10_000_000 };
 
-export const DEFAULT_COLUMNS = 120;
+const DEFAULT_COLUMNS = 120;
 
 export class SessionInputs {
   readonly #context: SessionContext;
@@ -47,14 +46,13 @@ export class SessionInputs {
     return this.#context.current().loaded;
   }
 
-  async run(host: string, command: string, columns: number, timeout = RUN_SECONDS): Promise<RunResult> {
+  async run({ host, command, columns = DEFAULT_COLUMNS, timeout = RUN_SECONDS }: PageCall<'run'>): Promise<RunResult> {
     const loaded = this.#loaded;
     if (!loaded.hasHost(host)) throw new CallError(t`no host is named "${host}"`);
     const runner = await loaded.whileHere(loaded.commands());
-    loaded.inputs.before();
+    loaded.beforeInput();
     this.#context.pacer.noteCommand();
     loaded.noteCommand(host, command);
-    this.#context.post({ type: 'ran', host, command });
     if (!this.#context.pacer.playing) {
       const mirrored = this.mirrorCommand(host, command, timeout);
       const result = await this.#context.exclusive(() => runner.run(host, command, columns, timeout));
@@ -78,7 +76,7 @@ export class SessionInputs {
     const loaded = other.#loaded;
     if (!loaded.hasHost(host)) return;
     const runner = await loaded.commands();
-    loaded.inputs.before();
+    loaded.beforeInput();
     const ended =
       timeout !== undefined && !this.#context.pacer.playing
         ? other.#context.exclusive(() => runner.run(host, command, DEFAULT_COLUMNS, timeout))
@@ -99,13 +97,13 @@ export class SessionInputs {
   }
 
   /** While time is paused, it advances only as far as the button needs; work that takes longer goes on with the clock. */
-  async pressButton(request: ButtonRequest, isRepeated = false): Promise<Extract<PageCallResult, { call: 'button' }>> {
+  async pressButton(request: ButtonRequest, isRepeated = false): Promise<AnswerOf<'button'>> {
     const loaded = this.#loaded;
-    const { driver, inputs } = loaded;
+    const { driver } = loaded;
     if (!loaded.buttons) await loaded.whileHere(loaded.commands());
     const other = isRepeated ? null : this.#mirror();
     if (other) void other.#repeatButton(request, this);
-    inputs.before();
+    loaded.beforeInput();
     this.#context.pacer.noteCommand();
     const done = loaded.buttons!.press(request);
     driver.touch();
@@ -114,7 +112,7 @@ export class SessionInputs {
       await this.#context.exclusive(() => driver.settle(done, driver.world.now + BUTTON_LIMIT[request.kind]));
     this.#context.wake();
     const result = await loaded.whileHere(done);
-    return { call: 'button', result, eventCount: driver.world.lastEventId };
+    return { result, eventCount: driver.world.lastEventId };
   }
 
   /** Presses a button of the other side of a comparison here too, and reports to that side how it ended. */
@@ -138,11 +136,11 @@ export class SessionInputs {
   /** While paused, time advances only as far as the response needs. */
   async request(host: string, request: ApiRequest): Promise<ApiResponse> {
     const loaded = this.#loaded;
-    const { driver, travel, inputs } = loaded;
+    const { driver, travel } = loaded;
     if (!loaded.hasHost(host)) throw new CallError(t`no host is named "${host}"`);
     if (travel.isPast && isRead(request))
       return this.#context.exclusive(() => this.#askPast(travel.shown, host, request));
-    inputs.before();
+    loaded.beforeInput();
     const { world } = driver;
     const answer = driver
       .client(host)
@@ -158,7 +156,7 @@ export class SessionInputs {
 
   /** Answers a read in the past from a copy, so that the read does not change history. */
   async #askPast(past: World, host: string, request: ApiRequest): Promise<ApiResponse> {
-    const copy = this.#context.platform.restoreWorld(past.checkpoint());
+    const copy = restoreWorld(past.checkpoint());
     const driver = new WorldDriver(copy, { turn: () => this.#context.platform.turn() });
     const answer = driver.client(host).request(request);
     await driver.settle(answer, copy.now + READ_LIMIT);
@@ -204,47 +202,33 @@ export class SessionInputs {
   fault(fault: Fault, isRepeated = false): FaultResult {
     const other = isRepeated ? null : this.#mirror();
     if (other) other.fault(fault, true);
-    const { inputs, driver, terminals } = this.#loaded;
-    inputs.before();
-    const result = driver.world.fault(fault);
-    if (result.ok) inputs.note({ kind: 'fault', fault: withReachable(fault, true) });
+    const { driver, terminals } = this.#loaded;
+    const result = driver.fault(fault);
     if (result.ok && fault.kind === 'machine-create') this.#loaded.machineCreated(fault.machine, fault.address);
     terminals?.powerMayHaveChanged();
-    driver.touch();
     this.#context.current().lookAround();
     return result;
   }
 
-  startLoad(page: PageView, order: LoadOrder): number {
-    const id = startLoad(page, order);
+  startLoad(order: LoadOrder): number {
+    const id = this.#loaded.driver.startLoad(order);
+    if (id === null)
+      throw new CallError(t`a load generator needs a target, 1 to 1000 requests per second and a time limit`);
     const other = this.#mirror();
-    if (other) this.#mirroredLoads.set(id, other.#ownNetwork.startLoad(order));
+    if (other) this.#mirroredLoads.set(id, other.#loaded.driver.startLoad(order));
     return id;
   }
 
-  stopLoad(page: PageView, id: number): void {
-    page.network?.stopLoad(id);
+  stopLoad(id: number): void {
+    if (this.#context.hasWorld()) this.#loaded.driver.apply({ kind: 'load-stop', id });
     const other = this.#mirror();
     if (!other) return;
     // Both sides may have had their ambient clients before the comparison began.
     const ambientOf = (side: SessionInputs) =>
       side.#loaded.driver.world.snapshot().network?.loads.find(({ ambient }) => ambient)?.id;
     const twin = (id === ambientOf(this) ? ambientOf(other) : this.#mirroredLoads.get(id)) ?? null;
-    if (twin !== null) other.#ownNetwork.stopLoad(twin);
+    if (twin !== null) other.#loaded.driver.apply({ kind: 'load-stop', id: twin });
   }
-
-  /** Network access that belongs to no page, for mirrored load generators. */
-  get #ownNetwork(): PageNetwork {
-    const { driver, inputs } = this.#loaded;
-    return new PageNetwork(driver, inputs, () => {});
-  }
-}
-
-function startLoad({ network }: PageView, order: LoadOrder): number {
-  const id = network?.startLoad(order) ?? null;
-  if (id === null)
-    throw new CallError(t`a load generator needs a target, 1 to 1000 requests per second and a time limit`);
-  return id;
 }
 
 /** Returns how much virtual time a request may take while paused. */

@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { Checkpoint } from '../../engine/checkpoint.ts';
 import type { Cluster } from '../../engine/cluster.ts';
-import { createCluster, formingCluster, restoreCluster } from '../../images/clusters.ts';
+import { createCluster, formingCluster } from '../../images/clusters.ts';
 import { applyDelta } from '../../protocol/apply-delta.ts';
 import type { NetworkView } from '../../protocol/network-view.ts';
 import { type NetworkTable, networkKeys, type Snapshot } from '../../protocol/snapshot.ts';
@@ -58,7 +57,6 @@ class Page {
         this.world = createCluster(given);
         return this.world;
       },
-      restoreWorld: (checkpoint) => restoreCluster(checkpoint as Checkpoint),
       startNamed: (name) => (name === 'test' ? start : null),
       loadCommands: async () => commands,
       ...change,

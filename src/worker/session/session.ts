@@ -11,11 +11,11 @@ import { requiredCode } from '../../lib/required-code.ts';
 import type { ApiChunk, ApiClient, ApiRequest } from '../../protocol/api.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
-import type { Fit } from '../../protocol/fit.ts';
-import type { Deployment, DeployRequest } from '../../protocol/import.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import type {
+  AnswerOf,
+  CallKind,
   CompareWith,
   PageCall,
   PageCallResult,
@@ -31,18 +31,18 @@ import type { SavedShells } from '../autosave/autosave-entry.ts';
 import { LazyAutosave } from '../autosave/lazy-autosave.ts';
 import type { SessionPlatform } from '../platform.ts';
 import { Breakpoints } from '../playback/breakpoints.ts';
-import { LoadedWorld, type WorldListener } from '../playback/loaded-world.ts';
+import { LoadedWorld } from '../playback/loaded-world.ts';
 import { Pacer } from '../playback/pacer.ts';
 import { PageView } from '../playback/page-view.ts';
-import { Playback, type PlaybackHost } from '../playback/playback.ts';
+import { Playback } from '../playback/playback.ts';
 import { mask, share } from '../sharing/share.ts';
 import { ClusterFormer } from './cluster-former.ts';
 import { alignSides, syncFollower } from './comparison.ts';
 import { ReplayMonitor } from './replay-monitor.ts';
 import type { SessionContext } from './session-context.ts';
 import { SessionFailureTest } from './session-failure-test.ts';
-import { DEFAULT_COLUMNS, SessionInputs } from './session-inputs.ts';
-import { SessionOpener } from './session-opener.ts';
+import { SessionInputs } from './session-inputs.ts';
+import { openSavedWork } from './session-opener.ts';
 
 /** A page's connection to a session. */
 export interface PageLink {
@@ -50,6 +50,15 @@ export interface PageLink {
   /** Called when the page disconnects. */
   close(): void;
 }
+
+type Handlers = {
+  [Kind in CallKind]: (call: PageCall<Kind>, page: PageView) => AnswerOf<Kind> | Promise<AnswerOf<Kind>>;
+};
+
+const loadChallenges = () => requiredCode(() => import('./challenge-calls.ts'));
+
+/** These control time, which the sides of a comparison share. */
+const TIME_CALLS: readonly CallKind[] = ['advance', 'wait-for', 'step', 'look', 'stop-at'];
 
 const FRAME_MS = 1000 / 60;
 
@@ -70,15 +79,9 @@ export class Session {
   readonly #context: SessionContext;
   readonly #inputs: SessionInputs;
   readonly #failureTest: SessionFailureTest;
-  readonly #breakpoints = new Breakpoints();
-  /** Shared by every playback that this session creates. */
-  readonly #host: PlaybackHost;
   #tickIsSet = false;
   #crashed: Extract<WorkerMessage, { type: 'crashed' }> | null = null;
-  readonly #autosave: LazyAutosave;
-  readonly #opener: SessionOpener;
   readonly #former: ClusterFormer;
-  readonly #replays: ReplayMonitor;
   /** Serialises operations on the simulation. */
   #work: Promise<unknown> = Promise.resolve();
 
@@ -87,9 +90,8 @@ export class Session {
     this.#leader = leader;
     this.#pacer = leader ? leader.#pacer : new Pacer();
     const post = (message: WorkerMessage): void => this.#postAll(message);
-    this.#autosave = new LazyAutosave(platform, post);
+    const autosave = new LazyAutosave(platform, post);
     this.#former = new ClusterFormer(platform, post);
-    this.#replays = new ReplayMonitor(platform, post);
     this.#context = {
       platform,
       pacer: this.#pacer,
@@ -101,33 +103,23 @@ export class Session {
       wake: () => this.#wake(),
       post,
       crash: (error) => this.crash(error),
+      autosave,
+      replays: new ReplayMonitor(platform, post),
+      breakpoints: new Breakpoints(),
+      pages: this.#pages,
+      isLed: leader !== null,
+      timeChanged: () => this.#timeChanged(),
+      syncFollower: () => syncFollower(this.#context),
+      saveInputs: () =>
+        (this.#playback && autosave.current?.saveInputs(this.#loaded, this.#pacer, platform.wallNow())) ?? null,
+      loadNew: (start, clients) => this.#loadNew(start, clients),
+      load: (start, travel, shells) => this.#load(start, travel, shells),
+      beforeInput: () => this.#current.branchFromHere(),
+      onCommand: (host, command) => void this.#inputs.mirrorCommand(host, command),
+      onPreview: (loaded, typed) => void this.#preview(loaded, typed),
     };
     this.#inputs = new SessionInputs(this.#context, () => (this.#other ? this.#other.#inputs : null));
     this.#failureTest = new SessionFailureTest(this.#context);
-    this.#host = {
-      platform,
-      pacer: this.#pacer,
-      breakpoints: this.#breakpoints,
-      pages: this.#pages,
-      isLed: leader !== null,
-      post,
-      wake: () => this.#wake(),
-      timeChanged: () => this.#timeChanged(),
-      syncFollower: () => syncFollower(this.#context),
-      saveInputs: () => this.#saveInputs(),
-    };
-    this.#opener = new SessionOpener({
-      platform,
-      pacer: this.#pacer,
-      autosave: this.#autosave,
-      replays: this.#replays,
-      hasWorld: () => this.#playback !== null,
-      loadNew: (start, clients) => this.#loadNew(start, clients),
-      load: (start, opened, shells) => {
-        this.#endCompare();
-        return this.#load(start, opened.travel, shells);
-      },
-    });
   }
 
   /** The virtual time that is shown. */
@@ -144,7 +136,7 @@ export class Session {
     return {
       receive: (message) => {
         if (message.type !== 'open-stop') return this.#former.whenIdle(() => this.#receive(page, message));
-        this.#replays.cancel();
+        this.#context.replays.cancel();
         this.#former.cancel();
       },
       close: () => {
@@ -163,7 +155,7 @@ export class Session {
   load(startOrName: Start | string, paused = false, clients = false): Promise<Snapshot | null> {
     const start = typeof startOrName === 'string' ? this.#platform.startNamed(startOrName) : startOrName;
     this.#failureTest.stop();
-    if (start) this.#replays.cancelOpening();
+    if (start) this.#context.replays.cancelOpening();
     return this.#exclusive(async () => {
       if (!start) return null;
       const snapshot = (await this.#loadNew(start, clients)).loaded.travel.shown.snapshot();
@@ -179,11 +171,16 @@ export class Session {
 
   #receive(page: PageView, message: Exclude<PageMessage, { type: 'open-stop' }>): void {
     if (this.#crashed && !(message.type === 'call' && ['load', 'open', 'mask'].includes(message.call.call))) {
-      if (message.type === 'call') fail(page, message.id, t`the simulation has stopped`);
+      if (message.type === 'call')
+        page.post({ type: 'failed', id: message.id, message: t`the simulation has stopped` });
       return;
     }
-    if (message.type === 'call') void this.#answer(page, message.id, message.call);
-    else this.#guard(() => this.#handle(page, message));
+    try {
+      if (message.type === 'call') void this.#answer(page, message.id, message.call);
+      else this.#handle(page, message);
+    } catch (error) {
+      this.crash(error);
+    }
   }
 
   /** Stops the simulation after an internal error, and sends the pages the recording for a bug report. */
@@ -202,19 +199,11 @@ export class Session {
     for (const page of this.#pages) page.post(message);
   }
 
-  #guard(action: () => void): void {
-    try {
-      action();
-    } catch (error) {
-      this.crash(error);
-    }
-  }
-
   #handle(page: PageView, message: Exclude<PageMessage, { type: 'call' | 'open-stop' }>): void {
     if (message.type === 'time') {
       page.timeRequest = message.timeRequest ?? page.timeRequest;
       this.#setTime(message);
-    } else if (message.type === 'view') this.#autosave.setView(message.view);
+    } else if (message.type === 'view') this.#context.autosave.current?.setView(message.view);
     else if (message.type === 'failure-test-stop') this.#failureTest.stop();
     else if (message.type === 'drawn') page.drawn = message.sequence;
     else if (message.type === 'channel-close') page.network?.closeChannel(message.channel);
@@ -258,137 +247,111 @@ export class Session {
 
   // --- calls ----------------------------------------------------------------------------------------------------------------
 
-  async #answer(page: PageView, id: number, call: PageCall): Promise<void> {
+  async #answer<Kind extends CallKind>(page: PageView, id: number, call: PageCall<Kind>): Promise<void> {
     try {
-      const result =
-        this.#leader && isTimeCall(call) ? await this.#leader.#call(page, call) : await this.#call(page, call);
+      const side = this.#leader && TIME_CALLS.includes(call.call) ? this.#leader : this;
+      const result = { call: call.call, ...(await side.#handlers[call.call](call, page)) } as PageCallResult;
       await alignSides((this.#leader ?? this).#context);
-      await this.#saveInputs();
+      await this.#context.saveInputs();
       this.#playback?.flushTerminals();
       page.post({ type: 'result', id, result });
       this.#wake();
     } catch (error) {
-      if (error instanceof CallError) fail(page, id, error.message);
-      else {
-        fail(page, id, error instanceof Error ? error.message : String(error));
-        this.crash(error);
-      }
+      page.post({ type: 'failed', id, message: error instanceof Error ? error.message : String(error) });
+      if (!(error instanceof CallError)) this.crash(error);
     }
   }
 
-  async #call(page: PageView, call: PageCall): Promise<PageCallResult> {
-    switch (call.call) {
-      case 'load': {
-        const snapshot = await this.load(call.start, call.paused, call.clients);
-        if (!snapshot) throw new CallError(t`there is no start named "${String(call.start)}"`);
-        return { call: 'load', now: snapshot.now };
-      }
-      case 'run':
-        return {
-          call: 'run',
-          result: await this.#inputs.run(call.host, call.command, call.columns ?? DEFAULT_COLUMNS, call.timeout),
-        };
-      case 'button':
-        return this.#inputs.pressButton(call.request);
-      case 'request':
-        return { call: 'request', response: await this.#inputs.request(call.host, call.request) };
-      case 'fault':
-        return { call: 'fault', result: this.#inputs.fault(call.fault) };
-      case 'browse':
-        return { call: 'browse', result: await this.#inputs.browse(page, call.channel, call.connect) };
-      case 'load-start':
-        return { call: 'load-start', id: this.#inputs.startLoad(page, call.order) };
-      case 'load-stop':
-        this.#inputs.stopLoad(page, call.id);
-        return { call: 'load-stop' };
-      case 'editor':
-        return { call: 'editor', answer: this.#loaded.editors.answer(call.editor, call.question) };
-      case 'snapshot':
-        return { call: 'snapshot', snapshot: this.#current.snapshot() };
-      case 'inventory':
-        return { call: 'inventory', inventory: this.#loaded.travel.shown.inventory() };
-      case 'moment': {
-        const { now, eventCount } = this.#loaded.travel.shown.snapshot();
-        return { call: 'moment', now, eventCount };
-      }
-      case 'advance':
-        return { call: 'advance', result: await this.#exclusive(() => this.#current.advance(call.seconds)) };
-      case 'wait-for':
-        return {
-          call: 'wait-for',
-          isMet: await this.#exclusive(() => this.#current.waitFor(call.condition, call.seconds)),
-        };
-      case 'step':
-        return { call: 'step', event: await this.#exclusive(() => this.#current.step()) };
-      case 'look':
-        return {
-          call: 'look',
-          at: await this.#exclusive(async () => this.#current.look(call.target, call.startsOver)),
-        };
-      case 'branch':
-        await this.#exclusive(async () => this.#switchTo(call.id));
-        return { call: 'branch' };
-      case 'compare':
-        await this.#compare(call.with);
-        return { call: 'compare' };
-      case 'compare-end':
-        this.#endCompare();
-        return { call: 'compare-end' };
-      case 'compare-both':
-        this.#mirrorsInputs = call.on;
-        return { call: 'compare-both' };
-      case 'stop-at':
-        this.#breakpoints.set(call.conditions);
-        return { call: 'stop-at' };
-      case 'events':
-        return { call: 'events', events: this.#events(call) };
-      case 'make-fit':
-        return { call: 'make-fit', fit: await this.#makeFit(call.task, call.machine) };
-      case 'failure-test':
-        return { call: 'failure-test', report: await this.#failureTest.run() };
-      case 'try':
-      case 'rehearse':
-        return this.#try(call);
-      case 'list-files':
-        return { call: 'list-files', files: listSavedFiles(this.#loaded.files) };
-      case 'return-files':
-        return this.#exclusive(async () => {
-          const { returnFiles } = await requiredCode(() => import('./return-files.ts'));
-          return { call: 'return-files', moved: await returnFiles(this.#loaded, call.files, call.inPlace) };
-        });
-      case 'prepare-challenge':
-      case 'record-challenge':
-      case 'replay-challenge': {
-        const { answerChallengeCall } = await requiredCode(() => import('./challenge-calls.ts'));
-        return answerChallengeCall(call, this.#context, this.#replays);
-      }
-      case 'watch-experiment':
-        await this.#failureTest.watch(call.id);
-        return { call: 'watch-experiment' };
-      case 'read-import': {
-        const { readImport } = await requiredCode(() => import('../../stacks/import/read-import.ts'));
-        return { call: 'read-import', plan: await readImport(call, this.#platform) };
-      }
-      case 'edited-files': {
-        const { editedFiles } = await requiredCode(() => import('../terminals/edited-files.ts'));
-        return { call: 'edited-files', files: editedFiles(this.#loaded.start.files ?? {}, this.#loaded.files) };
-      }
-      case 'deploy':
-        return { call: 'deploy', deployment: await this.#deploy(call) };
-      case 'share':
-        return share(this.#loaded, call);
-      case 'mask':
-        return { call: 'mask', value: await mask(this.#loaded, call) };
-      case 'open':
-        this.#failureTest.stop();
-        this.#replays.cancelOpening();
-        return this.#exclusive(() => this.#opener.open(call));
-      case 'keep':
-        return this.#autosave.enable(call.view);
-      case 'kept':
-        return this.#autosave.answer(call.ask);
-    }
-  }
+  readonly #handlers: Handlers = {
+    load: async (call) => {
+      const snapshot = await this.load(call.start, call.paused, call.clients);
+      if (!snapshot) throw new CallError(t`there is no start named "${String(call.start)}"`);
+      return { now: snapshot.now };
+    },
+    run: async (call) => ({ result: await this.#inputs.run(call) }),
+    button: ({ request }) => this.#inputs.pressButton(request),
+    request: async ({ host, request }) => ({ response: await this.#inputs.request(host, request) }),
+    fault: ({ fault }) => ({ result: this.#inputs.fault(fault) }),
+    browse: async ({ channel, connect }, page) => ({ result: await this.#inputs.browse(page, channel, connect) }),
+    'load-start': ({ order }) => ({ id: this.#inputs.startLoad(order) }),
+    'load-stop': ({ id }) => this.#inputs.stopLoad(id),
+    editor: ({ editor, question }) => ({ answer: this.#loaded.editors.answer(editor, question) }),
+    snapshot: () => ({ snapshot: this.#current.snapshot() }),
+    inventory: () => ({ inventory: this.#loaded.travel.shown.inventory() }),
+    moment: () => {
+      const { now, eventCount } = this.#loaded.travel.shown.snapshot();
+      return { now, eventCount };
+    },
+    advance: ({ seconds }) => this.#exclusive(async () => ({ result: await this.#current.advance(seconds) })),
+    'wait-for': ({ condition, seconds }) =>
+      this.#exclusive(async () => ({ isMet: await this.#current.waitFor(condition, seconds) })),
+    step: () => this.#exclusive(async () => ({ event: await this.#current.step() })),
+    look: ({ target, startsOver }) => this.#exclusive(async () => ({ at: this.#current.look(target, startsOver) })),
+    branch: ({ id }) => this.#exclusive(async () => this.#switchTo(id)),
+    compare: (call) => this.#compare(call.with),
+    'compare-end': () => this.#endCompare(),
+    'compare-both': ({ on }) => {
+      this.#mirrorsInputs = on;
+    },
+    'stop-at': ({ conditions }) => this.#context.breakpoints.set(conditions),
+    events: (call) => ({ events: this.#events(call) }),
+    'make-fit': async ({ task, machine }) => {
+      const loaded = this.#loaded;
+      const { makeFit } = await this.#platform.loadCommands();
+      const runner = await loaded.commands();
+      return { fit: await this.#exclusive(() => makeFit(loaded.sandbox(runner), task, machine)) };
+    },
+    'failure-test': async () => ({ report: await this.#failureTest.run() }),
+    'watch-experiment': ({ id }) => this.#failureTest.watch(id),
+    // Time goes on during a trial or a rehearsal, because each has its own copy.
+    try: async ({ check }) => {
+      const loaded = this.#loaded;
+      const { runTrial, readTrial } = await requiredCode(() => import('../../course/trials/trials.ts'));
+      const runner = await loaded.whileHere(loaded.commands());
+      return { verdict: await runTrial(readTrial(check), loaded.sandbox(runner)) };
+    },
+    rehearse: async ({ actions, checks }) => {
+      const loaded = this.#loaded;
+      const { rehearse } = await requiredCode(() => import('../../course/trials/rehearsal.ts'));
+      const runner = await loaded.whileHere(loaded.commands());
+      return { completes: await rehearse(actions, checks, loaded.sandbox(runner)) };
+    },
+    'list-files': () => ({ files: listSavedFiles(this.#loaded.files) }),
+    'return-files': ({ files, inPlace }) =>
+      this.#exclusive(async () => {
+        const { returnFiles } = await requiredCode(() => import('./return-files.ts'));
+        return { moved: await returnFiles(this.#loaded, files, inPlace) };
+      }),
+    'prepare-challenge': async (call) => (await loadChallenges()).prepare(this.#context, call),
+    'record-challenge': async (call) => (await loadChallenges()).record(this.#context, call),
+    'replay-challenge': async (call) => (await loadChallenges()).replay(this.#context, call),
+    'read-import': async (call) => {
+      const { readImport } = await requiredCode(() => import('../../stacks/import/read-import.ts'));
+      return { plan: await readImport(call, this.#platform) };
+    },
+    'edited-files': async () => {
+      const { editedFiles } = await requiredCode(() => import('../terminals/edited-files.ts'));
+      return { files: editedFiles(this.#loaded.start.files ?? {}, this.#loaded.files) };
+    },
+    deploy: async (call) => {
+      const { deployStack } = await requiredCode(() => import('./deploy-stack.ts'));
+      const reload = async (start: Start): Promise<void> => {
+        const playing = this.#pacer.isMeantToPlay;
+        await this.#loadNew(start, false);
+        this.#setTime({ type: 'time', playing });
+      };
+      return { deployment: await this.#exclusive(() => deployStack(this.#context, call, reload)) };
+    },
+    share: (call) => share(this.#loaded, call),
+    mask: async (call) => ({ value: await mask(this.#loaded, call) }),
+    open: (call) => {
+      this.#failureTest.stop();
+      this.#context.replays.cancelOpening();
+      return this.#exclusive(() => openSavedWork(this.#context, call));
+    },
+    keep: ({ view }) => this.#context.autosave.enable(view),
+    kept: ({ ask }) => this.#context.autosave.answer(ask),
+  };
 
   get #current(): Playback {
     if (!this.#playback) throw new CallError(t`no cluster has been loaded yet`);
@@ -409,10 +372,7 @@ export class Session {
   async #loadNew(start: Start, clients: boolean): Promise<Playback> {
     try {
       const world = await this.#former.form(start).catch((error: unknown) => this.#refuse(error));
-      if (world) {
-        this.#endCompare();
-        return this.#load(start, world, null, clients);
-      }
+      if (world) return this.#load(start, world, null, clients);
       const fallback = this.#playback ? null : this.#platform.startNamed(defaultScenario);
       if (fallback) return this.#load(fallback, this.#platform.createWorld(fallback), null, clients);
       throw new CallError(t`Creating the cluster was cancelled.`);
@@ -423,12 +383,13 @@ export class Session {
 
   /** `from` is a new cluster, or the history of a replayed session, which starts paused. */
   #load(start: Start, from: World | TimeTravel, shells: SavedShells | null = null, clients = false): Playback {
-    const loaded = new LoadedWorld(this.#platform, this.#listener, start, from, shells);
+    this.#endCompare();
+    const loaded = new LoadedWorld(this.#context, start, from, shells);
     this.#playback?.loaded.leave();
     this.#crashed = null;
     if (!this.#leader) this.#pacer.playing = !(from instanceof TimeTravel);
     if (clients) startAmbientClients(loaded.travel);
-    const playback = new Playback(this.#host, loaded);
+    const playback = new Playback(this.#context, loaded);
     this.#playback = playback;
     playback.begin();
     return playback;
@@ -439,72 +400,13 @@ export class Session {
     throw error instanceof Error && (this.#playback || this.#leader) ? new CallError(error.message) : error;
   }
 
-  get #listener(): WorldListener {
-    return {
-      beforeInput: (loaded) => {
-        if (!loaded.isGone) this.#current.branchFromHere();
-      },
-      post: (message) => this.#postAll(message),
-      wake: () => this.#wake(),
-      onCommand: (host, command) => {
-        this.#pacer.noteCommand();
-        this.#postAll({ type: 'ran', host, command });
-        void this.#inputs.mirrorCommand(host, command);
-      },
-      onPreview: (loaded, typed) => void this.#preview(loaded, typed),
-      crash: (error) => this.crash(error),
-    };
-  }
-
-  get #pace(): { playing: boolean; speed: number } {
-    const { playing, speed } = this.#pacer;
-    return { playing, speed };
-  }
-
-  /** Saves new inputs, which must happen before they are acknowledged. Returns null if there are none. */
-  #saveInputs(): Promise<void> | null {
-    return this.#autosave.saveInputs(this.#playback?.loaded ?? null, this.#pace, this.#platform.wallNow());
-  }
-
-  async #deploy(request: DeployRequest): Promise<Deployment> {
-    const { deployStack } = await requiredCode(() => import('./deploy-stack.ts'));
-    return this.#exclusive(() =>
-      deployStack(this.#context, request, async (start) => {
-        const playing = this.#pacer.isMeantToPlay;
-        await this.#loadNew(start, false);
-        this.#setTime({ type: 'time', playing });
-      }),
-    );
-  }
-
-  async #makeFit(task: string, machine: string): Promise<Fit | null> {
-    const loaded = this.#loaded;
-    const { makeFit } = await this.#platform.loadCommands();
-    const runner = await loaded.commands();
-    return this.#exclusive(() =>
-      makeFit({ world: loaded.travel.shown, runner, platform: this.#platform }, task, machine),
-    );
-  }
-
-  /** Time goes on meanwhile, because the trial has its own copy. */
-  async #try(call: Extract<PageCall, { call: 'try' | 'rehearse' }>): Promise<PageCallResult> {
-    const loaded = this.#loaded;
-    const { runTrial, readTrial } = await requiredCode(() => import('../../course/trials/trials.ts'));
-    const { rehearse } = await requiredCode(() => import('../../course/trials/rehearsal.ts'));
-    const runner = await loaded.whileHere(loaded.commands());
-    const sandbox = { world: loaded.travel.shown, runner, platform: this.#platform };
-    return call.call === 'try'
-      ? { call: 'try', verdict: await runTrial(readTrial(call.check), sandbox) }
-      : { call: 'rehearse', completes: await rehearse(call.actions, call.checks, sandbox) };
-  }
-
   /** Previews a command line on a copy of the shown simulation. */
   async #preview(loaded: LoadedWorld, typed: TypedCommand): Promise<void> {
     const { previewCommand } = await this.#platform.loadCommands();
     const runner = await loaded.commands();
     await this.#exclusive(async () => {
       if (loaded.isGone) return;
-      const preview = await previewCommand({ world: loaded.travel.shown, runner, platform: this.#platform }, typed);
+      const preview = await previewCommand(loaded.sandbox(runner), typed);
       // The wall time spent on the preview is not caught up.
       if (!this.#leader) this.#pacer.tick(this.#platform.wallNow());
       this.#postAll({ type: 'preview', preview });
@@ -521,7 +423,7 @@ export class Session {
     if (branch !== before && other && other.#loaded.travel.branch === branch) other.#current.switchTo(before.id);
   }
 
-  #events({ from = 0, limit = 500, object }: Extract<PageCall, { call: 'events' }>): TraceEvent[] {
+  #events({ from = 0, limit = 500, object }: PageCall<'events'>): TraceEvent[] {
     const found: TraceEvent[] = [];
     const { branch, shown } = this.#loaded.travel;
     for (const event of branch.world.events()) {
@@ -553,7 +455,7 @@ export class Session {
     if (!playback || this.#crashed) return;
     const startedAt = this.#platform.wallNow();
     await playback.tick(this.#follower ? TICK_BUDGET_MS / 2 : TICK_BUDGET_MS);
-    this.#autosave.saveProgress(playback.loaded, this.#pace, startedAt);
+    void this.#context.autosave.current?.saveProgress(playback.loaded, this.#pacer, startedAt);
     playback.publishFrame();
     const spent = this.#platform.wallNow() - startedAt;
     // While paused, only a message from a page (`drawn` included) causes a tick.
@@ -589,7 +491,7 @@ export class Session {
     const other = this.#follower;
     if (!other) return;
     this.#follower = null;
-    this.#pacer.forget(other.#host);
+    this.#pacer.forget(other.#context);
     other.#loaded.leave();
     other.#playback = null;
     this.#postAll({ type: 'compare-over' });
@@ -600,13 +502,4 @@ export class Session {
     const other = this.#leader ?? this.#follower;
     return other && (this.#leader ?? this).#mirrorsInputs ? other : null;
   }
-}
-
-function fail(page: PageView, id: number, message: string): void {
-  page.post({ type: 'failed', id, message });
-}
-
-/** Returns true if the call controls time, which the sides of a comparison share. */
-function isTimeCall({ call }: PageCall): boolean {
-  return call === 'advance' || call === 'wait-for' || call === 'step' || call === 'look' || call === 'stop-at';
 }

@@ -1,9 +1,8 @@
 /** A link or file restores the same state on another machine, and invalid ones are rejected with a clear message. */
 
 import { describe, expect, test } from 'vitest';
-import type { Checkpoint } from '../../engine/checkpoint.ts';
 import type { Cluster } from '../../engine/cluster.ts';
-import { createCluster, restoreCluster } from '../../images/clusters.ts';
+import { createCluster } from '../../images/clusters.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { PageCall, PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { decodeLink } from '../../sandbox/saved/decode-link.ts';
@@ -44,7 +43,6 @@ class Page {
         this.world = createCluster(given);
         return this.world;
       },
-      restoreWorld: (checkpoint) => restoreCluster(checkpoint as Checkpoint),
       startNamed: (name) => (name === 'test' ? start : null),
       loadCommands: async () => commands,
     });

@@ -4,14 +4,14 @@ import { t } from '@lingui/core/macro';
 import { requiredCode } from '../../lib/required-code.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import { isImported } from '../../protocol/import.ts';
-import type { PageCall, PageCallResult } from '../../protocol/worker-messages.ts';
+import type { AnswerOf, PageCall } from '../../protocol/worker-messages.ts';
 import { encodeLink } from '../../sandbox/saved/encode-link.ts';
 import { withBookmarks } from '../../sandbox/saved/saved-bookmarks.ts';
 import { saveSession } from '../../sandbox/saved/saved-branches.ts';
 import type { SavedSession } from '../../sandbox/saved/saved-session.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 
-type ShareCall = Extract<PageCall, { call: 'share' }>;
+type ShareCall = PageCall<'share'>;
 
 const loadMasking = () => requiredCode(() => import('./with-placeholders.ts'));
 
@@ -19,7 +19,7 @@ const loadMasking = () => requiredCode(() => import('./with-placeholders.ts'));
 export async function share(
   { travel, start, files }: LoadedWorld,
   { lens, marks = [], privateValues = false }: ShareCall,
-): Promise<Extract<PageCallResult, { call: 'share' }>> {
+): Promise<AnswerOf<'share'>> {
   const { recording } = travel.branch;
   if (!recording.complete) throw new CallError(t`this cluster's history is too long to share`);
   const saved = saveSession(start, travel);
@@ -32,7 +32,6 @@ export async function share(
   const safe = isImported(start) ? (await loadMasking()).withPlaceholders(whole) : null;
   const session = safe && !privateValues ? safe.masked : whole;
   return {
-    call: 'share',
     link: await encodeLink(session),
     file: JSON.stringify(session),
     at,
@@ -42,6 +41,6 @@ export async function share(
   };
 }
 
-export async function mask(loaded: LoadedWorld, call: Extract<PageCall, { call: 'mask' }>): Promise<unknown> {
+export async function mask(loaded: LoadedWorld, call: PageCall<'mask'>): Promise<unknown> {
   return isImported(loaded.start) ? (await loadMasking()).maskForExport(loaded, call) : call.value;
 }

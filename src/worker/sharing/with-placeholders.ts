@@ -61,10 +61,7 @@ export function withPlaceholders<Saved extends Work>(original: Saved): { masked:
   return { masked, contents: [...items.values()] };
 }
 
-export function maskForExport(
-  { start, travel, files }: LoadedWorld,
-  call: Extract<PageCall, { call: 'mask' }>,
-): unknown {
+export function maskForExport({ start, travel, files }: LoadedWorld, call: PageCall<'mask'>): unknown {
   const work = { start, files, inputs: travel.branches.flatMap(({ recording }) => recording.inputs) };
   if (call.as === 'recording') return withPlaceholders({ ...JSON.parse(travel.branch.recording.text), start }).masked;
   const material = materialOf(work);

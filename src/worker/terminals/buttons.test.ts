@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
-import type { Checkpoint } from '../../engine/checkpoint.ts';
-import { createCluster, restoreCluster } from '../../images/clusters.ts';
+import { createCluster } from '../../images/clusters.ts';
 import type { ButtonRequest } from '../../protocol/buttons.ts';
 import { ambientOrder } from '../../protocol/network-call.ts';
 import type { LoadView } from '../../protocol/network-view.ts';
@@ -27,7 +26,6 @@ class Page {
       later: (callback) => void setTimeout(callback),
       turn: createMessageTurn(),
       createWorld: (start) => createCluster(start),
-      restoreWorld: (checkpoint) => restoreCluster(checkpoint as Checkpoint),
       startNamed: scenarioNamed,
       loadCommands: async () => commands,
     }).attach((message) => {

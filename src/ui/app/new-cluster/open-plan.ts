@@ -29,11 +29,11 @@ export const useLastImport = create<LastImport>()(() => ({
 }));
 
 export const readPlan = async (request: ImportRequest): Promise<ImportPlan> =>
-  (await call<'read-import'>({ call: 'read-import', ...request })).plan;
+  (await call({ call: 'read-import', ...request })).plan;
 
 /** Plans the import of a running stack again, with the saved edits to its files. */
 export async function readPlanAgain(start: Start, choices: ImportRequest['choices'] = {}): Promise<ImportPlan> {
-  const { files } = await call<'edited-files'>({ call: 'edited-files' });
+  const { files } = await call({ call: 'edited-files' });
   const request = requestOf({ ...start, files: { ...start.files, ...files } });
   const last = useLastImport.getState();
   const spareFiles = last.sessionNumber === useCluster.getState().sessionNumber ? last.spareFiles : {};

@@ -12,8 +12,8 @@ import { Differences } from '../new-cluster/differences.tsx';
 
 async function problemsInSimulation(): Promise<string[]> {
   const [{ events }, { snapshot }] = await Promise.all([
-    call<'events'>({ call: 'events', limit: Number.MAX_SAFE_INTEGER }),
-    call<'snapshot'>({ call: 'snapshot' }),
+    call({ call: 'events', limit: Number.MAX_SAFE_INTEGER }),
+    call({ call: 'snapshot' }),
   ]);
   return problemsInCopy(events, snapshot);
 }

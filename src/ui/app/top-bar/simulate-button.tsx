@@ -11,7 +11,7 @@ import { storeCopy } from '../../state/swarm-copy.ts';
 import { call } from '../../state/worker-client.ts';
 
 const get = async (path: string): Promise<ApiResponse> =>
-  (await call<'request'>({ call: 'request', host: '', request: { method: 'GET', path } })).response;
+  (await call({ call: 'request', host: '', request: { method: 'GET', path } })).response;
 
 export default function SimulateButton(): JSX.Element {
   const [failure, setFailure] = useState<string | null>(null);

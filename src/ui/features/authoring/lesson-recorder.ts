@@ -71,9 +71,7 @@ const emptyStep: Step = { title: '', text: [] };
 export async function recordLesson(start: Start | null): Promise<void> {
   const { view } = useCluster.getState();
   const from = start ?? scenarios[0]!;
-  const moment = start
-    ? undefined
-    : (await call<'share'>({ call: 'share', lens: view, marks: exportBookmarks() })).link;
+  const moment = start ? undefined : (await call({ call: 'share', lens: view, marks: exportBookmarks() })).link;
   if (moment && moment.length > MAX_LESSON / 2)
     throw new Error(t`This cluster's history is too long for a lesson. Start from a scenario instead.`);
   if (start) await loadScenario(start);

@@ -18,7 +18,7 @@ export function useGrading(): void {
     const { signal } = cancelled;
     const replay: ReplayChallenge = async (challenge, recording) => {
       signal.throwIfAborted();
-      return (await call<'replay-challenge'>({ call: 'replay-challenge', challenge, recording })).replay;
+      return (await call({ call: 'replay-challenge', challenge, recording })).replay;
     };
     // The store changes before React cleans up, so the outcome is checked against the store.
     const isWanted = (): boolean => {

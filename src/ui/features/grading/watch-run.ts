@@ -60,7 +60,7 @@ export async function watchRun(run: Run): Promise<void> {
 
 async function openRun(run: Run): Promise<void> {
   const { result, item, lesson, grade } = run;
-  const { replay } = await call<'replay-challenge'>({
+  const { replay } = await call({
     call: 'replay-challenge',
     challenge: challengeOf(lesson, grade.step),
     recording: result.items[item]!.recordings[grade.step]!,

@@ -50,10 +50,10 @@ export function onOtherAction(listener: () => void): () => void {
   };
 }
 
-const now = async (): Promise<Micros> => (await call<'moment'>({ call: 'moment' })).now;
+const now = async (): Promise<Micros> => (await call({ call: 'moment' })).now;
 
 async function clusterState(): Promise<string> {
-  const { now, eventCount } = await call<'moment'>({ call: 'moment' });
+  const { now, eventCount } = await call({ call: 'moment' });
   return `${useCluster.getState().sessionNumber} ${now} ${eventCount}`;
 }
 
@@ -62,7 +62,7 @@ export async function reachStep(scene: Scene, steps: number, take: Take): Promis
   if (reached?.scene === scene && reached.steps === steps && reached.state === (await clusterState())) return;
   reached = null;
   ownCommands.length = 0;
-  if (scene.moment === undefined) await call<'load'>({ call: 'load', start: scene.start, paused: true });
+  if (scene.moment === undefined) await call({ call: 'load', start: scene.start, paused: true });
   else if (!(await openSession({ link: scene.moment }))) throw new Error(t`The saved cluster could not be opened.`);
   send({ type: 'time', playing: false });
   for (const text of scene.setup ?? []) {
@@ -101,7 +101,7 @@ async function perform(move: Move, take: Take): Promise<void> {
   useDock.setState({ terminalHost: move.host });
   typeCommand(move.host, command);
   // The command starts before the next action, and before any time passes.
-  await call<'advance'>({ call: 'advance', seconds: 0 });
+  await call({ call: 'advance', seconds: 0 });
 }
 
 /** Lets exactly `seconds` of virtual time pass. A story sets the pace, unless the step is skipped. */
@@ -109,10 +109,10 @@ async function waitFor(seconds: number, { abandon, skip }: Take): Promise<void> 
   const until = (await now()) + Math.round(seconds * 1e6);
   if (seconds > 0) await playUntil(until, AbortSignal.any([abandon, skip]));
   // A pause lets the worker finish its frame, and an advance waits for that. Only then does the clock stand still.
-  await call<'advance'>({ call: 'advance', seconds: 0 });
+  await call({ call: 'advance', seconds: 0 });
   // A breakpoint ends an advance early.
   for (let left = until - (await now()); left > 0 && !abandon.aborted; left = until - (await now()))
-    await call<'advance'>({ call: 'advance', seconds: left / 1e6 });
+    await call({ call: 'advance', seconds: left / 1e6 });
 }
 
 function playUntil(until: Micros, signal: AbortSignal): Promise<void> {

@@ -59,8 +59,8 @@ export async function openPreparedCluster(
   const seed = studentSeed(assigned.assignment, homeworkOf(useHomework.getState(), assigned.assignment)?.name ?? '');
   const open = async (): Promise<string | null> => {
     const challenge = challengeOf(lesson, step);
-    const { file } = await call<'prepare-challenge'>({ call: 'prepare-challenge', challenge, seed });
-    return isWanted() ? (await call<'open'>({ call: 'open', moment: { file } })).failure : null;
+    const { file } = await call({ call: 'prepare-challenge', challenge, seed });
+    return isWanted() ? (await call({ call: 'open', moment: { file } })).failure : null;
   };
   const why = await open().catch(reasonOf);
   if (why !== null && isWanted()) notify({ is: 'failed', why });
@@ -75,7 +75,7 @@ async function record(
   const { sessionNumber } = useCluster.getState();
   const hints = statedHints(lesson, step, resultOf(assigned));
   const request = { call: 'record-challenge', hints, ...(metAt !== undefined && { metAt }) } as const;
-  const { recording } = await call<'record-challenge'>(request);
+  const { recording } = await call(request);
   return useCluster.getState().sessionNumber === sessionNumber ? recording : null;
 }
 
@@ -94,7 +94,7 @@ export async function judge(
   recording: ChallengeRecording,
 ): Promise<ChallengeReplay | string> {
   const request = { challenge: challengeOf(challenge.lesson, challenge.step), recording };
-  const { replay } = await call<'replay-challenge'>({ call: 'replay-challenge', ...request });
+  const { replay } = await call({ call: 'replay-challenge', ...request });
   // A pass that only the replay has seen is claimed too, so that a later release looks for it as closely.
   if (typeof replay !== 'string' && replay.isSolved) keep(challenge, { metAt: replay.recordedAt, ...recording }, true);
   return replay;

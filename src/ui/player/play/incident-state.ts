@@ -85,7 +85,7 @@ function elapsedSeconds(): number {
 }
 
 async function takeInventory(): Promise<Inventory> {
-  return (await call<'inventory'>({ call: 'inventory' })).inventory;
+  return (await call({ call: 'inventory' })).inventory;
 }
 
 async function recordStart(): Promise<void> {

@@ -52,8 +52,7 @@ function report(error: unknown): null {
   return null;
 }
 
-const listFiles = (): Promise<SavedFile[] | null> =>
-  call<'list-files'>({ call: 'list-files' }).then(({ files }) => files, report);
+const listFiles = (): Promise<SavedFile[] | null> => call({ call: 'list-files' }).then(({ files }) => files, report);
 
 export function noteGivenFiles(): void {
   if (current) current.given = listFiles().then((files) => files ?? []);
@@ -131,7 +130,7 @@ export async function returnFiles(): Promise<void> {
   if (files.length > 0) {
     // In the same cluster, a file is missing only because the lesson has removed it on purpose.
     const inPlace = !held.isAfresh && held.session !== session();
-    const done = await call<'return-files'>({ call: 'return-files', files, inPlace }).catch(report);
+    const done = await call({ call: 'return-files', files, inPlace }).catch(report);
     if (!done || copy !== current || copy.held !== held) return;
     useKeptFiles.setState({ moved: done.moved });
   }

@@ -16,7 +16,7 @@ import { slicesOf } from './time-slices.ts';
 
 /** Asks the worker, because the page's snapshot lags behind its replies. */
 export async function latestSnapshot(): Promise<Snapshot> {
-  return (await call<'snapshot'>({ call: 'snapshot' })).snapshot;
+  return (await call({ call: 'snapshot' })).snapshot;
 }
 
 /** Runs a lesson's setup at fixed virtual times, so that every run of the lesson is the same. */
@@ -34,7 +34,7 @@ export async function runSetup(setup: readonly string[], isWanted: () => boolean
 /** Carries out one action without the terminal, and returns what it printed. */
 export async function performQuietly(move: Move): Promise<string> {
   if (move.kind === 'command') {
-    const { result } = await call<'run'>({ call: 'run', host: move.host, command: await withTokens(move.command) });
+    const { result } = await call({ call: 'run', host: move.host, command: await withTokens(move.command) });
     return `${result.screen}\n`;
   }
   if (move.kind === 'fault') await causeFault(resolveFault(move.fault, await latestSnapshot()));
@@ -44,7 +44,7 @@ export async function performQuietly(move: Move): Promise<string> {
 }
 
 async function advance(seconds: number): Promise<void> {
-  await call<'advance'>({ call: 'advance', seconds });
+  await call({ call: 'advance', seconds });
 }
 
 /** Waits until the page shows what the worker has done so far, or another moment that the learner has chosen. */
@@ -61,7 +61,7 @@ export async function skipTime(seconds: number): Promise<void> {
   for (const slice of slicesOf(seconds)) {
     await catchUp();
     if (useCluster.getState().sessionNumber !== sessionNumber) return;
-    const { result } = await call<'advance'>({ call: 'advance', seconds: slice });
+    const { result } = await call({ call: 'advance', seconds: slice });
     // A breakpoint has stopped time.
     if (result.virtualSeconds < slice) return;
   }
@@ -138,7 +138,7 @@ export async function tokensNow(): Promise<Record<'Worker' | 'Manager', string> 
   const leader = (await latestSnapshot()).quorum?.leader;
   if (!leader) return null;
   const request = { method: 'GET', path: '/swarm' } as const;
-  const { response } = await call<'request'>({ call: 'request', host: leader, request });
+  const { response } = await call({ call: 'request', host: leader, request });
   const { JoinTokens: tokens } = (response.body ?? {}) as { JoinTokens?: Record<'Worker' | 'Manager', string> };
   return tokens ?? null;
 }

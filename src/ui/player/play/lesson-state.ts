@@ -326,7 +326,7 @@ async function rewindStep(): Promise<void> {
   set({ busy: 'running' });
   // Several events can share one virtual time, so the target is an event and not a time.
   if (shownEventCount() > beganAfter) {
-    await call<'look'>({ call: 'look', target: { before: beganAfter + 1 }, startsOver: true });
+    await call({ call: 'look', target: { before: beganAfter + 1 }, startsOver: true });
     const { eventCount } = await latestSnapshot();
     await storeUntil(() => !isWanted() || shownEventCount() <= eventCount);
   }

@@ -12,5 +12,5 @@ export async function wouldComplete(moves: readonly Move[]): Promise<boolean> {
   const { start } = visitOf(state, reached);
   const actions = moves.map((move) => writeMove(start ? withRoles(move, start) : move));
   const checks = openChecks(lesson!.steps[reached]!, watched.goals);
-  return (await call<'rehearse'>({ call: 'rehearse', actions, checks })).completes;
+  return (await call({ call: 'rehearse', actions, checks })).completes;
 }

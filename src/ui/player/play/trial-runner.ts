@@ -11,7 +11,7 @@ const REST_MS = { min: 200, max: 2000 };
 
 async function tryOnCopy(check: TrialCheck): Promise<Verdict> {
   try {
-    return (await call<'try'>({ call: 'try', check })).verdict;
+    return (await call({ call: 'try', check })).verdict;
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
     return { holds: false, saw: t`This could not be checked: ${message}` };

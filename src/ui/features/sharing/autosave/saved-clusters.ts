@@ -8,14 +8,14 @@ import { call } from '../../../state/worker-client.ts';
 const isOffered = ({ student }: AutosaveSummary): boolean => !isAbsent(student);
 
 export async function savedClusters(): Promise<AutosaveSummary[]> {
-  return (await call<'kept'>({ call: 'kept', ask: 'list' })).list.filter(isOffered);
+  return (await call({ call: 'kept', ask: 'list' })).list.filter(isOffered);
 }
 
 export async function deleteSavedCluster(id: string): Promise<AutosaveSummary[]> {
-  return (await call<'kept'>({ call: 'kept', ask: { drop: id } })).list.filter(isOffered);
+  return (await call({ call: 'kept', ask: { drop: id } })).list.filter(isOffered);
 }
 
 export async function downloadSavedCluster(id: string): Promise<void> {
-  const { text } = await call<'kept'>({ call: 'kept', ask: { text: id } });
+  const { text } = await call({ call: 'kept', ask: { text: id } });
   if (text !== null) downloadText('swarmscope-kept.json', text, 'application/json');
 }

@@ -12,7 +12,7 @@ export async function realSwarmScript(mask: (objects: unknown[]) => Promise<unkn
   if (!leader) throw new Error(t`There is no swarm, or it has no leader.`);
   const facts = emptyDescription();
   for (const path of ['/nodes', '/networks', '/configs', '/secrets', '/services']) {
-    const { response } = await call<'request'>({ call: 'request', host: leader, request: { method: 'GET', path } });
+    const { response } = await call({ call: 'request', host: leader, request: { method: 'GET', path } });
     if (response.status !== 200 || !Array.isArray(response.body)) throw new Error(t`${leader} does not answer.`);
     for (const value of await mask(response.body)) addInspected(facts, value);
   }

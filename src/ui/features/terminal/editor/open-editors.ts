@@ -100,7 +100,7 @@ export async function askEditor<Ask extends EditorQuestion['ask']>(
   editor: number,
   question: Extract<EditorQuestion, { ask: Ask }>,
 ): Promise<Extract<EditorAnswer, { ask: Ask }> | null> {
-  const { answer } = await call<'editor'>({ call: 'editor', editor, question });
+  const { answer } = await call({ call: 'editor', editor, question });
   return answer as Extract<EditorAnswer, { ask: Ask }> | null;
 }
 
