@@ -1,39 +1,57 @@
 /**
- * Writes the docker commands that recreate a described swarm, on real hosts or in the simulator. Flags that would only repeat
+ * Writes the docker commands that recreate a swarm, on real hosts or in the simulator. Flags that would only repeat
  * Docker's defaults are left out.
  */
 import { t } from '@lingui/core/macro';
-import {
-  type Json,
-  list,
-  type NetworkDescription,
-  type NodeDescription,
-  objectAt,
-  type ServiceDescription,
-  type SwarmDescription,
-  text,
-} from './swarm-description.ts';
+import { decodeBase64Text, encodeBase64, utf8Bytes } from '../../lib/base64.ts';
+import { isIpv4, isPrefixedAddress } from '../../lib/subnets.ts';
+import type * as api from '../../protocol/engine-api.ts';
+
+/** The lists of the simulated Engine API. Their texts may come from a stranger's link, so every value is quoted. */
+export interface SwarmObjects {
+  nodes: api.Node[];
+  networks: api.Network[];
+  configs: api.Config[];
+  secrets: api.Secret[];
+  services: api.Service[];
+}
+
+/** The names that Docker accepts. */
+const NAME = /^[a-zA-Z0-9][a-zA-Z0-9_.-]{0,62}$/;
+
+/** Leaves out invalid names, and all but the last of a name: a host that has joined again is listed twice. */
+function named<Row>(rows: readonly Row[], nameOf: (row: Row) => string | undefined): (Row & { name: string })[] {
+  const byName = new Map(rows.map((row) => [nameOf(row) ?? '', row]));
+  return [...byName].filter(([name]) => NAME.test(name)).map(([name, row]) => ({ ...row, name }));
+}
+
+const specName = ({ Spec }: { Spec: { Name?: string } }): string | undefined => Spec.Name;
+const nodeName = ({ Description, ID }: api.Node): string => Description?.Hostname || ID.slice(0, 12);
 
 /** Commands for a manager of an existing swarm: node labels and availability, networks, configs, secrets and services. */
-export function objectCommands(swarm: SwarmDescription): string[] {
+export function objectCommands({ nodes, networks, configs, secrets, services }: SwarmObjects): string[] {
+  const own = networks.filter(({ Scope, Ingress }) => Scope === 'swarm' && !Ingress);
+  const overlays = named(own, ({ Name }) => Name);
   return [
-    ...swarm.nodes.flatMap(nodeCommands),
-    ...swarm.networks.map(networkCommand),
-    ...swarm.configs.map(({ name, text: inside }) => storeCommand('config', name, inside ?? '')),
-    ...swarm.secrets.map(({ name, text: inside }) => storeCommand('secret', name, inside ?? 'changeme')),
-    ...swarm.services.map((service) => serviceCommand(service, swarm)),
+    ...named(nodes, nodeName).flatMap(({ name, Spec }) => nodeCommands(name, Spec)),
+    ...overlays.map(networkCommand),
+    ...named(configs, specName).map(({ name, Spec }) => storeCommand('config', name, fromBase64(Spec.Data) ?? '')),
+    ...named(secrets, specName).map(({ name }) => storeCommand('secret', name, 'changeme')),
+    ...named(services, specName).map(({ Spec }) => serviceCommand(Spec, overlays)),
   ];
 }
 
 /** Returns a shell script that builds the whole swarm on real hosts. */
-export function wholeScript(swarm: SwarmDescription, title: string): string {
-  const managers = swarm.nodes.filter(({ manager }) => manager);
-  const first = managers.find(({ leader }) => leader) ?? managers[0];
-  const address = first?.address ?? 'ADDRESS';
+export function wholeScript(swarm: SwarmObjects, title: string): string {
+  const all = named(swarm.nodes, nodeName);
+  const managers = all.filter(({ Spec }) => Spec.Role === 'manager');
+  const first = managers.find(({ ManagerStatus }) => ManagerStatus?.Leader) ?? managers[0];
+  const reported = first?.Status.Addr ?? '';
+  const address = isIpv4(reported) && reported !== '0.0.0.0' ? reported : 'ADDRESS';
   const others = managers.filter((node) => node !== first);
-  const workers = swarm.nodes.filter(({ manager }) => !manager);
+  const workers = all.filter(({ Spec }) => Spec.Role !== 'manager');
   const manager = first?.name ?? 'MANAGER';
-  const joins = (nodes: readonly NodeDescription[], role: string): string[] => {
+  const joins = (nodes: typeof all, role: string): string[] => {
     const hosts = nodes.map(({ name }) => name).join(', ');
     const tokenCommand = `docker swarm join-token -q ${role}`;
     const advice = t`Run this on ${hosts}. For the token, run ${tokenCommand} on ${manager}.`;
@@ -48,9 +66,7 @@ export function wholeScript(swarm: SwarmDescription, title: string): string {
     `docker swarm init --advertise-addr ${address}`,
     ...joins(others, 'manager'),
     ...joins(workers, 'worker'),
-    ...(swarm.nodes.length > 1
-      ? [`until [ "$(docker node ls -q | wc -l)" -ge ${swarm.nodes.length} ]; do sleep 2; done`, '']
-      : ['']),
+    ...(all.length > 1 ? [`until [ "$(docker node ls -q | wc -l)" -ge ${all.length} ]; do sleep 2; done`, ''] : ['']),
     ...(swarm.secrets.length > 0
       ? [`# ${t`Docker does not reveal secrets. Replace the placeholder values below.`}`]
       : []),
@@ -64,210 +80,162 @@ export function quoted(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`;
 }
 
-function nodeCommands({ name, labels, availability }: NodeDescription): string[] {
-  const flags = [
-    ...Object.entries(labels).map(([label, value]) => `--label-add ${quoted(`${label}=${value}`)}`),
-    ...(availability === 'active' ? [] : [`--availability ${availability}`]),
-  ];
+/** Returns null unless the data is UTF-8 text, which is the case if encoding the result gives the same data. */
+export function fromBase64(letters = ''): string | null {
+  const decoded = decodeBase64Text(letters);
+  return encodeBase64(utf8Bytes(decoded)).replace(/=+$/, '') === letters.replace(/[=\s]+$/, '') ? decoded : null;
+}
+
+type Value = string | number | boolean | undefined;
+
+/** Writes a flag for each value that is set and is not Docker's default, `usual`. */
+function flag(name: string, values: Value | readonly Value[], usual: Value = 0): string[] {
+  const given = [values].flat().filter((value) => (value || value === 0) && value !== usual);
+  return given.map((value) => (value === true ? `--${name}` : `--${name} ${quoted(String(value))}`));
+}
+
+function durationFlag(name: string, nanoseconds: number | undefined, usual = 0): string[] {
+  return typeof nanoseconds === 'number' && nanoseconds !== usual ? flag(name, duration(nanoseconds)) : [];
+}
+
+const pairs = (labels: api.Labels | undefined): string[] => Object.entries(labels ?? {}).map((pair) => pair.join('='));
+const fields = (...parts: Value[]): string => parts.filter(Boolean).join(',');
+
+function nodeCommands(name: string, { Labels, Availability }: api.NodeSpec): string[] {
+  const flags = [...flag('label-add', pairs(Labels)), ...flag('availability', Availability, 'active')];
   return flags.length === 0 ? [] : [`docker node update ${flags.join(' ')} ${quoted(name)}`];
 }
 
-function networkCommand({ name, attachable, internal, encrypted, subnets }: NetworkDescription): string {
+function networkCommand({ Name, Attachable, Internal, Options, IPAM }: api.Network): string {
   return [
     'docker network create -d overlay',
-    ...(attachable ? ['--attachable'] : []),
-    ...(internal ? ['--internal'] : []),
-    ...(encrypted ? ['--opt encrypted'] : []),
-    ...subnets.map((subnet) => `--subnet ${subnet}`),
-    quoted(name),
+    ...flag('attachable', Attachable),
+    ...flag('internal', Internal),
+    ...flag('opt', Options?.encrypted !== undefined && 'encrypted'),
+    ...flag('subnet', IPAM.Config?.map(({ Subnet }) => Subnet ?? '').filter(isPrefixedAddress)),
+    quoted(Name),
   ].join(' ');
 }
 
 function storeCommand(kind: 'config' | 'secret', name: string, inside: string): string {
-  return `printf %s ${quoted(inside) || "''"} | docker ${kind} create ${quoted(name)} -`;
+  return `printf %s ${quoted(inside)} | docker ${kind} create ${quoted(name)} -`;
 }
 
 /** Returns the `docker service create` command for a service's spec. */
-function serviceCommand({ name, spec }: ServiceDescription, swarm: Pick<SwarmDescription, 'networks'>): string {
-  const task = objectAt(spec, 'TaskTemplate');
-  const container = objectAt(task, 'ContainerSpec');
-  const image = text(container.Image).replace(/@sha256:[0-9a-f]{64}$/, '');
-  const words = [
+function serviceCommand(spec: api.ServiceSpec, networks: readonly api.Network[]): string {
+  const { ContainerSpec: container, Networks, Placement, Resources, RestartPolicy: restart } = spec.TaskTemplate;
+  const attachments = Networks?.map((attached) => attachmentText(attached, networks));
+  const spreads = Placement?.Preferences?.map(
+    ({ Spread }) => Spread?.SpreadDescriptor && `spread=${Spread.SpreadDescriptor}`,
+  );
+  return [
     'docker service create -d',
-    `--name ${quoted(name)}`,
-    ...modeFlags(objectAt(spec, 'Mode')),
-    ...portFlags(objectAt(spec, 'EndpointSpec')),
-    ...networkFlags(task, spec, swarm),
-    ...containerFlags(container, spec),
-    ...placementFlags(objectAt(task, 'Placement')),
-    ...resourceFlags(objectAt(task, 'Resources')),
-    ...restartFlags(objectAt(task, 'RestartPolicy')),
-    ...updateFlags(objectAt(spec, 'UpdateConfig'), 'update'),
-    ...updateFlags(objectAt(spec, 'RollbackConfig'), 'rollback'),
-    quoted(image || 'nginx'),
+    ...flag('name', spec.Name),
+    ...modeFlags(spec.Mode),
+    ...flag('endpoint-mode', spec.EndpointSpec?.Mode, 'vip'),
+    ...flag('publish', spec.EndpointSpec?.Ports?.map(portText)),
+    ...flag('network', attachments),
+    ...flag('label', pairs(spec.Labels)),
+    ...containerFlags(container ?? {}),
+    ...flag('constraint', Placement?.Constraints),
+    ...flag('placement-pref', spreads),
+    ...flag('replicas-max-per-node', Placement?.MaxReplicas),
+    ...flag('limit-cpu', (Resources?.Limits?.NanoCPUs ?? 0) / 1e9),
+    ...flag('limit-memory', Resources?.Limits?.MemoryBytes),
+    ...flag('reserve-cpu', (Resources?.Reservations?.NanoCPUs ?? 0) / 1e9),
+    ...flag('reserve-memory', Resources?.Reservations?.MemoryBytes),
+    ...flag('restart-condition', restart?.Condition, 'any'),
+    ...durationFlag('restart-delay', restart?.Delay, 5e9),
+    ...flag('restart-max-attempts', restart?.MaxAttempts),
+    ...durationFlag('restart-window', restart?.Window),
+    ...updateFlags(spec.UpdateConfig ?? {}, 'update'),
+    ...updateFlags(spec.RollbackConfig ?? {}, 'rollback'),
+    quoted(container?.Image?.replace(/@sha256:[0-9a-f]{64}$/, '') || 'nginx'),
+    ...(container?.Args ?? []).map(quoted),
+  ].join(' ');
+}
+
+function modeFlags({ Global, GlobalJob, ReplicatedJob: job, Replicated }: api.ServiceMode): string[] {
+  if (Global) return ['--mode global'];
+  if (GlobalJob) return ['--mode global-job'];
+  if (!job) return flag('replicas', Replicated?.Replicas, 1);
+  return [
+    '--mode replicated-job',
+    ...flag('replicas', job.TotalCompletions, 1),
+    ...flag('max-concurrent', job.MaxConcurrent, 1),
+  ];
+}
+
+function portText({ TargetPort = 80, PublishedPort, Protocol, PublishMode }: api.PortConfig): string {
+  return fields(
+    PublishedPort && `published=${PublishedPort}`,
+    `target=${TargetPort}`,
+    (Protocol === 'udp' || Protocol === 'sctp') && `protocol=${Protocol}`,
+    PublishMode === 'host' && 'mode=host',
+  );
+}
+
+function attachmentText({ Target, Aliases }: api.NetworkAttachmentConfig, networks: readonly api.Network[]): Value {
+  const name = networks.find(({ Id, Name }) => Id === Target || Name === Target)?.Name;
+  const aliases = fields(...(Aliases ?? []).map((alias) => alias && `alias=${alias}`));
+  return name && aliases ? `name=${name},${aliases}` : name;
+}
+
+function containerFlags(container: api.ContainerSpec): string[] {
+  const health = container.Healthcheck ?? {};
+  const [form, ...test] = health.Test?.filter(Boolean) ?? [];
+  return [
+    ...flag('container-label', pairs(container.Labels)),
+    ...flag('env', container.Env),
+    ...flag('hostname', container.Hostname),
+    ...flag('user', container.User),
+    ...flag('workdir', container.Dir),
     // Compose and `--entrypoint` both set what runs first.
-    ...list(container.Args).map((arg) => quoted(text(arg))),
+    ...flag('entrypoint', container.Command?.filter(Boolean).map(quoted).join(' ')),
+    ...flag('mount', container.Mounts?.map(mountText)),
+    ...flag('secret', container.Secrets?.map(fileText)),
+    ...flag('config', container.Configs?.map(fileText)),
+    ...flag('read-only', container.ReadOnly),
+    ...flag('tty', container.TTY),
+    ...flag('init', container.Init),
+    ...durationFlag('stop-grace-period', container.StopGracePeriod, 10e9),
+    ...flag('stop-signal', container.StopSignal),
+    ...flag('no-healthcheck', form === 'NONE'),
+    ...flag('health-cmd', form === 'CMD-SHELL' && test.join(' ')),
+    ...flag('health-cmd', form === 'CMD' && test.map(quoted).join(' ')),
+    ...durationFlag('health-interval', health.Interval),
+    ...durationFlag('health-timeout', health.Timeout),
+    ...durationFlag('health-start-period', health.StartPeriod),
+    ...flag('health-retries', health.Retries),
   ];
-  return words.join(' ');
 }
 
-const each = (flag: string, values: readonly string[]): string[] => values.map((value) => `${flag} ${quoted(value)}`);
-const texts = (value: unknown): string[] =>
-  list(value)
-    .map(text)
-    .filter((one) => one !== '');
-const pairs = (value: unknown): string[] => Object.entries(objectAt(value)).map(([key, one]) => `${key}=${text(one)}`);
-
-function modeFlags(mode: Json): string[] {
-  if (mode.Global) return ['--mode global'];
-  if (mode.GlobalJob) return ['--mode global-job'];
-  const job = objectAt(mode, 'ReplicatedJob');
-  if (mode.ReplicatedJob) {
-    const total = numeric(job.TotalCompletions, 1);
-    const together = numeric(job.MaxConcurrent, 1);
-    return [
-      '--mode replicated-job',
-      ...(total === 1 ? [] : [`--replicas ${total}`]),
-      ...(together === 1 ? [] : [`--max-concurrent ${together}`]),
-    ];
-  }
-  const replicas = numeric(objectAt(mode, 'Replicated').Replicas, 1);
-  return replicas === 1 ? [] : [`--replicas ${replicas}`];
+function mountText({ Type, Source = '', Target, ReadOnly }: api.Mount): string {
+  if (!Target || /[,"]/.test(Target + Source)) return '';
+  const type = Type === 'bind' || Type === 'tmpfs' ? Type : 'volume';
+  return fields(`type=${type}`, Source && `source=${Source}`, `target=${Target}`, ReadOnly && 'readonly');
 }
 
-function portFlags(endpoint: Json): string[] {
-  const ports = list(endpoint.Ports).map((port) => {
-    const { TargetPort, PublishedPort, Protocol, PublishMode } = objectAt(port);
-    const rest = [
-      ...(PublishedPort ? [`published=${numeric(PublishedPort, 0)}`] : []),
-      `target=${numeric(TargetPort, 80)}`,
-      ...(Protocol === 'udp' || Protocol === 'sctp' ? [`protocol=${Protocol}`] : []),
-      ...(PublishMode === 'host' ? ['mode=host'] : []),
-    ];
-    return `--publish ${rest.join(',')}`;
-  });
-  return [...(endpoint.Mode === 'dnsrr' ? ['--endpoint-mode dnsrr'] : []), ...ports];
+function fileText(reference: api.SecretReference | api.ConfigReference): string {
+  const name = 'SecretName' in reference ? reference.SecretName : reference.ConfigName;
+  const target = reference.File?.Name;
+  return name && target && target !== name ? `source=${name},target=${target}` : name;
 }
 
-function networkFlags(task: Json, spec: Json, { networks }: Pick<SwarmDescription, 'networks'>): string[] {
-  const wanted = list(task.Networks).length > 0 ? list(task.Networks) : list(spec.Networks);
-  return wanted.flatMap((attached) => {
-    const { Target, Aliases } = objectAt(attached);
-    const network = networks.find(({ id, name }) => id === Target || name === Target);
-    if (!network) return [];
-    const aliases = texts(Aliases);
-    return aliases.length === 0
-      ? [`--network ${quoted(network.name)}`]
-      : [`--network ${quoted([`name=${network.name}`, ...aliases.map((alias) => `alias=${alias}`)].join(','))}`];
-  });
-}
-
-function containerFlags(container: Json, spec: Json): string[] {
-  const health = objectAt(container, 'Healthcheck');
-  const test = texts(health.Test);
-  const command = texts(container.Command);
-  const grace = container.StopGracePeriod;
+function updateFlags(config: Partial<api.UpdateConfig>, kind: 'update' | 'rollback'): string[] {
   return [
-    ...each('--label', pairs(spec.Labels)),
-    ...each('--container-label', pairs(container.Labels)),
-    ...each('--env', texts(container.Env)),
-    ...(text(container.Hostname) ? each('--hostname', [text(container.Hostname)]) : []),
-    ...(text(container.User) ? each('--user', [text(container.User)]) : []),
-    ...(text(container.Dir) ? each('--workdir', [text(container.Dir)]) : []),
-    ...(command.length > 0 ? each('--entrypoint', [command.map(quoted).join(' ')]) : []),
-    ...list(container.Mounts).flatMap(mountFlag),
-    ...list(container.Secrets).flatMap((one) => fileFlag('--secret', objectAt(one), 'SecretName')),
-    ...list(container.Configs).flatMap((one) => fileFlag('--config', objectAt(one), 'ConfigName')),
-    ...(container.ReadOnly === true ? ['--read-only'] : []),
-    ...(container.TTY === true ? ['--tty'] : []),
-    ...(container.Init === true ? ['--init'] : []),
-    ...(typeof grace === 'number' && grace !== 10e9 ? [`--stop-grace-period ${duration(grace)}`] : []),
-    ...(text(container.StopSignal) ? each('--stop-signal', [text(container.StopSignal)]) : []),
-    ...(test[0] === 'NONE' ? ['--no-healthcheck'] : []),
-    ...(test[0] === 'CMD-SHELL' ? each('--health-cmd', [test.slice(1).join(' ')]) : []),
-    ...(test[0] === 'CMD' ? each('--health-cmd', [test.slice(1).map(quoted).join(' ')]) : []),
-    ...(health.Interval ? [`--health-interval ${duration(health.Interval)}`] : []),
-    ...(health.Timeout ? [`--health-timeout ${duration(health.Timeout)}`] : []),
-    ...(health.StartPeriod ? [`--health-start-period ${duration(health.StartPeriod)}`] : []),
-    ...(health.Retries ? [`--health-retries ${numeric(health.Retries, 3)}`] : []),
+    ...flag(`${kind}-parallelism`, config.Parallelism, 1),
+    ...durationFlag(`${kind}-delay`, config.Delay),
+    // A rollback cannot be rolled back.
+    ...flag(`${kind}-failure-action`, config.FailureAction !== kind && config.FailureAction, 'pause'),
+    ...durationFlag(`${kind}-monitor`, config.Monitor, 5e9),
+    ...flag(`${kind}-max-failure-ratio`, config.MaxFailureRatio),
+    ...flag(`${kind}-order`, config.Order, 'stop-first'),
   ];
-}
-
-function mountFlag(value: unknown): string[] {
-  const { Type, Source, Target, ReadOnly } = objectAt(value);
-  if (!text(Target) || /[,"]/.test(text(Target) + text(Source))) return [];
-  const rest = [
-    `type=${['bind', 'tmpfs'].includes(text(Type)) ? text(Type) : 'volume'}`,
-    ...(text(Source) ? [`source=${text(Source)}`] : []),
-    `target=${text(Target)}`,
-    ...(ReadOnly === true ? ['readonly'] : []),
-  ];
-  return each('--mount', [rest.join(',')]);
-}
-
-function fileFlag(flag: string, value: Json, nameField: string): string[] {
-  const name = text(value[nameField]);
-  if (!name) return [];
-  const target = text(objectAt(value, 'File').Name);
-  return each(flag, [target && target !== name ? `source=${name},target=${target}` : name]);
-}
-
-function placementFlags(placement: Json): string[] {
-  const spreads = list(placement.Preferences).map((one) => text(objectAt(one, 'Spread').SpreadDescriptor));
-  const most = numeric(placement.MaxReplicas, 0);
-  return [
-    ...each('--constraint', texts(placement.Constraints)),
-    ...each(
-      '--placement-pref',
-      spreads.filter((spread) => spread !== '').map((spread) => `spread=${spread}`),
-    ),
-    ...(most > 0 ? [`--replicas-max-per-node ${most}`] : []),
-  ];
-}
-
-function resourceFlags(resources: Json): string[] {
-  const of = (kind: string, flag: string): string[] => {
-    const { NanoCPUs, MemoryBytes } = objectAt(resources, kind);
-    return [
-      ...(NanoCPUs ? [`--${flag}-cpu ${numeric(NanoCPUs, 0) / 1e9}`] : []),
-      ...(MemoryBytes ? [`--${flag}-memory ${numeric(MemoryBytes, 0)}`] : []),
-    ];
-  };
-  return [...of('Limits', 'limit'), ...of('Reservations', 'reserve')];
-}
-
-function restartFlags({ Condition, Delay, MaxAttempts, Window }: Json): string[] {
-  return [
-    ...(Condition === 'none' || Condition === 'on-failure' ? [`--restart-condition ${Condition}`] : []),
-    ...(typeof Delay === 'number' && Delay !== 5e9 ? [`--restart-delay ${duration(Delay)}`] : []),
-    ...(MaxAttempts ? [`--restart-max-attempts ${numeric(MaxAttempts, 0)}`] : []),
-    ...(Window ? [`--restart-window ${duration(Window)}`] : []),
-  ];
-}
-
-function updateFlags(config: Json, flag: 'update' | 'rollback'): string[] {
-  const { Parallelism, Delay, FailureAction, Monitor, MaxFailureRatio, Order } = config;
-  return [
-    ...(typeof Parallelism === 'number' && Parallelism !== 1
-      ? [`--${flag}-parallelism ${numeric(Parallelism, 1)}`]
-      : []),
-    ...(Delay ? [`--${flag}-delay ${duration(Delay)}`] : []),
-    ...(FailureAction === 'continue' || (flag === 'update' && FailureAction === 'rollback')
-      ? [`--${flag}-failure-action ${FailureAction}`]
-      : []),
-    ...(typeof Monitor === 'number' && Monitor !== 5e9 ? [`--${flag}-monitor ${duration(Monitor)}`] : []),
-    ...(MaxFailureRatio ? [`--${flag}-max-failure-ratio ${numeric(MaxFailureRatio, 0)}`] : []),
-    ...(Order === 'start-first' ? [`--${flag}-order start-first`] : []),
-  ];
-}
-
-function numeric(value: unknown, otherwise: number): number {
-  return typeof value === 'number' && Number.isFinite(value) && value >= 0 ? value : otherwise;
 }
 
 /** Formats nanoseconds as a Go duration. */
-function duration(nanoseconds: unknown): string {
-  const value = numeric(nanoseconds, 0);
+function duration(value: number): string {
   if (value % 1e9 === 0) return `${value / 1e9}s`;
   return value % 1e6 === 0 ? `${value / 1e6}ms` : `${value}ns`;
 }

@@ -1,16 +1,18 @@
 /** The commands generated from `docker ... inspect` output recreate a swarm with the same specs. */
 import { expect, test } from 'vitest';
-import { objectCommands, quoted, wholeScript } from '../../../stacks/recreate/swarm-commands.ts';
 import {
-  addInspected,
-  emptyDescription,
   fromBase64,
-  type SwarmDescription,
-} from '../../../stacks/recreate/swarm-description.ts';
+  objectCommands,
+  quoted,
+  type SwarmObjects,
+  wholeScript,
+} from '../../../stacks/recreate/swarm-commands.ts';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 
-async function inspected(world: ShellWorld): Promise<SwarmDescription> {
-  const facts = emptyDescription();
+const noObjects = (): SwarmObjects => ({ nodes: [], networks: [], configs: [], secrets: [], services: [] });
+
+async function inspected(world: ShellWorld): Promise<SwarmObjects> {
+  const facts = noObjects();
   const kinds = [
     ['node', 'docker node inspect $(docker node ls -q)'],
     ['network', 'docker network inspect $(docker network ls -q --filter driver=overlay)'],
@@ -18,19 +20,18 @@ async function inspected(world: ShellWorld): Promise<SwarmDescription> {
     ['secret', 'docker secret inspect $(docker secret ls -q)'],
     ['service', 'docker service inspect $(docker service ls -q)'],
   ] as const;
-  for (const [, command] of kinds) {
+  for (const [kind, command] of kinds) {
     const output = await world.run('node1', `${command} > out.json; true`);
     expect(output).toBe('');
-    for (const value of JSON.parse(world.text('node1', 'out.json')) as unknown[])
-      expect(addInspected(facts, value)).toBe(true);
+    facts[`${kind}s`] = JSON.parse(world.text('node1', 'out.json'));
   }
   return facts;
 }
 
 /** Ids differ between swarms. */
-const specsOf = ({ services }: SwarmDescription): string =>
+const specsOf = ({ services }: SwarmObjects): string =>
   JSON.stringify(
-    services.map(({ spec }) => spec).sort((a, b) => String(a.Name).localeCompare(String(b.Name))),
+    services.map(({ Spec }) => Spec).sort((a, b) => String(a.Name).localeCompare(String(b.Name))),
     null,
     1,
   ).replace(/"(Target|ConfigID|SecretID)": "[a-z0-9]{25}"/g, '"$1": "id"');
@@ -59,43 +60,44 @@ test('the commands generated from inspect output recreate the swarm', async () =
     expect(await second.run('node1', command), command).not.toMatch(/exit \d/);
   const again = await inspected(second);
   expect(specsOf(again)).toBe(specsOf(facts));
-  expect(again.configs).toEqual(facts.configs);
-  expect(again.configs[0]?.text).toBe("it's $HOME");
-  expect(again.networks.map(({ id, ...rest }) => rest)).toEqual(facts.networks.map(({ id, ...rest }) => rest));
-  expect(again.nodes).toEqual(facts.nodes);
+  expect(fromBase64(again.configs[0].Spec.Data)).toBe("it's $HOME");
+  const settingsOf = ({ configs, networks, nodes }) => [
+    configs.map(({ Spec }) => Spec),
+    networks.map(({ Name, Attachable, Internal, Options, IPAM }) => [
+      Name,
+      Attachable,
+      Internal,
+      Options?.encrypted,
+      IPAM,
+    ]),
+    nodes.map(({ Description, Spec, Status, ManagerStatus }) => [Description.Hostname, Spec, Status, ManagerStatus]),
+  ];
+  expect(settingsOf(again)).toEqual(settingsOf(facts));
 });
 
 test('the script first sets up a swarm of real machines', async () => {
-  const facts = emptyDescription();
+  const facts = noObjects();
   const node = (name: string, role: string, availability: string) => ({
     ID: name,
     Description: { Hostname: name },
     Spec: { Role: role, Availability: availability },
     Status: { State: 'ready', Addr: '10.1.1.1' },
   });
-  addInspected(facts, node('big-one', 'manager', 'active'));
-  addInspected(facts, node('helper', 'worker', 'drain'));
-  expect(facts.nodes.map(({ name, manager, down, availability }) => [name, manager, down, availability])).toEqual([
-    ['big-one', true, false, 'active'],
-    ['helper', false, false, 'drain'],
-  ]);
+  facts.nodes = [node('big-one', 'manager', 'active'), node('helper', 'worker', 'drain')];
   expect(wholeScript(facts, 'test')).toContain('docker swarm init --advertise-addr 10.1.1.1');
   expect(wholeScript(facts, 'test')).toContain('docker node update --availability drain helper');
 });
 
 test.each([
-  ['nothing', null],
-  ['a number', 7],
-  ['a service without a name', { Spec: { TaskTemplate: {} } }],
-  ['a service whose name is a command', { Spec: { Name: 'a; rm -rf /', TaskTemplate: {} } }],
+  ['a service without a name', 'services', { Spec: { TaskTemplate: {} } }],
+  ['a service whose name is a command', 'services', { Spec: { Name: 'a; rm -rf /', TaskTemplate: {} } }],
   [
     'a node that is called otherwise than docker lets it',
+    'nodes',
     { Description: { Hostname: '<img src=x onerror=alert(1)>' } },
   ],
-])('%s is left out', (_, value) => {
-  const facts = emptyDescription();
-  expect(addInspected(facts, value)).toBe(false);
-  expect(facts).toEqual(emptyDescription());
+])('%s is left out', (_, kind, value) => {
+  expect(wholeScript({ ...noObjects(), [kind]: [value] }, 'test')).toBe(wholeScript(noObjects(), 'test'));
 });
 
 test('shell metacharacters are quoted', () => {
