@@ -5,7 +5,7 @@ import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
 import { copySandbox, type Sandbox } from '../../sandbox/copy/sandbox.ts';
 import { type OnProgress, Slices } from '../../sandbox/replay/slices.ts';
 import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
-import { type Check, operandsOf } from '../format/check.ts';
+import { usesAny } from '../format/check.ts';
 import type { Step } from '../format/lesson.ts';
 import { type StepState, StepWatch } from '../goals/step-watch.ts';
 import { runTrial } from '../trials/trials.ts';
@@ -28,15 +28,11 @@ export interface Run {
   onProgress: OnProgress;
 }
 
-function usesCheck(check: Check, field: string): boolean {
-  return field in check || operandsOf(check).some((operand) => usesCheck(operand, field));
-}
-
-const usesAny = ({ goals = [] }: Step, ...fields: string[]): boolean =>
-  goals.some(({ check }) => fields.some((field) => usesCheck(check, field)));
+const goalsUse = ({ goals = [] }: Step, ...fields: string[]): boolean =>
+  goals.some(({ check }) => usesAny(check, fields));
 
 /** Returns true if the goals depend on states that can pass between two distant looks. */
-export const needsCloseLook = (step: Step): boolean => usesAny(step, 'ever', 'held');
+export const needsCloseLook = (step: Step): boolean => goalsUse(step, 'ever', 'held');
 
 /** Plays the whole run. Returns the goals when they were first all met, or else at the end. */
 export async function playChallenge(step: Step, run: Run, isClose: boolean): Promise<StepState> {
@@ -45,7 +41,7 @@ export async function playChallenge(step: Step, run: Run, isClose: boolean): Pro
   world.takeEvents();
   const watch = new StepWatch({ ...step, hints: [] }, world.snapshot());
   const typed = run.inputs.filter((input) => input.kind === 'typed');
-  const outputs = usesAny(step, 'printed') ? new Outputs(sandbox) : null;
+  const outputs = goalsUse(step, 'printed') ? new Outputs(sandbox) : null;
   const end = moments.at(-1)!;
   // A fault can end a state at once that the student's page has seen.
   const looks = [...moments, ...run.inputs.flatMap(({ kind, at }) => (kind === 'fault' ? [at - 1] : []))];

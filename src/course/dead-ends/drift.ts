@@ -5,9 +5,8 @@
 import * as v from 'valibot';
 import type { Micros } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { type Lesson, type Step, solutionOf } from '../format/lesson.ts';
+import { type Lesson, movesOf, type Step, solutionOf } from '../format/lesson.ts';
 import { withRoles } from '../format/move.ts';
-import { movesOf } from '../steps/step-parts.ts';
 import {
   type AspectKey,
   type AspectKind,

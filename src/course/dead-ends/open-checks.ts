@@ -1,4 +1,4 @@
-import { type Check, operandsOf } from '../format/check.ts';
+import { type Check, usesAny } from '../format/check.ts';
 import type { Step } from '../format/lesson.ts';
 
 const HISTORY_FIELDS = ['happened', 'asked', 'typed', 'printed', 'answerers', 'ever'];
@@ -10,10 +10,6 @@ export function openChecks({ goals = [] }: Step, met: readonly boolean[]): Check
 
 /** The parts of a goal that are about the present can be lost again. */
 function withoutHistory(check: Check): Check[] {
-  if (!looksBack(check)) return [check];
+  if (!usesAny(check, HISTORY_FIELDS)) return [check];
   return 'all' in check ? check.all.flatMap(withoutHistory) : [];
-}
-
-function looksBack(check: Check): boolean {
-  return HISTORY_FIELDS.some((field) => field in check) || operandsOf(check).some(looksBack);
 }

@@ -73,3 +73,8 @@ export function fits(count: Count | undefined, value: number): boolean {
   if (typeof count === 'number') return value === count;
   return value >= (count.min ?? 0) && value <= (count.max ?? Number.POSITIVE_INFINITY);
 }
+
+/** Returns true if the check or one of its operands has one of these fields. */
+export function usesAny(check: Check, fields: readonly string[]): boolean {
+  return fields.some((field) => field in check) || operandsOf(check).some((operand) => usesAny(operand, fields));
+}

@@ -1,6 +1,6 @@
 /** Chooses between the two formats of lesson files: JSON (format 1) and Markdown (format 2). */
 import type { Block } from './blocks.ts';
-import { blocksOf, type Lesson, type Step, solutionOf } from './lesson.ts';
+import { buttonsOf, type Lesson, type Step, solutionOf } from './lesson.ts';
 import { readLesson, unreadableButton, writeLesson } from './lesson-file.ts';
 import { BadLesson, LessonMistake } from './markdown/mistake.ts';
 import { readAttempts, readMarkdownLesson } from './markdown/read-markdown.ts';
@@ -30,8 +30,7 @@ export function markdownOf(lesson: Lesson): string | null {
 }
 
 function actionsOf({ steps }: Lesson): string {
-  const buttons = (step: Step) => blocksOf(step).flatMap((block) => (block.kind === 'buttons' ? block.moves : []));
-  return JSON.stringify(steps.map((step) => [buttons(step), solutionOf(step)].map((moves) => moves.map(writeMove))));
+  return JSON.stringify(steps.map((step) => [buttonsOf(step), solutionOf(step)].map((moves) => moves.map(writeMove))));
 }
 
 /** A lesson that Markdown cannot hold is written in format 1. */

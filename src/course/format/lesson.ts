@@ -155,3 +155,11 @@ export function solutionOf(step: Step): Move[] {
 export function buttonsOf(step: Step): Move[] {
   return blocksOf(step).flatMap((block) => (block.kind === 'buttons' ? block.moves : []));
 }
+
+/** Returns every action that the step foresees. */
+export function movesOf(step: Step): Move[] {
+  return [
+    ...buttonsOf(step),
+    ...[step.run, step.solution, step.alternative].flatMap((moves = []) => moves.map(moveOf)),
+  ];
+}

@@ -17,8 +17,7 @@ import {
   type TimeCheck,
   type TrialCheck,
 } from '../format/check.ts';
-import { buttonsOf, type Step } from '../format/lesson.ts';
-import { moveOf } from '../format/move.ts';
+import { movesOf, type Step } from '../format/lesson.ts';
 import { PrintedWatch } from './printed/printed-watch.ts';
 import { stateVerdict } from './state-checks.ts';
 import { type Freshness, type RunTrial, TrialSchedule, type TrialVerdict } from './trial-schedule.ts';
@@ -324,9 +323,7 @@ function availableVerdict({ available: name, atLeast }: AvailableCheck, isBroken
 
 /** Returns the command lines that the step offers or runs. */
 function commandsOf(step: Step): string[] {
-  const { run = [], solution = [], alternative = [] } = step;
-  const moves = [...buttonsOf(step), ...[...run, ...solution, ...alternative].map(moveOf)];
-  return moves.flatMap((move) => (move.kind === 'command' ? [move.command] : []));
+  return movesOf(step).flatMap((move) => (move.kind === 'command' ? [move.command] : []));
 }
 
 const isUp = (state: string): boolean => state === 'running';

@@ -1,7 +1,6 @@
 /** The file that a student hands in. It is untrusted, and must open in every later release. */
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
-import type { Work } from './score.ts';
 import { forFile, workSchema } from './work.ts';
 
 export type Result = v.InferOutput<typeof fields>;
@@ -20,7 +19,7 @@ const marked = v.pipe(v.string(), v.parseJson(), v.looseObject({ swarmscopeResul
 export const itemResultSchema = v.object({
   /** The `layoutOf` the lesson that the student had. In a file, it lacks the right answers. */
   layout: v.string(),
-  work: workSchema as v.GenericSchema<unknown, Work>,
+  work: workSchema,
   /** In an incident: the causes that the student named, in order. */
   guesses: v.exactOptional(texts),
   /** By the index of the step. A recording ends when the goals are met, or before Show me. */

@@ -3,11 +3,12 @@
 import * as v from 'valibot';
 import { sha256 } from '../../lib/sha256.ts';
 import { type Lesson, rightAnswers, type Step } from '../format/lesson.ts';
+import type { Work } from './score.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const flag = v.exactOptional(v.literal(true));
 
-export const workSchema = v.record(
+export const workSchema: v.GenericSchema<unknown, Work> = v.record(
   v.string(),
   v.object({ answer: v.exactOptional(v.array(count)), hints: v.exactOptional(count), shown: flag, solved: flag }),
 );

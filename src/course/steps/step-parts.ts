@@ -4,7 +4,7 @@
  * for whatever the learner must do without a button.
  */
 import { type Check, leavesOf } from '../format/check.ts';
-import { buttonsOf, type Lesson, type Step } from '../format/lesson.ts';
+import { buttonsOf, type Lesson, movesOf, type Step } from '../format/lesson.ts';
 import { type Move, moveOf } from '../format/move.ts';
 import { DRAWING_LAYERS, DRAWINGS, LAYERS, PAGE_PARTS, type PagePart } from '../format/page-parts.ts';
 import { hasKnownLanguage, namedParts } from './named-parts.ts';
@@ -37,14 +37,6 @@ export function hiddenParts(lesson: Lesson, index: number, networks: readonly st
   ];
   const shown = new Set([...neededParts(step, networks), ...offered.filter((part) => !step.hide?.includes(part))]);
   return PAGE_PARTS.filter((part) => !shown.has(part));
-}
-
-/** Returns every action that the step foresees. */
-export function movesOf(step: Step): Move[] {
-  return [
-    ...buttonsOf(step),
-    ...[step.run, step.solution, step.alternative].flatMap((moves = []) => moves.map(moveOf)),
-  ];
 }
 
 function neededParts(step: Step, networks: readonly string[]): PagePart[] {

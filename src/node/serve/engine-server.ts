@@ -9,7 +9,7 @@ import type { Duplex } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ARCHIVE_TYPE, isArchive } from '../../lib/archive.ts';
 import { tarText } from '../../lib/tar-text.ts';
-import type { ApiChunk, ApiClient, ApiRequest, ApiResponse } from '../../protocol/api.ts';
+import type { ApiChunk, ApiClient, ApiResponse } from '../../protocol/api.ts';
 import { ConnectionError, StreamError } from '../../protocol/api.ts';
 import type { AccessControl } from './access-control.ts';
 import { type ApiVersions, type RawRequest, readRequest } from './read-request.ts';
@@ -66,8 +66,7 @@ async function serve(options: EngineServerOptions, request: IncomingMessage, res
     if (!head.streaming) return answer(response, head);
     response.writeHead(head.status, head.headers);
     response.flushHeaders();
-    sink.open(framingOf(head.headers['Content-Type']));
-    sink.fail(await endOf(stream.done));
+    await sink.relay(framingOf(head.headers['Content-Type']), stream.done);
     response.end();
   } catch (error) {
     // No daemon answers, which looks to the client like a daemon that died with the connection open.
@@ -85,17 +84,6 @@ async function wholeBody(request: IncomingMessage): Promise<Buffer | null> {
     if (length <= MAX_BODY_BYTES) pieces.push(piece);
   }
   return length > MAX_BODY_BYTES ? null : Buffer.concat(pieces);
-}
-
-/** Resolves to the daemon's error at the end of a stream, or null if there is none. */
-async function endOf(done: Promise<void>): Promise<string | null> {
-  try {
-    await done;
-    return null;
-  } catch (error) {
-    if (error instanceof StreamError) return error.message;
-    throw error;
-  }
 }
 
 function errorResponse(status: number, message: string): ApiResponse {
@@ -133,14 +121,15 @@ class ChunkSink {
     else this.#write(encodeChunk(chunk, this.#framing));
   }
 
-  open(framing: Framing): void {
+  /** Writes the chunks until the stream is done, and then the daemon's error if there is one. */
+  async relay(framing: Framing, done: Promise<void>): Promise<void> {
     this.#framing = framing;
     for (const chunk of this.#early.splice(0)) this.take(chunk);
-  }
-
-  fail(message: string | null): void {
-    const bytes = message === null ? null : encodeFailure(message, this.#framing ?? 'json');
-    if (bytes) this.#write(bytes);
+    await done.catch((error: unknown) => {
+      if (!(error instanceof StreamError)) throw error;
+      const bytes = encodeFailure(error.message, framing);
+      if (bytes) this.#write(bytes);
+    });
   }
 }
 
@@ -162,22 +151,8 @@ async function hijack(
   if (!body) return endWith(socket, errorResponse(413, 'request body is too large'));
   const reading = readRequest(withJson(request), body, options.versions);
   if (!reading.ok) return endWith(socket, errorResponse(reading.status, reading.message));
-  await attach(options, reading.request, socket, input);
-}
-
-/** `attach` has no body, and no content type. */
-function withJson({ method, url, headers }: IncomingMessage): RawRequest {
-  return { method, url, headers: { ...headers, 'content-type': headers['content-type'] ?? 'application/json' } };
-}
-
-async function attach(
-  options: EngineServerOptions,
-  request: ApiRequest,
-  socket: Duplex,
-  input: SocketInput,
-): Promise<void> {
   const sink = new ChunkSink((bytes) => void socket.write(bytes));
-  const stream = options.client.stream(request, (chunk) => sink.take(chunk));
+  const stream = options.client.stream(reading.request, (chunk) => sink.take(chunk));
   stream.done.catch(() => undefined);
   socket.on('close', stream.cancel);
   try {
@@ -186,13 +161,17 @@ async function attach(
     socket.write(headText('101 UPGRADED', { ...head.headers, Connection: 'Upgrade', Upgrade: 'tcp' }));
     input.follow((text) => stream.send(text));
     await delay(OUTPUT_DELAY_MS);
-    sink.open(framingOf(head.headers['Content-Type']));
-    sink.fail(await endOf(stream.done));
+    await sink.relay(framingOf(head.headers['Content-Type']), stream.done);
     socket.end();
   } catch (error) {
     if (!(error instanceof ConnectionError)) throw error;
     socket.destroy();
   }
+}
+
+/** `attach` has no body, and no content type. */
+function withJson({ method, url, headers }: IncomingMessage): RawRequest {
+  return { method, url, headers: { ...headers, 'content-type': headers['content-type'] ?? 'application/json' } };
 }
 
 function headText(status: string, headers: Record<string, string>): string {

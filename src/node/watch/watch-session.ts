@@ -86,7 +86,7 @@ export class WatchSession {
   attach(post: (message: WorkerMessage) => void): PageLink {
     // Publishes first, because the new page's snapshot already contains the pending changes.
     this.#publish();
-    const page = new WatchPage(this.#options, () => this.record, post);
+    const page = new WatchPage(this.#options, this.record, post);
     this.#pages.add(page);
     page.begin(this.#start());
     return {
@@ -138,7 +138,7 @@ const terminalHost = (swarm: SwarmState): string => swarm.here ?? 'manager';
 
 class WatchPage {
   readonly #options: WatchOptions;
-  readonly #recordOf: () => SnapshotHistory;
+  readonly #record: SnapshotHistory;
   readonly #post: (message: WorkerMessage) => void;
   #terminal: TerminalSession | null = null;
   /** The page knows the terminal by the name of its first host. */
@@ -160,9 +160,9 @@ class WatchPage {
   /** A pending confirmation of a change. The next key answers it. */
   #question: ((answer: boolean) => void) | null = null;
 
-  constructor(options: WatchOptions, recordOf: () => SnapshotHistory, post: (message: WorkerMessage) => void) {
+  constructor(options: WatchOptions, record: SnapshotHistory, post: (message: WorkerMessage) => void) {
     this.#options = options;
-    this.#recordOf = recordOf;
+    this.#record = record;
     this.#post = post;
   }
 
@@ -170,8 +170,8 @@ class WatchPage {
     this.#terminalName = start.watched?.terminal ?? '';
     this.#manager = this.#terminalName;
     this.#post({ type: 'world', snapshot: this.#options.swarm.snapshot(), time: this.#time(), start });
-    const { now } = this.#recordOf();
-    this.#events = this.#recordOf().events({ limit: MAX_EVENTS });
+    const { now } = this.#record;
+    this.#events = this.#record.events({ limit: MAX_EVENTS });
     this.note({ now, eventCount: this.#events.at(-1)?.id ?? 0 }, []);
   }
 
@@ -203,7 +203,7 @@ class WatchPage {
         this.#send();
         return;
       case 'time':
-        if (message.playing !== undefined) this.#look(message.playing ? null : (this.#shownAt ?? this.#recordOf().now));
+        if (message.playing !== undefined) this.#look(message.playing ? null : (this.#shownAt ?? this.#record.now));
         return;
       case 'terminal-open':
       case 'terminal-resize':
@@ -245,7 +245,7 @@ class WatchPage {
         return { call: 'moment', now, eventCount };
       }
       case 'events':
-        return { call: 'events', events: this.#recordOf().events(call) };
+        return { call: 'events', events: this.#record.events(call) };
       case 'look':
         return { call: 'look', at: this.#lookAt(call.target) };
       case 'stop-at':
@@ -261,7 +261,7 @@ class WatchPage {
   }
 
   #lookAt(target: PageCall<'look'>['target']): Micros {
-    const record = this.#recordOf();
+    const record = this.#record;
     const moment = this.#shownAt ?? record.now;
     const events = record.events({ limit: Number.POSITIVE_INFINITY });
     if (target === 'now') this.#look(null);
@@ -274,7 +274,7 @@ class WatchPage {
   }
 
   #look(moment: Micros | null): void {
-    const record = this.#recordOf();
+    const record = this.#record;
     if (this.#waiting.length > 0) this.#notify(mergeDeltas(this.#waiting));
     this.#waiting = [];
     const before = this.#snapshot();
@@ -308,7 +308,7 @@ class WatchPage {
   }
 
   #time(): TimeState {
-    const newest = this.#recordOf().now;
+    const newest = this.#record.now;
     const isLive = this.#shownAt === null;
     return {
       now: this.#shownAt ?? newest,

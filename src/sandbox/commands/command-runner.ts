@@ -292,16 +292,15 @@ export class CommandRunner {
       this.onFault();
       return result.ok ? null : result.error.message;
     };
-    const daemon = () => driver.world.snapshot().machines.find((view) => view.name === name)?.daemon;
+    const view = () => driver.world.snapshot().machines.find((one) => one.name === name);
     return {
       name,
       address,
       api: this.#client(name, false),
-      exists: () => driver.world.snapshot().machines.some((view) => view.name === name),
+      exists: () => view() !== undefined,
       state: () => {
-        const machine = driver.world.snapshot().machines.find((view) => view.name === name);
-        if (!machine) return { power: false, daemon: 'stopped', cable: false };
-        return { power: machine.power, daemon: machine.daemon, cable: machine.cable };
+        const { power = false, daemon = 'stopped', cable = false } = view() ?? {};
+        return { power, daemon, cable };
       },
       act: (kind) => act({ kind, machine: name }),
       inject: act,
@@ -320,7 +319,7 @@ export class CommandRunner {
           .map((event) => ({ event, unixMs: world.epochMs + (event.at + world.clockAhead(name)) / 1000 }));
       },
       startDaemon: (engine) =>
-        act({ kind: daemon() === 'running' ? 'daemon-restart' : 'daemon-start', machine: name, engine }),
+        act({ kind: view()?.daemon === 'running' ? 'daemon-restart' : 'daemon-start', machine: name, engine }),
       files: () => this.#hosts.get(name)!.files,
       run: (commandLine, streams) => this.#newShell(name).execute(commandLine, streams),
       logIn: (write, { columns, rows }, edit) => {

@@ -7,23 +7,6 @@ import type { Start } from '../../protocol/start.ts';
 import type { FileSystem } from '../../shell/process.ts';
 import { HOME } from '../../shell/shell.ts';
 
-interface StackFiles {
-  /** The stack's name. */
-  name: string;
-  /** In the order of `docker stack deploy -c`. */
-  files: readonly { path: string; text: string }[];
-}
-
-/** Reads the imported files from a host's disk, where the user may have edited them. */
-function stackFilesOf({ imported }: Start, disk: FileSystem | undefined): StackFiles | null {
-  if (!imported) return null;
-  const files = imported.stackFiles.flatMap((path) => {
-    const text = disk?.read(homePath(path));
-    return typeof text === 'string' ? { path, text } : [];
-  });
-  return { name: imported.name, files };
-}
-
 export const homePath = (path: string): string => (path.startsWith('/') ? path : `${HOME}/${path}`);
 
 export class StackPlaces {
@@ -32,10 +15,13 @@ export class StackPlaces {
   /** Services are named without it. Null if the cluster has no stack, or several. */
   readonly onlyStack: string | null;
 
-  constructor(start: Start, disk: FileSystem | undefined, { services }: Snapshot) {
-    const stack = stackFilesOf(start, disk);
-    this.#stack = stack?.name ?? null;
-    this.#files = (stack?.files ?? []).map(({ path, text }) => ({ path, positions: new SourcePositions(text) }));
+  /** Reads the stack files, in the order of `-c`, from a host's disk, where the user may have edited them. */
+  constructor({ imported }: Start, disk: FileSystem | undefined, { services }: Snapshot) {
+    this.#stack = imported?.name ?? null;
+    this.#files = (imported?.stackFiles ?? []).flatMap((path) => {
+      const text = disk?.read(homePath(path));
+      return typeof text === 'string' ? { path, positions: new SourcePositions(text) } : [];
+    });
     const stacks = new Set(services.map((service) => service.stack ?? null));
     this.onlyStack = stacks.size === 1 ? [...stacks][0]! : null;
   }

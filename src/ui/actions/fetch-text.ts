@@ -1,6 +1,7 @@
 /** Fetches a text file from the web, without credentials. Each failure is an error whose message gives the cause and what to do. */
 import { t } from '@lingui/core/macro';
 import { decodeTextOrNull } from '../../lib/decode-text.ts';
+import { readAll, TooLarge } from '../../sandbox/saved/link-packing.ts';
 
 const TIMEOUT_SECONDS = 15;
 const ANONYMOUS = { credentials: 'omit', referrerPolicy: 'no-referrer', cache: 'no-cache' } as const;
@@ -49,7 +50,8 @@ export async function fetchText(
     await response.body?.cancel();
     throw new Error(describeStatus(response.status, file));
   }
-  const bytes = await readLimited(response, maxBytes).catch(() => {
+  const bytes = await readAll(response.body ?? new Blob().stream(), maxBytes).catch((error: unknown) => {
+    if (error instanceof TooLarge) return null;
     throw explain(t`The connection to ${host} broke off before the end of the file. Try again.`);
   });
   const kilobytes = maxBytes / 1000;
@@ -78,19 +80,4 @@ function describeStatus(status: number, file: string): string {
   if (status === 401 || status === 403)
     return t`Access to ${file} was refused (status ${status}), and no login is ever sent. Download the file and choose it here.`;
   return t`The request for ${file} failed with status ${status}. Try again later.`;
-}
-
-/** Resolves to null as soon as the body exceeds the limit, whatever its headers say. */
-async function readLimited({ body }: Response, maxBytes: number): Promise<Uint8Array | null> {
-  const bytes = new Uint8Array(maxBytes);
-  const reader = body?.getReader();
-  let size = 0;
-  while (reader) {
-    const { value } = await reader.read();
-    if (!value) break;
-    if (size + value.length > maxBytes) return reader.cancel().then(() => null);
-    bytes.set(value, size);
-    size += value.length;
-  }
-  return bytes.subarray(0, size);
 }

@@ -36,7 +36,7 @@ export interface OpenMenu {
 
 export type SnapshotMask = (truth: Snapshot) => Snapshot;
 
-export interface ClusterState {
+interface ClusterData {
   /** Always complete; null until the first snapshot arrives. Rows are immutable. */
   snapshot: Snapshot | null;
   start: Start | null;
@@ -73,37 +73,6 @@ export interface ClusterState {
   hover: ObjectRef | null;
   theme: Theme;
   menu: OpenMenu | null;
-
-  /** Replaces the session. */
-  loadSession(snapshot: Snapshot, time: TimeState, start: Start): void;
-  /** Shows a recorded snapshot, with time standing still. */
-  showRecorded(snapshot: Snapshot, time: TimeState, start: Start, events: readonly TraceEvent[]): void;
-  /** Starts the clock of a recorded snapshot. */
-  beginTime(time: TimeState): void;
-  /** `timeRequest` is the number of the latest playback request that the worker has handled. */
-  applyDelta(delta: SnapshotDelta, events: TraceEvent[], time: TimeState, timeRequest?: number): void;
-  requestTime(request: TimeRequest): void;
-  setStops(stops: readonly string[]): void;
-  stoppedAt(condition: string, event: TraceEvent): void;
-  /** Switches to another branch, whose own events follow the id `keep`. */
-  showBranch(branches: readonly BranchView[], branch: number, keep: EventId, events: readonly TraceEvent[]): void;
-  /** Prepends events from before the page connected. */
-  addOlderEvents(sessionNumber: number, events: readonly TraceEvent[]): void;
-  /** Hides all events, and shows the snapshots through the mask. */
-  withhold(mask: SnapshotMask): void;
-  /** Shows the true snapshot again, with these events. */
-  reveal(events: readonly TraceEvent[]): void;
-  crashed(message: string, session: string): void;
-  setView(view: ViewId): void;
-  select(ref: ObjectRef | null): void;
-  /** Adds an object to the selection, or removes it. */
-  togglePick(ref: ObjectRef): void;
-  /** Selects all these at once. */
-  pick(refs: readonly ObjectRef[]): void;
-  setHover(ref: ObjectRef | null): void;
-  setTheme(theme: Theme): void;
-  openMenu(ref: ObjectRef, x: number, y: number): void;
-  closeMenu(): void;
 }
 
 /** The state that a new session resets. */
@@ -123,20 +92,9 @@ const newSession = {
   menu: null,
 } satisfies Partial<ClusterState>;
 
-export const useCluster = create<ClusterState>()((set, get) => ({
-  ...newSession,
-  snapshot: null,
-  start: null,
-  time: timeAtStart,
-  timeRequests: 0,
-  events: createEventLog(),
-  eventsVersion: 0,
-  stops: [],
-  sessionNumber: 0,
-  view: 'cluster',
-  theme: 'dark',
-
-  loadSession(snapshot, time, start) {
+const actions = {
+  /** Replaces the session. */
+  loadSession(snapshot: Snapshot, time: TimeState, start: Start): void {
     resetVirtualNow(time);
     set((state) => ({
       ...newSession,
@@ -148,17 +106,20 @@ export const useCluster = create<ClusterState>()((set, get) => ({
       sessionNumber: state.sessionNumber + 1,
     }));
   },
-  showRecorded(snapshot, time, start, events) {
+  /** Shows a recorded snapshot, with time standing still. */
+  showRecorded(snapshot: Snapshot, time: TimeState, start: Start, events: readonly TraceEvent[]): void {
     get().loadSession(snapshot, time, start);
     get().addOlderEvents(get().sessionNumber, events);
     set({ isRecorded: true });
     resetVirtualNow({ ...time, playing: false });
   },
-  beginTime(time) {
+  /** Starts the clock of a recorded snapshot. */
+  beginTime(time: TimeState): void {
     resetVirtualNow(time);
     set({ time, isRecorded: false });
   },
-  applyDelta(delta, events, time, timeRequest) {
+  /** `timeRequest` is the number of the latest playback request that the worker has handled. */
+  applyDelta(delta: SnapshotDelta, events: TraceEvent[], time: TimeState, timeRequest?: number): void {
     const { snapshot, events: log, withheld } = get();
     if (!snapshot) return;
     noteTime(time);
@@ -175,55 +136,79 @@ export const useCluster = create<ClusterState>()((set, get) => ({
       eventsVersion: events.length > 0 ? state.eventsVersion + 1 : state.eventsVersion,
     }));
   },
-  showBranch(branches, branch, keep, events) {
+  /** Switches to another branch, whose own events follow the id `keep`. */
+  showBranch(branches: readonly BranchView[], branch: number, keep: EventId, events: readonly TraceEvent[]): void {
     if (!get().withheld) replaceEvents(get().events, keep, events);
     set((state) => ({ branches, branch, eventsVersion: state.eventsVersion + 1 }));
   },
-  setStops: (stops) => set({ stops }),
-  stoppedAt: (condition, event) =>
+  setStops: (stops: readonly string[]): void => set({ stops }),
+  stoppedAt: (condition: string, event: TraceEvent): void =>
     set({ stopped: { condition, event }, selection: `event:${event.id}`, isInspecting: true }),
-  requestTime: (request) =>
+  requestTime: (request: TimeRequest): void =>
     set((state) => ({ requestedTime: { ...state.requestedTime, ...request }, timeRequests: state.timeRequests + 1 })),
-  addOlderEvents(sessionNumber, older) {
+  /** Prepends events from before the page connected. */
+  addOlderEvents(sessionNumber: number, older: readonly TraceEvent[]): void {
     const { events, sessionNumber: current, withheld } = get();
     if (sessionNumber !== current || withheld) return;
     prependEvents(events, older);
     set((state) => ({ eventsVersion: state.eventsVersion + 1 }));
   },
-  withhold(mask) {
+  /** Hides all events, and shows the snapshots through the mask. */
+  withhold(mask: SnapshotMask): void {
     const { snapshot, withheld, events, eventsVersion } = get();
     const truth = withheld?.truth ?? snapshot;
     if (!truth) return;
     replaceEvents(events, 0, []);
     set({ withheld: { truth, mask }, snapshot: mask(truth), eventsVersion: eventsVersion + 1 });
   },
-  reveal(revealed) {
+  /** Shows the true snapshot again, with these events. */
+  reveal(revealed: readonly TraceEvent[]): void {
     const { withheld, events, eventsVersion } = get();
     if (!withheld) return;
     appendEvents(events, revealed);
     set({ withheld: null, snapshot: withheld.truth, eventsVersion: eventsVersion + 1 });
   },
-  crashed(message, session) {
+  crashed(message: string, session: string): void {
     const { snapshot } = get();
     set({ crash: { message, session, seed: snapshot?.seed ?? 0, at: snapshot?.now ?? 0 } });
   },
-  setView: (view) => set({ view }),
-  select: (selection) => set({ selection, picked: [], isInspecting: selection !== null }),
-  togglePick: (ref) => {
+  setView: (view: ViewId): void => set({ view }),
+  select: (selection: ObjectRef | null): void => set({ selection, picked: [], isInspecting: selection !== null }),
+  /** Adds an object to the selection, or removes it. */
+  togglePick: (ref: ObjectRef): void => {
     const { selection, picked } = get();
     const before = picked.length > 0 ? picked : selection === null ? [] : [selection];
     get().pick(before.includes(ref) ? before.filter((one) => one !== ref) : [...before, ref]);
   },
-  pick: (refs) =>
+  /** Selects all these at once. */
+  pick: (refs: readonly ObjectRef[]): void =>
     set({ selection: refs.at(-1) ?? null, picked: refs.length > 1 ? refs : [], isInspecting: refs.length > 0 }),
-  setHover: (hover) => {
+  setHover: (hover: ObjectRef | null): void => {
     if (get().hover !== hover) set({ hover });
   },
-  setTheme: (theme) => set({ theme }),
-  openMenu: (ref, x, y) =>
+  setTheme: (theme: Theme): void => set({ theme }),
+  openMenu: (ref: ObjectRef, x: number, y: number): void =>
     set(({ picked }) => ({ menu: { ref, x, y }, selection: ref, picked: picked.includes(ref) ? picked : [] })),
-  closeMenu: () => set({ menu: null }),
+  closeMenu: (): void => set({ menu: null }),
+};
+
+export type ClusterState = ClusterData & typeof actions;
+
+export const useCluster = create<ClusterState>()(() => ({
+  ...newSession,
+  snapshot: null,
+  start: null,
+  time: timeAtStart,
+  timeRequests: 0,
+  events: createEventLog(),
+  eventsVersion: 0,
+  stops: [],
+  sessionNumber: 0,
+  view: 'cluster',
+  theme: 'dark',
+  ...actions,
 }));
+const { getState: get, setState: set } = useCluster;
 
 /** Calls `listener` whenever another cluster replaces the current one. */
 export function onNewSession(listener: (state: ClusterState) => void): void {

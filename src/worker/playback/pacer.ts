@@ -12,14 +12,7 @@ import type { Pace, PaceChange, TimeState } from '../../protocol/worker-messages
 import { SKIP_FACTOR, StoryPace } from './story-pace.ts';
 
 /** The activity in the swarm that limits the rate. */
-export type PaceReason =
-  | 'calm'
-  | 'leaderless'
-  | 'voting'
-  | 'deciding'
-  | 'packet in a room'
-  | 'packet on a wire'
-  | 'packet on a long wire';
+export type PaceReason = keyof typeof REASONS;
 
 export const MIN_SPEED = 0.001;
 export const MAX_SPEED = 1000;
@@ -27,37 +20,17 @@ export const MAX_SPEED = 1000;
 /**
  * The highest rate for each reason. A packet takes 10 us between two stages of a node and about 300 us on a wire, which
  * become a fifth and half of a second. The rate for votes follows from how long they travel; this is its upper bound.
+ * `change` is the switch that governs the reason, and `words` complete "Slow motion: ...".
  */
-const slowRates: Readonly<Record<PaceReason, number>> = {
-  calm: MAX_SPEED,
-  leaderless: 1,
-  voting: 0.5,
-  deciding: 0.02,
-  'packet in a room': 0.000_05,
-  'packet on a wire': 0.000_6,
-  'packet on a long wire': 0.02,
-};
-
-/** Completes "Slow motion: ...". */
-const reasons: Readonly<Record<PaceReason, string | null>> = {
-  calm: null,
-  leaderless: t`no leader`,
-  voting: t`election`,
-  deciding: t`scheduling`,
-  'packet in a room': t`packet`,
-  'packet on a wire': t`packet`,
-  'packet on a long wire': t`packet`,
-};
-
-/** The switch that governs each reason. */
-const changeOf: Readonly<Record<Exclude<PaceReason, 'calm'>, PaceChange>> = {
-  leaderless: 'elections',
-  voting: 'elections',
-  deciding: 'scheduling',
-  'packet in a room': 'packets',
-  'packet on a wire': 'packets',
-  'packet on a long wire': 'packets',
-};
+const REASONS = {
+  calm: { rate: MAX_SPEED, words: null },
+  leaderless: { rate: 1, change: 'elections', words: t`no leader` },
+  voting: { rate: 0.5, change: 'elections', words: t`election` },
+  deciding: { rate: 0.02, change: 'scheduling', words: t`scheduling` },
+  'packet in a room': { rate: 0.000_05, change: 'packets', words: t`packet` },
+  'packet on a wire': { rate: 0.000_6, change: 'packets', words: t`packet` },
+  'packet on a long wire': { rate: 0.02, change: 'packets', words: t`packet` },
+} as const;
 
 /** Slow motion lasts this long after a scheduling decision: two seconds of wall time. */
 const DECISION_TIME: Micros = 40_000;
@@ -88,7 +61,7 @@ export interface Limit {
   rate: number;
 }
 
-export const limitOf = (mood: PaceReason): Limit => ({ mood, rate: slowRates[mood] });
+export const limitOf = (mood: PaceReason): Limit => ({ mood, rate: REASONS[mood].rate });
 
 /** Reads the limit from a snapshot. Without a quorum no election can succeed, so there is nothing to slow down for. */
 export function limitIn(
@@ -101,7 +74,7 @@ export function limitIn(
   if (reach.leader !== null || !reach.hasQuorum) return limitOf('calm');
   const flights = votesInFlight(snapshot, reach).map(({ departs, arrives }) => Math.max(1, arrives - departs));
   if (flights.length === 0) return limitOf('leaderless');
-  return { mood: 'voting', rate: Math.min(slowRates.voting, Math.min(...flights) / (VOTE_MS * 1000)) };
+  return { mood: 'voting', rate: Math.min(REASONS.voting.rate, Math.min(...flights) / (VOTE_MS * 1000)) };
 }
 
 /** A packet that stays in one place for longer is waiting for a retry or a timeout. */
@@ -178,14 +151,14 @@ export class Pacer {
     let lowest = limitOf('calm');
     const limits = this.#isDeciding ? [...this.#limits.values(), limitOf('deciding')] : this.#limits.values();
     for (const limit of limits)
-      if (limit.mood !== 'calm' && this.isOn(changeOf[limit.mood]) && limit.rate < lowest.rate) lowest = limit;
+      if (limit.mood !== 'calm' && this.isOn(REASONS[limit.mood].change) && limit.rate < lowest.rate) lowest = limit;
     return lowest;
   }
 
   #decide(): Pick<TimeState, 'rate' | 'slowed' | 'skipping'> {
     const { mood, rate: limit } = this.#limit;
     const base = Math.min(this.#speed, limit);
-    const plain = { rate: base, slowed: base < this.#speed ? reasons[mood] : null, skipping: null };
+    const plain = { rate: base, slowed: base < this.#speed ? REASONS[mood].words : null, skipping: null };
     const skip = (factor: number, skipping: string) => {
       const rate = Math.max(base, Math.min(MAX_SKIP_RATE, base * factor));
       return rate > this.#speed ? { rate, slowed: null, skipping } : { ...plain, rate };
@@ -205,7 +178,7 @@ export class Pacer {
     const isVote = pacing.isVote === true;
     if (!this.isOn(pacing.change) || (!isVote && this.#speed > DECISION_SPEED) || factor >= 1) return plain;
     const rate = Math.min(base, isVote ? factor : factor * Math.max(1, this.#speed));
-    const slowed = isVote ? reasons.voting : pacing.change === 'scheduling' ? reasons.deciding : t`story`;
+    const slowed = isVote ? REASONS.voting.words : pacing.change === 'scheduling' ? REASONS.deciding.words : t`story`;
     return rate < base ? { rate, slowed, skipping: null } : plain;
   }
 

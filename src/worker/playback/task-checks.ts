@@ -1,26 +1,9 @@
 /** The live invariants about tasks: SwarmKit's promises. */
 import { plural, t } from '@lingui/core/macro';
-import type { TaskView } from '../../protocol/snapshot.ts';
+import { TASK_STATES, type TaskView } from '../../protocol/snapshot.ts';
 import { broken, type Check, holds, RowGroups } from './live-check.ts';
 
-const stateOrder: readonly TaskView['state'][] = [
-  'new',
-  'pending',
-  'allocated',
-  'assigned',
-  'accepted',
-  'preparing',
-  'ready',
-  'starting',
-  'running',
-  'complete',
-  'shutdown',
-  'failed',
-  'rejected',
-  'remove',
-  'orphaned',
-];
-const rankOf = new Map(stateOrder.map((state, rank) => [state, rank]));
+const rankOf = new Map(TASK_STATES.map((state, rank) => [state, rank]));
 
 /** swarmkit: design/task_model.md. Checked under one leader only, because a new one may have to catch up first. */
 export function taskStatesGoForward(): Check {

@@ -142,12 +142,7 @@ export class SessionInputs {
       return this.#context.exclusive(() => this.#askPast(travel.shown, host, request));
     loaded.beforeInput();
     const { world } = driver;
-    const answer = driver
-      .client(host)
-      .request(request)
-      .catch((error: Error) => {
-        throw new CallError(error.message);
-      });
+    const answer = driver.client(host).request(request).catch(refuse);
     if (!this.#context.pacer.playing)
       await this.#context.exclusive(() => driver.settle(answer, world.now + limitOf(request)));
     else this.#context.wake();
@@ -160,9 +155,7 @@ export class SessionInputs {
     const driver = new WorldDriver(copy, { turn: () => this.#context.platform.turn() });
     const answer = driver.client(host).request(request);
     await driver.settle(answer, copy.now + READ_LIMIT);
-    return answer.catch((error: Error) => {
-      throw new CallError(error.message);
-    });
+    return answer.catch(refuse);
   }
 
   /** Sends a real client's request to a host's daemon. */
@@ -235,3 +228,5 @@ export class SessionInputs {
 function limitOf(request: ApiRequest): number {
   return isRead(request) ? READ_LIMIT : WRITE_LIMIT;
 }
+
+const refuse = ({ message }: Error): Promise<never> => Promise.reject(new CallError(message));

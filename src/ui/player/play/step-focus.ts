@@ -1,8 +1,9 @@
 /** Keeps out of the learner's way what the current step does not need: layers, controls and the recaps of earlier steps. */
 
+import { movesOf } from '../../../course/format/lesson.ts';
 import { LAYERS, type PagePart } from '../../../course/format/page-parts.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
-import { hiddenParts, movesOf } from '../../../course/steps/step-parts.ts';
+import { hiddenParts } from '../../../course/steps/step-parts.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useSettings } from '../../state/settings.ts';

@@ -1,5 +1,5 @@
 /** Works out what a step asks of the page. */
-import { blocksOf, type Lesson, type LessonPanel, type LessonView, type Step } from '../../../course/format/lesson.ts';
+import { buttonsOf, type Lesson, type LessonPanel, type LessonView, type Step } from '../../../course/format/lesson.ts';
 import { moveOf, withRoles } from '../../../course/format/move.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 
@@ -49,6 +49,5 @@ function usesTerminal(step: Step | undefined): boolean {
 const isCommand = (text: string): boolean => moveOf(text).kind === 'command';
 
 function firstCommandHost(step: Step): string | undefined {
-  const moves = blocksOf(step).flatMap((block) => (block.kind === 'buttons' ? block.moves : []));
-  return moves.find((move) => move.kind === 'command')?.host;
+  return buttonsOf(step).find((move) => move.kind === 'command')?.host;
 }

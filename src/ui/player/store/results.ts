@@ -5,21 +5,7 @@ import { addWork, type Work } from '../../../course/grading/score.ts';
 import { isSameLayout, layoutOf, workSchema } from '../../../course/grading/work.ts';
 import type { AskedQuestion } from '../../../course/steps/answer-order.ts';
 
-export interface LessonResult {
-  /** The latest attempt, counted from 0. */
-  attempt: number;
-  /** What the learner did in that attempt. */
-  work: Work;
-  /** The `layoutOf` the lesson when that work was done. */
-  layout: string;
-  finished?: boolean;
-  /** The best score of a test, in percent. */
-  best?: number;
-  /** The hints that the learner asked for, in all attempts. */
-  hints: number;
-  /** The steps in which the learner pressed Show me, in all attempts. */
-  solutions: number;
-}
+export type LessonResult = v.InferOutput<typeof resultSchema>;
 
 export type Results = Readonly<Record<string, LessonResult>>;
 
@@ -27,12 +13,18 @@ const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 const flag = v.exactOptional(v.literal(true));
 
 export const resultSchema = v.object({
+  /** The latest attempt, counted from 0. */
   attempt: v.pipe(count, v.maxValue(1_000_000)),
+  /** The learner's work in that attempt. */
   work: workSchema,
+  /** The `layoutOf` the lesson when that work was done. */
   layout: v.string(),
   finished: flag,
+  /** The best score of a test, in percent. */
   best: v.exactOptional(v.pipe(count, v.maxValue(100))),
+  /** The hints that the learner asked for, in all attempts. */
   hints: count,
+  /** The steps in which the learner pressed Show me, in all attempts. */
   solutions: count,
 });
 

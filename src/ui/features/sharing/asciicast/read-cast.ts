@@ -1,4 +1,5 @@
 /** Parses an asciicast (version 2) from any source: a header line, then lines of `[seconds, "o", text]`. */
+import { parseJson } from '../../../../lib/parse-json.ts';
 
 export interface Cast {
   title: string;
@@ -20,14 +21,14 @@ const size = (value: unknown, most: number, usual: number): number =>
 export function readCast(text: string): Cast | null {
   if (text.length > MOST_CHARACTERS) return null;
   const lines = text.split('\n').filter((line) => line.trim() !== '');
-  const header = parsed(lines[0] ?? '') as Record<string, unknown> | null;
+  const header = parseJson(lines[0] ?? '') as Record<string, unknown> | null;
   if (typeof header !== 'object' || header?.version !== 2) return null;
   const limit = typeof header.idle_time_limit === 'number' ? Math.max(0.1, header.idle_time_limit) : LONGEST_WAIT;
   const written: { at: number; text: string }[] = [];
   let last = 0;
   let at = 0;
   for (const line of lines.slice(1)) {
-    const entry = parsed(line);
+    const entry = parseJson(line);
     if (!Array.isArray(entry) || typeof entry[0] !== 'number' || typeof entry[2] !== 'string') return null;
     const [seconds, kind, said] = entry as [number, unknown, string];
     if (kind !== 'o') continue;
@@ -41,12 +42,4 @@ export function readCast(text: string): Cast | null {
     rows: size(header.height, 100, 24),
     written,
   };
-}
-
-function parsed(line: string): unknown {
-  try {
-    return JSON.parse(line);
-  } catch {
-    return null;
-  }
 }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { cookieFrom, follow, formatUrl, headerOf, parseUrl } from './address.ts';
+import { headerOf } from '../../../../lib/header-of.ts';
+import { cookieFrom, follow, formatUrl, parseUrl } from './address.ts';
 
 describe('an address', () => {
   test.each([

@@ -37,8 +37,3 @@ export function cookieFrom(header: string): [string, string] | null {
   const mark = pair.indexOf('=');
   return mark > 0 ? [pair.slice(0, mark).trim(), pair.slice(mark + 1).trim()] : null;
 }
-
-/** Returns a header's value, ignoring the case of its name. */
-export function headerOf(headers: Readonly<Record<string, string>>, name: string): string | undefined {
-  return Object.entries(headers).find(([own]) => own.toLowerCase() === name)?.[1];
-}

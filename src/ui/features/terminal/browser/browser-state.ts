@@ -1,10 +1,12 @@
 /** The state of the Browser tab: address, history, cookies, the current page and its open connection. Every page comes from a real request. */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
+import { headerOf } from '../../../../lib/header-of.ts';
+import { parseJson } from '../../../../lib/parse-json.ts';
 import type { CallResult, ConnectCall } from '../../../../protocol/network-call.ts';
 import { type OpenRequest, openRequest } from '../../../state/client-requests.ts';
 import { onNewSession } from '../../../state/cluster-store.ts';
-import { cookieFrom, follow, formatUrl, type HttpUrl, headerOf, parseUrl } from './address.ts';
+import { cookieFrom, follow, formatUrl, type HttpUrl, parseUrl } from './address.ts';
 
 /** The submission of a form, or null for a plain GET. */
 type Sent = { method: 'POST'; body: string } | null;
@@ -22,7 +24,7 @@ export interface Live {
   state: 'connecting' | 'connected' | 'lost';
 }
 
-interface BrowserState {
+interface BrowserData {
   /** The text of the address bar. */
   address: string;
   page: ShownPage | null;
@@ -33,18 +35,6 @@ interface BrowserState {
   back: readonly HttpUrl[];
   forward: readonly HttpUrl[];
   live: Live | null;
-  setAddress(address: string): void;
-  /** Loads the URL in the address bar. */
-  go(address?: string): void;
-  visit(url: HttpUrl, sent?: Sent): void;
-  /** Follows a link or submits a form of the current page. */
-  followLink(link: string, sent?: Sent): void;
-  goBack(): void;
-  goForward(): void;
-  reload(): void;
-  stop(): void;
-  /** Keeps a connection open for the current page. Returns a function that closes it. */
-  holdLive(url: HttpUrl): () => void;
 }
 
 /** Roughly a real browser's timeout, in virtual time. */
@@ -63,65 +53,70 @@ const cookies = new Map<string, Map<string, string>>();
 
 const nothing = { page: null, loading: null, problem: '', back: [], forward: [], live: null };
 
-export const useBrowser = create<BrowserState>()((set, get) => ({
-  address: '',
-  ...nothing,
-
-  setAddress: (address) => set({ address }),
-  go(address = get().address) {
+const actions = {
+  setAddress: (address: string): void => set({ address }),
+  /** Loads the URL in the address bar. */
+  go(address: string = get().address): void {
     const url = parseUrl(address);
     if (url) get().visit(url);
     else set({ address, problem: t`That is not a valid address. Enter a node and a port, such as http://node1:80/.` });
   },
-  visit(url, sent = null) {
+  visit(url: HttpUrl, sent: Sent = null): void {
     const { page, back, forward } = get();
     // Visiting another address clears the forward history; reloading does not.
     const moves = page !== null && formatUrl(page.url) !== formatUrl(url);
     void load(url, sent, moves ? { back: [...back, page.url], forward: [] } : { back, forward });
   },
-  followLink(link, sent = null) {
+  /** Follows a link or submits a form of the current page. */
+  followLink(link: string, sent: Sent = null): void {
     const { page, visit } = get();
     const url = page && follow(page.url, link);
     if (url) visit(url, sent);
     else set({ problem: t`${link} is outside the simulated network.` });
   },
-  goBack() {
+  goBack(): void {
     const { back, forward, page } = get();
     const url = back.at(-1);
     if (url) void load(url, null, { back: back.slice(0, -1), forward: page ? [page.url, ...forward] : forward });
   },
-  goForward() {
+  goForward(): void {
     const { back, forward, page } = get();
     const [url, ...rest] = forward;
     if (url) void load(url, null, { back: page ? [...back, page.url] : back, forward: rest });
   },
-  reload() {
+  reload(): void {
     const { page, back, forward, go } = get();
     if (page) void load(page.url, null, { back, forward });
     else go();
   },
-  stop() {
+  stop(): void {
     open?.close();
     open = null;
     set({ loading: null });
   },
-  holdLive(url) {
+  /** Keeps a connection open for the current page. Returns a function that closes it. */
+  holdLive(url: HttpUrl): () => void {
     return holdLive(url, (change) => set(({ live }) => ({ live: { ...(live ?? noLive), ...change } })));
   },
-}));
+};
+
+type BrowserState = BrowserData & typeof actions;
+
+export const useBrowser = create<BrowserState>()(() => ({ address: '', ...nothing, ...actions }));
+const { getState: get, setState: set } = useBrowser;
 
 const noLive: Live = { fields: {}, state: 'connecting' };
 
 // A new cluster resets the browser.
 onNewSession(() => {
-  useBrowser.getState().stop();
+  get().stop();
   cookies.clear();
-  useBrowser.setState({ address: '', ...nothing });
+  set({ address: '', ...nothing });
 });
 
 async function load(url: HttpUrl, sent: Sent, history: Pick<BrowserState, 'back' | 'forward'>): Promise<void> {
-  useBrowser.getState().stop();
-  useBrowser.setState({ loading: url, address: formatUrl(url), problem: '', ...history });
+  get().stop();
+  set({ loading: url, address: formatUrl(url), problem: '', ...history });
   let at = url;
   let saying = sent;
   for (let count = 0; ; count++) {
@@ -132,7 +127,7 @@ async function load(url: HttpUrl, sent: Sent, history: Pick<BrowserState, 'back'
     if (open !== request) return;
     if (result instanceof Error || result === null) {
       open = null;
-      useBrowser.setState({ loading: null, problem: result?.message ?? '' });
+      set({ loading: null, problem: result?.message ?? '' });
       return;
     }
     keepCookie(at, result);
@@ -146,7 +141,7 @@ async function load(url: HttpUrl, sent: Sent, history: Pick<BrowserState, 'back'
 function show(url: HttpUrl, result: CallResult): void {
   open = null;
   pages += 1;
-  useBrowser.setState({
+  set({
     loading: null,
     address: formatUrl(url),
     page: { number: pages, url, result },
@@ -224,12 +219,7 @@ function holdLive(url: HttpUrl, change: (live: Partial<Live>) => void): () => vo
 
 /** Returns the fields of a JSON object as strings, or none if the body is not an object. */
 function fieldsOf(body: string): Record<string, string> {
-  try {
-    const given: unknown = JSON.parse(body);
-    if (typeof given !== 'object' || given === null) return {};
-    return Object.fromEntries(Object.entries(given).map(([name, value]) => [name, String(value)]));
-  } catch {
-    // Not JSON: the page keeps its own values.
-    return {};
-  }
+  const given = parseJson(body);
+  if (typeof given !== 'object' || given === null) return {};
+  return Object.fromEntries(Object.entries(given).map(([name, value]) => [name, String(value)]));
 }

@@ -5,10 +5,11 @@
  */
 import { t } from '@lingui/core/macro';
 import { createElement, type FormEvent, type ReactNode, useEffect, useMemo } from 'react';
+import { headerOf } from '../../../../lib/header-of.ts';
 import { serviceIdentity } from '../../../look/identity.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { serviceWithId, taskName } from '../../../state/rows.ts';
-import { follow, headerOf } from './address.ts';
+import { follow } from './address.ts';
 import { type ShownPage, useBrowser } from './browser-state.ts';
 
 type Fields = Readonly<Record<string, string>>;
