@@ -60,5 +60,9 @@ export function writeSetting(name: string, value: string): boolean {
 }
 
 export function onSettingFromOtherTab(name: string, listener: (value: string | null) => void): void {
-  globalThis.addEventListener?.('storage', ({ key, newValue }) => key === name && listener(newValue));
+  globalThis.addEventListener?.('storage', (event) => {
+    // Node.js tools import this file too, and their types have no `StorageEvent`.
+    const { key, newValue } = event as Event & { key: string | null; newValue: string | null };
+    if (key === name) listener(newValue);
+  });
 }
