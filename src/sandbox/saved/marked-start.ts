@@ -1,4 +1,10 @@
-import { ENGINE_VERSION, INFERENCE_VERSION, PREBUILDING_VERSION, SAME_HASHES_VERSION } from '../../protocol/replay.ts';
+import {
+  ENGINE_VERSION,
+  FLAG_COMMAND_VERSION,
+  INFERENCE_VERSION,
+  PREBUILDING_VERSION,
+  SAME_HASHES_VERSION,
+} from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { SavedSession } from './saved-session.ts';
 
@@ -10,7 +16,8 @@ export function markedStart({ start, outcome }: Pick<SavedSession, 'start' | 'ou
 }
 
 /** Returns true if this engine plays the saved scenario exactly as the one that saved it, without any mark. */
-export function playsAsSaved(saved: Pick<SavedSession, 'start' | 'outcome'>): boolean {
+export function playsAsSaved(saved: Pick<SavedSession, 'start' | 'inputs' | 'outcome'>): boolean {
   const engine = saved.outcome?.engine ?? 1;
+  if (engine < FLAG_COMMAND_VERSION && /"(Args|Cmd)":\["-/.test(JSON.stringify(saved.inputs))) return false;
   return engine >= SAME_HASHES_VERSION && engine <= ENGINE_VERSION && markedStart(saved) === saved.start;
 }
