@@ -150,6 +150,9 @@ export type Refusal =
   | 'misplaced-option'
   | 'option-after-image'
   | 'outside-deploy'
+  | 'build-only'
+  | 'container-verb'
+  | 'port-twice'
   | 'depends-on-condition'
   | 'env-not-read';
 

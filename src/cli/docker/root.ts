@@ -47,7 +47,11 @@ export async function runGroup(
     print(process, await help());
     return reportError(process, `unknown docker command: "${group.name} ${name}"\n`, 1);
   }
-  if (!command) return reportError(process, unknownCommandText(reached, name), 1);
+  if (!command) {
+    const [typed, message] = [`${reached.path} ${name}`, unknownCommandText(reached, name)];
+    process.host.api.reporter?.ended(reached.path, typed, { message });
+    return reportError(process, message, 1);
+  }
   const groupFlags = group.flags ? line.flags : reached.groupFlags;
   const inner = { command, path: `${reached.path} ${command.name}`, groupFlags, isPlugin: group.isPlugin };
   return runAny(process, inner, line.help ? ['--help', ...rest] : rest);

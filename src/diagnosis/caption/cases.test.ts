@@ -5,6 +5,16 @@ const CRASH_LOOP = [docker('service create -d --name app --constraint node.role=
 const FIREWALL = ['clients 2', '!port-close node4 4789/udp', 'wait 20'];
 
 testSentences([
+  {
+    name: 'docker run starts a container that Swarm does not manage',
+    moves: [docker('run -d --name own nginx'), 'wait 2'],
+    says: /^own is a plain container on node1/,
+  },
+  {
+    name: 'a newer task takes the caption back from a plain container',
+    moves: [docker('run -d --name own nginx'), docker('service scale web=7'), docker('network create n'), 'wait 2'],
+    says: /^A swarm of/,
+  },
   { name: 'a firewall comes before a replaced node', moves: [...FIREWALL, ...NODE_REPLACED], says: /^.*4789/ },
   {
     name: 'a crash loop comes before a replaced node',

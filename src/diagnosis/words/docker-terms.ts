@@ -21,5 +21,8 @@ export const shortImageName = (image: string): string => image.replace(/@sha256:
 /** Removes the prefix length from `10.0.0.6/24`. */
 export const withoutPrefixLength = (address: string): string => address.replace(/\/\d+$/, '');
 
-/** Removes gRPC's wrapping from one of Docker's errors, so that its cause comes first. */
-export const errorText = (message: string): string => message.replace(/rpc error: code = \w+ desc = /g, '').trim();
+/** Removes the wrapping of gRPC and of the runtime from one of Docker's errors, so that its cause comes first. */
+export const errorText = (message: string): string =>
+  message
+    .replace(/rpc error: code = \w+ desc = |failed to create task for container: .*? container process: /g, '')
+    .trim();

@@ -6,16 +6,26 @@ interface WithCodeProps {
   prose?(piece: string): ReactNode;
 }
 
-/** Sets the pieces between backticks as code. Each stays on one line if it can, because a flag that is broken after a dash reads as another. */
-export function WithCode({ text, prose = (piece) => piece }: WithCodeProps): JSX.Element[] {
-  return text.split(/`([^`]+)`/).map((piece, index) => (
+/** Sets the pieces between backticks as code. */
+export function WithCode({ text, prose }: WithCodeProps): JSX.Element[] {
+  return marked(text, /`([^`]+)`/, asCode, prose);
+}
+
+/** A flag that is broken after a dash reads as another one. */
+const asCode = (piece: string): JSX.Element => (
+  <code className="rounded-sm bg-t1/8 px-1 font-mono text-[0.88em]">
+    {marked(piece, /(?<=^| )(--?[a-z][\w-]*)/, (flag) => (
+      <span className="whitespace-nowrap">{flag}</span>
+    ))}
+  </code>
+);
+
+type Render = (piece: string) => ReactNode;
+
+/** Renders what the pattern's only group captures with `mark`, and the rest with `plain`. */
+export function marked(text: string, pattern: RegExp, mark: Render, plain: Render = String): JSX.Element[] {
+  return text.split(pattern).map((piece, index) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: a piece can occur twice, and the pieces never move.
-    <Fragment key={index}>
-      {index % 2 === 0 ? (
-        prose(piece)
-      ) : (
-        <code className="inline-block max-w-full rounded-sm bg-t1/8 px-1 font-mono text-[0.88em]">{piece}</code>
-      )}
-    </Fragment>
+    <Fragment key={index}>{index % 2 === 0 ? plain(piece) : mark(piece)}</Fragment>
   ));
 }

@@ -1,6 +1,11 @@
 import { docker, joinSwarm, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 testSentences([
+  {
+    name: 'a service of a stack has only a build',
+    moves: ["node1: echo 'services: { app: { build: . } }' > s.yml", docker('stack deploy -c s.yml s')],
+    says: /A stack builds nothing, so app needs an image:/,
+  },
   ...[
     ['service create -v data:/data redis', /Use --mount source=VOLUME,target=PATH in place of -v/],
     ['service create --restart always redis', /Use --restart-condition any in place of --restart/],
@@ -9,6 +14,11 @@ testSentences([
     ['service update --constraint a==b web', /Use --constraint-add in place of --constraint/],
     ['run --replicas 3 nginx', /--replicas belongs to docker service create/],
     ['run alpine -it', /-it came after the image/],
+    ['exec web.2 sh', /web\.2 is a task, and its container has a longer name/],
+    ['run -d -p 80:80 nginx', /The service web publishes port 80 on every node/],
+    ['service update -d --publish-add 80:81 web', /--publish-rm/],
+    ['service stop web', /A service is not stopped or started.*docker service scale/],
+    ['service scale wbe=2; docker node nonsense', /^A swarm of/],
     ['service create --nonsense redis', /^A swarm of/],
   ].map(([command, says]) => ({ name: `docker ${command}`, moves: [docker(command)], says })),
   ...['replicas: 3', 'placement: {}'].map((key) => ({
@@ -208,6 +218,6 @@ testSentences([
   ...['service rm web wbe', 'service scale -d web=3 wbe=2'].map((command) => ({
     name: `docker ${command} fails in part`,
     moves: [docker(command), 'wait 1'],
-    says: /no service named wbe\. At least one of its changes was accepted\./,
+    says: /(no service named wbe|wbe was not found).* At least one of its changes was accepted\./,
   })),
 ]);

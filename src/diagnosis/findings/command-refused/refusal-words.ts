@@ -150,7 +150,9 @@ export function explainRefusal(
       );
     case 'host-port':
       return explain(
-        t`Port ${name} was taken on ${node} by a container, another program or the routing mesh.`,
+        user
+          ? t`The service ${user} publishes port ${name} on every node.`
+          : t`Port ${name} was taken on ${node} by a container, another program or the routing mesh.`,
         t`Publish another port, or stop what uses this one. If this attempt has left a container, remove it before you use its name again.`,
         'ss -ltn',
         node,
@@ -234,9 +236,11 @@ export function explainRefusal(
       );
     case 'no-container':
       return explain(
-        user
-          ? t`That is the ID of the task ${user}, not of its container.`
-          : orSimilar(t`${node} has no container named ${name}, and knows none on other nodes.`),
+        user === name
+          ? t`${name} is a task, and its container has a longer name that only its own node knows.`
+          : user
+            ? t`That is the ID of the task ${user}, not of its container.`
+            : orSimilar(t`${node} has no container named ${name}, and cannot see those of other nodes.`),
         t`Use a name or an ID that \`docker ps\` shows on that node. The name of a task's container ends with the task's ID.`,
         'docker ps -a',
         node,
@@ -249,7 +253,7 @@ export function explainRefusal(
       );
     case 'no-volume':
       return explain(
-        orSimilar(t`${node} has no volume named ${name}, and knows none on other nodes.`),
+        orSimilar(t`${node} has no volume named ${name}, and cannot see those of other nodes.`),
         t`Check the name, and run the command on the node whose container used the volume.`,
         'docker volume ls',
         node,
@@ -356,6 +360,22 @@ export function explainRefusal(
       );
     case 'outside-deploy':
       return explain(t`In a stack file, \`${name}\` belongs under \`deploy:\`, one level further in.`, null, '');
+    case 'build-only':
+      return explain(t`A stack builds nothing, so ${name} needs an \`image:\` that every node can pull.`, null, '');
+    case 'container-verb':
+      return explain(
+        name === 'restart'
+          ? t`To replace the tasks of a service, run \`docker service update --force SERVICE\`.`
+          : t`A service is not stopped or started, but scaled: \`docker service scale SERVICE=COUNT\`.`,
+        null,
+        'docker service ls',
+      );
+    case 'port-twice':
+      return explain(
+        t`It publishes that port already, so add \`--publish-rm OLD_TARGET_PORT\` to the same command.`,
+        null,
+        'docker service ls',
+      );
     case 'depends-on-condition':
       return explain(
         t`Conditions in \`depends_on\` work only with \`docker compose\`, and a stack ignores even a plain list.`,

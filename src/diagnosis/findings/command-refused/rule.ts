@@ -1,6 +1,6 @@
 /** The latest command failed with a well-known error. The finding ends with the next command or fault, or after a while. */
 import type { Refusal } from '../../../protocol/finding.ts';
-import type { MachineView } from '../../../protocol/snapshot.ts';
+import type { MachineView, ServiceView } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { SECOND } from '../../facts/history/event-ref.ts';
@@ -76,12 +76,16 @@ export const commandRefused: Rule<'command-refused'> = {
   },
 };
 
-/** Returns the service behind the ID in Docker's error, or the task whose ID was taken for a container's. */
+/** Returns the service behind the ID or port in Docker's error, or the task whose name or ID was taken for a container's. */
 function userOf(reason: Refusal, user: string, name: string, situation: Situation): string {
   const { snapshot, tasks } = situation;
   if (reason === 'network-in-use') return situation.serviceWithId(tasks.get(user)?.serviceId ?? user)?.name ?? '';
+  const isInMesh = ({ published, mode }: ServiceView['ports'][number]): boolean =>
+    mode === 'ingress' && published === Number(name);
+  if (reason === 'host-port') return snapshot.services.find(({ ports }) => ports.some(isInMesh))?.name ?? '';
   const task =
-    reason === 'no-container' && name.length >= SHORT_ID && snapshot.tasks.find(({ id }) => id.startsWith(name));
+    reason === 'no-container' &&
+    snapshot.tasks.find((one) => nameOf(one) === name || (name.length >= SHORT_ID && one.id.startsWith(name)));
   return task ? nameOf(task) : user;
 }
 

@@ -2,6 +2,11 @@ import { docker, testSentences } from '../../../testing/fixtures/ui/sentence-cas
 
 testSentences([
   {
+    name: 'the remedy frees the name first',
+    moves: [docker('service create -d --name a nginx -p 81:80'), 'wait 20'],
+    says: /Run docker service rm a\. Create it again/,
+  },
+  {
     name: 'the entry point fails on the option',
     moves: [docker('service create -d --name two nginx --replicas 3'), 'wait 30'],
     says: /^two\.1 keeps exiting with code 127\. --replicas came after the image/,

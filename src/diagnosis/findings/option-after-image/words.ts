@@ -1,4 +1,5 @@
 import { t } from '@lingui/core/macro';
+import { run } from '../../words/findings/remedy.ts';
 import type { Words } from '../../words/findings/words.ts';
 import { code } from '../../words/wording.ts';
 
@@ -10,6 +11,9 @@ export const words: Words<'option-after-image'> = ({ subject: { name }, figures 
     ...(figures.container
       ? { command: 'docker ps -a --no-trunc', host: name }
       : { command: `docker service inspect --pretty ${name}` }),
-    remedy: t`Create it again with ${option} before the image.`,
+    remedy: [
+      figures.container ? run(`docker rm -f ${figures.container}`, { host: name }) : run(`docker service rm ${name}`),
+      t`Create it again with ${option} before the image.`,
+    ],
   };
 };

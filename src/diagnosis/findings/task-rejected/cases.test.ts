@@ -2,6 +2,11 @@ import { docker, testSentences } from '../../../testing/fixtures/ui/sentence-cas
 
 testSentences([
   {
+    name: 'a command and its arguments are quoted together',
+    moves: [docker('service create -d --name p alpine "sleep 1000"'), 'wait 20'],
+    says: /^p\.1 cannot be started\. Its image has no program named sleep 1000\.\n.*without quotes/,
+  },
+  {
     name: 'a container holds the port of a global service',
     moves: [
       docker('run -d -p 81:80 nginx', 4),

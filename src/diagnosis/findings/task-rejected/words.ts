@@ -83,7 +83,14 @@ function rejection(
         cause: t`The disk of ${node} was full at the last attempt.`,
         remedy: t`If it still is, free space on ${node}.`,
       };
-    case null:
-      return { cause: t`Last error: “${error}”.`, remedy: t`Update the service to correct what the error names.` };
+    case null: {
+      const program = /exec: "(.+)": (executable file not found|stat .* no such file)/.exec(error)?.[1];
+      if (!program)
+        return { cause: t`Last error: “${error}”.`, remedy: t`Update the service to correct what the error names.` };
+      return {
+        cause: t`Its image has no program named \`${program}\`.`,
+        remedy: t`Name a program that the image has, without quotes around it and its arguments together.`,
+      };
+    }
   }
 }

@@ -25,7 +25,7 @@ function pausedRemedy(service: string, { end, isRollback }: FindingFigures['upda
   return [
     isRollback
       ? t`If its tasks keep failing, update ${service} to a version that works.`
-      : t`If the update is at fault, correct it with another one. \`docker service rollback ${service}\` undoes only the latest command, so it helps if no other has followed, not even a repetition or a change of replicas.`,
+      : t`If the update is at fault, correct it with another one. \`docker service rollback ${service}\` undoes only the latest command.`,
     restart,
   ];
 }

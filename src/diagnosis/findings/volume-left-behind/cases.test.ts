@@ -1,6 +1,16 @@
-import { docker, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
+import { DATABASE, docker, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
 testSentences([
+  {
+    name: 'the data is the headline after a loss',
+    moves: [
+      docker(`${DATABASE} --constraint node.role==worker postgres`),
+      'wait 30',
+      '!power-off {{host:db}}',
+      'wait 75',
+    ],
+    says: /^db\.1 now runs on node\d, but its data stayed/,
+  },
   {
     name: 'a constraint has moved a task away from its volume',
     moves: [

@@ -4,7 +4,7 @@ export const traits: Traits = {
   isDated: false,
   harm: 'latent',
   isFleeting: false,
-  told: 'beside-recap',
+  told: 'for-recap',
   outage: null,
   aspect: null,
   failure: null,

@@ -1,10 +1,10 @@
 /** Talks to a watcher with the messages that a page sends, without a browser. */
 import { EventEmitter, on } from 'node:events';
 import { stripVTControlCharacters } from 'node:util';
-import type { PageLink } from '../../../worker/session/session.ts';
 import type { WatchedSwarm } from '../../../node/watch/watch-swarm.ts';
 import type { ApiResponse } from '../../../protocol/api.ts';
 import type { PageMessage, WorkerMessage } from '../../../protocol/worker-messages.ts';
+import type { PageLink } from '../../../worker/session/session.ts';
 
 const TIMEOUT_MS = 60_000;
 

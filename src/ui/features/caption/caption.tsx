@@ -24,7 +24,9 @@ export function Caption({ count }: { count: ReactNode }) {
   const parts = useStoryParts();
   const { text, story } = useCaption(parts);
   const isSimulated = useCanFault();
-  const rows = story ? '' : 'row-end-3';
+  // On a phone a recap takes the room of the step bar.
+  const isRecap = story?.phase.is === 'recap';
+  const rows = !story ? 'row-end-3' : isRecap ? '@max-[640px]:row-end-3' : '';
   return (
     <div data-caption className="@container flex-none in-data-reading:hidden">
       <div className="grid h-[72px] grid-cols-[minmax(0,1fr)_auto] grid-rows-[42px_24px] gap-x-4 px-5 pt-1 @max-[640px]:h-auto @max-[640px]:grid-rows-[60px_22px_auto] @max-[640px]:gap-x-0 @max-[640px]:px-3 @max-[640px]:pb-1 compact:flex compact:h-[52px] compact:gap-x-2 compact:py-px desktop:low:px-2">
@@ -33,7 +35,10 @@ export function Caption({ count }: { count: ReactNode }) {
           {count}
         </div>
         {story && parts && (
-          <parts.StepBar story={story} className="col-start-1 row-start-2 flex compact:hidden @max-[640px]:col-end-3" />
+          <parts.StepBar
+            story={story}
+            className={`col-start-1 row-start-2 flex compact:hidden @max-[640px]:col-end-3 ${isRecap ? '@max-[640px]:hidden' : ''}`}
+          />
         )}
         <div className="col-start-2 row-start-1 flex items-center justify-end gap-2 compact:order-1 @max-[640px]:row-start-3 @max-[640px]:min-h-9 @max-[640px]:gap-1 phone:min-h-11!">
           {story && parts && <parts.StoryButtons story={story} />}

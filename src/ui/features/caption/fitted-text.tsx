@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import type { CaptionText } from '../../../diagnosis/words/wording.ts';
 import { useFittedType } from '../../components/use-fitted-type.ts';
-import { WithCode } from '../../components/with-code.tsx';
+import { marked, WithCode } from '../../components/with-code.tsx';
 
 const SIZES = [19, 18, 17, 16, 15, 14, 13];
 
@@ -11,16 +11,11 @@ const MIDDLE_OF_NAME = /(?<=(?:^|[^\w./:@-])[a-z\d][\w-]{7})([\w-]{8,})(?=[\w-]{
 
 /** Long names lose their middle if the text would not fit otherwise. */
 const withShrinkingNames = (text: string): ReactNode[] =>
-  text.split(MIDDLE_OF_NAME).map((piece, index) =>
-    index % 2 === 0 ? (
-      piece
-    ) : (
-      // biome-ignore lint/suspicious/noArrayIndexKey: a name can occur twice, and the pieces never move.
-      <span key={index} className="in-data-tight:after:content-['…']">
-        <span className="in-data-tight:hidden">{piece}</span>
-      </span>
-    ),
-  );
+  marked(text, MIDDLE_OF_NAME, (middle) => (
+    <span className="in-data-tight:after:content-['…']">
+      <span className="in-data-tight:hidden">{middle}</span>
+    </span>
+  ));
 
 export function FittedText({ text: { lead, rest, isAlarming }, className }: { text: CaptionText; className: string }) {
   const box = useFittedType(SIZES, `${lead} ${rest}`);

@@ -3,7 +3,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { type CaptionText, code, say } from '../../../diagnosis/words/wording.ts';
 import { type Reachability, reachabilityOf } from '../../../protocol/reachability.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
+import type { ContainerView, Snapshot } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import type { ViewId } from '../../state/cluster-store.ts';
@@ -18,6 +18,7 @@ export function describeCluster(cluster: Cluster, view: ViewId, invites: boolean
     describeUnknownNodes(cluster) ??
     (view === 'raft' ? describeRaft(cluster, reach) : null) ??
     describeView(cluster, view) ??
+    describePlainContainer(cluster) ??
     describeOverview(cluster, invites)
   );
 }
@@ -121,6 +122,21 @@ function describeView({ services, nodes, networks }: Cluster, view: ViewId): Cap
 
 /** In a swarm of this size, the workers are tiles without a name or a button. */
 const NAMELESS_FROM = 100;
+
+/** Holds while the newest running container is one of `docker run` or Compose. */
+function describePlainContainer({ machines }: Cluster): CaptionText | null {
+  if (machines.length >= NAMELESS_FROM) return null;
+  let [node, newest]: [string, ContainerView?] = [''];
+  for (const { name, power, nodeId, containers } of machines)
+    for (const one of power && nodeId ? containers : [])
+      if (one.state === 'running' && (one.startedAt ?? 0) >= (newest?.startedAt ?? 0)) [node, newest] = [name, one];
+  if (newest?.taskId !== null) return null;
+  const [container, command] = [newest.name, code(newest.compose ? 'docker stack deploy' : 'docker service create')];
+  return say(
+    t`${container} is a plain container on ${node}, which Swarm does not manage.`,
+    t`For containers that Swarm spreads and replaces, use ${command}.`,
+  );
+}
 
 function describeOverview(cluster: Cluster, invites: boolean): CaptionText {
   // Here a node is Down only if it has left, and a service without tasks wants none.
