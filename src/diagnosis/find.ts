@@ -50,7 +50,8 @@ const LASTING_FROM = 20 * SECOND;
 export function harmOf(entries: readonly Entry[], now: Micros): number {
   const counts = ({ traits, cause, since, severity }: Entry): boolean =>
     !isEntry(cause) ||
-    (severity === 'problem' && (!traits.isFleeting || cause.traits.failure === null || now - since.at >= LASTING_FROM));
+    (severity === 'problem' &&
+      (!traits.isFleeting || cause.traits.failure !== 'repeating' || now - since.at >= LASTING_FROM));
   // A service's own calls that fail for no known reason come and go with its tasks, whose trouble is told first.
   const levelOf = ({ code, cause, figures, traits }: Entry): number =>
     HARMS.indexOf(code === 'requests-failing' && !cause && figures.from ? 'latent' : traits.harm);

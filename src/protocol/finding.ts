@@ -151,6 +151,7 @@ export type Refusal =
   | 'option-after-image'
   | 'outside-deploy'
   | 'build-only'
+  | 'push-denied'
   | 'container-verb'
   | 'port-twice'
   | 'depends-on-condition'

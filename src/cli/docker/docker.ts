@@ -75,8 +75,11 @@ async function runCommandLine(process: Process, line: CommandLine, dockerCommand
   if ('diagnostic' in endpoint) return fail(process, endpoint.diagnostic);
   if (name === 'help') return help(endpoint.process, rest, dockerCommands);
   const command = findCommand(dockerCommands, name);
-  if (!command)
-    return fail(process, `docker: unknown command: docker ${name}\n\nRun 'docker --help' for more information`);
+  if (!command) {
+    const message = `docker: unknown command: docker ${name}\n\nRun 'docker --help' for more information`;
+    endpoint.process.host.api.reporter?.ended('docker', `docker ${name}`, null);
+    return fail(process, message);
+  }
   return runAny(endpoint.process, { command, path: `docker ${command.name}` }, line.help ? ['--help', ...rest] : rest);
 }
 

@@ -12,7 +12,7 @@ export type CaptionChoice =
 
 export function chooseCaption(story: StoryView | null, findings: readonly Finding[]): CaptionChoice {
   const moving = story && story.phase.is !== 'recap' ? story : null;
-  // A command that waits for failing tasks is mentioned with their problem.
+  // A command that waits for failing tasks is listed under their problem.
   const hang = findings.find((one) => one.code === 'command-waiting' && one.figures.obstacle.is !== 'tasks');
   // The answer to the latest command comes first.
   const refusal = findings.find(({ code, since }) => TRAITS[code].told === 'as-answer' && since >= (hang?.since ?? 0));
@@ -26,7 +26,7 @@ export function chooseCaption(story: StoryView | null, findings: readonly Findin
   if (story?.phase.is === 'recap') {
     const { blockedBy } = story.phase;
     const blocker = findings.find(({ id }) => id === blockedBy) ?? failingRequestsOf(story, findings);
-    if (blocker) return { is: 'finding', finding: blocker, story };
+    if (blocker) return { is: 'finding', finding: worstBeside(blocker, findings), story };
     const note = notes.find(
       (one) => one.since >= story.startedAt && TRAITS[one.code].told !== 'by-recap' && !isBesideThePoint(one, story),
     );
@@ -37,12 +37,29 @@ export function chooseCaption(story: StoryView | null, findings: readonly Findin
     notes.find(({ code }) => TRAITS[code].told !== 'by-recap') ??
     findings.find(({ severity }) => severity !== 'note') ??
     notes[0];
-  return finding ? { is: 'finding', finding, story: null } : { is: 'healthy' };
+  return finding ? { is: 'finding', finding: worstBeside(finding, findings), story: null } : { is: 'healthy' };
 }
+
+export const effectsOf = ({ id }: Finding, findings: readonly Finding[]): Finding[] =>
+  findings.filter(({ cause }) => cause && 'finding' in cause && cause.finding === id);
+
+/** One fault can leave several services without tasks. One whose requests fail comes first. */
+function worstBeside(finding: Finding, findings: readonly Finding[]): Finding {
+  const isMissed = (one: Finding): boolean =>
+    one.code === finding.code && effectsOf(one, findings).some(({ code }) => code === 'requests-failing');
+  return (TRAITS[finding.code].failure === 'waiting' && findings.find(isMissed)) || finding;
+}
+
+/** Returns the finding of a service that runs no task, or whose clients fail through no node's fault. */
+export const outageIn = (findings: readonly Finding[]): Finding | undefined =>
+  findings.find(({ code, cause, figures }) =>
+    code === 'tasks-missing' ? figures.running === 0 : code === 'requests-failing' && !cause && figures.from === null,
+  );
 
 /** A story has not ended well while requests fail because of it. Only a lost quorum does more harm. */
 function failingRequestsOf(story: StoryView, findings: readonly Finding[]): Finding | undefined {
-  if (story.steps.includes('quorum-lost')) return undefined;
+  if (story.steps.includes('quorum-lost'))
+    return outageIn(findings) && findings.find(({ code }) => code === 'quorum-lost');
   return findings.find(
     ({ id, code, severity }) =>
       severity === 'problem' && TRAITS[code].harm === 'requests' && story.findings.includes(id),

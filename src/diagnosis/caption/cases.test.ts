@@ -6,6 +6,34 @@ const FIREWALL = ['clients 2', '!port-close node4 4789/udp', 'wait 20'];
 
 testSentences([
   {
+    name: 'an outage comes before an idle service with the same cause',
+    moves: [
+      'clients 2',
+      docker('service create -d --name u alpine'),
+      'wait 20',
+      ...[1, 2, 3, 4, 5].map((node) => docker(`node update --availability drain node${node}`)),
+      'wait 40',
+    ],
+    says: /^[^.]*web/,
+  },
+  {
+    name: 'an outage is not hidden by the quorum',
+    moves: [
+      'clients 2',
+      docker('service update -d --image redis web'),
+      'wait 90',
+      '!power-off node2',
+      '!power-off node3',
+      'wait 60',
+    ],
+    says: /^.*no quorum.* requests to web/,
+  },
+  {
+    name: 'a plain container has failed',
+    moves: [docker('run -d --name pg postgres'), 'wait 20'],
+    says: /^pg on node1 exited with code 1\..*docker logs pg/,
+  },
+  {
     name: 'docker run starts a container that Swarm does not manage',
     moves: [docker('run -d --name own nginx'), 'wait 2'],
     says: /^own is a plain container on node1/,

@@ -4,14 +4,15 @@ import type { Finding } from '../../protocol/finding.ts';
 import { allowsRecovery, TRAITS } from '../findings/finding-traits.ts';
 import { causeOf, subjectOf, wordsOf } from '../findings/finding-words.ts';
 import { type CaptionText, listOf, say } from '../words/wording.ts';
+import { effectsOf, outageIn } from './caption-choice.ts';
 
 export function describeFinding(chosen: Finding, findings: readonly Finding[]): CaptionText {
   // Failing requests are told by what makes them fail.
   const finding = (chosen.code === 'requests-failing' && causeOf(chosen, findings)) || chosen;
   const { symptom, cause } = wordsOf(finding, findings);
-  const effects = findings.filter((other) => causeOf(other, [finding]));
+  const effects = effectsOf(finding, findings);
   const pause = effects.find(({ code }) => code === 'update-paused');
-  const hint = hintFor(finding, findings);
+  const hint = finding.code === 'quorum-lost' ? outageIn(findings) : hintFor(finding, findings);
   const reason = hint ? wordsOf(hint, findings).symptom : pause ? wordsOf(pause, findings).cause : cause;
   // A service that fails by itself is better served by the reason than by the obvious result.
   const result = TRAITS[finding.code].failure ? '' : failingText(effects) || recoveryText(finding, findings);
@@ -22,7 +23,8 @@ export function describeFinding(chosen: Finding, findings: readonly Finding[]): 
   };
 }
 
-function hintFor({ code, subject }: Finding, findings: readonly Finding[]): Finding | undefined {
+/** Returns the note that most likely explains why a service's tasks fail. */
+export function hintFor({ code, subject }: Finding, findings: readonly Finding[]): Finding | undefined {
   const { failure } = TRAITS[code];
   if (failure !== 'repeating' && failure !== 'final') return undefined;
   return findings.find((note) => note.subject.id === subject.id && TRAITS[note.code].told === 'as-cause');

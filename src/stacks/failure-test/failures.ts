@@ -1,5 +1,6 @@
 /** Says why an experiment has failed. The run gives the symptoms, and the diagnosis their causes and remedies. */
 import { t } from '@lingui/core/macro';
+import { hintFor } from '../../diagnosis/caption/finding-caption.ts';
 import { SHORTAGES } from '../../diagnosis/findings/finding-traits.ts';
 import { causeOf, preventionOf, wordsOf } from '../../diagnosis/findings/finding-words.ts';
 import { shareStorage } from '../../diagnosis/words/findings/service-words.ts';
@@ -176,12 +177,14 @@ function explain(finding: Finding | undefined, { findings, plan }: Evidence, isU
   const { symptom, cause, details, remedy: own } = wordsOf(finding, all);
   // An effect leaves the remedy to its cause.
   const behind = causeOf(finding, all);
-  const remedy = own || (behind ? wordsOf(behind, all).remedy : '');
+  const hint = hintFor(finding, all);
+  const likely = hint && wordsOf(hint, all);
+  const remedy = likely?.remedy || own || (behind ? wordsOf(behind, all).remedy : '');
   // Before anything has failed, there is nothing to prevent.
   const prevention = preventionOf(finding, isUpdate);
   return {
     finding: finding.code,
-    cause: sentences(symptom, cause, details),
+    cause: sentences(symptom, cause, details, likely?.symptom),
     remedy: plan.isBaseline || !prevention ? remedy : prevention.remedy,
     setting: prevention ? prevention.setting : [],
   };

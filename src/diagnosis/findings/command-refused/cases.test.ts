@@ -19,6 +19,8 @@ testSentences([
     ['service update -d --publish-add 80:81 web', /--publish-rm/],
     ['service stop web', /A service is not stopped or started.*docker service scale/],
     ['service scale wbe=2; docker node nonsense', /^A swarm of/],
+    ['service scale wbe=2; docker servcie ls', /^A swarm of/],
+    ['pull -q nginx; docker tag nginx myapp; docker push myapp', /name has to begin with your account/],
     ['service create --nonsense redis', /^A swarm of/],
   ].map(([command, says]) => ({ name: `docker ${command}`, moves: [docker(command)], says })),
   ...['replicas: 3', 'placement: {}'].map((key) => ({

@@ -189,7 +189,7 @@ export function explainRefusal(
       );
     case 'no-network':
       return explain(
-        orSimilar(t`The swarm has no network named ${name}, and one that is local to a node does not count.`),
+        orSimilar(t`The swarm has no network named ${name}, and a service needs one made with \`-d overlay\`.`),
         t`Check the name, which in a stack begins with the stack's. Or remove any local network of that name, and create one with \`docker network create -d overlay ${name}\`.`,
         'docker network ls',
       );
@@ -247,7 +247,7 @@ export function explainRefusal(
       );
     case 'service-as-container':
       return explain(
-        t`${name} is a service, not a container.`,
+        t`${name} is a service, not a container, so use a \`docker service\` command.`,
         t`On a manager, use a command for services, such as \`docker service logs ${name}\`. On the task's node, use a name that \`docker ps\` shows.`,
         `docker service ps ${name}`,
       );
@@ -360,6 +360,12 @@ export function explainRefusal(
       );
     case 'outside-deploy':
       return explain(t`In a stack file, \`${name}\` belongs under \`deploy:\`, one level further in.`, null, '');
+    case 'push-denied':
+      return explain(
+        t`After \`docker login\`, the image's name has to begin with your account: \`docker tag IMAGE ACCOUNT/IMAGE\`.`,
+        null,
+        '',
+      );
     case 'build-only':
       return explain(t`A stack builds nothing, so ${name} needs an \`image:\` that every node can pull.`, null, '');
     case 'container-verb':

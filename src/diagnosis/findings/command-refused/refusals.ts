@@ -68,6 +68,7 @@ const PATTERNS: readonly (readonly [Refusal, RegExp, command?: RegExp])[] = [
     'outside-deploy',
     /services\.[^.\s]+ Additional property (?<name>replicas|mode|placement|resources|restart_policy|(update|rollback)_config|endpoint_mode) is not/,
   ],
+  ['push-denied', /requested access to the resource is denied/, / push$/],
   ['build-only', /for service (?<name>\S+): no image specified/],
   ['container-verb', /unknown command: docker service (?<name>stop|start|restart|kill)\b/],
   ['port-twice', /duplicate published ports provided/, /^docker service update$/],

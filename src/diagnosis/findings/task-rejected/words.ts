@@ -40,7 +40,8 @@ function rejection(
       return {
         cause: similar
           ? t`The node cannot pull ${image}: did you mean ${similar}?`
-          : t`The node cannot pull its image: “${error}”.`,
+          : t`The node cannot pull its image: is ${image} misspelt, or was it built and never pushed?`,
+        details: !similar && t`Last error: “${error}”.`,
         remedy: [
           similar
             ? run(`docker service update --image ${similar} ${service}`)

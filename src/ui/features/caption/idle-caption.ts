@@ -123,15 +123,25 @@ function describeView({ services, nodes, networks }: Cluster, view: ViewId): Cap
 /** In a swarm of this size, the workers are tiles without a name or a button. */
 const NAMELESS_FROM = 100;
 
-/** Holds while the newest running container is one of `docker run` or Compose. */
+/** Higher exit codes are those of a signal, as from `docker stop`. */
+const isTelling = ({ state, exitCode }: ContainerView): boolean =>
+  state === 'running' || (exitCode > 0 && exitCode < 128);
+
+/** Holds while the newest container that runs or has failed is one of `docker run` or Compose. */
 function describePlainContainer({ machines }: Cluster): CaptionText | null {
   if (machines.length >= NAMELESS_FROM) return null;
   let [node, newest]: [string, ContainerView?] = [''];
   for (const { name, power, nodeId, containers } of machines)
     for (const one of power && nodeId ? containers : [])
-      if (one.state === 'running' && (one.startedAt ?? 0) >= (newest?.startedAt ?? 0)) [node, newest] = [name, one];
+      if (isTelling(one) && (one.startedAt ?? -1) >= (newest?.startedAt ?? 0)) [node, newest] = [name, one];
   if (newest?.taskId !== null) return null;
   const [container, command] = [newest.name, code(newest.compose ? 'docker stack deploy' : 'docker service create')];
+  const { state, exitCode } = newest;
+  if (state !== 'running')
+    return say(
+      t`${container} on ${node} exited with code ${exitCode}.`,
+      t`To see why, run \`docker logs ${container}\` there.`,
+    );
   return say(
     t`${container} is a plain container on ${node}, which Swarm does not manage.`,
     t`For containers that Swarm spreads and replaces, use ${command}.`,

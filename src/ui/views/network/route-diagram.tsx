@@ -266,7 +266,7 @@ function Captions({ layout, model: { network, service, port } }: { layout: Route
           <span className="text-caption text-t2">{network.isMesh ? t`${name} network` : t`overlay network`}</span>
         </p>
       )}
-      {layout.portLabel && port !== null && (
+      {layout.portLabel && port !== null && service && (
         <p style={place(layout.portLabel)} className="text-caption text-t2">
           {t`published port`}
         </p>
