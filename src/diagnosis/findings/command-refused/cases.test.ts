@@ -42,7 +42,7 @@ testSentences([
   {
     name: 'a failed docker run leaves its container behind',
     moves: [docker('run -d -p 80:80 --name site nginx; true')],
-    says: /Port 80 was taken.*left a container, remove it/,
+    says: /web publishes port 80.*left a container, remove it/,
   },
   {
     name: 'a removed manager tries to leave',

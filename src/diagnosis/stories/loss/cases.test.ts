@@ -23,7 +23,7 @@ testSentences([
     name: 'a node loses the last manager that it could reach',
     moves: ['!link-cut node4 node1', '!link-cut node4 node2', 'wait 60', '!power-off node3', 'wait 25'],
     phase: { outcome: { down: { seconds: expect.closeTo(14.5, -1) } } },
-    says: /^The swarm carries on without node3 and node4/,
+    says: /^A partition has cut off node4\. Requests to web are failing/,
   },
   {
     name: 'a node is cut off while the leader drops its port',
