@@ -13,7 +13,7 @@ export interface FilePlace {
 
 /** One reason why an experiment failed. */
 export interface Failure {
-  is: 'tasks-missing' | 'requests-failing' | 'data-lost' | 'requests-lost';
+  is: 'tasks-missing' | 'requests-failing' | 'data-lost' | 'requests-lost' | 'two-writers' | 'long-outage';
   /** The name of the service that has to change. */
   service: string;
   /** The names of the services that suffer with it, because they call it. */

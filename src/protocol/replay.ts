@@ -12,7 +12,7 @@ export const SAME_HASHES_VERSION = 4;
 export const INFERENCE_VERSION = 4;
 /** The first version that prebuilds services with ports, volumes and any program. */
 export const PREBUILDING_VERSION = 5;
-/** The first version in which nginx with a flag as its command starts and then exits. Before, it failed to start. */
+/** The first version in which nginx with a flag as its command starts and then exits, and a mount's trailing slash is ignored. */
 export const FLAG_COMMAND_VERSION = 8;
 
 /**

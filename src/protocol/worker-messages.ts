@@ -144,7 +144,7 @@ interface Calls {
    * Runs the failure test on copies of the shown simulation. Time stands still meanwhile. The report is null if the
    * test was cancelled.
    */
-  'failure-test'(): { report: FailureReport | null };
+  'failure-test'(call: { maxOutage?: number }): { report: FailureReport | null };
   /** Tries one of a lesson's checks on a copy of the shown simulation. */
   try(call: { check: object }): { verdict: Verdict };
   /** Plays a lesson's actions on a copy of the shown simulation, to see whether all these checks then hold. */

@@ -145,7 +145,10 @@ async function tryFailures({ world, runner, platform }: Sandbox): Promise<Verdic
   const { start } = world;
   const disk = runner.host(start.hosts[0]!.name)?.files;
   const result = await runFailureTest({ world, start, disk, platform, onProgress: () => {}, isCancelled: () => false });
-  const failed = result!.report.experiments.filter(({ passed }) => !passed);
+  // Results that were handed in keep their scores, so a goal counts only the kinds of failure that every release has had.
+  const failed = result!.report.experiments.filter(({ failures }) =>
+    failures.some(({ is }) => is !== 'two-writers' && is !== 'long-outage'),
+  );
   if (failed.length === 0) return { holds: true, saw: t`The failure test passes.` };
   const [{ title, failures }] = failed as [(typeof failed)[number]];
   const count = plural(failed.length, { one: '# experiment fails.', other: '# experiments fail.' });

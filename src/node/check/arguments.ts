@@ -8,6 +8,7 @@ import { readOptions } from '../serve/report-command.ts';
 export interface CheckOptions extends Pick<ImportRequest, 'nodes' | 'seed'> {
   paths: readonly string[];
   format: ReportFormat;
+  maxOutage?: number;
   choices: Readonly<Record<string, string>>;
 }
 
@@ -20,6 +21,7 @@ Deploys a stack on a simulated swarm, and tests whether it survives failures. No
   --nodes M+W        M managers and W workers (default 3+2)
   --seed N           the random seed; the same input and seed give the same report
   --format F         text (default), json or junit
+  --max-outage N     the seconds for which a service may have no running task (default 120)
   --assume ID=VALUE  replaces an assumption, as in variable:TAG=1.4, bind:/srv/data=shared
                      or label:node.labels.disk=ssd=node4,node5
   --help, --version
@@ -35,6 +37,7 @@ const OPTIONS = {
   nodes: { type: 'string' },
   seed: { type: 'string' },
   format: { type: 'string' },
+  'max-outage': { type: 'string' },
   assume: { type: 'string', multiple: true },
 } as const;
 
@@ -47,7 +50,10 @@ export function readArguments(args: string[]): CheckOptions {
   if (positionals.length === 0) throw invalid('name a stack file');
   const format = REPORT_FORMATS.find((one) => one === (values.format ?? 'text'));
   if (!format) throw invalid('--format must be text, json or junit');
+  const outage = values['max-outage'];
+  if (outage !== undefined && !/^\d+s?$/.test(outage)) throw invalid('--max-outage must be a number of seconds');
   return {
+    ...(outage && { maxOutage: Number.parseInt(outage, 10) }),
     paths: positionals,
     format,
     choices: Object.fromEntries((values.assume ?? []).map(choiceOf)),

@@ -2,6 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { formatReport } from '../../stacks/report/report-formats.ts';
+import verdicts from '../../testing/testdata/verdicts.json' with { type: 'json' };
 import { readArguments } from './arguments.ts';
 import { checkStack } from './check-stack.ts';
 
@@ -71,3 +73,11 @@ test.each(['    env_file: big\n', 'secrets: { a: { file: big } }\n', 'configs: {
     await expect(check(invalid + lines)).rejects.toThrow('big: larger than');
   },
 );
+
+test.each(verdicts)('gives the right verdict on $id', async ({ stack, args, exit, expect: wanted, reject }) => {
+  const report = await check(stack, '--nodes', '3+2', ...args);
+  const text = formatReport(report, 'text');
+  expect(report.passed, text).toBe(exit === 0);
+  if (wanted) expect(text).toMatch(new RegExp(wanted));
+  if (reject) expect(text).not.toMatch(new RegExp(reject));
+});

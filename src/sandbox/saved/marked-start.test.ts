@@ -8,5 +8,6 @@ test('an older recording with a flag after the image is not held to its event ha
   expect(playsAsSaved(saved(7, service))).toBe(false);
   expect(playsAsSaved(saved(7, { Image: 'nginx', Cmd: ['-p', '80:80'] }))).toBe(false);
   expect(playsAsSaved(saved(7, { Image: 'nginx', Cmd: ['sh', '-c', 'true'] }))).toBe(true);
+  expect(playsAsSaved(saved(7, { Mounts: [{ Target: '/data/' }] }))).toBe(false);
   expect(playsAsSaved(saved(8, service))).toBe(true);
 });

@@ -1,4 +1,5 @@
 /** Writes a file wherever a task keeps data, and later looks for it in the task that has taken its place. */
+import { dataFolderOf } from '../../images/catalogue/stores.ts';
 import type { ContainerInspect, MountPoint } from '../../lib/engine-api.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Trial } from '../../sandbox/copy/trial.ts';
@@ -14,6 +15,8 @@ export interface Marker {
   source: string;
   /** The folder in the container. */
   target: string;
+  /** It holds the data of a server that must not share it. */
+  isExclusive: boolean;
 }
 
 export interface LostMarker extends Marker {
@@ -35,7 +38,8 @@ export function writeMarkers(trial: Trial, isGiven: (path: string) => boolean): 
   for (const { service, live } of standingsOf(snapshot).values())
     for (const one of live) {
       const { machine, container } = one;
-      const mounts = trial.get<ContainerInspect>(machine, `/containers/${container.id}/json`)?.Mounts ?? [];
+      const details = trial.get<ContainerInspect>(machine, `/containers/${container.id}/json`);
+      const [mounts, data] = [details?.Mounts ?? [], dataMountOf(details)];
       const candidates = mounts.flatMap((mount) => {
         const kind = kindOf(mount, machine, snapshot);
         return kind && !(kind === 'bind' && isGiven(mount.Source)) ? { mount, kind } : [];
@@ -44,15 +48,25 @@ export function writeMarkers(trial: Trial, isGiven: (path: string) => boolean): 
       for (const { mount, kind } of candidates) {
         // The image's own volumes hold nothing that the author wants to keep, if they lie outside those that the file names.
         const isMeant = declared.some((folder) => `${mount.Destination}/`.startsWith(folder.replace(/\/?$/, '/')));
-        if (declared.length > 0 && !isMeant) continue;
+        const isExclusive = mount === data?.mount;
+        if (declared.length > 0 && !isMeant && !isExclusive) continue;
         const [source, target] = [mount.Name ?? mount.Source, mount.Destination];
-        const marker = { serviceId: service.id, place: placeOf(one), node: machine, kind, source, target };
+        const marker = { serviceId: service.id, place: placeOf(one), node: machine, kind, source, target, isExclusive };
         const body = { entries: [{ path: fileOf(marker), text: '', mode: 0o644 }] };
         trial.write(machine, 'PUT', `/containers/${container.id}/archive`, { path: target }, body);
         markers.push(marker);
       }
     }
   return markers;
+}
+
+/** Returns the data folder of a known server, with the innermost mount that holds it. */
+export function dataMountOf(details: ContainerInspect | null): { folder: string; mount: MountPoint } | null {
+  const folder = details && dataFolderOf(details.Config);
+  if (!folder) return null;
+  const holders = (details.Mounts ?? []).filter(({ Destination }) => `${folder}/`.startsWith(`${Destination}/`));
+  const [mount] = holders.sort((a, b) => b.Destination.length - a.Destination.length);
+  return mount ? { folder, mount } : null;
 }
 
 function kindOf({ Type, Name, Source, RW }: MountPoint, node: string, { machines }: Snapshot): Marker['kind'] | null {
@@ -69,11 +83,13 @@ export function missingMarkers(trial: Trial, markers: readonly Marker[]): LostMa
   const standings = standingsOf(trial.world.snapshot());
   return markers.flatMap((marker) => {
     const now = standings.get(marker.serviceId)?.live.find((one) => placeOf(one) === marker.place);
-    if (!now) return [];
-    const path = `${marker.target}/${fileOf(marker)}`;
-    const response = trial.read(now.machine, 'HEAD', `/containers/${now.container.id}/archive`, { path });
-    return response?.status === 200 ? [] : { ...marker, to: now.machine };
+    return !now || seesMarker(trial, now.machine, now.container.id, marker) ? [] : { ...marker, to: now.machine };
   });
+}
+
+export function seesMarker(trial: Trial, node: string, container: string, marker: Marker): boolean {
+  const path = `${marker.target}/${fileOf(marker)}`;
+  return trial.read(node, 'HEAD', `/containers/${container}/archive`, { path })?.status === 200;
 }
 
 /** Leaves out the markers that could not be written, as into a mounted file. */

@@ -5,6 +5,7 @@ import { TRAITS } from '../../diagnosis/findings/finding-traits.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Experiment, FailureReport, FailureTestProgress } from '../../protocol/failure-test.ts';
+import type { Assumption } from '../../protocol/import.ts';
 import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
@@ -24,6 +25,7 @@ import { basisOf, summaryOf, verdictOf } from './report.ts';
 import { findRoutes, isBroken, loadOn, type Route, works } from './routes.ts';
 import { homePath, StackPlaces } from './stack-places.ts';
 import { type Standing, standingsOf } from './standing.ts';
+import { Writers } from './writers.ts';
 
 export interface TestOrder {
   world: World;
@@ -31,6 +33,8 @@ export interface TestOrder {
   /** The first host's disk, which has the imported files. */
   disk: FileSystem | undefined;
   platform: TrialPlatform;
+  /** The seconds for which a service may have no running task. */
+  maxOutage?: number;
   onProgress(progress: FailureTestProgress): void;
   isCancelled(): boolean;
 }
@@ -55,10 +59,15 @@ interface Baseline {
   /** The ids of the services that are judged. Null: all. */
   services: ReadonlySet<string> | null;
   places: StackPlaces;
+  maxOutage: number;
+  supplied: readonly Assumption[];
 }
 
 /** Requests per second on each route. */
 const RATE = 2;
+const MAX_OUTAGE = 120;
+/** A port that does not answer at first is tried again after this time. */
+const SLOW_START = 120 * SECOND;
 
 /** Returns null if it was cancelled. Throws `CallError` if the cluster cannot be tested. */
 export async function runFailureTest(order: TestOrder): Promise<TestResult | null> {
@@ -70,7 +79,8 @@ export async function runFailureTest(order: TestOrder): Promise<TestResult | nul
   }
 }
 
-async function runAll({ world, start, disk, platform, onProgress, isCancelled }: TestOrder): Promise<TestResult> {
+async function runAll(order: TestOrder): Promise<TestResult> {
+  const { world, start, disk, platform, maxOutage = MAX_OUTAGE, onProgress, isCancelled } = order;
   if (world.isLarge) throw new CallError(t`This cluster is too large to be copied for every experiment.`);
   const { services, quorum, nodes, machines, seed, now } = world.snapshot();
   if (!quorum && machines.some(({ role, swarm }) => role === 'manager' || swarm === 'locked'))
@@ -85,20 +95,23 @@ async function runAll({ world, start, disk, platform, onProgress, isCancelled }:
   const paths = Object.keys(start.files ?? {}).map(homePath);
   const written = writeMarkers(trial, (folder) => paths.some((path) => path.startsWith(`${folder}/`)));
   await trial.advance(SECOND);
+  const routes = await awaitRoutes(trial, Object.values(start.files ?? {}));
   const snapshot = trial.world.snapshot();
   const copy = trial.freeze();
-  const routes = await findRoutes(copy(), Object.values(start.files ?? {}));
   const places = new StackPlaces(start, disk, snapshot);
   const broken = new Set(settled.short.map(({ service }) => service.id));
   const sound = [...standingsOf(snapshot).values()].filter(({ service }) => !broken.has(service.id));
   if (broken.size === 0 && sound.every(({ live }) => live.length === 0))
     throw new CallError(t`No task keeps running, so there is nothing to test.`);
+  const supplied = start.imported?.assumptions ?? [];
   const baseline: Baseline = {
     copy,
     routes: routes.filter(works),
     markers: writtenMarkers(trial, written).filter(({ serviceId }) => !broken.has(serviceId)),
     services: new Set(sound.map(({ service }) => service.id)),
     places,
+    maxOutage,
+    supplied,
   };
   // A fault in the network can spare a probe and fail the requests after it.
   const isFaulty = diagnose(trial.world, snapshot).findings.some(
@@ -116,7 +129,6 @@ async function runAll({ world, start, disk, platform, onProgress, isCancelled }:
     scripts.set(experiment.id, script);
   }
   const name = places.onlyStack ?? start.title;
-  const supplied = start.imported?.assumptions ?? [];
   const report: FailureReport = {
     name,
     at: now,
@@ -127,6 +139,19 @@ async function runAll({ world, start, disk, platform, onProgress, isCancelled }:
     ...basisOf({ snapshot, supplied, routes, markers: baseline.markers, nameOf: places.nameOf }),
   };
   return { report, scripts };
+}
+
+/** Without a health check, a task counts as running before its program listens. The trial waits only if that helps. */
+async function awaitRoutes(trial: Trial, files: readonly string[]): Promise<Route[]> {
+  const copy = trial.freeze();
+  const routes = await findRoutes(copy(), files);
+  if (routes.every(works)) return routes;
+  const later = copy();
+  await later.advance(SLOW_START);
+  const more = await findRoutes(later, files);
+  if (more.filter(works).length <= routes.filter(works).length) return routes;
+  await trial.advance(SLOW_START);
+  return more;
 }
 
 function plansFor(snapshot: Snapshot, sound: readonly Standing[], nameOf: (service: string) => string): Plan[] {
@@ -146,8 +171,10 @@ async function runExperiment(plan: Plan, baseline: Baseline): Promise<{ experime
   const loads = routes.map((route) => trial.startLoad(loadOn(route, plan.rate ?? RATE)));
   await trial.advance(SECOND);
   const [began, earlier] = [world.now, world.snapshot()];
+  const writers = new Writers(trial, markers);
+  writers.note(earlier);
   const request = plan.act(trial);
-  const observation = await observe(trial, { plan, services, loads, earlier });
+  const observation = await observe(trial, { plan, services, loads, earlier, writers });
   throwIfRefused(world, request, title);
   const figures = figuresOf(observation, began);
   const failures = failuresOf({
@@ -156,6 +183,9 @@ async function runExperiment(plan: Plan, baseline: Baseline): Promise<{ experime
     brokenRoutes: routes.filter((_, index) => observation.failing.some(({ id }) => id === loads[index])),
     lostRequests: figures.requests.lost,
     markers,
+    intruders: writers.intruders,
+    maxOutage: baseline.maxOutage,
+    supplied: baseline.supplied,
     lostMarkers: missingMarkers(trial, markers),
     findings: () => diagnose(world, world.snapshot()).findings,
     places,

@@ -9,6 +9,7 @@ import { listOf } from '../../diagnosis/words/wording.ts';
 import type { ConnectionView } from '../../protocol/connection-view.ts';
 import type { Failure } from '../../protocol/failure-test.ts';
 import type { Finding, FindingCode } from '../../protocol/finding.ts';
+import type { Assumption } from '../../protocol/import.ts';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import { SECOND } from '../../sandbox/copy/trial.ts';
 import type { LostMarker, Marker } from './data-markers.ts';
@@ -17,6 +18,7 @@ import type { Plan } from './plan.ts';
 import { type Route, routeText } from './routes.ts';
 import type { StackPlaces } from './stack-places.ts';
 import type { Standing } from './standing.ts';
+import type { Writer } from './writers.ts';
 
 export interface Evidence extends Observation {
   plan: Plan;
@@ -25,6 +27,9 @@ export interface Evidence extends Observation {
   lostRequests: number;
   markers: readonly Marker[];
   lostMarkers: readonly LostMarker[];
+  intruders: readonly Writer[];
+  maxOutage: number;
+  supplied: readonly Assumption[];
   /** Computed on demand, because it reads the whole trace. */
   findings(): readonly Finding[];
   places: StackPlaces;
@@ -39,6 +44,8 @@ export function failuresOf(evidence: Evidence): Failure[] {
   if (short.length === 0) failures.push(...brokenRoutes.map((route) => brokenRoute(route, evidence)));
   const own = failures.length === 0 && plan.judge?.(evidence);
   if (own) failures.push(own);
+  if (short.length === 0) failures.push(...longOutages(evidence));
+  failures.push(...evidence.intruders.map((writer) => twoWriters(writer, evidence)));
   failures.push(...lostMarkers.map((marker) => lostData(marker, evidence)));
   const keyOf = ({ is, service }: Failure): string => `${is} ${service}`;
   return failures.filter((one, index) => failures.findIndex((other) => keyOf(other) === keyOf(one)) === index);
@@ -76,7 +83,10 @@ function shortage({ service, live, wanted }: Standing, evidence: Evidence): Fail
   return failure('tasks-missing', service, evidence, {
     ...explanation,
     symptom: sentences(symptom, names && t`Calls from ${names} fail as a result.`),
-    remedy: sentences(explanation.remedy, isPinnedToData && !plan.isBaseline && shareStorage()),
+    remedy: sentences(
+      explanation.remedy,
+      isPinnedToData && !plan.isBaseline && !hasSeveralStores(service, evidence) && shareStorage(),
+    ),
     callers,
   });
 }
@@ -120,7 +130,47 @@ function errorSource({ reaches }: Route, { network }: Snapshot): ConnectionView 
   return errors.find(({ to }) => !errors.some(({ from }) => from?.id === to?.id));
 }
 
-function lostData({ serviceId, kind, source, target, node: from, to }: LostMarker, evidence: Evidence): Failure {
+function longOutages(evidence: Evidence): Failure[] {
+  const { stopped, maxOutage, snapshot, places } = evidence;
+  return snapshot.services.flatMap((service) => {
+    const [name, seconds] = [places.nameOf(service.name), Math.ceil((stopped.get(service.id) ?? 0) / SECOND)];
+    if (seconds <= maxOutage) return [];
+    return failure('long-outage', service, evidence, {
+      symptom: t`${name} has no running task for ${seconds} s, and ${maxOutage} s are allowed.`,
+      cause: t`Its new task starts late, or takes long to become healthy.`,
+      remedy: t`Check its restart delay and its health check.`,
+      finding: null,
+      setting: ['deploy', 'restart_policy'],
+    });
+  });
+}
+
+const hasSeveralStores = ({ id }: ServiceView, { markers }: Evidence): boolean =>
+  markers.filter(({ serviceId, isExclusive }) => serviceId === id && isExclusive).length > 1;
+
+const separateStores = (): string =>
+  t`Run one replica. If the servers replicate their data, give each a service, a volume and a node of its own.`;
+
+function twoWriters({ serviceId, folder }: Writer, evidence: Evidence): Failure {
+  const service = serviceWithId(evidence.snapshot, serviceId)!;
+  const name = evidence.places.nameOf(service.name);
+  const isByUpdate = evidence.plan.isUpdate && evidence.plan.serviceId === serviceId && service.desired === 1;
+  return failure('two-writers', service, evidence, {
+    symptom: t`A task of ${name} and another server use the same files in ${folder} at once.`,
+    cause: t`Its server needs that folder to itself, so the second one fails to start or corrupts the data.`,
+    remedy: isByUpdate
+      ? t`Update it with \`order: stop-first\`, and let no other server mount that storage.`
+      : separateStores(),
+    finding: null,
+    setting: isByUpdate ? ['deploy', 'update_config', 'order'] : ['deploy', 'replicas'],
+  });
+}
+
+function lostData(marker: LostMarker, evidence: Evidence): Failure {
+  const { serviceId, kind, source, target, node: from, to, isExclusive } = marker;
+  const assumption = evidence.supplied.find(
+    (one) => one.kind === 'bind' && `${source}/`.startsWith(`${one.name}/`),
+  )?.id;
   const service = serviceWithId(evidence.snapshot, serviceId)!;
   const name = evidence.places.nameOf(service.name);
   const finding = kind === 'named' ? findingAbout(service, ['volume-left-behind'], evidence) : undefined;
@@ -137,7 +187,15 @@ function lostData({ serviceId, kind, source, target, node: from, to }: LostMarke
     cause: finding ? wordsOf(finding, evidence.findings()).cause : cause,
     remedy: sentences(
       kind === 'anonymous' && t`Mount a named volume at ${target}.`,
-      shareStorage(),
+      ...(hasSeveralStores(service, evidence)
+        ? [separateStores()]
+        : [
+            isExclusive &&
+              t`A constraint that pins it to one node keeps its data, but it is down while that node is, and this test fails. To survive that too:`,
+            shareStorage(),
+          ]),
+      assumption &&
+        t`The test assumes that the folder is local. If your nodes share it, change that assumption: \`--assume ${assumption}=shared\`.`,
       kind === 'bind' && t`If the folder holds no data, mount it read-only.`,
     ),
     finding: finding?.code ?? null,

@@ -10,6 +10,7 @@ import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import type { Plan } from './plan.ts';
 import { REQUEST_TIMEOUT_MS } from './routes.ts';
 import { type Standing, standingsOf } from './standing.ts';
+import type { Writers } from './writers.ts';
 
 export interface Observation {
   snapshot: Snapshot;
@@ -18,8 +19,8 @@ export interface Observation {
   /** The load generators whose requests still fail. */
   failing: LoadView[];
   loads: LoadView[];
-  /** The ids of the services that had no running task for a while. */
-  stopped: ReadonlySet<string>;
+  /** For how long each service had no running task, by its id. */
+  stopped: ReadonlyMap<string, Micros>;
   /** When the last service was back. */
   recoveredAt: Micros;
 }
@@ -31,6 +32,7 @@ export interface Watch {
   loads: readonly number[];
   /** The cluster before the fault. */
   earlier: Snapshot;
+  writers?: Writers;
 }
 
 const STEP = SECOND / 2;
@@ -54,11 +56,12 @@ export async function observe(trial: Trial, watch: Watch): Promise<Observation> 
   const quiet = watch.plan.isBaseline ? QUIET_AT_START : QUIET;
   /** A task in a slot that has had none so far is progress. A crash loop is not. */
   const filled = new Set<string>();
-  const stopped = new Set<string>();
+  const stopped = new Map<string, Micros>();
   let [recoveredAt, unsettledAt, progressAt, diagnosedAt] = [began, began, began, began];
   for (;;) {
     await trial.advance(STEP);
     snapshot = withLastKnown(world.snapshot(), snapshot);
+    watch.writers?.note(snapshot);
     const { now } = snapshot;
     const standings = [...standingsOf(snapshot).values()].filter(
       ({ service }) => watch.services?.has(service.id) ?? true,
@@ -73,7 +76,8 @@ export async function observe(trial: Trial, watch: Watch): Promise<Observation> 
         if (!before.has(task.id) && !filled.has(slot)) progressAt = now;
         if (!before.has(task.id)) filled.add(slot);
       }
-    for (const { service, live } of short) if (live.length === 0) stopped.add(service.id);
+    for (const { service, live } of short)
+      if (live.length === 0) stopped.set(service.id, (stopped.get(service.id) ?? 0) + STEP);
     if (short.length > 0) recoveredAt = now + STEP;
     if (short.length > 0 || watch.plan.hasTakenEffect?.(snapshot) === false) unsettledAt = now;
     const observation = { snapshot, short, failing, loads, stopped, recoveredAt };

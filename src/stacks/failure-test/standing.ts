@@ -23,10 +23,18 @@ export function standingsOf({ services, tasks, machines }: Snapshot): Map<string
       standings.set(service.id, { service, live: [], wanted: service.desired });
   const confirmed = confirmedTasks({ machines, tasks });
   const finished = new Map<Standing, number>();
+  // A server that Swarm stops as unhealthy may exit with 0 too.
+  const wasUnhealthy = ({ id }: TaskView): boolean =>
+    machines.some(({ containers }) =>
+      containers.some(
+        ({ taskId, health, probes }) => taskId === id && health === 'unhealthy' && probes?.at(-1) === 'failed',
+      ),
+    );
   for (const task of tasks) {
     const standing = standings.get(task.serviceId ?? '');
     if (!standing) continue;
-    if (task.state === 'complete' && task.successor === null) finished.set(standing, (finished.get(standing) ?? 0) + 1);
+    if (task.state === 'complete' && task.successor === null && !wasUnhealthy(task))
+      finished.set(standing, (finished.get(standing) ?? 0) + 1);
     const container = confirmed.get(task);
     if (container && task.machine && container.health !== 'unhealthy')
       standing.live.push({ task, machine: task.machine, container });

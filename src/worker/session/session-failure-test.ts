@@ -30,7 +30,7 @@ export class SessionFailureTest {
   }
 
   /** Returns null if it was cancelled. */
-  async run(): Promise<FailureReport | null> {
+  async run(maxOutage?: number): Promise<FailureReport | null> {
     const { platform, pacer } = this.#context;
     const stops = this.#stops;
     const { runFailureTest } = await retrying(() => import('../../stacks/failure-test/failure-test.ts'));
@@ -45,6 +45,7 @@ export class SessionFailureTest {
         start,
         disk: runner.host(start.hosts[0]!.name)?.files,
         platform,
+        maxOutage,
         onProgress: (progress) => this.#context.post({ type: 'failure-test-progress', progress }),
         isCancelled: () => this.#stops !== stops,
         // The wall time spent on the test is not caught up.

@@ -301,7 +301,7 @@ export class Session {
       const runner = await loaded.commands();
       return { fit: await this.#exclusive(() => makeFit(loaded.sandbox(runner), task, machine)) };
     },
-    'failure-test': async () => ({ report: await this.#failureTest.run() }),
+    'failure-test': async ({ maxOutage }) => ({ report: await this.#failureTest.run(maxOutage) }),
     'watch-experiment': ({ id }) => this.#failureTest.watch(id),
     // Time goes on during a trial or a rehearsal, because each has its own copy.
     try: async ({ check }) => {

@@ -1,0 +1,60 @@
+/** Watches for two servers that run at once on a data folder that each needs to itself. */
+import type { ContainerInspect } from '../../lib/engine-api.ts';
+import type { Micros } from '../../protocol/events.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import type { Trial } from '../../sandbox/copy/trial.ts';
+import { dataMountOf, type Marker, seesMarker } from './data-markers.ts';
+
+export interface Writer {
+  serviceId: string;
+  folder: string;
+  /** Two writers use the same files if they have one of these in common. */
+  identities: string[];
+  from: Micros;
+  to: Micros;
+}
+
+export class Writers {
+  readonly #trial: Trial;
+  readonly #markers: readonly Marker[];
+  /** By container. Null: it runs no such server. */
+  readonly #known = new Map<string, Writer | null>();
+
+  constructor(trial: Trial, markers: readonly Marker[]) {
+    this.#trial = trial;
+    this.#markers = markers.filter(({ isExclusive }) => isExclusive);
+  }
+
+  /** An overlap can be shorter than the time between two snapshots, so the containers' own times count. */
+  note({ machines, tasks, now }: Snapshot): void {
+    for (const { id, serviceId, machine: node } of tasks) {
+      if (!serviceId || !node || !this.#markers.some((one) => one.serviceId === serviceId)) continue;
+      const machine = machines.find(({ name, power }) => name === node && power);
+      const container = machine?.containers.find(({ taskId }) => taskId === id);
+      if (!container) continue;
+      if (container.state === 'running' && !this.#known.has(container.id))
+        this.#known.set(container.id, this.#read(serviceId, node, container.id, container.startedAt ?? now));
+      const writer = this.#known.get(container.id);
+      if (writer) writer.to = container.finishedAt ?? now;
+    }
+  }
+
+  /** Returns the later writer of each pair. */
+  get intruders(): Writer[] {
+    const all = [...this.#known.values()].filter((one) => one !== null);
+    const meets = (a: Writer, b: Writer): boolean =>
+      a.from < b.to && b.from < a.to && a.identities.some((one) => b.identities.includes(one));
+    return all.filter((one, at) => all.slice(0, at).some((other) => meets(one, other)));
+  }
+
+  #read(serviceId: string, node: string, container: string, from: Micros): Writer | null {
+    const data = dataMountOf(this.#trial.get<ContainerInspect>(node, `/containers/${container}/json`));
+    if (!data) return null;
+    const { Destination: target, Source } = data.mount;
+    // Storage is shared, by whatever means, if one marker is seen through both mounts.
+    const seen = this.#markers.filter((marker) => seesMarker(this.#trial, node, container, { ...marker, target }));
+    const roots = seen.length > 0 ? seen.map((one) => `${one.serviceId} ${one.place}`) : [`${node} ${Source}`];
+    const identities = roots.map((root) => root + data.folder.slice(target.length));
+    return { serviceId, folder: data.folder, identities, from, to: from };
+  }
+}
