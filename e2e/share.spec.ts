@@ -72,7 +72,7 @@ test('a moment exports as images, events, a script, an asciicast and a handout',
   await dialog.getByRole('button', { name: 'Bookmark this moment' }).click();
   await dialog.getByRole('textbox', { name: 'Caption of bookmark 1' }).fill('Three <b>tasks</b> & a leader');
   const handout = await saved(page, 'Save a handout of 1 bookmark');
-  expect(handout.text).toContain('Three &lt;b>tasks&lt;/b> &amp; a leader');
+  expect(handout.text).toContain('Three &lt;b&gt;tasks&lt;/b&gt; &amp; a leader');
   expect(handout.text).toContain('src="data:image/png;base64,');
 
   await dialog.getByText('QR code').click();
