@@ -83,7 +83,8 @@ export class Challenges {
     if (takeover?.kind !== 'reseed') throw new InvalidSessionError(t`This is not the recording of a challenge.`);
     const prepared = await this.#prepare(challenge, onProgress);
     const { now, executed } = restoreWorld(prepared.checkpoint);
-    const isSameStart = playsAsSaved(saved) && takeover.at === now && takeover.after === executed;
+    const whole = { ...saved, inputs: [...prepared.inputs, ...saved.inputs] };
+    const isSameStart = playsAsSaved(whole) && takeover.at === now && takeover.after === executed;
     const play = (from: PreparedChallenge, how: 'exactly' | 'by time'): Promise<Played> =>
       this.#play(challenge, from, saved, recording, how, onProgress);
     const exact = isSameStart ? await play(prepared, 'exactly') : null;

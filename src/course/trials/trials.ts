@@ -144,11 +144,9 @@ async function tryData(check: Extract<TrialCheck, { keepsData: string }>, sandbo
 async function tryFailures({ world, runner, platform }: Sandbox): Promise<Verdict> {
   const { start } = world;
   const disk = runner.host(start.hosts[0]!.name)?.files;
-  const result = await runFailureTest({ world, start, disk, platform, onProgress: () => {}, isCancelled: () => false });
-  // Results that were handed in keep their scores, so a goal counts only the kinds of failure that every release has had.
-  const failed = result!.report.experiments.filter(({ failures }) =>
-    failures.some(({ is }) => is !== 'two-writers' && is !== 'long-outage'),
-  );
+  const order = { world, start, disk, platform, isLenient: true };
+  const result = await runFailureTest({ ...order, onProgress: () => {}, isCancelled: () => false });
+  const failed = result!.report.experiments.filter(({ passed }) => !passed);
   if (failed.length === 0) return { holds: true, saw: t`The failure test passes.` };
   const [{ title, failures }] = failed as [(typeof failed)[number]];
   const count = plural(failed.length, { one: '# experiment fails.', other: '# experiments fail.' });

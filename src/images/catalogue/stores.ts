@@ -1,5 +1,6 @@
 /** The servers that need their data folder to themselves, and where their images keep it. */
 import type { ContainerInspect } from '../../lib/engine-api.ts';
+import { withoutDigest } from '../../lib/image-reference.ts';
 
 interface Store {
   /** Matches the end of the repository's name, so that mirrors count too. */
@@ -27,12 +28,20 @@ const STORES: readonly Store[] = [
 const endsIn = ({ source }: RegExp, path: string): boolean => new RegExp(`(^|/)(${source})$`).test(path);
 
 /** Returns null unless the container runs one of these servers. */
-export function dataFolderOf({ Image, Cmd, Env }: ContainerInspect['Config']): string | null {
+export function dataFolderOf({ Image, Entrypoint, Cmd, Env }: ContainerInspect['Config']): string | null {
   const store = STORES.find(({ image }) => endsIn(image, Image.replace(/(:[^/]*)?(@.*)?$/, '')));
-  const words = (Cmd ?? []).flatMap((word) => word.split('='));
+  const line = [...(Entrypoint ?? []).filter((word) => !endsIn(/docker-entrypoint\.sh/, word)), ...(Cmd ?? [])];
+  const words = line.flatMap((word) => word.split('='));
   const [first = '-'] = words;
   if (!store || !(first.startsWith('-') || endsIn(store.server, first))) return null;
   const fromFlag = store.flag && words.find((_, at) => words[at - 1] === store.flag);
   const fromVariable = store.variable && Env?.find((one) => one.startsWith(`${store.variable}=`))?.split('=')[1];
-  return (fromFlag || fromVariable || store.folder)?.replace(/\/+$/, '') ?? null;
+  const folder = (fromFlag || fromVariable || store.folder)?.replace(/\/+$/, '');
+  return folder ? postgresFolder(folder, /:(?:.*pg)?(\d+)[^/]*$/.exec(withoutDigest(Image))?.[1]) : null;
 }
+
+export const POSTGRES_DATA = '/var/lib/postgresql/data';
+
+/** From version 18 on, the default folder has the version in its name. Any other folder stays as it is. */
+export const postgresFolder = (given: string, major: string | undefined): string =>
+  given === POSTGRES_DATA && Number(major) >= 18 ? `/var/lib/postgresql/${major}/docker` : given;

@@ -6,6 +6,7 @@
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { originOf } from '../catalogue/metadata.ts';
 import { removedMysqlFlag } from '../catalogue/old-options.ts';
+import { POSTGRES_DATA, postgresFolder } from '../catalogue/stores.ts';
 import { imageParts, secretVariable, variable } from './http-server.ts';
 import type { ServerData } from './sql-server.ts';
 import type { Dialect } from './sql-text.ts';
@@ -47,7 +48,6 @@ function fileProblem(context: ProgramContext, names: RegExp): string | null {
   return null;
 }
 
-const POSTGRES_DATA = '/var/lib/postgresql/data';
 /** Before version 10, the major version had two numbers. */
 const majorOf = (version: string): string => /^9\.\d+|^\d+/.exec(version)?.[0] ?? version;
 
@@ -62,7 +62,7 @@ export const POSTGRES: DatabaseImage = {
   dataDirectory(context) {
     const major = majorOf(this.version(context));
     const given = context.config.env.findLast((entry) => entry.startsWith('PGDATA='))?.slice(7) || POSTGRES_DATA;
-    return given === POSTGRES_DATA && Number(major) >= 18 ? `/var/lib/postgresql/${major}/docker` : given;
+    return postgresFolder(given, major);
   },
   refusal(context, _argv, data) {
     const version = this.version(context);

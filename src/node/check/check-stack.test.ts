@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { formatReport } from '../../stacks/report/report-formats.ts';
+import { openStack } from '../../testing/fixtures/tested-stack.ts';
 import verdicts from '../../testing/testdata/verdicts.json' with { type: 'json' };
 import { readArguments } from './arguments.ts';
 import { checkStack } from './check-stack.ts';
@@ -81,3 +82,12 @@ test.each(verdicts)('gives the right verdict on $id', async ({ stack, args, exit
   if (wanted) expect(text).toMatch(new RegExp(wanted));
   if (reject) expect(text).not.toMatch(new RegExp(reject));
 });
+
+test.each(['pg-twins', 'pg-typo', 'never-up-nginx', 'ten-minutes', 'slow-start'])(
+  "a lesson's goal that %s has met stays met, so that a result keeps its score",
+  async (id) => {
+    const { port } = await openStack(verdicts.find((one) => one.id === id).stack);
+    const { verdict } = await port.call({ call: 'try', check: { failureTest: 'passes' } });
+    expect(verdict).toMatchObject({ holds: true });
+  },
+);

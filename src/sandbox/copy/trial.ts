@@ -57,9 +57,11 @@ export class Trial {
   }
 
   async advance(span: Micros): Promise<void> {
-    this.world.advance(this.world.now + span);
-    this.world.takeEvents();
-    await this.#yieldIfDue();
+    for (let left = span; left > 0; left -= SECOND) {
+      this.world.advance(this.world.now + Math.min(left, SECOND));
+      this.world.takeEvents();
+      await this.#yieldIfDue();
+    }
   }
 
   apply(input: SessionInput): void {

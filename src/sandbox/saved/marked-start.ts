@@ -16,11 +16,11 @@ export function markedStart({ start, outcome }: Pick<SavedSession, 'start' | 'ou
 }
 
 /** A flag as a command, or a mount whose target ends in a slash. */
-const CORRECTED = /"(Args|Cmd)":\["-|"Target":"[^"]+\/"|"Binds":\[[^\]]*\/[":]/;
+const CORRECTED = /"(Args|Cmd)":\["-|"Target":"[^"]+\/"|"Binds":\[[^\]]*\/[":]/i;
 
 /** Returns true if this engine plays the saved scenario exactly as the one that saved it, without any mark. */
 export function playsAsSaved(saved: Pick<SavedSession, 'start' | 'inputs' | 'outcome'>): boolean {
   const engine = saved.outcome?.engine ?? 1;
-  if (engine < FLAG_COMMAND_VERSION && CORRECTED.test(JSON.stringify(saved.inputs))) return false;
+  if (engine < FLAG_COMMAND_VERSION && CORRECTED.test(JSON.stringify([saved.start, saved.inputs]))) return false;
   return engine >= SAME_HASHES_VERSION && engine <= ENGINE_VERSION && markedStart(saved) === saved.start;
 }

@@ -32,7 +32,7 @@ const placeOf = ({ task, machine }: LiveTask): string => (task.slot > 0 ? String
 const fileOf = ({ serviceId, place }: Marker): string => `.swarmscope-${serviceId}-${place}`;
 
 /** `isGiven` tells a host folder that came with the stack's files, which holds configuration or code. */
-export function writeMarkers(trial: Trial, isGiven: (path: string) => boolean): Marker[] {
+export function writeMarkers(trial: Trial, knowsStores: boolean, isGiven: (path: string) => boolean): Marker[] {
   const snapshot = trial.world.snapshot();
   const markers: Marker[] = [];
   for (const { service, live } of standingsOf(snapshot).values())
@@ -48,7 +48,7 @@ export function writeMarkers(trial: Trial, isGiven: (path: string) => boolean): 
       for (const { mount, kind } of candidates) {
         // The image's own volumes hold nothing that the author wants to keep, if they lie outside those that the file names.
         const isMeant = declared.some((folder) => `${mount.Destination}/`.startsWith(folder.replace(/\/?$/, '/')));
-        const isExclusive = mount === data?.mount;
+        const isExclusive = knowsStores && mount === data?.mount;
         if (declared.length > 0 && !isMeant && !isExclusive) continue;
         const [source, target] = [mount.Name ?? mount.Source, mount.Destination];
         const marker = { serviceId: service.id, place: placeOf(one), node: machine, kind, source, target, isExclusive };

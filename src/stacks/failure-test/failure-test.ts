@@ -35,6 +35,8 @@ export interface TestOrder {
   platform: TrialPlatform;
   /** The seconds for which a service may have no running task. */
   maxOutage?: number;
+  /** Keeps to the criteria of release a6967708, by which the results that students have handed in were scored. */
+  isLenient?: boolean;
   onProgress(progress: FailureTestProgress): void;
   isCancelled(): boolean;
 }
@@ -59,6 +61,7 @@ interface Baseline {
   /** The ids of the services that are judged. Null: all. */
   services: ReadonlySet<string> | null;
   places: StackPlaces;
+  isLenient: boolean;
   maxOutage: number;
   supplied: readonly Assumption[];
 }
@@ -80,7 +83,7 @@ export async function runFailureTest(order: TestOrder): Promise<TestResult | nul
 }
 
 async function runAll(order: TestOrder): Promise<TestResult> {
-  const { world, start, disk, platform, maxOutage = MAX_OUTAGE, onProgress, isCancelled } = order;
+  const { world, start, disk, platform, isLenient = false, onProgress, isCancelled } = order;
   if (world.isLarge) throw new CallError(t`This cluster is too large to be copied for every experiment.`);
   const { services, quorum, nodes, machines, seed, now } = world.snapshot();
   if (!quorum && machines.some(({ role, swarm }) => role === 'manager' || swarm === 'locked'))
@@ -89,13 +92,14 @@ async function runAll(order: TestOrder): Promise<TestResult> {
   const first = startPlan();
   onProgress({ done: 0, total: 1 + 2 * (nodes.length + services.length), title: first.title });
   const trial = Trial.of(world, platform, isCancelled);
-  const settled = await observe(trial, { plan: first, services: null, loads: [], earlier: trial.world.snapshot() });
+  const earlier = trial.world.snapshot();
+  const settled = await observe(trial, { plan: first, services: null, loads: [], earlier, isLenient });
   if (!trial.world.snapshot().quorum?.leader)
     throw new CallError(quorum ? t`The swarm has no leader. Restore its quorum first.` : t`There is no swarm to test.`);
   const paths = Object.keys(start.files ?? {}).map(homePath);
-  const written = writeMarkers(trial, (folder) => paths.some((path) => path.startsWith(`${folder}/`)));
+  const written = writeMarkers(trial, !isLenient, (folder) => paths.some((path) => path.startsWith(`${folder}/`)));
   await trial.advance(SECOND);
-  const routes = await awaitRoutes(trial, Object.values(start.files ?? {}));
+  const routes = await awaitRoutes(trial, Object.values(start.files ?? {}), isLenient ? 0 : SLOW_START);
   const snapshot = trial.world.snapshot();
   const copy = trial.freeze();
   const places = new StackPlaces(start, disk, snapshot);
@@ -110,7 +114,8 @@ async function runAll(order: TestOrder): Promise<TestResult> {
     markers: writtenMarkers(trial, written).filter(({ serviceId }) => !broken.has(serviceId)),
     services: new Set(sound.map(({ service }) => service.id)),
     places,
-    maxOutage,
+    isLenient,
+    maxOutage: isLenient ? Infinity : (order.maxOutage ?? MAX_OUTAGE),
     supplied,
   };
   // A fault in the network can spare a probe and fail the requests after it.
@@ -142,15 +147,15 @@ async function runAll(order: TestOrder): Promise<TestResult> {
 }
 
 /** Without a health check, a task counts as running before its program listens. The trial waits only if that helps. */
-async function awaitRoutes(trial: Trial, files: readonly string[]): Promise<Route[]> {
+async function awaitRoutes(trial: Trial, files: readonly string[], patience: Micros): Promise<Route[]> {
   const copy = trial.freeze();
   const routes = await findRoutes(copy(), files);
-  if (routes.every(works)) return routes;
+  if (patience === 0 || routes.every(works)) return routes;
   const later = copy();
-  await later.advance(SLOW_START);
+  await later.advance(patience);
   const more = await findRoutes(later, files);
   if (more.filter(works).length <= routes.filter(works).length) return routes;
-  await trial.advance(SLOW_START);
+  await trial.advance(patience);
   return more;
 }
 
@@ -164,7 +169,7 @@ function plansFor(snapshot: Snapshot, sound: readonly Standing[], nameOf: (servi
 
 async function runExperiment(plan: Plan, baseline: Baseline): Promise<{ experiment: Experiment; script: Script }> {
   const { kind, subject, title, serviceId } = plan;
-  const { services, markers, places } = baseline;
+  const { services, markers, places, isLenient } = baseline;
   const trial = baseline.copy();
   const { world } = trial;
   const routes = baseline.routes.filter(({ reaches }) => serviceId === undefined || reaches.has(serviceId));
@@ -174,7 +179,7 @@ async function runExperiment(plan: Plan, baseline: Baseline): Promise<{ experime
   const writers = new Writers(trial, markers);
   writers.note(earlier);
   const request = plan.act(trial);
-  const observation = await observe(trial, { plan, services, loads, earlier, writers });
+  const observation = await observe(trial, { plan, services, loads, earlier, writers, isLenient });
   throwIfRefused(world, request, title);
   const figures = figuresOf(observation, began);
   const failures = failuresOf({
@@ -183,7 +188,7 @@ async function runExperiment(plan: Plan, baseline: Baseline): Promise<{ experime
     brokenRoutes: routes.filter((_, index) => observation.failing.some(({ id }) => id === loads[index])),
     lostRequests: figures.requests.lost,
     markers,
-    intruders: writers.intruders,
+    writerPairs: writers.pairs,
     maxOutage: baseline.maxOutage,
     supplied: baseline.supplied,
     lostMarkers: missingMarkers(trial, markers),

@@ -27,7 +27,7 @@ export interface Evidence extends Observation {
   lostRequests: number;
   markers: readonly Marker[];
   lostMarkers: readonly LostMarker[];
-  intruders: readonly Writer[];
+  writerPairs: readonly [Writer, Writer][];
   maxOutage: number;
   supplied: readonly Assumption[];
   /** Computed on demand, because it reads the whole trace. */
@@ -45,7 +45,7 @@ export function failuresOf(evidence: Evidence): Failure[] {
   const own = failures.length === 0 && plan.judge?.(evidence);
   if (own) failures.push(own);
   if (short.length === 0) failures.push(...longOutages(evidence));
-  failures.push(...evidence.intruders.map((writer) => twoWriters(writer, evidence)));
+  failures.push(...evidence.writerPairs.map((pair) => twoWriters(pair, evidence)));
   failures.push(...lostMarkers.map((marker) => lostData(marker, evidence)));
   const keyOf = ({ is, service }: Failure): string => `${is} ${service}`;
   return failures.filter((one, index) => failures.findIndex((other) => keyOf(other) === keyOf(one)) === index);
@@ -151,7 +151,7 @@ const hasSeveralStores = ({ id }: ServiceView, { markers }: Evidence): boolean =
 const separateStores = (): string =>
   t`Run one replica. If the servers replicate their data, give each a service, a volume and a node of its own.`;
 
-function twoWriters({ serviceId, folder }: Writer, evidence: Evidence): Failure {
+function twoWriters([{ serviceId, folder }, other]: [Writer, Writer], evidence: Evidence): Failure {
   const service = serviceWithId(evidence.snapshot, serviceId)!;
   const name = evidence.places.nameOf(service.name);
   const isByUpdate = evidence.plan.isUpdate && evidence.plan.serviceId === serviceId && service.desired === 1;
@@ -163,6 +163,7 @@ function twoWriters({ serviceId, folder }: Writer, evidence: Evidence): Failure 
       : separateStores(),
     finding: null,
     setting: isByUpdate ? ['deploy', 'update_config', 'order'] : ['deploy', 'replicas'],
+    ...(other.serviceId !== serviceId && { remedy: t`Give each service a volume of its own.`, setting: ['volumes'] }),
   });
 }
 

@@ -32,6 +32,7 @@ export interface Watch {
   loads: readonly number[];
   /** The cluster before the fault. */
   earlier: Snapshot;
+  isLenient: boolean;
   writers?: Writers;
 }
 
@@ -63,7 +64,7 @@ export async function observe(trial: Trial, watch: Watch): Promise<Observation> 
     snapshot = withLastKnown(world.snapshot(), snapshot);
     watch.writers?.note(snapshot);
     const { now } = snapshot;
-    const standings = [...standingsOf(snapshot).values()].filter(
+    const standings = [...standingsOf(snapshot, watch.isLenient).values()].filter(
       ({ service }) => watch.services?.has(service.id) ?? true,
     );
     const short = standings.filter((standing) => isShort(standing, watch, before, snapshot));

@@ -16,7 +16,7 @@ export interface Standing {
 }
 
 /** By service id. Jobs are left out, because they are not meant to keep running. */
-export function standingsOf({ services, tasks, machines }: Snapshot): Map<string, Standing> {
+export function standingsOf({ services, tasks, machines }: Snapshot, isLenient = false): Map<string, Standing> {
   const standings = new Map<string, Standing>();
   for (const service of services)
     if (service.mode === 'replicated' || service.mode === 'global')
@@ -33,7 +33,7 @@ export function standingsOf({ services, tasks, machines }: Snapshot): Map<string
   for (const task of tasks) {
     const standing = standings.get(task.serviceId ?? '');
     if (!standing) continue;
-    if (task.state === 'complete' && task.successor === null && !wasUnhealthy(task))
+    if (task.state === 'complete' && task.successor === null && (isLenient || !wasUnhealthy(task)))
       finished.set(standing, (finished.get(standing) ?? 0) + 1);
     const container = confirmed.get(task);
     if (container && task.machine && container.health !== 'unhealthy')

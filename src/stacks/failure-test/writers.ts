@@ -39,12 +39,14 @@ export class Writers {
     }
   }
 
-  /** Returns the later writer of each pair. */
-  get intruders(): Writer[] {
+  /** Returns each writer that has met an earlier one, with that one. */
+  get pairs(): [Writer, Writer][] {
     const all = [...this.#known.values()].filter((one) => one !== null);
     const meets = (a: Writer, b: Writer): boolean =>
       a.from < b.to && b.from < a.to && a.identities.some((one) => b.identities.includes(one));
-    return all.filter((one, at) => all.slice(0, at).some((other) => meets(one, other)));
+    return all.flatMap((one, at) =>
+      all.slice(0, at).flatMap((other): [Writer, Writer][] => (meets(one, other) ? [[one, other]] : [])),
+    );
   }
 
   #read(serviceId: string, node: string, container: string, from: Micros): Writer | null {
