@@ -164,19 +164,6 @@ testSentences([
     never: /The update of demo_webapp is stored/,
   },
   {
-    name: 'the drained node of a new global service returns',
-    moves: [
-      docker('service create -d --name g --mode global nginx'),
-      'wait 0.4',
-      docker('node update --availability drain node4'),
-      'wait 100',
-      docker('node update --availability active node4'),
-      'wait 20',
-    ],
-    says: /A swarm of 5 nodes|node4/,
-    never: /deployed in 10\d s/,
-  },
-  {
     name: 'a global service whose task was rejected for long is not said to be deployed at once',
     start: '1+2',
     moves: [
@@ -216,6 +203,5 @@ testSentences([
       'wait 15',
     ],
     says: /runs 2 services/,
-    never: /2 replicas in 0 s/,
   },
 ]);

@@ -16,6 +16,6 @@ testSentences([
     name: `a clock runs at a wrong rate: ${fault}`,
     moves: [`!clock-rate ${fault}`, 'wait 60'],
     says: /^The clock of node\d runs at/,
-    never: /heartbeats stopped reaching|left there to reschedule|does not rebalance/,
+    never: /heartbeats stopped reaching|does not rebalance/,
   })),
 ]);

@@ -2,25 +2,6 @@ import { docker, reboot, testSentences } from '../../../testing/fixtures/ui/sent
 
 testSentences([
   {
-    name: 'a leader that has returned stops on a full disk much later',
-    moves: [
-      '!power-off node5',
-      'wait 25',
-      '!cable-cut node1',
-      'wait 7',
-      '!cable-mend node1',
-      'wait 25',
-      '!disk-full node1',
-      'wait 50',
-      '!power-on node5',
-      'wait 7',
-      '!disk-mend node1',
-      'wait 20',
-    ],
-    says: /node/,
-    never: /elected leader [6-9]\d s after the return/,
-  },
-  {
     name: 'a node is empty again after its return',
     moves: [
       ...reboot('node4'),

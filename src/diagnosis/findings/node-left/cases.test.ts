@@ -83,6 +83,6 @@ testSentences([
     name: 'old entry: it is marked Down',
     moves: [docker('swarm leave', 4), join('worker', 4), '!disk-slow node2 400', '!disk-slow node3 400', 'wait 40'],
     says: /An old entry of node4 remains/,
-    never: /node4 is marked Down, \d+ s after it left/,
+    never: /(?<!entry of )node4 is marked Down/,
   },
 ]);

@@ -67,7 +67,7 @@ testSentences([
       'wait 12',
     ],
     says: /node1 to node2 is cut/,
-    never: /Restored links/,
+    never: /Restored links|Some links to .* are restored/,
   },
   {
     name: 'a leader that is cut off is asked to scale just before another is elected',

@@ -122,7 +122,7 @@ testSentences([
       'wait 30',
     ],
     says: /No manager is at work\. Missing: node1 and node2\./,
-    never: /1 of 3|node3 is disconnected.*still count its task/,
+    never: /1 of 3|node3 is disconnected.*still count what ran there/,
   },
   {
     name: 'two firewalls cost the quorum',

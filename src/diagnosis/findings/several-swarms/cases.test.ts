@@ -30,7 +30,7 @@ testSentences([
       'wait 20',
     ],
     says: /managers of separate swarms.*shows only the swarm of node1/,
-    never: /was elected leader after/,
+    never: /was elected leader/,
   },
   {
     name: 'the manager of a forced cluster restarts beside the old swarm',

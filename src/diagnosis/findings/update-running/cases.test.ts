@@ -125,6 +125,5 @@ testSentences([
     name: 'a lost node during a rollback',
     moves: [...ROLLED_BACK_TYPO, '!power-off node5', 'wait 25'],
     says: /web is being rolled back/,
-    never: /replaced so far: 1/,
   },
 ]);

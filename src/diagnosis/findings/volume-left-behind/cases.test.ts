@@ -42,7 +42,7 @@ testSentences([
       'wait 20',
     ],
     says: /node2 has a separate one named dd/,
-    never: /a new one named|a new volume named/,
+    never: /its data on \S+ is gone|a new volume named/,
   },
   {
     name: 'a database of several replicas leaves a volume behind',

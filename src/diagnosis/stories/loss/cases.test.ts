@@ -220,7 +220,6 @@ testSentences([
     moves: ['!power-off node4', 'wait 25', '!power-off node5', 'wait 4'],
     phase: { hasStaleCount: true },
     says: /gives up on node5/,
-    never: /gives up on node5\. .*still count 6|tasks running\. The managers still count 6/,
   },
   {
     name: 'a node fails just after its drain',

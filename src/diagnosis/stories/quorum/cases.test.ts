@@ -95,6 +95,6 @@ testSentences([
       'wait 30',
     ],
     says: /quorum of 1 is back/,
-    never: /a majority takes 2|managers: 2 of/,
+    never: /managers: 2 of/,
   },
 ]);

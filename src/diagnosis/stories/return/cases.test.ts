@@ -143,7 +143,7 @@ testSentences([
     name: 'a node returns that a constraint rules out',
     moves: [docker('service update -d --constraint-add node.role==manager web'), ...reboot('node5', 60), 'wait 6'],
     says: /node5 has rejoined/,
-    never: /Scale a service up/,
+    never: /Replacing the tasks of a service/,
   },
   {
     name: 'a node returns after a global job has finished without it',

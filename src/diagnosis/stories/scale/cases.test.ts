@@ -127,7 +127,7 @@ testSentences([
       'wait 30',
     ],
     says: /db was deployed/,
-    never: /new volume/,
+    never: /new volume|its data on \S+ is gone/,
   },
   {
     name: 'a list of tasks ends with a global service',
