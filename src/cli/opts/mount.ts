@@ -8,6 +8,7 @@ import { parseBool } from '../../lib/go-template/go-strconv.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import { parseMemoryBytes } from '../../lib/memory-bytes.ts';
+import { resolvePath } from '../../shell/os/paths.ts';
 import { parseCsv } from './csv.ts';
 import { cut } from './cut.ts';
 import { parseOctal } from './go-number.ts';
@@ -193,15 +194,5 @@ function validateBindRecursion(mount: Mount): string | null {
 
 /** Resolves a source that starts with a dot against the working directory. */
 export function withAbsoluteSource(mount: Mount, cwd: string): Mount {
-  return mount.Source?.startsWith('.') ? { ...mount, Source: absolutePath(mount.Source, cwd) } : mount;
-}
-
-/** `path` seen from `cwd`, without `.` and `..`. */
-function absolutePath(path: string, cwd: string): string {
-  const steps: string[] = [];
-  for (const step of `${cwd}/${path}`.split('/')) {
-    if (step === '..') steps.pop();
-    else if (step !== '' && step !== '.') steps.push(step);
-  }
-  return `/${steps.join('/')}`;
+  return mount.Source?.startsWith('.') ? { ...mount, Source: resolvePath(cwd, mount.Source) } : mount;
 }

@@ -14,14 +14,15 @@ import {
   withoutDigest,
 } from '../../lib/image-reference.ts';
 import { formatBinarySize, formatDecimalSize, parseMemoryBytes } from '../../lib/memory-bytes.ts';
+import { humanDuration } from '../../lib/text/human-duration.ts';
 import { type Parse, parsed } from '../flags/flag.ts';
+import { epochMilliseconds } from './api-times.ts';
 import { newCapabilities, updatedCapabilities } from './capability.ts';
 import { parseCredentialSpec } from './credential-spec.ts';
 import { parseFileReference } from './file-reference.ts';
 import { checkGenericResource, parseGenericResources } from './generic-resource.ts';
 import { parseFloat32 } from './go-number.ts';
 import { parseDnsSearch, parseExtraHost, parseIpAddress } from './host-entry.ts';
-import { epochMilliseconds, humanDuration } from './human-duration.ts';
 import { canonicalIp } from './ip-address.ts';
 import { parseEnv, parseEnvFile, parseLabel, toRecord, withInheritedValue } from './key-value.ts';
 import { parseMount, withAbsoluteSource } from './mount.ts';

@@ -8,7 +8,7 @@
 import { parseDuration } from '../../lib/go-template/go-duration.ts';
 import { quote } from '../../lib/go-template/go-strconv.ts';
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
-import { epochMilliseconds } from './human-duration.ts';
+import { epochMilliseconds } from './api-times.ts';
 
 /** The time as the API takes it: seconds since the epoch, with nanoseconds where the text has a date. */
 export function parseSince(text: string, now: number): ParseResult<string> {

@@ -2,8 +2,9 @@
 
 import type { Config } from '../../../lib/engine-api.ts';
 import { ownValue } from '../../../lib/go-template/own-value.ts';
+import { humanDuration } from '../../../lib/text/human-duration.ts';
 import { filterFlag } from '../../flags/flag-types.ts';
-import { ageMilliseconds, humanDuration } from '../../opts/human-duration.ts';
+import { ageMilliseconds } from '../../opts/api-times.ts';
 import { type Listing, renderListing } from '../../table/listing.ts';
 import { compareNaturally } from '../../table/natural-order.ts';
 import { filtersQuery } from '../client.ts';

@@ -6,8 +6,8 @@ import { ownValue } from '../../../lib/go-template/own-value.ts';
 import { familiarString, parseImageReference } from '../../../lib/image-reference.ts';
 import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import { utcText } from '../../../lib/text/calendar.ts';
+import { humanDuration } from '../../../lib/text/human-duration.ts';
 import { ellipsis } from '../../opts/ellipsis.ts';
-import { humanDuration } from '../../opts/human-duration.ts';
 import { truncateId } from '../../table/display-width.ts';
 import type { Listing } from '../../table/listing.ts';
 

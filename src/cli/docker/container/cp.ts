@@ -2,6 +2,7 @@
  * `docker cp`: files between a container and this host. Source: `cli: cli/command/container/cp.go`, `moby: pkg/archive/copy.go`.
  * Simplified: files are texts, without owners and times; links are not followed, since there are none.
  */
+
 import {
   ARCHIVE_TYPE,
   type Archive,
@@ -12,6 +13,7 @@ import {
 } from '../../../lib/archive.ts';
 import { decodeBase64Text, utf8Bytes } from '../../../lib/base64.ts';
 import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
+import { resolvePath } from '../../../shell/os/paths.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
 import { readArchive, writeArchive } from '../archive-file.ts';
 import { isNotFound } from '../client.ts';
@@ -51,17 +53,6 @@ function split(argument: string): { container: string; path: string } {
   return { container: argument.slice(0, colon), path: argument.slice(colon + 1) };
 }
 
-/** Makes a path absolute. A trailing `/` or `/.` is kept, because it means the directory's contents. */
-function absolute(path: string, base: string): string {
-  const full = path.startsWith('/') ? path : `${base === '/' ? '' : base}/${path}`;
-  const parts: string[] = [];
-  for (const part of full.split('/')) {
-    if (part === '..') parts.pop();
-    else if (part !== '' && part !== '.') parts.push(part);
-  }
-  return `/${parts.join('/')}`;
-}
-
 const insideOnly = (path: string): boolean => /(^|\/)\.$/.test(path);
 
 async function copyOut(
@@ -70,7 +61,7 @@ async function copyOut(
   to: string,
 ): Promise<number> {
   const { api, fail, flags, process } = context;
-  const query = { path: absolute(path, '/') };
+  const query = { path: resolvePath('/', path) };
   const { body } = await api.request('GET', `/containers/${container}/archive`, { query });
   const { entries } = body as Archive;
   if (to === '-') {
@@ -78,7 +69,7 @@ async function copyOut(
     return 0;
   }
   const { files } = process.host;
-  const target = absolute(to, process.cwd);
+  const target = resolvePath(process.cwd, to);
   const isFolder = files.isDirectory(target);
   if (!isFolder && to.endsWith('/')) return fail(`no such directory`);
   const [first] = entries;
@@ -103,8 +94,8 @@ async function copyIn(
   const { api, fail, flags, process } = context;
   if (from === '-') return copyFromStdin(context, { container, path });
   const { files } = process.host;
-  const source = absolute(from, process.cwd);
-  const target = absolute(path, '/');
+  const source = resolvePath(process.cwd, from);
+  const target = resolvePath('/', path);
   const stat = await statOf(context, container, target);
   const text = files.read(source);
   if (text === null && !files.isDirectory(source)) return fail(`lstat ${source}: no such file or directory`);
@@ -127,7 +118,7 @@ async function copyFromStdin(
   context: CommandContext,
   { container, path }: { container: string; path: string },
 ): Promise<number> {
-  const target = absolute(path, '/');
+  const target = resolvePath('/', path);
   const stat = await statOf(context, container, target);
   if (stat === null || stat.mode < FOLDER_BIT)
     return context.fail(`destination "${container}:${path}" must be a directory`);

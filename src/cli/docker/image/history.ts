@@ -2,9 +2,9 @@
 
 import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import { clockOf, dateOf } from '../../../lib/text/calendar.ts';
+import { humanDuration } from '../../../lib/text/human-duration.ts';
 import { flagLines } from '../../flags/flag-lines.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
-import { humanDuration } from '../../opts/human-duration.ts';
 import { type Listing, renderListing } from '../../table/listing.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { completeImages } from '../completion.ts';

@@ -3,7 +3,7 @@
 import type { ImageSummary } from '../../../lib/engine-api.ts';
 import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import { utcText } from '../../../lib/text/calendar.ts';
-import { humanDuration } from '../../opts/human-duration.ts';
+import { humanDuration } from '../../../lib/text/human-duration.ts';
 import type { Listing } from '../../table/listing.ts';
 
 /** An image under one of its names. */

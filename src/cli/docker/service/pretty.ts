@@ -12,7 +12,8 @@ import type {
 } from '../../../lib/engine-api.ts';
 import { formatDuration } from '../../../lib/go-template/go-duration.ts';
 import { formatBinarySize } from '../../../lib/memory-bytes.ts';
-import { ageMilliseconds, humanDuration } from '../../opts/human-duration.ts';
+import { humanDuration } from '../../../lib/text/human-duration.ts';
+import { ageMilliseconds } from '../../opts/api-times.ts';
 import { sortedRecord } from '../../opts/key-value.ts';
 
 /** The page for one service. `networkNames` translates IDs of networks. */

@@ -5,7 +5,7 @@
 
 import type { ClusterInfo, Info, SwarmInfo } from '../../../lib/engine-api.ts';
 import { formatBinarySize } from '../../../lib/memory-bytes.ts';
-import { humanDuration } from '../../opts/human-duration.ts';
+import { humanDuration } from '../../../lib/text/human-duration.ts';
 
 /** All lines, an empty one after them. */
 export function serverInfoText(info: Info): string {

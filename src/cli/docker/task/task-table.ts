@@ -6,9 +6,10 @@
 
 import type { Task } from '../../../lib/engine-api.ts';
 import { withoutDigest } from '../../../lib/image-reference.ts';
+import { humanDuration } from '../../../lib/text/human-duration.ts';
 import { boolFlag, stringFlag } from '../../flags/flag-types.ts';
+import { ageMilliseconds, compareTimes } from '../../opts/api-times.ts';
 import { ellipsis } from '../../opts/ellipsis.ts';
-import { ageMilliseconds, compareTimes, humanDuration } from '../../opts/human-duration.ts';
 import { truncateId } from '../../table/display-width.ts';
 import { type Listing, renderListing } from '../../table/listing.ts';
 import { compareNaturally } from '../../table/natural-order.ts';

@@ -2,13 +2,13 @@
 
 import type * as api from '../../../lib/engine-api.ts';
 import { isPrefixedAddress, parseSubnet } from '../../../lib/subnets.ts';
+import { humanDuration } from '../../../lib/text/human-duration.ts';
 import type { Container, ContainerConfig, Image } from '../../runtime/container.ts';
 import { sharedNetworkOf } from '../../runtime/container.ts';
 import { DEFAULT_PATH } from '../../runtime/copied-command.ts';
 import { hash64 } from '../../runtime/registry.ts';
 import type { Daemon } from '../daemon.ts';
 import { filled, list, sortedMap, struct } from '../go-json.ts';
-import { humanDuration } from '../human-duration.ts';
 import { healthJson } from './container-spec.ts';
 import { attachmentsOf, macAddress } from './endpoint.ts';
 import { unixSeconds, ZERO_TIME } from './time.ts';
@@ -47,7 +47,7 @@ export function countsAsRunning({ state }: Container): boolean {
 /** Formats the STATUS column of `docker ps`. */
 export function statusText(container: Container, now: number): string {
   const { state, health, exitCode } = container;
-  const since = (at: number | null) => humanDuration(now - (at ?? now));
+  const since = (at: number | null) => humanDuration((now - (at ?? now)) / 1000);
   const up = `Up ${since(container.startedAt)}`;
   switch (state) {
     case 'running':

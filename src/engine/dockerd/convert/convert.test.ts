@@ -1,9 +1,9 @@
 /** Table tests for the small conversions: timestamps, durations, Go's empty values, filters and swarm events. */
 import { describe, expect, it } from 'vitest';
+import { humanDuration } from '../../../lib/text/human-duration.ts';
 import { seconds } from '../../kernel/time.ts';
 import { parseFilters } from '../filters.ts';
 import { filled, sortedMap, struct } from '../go-json.ts';
-import { humanDuration } from '../human-duration.ts';
 import { macAddress } from './endpoint.ts';
 import { mergeSwarmSpec, swarmSpecJson } from './swarm.ts';
 import { parseTimestamp, rfc3339, unixSeconds } from './time.ts';
@@ -58,7 +58,7 @@ describe('durations', () => {
     [hours(24 * 61), '2 months'],
     [hours(24 * 800), '2 years'],
   ])('%i microseconds are %s', (span, expected) => {
-    expect(humanDuration(span)).toBe(expected);
+    expect(humanDuration(span / 1000)).toBe(expected);
   });
 });
 
