@@ -135,6 +135,8 @@ test('an update from the build of commit 81a9ddcf keeps the saved cluster @long'
   await swarm.run('node1', 'docker service create -q -d --name api --replicas 3 nginx:1.26');
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
   await swarm.advance(60);
+  // The time alone is saved only now and then, while a command is saved before it returns.
+  await swarm.run('node2', 'docker volume create saved');
   const before = await tasks();
 
   host.deploy(renamed(built(), 'next'));
