@@ -3,7 +3,7 @@ import type { Micros } from '../protocol/events.ts';
 import type { Finding, FindingCode, Severity } from '../protocol/finding.ts';
 import { type EventRef, isAfter, refOf, SECOND } from './facts/history/event-ref.ts';
 import type { Situation } from './facts/situation/situation.ts';
-import { TRAITS } from './findings/finding-traits.ts';
+import { isBetweenAttempts, TRAITS } from './findings/finding-traits.ts';
 import { type Entry, Found, isEntry, type Report, type Rule } from './findings/rule.ts';
 import { RULES } from './findings/rules.ts';
 import { HARMS } from './findings/traits.ts';
@@ -60,6 +60,8 @@ export function harmOf(entries: readonly Entry[], now: Micros): number {
 
 /** Each root cause is followed by its effects. The root with the worst severity comes first, then the most harmful, then the newest. */
 export function ranked({ all }: Found, now: Micros): Entry[] {
+  const isCounted = (entry: Entry): boolean =>
+    !isBetweenAttempts(entry, all) && (!isEntry(entry.cause) || isCounted(entry.cause));
   const trees = new Map<Entry, Entry[]>();
   for (const entry of all) {
     const tree = trees.get(rootOf(entry));
@@ -70,7 +72,7 @@ export function ranked({ all }: Found, now: Micros): Entry[] {
     .map(([root, tree]) => ({
       root,
       tree,
-      harm: harmOf(tree, now),
+      harm: harmOf(tree.filter(isCounted), now),
       weight: tree.reduce((worst, { severity }) => Math.max(worst, WEIGHT[severity]), 0),
     }))
     .sort((a, b) => b.weight - a.weight || b.harm - a.harm || b.root.origin.at - a.root.origin.at)

@@ -1,7 +1,7 @@
 /** Decides what the caption is about. The story has already won against the problems, or it would not be in the snapshot. */
 import type { Finding } from '../../protocol/finding.ts';
 import type { StoryView } from '../../protocol/story.ts';
-import { TRAITS } from '../findings/finding-traits.ts';
+import { isBetweenAttempts, TRAITS } from '../findings/finding-traits.ts';
 
 export type CaptionChoice =
   /** `note` is a surprise that the story brought about and does not tell. */
@@ -33,7 +33,10 @@ export function chooseCaption(story: StoryView | null, findings: readonly Findin
     return { is: 'story', story, note: note ?? null };
   }
   const finding =
-    findings.find(({ severity, code }) => severity !== 'note' && TRAITS[code].harm !== 'worked-around') ??
+    findings.find(
+      (one) =>
+        one.severity !== 'note' && TRAITS[one.code].harm !== 'worked-around' && !isBetweenAttempts(one, findings),
+    ) ??
     notes.find(({ code }) => TRAITS[code].told !== 'by-recap') ??
     findings.find(({ severity }) => severity !== 'note') ??
     notes[0];
@@ -46,7 +49,9 @@ export const effectsOf = ({ id }: Finding, findings: readonly Finding[]): Findin
 /** One fault can leave several services without tasks. One whose requests fail comes first. */
 function worstBeside(finding: Finding, findings: readonly Finding[]): Finding {
   const isMissed = (one: Finding): boolean =>
-    one.code === finding.code && effectsOf(one, findings).some(({ code }) => code === 'requests-failing');
+    one.code === finding.code &&
+    !isBetweenAttempts(one, findings) &&
+    effectsOf(one, findings).some(({ code }) => code === 'requests-failing');
   return (TRAITS[finding.code].failure === 'waiting' && findings.find(isMissed)) || finding;
 }
 

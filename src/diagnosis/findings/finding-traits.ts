@@ -16,3 +16,9 @@ export const allowsRecovery = ({ code, severity }: Pick<Finding, 'code' | 'sever
   severity === 'note'
     ? code !== 'volume-left-behind' && TRAITS[code].failure === null
     : TRAITS[code].aspect === 'absence' || (code === 'requests-failing' && severity === 'progress');
+
+type Stated = Pick<Finding, 'code' | 'subject'>;
+
+/** The Pending tasks of a service in a crash loop keep being replaced by younger ones, so the loop speaks for them. */
+export const isBetweenAttempts = ({ code, subject }: Stated, all: readonly Stated[]): boolean =>
+  code === 'unschedulable' && all.some((one) => one.code === 'crash-loop' && one.subject.id === subject.id);

@@ -37,7 +37,11 @@ export const jobStories: Teller = (situation, found) =>
       } as const;
       return { ...outline, ended: lastCompletion(record, situation) ?? lastEvent, outcome };
     }
-    if (!open || open.figures.awaits || isStalled(record, situation)) return [];
+    // A run that has been in a crash loop would otherwise resume its story between two attempts.
+    const hasLooped = [...record.troubled]
+      .flat()
+      .some(({ failure }) => failure && failure.streak > 1 && isAfter(failure, trigger));
+    if (!open || hasLooped || open.figures.awaits || isStalled(record, situation)) return [];
     return {
       ...outline,
       step: 'job-runs',
