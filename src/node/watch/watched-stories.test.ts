@@ -115,7 +115,7 @@ describe('a node that is marked Down', () => {
     captionAfter(1);
     putTask('c', 2, 'n3', 'rejected', 'shutdown', 'No such image');
     putTask('d', 2, 'n3', 'preparing', 'ready');
-    expect(captionAfter(1)).toContain('No such image');
+    expect(captionAfter(1)).toContain('cannot pull its image');
   });
 
   it('is told apart from a later one', () => {
@@ -217,7 +217,7 @@ describe('a task that ends by itself', () => {
       putTask(next, 1, 'n1', 'preparing', 'ready');
       return captionAfter(6);
     };
-    expect(reject('a', 'c')).toMatch(/^web\.1 cannot be started\..* “No such image”\./);
+    expect(reject('a', 'c')).toMatch(/^web\.1 cannot be started\. The node cannot pull its image/);
     reject('c', 'd');
     expect(reject('d', 'e')).toMatch(/^web\.1 cannot be started\./);
   });
