@@ -4,6 +4,7 @@
  */
 import { LABEL_PREFIX, settingNamed, validateSetting } from '../../lib/behaviour/labels.ts';
 import { SETTINGS, type Setting } from '../../lib/behaviour/settings.ts';
+import { PROBLEM_IDS } from '../../protocol/stack-problems.ts';
 import { closed, listOf, type } from './schema-builders.ts';
 import type { Rule } from './validate.ts';
 import { goText, isMapping, isNonStringKeyMapping, type Mapping, type Value } from './value.ts';
@@ -16,6 +17,7 @@ const RULES: Readonly<Record<Setting['kind'], Rule>> = {
   number: type('integer'),
   duration: { types: ['string'], format: 'duration' },
   boolean: type('boolean'),
+  reasons: closed(Object.fromEntries(PROBLEM_IDS.map((id) => [id, type('string')]))),
 };
 
 /** The block's keys, for completion. */
@@ -39,6 +41,8 @@ export function validateBlocks(file: Mapping, warn: (message: string) => void): 
   );
   if (file.has(BLOCK) && services.length === 0)
     warn(`"${BLOCK}" has no effect at the top level: put it inside a service, next to its image`);
+  else if (acceptedIn(file.get(BLOCK)).some((one) => !services.some(({ block }) => acceptedIn(block).includes(one))))
+    warn(`"${BLOCK}.accept" has no effect at the top level: put it inside the service that has the problem`);
   for (const { name, block } of services) {
     const path = `services.${name}.${BLOCK}`;
     if (!isMapping(block)) return `${path} must be a mapping, such as "ports: [8080]"`;
@@ -50,9 +54,17 @@ export function validateBlocks(file: Mapping, warn: (message: string) => void): 
   return null;
 }
 
+/** Returns each acceptance as a text, because a block that is used through an anchor is a copy. */
+function acceptedIn(block: Value | undefined): string[] {
+  const accept = isMapping(block) ? block.get('accept') : undefined;
+  if (accept === undefined) return [];
+  return isMapping(accept) ? [...accept].map(textOf) : [textOf(accept)];
+}
+
 function validateShape(key: string, value: Value): string | null {
   const setting = settingNamed(key);
-  if (!setting) return null;
+  if (!setting || (setting.kind === 'reasons' && isMapping(value))) return null;
+  if (setting.kind === 'reasons' && isNonStringKeyMapping(value)) return `must be ${setting.expected}`;
   const items = Array.isArray(value) && setting.kind === 'list' ? value : [value];
   if (items.includes(null)) return `must be ${setting.expected}, but has no value`;
   if (items.some(Array.isArray)) return `must be ${setting.expected}, not a list`;
@@ -61,5 +73,9 @@ function validateShape(key: string, value: Value): string | null {
 }
 
 function textOf(value: Value): string {
+  if (isMapping(value))
+    return JSON.stringify(
+      Object.fromEntries([...value].map(([key, one]) => [key, typeof one === 'string' ? one : null])),
+    );
   return Array.isArray(value) ? value.map(goText).join(',') : goText(value);
 }

@@ -1,47 +1,169 @@
-/** The servers that need their data folder to themselves, and where their images keep it. */
+/** Tells whether a container holds state, where, and with which others. A folder that is in doubt is left unknown. */
+import { behaviourOf } from '../../lib/behaviour/labels.ts';
 import type { ContainerInspect } from '../../lib/engine-api.ts';
-import { withoutDigest } from '../../lib/image-reference.ts';
+import { familiarRepository, parseImageReference } from '../../lib/image-reference.ts';
+import { POSTGRES_DATA, postgresFolder } from './stores-postgres.ts';
+import {
+  fileSettings,
+  flagSettings,
+  hasSetting,
+  type MountedTexts,
+  type ServerStart,
+  type StoreSetting,
+  serverStart,
+  valuesOf,
+  variableSettings,
+} from './stores-settings.ts';
+import { KNOWN_MAKER, OTHER_DEFAULTS, STORE_IMAGES, type StoreImage } from './stores-table.ts';
 
-interface Store {
-  /** Matches the end of the repository's name, so that mirrors count too. */
-  image: RegExp;
-  /** The server's executables. With any other command, the image is used for its tools. */
-  server: RegExp;
-  /** Without one, the image names it in `variable`. */
-  folder?: string;
-  /** These name another folder. */
-  variable?: string;
-  flag?: string;
+export interface Store {
+  family: string;
+  /** The folder in which the server keeps its data. Null if it has none, or if that cannot be known. */
+  folder: string | null;
+  /** The folder at which one would mount a volume for it. */
+  mountAt: string | null;
+  isExclusive: boolean;
+  /** Nothing says that its data is meant to last. */
+  isCache: boolean;
+  /** It is a follower that copies a primary. */
+  isCopy: boolean;
+  /** Set for a member of a cluster with failover. Members have the same family and name, also across services. */
+  cluster: { name: string; needs: 'majority' | 'one' } | null;
 }
 
-const STORES: readonly Store[] = [
-  { image: /postgres|postgis|pgvector|timescaledb/, server: /postgres/, variable: 'PGDATA', flag: '-D' },
-  { image: /mysql|mariadb|percona/, server: /mysqld|mariadbd/, folder: '/var/lib/mysql', flag: '--datadir' },
-  { image: /mongo/, server: /mongod/, folder: '/data/db', flag: '--dbpath' },
-  { image: /redis|valkey/, server: /(redis|valkey)-server/, folder: '/data', flag: '--dir' },
-  { image: /etcd/, server: /etcd/, variable: 'ETCD_DATA_DIR', flag: '--data-dir' },
-  { image: /zookeeper/, server: /zkServer\.sh/, folder: '/data', variable: 'ZOO_DATA_DIR' },
-  { image: /cassandra/, server: /cassandra/, folder: '/var/lib/cassandra' },
-  { image: /prometheus/, server: /prometheus/, folder: '/prometheus', flag: '--storage.tsdb.path' },
-];
+type Container = Pick<ContainerInspect, 'Config' | 'Mounts'>;
+type Place = Pick<Store, 'folder' | 'mountAt'>;
 
-const endsIn = ({ source }: RegExp, path: string): boolean => new RegExp(`(^|/)(${source})$`).test(path);
+const NOWHERE: Place = { folder: null, mountAt: null };
+const DEFINED: Store = {
+  family: 'defined',
+  ...NOWHERE,
+  isExclusive: true,
+  isCache: false,
+  isCopy: false,
+  cluster: null,
+};
 
-/** Returns null unless the container runs one of these servers. */
-export function dataFolderOf({ Image, Entrypoint, Cmd, Env }: ContainerInspect['Config']): string | null {
-  const store = STORES.find(({ image }) => endsIn(image, Image.replace(/(:[^/]*)?(@.*)?$/, '')));
-  const line = [...(Entrypoint ?? []).filter((word) => !endsIn(/docker-entrypoint\.sh/, word)), ...(Cmd ?? [])];
-  const words = line.flatMap((word) => word.split('='));
-  const [first = '-'] = words;
-  if (!store || !(first.startsWith('-') || endsIn(store.server, first))) return null;
-  const fromFlag = store.flag && words.find((_, at) => words[at - 1] === store.flag);
-  const fromVariable = store.variable && Env?.find((one) => one.startsWith(`${store.variable}=`))?.split('=')[1];
-  const folder = (fromFlag || fromVariable || store.folder)?.replace(/\/+$/, '');
-  return folder ? postgresFolder(folder, /:(?:.*pg)?(\d+)[^/]*$/.exec(withoutDigest(Image))?.[1]) : null;
+const isWithin = (path: string, folder: string): boolean => `${path}/`.startsWith(folder.replace(/\/*$/, '/'));
+
+/** `readFiles` is called only for an image in the table. It returns null if the mounted files cannot be listed. */
+export function storeOf(container: Container, readFiles: () => MountedTexts | null): Store | null {
+  const known = knownStore(container, readFiles);
+  const { data, exclusive, cluster } = behaviourOf(container.Config.Labels ?? {});
+  if ((data ?? exclusive ?? cluster) === undefined) return known;
+  return {
+    ...(known ?? DEFINED),
+    ...(data && (data === 'none' ? NOWHERE : { folder: data, mountAt: data, isCache: false })),
+    ...(exclusive !== undefined && { isExclusive: exclusive }),
+    ...(cluster && { family: DEFINED.family, cluster: { name: cluster, needs: 'majority' } }),
+  };
 }
 
-export const POSTGRES_DATA = '/var/lib/postgresql/data';
+export function dataFolderOf(Config: Container['Config']): string | null {
+  return storeOf({ Config, Mounts: [] }, () => new Map())?.folder ?? null;
+}
 
-/** From version 18 on, the default folder has the version in its name. Any other folder stays as it is. */
-export const postgresFolder = (given: string, major: string | undefined): string =>
-  given === POSTGRES_DATA && Number(major) >= 18 ? `/var/lib/postgresql/${major}/docker` : given;
+const PATTERNS = STORE_IMAGES.map(({ image }) => new RegExp(`(^|/)(${image.source})$`));
+
+function knownStore(container: Container, readFiles: () => MountedTexts | null): Store | null {
+  const { Image, Entrypoint, Cmd, Env, Labels, WorkingDir } = container.Config;
+  const reference = parseImageReference(Image);
+  const repository = reference ? familiarRepository(reference).replace(/bitnami(legacy|secure)\//, 'bitnami/') : '';
+  const image = STORE_IMAGES.find((_, at) => PATTERNS[at]!.test(repository));
+  if (!image) return null;
+  const listed = readFiles();
+  const files: MountedTexts = listed ?? new Map();
+  const start = serverStart(image, [...(Entrypoint ?? []), ...(Cmd ?? [])], files);
+  if (!start) return null;
+  const texts = configurationOf(image, start, files);
+  const flags = [...flagSettings(start.words), ...drivesOf(start)];
+  const settings: StoreSetting[] = [
+    ...flags,
+    ...variableSettings(Env ?? []),
+    ...texts.flatMap((text) => fileSettings(text ?? '')),
+    ...(start.script ?? []).map((command): StoreSetting => ['@script', command]),
+    ...(WorkingDir && WorkingDir !== '/' ? [['@workdir', WorkingDir] as const] : []),
+    ['@command', start.words.join(' ')],
+    ['@image', repository],
+    ['@tag', reference?.tag ?? ''],
+    ['@service', Labels?.['com.docker.swarm.service.name'] ?? ''],
+  ];
+  const has = (pattern: RegExp | undefined): boolean => hasSetting(settings, pattern);
+  if (has(image.unless) || (image.requires && !has(image.requires))) return null;
+  const flagged = valuesOf(flags, image.moves);
+  const isInDoubt = mayMoveData(image, start) || (flagged.length === 0 && (!listed || texts.includes(null)));
+  const given = flagged.length > 0 ? flagged : valuesOf(settings, image.moves);
+  const cluster = image.clusters?.find(({ when }) => has(when));
+  return {
+    family: image.family,
+    ...(isInDoubt || has(image.noFolder) ? NOWHERE : placeOf(image, container, settings, given)),
+    isExclusive: true,
+    isCache: has(image.cache) || (image.lasting !== undefined && !has(image.lasting)),
+    isCopy: has(image.copy),
+    cluster: cluster
+      ? { name: cluster.name ?? valuesOf(settings, cluster.named)[0] ?? '', needs: cluster.needs }
+      : null,
+  };
+}
+
+/** Returns the text of each configuration file, or null for one that cannot be read. */
+function configurationOf(image: StoreImage, { words }: ServerStart, files: MountedTexts): (string | null)[] {
+  if (!image.files) return [];
+  const isConfiguration = (path: string): boolean => image.files!.test(path);
+  const flagged = valuesOf(flagSettings(words), ['config', 'config_file', 'defaults_file', 'f', 'c']);
+  const named = words
+    .map((word) => word.replace(/^.*=/, ''))
+    .filter(
+      (path, at) =>
+        isConfiguration(path) || (path[0] === '/' && flagged.includes(path)) || (at === 1 && files.has(path)),
+    );
+  // A mounted folder may also hold the files of other services, so those that the command names come first.
+  const isComplete =
+    named.length > 0 && named.every((path) => files.has(path) && !/include/.test(files.get(path) ?? ''));
+  const paths = isComplete ? named : [...named, ...[...files.keys()].filter(isConfiguration)];
+  return paths.map((path) => files.get(path) ?? null);
+}
+
+/** MinIO takes its drives as operands, such as `http://minio{1...4}/data{1...2}`. The first of a range stands for all. */
+function drivesOf({ words }: ServerStart): StoreSetting[] {
+  return words
+    .filter((word, at) => /^(\/|http|\$)/.test(word) && !/^(-[SC]|--.*(dir|address|config))$/.test(words[at - 1] ?? ''))
+    .map((word) => ['@drive', word.replace(/^https?:\/\/[^/]*/, '').replace(/\{(\d+)\.{2,3}\d+\}/g, '$1')]);
+}
+
+function mayMoveData({ moves = [] }: StoreImage, { words, script }: ServerStart): boolean {
+  if (!script) return true;
+  const keys = ['cd', 'ln', 'source', 'RABBITMQ_NODENAME', ...moves.filter((key) => key.length > 1)];
+  const mention = new RegExp(`(?<![\\w/$\{])(${keys.join('|').replaceAll('_', '[_-]')})[\\s=:]|^\\s*\\. `, 'i');
+  const hasUnknownFlags = words.some(
+    (word, at) => /^\$.*(ARG|OPT|FLAG|CONF)/i.test(word) || (at === 1 && word[0] === '$'),
+  );
+  return hasUnknownFlags || script.some((command) => mention.test(command));
+}
+
+function placeOf(image: StoreImage, { Config, Mounts }: Container, settings: StoreSetting[], given: string[]): Place {
+  const fact = (...keys: string[]): string => valuesOf(settings, keys)[0] ?? '';
+  const isBitnami = fact('@image').includes('bitnami/');
+  const mounts = (Mounts ?? [])
+    .filter(({ Name }) => !/^[0-9a-f]{64}$/.test(Name ?? ''))
+    .map(({ Destination }) => Destination);
+  const other = OTHER_DEFAULTS.find(({ family, when }) => family === image.family && hasSetting(settings, when));
+  const { folders, volume } = other ?? image;
+  const defaults = isBitnami ? (image.bitnami ?? []) : folders;
+  const mounted = defaults.find((one) => mounts.some((mount) => isWithin(one, mount)));
+  const base = (given[0] ?? mounted ?? (KNOWN_MAKER.test(fact('@image')) ? defaults[0] : ''))?.replace(/\/+$/, '');
+  if (!base || given.length > 1 || !/^(\/[\w@-][\w.@-]*)+$/.test(base)) return NOWHERE;
+  if (base === POSTGRES_DATA && !mounts.some((mount) => isWithin(mount, base))) {
+    // A tag without a version is a recent one, if the file mounts the folder that those use.
+    const isRecent = mounts.some((mount) => isWithin(base, mount));
+    const folder = postgresFolder(base, /^(?:.*pg)?(\d+)/.exec(fact('@tag'))?.[1] ?? (isRecent ? '18' : undefined));
+    if (folder !== base) return { folder, mountAt: '/var/lib/postgresql' };
+  }
+  const usual = /^\/bitnami\/(?!redis|valkey|minio|rabbitmq|\w+search)\w+/.exec(base)?.[0] ?? volume;
+  const mountAt = usual && isWithin(base, usual) ? usual : base;
+  if (image.family !== 'rabbitmq' || fact('RABBITMQ_MNESIA_DIR')) return { folder: base, mountAt };
+  const name = fact('RABBITMQ_NODENAME', 'RABBITMQ_NODE_NAME', 'nodename') || 'rabbit';
+  const hostname = fact('RABBITMQ_USE_LONGNAME') === 'true' ? Config.Hostname : Config.Hostname.split('.')[0];
+  const node = name.includes('@') ? name : `${name}@${isBitnami ? 'localhost' : hostname}`;
+  return node.includes('$') ? NOWHERE : { folder: `${base}/${node}`, mountAt };
+}

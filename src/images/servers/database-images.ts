@@ -6,7 +6,7 @@
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { originOf } from '../catalogue/metadata.ts';
 import { removedMysqlFlag } from '../catalogue/old-options.ts';
-import { POSTGRES_DATA, postgresFolder } from '../catalogue/stores.ts';
+import { POSTGRES_DATA, postgresFolder } from '../catalogue/stores-postgres.ts';
 import { imageParts, secretVariable, variable } from './http-server.ts';
 import type { ServerData } from './sql-server.ts';
 import type { Dialect } from './sql-text.ts';

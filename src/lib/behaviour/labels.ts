@@ -22,7 +22,7 @@ export function validateSetting(name: string, text: string): string | null {
   if (!setting) return `is not a setting; the settings are ${Object.keys(SETTINGS).join(', ')}`;
   if (setting.parse(text) !== null) return null;
   const shown = text.length > LONGEST_QUOTE ? `${text.slice(0, LONGEST_QUOTE)}...` : text;
-  return `must be ${setting.expected}, not ${JSON.stringify(shown)}`;
+  return setting.explain?.(text) ?? `must be ${setting.expected}, not ${JSON.stringify(shown)}`;
 }
 
 /** Returns an error for the first invalid behaviour label, or null. */

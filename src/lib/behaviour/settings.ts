@@ -3,8 +3,10 @@
  * `x-swarmscope` block. See docs/images.md.
  */
 import type { Micros } from '../../protocol/events.ts';
+import { PROBLEM_IDS, type ProblemId } from '../../protocol/stack-problems.ts';
 import { parseDuration } from '../go-template/go-duration.ts';
 import { memoryBytesOrNull } from '../memory-bytes.ts';
+import { parseJson } from '../parse-json.ts';
 
 /** A service to connect to. */
 export interface Dependency {
@@ -30,14 +32,24 @@ export interface Behaviour {
   readonly unhealthy?: boolean;
   readonly unhealthy_after?: Micros;
   readonly stand_in?: boolean;
+  /** An absolute folder without a trailing slash, or `none`. */
+  readonly data?: string;
+  readonly exclusive?: boolean;
+  readonly cluster?: string;
+  /** The reason for each accepted problem. */
+  readonly accept?: Partial<Record<ProblemId, string>>;
 }
 
 export interface Setting<T = unknown> {
-  readonly kind: 'list' | 'text' | 'number' | 'duration' | 'boolean';
+  readonly kind: 'list' | 'text' | 'number' | 'duration' | 'boolean' | 'reasons';
   /** Completes the sentence "must be ...". */
   readonly expected: string;
   /** Returns null for invalid text. */
   readonly parse: (text: string) => T | null;
+  /** Returns a more exact error than `expected` gives, or null. */
+  readonly explain?: (text: string) => string | null;
+  /** Only the failure test reads it, so the container runs as it would without it. */
+  readonly isForTest?: true;
 }
 
 const MOST_ITEMS = 20;
@@ -78,6 +90,26 @@ function listOf<T>(parse: (text: string) => T | null): (text: string) => T[] | n
   };
 }
 
+function dataFolder(text: string): string | null {
+  const folder = text.replace(/\/+/g, '/').replace(/\/$/, '');
+  return text === 'none' || /^(\/(?!\.\.?(\/|$))[^/\n]+)+$/.test(folder) ? folder : null;
+}
+
+/** A label holds a mapping as JSON. */
+function mapping(text: string): object | null {
+  const value = parseJson(text);
+  return typeof value === 'object' && !Array.isArray(value) ? value : null;
+}
+
+function explainReasons(text: string): string | null {
+  for (const [id, reason] of Object.entries(mapping(text) ?? {})) {
+    if (!PROBLEM_IDS.some((known) => known === id))
+      return `has the unknown problem ${JSON.stringify(id)}; the problems are ${PROBLEM_IDS.join(', ')}`;
+    if (typeof reason !== 'string' || reason.trim() === '') return `needs a reason for "${id}", in words`;
+  }
+  return null;
+}
+
 const delay: Setting<Micros> = { kind: 'duration', expected: 'a duration such as 30s or 2m', parse: duration };
 const flag: Setting<boolean> = {
   kind: 'boolean',
@@ -108,4 +140,24 @@ export const SETTINGS: { readonly [Name in keyof Behaviour]-?: Setting<NonNullab
   unhealthy: flag,
   unhealthy_after: delay,
   stand_in: flag,
+  data: {
+    kind: 'text',
+    expected: 'an absolute folder such as /var/lib/app, or none',
+    parse: dataFolder,
+    isForTest: true,
+  },
+  exclusive: { ...flag, isForTest: true },
+  cluster: {
+    kind: 'text',
+    expected: 'a name such as orders-db',
+    parse: (text) => (/^(?!(true|false)$)\w[\w.-]*$/.test(text) ? text : null),
+    isForTest: true,
+  },
+  accept: {
+    kind: 'reasons',
+    expected: 'a mapping from problem to reason, such as {"pinned": "it has a nightly backup"}',
+    parse: (text) => (explainReasons(text) === null ? mapping(text) : null),
+    explain: explainReasons,
+    isForTest: true,
+  },
 };
