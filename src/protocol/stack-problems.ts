@@ -25,6 +25,7 @@ export const SEVERITIES = {
   'one-node': 'risk',
   'no-quorum': 'risk',
   pinned: 'risk',
+  'host-folder': 'risk',
   'no-spare-node': 'risk',
   'runs-once': 'risk',
   'no-rollback': 'risk',

@@ -5,7 +5,7 @@ import type { ButtonRequest, ButtonResult } from './buttons.ts';
 import type { ChallengeRecording, ChallengeReplay } from './challenge.ts';
 import type { EditorAnswer, EditorDocument, EditorQuestion } from './editor.ts';
 import type { EventId, Micros, TraceEvent } from './events.ts';
-import type { FailureReport, FailureTestProgress } from './failure-test.ts';
+import type { FailureReport, FailureTestOptions, FailureTestProgress } from './failure-test.ts';
 import type { Fault, FaultResult } from './faults.ts';
 import type { Fit } from './fit.ts';
 import type { Deployment, DeployRequest, ImportRequest, LeftOut, MaskedAs, SharedItem } from './import.ts';
@@ -144,7 +144,9 @@ interface Calls {
    * Runs the failure test on copies of the shown simulation. Time stands still meanwhile. The report is null if the
    * test was cancelled.
    */
-  'failure-test'(call: { maxOutage?: number }): { report: FailureReport | null };
+  'failure-test'(call: FailureTestOptions): { report: FailureReport | null };
+  /** The files that a problem's fix in the latest failure test changes, as they were tested and with the fix. */
+  'fixed-files'(call: { problem: string }): { before: Record<string, string>; after: Record<string, string> };
   /** Tries one of a lesson's checks on a copy of the shown simulation. */
   try(call: { check: object }): { verdict: Verdict };
   /** Plays a lesson's actions on a copy of the shown simulation, to see whether all these checks then hold. */

@@ -222,7 +222,11 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   'stop-at': { conditions: v.array(text) },
   events: { from: v.optional(finite), limit: v.optional(finite), object: v.optional(text) },
   'make-fit': { task: text, machine: text },
-  'failure-test': { maxOutage: v.optional(v.pipe(v.number(), v.minValue(0))) },
+  'failure-test': {
+    maxOutage: v.optional(v.pipe(v.number(), v.minValue(0))),
+    failOn: v.optional(v.picklist(['error', 'risk'])),
+  },
+  'fixed-files': { problem: text },
   try: { check: v.looseObject({}) },
   'list-files': {},
   'return-files': {

@@ -3,7 +3,7 @@
 import { retrying } from '../lib/retry.ts';
 import type { ApiMethod, ApiResponse } from '../protocol/api.ts';
 import type { Micros } from '../protocol/events.ts';
-import type { FailureReport } from '../protocol/failure-test.ts';
+import type { FailureReport, FailureTestOptions } from '../protocol/failure-test.ts';
 import { faultFromArguments } from '../protocol/fault-syntax.ts';
 import type { Fault, FaultArguments, FaultKind, FaultResult } from '../protocol/faults.ts';
 import type { Deployment, DeployOptions, ImportRequest } from '../protocol/import.ts';
@@ -78,7 +78,7 @@ export interface Scripting {
   /** Advances until the condition holds, and returns that snapshot. Otherwise it rejects with what the diagnosis finds. */
   waitFor(condition: Condition, options?: WaitOptions): Promise<Snapshot>;
   /** Fails nodes, crashes tasks and updates services on copies of this swarm, which itself does not change. */
-  failureTest(): Promise<FailureReport>;
+  failureTest(options?: FailureTestOptions): Promise<FailureReport>;
 }
 
 /** How scripts reach a session. The page also updates its own state in some of these. */
@@ -137,9 +137,9 @@ export function createScripting(port: ScriptingPort): Scripting {
     deploy: async (paths, options) => (await loadStacks()).deploy(port, paths, options),
     waitFor: async (condition, options) =>
       (await retrying(() => import('./wait-for.ts'))).waitFor(call, condition, options),
-    async failureTest(options?: unknown) {
-      checkOptions('failureTest', options, []);
-      const { report } = await call({ call: 'failure-test' });
+    async failureTest(options) {
+      checkOptions('failureTest', options, ['maxOutage', 'failOn']);
+      const { report } = await call({ call: 'failure-test', ...options });
       if (!report) throw new Error('The failure test was cancelled.');
       return maskedReport(call, report);
     },

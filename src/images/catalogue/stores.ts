@@ -59,10 +59,6 @@ export function storeOf(container: Container, readFiles: () => MountedTexts | nu
   };
 }
 
-export function dataFolderOf(Config: Container['Config']): string | null {
-  return storeOf({ Config, Mounts: [] }, () => new Map())?.folder ?? null;
-}
-
 const PATTERNS = STORE_IMAGES.map(({ image }) => new RegExp(`(^|/)(${image.source})$`));
 
 function knownStore(container: Container, readFiles: () => MountedTexts | null): Store | null {

@@ -10,6 +10,7 @@
 import { milliseconds, seconds } from '../../engine/kernel/time.ts';
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppRequest, textRequest, textResponse } from '../../engine/runtime/sockets.ts';
+import { MARKER_PREFIX } from '../../lib/behaviour/labels.ts';
 import { MYSQL_SOCKET, mysqlError } from '../../lib/clients/mysql.ts';
 import { loginLine, type SqlAnswer } from '../../lib/clients/psql.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
@@ -127,7 +128,9 @@ function open(context: ProgramContext, kind: DatabaseImage, argv: readonly strin
   if (refusal !== null) return refusal;
   const data = saved ?? newData(context, kind, isKnown);
   if (typeof data === 'string') return data;
-  const hasOthers = context.files.list(directory)?.some((name) => kind === POSTGRES || !name.startsWith('.'));
+  const hasOthers = context.files
+    .list(directory)
+    ?.some((name) => !name.startsWith(kind === POSTGRES ? MARKER_PREFIX : '.'));
   if (!saved && isKnown && hasOthers) return kind.notEmpty(directory);
   const written = writeData(context, file, data);
   if (!written.ok) return `chown: changing ownership of '${directory}': ${written.message}`;

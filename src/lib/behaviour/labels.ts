@@ -5,6 +5,8 @@ import { type Behaviour, SETTINGS, type Setting } from './settings.ts';
 type Labels = Readonly<Record<string, string>>;
 
 export const LABEL_PREFIX = 'swarmscope.';
+/** The failure test's marker files begin with this. A server must not take them for foreign data. */
+export const MARKER_PREFIX = '.swarmscope-';
 const LONGEST_QUOTE = 60;
 
 export function settingNamed(name: string): Setting | undefined {

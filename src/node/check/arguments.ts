@@ -1,14 +1,15 @@
 /** Parses the arguments of `swarmscope check`. */
 import { parseArgs } from 'node:util';
+import type { FailureTestOptions } from '../../protocol/failure-test.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
 import { REPORT_FORMATS, type ReportFormat } from '../../stacks/report/report-formats.ts';
 import { InputError } from '../library/read-stack-files.ts';
 import { readOptions } from '../serve/report-command.ts';
 
-export interface CheckOptions extends Pick<ImportRequest, 'nodes' | 'seed'> {
+export interface CheckOptions extends Pick<ImportRequest, 'nodes' | 'seed'>, FailureTestOptions {
   paths: readonly string[];
   format: ReportFormat;
-  maxOutage?: number;
+  isVerbose: boolean;
   choices: Readonly<Record<string, string>>;
 }
 
@@ -21,6 +22,8 @@ Deploys a stack on a simulated swarm, and tests whether it survives failures. No
   --nodes M+W        M managers and W workers (default 3+2)
   --seed N           the random seed; the same input and seed give the same report
   --format F         text (default), json or junit
+  --verbose          also lists the experiments that passed
+  --fail-on LEVEL    risk (default), or error, with which risks are reported and pass
   --max-outage N     the seconds for which a service may have no running task (default 120)
   --assume ID=VALUE  replaces an assumption, as in variable:TAG=1.4, bind:/srv/data=shared
                      or label:node.labels.disk=ssd=node4,node5
@@ -28,7 +31,7 @@ Deploys a stack on a simulated swarm, and tests whether it survives failures. No
 
 Variables come from the environment, then from .env beside the first file. The report does not show their values.
 A stack may have 200 services and 1000 variables, in files of up to 500 kB.
-The exit status is 0 if all experiments pass, 1 if one fails, 2 for input that cannot be read, and 3 for an
+The exit status is 0 if no problem is found, 1 for an error or a risk, 2 for input that cannot be read, and 3 for an
 error of Swarmscope itself.
 
 In a checkout: npm run -s check -- FILE... [OPTION...]`;
@@ -38,6 +41,8 @@ const OPTIONS = {
   seed: { type: 'string' },
   format: { type: 'string' },
   'max-outage': { type: 'string' },
+  'fail-on': { type: 'string' },
+  verbose: { type: 'boolean' },
   assume: { type: 'string', multiple: true },
 } as const;
 
@@ -52,7 +57,11 @@ export function readArguments(args: string[]): CheckOptions {
   if (!format) throw invalid('--format must be text, json or junit');
   const outage = values['max-outage'];
   if (outage !== undefined && !/^\d+s?$/.test(outage)) throw invalid('--max-outage must be a number of seconds');
+  const failOn = values['fail-on'] ?? 'risk';
+  if (failOn !== 'error' && failOn !== 'risk') throw invalid('--fail-on must be error or risk');
   return {
+    failOn,
+    isVerbose: values.verbose ?? false,
     ...(outage && { maxOutage: Number.parseInt(outage, 10) }),
     paths: positionals,
     format,

@@ -35,9 +35,12 @@ test('tells of each supply for pasted text once', { timeout: 60_000 }, async () 
     expect(assumptions.filter((text) => text.includes(name))).toHaveLength(1);
 });
 
-test.each([['--nodes', '3'], ['--format', 'xml'], ['--seed', 'x'], ['--fast']])('refuses %s', (...option) => {
-  expect(() => readArguments(['a.yml', ...option])).toThrow(option[0]);
-});
+test.each([['--nodes', '3'], ['--format', 'xml'], ['--seed', 'x'], ['--fail-on', 'x'], ['--fast']])(
+  'refuses %s',
+  (...option) => {
+    expect(() => readArguments(['a.yml', ...option])).toThrow(option[0]);
+  },
+);
 
 test('overrides nothing in a file that Docker refuses', async () => {
   await expect(check('services:\n  web: { image: nginx, networks: [edge] }\n')).rejects.toThrow('undefined network');
@@ -82,6 +85,15 @@ test.each(verdicts)('gives the right verdict on $id', async ({ stack, args, exit
   if (wanted) expect(text).toMatch(new RegExp(wanted));
   if (reject) expect(text).not.toMatch(new RegExp(reject));
 });
+
+test.each(verdicts)(
+  'gives $id the same verdict with five seeds',
+  { timeout: 600_000, tags: ['long'] },
+  async ({ stack, args, exit }) => {
+    for (const seed of '12345')
+      expect((await check(stack, '--nodes', '3+2', ...args, '--seed', seed)).passed, seed).toBe(exit === 0);
+  },
+);
 
 test.each(['pg-twins', 'pg-typo', 'never-up-nginx', 'ten-minutes', 'slow-start'])(
   "a lesson's goal that %s has met stays met, so that a result keeps its score",

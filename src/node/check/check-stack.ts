@@ -12,7 +12,7 @@ import type { CheckOptions } from './arguments.ts';
 
 /** Throws an `InputError` if the files cannot be read or deployed. Its message and the report hold no private value. */
 export async function checkStack(
-  { paths, format: _, maxOutage, ...settings }: CheckOptions,
+  { paths, format: _, isVerbose: __, maxOutage, failOn, ...settings }: CheckOptions,
   environment: Environment,
   onProgress?: (progress: FailureTestProgress) => void,
 ): Promise<FailureReport> {
@@ -39,7 +39,7 @@ export async function checkStack(
     });
     if (result.exit !== 0) throw new InputError(await mask(result.screen));
   }
-  const { report } = await session.call({ call: 'failure-test', maxOutage });
+  const { report } = await session.call({ call: 'failure-test', maxOutage, failOn });
   if (!report) throw new Error('The failure test was cancelled.');
   // The page shows these notes before the import. Here the report is all that the user sees.
   const repeated = notesOnAssumptions(plan.start.imported?.assumptions ?? []);

@@ -29,7 +29,7 @@ const web = 'services:\n  web:\n    image: nginx\n';
 const pinned = `${web}    deploy: { placement: { constraints: [node.hostname == node2] } }\n`;
 
 test.each([
-  [0, 'text', web, /^shop survives all \d+ failures\.\n/],
+  [0, 'text', web, /^shop: the tested parts showed no problem in \d+ failures\.\nNo request/],
   [1, 'json', pinned, /^\{\n {2}"format": 1,.*"passed": false,.*"line": 4\n.*\}\n$/s],
   [1, 'junit', pinned, /^<\?xml .*shop\.yml" line="4">\s*<failure .*<\/testsuites>\n$/s],
 ])('exits with %i, and prints only the report as %s', { timeout: 60_000 }, async (status, format, text, report) => {

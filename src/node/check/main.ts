@@ -7,14 +7,14 @@ import { runReportCommand, showStatus } from '../serve/report-command.ts';
 import { asksForJunit, readArguments, USAGE } from './arguments.ts';
 import { checkStack } from './check-stack.ts';
 
-const showProgress = ({ done, total }: FailureTestProgress): void =>
-  showStatus(`Experiment ${Math.min(done + 1, total)} of ${total}`);
+const showProgress = ({ done, total, isRemedy }: FailureTestProgress): void =>
+  showStatus(`${isRemedy ? 'Remedy' : 'Experiment'} ${Math.min(done + 1, total)} of ${total}`);
 
 async function check(args: string[]): Promise<number> {
   const options = readArguments(args);
   showStatus('Deploying');
   const report = await checkStack(options, process.env, showProgress).finally(() => showStatus(''));
-  process.stdout.write(formatReport(report, options.format));
+  process.stdout.write(formatReport(report, options.format, options.isVerbose));
   return report.passed ? 0 : 1;
 }
 

@@ -177,7 +177,7 @@ test('unknown options are refused with the known ones', async () => {
   await expect(swarm.waitFor('converged', wrong)).rejects.toThrow('the options are within');
   await expect(swarm.deploy('a.yml', wrong)).rejects.toThrow('the options are name, env, choices');
   await expect(swarm.importSwarm(wrong)).rejects.toThrow('the options are text, files');
-  await expect(Reflect.apply(swarm.failureTest, null, [wrong])).rejects.toThrow('there are no options');
+  await expect(Reflect.apply(swarm.failureTest, null, [wrong])).rejects.toThrow('the options are maxOutage, failOn');
 });
 
 test('files takes any path', async () => {

@@ -21,5 +21,7 @@ export interface WorldCheckpoint {
   readonly start?: Start;
 }
 
+export const formWorld = (start: Start): World => Cluster.create(start, imageLibrary);
+
 export const restoreWorld = (checkpoint: WorldCheckpoint): World =>
   Cluster.restore(checkpoint as Checkpoint, imageLibrary);

@@ -1,89 +1,140 @@
 /** Writes a file wherever a task keeps data, and later looks for it in the task that has taken its place. */
-import { dataFolderOf } from '../../images/catalogue/stores.ts';
+import { behaviourOf, MARKER_PREFIX } from '../../lib/behaviour/labels.ts';
 import type { ContainerInspect, MountPoint } from '../../lib/engine-api.ts';
-import type { Snapshot } from '../../protocol/snapshot.ts';
+import { isWithin } from '../../protocol/host-files.ts';
 import type { Trial } from '../../sandbox/copy/trial.ts';
-import { type LiveTask, standingsOf } from './standing.ts';
+import { readStore } from './read-store.ts';
+import { type LiveTask, placeOf, standingsOf } from './standing.ts';
+import { inspect, storeIn } from './subjects.ts';
 
 export interface Marker {
   serviceId: string;
   /** The slot, or the node of a global task. */
   place: string;
   node: string;
-  kind: 'named' | 'anonymous' | 'bind';
+  /** `container`: the data lies outside every mount. */
+  kind: 'named' | 'anonymous' | 'bind' | 'container';
   /** The volume's name, or the path on the host. */
   source: string;
   /** The folder in the container. */
   target: string;
   /** It holds the data of a server that must not share it. */
   isExclusive: boolean;
+  /** All nodes see the same files there. */
+  isShared: boolean;
+  /** The data folder of a known server, if that is in it. */
+  folder?: string;
 }
 
 export interface LostMarker extends Marker {
   /** The node of the task that lacks it. */
   to: string;
+  /** Present if the mount still has the data, and the server looks elsewhere. */
+  newFolder?: string;
 }
 
 /** These belong to the host, not to the application. */
 const SYSTEM_PATH =
   /^\/($|(dev|etc|proc|sys|run|boot|lib|bin|sbin|usr(?!\/(local|share|src))|var\/(run|log|lib\/docker))(\/|$))/;
 
-const placeOf = ({ task, machine }: LiveTask): string => (task.slot > 0 ? String(task.slot) : machine);
-const fileOf = ({ serviceId, place }: Marker): string => `.swarmscope-${serviceId}-${place}`;
+/** A program can do without what it finds in these folders of its container. */
+const DISPOSABLE = /(^|[/._-])(logs?|cache|te?mp|run)(\/|$)/;
+/** A host folder that is mounted there is read, and not written. */
+const SETTINGS =
+  /^\/(usr\/local\/)?etc\/|\/(docker-entrypoint[^/]*|conf(\.d)?|ssl|scripts|nginx\/html|provisioning|dashboards)(\/|$)/;
+
+const fileOf = ({ serviceId, place }: Marker): string => `${MARKER_PREFIX}${serviceId}-${place}`;
 
 /** `isGiven` tells a host folder that came with the stack's files, which holds configuration or code. */
 export function writeMarkers(trial: Trial, knowsStores: boolean, isGiven: (path: string) => boolean): Marker[] {
-  const snapshot = trial.world.snapshot();
-  const markers: Marker[] = [];
-  for (const { service, live } of standingsOf(snapshot).values())
-    for (const one of live) {
-      const { machine, container } = one;
-      const details = trial.get<ContainerInspect>(machine, `/containers/${container.id}/json`);
-      const [mounts, data] = [details?.Mounts ?? [], dataMountOf(details)];
-      const candidates = mounts.flatMap((mount) => {
-        const kind = kindOf(mount, machine, snapshot);
-        return kind && !(kind === 'bind' && isGiven(mount.Source)) ? { mount, kind } : [];
-      });
-      const declared = candidates.filter(({ kind }) => kind !== 'anonymous').map(({ mount }) => mount.Destination);
-      for (const { mount, kind } of candidates) {
-        // The image's own volumes hold nothing that the author wants to keep, if they lie outside those that the file names.
-        const isMeant = declared.some((folder) => `${mount.Destination}/`.startsWith(folder.replace(/\/?$/, '/')));
-        const isExclusive = knowsStores && mount === data?.mount;
-        if (declared.length > 0 && !isMeant && !isExclusive) continue;
-        const [source, target] = [mount.Name ?? mount.Source, mount.Destination];
-        const marker = { serviceId: service.id, place: placeOf(one), node: machine, kind, source, target, isExclusive };
-        const body = { entries: [{ path: fileOf(marker), text: '', mode: 0o644 }] };
-        trial.write(machine, 'PUT', `/containers/${container.id}/archive`, { path: target }, body);
-        markers.push(marker);
-      }
-    }
-  return markers;
+  const tasks = [...standingsOf(trial.world.snapshot()).values()].flatMap(({ live }) => live);
+  return tasks.flatMap((task) =>
+    markersOf(trial, task, knowsStores, isGiven).map((marker) => {
+      const file = { path: fileOf(marker), text: '', mode: 0o644 };
+      const folder = marker.target.slice(1);
+      // A simulated image lacks most folders of the real one.
+      const [path, entries] =
+        marker.kind === 'container'
+          ? [
+              '/',
+              [
+                { path: folder, text: null, mode: 0o755 },
+                { ...file, path: `${folder}/${file.path}` },
+              ],
+            ]
+          : [marker.target, [file]];
+      trial.write(task.machine, 'PUT', `/containers/${task.container.id}/archive`, { path }, { entries });
+      return marker;
+    }),
+  );
 }
 
-/** Returns the data folder of a known server, with the innermost mount that holds it. */
-export function dataMountOf(details: ContainerInspect | null): { folder: string; mount: MountPoint } | null {
-  const folder = details && dataFolderOf(details.Config);
-  if (!folder) return null;
-  const holders = (details.Mounts ?? []).filter(({ Destination }) => `${folder}/`.startsWith(`${Destination}/`));
-  const [mount] = holders.sort((a, b) => b.Destination.length - a.Destination.length);
-  return mount ? { folder, mount } : null;
+function markersOf(trial: Trial, task: LiveTask, knowsStores: boolean, isGiven: (path: string) => boolean): Marker[] {
+  const details = inspect(trial, task);
+  if (!details || (knowsStores && behaviourOf(details.Config.Labels ?? {}).data === 'none')) return [];
+  const { machine: node } = task;
+  const volumes = trial.world.snapshot().machines.find(({ name }) => name === node)?.volumes ?? [];
+  const sharedPaths = trial.world.start.provisions?.sharedPaths ?? [];
+  const store = knowsStores ? readStore(trial, node, details) : null;
+  const [folder, mounts] = [store?.folder, details.Mounts ?? []];
+  const home = folder ? mountOf(folder, details) : undefined;
+  // With a mount below the data folder, the author has chosen what to keep.
+  const mustLast =
+    folder && !store?.isCache && !mounts.some((one) => one !== home && isWithin(one.Destination, folder));
+  const common = { serviceId: task.task.serviceId!, place: placeOf(task), node };
+  const candidates = mounts.flatMap((mount): Marker | [] => {
+    const { Type, Name, Source, Destination: target, RW } = mount;
+    const volume = volumes.find(({ name }) => name === Name);
+    const isHome = mount === home;
+    if (!RW || (Type !== 'bind' && (!volume || volume.mounts === 'tmpfs'))) return [];
+    if (!volume && !isHome && (SYSTEM_PATH.test(Source) || isGiven(Source))) return [];
+    if (volume?.anonymous && (store ? !(isHome && mustLast) : volume.empty)) return [];
+    if (knowsStores && !isHome && (DISPOSABLE.test(target) || (!volume && SETTINGS.test(target)))) return [];
+    return {
+      ...common,
+      kind: !volume ? 'bind' : volume.anonymous ? 'anonymous' : 'named',
+      source: Name ?? Source,
+      target,
+      isExclusive: isHome && store!.isExclusive,
+      isShared: volume ? volume.shared === true : sharedPaths.some((path) => isWithin(Source, path)),
+      ...(isHome && { folder: folder! }),
+    };
+  });
+  if (mustLast && !home) {
+    const target = store?.mountAt ?? folder;
+    candidates.push({ ...common, kind: 'container', source: '', target, isExclusive: false, isShared: false, folder });
+  }
+  const declared = candidates.filter(({ kind }) => kind !== 'anonymous');
+  // The image's own volumes hold nothing that the author wants to keep, if they lie outside those that the file names.
+  return candidates.filter(
+    (one) => declared.length === 0 || one.folder || declared.some(({ target }) => isWithin(one.target, target)),
+  );
 }
 
-function kindOf({ Type, Name, Source, RW }: MountPoint, node: string, { machines }: Snapshot): Marker['kind'] | null {
-  if (!RW) return null;
-  if (Type === 'bind') return SYSTEM_PATH.test(Source) ? null : 'bind';
-  const volume = machines.find(({ name }) => name === node)?.volumes?.find(({ name }) => name === Name);
-  if (!volume || volume.mounts === 'tmpfs') return null;
-  if (!volume.anonymous) return 'named';
-  return volume.empty ? null : 'anonymous';
+/** Returns the innermost mount that holds a folder. */
+export function mountOf(folder: string, { Mounts }: ContainerInspect): MountPoint | undefined {
+  const holders = (Mounts ?? []).filter(({ Destination }) => isWithin(folder, Destination));
+  return holders.sort((a, b) => b.Destination.length - a.Destination.length)[0];
 }
 
-/** Returns the markers that the task in their place cannot see. A place without a task has none. */
-export function missingMarkers(trial: Trial, markers: readonly Marker[]): LostMarker[] {
+/**
+ * Returns the markers that the task in their place cannot see. A place without a task has none. `fellowsOf` gives the
+ * services of a replicated store, any of whose tasks may have taken the data over.
+ */
+export function missingMarkers(
+  trial: Trial,
+  markers: readonly Marker[],
+  fellowsOf: (serviceId: string) => readonly string[] | undefined = () => undefined,
+): LostMarker[] {
   const standings = standingsOf(trial.world.snapshot());
   return markers.flatMap((marker) => {
     const now = standings.get(marker.serviceId)?.live.find((one) => placeOf(one) === marker.place);
-    return !now || seesMarker(trial, now.machine, now.container.id, marker) ? [] : { ...marker, to: now.machine };
+    if (!now) return [];
+    const fellows = fellowsOf(marker.serviceId)?.flatMap((id) => standings.get(id)?.live ?? []) ?? [];
+    const heir = [now, ...fellows].find(({ machine, container }) => seesMarker(trial, machine, container.id, marker));
+    const newFolder = heir === now && marker.folder && storeIn(trial, now)?.folder;
+    if (newFolder && newFolder !== marker.folder) return { ...marker, to: now.machine, newFolder };
+    return heir ? [] : { ...marker, to: now.machine };
   });
 }
 

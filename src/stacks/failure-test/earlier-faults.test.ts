@@ -26,7 +26,7 @@ const failuresIn = ({ experiments }: FailureReport) => experiments.flatMap(({ fa
 
 test('names a paused container', LONG, async () => {
   const report = await reportAfter('docker pause $(docker ps -q)');
-  expect(report.headline).toBe('A first swarm has a problem before any experiment.');
+  expect(report.lead).toMatch(/^Before any failure/);
   expect(failuresIn(report)).toMatchObject([{ finding: 'task-paused', remedy: expect.stringContaining('unpause') }]);
 });
 
@@ -42,7 +42,7 @@ test('finds a port that only one node blocks', LONG, async () => {
 
 test('gives the remedy for a firewall that drops requests', LONG, async () => {
   const report = await reportAfter({ kind: 'port-close', machine: 'node4', port: 4789, protocol: 'udp' });
-  expect(report.headline).toMatch(/has a problem before any experiment/);
+  expect(report.lead).toMatch(/^Before any failure/);
   expect(failuresIn(report)[0]!.remedy).toContain('4789');
 });
 
@@ -54,13 +54,13 @@ test('does not blame an update for the requests that a cut link loses', LONG, as
 
 test('does not blame an experiment for a slow crash loop', LONG, async () => {
   const report = await reportAfter('docker service rm db', 60, 'voting-app', 'node1');
-  expect(report.headline).toMatch(/has a problem before any experiment/);
+  expect(report.lead).toMatch(/^Before any failure/);
   expect(failuresIn(report)).toContainEqual(expect.objectContaining({ finding: 'crash-loop' }));
 });
 
 test('counts a blocked published port as a problem before any experiment', LONG, async () => {
   const report = await reportAfter({ kind: 'port-close', machine: 'node2', port: 80, protocol: 'tcp' });
-  expect(report.headline).toMatch(/has a problem before any experiment/);
+  expect(report.lead).toMatch(/^Before any failure/);
 });
 
 test('does not call an update with a long delay stuck', LONG, async () => {

@@ -30,7 +30,7 @@ const WAYS = [
     is: 'data-lost',
     about: 'a local volume',
     fragile: `${stack('db', 'image: redis:7', 'volumes: ["data:/data"]')}volumes:\n  data:\n`,
-    remedy: /NFS/,
+    remedy: /^Pin/,
     line: 4,
     cured: stack('db', 'image: redis:7', 'volumes: ["data:/data"]') + NFS,
   },
@@ -38,15 +38,15 @@ const WAYS = [
     is: 'data-lost',
     about: "a volume above the image's own",
     fragile: postgres('/var/lib/postgresql'),
-    remedy: /at \/var\/lib\/postgresql\/data/,
-    line: 3,
+    remedy: /^Mount a named volume/,
+    line: 5,
     cured: postgres('/var/lib/postgresql/data'),
   },
   {
     is: 'data-lost',
     about: 'a host folder under /usr/local',
     fragile: stack('db', 'image: redis:7', 'volumes: ["/usr/local/redis:/data"]'),
-    remedy: /NFS/,
+    remedy: /^Pin/,
     line: 4,
     cured: stack('db', 'image: redis:7', 'volumes: ["data:/data"]') + NFS,
   },
@@ -56,7 +56,7 @@ const WAYS = [
     fragile: stack('web', 'image: nginx:1.26', 'ports: ["80:8080"]'),
     remedy: /target port/,
     line: 4,
-    cured: stack('web', 'image: nginx:1.26', 'ports: ["80:80", "443:443"]'),
+    cured: stack('web', 'image: nginx:1.26', 'ports: ["80:80", "443:443"]', 'deploy: { replicas: 2 }'),
   },
   {
     is: 'requests-lost',
@@ -75,10 +75,21 @@ describe('the failure test', () => {
     );
     expect(failed).toEqual([]);
     expect(new Set(report.experiments.map(({ kind }) => kind))).toEqual(
-      new Set(['start', 'leader', 'node', 'drain', 'crash', 'update']),
+      new Set([
+        'start',
+        'leader',
+        'node',
+        'drain',
+        'crash',
+        'update',
+        'second-crash',
+        'broken-release',
+        'restart',
+        'placement',
+      ]),
     );
     expect(report.experiments.at(-1).requests.sent).toBeGreaterThan(0);
-    expect(report.assumptions).toContainEqual(expect.stringMatching(/^No data was checked/));
+    expect(report.coverage).toEqual([{ name: 'web', tasks: true, requests: true, data: null }]);
     expect(report.caveat).toMatch(/images did not run/);
     expect(swarm.time.now()).toBeCloseTo(report.at / 1e6);
   });
@@ -116,7 +127,7 @@ configs:
     const crash = (await run('dnsrr')).failed.find(({ kind }) => kind === 'crash');
     expect(crash.failures).toMatchObject([{ is: 'requests-failing', remedy: expect.stringMatching(/vip/) }]);
     expect(crash.failures[0].cause).toMatch(/^door still calls [\d.]+, which no task has/);
-    expect((await run('vip')).failed).toEqual([]);
+    expect((await run('vip')).report.problems).toMatchObject([{ id: 'no-rollback' }]);
   });
 
   test.each([0, 2])('fails the tasks that die with the only manager, beside %i workers', SLOW, async (workers) => {
@@ -147,9 +158,7 @@ configs: { door: { file: door.conf }, back: { file: back.conf } }
     const { report } = await testStack(postgres('/var/lib/postgresql/data').replace('POSTGRES_PASSWORD', 'TYPO'), {
       asWritten: true,
     });
-    expect(report.assumptions).toContainEqual(
-      expect.stringMatching(/^No data was checked, because no running service/),
-    );
+    expect(report.coverage).toEqual([{ name: 'db', tasks: false, requests: false, data: false }]);
   });
 
   test('refuses a stack in which nothing runs', SLOW, async () => {

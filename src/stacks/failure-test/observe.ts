@@ -1,25 +1,24 @@
-/** Runs a copy until it has recovered, or until it is clear that it will not. */
+/** Watches a copy until it has recovered, or until it is clear that it will not. */
 
 import { TRAITS } from '../../diagnosis/findings/finding-traits.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Finding } from '../../protocol/finding.ts';
-import type { LoadView } from '../../protocol/network-view.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import type { Plan } from './plan.ts';
-import { REQUEST_TIMEOUT_MS } from './routes.ts';
+import { REQUEST_TIMEOUT_MS, type Route } from './routes.ts';
 import { type Standing, standingsOf } from './standing.ts';
-import type { Writers } from './writers.ts';
+import { type Traffic, trafficMeter } from './traffic.ts';
 
 export interface Observation {
   snapshot: Snapshot;
   /** The services that did not return to their desired count, or whose update did not finish. */
   short: Standing[];
-  /** The load generators whose requests still fail. */
-  failing: LoadView[];
-  loads: LoadView[];
-  /** For how long each service had no running task, by its id. */
+  /** The routes whose requests still fail. */
+  failing: Route[];
+  traffic: Traffic[];
+  /** The longest time for which each service had no running task, by its id. */
   stopped: ReadonlyMap<string, Micros>;
   /** When the last service was back. */
   recoveredAt: Micros;
@@ -27,16 +26,15 @@ export interface Observation {
 
 export interface Watch {
   plan: Plan;
-  /** The ids of the services that are judged. Null: all. */
-  services: ReadonlySet<string> | null;
-  loads: readonly number[];
+  judges(serviceId: string): boolean;
+  /** By the id of the load generator. */
+  loads: ReadonlyMap<number, Route>;
   /** The cluster before the fault. */
   earlier: Snapshot;
   isLenient: boolean;
-  writers?: Writers;
 }
 
-const STEP = SECOND / 2;
+export const STEP = SECOND / 2;
 /** All is well once it has been so for this long. That covers the requests that are still waiting for their timeout. */
 const QUIET = REQUEST_TIMEOUT_MS * 1000 + SECOND;
 /** At first, tasks have to stay up for longer, because many programs end a few seconds after their start. */
@@ -49,51 +47,65 @@ const DIAGNOSE_EVERY = 5 * SECOND;
 /** A shortage without an explanation is final once no service has gained a task for this long. */
 export const TASK_PATIENCE = 900 * SECOND;
 
-export async function observe(trial: Trial, watch: Watch): Promise<Observation> {
+/** Call the result after every `STEP`. It returns null until the experiment is over. */
+export function observer(trial: Trial, watch: Watch): (current: Snapshot) => Observation | null {
+  const { plan, isLenient } = watch;
   const { world } = trial;
   const began = world.now;
   let snapshot = watch.earlier;
   const before = new Set(snapshot.tasks.map(({ id }) => id));
-  const quiet = watch.plan.isBaseline ? QUIET_AT_START : QUIET;
+  const quiet = plan.isBaseline ? QUIET_AT_START : QUIET;
+  const steps = plan.followUp?.(trial);
+  const measure = trafficMeter(watch.loads, !isLenient);
   /** A task in a slot that has had none so far is progress. A crash loop is not. */
   const filled = new Set<string>();
-  const stopped = new Map<string, Micros>();
-  let [recoveredAt, unsettledAt, progressAt, diagnosedAt] = [began, began, began, began];
-  for (;;) {
-    await trial.advance(STEP);
-    snapshot = withLastKnown(world.snapshot(), snapshot);
-    watch.writers?.note(snapshot);
+  const [stopped, servedAt] = [new Map<string, Micros>(), new Map<string, Micros>()];
+  let [recoveredAt, unsettledAt, progressAt, diagnosedAt, openAt] = [began, began, began, began, began];
+  return (current) => {
+    snapshot = withLastKnown(current, snapshot);
     const { now } = snapshot;
-    const standings = [...standingsOf(snapshot, watch.isLenient).values()].filter(
-      ({ service }) => watch.services?.has(service.id) ?? true,
-    );
-    const short = standings.filter((standing) => isShort(standing, watch, before, snapshot));
-    const loads = (snapshot.network?.loads ?? []).filter(({ id }) => watch.loads.includes(id));
+    const isActing = steps?.next().done === false;
+    const standings = [...standingsOf(snapshot, isLenient).values()].filter(({ service }) => watch.judges(service.id));
+    const short = standings.filter((standing) => isShort(standing, watch, snapshot));
+    const traffic = measure(snapshot);
     // A proxy that has lost one of many backends fails only now and then.
-    const failing = loads.filter(({ failedBetween }) => failedBetween && now - failedBetween.to < quiet + QUIET / 2);
+    const failing = traffic.flatMap(({ route, lostAt }) =>
+      now - Math.max(...lostAt) < quiet + QUIET / 2 ? route : [],
+    );
     for (const { service, live } of standings)
       for (const { task, machine } of live) {
         const slot = `${service.id} ${task.slot || machine}`;
         if (!before.has(task.id) && !filled.has(slot)) progressAt = now;
         if (!before.has(task.id)) filled.add(slot);
+        servedAt.set(service.id, now);
       }
-    for (const { service, live } of short)
-      if (live.length === 0) stopped.set(service.id, (stopped.get(service.id) ?? 0) + STEP);
+    for (const {
+      service: { id },
+      live,
+    } of short)
+      if (live.length === 0) stopped.set(id, Math.max(stopped.get(id) ?? 0, now - (servedAt.get(id) ?? began)));
     if (short.length > 0) recoveredAt = now + STEP;
-    if (short.length > 0 || watch.plan.hasTakenEffect?.(snapshot) === false) unsettledAt = now;
-    const observation = { snapshot, short, failing, loads, stopped, recoveredAt };
+    if (short.length > 0 || isActing || plan.hasTakenEffect?.(snapshot) === false) unsettledAt = now;
+    const observation = { snapshot, short, failing, traffic, stopped, recoveredAt };
     if (now - unsettledAt >= (failing.length > 0 ? REQUEST_PATIENCE : quiet)) {
       // The tasks of a slow crash loop outlive the quiet time.
-      if (!watch.plan.isBaseline || !isLooping(standings, diagnose(world, world.snapshot()).findings))
-        return observation;
+      if (!plan.isBaseline || !isLooping(standings, diagnose(world, current).findings)) return observation;
       unsettledAt += DIAGNOSE_EVERY;
     }
     if (now - progressAt >= TASK_PATIENCE) return observation;
-    if (short.length === 0 || now - began < STUCK_FOR || now - diagnosedAt < DIAGNOSE_EVERY) continue;
+    if (plan.isFinal) {
+      if (!plan.isFinal(snapshot) || !short.some(({ service }) => service.id === plan.serviceId)) openAt = now;
+      return now - openAt >= QUIET ? observation : null;
+    }
+    if (short.length === 0 || now - began < STUCK_FOR || now - diagnosedAt < DIAGNOSE_EVERY) return null;
     diagnosedAt = now;
-    const { findings } = diagnose(world, world.snapshot());
-    if (short.every(({ service }) => isStuck(service.id, findings, now))) return observation;
-  }
+    // After a restart of everything, the diagnosis still remembers the time without managers.
+    if (plan.kind === 'restart' && !plan.hasTakenEffect?.(snapshot)) return null;
+    // A program that failed for want of another service gets the time to try again.
+    if (!isLenient && now - progressAt < STUCK_FOR) return null;
+    const { findings } = diagnose(world, current);
+    return short.every(({ service }) => isStuck(service.id, findings, now)) ? observation : null;
+  };
 }
 
 /** While no manager runs, a snapshot has no services and tasks, although the containers on the workers go on. */
@@ -101,11 +113,13 @@ function withLastKnown(snapshot: Snapshot, { services, tasks }: Snapshot): Snaps
   return snapshot.services.length > 0 ? snapshot : { ...snapshot, services, tasks };
 }
 
-function isShort(standing: Standing, { plan }: Watch, before: ReadonlySet<string>, snapshot: Snapshot): boolean {
+function isShort(standing: Standing, { plan, earlier, isLenient }: Watch, snapshot: Snapshot): boolean {
   const { service, live, wanted } = standing;
-  if (plan.isUpdate && plan.serviceId === service.id)
-    return live.filter(({ task }) => !before.has(task.id)).length < wanted;
+  if (plan.isShort && plan.serviceId === service.id) return plan.isShort(standing);
   if (service.mode !== 'global') return live.length < wanted;
+  // Its desired count leaves out the nodes on which it is not restarted.
+  const leftBefore = earlier.services.find(({ id }) => id === service.id)?.left ?? 0;
+  if (!isLenient && !plan.isBaseline && !plan.lostNodes && (service.left ?? 0) > leftBefore) return true;
   // A global service wants no task on a node that is gone, but it has to run somewhere.
   const isGone = (name: string | null): boolean => snapshot.machines.some((one) => one.name === name && !one.power);
   const lost = snapshot.tasks.filter(

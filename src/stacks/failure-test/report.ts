@@ -1,76 +1,101 @@
 /** Puts the results of a failure test, and what they rest on, into words. */
 import { plural, t } from '@lingui/core/macro';
+import { sentences } from '../../diagnosis/words/findings/words.ts';
 import { duration, listOf } from '../../diagnosis/words/wording.ts';
-import type { Experiment, FailureReport } from '../../protocol/failure-test.ts';
-import type { Assumption, AssumptionKind } from '../../protocol/import.ts';
-import type { Snapshot } from '../../protocol/snapshot.ts';
+import type { Coverage, Experiment, FailureReport } from '../../protocol/failure-test.ts';
+import type { AssumptionKind } from '../../protocol/import.ts';
 import { describeAssumption } from '../report/assumption-words.ts';
 import { describeSource } from '../report/inferred-calls.ts';
-import type { Marker } from './data-markers.ts';
+import type { Baseline } from './baseline.ts';
 import { ASSUMED_STARTUP_SECONDS, startsAtOnce } from './experiments/update.ts';
-import type { Plan } from './plan.ts';
-import { type Route, routeText } from './routes.ts';
-import { standingsOf } from './standing.ts';
+import { COPIES } from './rounds.ts';
+import { isReached, MOST_ROUTES, routeText } from './routes.ts';
+import { startsFirst } from './subjects.ts';
 
-export interface Basis {
-  /** The cluster before the experiments. */
-  snapshot: Snapshot;
-  supplied: readonly Assumption[];
-  routes: readonly Route[];
-  markers: readonly Marker[];
-  nameOf(service: string): string;
-}
-
-type Figures = Pick<Experiment, 'recoverySeconds' | 'interruptionSeconds' | 'requests'>;
-
-export function summaryOf(
-  { recoverySeconds, interruptionSeconds, requests }: Figures,
-  hasLeader: boolean,
-  { isUpdate }: Plan,
-  untested: readonly string[],
-): string {
-  const unfinished = isUpdate ? t`not finished` : t`does not recover`;
+export function summaryOf(experiment: Omit<Experiment, 'summary'>): string {
+  const { kind, passed, recoverySeconds, interruptionSeconds, requests, isLeaderless, untested = [] } = experiment;
+  const unfinished = passed ? t`enough members are left` : kind === 'update' ? t`not finished` : t`does not recover`;
+  const unharmed = kind === 'broken-release' ? t`keeps running` : t`no task to replace`;
   const [back, span] = [duration(recoverySeconds ?? 0), duration(interruptionSeconds)];
   const { sent, lost } = requests;
   const services = listOf(untested);
   return [
-    recoverySeconds === null ? unfinished : recoverySeconds > 0 ? t`back in ${back}` : t`no task to replace`,
+    recoverySeconds === null ? unfinished : recoverySeconds > 0 ? t`back in ${back}` : unharmed,
     lost > 0 && plural(lost, { one: `# request lost`, other: `# requests lost in ${span}` }),
     lost === 0 && sent > 0 && t`no request lost`,
     lost === 0 && sent > 0 && services && t`but none tested the outage of ${services}`,
-    !hasLeader && t`no leader is left`,
+    isLeaderless && t`no leader is left`,
   ]
     .filter(Boolean)
     .join(', ');
 }
 
-export function verdictOf(name: string, experiments: readonly Experiment[]): Pick<FailureReport, 'headline' | 'lead'> {
-  const tried = experiments.filter(({ kind }) => kind !== 'start');
-  const [total, passed] = [tried.length, tried.filter((one) => one.passed).length];
-  const weight = ({ kind, failures: [first] }: Experiment): number =>
-    !first ? 0 : kind === 'start' ? 1000 : first.is === 'tasks-missing' ? 10 + first.callers.length : 1;
-  const worst = experiments.reduce((a, b) => (weight(b) > weight(a) ? b : a));
-  const [title, symptom] = [worst.title, worst.failures[0]?.symptom];
-  const node = tried.find(({ isLeaderless }) => isLeaderless)?.subject;
-  if (symptom === undefined)
+export function coverageOf({ snapshot, subjects, services, routes, markers, places }: Baseline): Coverage[] {
+  const all = snapshot.services.map(({ id, name, mounts }) => {
+    const { store, behaviour } = subjects.get(id) ?? {};
+    const tasks = services.some((one) => one.id === id);
+    const mayKeep = behaviour?.data !== 'none' && (store ? !store.isCache : !tasks && mounts !== undefined);
+    const data = markers.some(({ serviceId }) => serviceId === id) || (mayKeep ? false : null);
+    return { name: places.nameOf(name), tasks, requests: tasks && isReached(id, routes), data };
+  });
+  return all.sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+export function verdictOf(
+  name: string,
+  {
+    problems,
+    experiments,
+    coverage,
+    acceptances,
+  }: Pick<FailureReport, 'problems' | 'experiments' | 'coverage' | 'acceptances'>,
+): Pick<FailureReport, 'headline' | 'lead'> {
+  const [worst] = problems;
+  if (worst) {
+    const errorCount = problems.filter(({ severity }) => severity === 'error').length;
+    const errors = plural(errorCount, { 0: 'no error', one: '# error', other: '# errors' });
+    const risks = plural(problems.length - errorCount, { 0: 'no risk', one: '# risk', other: '# risks' });
+    const { symptom, experiment } = worst.cases[0]!;
+    const { title, kind } = experiments.find(({ id }) => id === experiment)!;
     return {
-      headline: t`${name} survives all ${total} failures.`,
-      lead: node ? t`Without ${node}, no leader is left. The tasks keep running, but none would be replaced.` : '',
+      headline: t`The test of ${name} found ${errors} and ${risks}.`,
+      lead: kind === 'start' ? t`Before any failure: ${symptom}` : t`Result of the experiment "${title}": ${symptom}`,
     };
-  if (worst.kind === 'start') return { headline: t`${name} has a problem before any experiment.`, lead: symptom };
+  }
+  const total = experiments.length - 1;
+  const node = experiments.find(({ isLeaderless }) => isLeaderless)?.subject;
+  const lacking = (holds: (one: Coverage) => boolean): string => listOf(coverage.filter(holds).map((one) => one.name));
+  const idle = lacking(({ tasks }) => !tasks);
+  const unreached = lacking(({ tasks, requests }) => tasks && !requests);
+  const unmarked = lacking(({ tasks, data }) => tasks && data === false);
+  const gaps = sentences(
+    idle && t`Not tested at all: ${idle}.`,
+    unreached && t`No request reached ${unreached}.`,
+    unmarked && t`The data of ${unmarked} was not tested.`,
+  );
+  const claim = acceptances.some(({ applies }) => applies)
+    ? t`${name}: the tested parts showed only accepted problems in ${total} failures.`
+    : gaps
+      ? t`${name}: the tested parts showed no problem in ${total} failures.`
+      : t`${name} survives all ${total} failures.`;
   return {
-    headline: t`${name} survives ${passed} of ${total} failures.`,
-    lead: t`Result of the experiment "${title}": ${symptom}`,
+    headline: claim,
+    lead: sentences(
+      node && t`Without ${node}, no leader is left. The tasks keep running, but none would be replaced.`,
+      gaps,
+    ),
   };
 }
 
-export function basisOf({
-  snapshot,
-  supplied,
-  routes,
-  markers,
-  nameOf,
-}: Basis): Pick<FailureReport, 'assumptions' | 'assumed' | 'caveat'> {
+export function basisOf(baseline: Baseline): Pick<FailureReport, 'assumptions' | 'assumed' | 'caveat'> {
+  const {
+    snapshot,
+    probed: routes,
+    start,
+    places: { nameOf },
+    services: sound,
+  } = baseline;
+  const supplied = start.imported?.assumptions ?? [];
   const { nodes, services, inferredCalls = [] } = snapshot;
   const managers = nodes.filter(({ role }) => role === 'manager').length;
   const [managerCount, workerCount] = [
@@ -83,14 +108,18 @@ export function basisOf({
   const [addresses, silent] = [answering, routes.filter(({ status }) => status === null)].map((some) =>
     listOf(some.map(routeText)),
   );
-  const standings = [...standingsOf(snapshot).values()];
-  const unreached = listOf(
-    standings
-      .filter(({ service }) => !answering.some(({ reaches }) => reaches.has(service.id)))
-      .map(({ service }) => nameOf(service.name)),
+  const slow = listOf(sound.filter(startsAtOnce).map(({ name }) => name));
+  const caches = listOf(
+    sound.flatMap(({ id, name, store }) =>
+      store?.isCache && !baseline.markers.some((one) => one.serviceId === id) ? name : [],
+    ),
   );
-  const withData = listOf([...new Set(markers.map(({ serviceId }) => named(serviceId)))]);
-  const slow = listOf(standings.filter(startsAtOnce).map(({ service }) => nameOf(service.name)));
+  const sharers = listOf(
+    sound
+      .filter((one) => !one.store?.folder && (one.live.length > 1 || startsFirst(one)))
+      .flatMap(({ id, name }) => (baseline.markers.some(({ serviceId }) => serviceId === id) ? name : [])),
+  );
+  const copies = listOf(sound.flatMap(({ name, store, cluster }) => (store?.isCopy && !cluster ? name : [])));
   const startup = duration(ASSUMED_STARTUP_SECONDS);
   const assumptions = [
     t`The swarm has ${managerCount} and ${workerCount}.`,
@@ -98,10 +127,16 @@ export function basisOf({
       ? t`Clients send requests to ${addresses}, through a load balancer that avoids a failed node at once.`
       : t`No published port answers, so no requests were sent.`,
     silent && t`${silent} did not answer before the test, and got no requests.`,
-    addresses && unreached && t`No client request reaches ${unreached}, so no requests were checked there.`,
-    withData
-      ? t`Data was checked only in the writable mounts of ${withData}. Data outside a mount ends with its task.`
-      : t`No data was checked, because no running service has a writable mount for it. Data outside a mount ends with its task.`,
+    baseline.routes.length > MOST_ROUTES && t`One experiment sends requests to at most ${MOST_ROUTES} addresses.`,
+    sound.length > COPIES && t`Services that do not depend on each other crash and are updated side by side.`,
+    ...[...new Set(sound.flatMap(({ cluster }) => cluster ?? []))].map(({ serviceIds, size, needed }) => {
+      const names = listOf(serviceIds.map(named));
+      return t`The ${size} tasks of ${names} are configured as a cluster, which works with ${needed} of them.`;
+    }),
+    sharers &&
+      t`Tasks of ${sharers} may use the same files at once. If they must not, name their folder as \`data\` in \`x-swarmscope\`.`,
+    copies && t`Taken for a copy that a primary fills again: ${copies}.`,
+    caches && t`Taken for a cache, whose data need not last: ${caches}.`,
     slow &&
       t`After an update, the programs of ${slow} need ${startup} to listen, and their images bring no health check.`,
     ...calls.map((call) => {

@@ -1,9 +1,10 @@
 /** Finds the requests with which clients reach a cluster's services, by trying them on a copy. */
 import { decodeBase64Text } from '../../lib/base64.ts';
 import type { CallResult, LoadOrder } from '../../protocol/network-call.ts';
-import type { Snapshot } from '../../protocol/snapshot.ts';
+import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
-import { managerOf, standingsOf } from './standing.ts';
+import type { Baseline } from './baseline.ts';
+import { managerOf, type Standing, standingsOf } from './standing.ts';
 
 export interface Route {
   /** The service that publishes the port. */
@@ -18,6 +19,8 @@ export interface Route {
   status: number | null;
   /** The service's program is modelled, and listens on none of the service's published ports. */
   isRefused?: boolean;
+  /** The id of the service whose labels ask for this route, if no request gets through to it. */
+  misses?: string;
   /** The ids of the services that the request passed through. */
   reaches: ReadonlySet<string>;
 }
@@ -25,28 +28,46 @@ export interface Route {
 type Address = Pick<Route, 'host' | 'path'>;
 
 const ROOT: Address = { host: 'localhost', path: '/' };
-const MOST_ADDRESSES = 60;
+const MOST_ADDRESSES = 200;
+const MOST_IF_LENIENT = 60;
 const MOST_NODES_TRIED = 3;
 /** Each route is a load generator, of which saved work holds a limited number. */
-const MOST_ROUTES = 24;
+export const MOST_ROUTES = 24;
 export const REQUEST_TIMEOUT_MS = 3000;
 const STEP = SECOND / 10;
 
-export const works = ({ status }: Route): boolean => status !== null && status < 500;
+export const works = ({ status, misses }: Route): boolean => status !== null && status < 500 && !misses;
+
+export const isReached = (serviceId: string, routes: readonly Route[]): boolean =>
+  routes.some(({ reaches }) => reaches.has(serviceId));
+
+export const isTraefik = ({ image }: ServiceView): boolean => /(^|\/)traefik([:@]|$)/.test(image);
+
+/** Returns true if Traefik sends requests to the addresses of the service's tasks, and not to its virtual IP. */
+export function isBehindTraefik({ service }: Standing, { routes, subjects }: Baseline): boolean {
+  const labels = Object.entries(service.labels ?? {}).filter(([key]) => key.startsWith('traefik.'));
+  const proxied = routes.filter(
+    ({ serviceId }) => serviceId !== service.id && isTraefik(subjects.get(serviceId)!.service),
+  );
+  const usesVip = labels.some(([key, value]) => /(lb|loadbalancer\.)swarm$/i.test(key) && value === 'true');
+  return labels.length > 0 && !usesVip && isReached(service.id, proxied);
+}
 
 /** A port without an answer is not enough, because it may speak another protocol than HTTP. */
-export const isBroken = ({ status, isRefused = false }: Route): boolean => isRefused || (status ?? 0) >= 500;
+export const isBroken = ({ status, isRefused = false, misses }: Route): boolean =>
+  isRefused || misses !== undefined || (status ?? 0) >= 500;
 
 /** `files` are the texts that a proxy's configuration may be among. The trial is used up. */
-export async function findRoutes(trial: Trial, files: readonly string[]): Promise<Route[]> {
+export async function findRoutes(trial: Trial, files: readonly string[], isLenient: boolean): Promise<Route[]> {
   const snapshot = trial.world.snapshot();
   const configs = trial.get<{ Spec: { Data?: string } }[]>(managerOf(snapshot), '/configs') ?? [];
   const labels = snapshot.services.flatMap(({ labels = {} }) => Object.entries(labels));
   const addresses = addressesIn(labels, [
     ...configs.map(({ Spec }) => decodeBase64Text(Spec.Data ?? '') ?? ''),
     ...files,
-  ]);
+  ]).slice(0, isLenient ? MOST_IF_LENIENT : MOST_ADDRESSES);
   const routes: Route[] = [];
+  const throughTraefik: Route[] = [];
   for (const { service, live } of standingsOf(snapshot).values()) {
     const [first] = live;
     if (!first) continue;
@@ -63,11 +84,13 @@ export async function findRoutes(trial: Trial, files: readonly string[]): Promis
       }
       const secure = works(plain) && plain.status !== 400 ? null : await probe(trial, { ...entry, ...ROOT, tls: true });
       const found = [secure && works(secure) ? secure : plain];
+      if (isTraefik(service) && !first.container.standIn) throughTraefik.push(...found);
       // A stand-in answers every path alike.
       if (!first.container.standIn && found[0]!.status !== null)
         for (const address of addresses)
           for (const tls of [false, true]) {
             const route = await probe(trial, { ...entry, ...address, tls });
+            if (isTraefik(service)) throughTraefik.push(route);
             if (route.status !== null && addsTo(found, route)) found.push(route);
           }
       own.push(...found);
@@ -75,8 +98,33 @@ export async function findRoutes(trial: Trial, files: readonly string[]): Promis
     const isRefused = !first.container.standIn && own.every((route) => route.isRefused);
     routes.push(...own.map((route) => ({ ...route, isRefused })));
   }
+  if (!isLenient) routes.push(...deadRoutes(snapshot, throughTraefik, routes));
   const isDeep = (route: Route): number => Number(route.reaches.size > 1);
-  return routes.sort((a, b) => isDeep(b) - isDeep(a)).slice(0, MOST_ROUTES);
+  return routes.sort((a, b) => isDeep(b) - isDeep(a)).slice(0, isLenient ? MOST_ROUTES : undefined);
+}
+
+/** The probes know the address only of a rule that has nothing but hosts and paths. */
+const PLAIN_RULE = /^(Host\(`[\w-][\w.-]*`\)|Path(Prefix)?\(`\/[\w./-]*`\)|Host:[\w-][\w.-]*|&&|\|\||\s)+$/;
+
+/** Returns a route for each running service whose rules Traefik follows on none of its ports. */
+function deadRoutes(snapshot: Snapshot, probes: readonly Route[], routes: readonly Route[]): Route[] {
+  return [...standingsOf(snapshot).values()].flatMap(({ service, live }) => {
+    const rules = Object.entries(service.labels ?? {}).filter(([key]) => /^traefik\.(?!tcp|udp).*rule$/.test(key));
+    if (live.length === 0 || isTraefik(service) || service.labels?.['traefik.enable'] === 'false') return [];
+    if (rules.some(([, rule]) => !PLAIN_RULE.test(rule)) || isReached(service.id, probes)) return [];
+    const addresses = rules.map(([, rule]) => addressOf(rule));
+    const own = probes.filter((one) => addresses.some(({ host, path }) => host === one.host && path === one.path));
+    // Traefik gives every host the same answer on its dashboard's port, and where it redirects to HTTPS.
+    const usualOn = ({ port }: Route): Route | undefined =>
+      routes.find((one) => one.port === port && one.host === ROOT.host && one.path === ROOT.path);
+    const telling = own.filter((one) =>
+      one.status === null ? !one.tls : usualOn(one)?.status !== one.status || one.status === 404,
+    );
+    if (telling.some(({ status }) => status !== 404 && status !== null)) return [];
+    const dead = telling.filter((one) => usualOn(one)?.status === 404);
+    const worst = dead.find(({ status }) => status === null) ?? dead[0];
+    return worst ? { ...worst, misses: service.id } : [];
+  });
 }
 
 function addsTo(found: readonly Route[], route: Route): boolean {
@@ -120,16 +168,18 @@ const RULE_PATH = /\bPath(?:Prefix)?(?:Strip)?(?:\(\s*[`"']|:\s*)(\/[\w./-]*)/;
 const CONFIG_HOST = /\b(?:server_name|hdr(?:_\w+)?\(host\)(?:\s+-i)?)\s+([a-z\d][\w.-]*)/gi;
 const CONFIG_PATH = /\b(?:location(?:\s+(?:\^~|=))?|path(?:_beg)?(?:\s+-i)?)\s+(\/[\w./-]*)/g;
 
+const addressOf = (rule: string): Address => ({
+  host: RULE_HOST.exec(rule)?.[1] ?? ROOT.host,
+  path: RULE_PATH.exec(rule)?.[1] ?? ROOT.path,
+});
+
 /** Returns the host names and paths that Traefik's rules and the files of nginx and HAProxy mention. */
 function addressesIn(labels: readonly [string, string][], texts: readonly string[]): Address[] {
   const rules = [
     ...labels.flatMap(([key, value]) => (/^traefik\..*rule$/.test(key) ? value : [])),
     ...texts.flatMap((text) => text.match(/^\s*rule\s*[:=].*/gm) ?? []),
   ];
-  const all = rules.map((rule) => ({
-    host: RULE_HOST.exec(rule)?.[1] ?? ROOT.host,
-    path: RULE_PATH.exec(rule)?.[1] ?? ROOT.path,
-  }));
+  const all = rules.map(addressOf);
   for (const text of texts) {
     const named = (pattern: RegExp): string[] => Array.from(text.matchAll(pattern), ([, name]) => name!);
     const [hosts, paths] = [named(CONFIG_HOST), [ROOT.path, ...named(CONFIG_PATH)]];
@@ -137,7 +187,7 @@ function addressesIn(labels: readonly [string, string][], texts: readonly string
   }
   const distinct = new Map(all.map((address) => [address.host + address.path, address]));
   distinct.delete(ROOT.host + ROOT.path);
-  return [...distinct.values()].slice(0, MOST_ADDRESSES);
+  return [...distinct.values()];
 }
 
 export function loadOn({ node, port, host, path, tls }: Route, perSecond: number): LoadOrder {

@@ -12,6 +12,8 @@ export const homePath = (path: string): string => (path.startsWith('/') ? path :
 export class StackPlaces {
   readonly #stack: string | null;
   readonly #files: readonly { path: string; positions: SourcePositions }[];
+  /** The stack files by their paths, in the order of `-c`. */
+  readonly texts: Record<string, string> = {};
   /** Services are named without it. Null if the cluster has no stack, or several. */
   readonly onlyStack: string | null;
 
@@ -20,13 +22,19 @@ export class StackPlaces {
     this.#stack = imported?.name ?? null;
     this.#files = (imported?.stackFiles ?? []).flatMap((path) => {
       const text = disk?.read(homePath(path));
-      return typeof text === 'string' ? { path, positions: new SourcePositions(text) } : [];
+      if (typeof text !== 'string') return [];
+      this.texts[path] = text;
+      return { path, positions: new SourcePositions(text) };
     });
     const stacks = new Set(services.map((service) => service.stack ?? null));
     this.onlyStack = stacks.size === 1 ? [...stacks][0]! : null;
   }
 
   readonly nameOf = (service: string): string => withoutStack(service, this.onlyStack);
+
+  has(path: readonly string[]): boolean {
+    return this.#files.some(({ positions }) => positions.has(path));
+  }
 
   /** Returns the line of a service's setting in the last file that has it, or else that of its nearest ancestor. */
   placeOf(service: string, setting: readonly string[]): FilePlace | null {

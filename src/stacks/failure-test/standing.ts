@@ -15,8 +15,25 @@ export interface Standing {
   wanted: number;
 }
 
+/** The slot, or the node of a global task. */
+export const placeOf = ({ task, machine }: LiveTask): string => (task.slot > 0 ? String(task.slot) : machine);
+
+export const taskInPlaceOf = (old: LiveTask, snapshot: Snapshot): LiveTask | undefined =>
+  standingsOf(snapshot)
+    .get(old.task.serviceId!)
+    ?.live.find((one) => placeOf(one) === placeOf(old));
+
+/** The experiments that share a copy all ask for the same snapshot. */
+const counted = new WeakMap<Snapshot, ReadonlyMap<string, Standing>>();
+
 /** By service id. Jobs are left out, because they are not meant to keep running. */
-export function standingsOf({ services, tasks, machines }: Snapshot, isLenient = false): Map<string, Standing> {
+export function standingsOf(snapshot: Snapshot, isLenient = false): ReadonlyMap<string, Standing> {
+  if (isLenient) return count(snapshot, true);
+  if (!counted.has(snapshot)) counted.set(snapshot, count(snapshot, false));
+  return counted.get(snapshot)!;
+}
+
+function count({ services, tasks, machines }: Snapshot, isLenient: boolean): Map<string, Standing> {
   const standings = new Map<string, Standing>();
   for (const service of services)
     if (service.mode === 'replicated' || service.mode === 'global')
@@ -40,8 +57,8 @@ export function standingsOf({ services, tasks, machines }: Snapshot, isLenient =
       standing.live.push({ task, machine: task.machine, container });
   }
   // The desired count of a global service already leaves them out.
-  for (const [standing, count] of finished)
-    if (standing.service.mode === 'replicated') standing.wanted -= Math.min(count, standing.service.left ?? 0);
+  for (const [standing, ended] of finished)
+    if (standing.service.mode === 'replicated') standing.wanted -= Math.min(ended, standing.service.left ?? 0);
   return standings;
 }
 

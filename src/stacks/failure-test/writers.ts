@@ -3,7 +3,8 @@ import type { ContainerInspect } from '../../lib/engine-api.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Trial } from '../../sandbox/copy/trial.ts';
-import { dataMountOf, type Marker, seesMarker } from './data-markers.ts';
+import { type Marker, mountOf, seesMarker } from './data-markers.ts';
+import { readStore } from './read-store.ts';
 
 export interface Writer {
   serviceId: string;
@@ -19,6 +20,7 @@ export class Writers {
   readonly #markers: readonly Marker[];
   /** By container. Null: it runs no such server. */
   readonly #known = new Map<string, Writer | null>();
+  #notedAt: Micros = 0;
 
   constructor(trial: Trial, markers: readonly Marker[]) {
     this.#trial = trial;
@@ -35,8 +37,10 @@ export class Writers {
       if (container.state === 'running' && !this.#known.has(container.id))
         this.#known.set(container.id, this.#read(serviceId, node, container.id, container.startedAt ?? now));
       const writer = this.#known.get(container.id);
-      if (writer) writer.to = container.finishedAt ?? now;
+      // A daemon that starts after a power cut gives that moment as the end of its containers.
+      if (writer && writer.to >= this.#notedAt) writer.to = container.finishedAt ?? now;
     }
+    this.#notedAt = now;
   }
 
   /** Returns each writer that has met an earlier one, with that one. */
@@ -50,13 +54,15 @@ export class Writers {
   }
 
   #read(serviceId: string, node: string, container: string, from: Micros): Writer | null {
-    const data = dataMountOf(this.#trial.get<ContainerInspect>(node, `/containers/${container}/json`));
-    if (!data) return null;
-    const { Destination: target, Source } = data.mount;
+    const details = this.#trial.get<ContainerInspect>(node, `/containers/${container}/json`);
+    const folder = details && readStore(this.#trial, node, details)?.folder;
+    const mount = folder && mountOf(folder, details);
+    if (!mount) return null;
+    const { Destination: target, Source } = mount;
     // Storage is shared, by whatever means, if one marker is seen through both mounts.
     const seen = this.#markers.filter((marker) => seesMarker(this.#trial, node, container, { ...marker, target }));
     const roots = seen.length > 0 ? seen.map((one) => `${one.serviceId} ${one.place}`) : [`${node} ${Source}`];
-    const identities = roots.map((root) => root + data.folder.slice(target.length));
-    return { serviceId, folder: data.folder, identities, from, to: from };
+    const identities = roots.map((root) => root + folder.slice(target.length));
+    return { serviceId, folder, identities, from, to: this.#trial.world.now };
   }
 }

@@ -65,11 +65,10 @@ async function tryProject(project: Project | null, request: ImportRequest, platf
   const stack = project && scenarioForStack(swarm, project, request, isDescribed && describesNodes(description));
   const start = stack?.start ?? swarm;
   const world = platform.createWorld(start);
-  const runner = new CommandRunner(new WorldDriver(world, { turn: () => platform.turn() }), start.hosts, start.files);
+  const runner = runnerFor(world, start, platform);
   if (!stack) return { plan: { start, notes: [...notes, ...problemsIn(world)] }, world, runner };
   const { command, leftOut } = stack;
-  const { exit, screen } = await runner.run(start.hosts[0]!.name, command, COLUMNS, DEPLOY_SECONDS);
-  const messages = screen.filter((line) => !WORDS_OF_PROGRESS.test(line));
+  const { exit, messages } = await runDeployment(runner, start, command);
   if (exit !== 0) throw refusedDeployment(project, start.imported!.name, messages.at(-1) ?? '');
   await runner.driver.advance(world.now + SETTLING_TIME);
   notes.push(...stack.notes, ...messages, ...problemsIn(world));
@@ -79,6 +78,18 @@ async function tryProject(project: Project | null, request: ImportRequest, platf
     world,
     runner,
   };
+}
+
+export const runnerFor = (world: World, { hosts, files }: Start, platform: Pick<Platform, 'turn'>): CommandRunner =>
+  new CommandRunner(new WorldDriver(world, { turn: () => platform.turn() }), hosts, files);
+
+export async function runDeployment(
+  runner: CommandRunner,
+  { hosts }: Start,
+  command: string,
+): Promise<{ exit: number | null; messages: string[] }> {
+  const { exit, screen } = await runner.run(hosts[0]!.name, command, COLUMNS, DEPLOY_SECONDS);
+  return { exit, messages: screen.filter((line) => !WORDS_OF_PROGRESS.test(line)) };
 }
 
 /** A choice for an assumption that is no longer made does no harm, because one choice can make another unnecessary. */

@@ -43,12 +43,8 @@ export function scenarioForStack(
     return key;
   };
   const overrideFiles = overrides.text === null ? [] : [addFile(`${name}-overrides.yml`, overrides.text)];
-  const stackFiles = [...project.stackFiles, ...overrideFiles];
-  let command = `docker stack deploy ${stackFiles.map((file) => `-c ${quoted(file)} `).join('')}${name}`;
-  if (variables.values.size > 0) {
-    const lines = [...variables.values].map(([key, value]) => `export ${key}=${quoted(value)}\n`);
-    command = `source ~/${addFile(`${name}-variables.sh`, lines.join(''))} && ${command}`;
-  }
+  const exports = [...variables.values].map(([key, value]) => `export ${key}=${quoted(value)}\n`);
+  if (exports.length > 0) addFile(`${name}-variables.sh`, exports.join(''));
   const title = project.source === 'pasted' ? swarm.title : name;
   const hosts = supplyHosts(
     { ...swarm, title, ...(requests.length > 0 && { requests }), files: Object.fromEntries(files) },
@@ -78,7 +74,21 @@ export function scenarioForStack(
     ...(project.offset === undefined ? [] : notesOnAssumptions(imported.assumptions)),
     ...notesOnFiles(project, loaded),
   ];
-  return { start: { ...hosts.start, imported }, command, notes, ...(used && { leftOut: used.leftOut }) };
+  const start = { ...hosts.start, imported };
+  return { start, command: deployCommand(start), notes, ...(used && { leftOut: used.leftOut }) };
+}
+
+/** Returns the command that deploys a scenario's imported stack, with the files that the import has added for it. */
+export function deployCommand({ imported, files = {} }: Start): string {
+  const { name, stackFiles, ownFiles } = imported!;
+  const added = (ending: string): string[] =>
+    Object.keys(files)
+      .filter((key) => key.replace(/^_+/, '') === `${name}-${ending}` && !ownFiles.includes(key))
+      .slice(-1);
+  const options = [...stackFiles, ...added('overrides.yml')].map((file) => `-c ${quoted(file)} `).join('');
+  return [...added('variables.sh').map((file) => `source ~/${file}`), `docker stack deploy ${options}${name}`].join(
+    ' && ',
+  );
 }
 
 function noteOnOverrides(file: string, overrides: readonly Assumption[]): string {

@@ -10,7 +10,19 @@ const HARMLESS =
   /^(.{0,3}|\d{4}|true|false|null|none|node\d+|(# |-- )?placeholder(\d*|-password)|root|admin|user|test|password|secret|default|example|basic|bearer)$/is;
 
 /** The fields of reports, events and recordings whose values are fixed words. */
-const FIXED_WORDS = ['kind', 'is', 'finding', 'method', 'profile', 'lens', 'origin', 'for', 'availability'];
+const FIXED_WORDS = [
+  'kind',
+  'is',
+  'finding',
+  'problem',
+  'severity',
+  'method',
+  'profile',
+  'lens',
+  'origin',
+  'for',
+  'availability',
+];
 
 /** The ways in which JSON, YAML, `.env`, a shell and a URL spell a value. */
 function spellings(value: string): string[] {

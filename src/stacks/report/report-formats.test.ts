@@ -4,6 +4,8 @@ import { formatReport } from './report-formats.ts';
 
 const pinned: Failure = {
   is: 'tasks-missing',
+  problem: 'pinned',
+  restsOn: [{ text: 'node4 has a label.', option: '--assume label:ssd=node5' }],
   service: 'db',
   callers: [],
   symptom: 'db does not recover.',
@@ -31,32 +33,55 @@ const report: FailureReport = {
   at: 0,
   seed: 41,
   passed: false,
-  headline: 'shop survives 1 of 3 failures.',
+  headline: 'shop has 1 risk.',
   lead: 'Losing node4 stops db.',
   experiments: [experiment('node4 fails', pinned), experiment('node5 fails'), experiment('node4 is drained', pinned)],
+  problems: [
+    {
+      id: 'pinned',
+      severity: 'risk',
+      title: 'It waits',
+      cases: [{ ...pinned, name: 'db', experiment: 'node4 fails' }],
+      experiments: ['node4 fails', 'node4 is drained'],
+      fix: null,
+      whyNoFix: '',
+    },
+  ],
+  acceptances: [{ problem: 'runs-once', name: 'db', reason: 'Old', applies: false, place: null }],
+  coverage: [{ name: 'db', tasks: true, requests: false, data: null }],
   assumptions: ['node4 has a label.'],
   assumed: '1 node label',
   caveat: 'No real image ran.',
 };
 
-test('the text gives each reason once, under the experiments that it fails', () => {
-  expect(formatReport(report, 'text')).toBe(`shop survives 1 of 3 failures.
-Losing node4 stops db.
+test('the text gives each problem once, with the experiments that show it', () => {
+  expect(formatReport(report, 'text')).toBe(`shop has 1 risk.
 
-✗ node4 fails
-✗ node4 is drained
-    db does not recover.
+! Risk: It waits [pinned]
+    deploy/shop.yml:12: db does not recover.
+    Seen in: "node4 fails" and "node4 is drained"
     Cause: Only node4 has <ssd> & "fast"\ufffd.
-    Remedy: Label a second node.
-    deploy/shop.yml:12
+    Assumed: node4 has a label. If not: --assume label:ssd=node5
+    Advice, not tried: Label a second node.
 
-✓ node5 fails  back in 19 s
+To accept a problem, add this to the service: x-swarmscope: { accept: { pinned: REASON } }
+
+db accepts runs-once, which no longer applies.
+
+✓ 1 experiment showed no problem. --verbose lists them.
+
+Service  Tasks   Requests    Data
+db       tested  not tested  none known
 
 Assumptions:
   - node4 has a label.
 
 No real image ran.
 `);
+});
+
+test('the verbose text lists what passed', () => {
+  expect(formatReport(report, 'text', true)).toContain('✓ node5 fails  back in 19 s');
 });
 
 test('the JSON is the report with a format number', () => {

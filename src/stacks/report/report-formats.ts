@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { escapeHtml } from '../../lib/escape-html.ts';
 import type { Experiment, Failure, FailureReport } from '../../protocol/failure-test.ts';
+import { paragraphs, placeText, premiseText, textReport } from './text-report.ts';
 
 export const REPORT_FORMATS = ['text', 'json', 'junit'] as const;
 export type ReportFormat = (typeof REPORT_FORMATS)[number];
@@ -10,9 +11,9 @@ export type ReportFormat = (typeof REPORT_FORMATS)[number];
 const JSON_FORMAT = 1;
 
 /** The result ends with a line break. */
-export function formatReport(report: FailureReport, format: ReportFormat): string {
+export function formatReport(report: FailureReport, format: ReportFormat, isVerbose = false): string {
   if (format === 'json') return `${JSON.stringify({ format: JSON_FORMAT, ...report }, null, 2)}\n`;
-  return printable(format === 'junit' ? junit(report) : plainText(report));
+  return printable(format === 'junit' ? junit(report) : textReport(report, isVerbose));
 }
 
 /** The JUnit report for input that could not be tested. */
@@ -33,59 +34,14 @@ function printable(text: string): string {
   return `${text.replace(/(?![\n\t])[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '\ufffd').replaceAll('\u00a0', ' ')}\n`;
 }
 
-function plainText(report: FailureReport): string {
-  const passed = report.experiments.filter((experiment) => experiment.passed);
-  const width = Math.max(...passed.map(({ title }) => title.length));
-  return paragraphs([
-    [report.headline, report.lead],
-    ...byReason(report.experiments).map(({ titles, failures }) => [
-      ...titles.map((title) => `✗ ${title}`),
-      ...explanation(failures).map((line) => `    ${line}`),
-    ]),
-    passed.map(({ title, summary }) => `✓ ${title.padEnd(width)}  ${summary}`.trimEnd()),
-    ...basis(report),
-  ]);
-}
-
-const paragraphs = (all: string[][]): string =>
-  all
-    .map((lines) => lines.filter(Boolean).join('\n'))
-    .filter(Boolean)
-    .join('\n\n');
-
-function basis({ assumptions, caveat }: FailureReport): string[][] {
-  return [assumptions.length > 0 ? [t`Assumptions:`, ...assumptions.map((one) => `  - ${one}`)] : [], [caveat]];
-}
-
-interface Reason {
-  titles: string[];
-  failures: Failure[];
-}
-
-/** Groups the failures that one change would cure, since a single mistake often fails many experiments. */
-function byReason(experiments: readonly Experiment[]): Reason[] {
-  const reasons = new Map<string, Reason>();
-  for (const { title, failures } of experiments)
-    for (const failure of failures) {
-      const key = JSON.stringify([failure.service, failure.remedy, failure.place]);
-      const reason = reasons.get(key) ?? { titles: [], failures: [] };
-      if (!reason.titles.includes(title)) reason.titles.push(title);
-      reason.failures.push(failure);
-      reasons.set(key, reason);
-    }
-  return [...reasons.values()];
-}
-
-/** Explains failures that have the same remedy and place. */
-function explanation(failures: readonly Failure[]): string[] {
-  const { remedy, place } = failures[0]!;
-  const distinct = (part: 'symptom' | 'cause'): string[] => [...new Set(failures.map((failure) => failure[part]))];
+function explanation({ symptom, cause, remedy, place, restsOn }: Failure): string[] {
   return [
-    ...distinct('symptom'),
-    ...distinct('cause').map((cause) => cause && t`Cause: ${cause}`),
+    symptom,
+    cause && t`Cause: ${cause}`,
     remedy && t`Remedy: ${remedy}`,
-    place ? `${place.file}:${place.line}` : '',
-  ].filter(Boolean);
+    ...restsOn.map(premiseText),
+    placeText(place),
+  ];
 }
 
 /** Has no times or dates, so that the same input gives the same bytes. */
@@ -98,7 +54,7 @@ function junit(report: FailureReport): string {
     `  <testsuite${attributes({ name, ...counts, skipped: 0 })}>`,
     `    <properties><property${attributes({ name: 'seed', value: seed })}/></properties>`,
     ...experiments.flatMap((experiment) => testCase(experiment, name)),
-    `    <system-out>${escapeHtml(paragraphs([[report.headline, report.lead], ...basis(report)]))}</system-out>`,
+    `    <system-out>${escapeHtml(textReport(report, false))}</system-out>`,
     '  </testsuite>',
     '</testsuites>',
   ].join('\n');
@@ -107,7 +63,7 @@ function junit(report: FailureReport): string {
 /** CI servers read only one `failure` of a test case, so it holds all reasons. */
 function testCase({ title, failures, summary }: Experiment, suite: string): string[] {
   const [first] = failures;
-  const details = escapeHtml(paragraphs(failures.map((failure) => explanation([failure]))));
+  const details = escapeHtml(paragraphs(failures.map(explanation)));
   return [
     `    <testcase${attributes({ name: title, classname: suite, ...first?.place })}>`,
     ...(first ? [`      <failure${attributes({ message: first.symptom, type: first.is })}>${details}</failure>`] : []),

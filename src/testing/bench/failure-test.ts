@@ -3,26 +3,31 @@ import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import { openLocalSession } from '../../node/library/local-session.ts';
 import type { ScriptingPort } from '../../scripting/scripting.ts';
 import { openStack } from '../fixtures/tested-stack.ts';
-import type { Measurement, Section } from './measurement.ts';
+import { type Measurement, median, type Section } from './measurement.ts';
 
 const RUNS = 3;
 
-/** Five applications, each a published front with two replicas that calls an API, which calls Redis. */
-const FIFTEEN_SERVICES = `services:\n${[1, 2, 3, 4, 5]
-  .map(
+/** Each application has a network, and a published front with two replicas that calls an API, which calls Redis. */
+function applications(count: number): string {
+  const numbers = Array.from({ length: count }, (_, index) => index + 1);
+  const services = numbers.map(
     (n) => `  front${n}:
     image: acme/front:1
-    ports: ["808${n}:3000"]
+    ports: ["${8080 + n}:3000"]
     environment: { API_URL: "http://api${n}:4000" }
+    networks: [app${n}]
     deploy: { replicas: 2 }
   api${n}:
     image: acme/api:1
     environment: { REDIS_URL: "redis://cache${n}:6379" }
+    networks: [app${n}]
   cache${n}:
     image: redis:7
+    networks: [app${n}]
 `,
-  )
-  .join('')}`;
+  );
+  return `services:\n${services.join('')}networks:\n${numbers.map((n) => `  app${n}:\n`).join('')}`;
+}
 
 async function measure(what: string, aim: number, open: () => Promise<ScriptingPort>): Promise<Measurement> {
   const values: number[] = [];
@@ -32,7 +37,7 @@ async function measure(what: string, aim: number, open: () => Promise<ScriptingP
     const begin = performance.now();
     const { report } = await port.call<'failure-test'>({ call: 'failure-test' });
     values.push((performance.now() - begin) / 1000);
-    beside = `${report!.experiments.length} experiments`;
+    beside = `${report!.experiments.length} experiments, ${report!.problems.filter(({ fix }) => fix).length} tried remedies`;
   }
   return { what, unit: 's', values, better: 'less', aim, beside };
 }
@@ -42,6 +47,9 @@ export const failureTest: Section = {
   title: 'The failure test',
   async *run() {
     yield await measure('The voting app', 5, () => openLocalSession(scenarioNamed('voting-app')!));
-    yield await measure('15 services on 3+2 nodes', 20, async () => (await openStack(FIFTEEN_SERVICES)).port);
+    const small = await measure('15 services on 3+2 nodes', 20, async () => (await openStack(applications(5))).port);
+    yield small;
+    const aim = Math.floor(15 * median(small.values));
+    yield await measure('150 services on 3+2 nodes', aim, async () => (await openStack(applications(50))).port);
   },
 };

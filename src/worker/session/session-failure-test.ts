@@ -2,17 +2,17 @@
 import { t } from '@lingui/core/macro';
 import { retrying } from '../../lib/retry.ts';
 import { CallError } from '../../protocol/call-error.ts';
-import type { FailureReport } from '../../protocol/failure-test.ts';
+import type { FailureReport, FailureTestOptions } from '../../protocol/failure-test.ts';
 import type { Position } from '../../sandbox/simulation/recording.ts';
-import type { Script } from '../../stacks/failure-test/failure-test.ts';
+import type { TestResult } from '../../stacks/failure-test/failure-test.ts';
+import type { FixedFiles } from '../../stacks/failure-test/remedies/try-remedies.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 import type { SessionContext } from './session-context.ts';
 
-interface LatestTest {
+interface LatestTest extends TestResult {
   loaded: LoadedWorld;
   branch: number;
   position: Position;
-  scripts: ReadonlyMap<string, Script>;
 }
 
 export class SessionFailureTest {
@@ -30,7 +30,7 @@ export class SessionFailureTest {
   }
 
   /** Returns null if it was cancelled. */
-  async run(maxOutage?: number): Promise<FailureReport | null> {
+  async run(options: FailureTestOptions): Promise<FailureReport | null> {
     const { platform, pacer } = this.#context;
     const stops = this.#stops;
     const { runFailureTest } = await retrying(() => import('../../stacks/failure-test/failure-test.ts'));
@@ -45,14 +45,20 @@ export class SessionFailureTest {
         start,
         disk: runner.host(start.hosts[0]!.name)?.files,
         platform,
-        maxOutage,
+        ...options,
         onProgress: (progress) => this.#context.post({ type: 'failure-test-progress', progress }),
         isCancelled: () => this.#stops !== stops,
         // The wall time spent on the test is not caught up.
       }).finally(() => pacer.tick(platform.wallNow()));
-      if (result) this.#latest = { ...moment, scripts: result.scripts };
+      if (result) this.#latest = { ...moment, ...result };
       return result?.report ?? null;
     });
+  }
+
+  fixedFiles(problem: string): FixedFiles {
+    const files = this.#latest?.loaded === this.#context.current().loaded && this.#latest.fixedFiles.get(problem);
+    if (!files) throw new CallError(t`The latest failure test has no change for "${problem}".`);
+    return files;
   }
 
   watch(id: string): Promise<void> {

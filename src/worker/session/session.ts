@@ -301,7 +301,8 @@ export class Session {
       const runner = await loaded.commands();
       return { fit: await this.#exclusive(() => makeFit(loaded.sandbox(runner), task, machine)) };
     },
-    'failure-test': async ({ maxOutage }) => ({ report: await this.#failureTest.run(maxOutage) }),
+    'failure-test': async ({ maxOutage, failOn }) => ({ report: await this.#failureTest.run({ maxOutage, failOn }) }),
+    'fixed-files': ({ problem }) => this.#failureTest.fixedFiles(problem),
     'watch-experiment': ({ id }) => this.#failureTest.watch(id),
     // Time goes on during a trial or a rehearsal, because each has its own copy.
     try: async ({ check }) => {

@@ -6,8 +6,4 @@ export const words: Words<'update-drops-requests'> = ({ subject: { name: service
   cause: t`Without a health check, Swarm sends requests to a new task as soon as its container has started.`,
   command: `docker service inspect ${service}`,
   remedy: t`Add a check with \`--health-cmd\`. A task then gets requests, and the update goes on, only once it is healthy.`,
-  prevention: () => ({
-    remedy: t`Add a \`healthcheck\`. A new task then gets requests, and the update goes on, only once it is healthy.`,
-    setting: ['image'],
-  }),
 });

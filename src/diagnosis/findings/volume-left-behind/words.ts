@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { pinRemedy, shareStorage } from '../../words/findings/service-words.ts';
+import { pinRemedy } from '../../words/findings/service-words.ts';
 import type { Words } from '../../words/findings/words.ts';
 import { listOf } from '../../words/wording.ts';
 
@@ -27,6 +27,5 @@ export const words: Words<'volume-left-behind'> = ({ subject: { name: service },
     remedy: isLost
       ? t`Restore the data from a backup. To survive the loss of a node, use storage that all nodes share.`
       : reunion,
-    prevention: () => ({ remedy: shareStorage(), setting: ['volumes'] }),
   };
 };

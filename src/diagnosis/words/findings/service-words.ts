@@ -27,9 +27,6 @@ export const servicePs = (service: string): string => `docker service ps --no-tr
 export const waitText = (node: string): string =>
   t`It waits for a task on ${node}, which does not answer, and has no time limit.`;
 
-export const shareStorage = (): string =>
-  t`Keep the data on storage that all nodes share, such as a volume with the \`driver_opts\` of an NFS server (\`type: nfs\`, \`o: addr=SERVER\`, \`device: :/PATH\`). Two tasks of a database must never run on it at once.`;
-
 export const pinRemedy = (service: string, from: string): Remedy => [
   t`To keep the service with that data, make sure that ${from} is Ready and Active, and that no constraint rules it out.`,
   run(`docker service update --constraint-add node.hostname==${from} ${service}`, { when: 'advice-followed' }),

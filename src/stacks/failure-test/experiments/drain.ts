@@ -1,15 +1,19 @@
 /** Each node is drained, as for maintenance. */
 import { t } from '@lingui/core/macro';
-import type { Node } from '../../../lib/engine-api.ts';
-import { changeSpec, type Plan, type Subjects } from '../plan.ts';
+import type { Baseline } from '../baseline.ts';
+import { type Plan, setAvailability } from '../plan.ts';
 
-export function drains({ nodes }: Subjects): Plan[] {
+export function drains({ nodes }: Baseline): Plan[] {
   return nodes
     .filter(({ availability }) => availability !== 'drain')
-    .map(({ id, machine: node }) => ({
-      kind: 'drain',
-      subject: node,
-      title: t`${node} is drained`,
-      act: (trial) => changeSpec<Node>(trial, `/nodes/${id}`, ({ Spec }) => ({ ...Spec, Availability: 'drain' })),
-    }));
+    .map((one) => {
+      const node = one.machine;
+      return {
+        kind: 'drain',
+        subject: node,
+        title: t`${node} is drained`,
+        lostNodes: [node],
+        act: (trial) => setAvailability(trial, one, 'drain'),
+      };
+    });
 }

@@ -10,7 +10,7 @@ export function startPlan(): Plan {
     subject: '',
     title: t`The services start`,
     isBaseline: true,
-    act: () => null,
+    act: () => {},
     hasTakenEffect: (snapshot) => !isInFlux(snapshot),
   };
 }

@@ -1,16 +1,32 @@
-/** The experiments that follow `start`, in the order in which they run. The leader fails in its turn among the nodes. */
+/** The experiments, in the order in which they run. The leader fails in its turn among the nodes. */
 import type { ExperimentKind } from '../../../protocol/failure-test.ts';
-import type { Plan, Subjects } from '../plan.ts';
-import { crashes } from './crash.ts';
+import type { Baseline } from '../baseline.ts';
+import type { Plan } from '../plan.ts';
+import { brokenReleases } from './broken-release.ts';
+import { crashes, secondCrashes } from './crash.ts';
 import { drains } from './drain.ts';
 import { nodeFailures } from './node.ts';
+import { placements } from './placement.ts';
+import { restart } from './restart.ts';
+import { startPlan } from './start.ts';
 import { updates } from './update.ts';
+import { zoneFailures } from './zone.ts';
 
-export const EXPERIMENTS: Readonly<
-  Record<Exclude<ExperimentKind, 'start' | 'leader'>, (subjects: Subjects) => Plan[]>
-> = {
+const EXPERIMENTS: Readonly<Record<Exclude<ExperimentKind, 'start' | 'leader'>, (baseline: Baseline) => Plan[]>> = {
   node: nodeFailures,
   drain: drains,
   crash: crashes,
   update: updates,
+  'second-crash': secondCrashes,
+  'broken-release': brokenReleases,
+  restart,
+  zone: zoneFailures,
+  placement: placements,
 };
+
+const LENIENT = [nodeFailures, drains, crashes, updates];
+
+export function plansFor(baseline: Baseline): Plan[] {
+  const kinds = baseline.isLenient ? LENIENT : Object.values(EXPERIMENTS);
+  return [startPlan(), ...(baseline.services.length > 0 ? kinds.flatMap((plansOf) => plansOf(baseline)) : [])];
+}

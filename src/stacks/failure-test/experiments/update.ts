@@ -1,36 +1,65 @@
 /** Each service gets a forced rolling update, which must lose no request if there are several replicas. */
 import { plural, t } from '@lingui/core/macro';
-import { preventionOf } from '../../../diagnosis/findings/finding-words.ts';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import { LABEL_PREFIX } from '../../../lib/behaviour/labels.ts';
 import type { Service } from '../../../lib/engine-api.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { DropReason } from '../../../protocol/network-view.ts';
-import type { Trial } from '../../../sandbox/copy/trial.ts';
-import { type Evidence, failure, findingAbout } from '../failures.ts';
-import { changeSpec, type Plan, type Subjects } from '../plan.ts';
+import { SECOND, type Trial } from '../../../sandbox/copy/trial.ts';
+import type { Baseline } from '../baseline.ts';
+import { type Evidence, failure, findingAbout } from '../failures/evidence.ts';
+import { changeSpec, type Plan, type Steps, wait } from '../plan.ts';
+import { isBehindTraefik } from '../routes.ts';
 import type { Standing } from '../standing.ts';
+import { type Subject, startsFirst } from '../subjects.ts';
 
 /** Real programs need a moment before they listen, and that moment is when an update loses requests. */
 export const ASSUMED_STARTUP_SECONDS = 2;
 
-export function updates({ services }: Subjects): Plan[] {
-  return services.map(({ name: service, ...standing }) => ({
-    kind: 'update',
-    subject: standing.service.name,
-    serviceId: standing.service.id,
-    title: t`${service} is updated`,
-    // An update loses requests only for a moment, so it gets more.
-    rate: 5,
-    isUpdate: true,
-    act: (trial) => forceUpdate(trial, standing),
-    judge: lossyUpdate,
-  }));
+export function updates(baseline: Baseline): Plan[] {
+  const old = new Set(baseline.snapshot.tasks.map(({ id }) => id));
+  return baseline.services.map((subject) => {
+    const service = subject.name;
+    const isPolled = !baseline.isLenient && subject.live.length > 1 && isBehindTraefik(subject, baseline);
+    return {
+      kind: 'update',
+      subject: subject.service.name,
+      serviceId: subject.id,
+      title: t`${service} is updated`,
+      // An update loses requests only for a moment, so it gets more.
+      rate: 5,
+      isUpdate: true,
+      runsAlone: needsRoom(subject),
+      act: (trial) => forceUpdate(trial, subject),
+      ...(isPolled && { followUp: (trial: Trial) => updateAgain(trial, subject) }),
+      isShort: ({ live, wanted }) => live.filter(({ task }) => !old.has(task.id)).length < wanted,
+      judge: (evidence) => lossyUpdate(subject, evidence),
+    };
+  });
 }
 
-function forceUpdate(trial: Trial, standing: Standing): number {
+const TRAEFIK_POLL = 15 * SECOND;
+
+/** A poll at the right moment can spare one update, but not also one that begins half a period later. */
+function* updateAgain(trial: Trial, subject: Subject): Steps {
+  const { world } = trial;
+  const isOver = (): boolean =>
+    world.snapshot().services.find(({ id }) => id === subject.id)?.updateStatus?.state !== 'updating';
+  yield* wait(trial, TRAEFIK_POLL / 2);
+  while (!isOver()) yield* wait(trial, TRAEFIK_POLL);
+  const hasFailedAlready = world.snapshot().network?.loads.every(({ failed }) => failed > 0);
+  if (hasFailedAlready) return;
+  forceUpdate(trial, subject);
+  do yield;
+  while (!isOver());
+}
+
+export const needsRoom = (subject: Subject): boolean =>
+  startsFirst(subject) && subject.live.some(({ task }) => task.reservations);
+
+function forceUpdate(trial: Trial, standing: Standing): void {
   const slow = startsAtOnce(standing) && { [`${LABEL_PREFIX}startup`]: `${ASSUMED_STARTUP_SECONDS}s` };
-  return changeSpec<Service>(trial, `/services/${standing.service.id}`, ({ Spec }) => {
+  changeSpec<Service>(trial, `/services/${standing.service.id}`, ({ Spec }) => {
     const { ContainerSpec, ForceUpdate = 0 } = Spec.TaskTemplate;
     const container = { ...ContainerSpec, Labels: { ...ContainerSpec?.Labels, ...slow } };
     return { ...Spec, TaskTemplate: { ...Spec.TaskTemplate, ContainerSpec: container, ForceUpdate: ForceUpdate + 1 } };
@@ -44,42 +73,41 @@ export function startsAtOnce({ live: [first] }: Standing): boolean {
   return (standIn || defines(/^(ports|calls|response|status):/)) && !defines(/^startup:/);
 }
 
-function lossyUpdate(evidence: Evidence): Failure | null {
-  const { lostRequests, places, snapshot, plan } = evidence;
-  const service = snapshot.services.find(({ id }) => id === plan.serviceId);
-  if (lostRequests === 0 || service?.mode !== 'replicated' || service.desired <= 1) return null;
-  const name = places.nameOf(service.name);
-  const finding = findingAbout(service, ['update-drops-requests'], evidence);
-  const prevention = finding && preventionOf(finding, true);
-  const symptom = plural(lostRequests, { one: '# request fails.', other: '# requests fail.' });
+function lossyUpdate(subject: Subject, evidence: Evidence): Failure | null {
+  const { name, service, cluster } = subject;
+  const { short, failing, traffic, baseline } = evidence;
+  const lost = traffic.reduce((sum, one) => sum + one.lost, 0);
+  if (short.length > 0 || failing.length > 0 || lost === 0) return null;
+  // The clients of a replicated store turn to another member.
+  if (service.mode !== 'replicated' || service.desired <= 1 || cluster) return null;
+  const isGossipBlocked = evidence
+    .findings()
+    .some((one) => one.code === 'port-blocked' && one.figures.carries === 'gossip');
+  const symptom = sentences(
+    plural(lost, { one: `The update of ${name} loses # request.`, other: `The update of ${name} loses # requests.` }),
+    isGossipBlocked && t`A gossip port was blocked before the test, which can cause that too.`,
+  );
+  const loss = { is: 'requests-lost', problem: 'update-loses-requests', symptom } as const;
   if (hasNetworkDropped(evidence))
-    return failure('requests-lost', service, evidence, {
-      symptom,
-      finding: null,
+    return failure(subject, evidence, {
+      ...loss,
+      problem: 'dead-route',
       cause: t`A fault in the network, which was there before the test, dropped requests during the update.`,
       remedy: t`Repair the network, and run the test again.`,
       setting: null,
     });
-  const isGossipBlocked = evidence
-    .findings()
-    .some((one) => one.code === 'port-blocked' && one.figures.carries === 'gossip');
-  return failure('requests-lost', service, evidence, {
-    symptom: sentences(
-      symptom,
-      isGossipBlocked && t`A gossip port was blocked before the test, which can cause that too.`,
-    ),
-    ...(prevention
-      ? {
-          ...prevention,
-          finding: finding.code,
-          cause: t`${name} has no health check, so it gets requests before it listens.`,
-        }
-      : {
-          finding: null,
-          cause: t`Requests found no task of ${name} that was listening.`,
-          remedy: t`Update one task at a time, with order: start-first and a healthcheck that passes only once the program listens.`,
-          setting: ['deploy', 'update_config'],
-        }),
+  const finding = findingAbout(subject.id, ['update-drops-requests'], evidence)?.code ?? null;
+  const isPolled = isBehindTraefik(subject, baseline);
+  const cause = sentences(
+    finding && t`The service has no health check, so a new task gets requests before it listens.`,
+    isPolled && t`Traefik keeps the addresses of the old tasks until it polls the swarm again.`,
+  );
+  return failure(subject, evidence, {
+    ...loss,
+    finding,
+    cause: cause || t`Requests found no task of ${name} that was listening.`,
+    remedy: t`See that its health check passes only once the program listens, and that its callers follow its tasks.`,
+    setting: finding ? ['image'] : ['deploy', isPolled ? 'labels' : 'update_config'],
   });
 }
 
@@ -91,8 +119,8 @@ const NETWORK_FAULTS: readonly (DropReason | null)[] = [
   'too large',
 ];
 
-function hasNetworkDropped({ snapshot, loads }: Evidence): boolean {
-  const since = Math.min(...loads.flatMap(({ failedBetween }) => failedBetween?.from ?? []));
+function hasNetworkDropped({ snapshot, traffic }: Evidence): boolean {
+  const since = Math.min(...traffic.flatMap(({ lostAt }) => lostAt));
   const runs = (snapshot.network?.connections ?? []).flatMap(({ failures = [] }) => failures);
   return runs.some(({ at, drop }) => at >= since && NETWORK_FAULTS.includes(drop));
 }

@@ -65,6 +65,11 @@ function groupTitle(kind: ExperimentKind, count: number): string | null {
     drain: t`${count} nodes are drained in turn`,
     crash: t`${count} services lose a task in turn`,
     update: t`${count} services are updated in turn`,
+    'second-crash': t`${count} services lose the same task twice`,
+    'broken-release': t`${count} services get a broken release`,
+    restart: null,
+    zone: t`${count} zones fail in turn`,
+    placement: t`${count} other placements`,
   }[kind];
 }
 

@@ -1,0 +1,104 @@
+/** Lets a copy of the cluster settle, marks its data and finds its routes. Every experiment begins there. */
+import { t } from '@lingui/core/macro';
+import { TRAITS } from '../../diagnosis/findings/finding-traits.ts';
+import { CallError } from '../../protocol/call-error.ts';
+import type { NodeView, Snapshot } from '../../protocol/snapshot.ts';
+import type { Start } from '../../protocol/start.ts';
+import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
+import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
+import { type Marker, writeMarkers, writtenMarkers } from './data-markers.ts';
+import { startPlan } from './experiments/start.ts';
+import { observer, STEP } from './observe.ts';
+import { findRoutes, isBroken, type Route, works } from './routes.ts';
+import { homePath, type StackPlaces } from './stack-places.ts';
+import { readSubjects, type Subject } from './subjects.ts';
+
+export interface Setting {
+  start: Start;
+  places: StackPlaces;
+  isLenient: boolean;
+  maxOutage: number;
+}
+
+export interface Baseline extends Setting {
+  copy(): Trial;
+  snapshot: Snapshot;
+  /** Those that are Ready. */
+  nodes: readonly NodeView[];
+  /** All services but jobs, by id. */
+  subjects: ReadonlyMap<string, Subject>;
+  /** The ids of the services that did not start. Only the first experiment judges them. */
+  broken: ReadonlySet<string>;
+  /** Those that run as they should. */
+  services: readonly Subject[];
+  /** Every route that was tried. */
+  probed: readonly Route[];
+  /** Those that work. */
+  routes: readonly Route[];
+  /** Those that the first experiment looks into. */
+  suspect: readonly Route[];
+  markers: readonly Marker[];
+}
+
+/** A port that does not answer at first is tried again after this time. */
+const SLOW_START = 120 * SECOND;
+
+/** Throws `CallError` if the cluster cannot be tested. */
+export async function prepare(trial: Trial, setting: Setting): Promise<Baseline> {
+  const { start, places, isLenient } = setting;
+  const { world } = trial;
+  const earlier = world.snapshot();
+  const look = observer(trial, { plan: startPlan(), judges: () => true, loads: new Map(), earlier, isLenient });
+  let settled = null;
+  while (!settled) {
+    await trial.advance(STEP);
+    settled = look(world.snapshot());
+  }
+  if (!world.snapshot().quorum?.leader)
+    throw new CallError(
+      earlier.quorum ? t`The swarm has no leader. Restore its quorum first.` : t`There is no swarm to test.`,
+    );
+  const paths = Object.keys(start.files ?? {}).map(homePath);
+  const written = writeMarkers(trial, !isLenient, (folder) => paths.some((path) => path.startsWith(`${folder}/`)));
+  await trial.advance(SECOND);
+  const probed = await awaitRoutes(trial, setting);
+  const snapshot = world.snapshot();
+  const subjects = readSubjects(trial, places.nameOf, !isLenient);
+  const broken = new Set(settled.short.map(({ service }) => service.id));
+  const services = subjects.filter(({ id, live }) => !broken.has(id) && live.length > 0);
+  if (broken.size === 0 && services.length === 0)
+    throw new CallError(t`No task keeps running, so there is nothing to test.`);
+  // A fault in the network can spare a probe and fail the requests after it.
+  const isFaulty = diagnose(world, snapshot).findings.some(
+    ({ code }) => TRAITS[code].aspect === 'firewall' || TRAITS[code].aspect === 'link',
+  );
+  return {
+    ...setting,
+    copy: trial.freeze(),
+    snapshot,
+    nodes: snapshot.machines.flatMap(({ power, nodeId }) =>
+      snapshot.nodes.filter(({ id, state }) => power && id === nodeId && state === 'ready'),
+    ),
+    subjects: new Map(subjects.map((one) => [one.id, one])),
+    broken,
+    services,
+    probed,
+    routes: probed.filter(works),
+    suspect: probed.filter((route) => isBroken(route) || (isFaulty && works(route))),
+    markers: writtenMarkers(trial, written).filter(({ serviceId }) => !broken.has(serviceId)),
+  };
+}
+
+/** Without a health check, a task counts as running before its program listens. The trial waits only if that helps. */
+async function awaitRoutes(trial: Trial, { start, isLenient }: Setting): Promise<Route[]> {
+  const files = Object.values(start.files ?? {});
+  const copy = trial.freeze();
+  const routes = await findRoutes(copy(), files, isLenient);
+  if (isLenient || routes.every(works)) return routes;
+  const later = copy();
+  await later.advance(SLOW_START);
+  const more = await findRoutes(later, files, isLenient);
+  if (more.filter(works).length <= routes.filter(works).length) return routes;
+  await trial.advance(SLOW_START);
+  return more;
+}

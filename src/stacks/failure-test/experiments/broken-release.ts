@@ -1,0 +1,67 @@
+/** A service is updated to an image that does not start. It has to go on answering, or to roll back. */
+import { t } from '@lingui/core/macro';
+import type { Service } from '../../../lib/engine-api.ts';
+import type { Failure } from '../../../protocol/failure-test.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import type { Baseline } from '../baseline.ts';
+import { type Evidence, failure } from '../failures/evidence.ts';
+import { changeSpec, type Plan } from '../plan.ts';
+import { isReached } from '../routes.ts';
+import { keepsMajority, type Subject } from '../subjects.ts';
+import { needsRoom } from './update.ts';
+
+/** No registry has it, so the outcome does not depend on how soon a program would fail. */
+const BROKEN_IMAGE = 'release:does-not-exist';
+
+/** A lone database is left out, because a rollback onto data that a newer version has touched is no remedy. */
+export function brokenReleases({ services, routes }: Baseline): Plan[] {
+  return services
+    .filter(({ id, live, store }) => live.length > 1 || (!store && isReached(id, routes)))
+    .map((subject) => {
+      const { id, name: service, cluster } = subject;
+      const stateIn = ({ services: now }: Snapshot): string =>
+        now.find((one) => one.id === id)?.updateStatus?.state ?? '';
+      const least = cluster ? cluster.needed - (cluster.size - subject.live.length) : 1;
+      return {
+        kind: 'broken-release',
+        subject: subject.service.name,
+        serviceId: id,
+        title: t`${service} gets a broken release`,
+        runsAlone: needsRoom(subject),
+        act: (trial) =>
+          changeSpec<Service>(trial, `/services/${id}`, ({ Spec }) => {
+            const ContainerSpec = { ...Spec.TaskTemplate.ContainerSpec, Image: BROKEN_IMAGE };
+            return { ...Spec, TaskTemplate: { ...Spec.TaskTemplate, ContainerSpec } };
+          }),
+        hasTakenEffect: (snapshot) => /paused|completed/.test(stateIn(snapshot)) || isWaiting(id, snapshot),
+        isShort: ({ live }) => live.length < Math.min(least, Math.max(1, subject.live.length - 1)),
+        isFinal: (snapshot) => /^(paused|completed)$/.test(stateIn(snapshot)),
+        judge: (evidence) => outage(subject, stateIn(evidence.snapshot), evidence),
+      };
+    });
+}
+
+/** The ordinary update reports a new task that finds no room. */
+const isWaiting = (id: string, { services }: Snapshot): boolean => services.some((one) => one.id === id && one.unfit);
+
+function outage(subject: Subject, state: string, evidence: Evidence): Failure | null {
+  const { id, name, spec, live } = subject;
+  const left = evidence.short.find(({ service }) => service.id === id)?.live.length;
+  if (left === undefined || state.startsWith('rollback') || keepsMajority(subject, evidence.snapshot)) return null;
+  const isSingle = live.length === 1;
+  const continues = spec.UpdateConfig?.FailureAction === 'continue';
+  return failure(subject, evidence, {
+    is: 'tasks-missing',
+    problem: isSingle ? 'no-rollback' : 'broken-release',
+    symptom:
+      left > 0
+        ? t`${name} lacks its majority until somebody rolls it back.`
+        : t`${name} stays down until somebody rolls it back.`,
+    cause: isSingle
+      ? t`The only task stops before the new one fails, and Swarm does not roll back unless the file says so.`
+      : continues
+        ? t`With \`failure_action: continue\`, the update goes on to replace every healthy task.`
+        : t`The update has stopped too many tasks by the time it pauses.`,
+    setting: ['deploy', 'update_config', continues || isSingle ? 'failure_action' : 'parallelism'],
+  });
+}

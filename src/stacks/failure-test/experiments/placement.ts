@@ -1,0 +1,117 @@
+/**
+ * Tasks land where the scheduler could have put them, so that its luck does not decide. They crash while the other nodes
+ * are paused, which leaves the services as they are.
+ */
+import { t } from '@lingui/core/macro';
+import { listOf } from '../../../diagnosis/words/wording.ts';
+import type { NodeView, VolumeView } from '../../../protocol/snapshot.ts';
+import { SECOND } from '../../../sandbox/copy/trial.ts';
+import type { Baseline } from '../baseline.ts';
+import { type Plan, setAvailability, wait } from '../plan.ts';
+import { type LiveTask, taskInPlaceOf } from '../standing.ts';
+import type { Subject } from '../subjects.ts';
+import { kill, successorOf } from './crash.ts';
+import { powerCut } from './node.ts';
+
+/** A move and the failure after it each use up a restart, and so may the absence of a service that moves too. */
+const RESTARTS_NEEDED = 3;
+
+/** Returns the nodes to which a task could move, and that have none of its service. */
+function freeNodes({ service, spec, room, live }: Subject, restarts = RESTARTS_NEEDED): NodeView[] {
+  const attempts = spec.TaskTemplate.RestartPolicy?.MaxAttempts || Infinity;
+  if (service.mode !== 'replicated' || service.restarts === 'never' || attempts < restarts) return [];
+  return room.filter((node) => live.every(({ machine }) => machine !== node.machine));
+}
+
+function move(
+  tasks: readonly LiveTask[],
+  targets: readonly NodeView[],
+  { nodes }: Baseline,
+): Required<Pick<Plan, 'kind' | 'act' | 'followUp' | 'runsAlone'>> {
+  const others = nodes.filter(
+    ({ id, availability }) => availability === 'active' && !targets.some((one) => one.id === id),
+  );
+  return {
+    kind: 'placement',
+    runsAlone: true,
+    act(trial) {
+      for (const node of others) setAvailability(trial, node, 'pause');
+    },
+    *followUp(trial) {
+      const running = tasks.flatMap((task) => taskInPlaceOf(task, trial.world.snapshot()) ?? []);
+      for (const task of running) kill(trial, task);
+      yield* wait(trial, 2 * SECOND);
+      for (const node of others) setAvailability(trial, node, 'active');
+      for (const task of running) yield* successorOf(trial, task);
+    },
+  };
+}
+
+const movable = ({ services }: Baseline, targets: readonly NodeView[]): LiveTask[] =>
+  services.flatMap((one) =>
+    freeNodes(one).some(({ id }) => targets.some((node) => node.id === id)) ? one.live[0]! : [],
+  );
+
+/** A worker's daemon knows nothing of the swarm. */
+function onWorkers(baseline: Baseline): Plan[] {
+  const workers = baseline.nodes.filter(({ role }) => role === 'worker');
+  const tasks = movable(baseline, workers);
+  return tasks.length > 0
+    ? [{ subject: 'workers', title: t`Tasks land on workers`, ...move(tasks, workers, baseline) }]
+    : [];
+}
+
+/** A task that dies with the leader waits longest, and for ever if no quorum is left. */
+function onLeader(baseline: Baseline): Plan[] {
+  const leader = baseline.nodes.filter(({ machine }) => machine === baseline.snapshot.quorum?.leader);
+  const tasks = movable(baseline, leader);
+  if (tasks.length === 0) return [];
+  const [moving, cut] = [move(tasks, leader, baseline), powerCut([leader[0]!.machine])];
+  return [
+    {
+      ...cut,
+      ...moving,
+      subject: 'leader',
+      title: t`Tasks land on the leader, which then fails`,
+      *followUp(trial) {
+        yield* moving.followUp(trial);
+        yield* wait(trial, SECOND);
+        cut.act(trial);
+      },
+    },
+  ];
+}
+
+/** A cluster survives one empty member, but nothing keeps the others on their nodes either. */
+function memberMoves(baseline: Baseline): Plan[] {
+  const stores = baseline.services.filter(({ id }) => baseline.markers.some(({ serviceId }) => serviceId === id));
+  return [...new Set(stores.flatMap(({ cluster }) => cluster ?? []))].flatMap((cluster) => {
+    const members = stores.filter((one) => one.cluster === cluster);
+    const taken = members.flatMap(({ live }) => live.map(({ machine }) => machine));
+    const free = (one: Subject): NodeView[] => freeNodes(one, 1).filter(({ machine }) => !taken.includes(machine));
+    const tasks = members.flatMap((one) => one.live.slice(0, free(one).length));
+    if (tasks.length < 2) return [];
+    const names = listOf(members.map(({ name }) => name));
+    const title = t`Members of ${names} land on other nodes`;
+    return { subject: members[0]!.service.name, title, ...move(tasks, members.flatMap(free), baseline) };
+  });
+}
+
+/** A node that has a volume already ignores the options that the service gives for it. */
+function onOlderVolumes(baseline: Baseline): Plan[] {
+  const volumeOn = (node: string, source: string): VolumeView | undefined =>
+    baseline.snapshot.machines.find(({ name }) => name === node)?.volumes?.find(({ name }) => name === source);
+  return baseline.services.flatMap((one) => {
+    const shared = baseline.markers.filter(({ serviceId, isShared }) => serviceId === one.id && isShared);
+    const target = freeNodes(one, 1).find(({ machine }) =>
+      shared.map(({ source }) => volumeOn(machine, source)).some((volume) => volume && !volume.shared),
+    );
+    if (!target) return [];
+    const [service, node] = [one.name, target.machine];
+    const title = t`A task of ${service} lands on ${node}`;
+    return { subject: `${one.service.name}@${node}`, title, ...move([one.live[0]!], [target], baseline) };
+  });
+}
+
+export const placements = (baseline: Baseline): Plan[] =>
+  [onWorkers, onLeader, memberMoves, onOlderVolumes].flatMap((plansOf) => plansOf(baseline));

@@ -1,0 +1,122 @@
+/** The failures in which data is lost or corrupted. */
+import { t } from '@lingui/core/macro';
+import { sentences } from '../../../diagnosis/words/findings/words.ts';
+import type { Failure } from '../../../protocol/failure-test.ts';
+import type { LostMarker } from '../data-markers.ts';
+import type { Subject } from '../subjects.ts';
+import type { Writer } from '../writers.ts';
+import { type Evidence, failure, findingAbout } from './evidence.ts';
+import { guessedLabels, guessedSize, guessedStorage } from './premises.ts';
+
+const serviceForEach = (): string => t`Give each server a service, a volume and a node of its own.`;
+
+export function twoWriters([{ serviceId, folder }, other]: [Writer, Writer], evidence: Evidence): Failure {
+  const subject = evidence.baseline.subjects.get(serviceId)!;
+  const [name, second] = [subject.name, evidence.baseline.subjects.get(other.serviceId)!.name];
+  const isOwn = other.serviceId === serviceId;
+  return failure(subject, evidence, {
+    is: 'two-writers',
+    problem: 'two-writers',
+    symptom: isOwn
+      ? t`Two tasks of ${name} use the same files in ${folder} at once.`
+      : t`${name} and ${second} use the same files in ${folder} at once.`,
+    cause: t`A server needs that folder to itself, so the second one fails to start or corrupts the data.`,
+    remedy: isOwn ? serviceForEach() : t`Give each service a volume of its own.`,
+    setting: !isOwn
+      ? ['volumes']
+      : subject.live.length > 1
+        ? ['deploy', 'replicas']
+        : ['deploy', 'update_config', 'order'],
+    restsOn: isOwn ? [] : guessedLabels(subject, evidence.baseline),
+  });
+}
+
+export function lostData(evidence: Evidence): Failure[] {
+  const { lostMarkers, baseline, plan } = evidence;
+  return lostMarkers.flatMap((marker) => {
+    const subject = baseline.subjects.get(marker.serviceId)!;
+    const { cluster, store } = subject;
+    const empty = lostMarkers.filter(({ serviceId }) => cluster?.serviceIds.includes(serviceId));
+    const members = new Set(empty.map(({ serviceId, place }) => `${serviceId} ${place}`)).size;
+    // An empty member copies the data from the others, and an update replaces one after another.
+    const isRestored = cluster ? plan.isUpdate || cluster.size - members >= cluster.needed : store?.isCopy;
+    const hasWorse = !holdsData(marker) && lostMarkers.some((one) => one.serviceId === subject.id && holdsData(one));
+    if (isRestored || hasWorse) return [];
+    const [name, from, to] = [subject.name, marker.node, marker.to];
+    const symptom = sentences(
+      from === to || isFleeting(marker)
+        ? t`${name} comes back without its data.`
+        : t`${name} comes back on ${to} without the data that it had on ${from}.`,
+      cluster && t`Too few members of its cluster keep theirs.`,
+    );
+    return failure(subject, evidence, {
+      is: 'data-lost',
+      symptom,
+      setting: ['volumes'],
+      ...whyLost(marker, subject, evidence),
+    });
+  });
+}
+
+const DATA_PATH =
+  /data|db\b|sql|upload|media|stor(e|age)|state|backup|acme|letsencrypt|_home|\/var\/(lib|opt)\/|^\/(config|bitnami)\b/i;
+
+/** A host folder may as well hold code or keys, of which every node has been given a copy. */
+const holdsData = ({ kind, folder, source, target }: LostMarker): boolean =>
+  kind !== 'bind' || folder !== undefined || DATA_PATH.test(target) || DATA_PATH.test(source.replace(/.*\//, ''));
+
+const isFleeting = ({ kind }: LostMarker): boolean => kind === 'anonymous' || kind === 'container';
+
+function whyLost(
+  marker: LostMarker,
+  subject: Subject,
+  evidence: Evidence,
+): Pick<Failure, 'problem' | 'cause'> & Partial<Failure> {
+  const { kind, source, target, folder, newFolder } = marker;
+  const { name, store, cluster, live, service, spec } = subject;
+  const { baseline } = evidence;
+  if (isFleeting(marker))
+    return {
+      problem: 'data-outside-mount',
+      cause: t`No volume is named for ${target}, so every new task gets an empty one.`,
+      remedy: store ? serviceForEach() : t`Mount a named volume at ${target}.`,
+    };
+  if (folder && newFolder)
+    return {
+      problem: 'data-folder-changes',
+      cause: t`The old task kept it in ${folder}, and the new one looks in ${newFolder}.`,
+      remedy: serviceForEach(),
+    };
+  const mount = spec.TaskTemplate.ContainerSpec?.Mounts?.find(({ Source }) => Source === source);
+  if (kind === 'named' && (marker.isShared || /nfs|cifs/.test(mount?.VolumeOptions?.DriverConfig?.Options?.type ?? '')))
+    return {
+      problem: 'volume-differs',
+      cause: t`A node that already had a volume named ${source} keeps using it, and ignores the new options.`,
+      remedy: t`Give the volume a new name, and copy the data into it.`,
+    };
+  if (store?.isExclusive && store.folder && !cluster && live.length > 1)
+    return {
+      problem: 'separate-databases',
+      cause: t`Nothing tells the replicas of ${name} to replicate, so each has data of its own on its node.`,
+    };
+  const isOnManagers = service.constraints?.some((one) => /node\.role\s*==\s*manager/i.test(one));
+  return {
+    problem: holdsData(marker) ? 'data-left-behind' : 'host-folder',
+    finding: kind === 'named' ? (findingAbout(subject.id, ['volume-left-behind'], evidence)?.code ?? null) : null,
+    cause:
+      kind === 'named'
+        ? t`Each node has a separate volume named ${source}.`
+        : sentences(
+            t`Each node has a separate folder ${source}.`,
+            !holdsData(marker) && t`That does no harm if it is only read.`,
+          ),
+    remedy: store
+      ? serviceForEach()
+      : t`If the tasks may use the same files at once, put them on shared storage. If they must not, as in a database, give each a service and a node of its own.`,
+    restsOn: [
+      ...guessedStorage(subject, baseline, marker),
+      ...(service.isConstrained ? guessedLabels(subject, baseline) : []),
+      ...(isOnManagers ? guessedSize(baseline, (_, workers) => `1+${workers}`) : []),
+    ],
+  };
+}

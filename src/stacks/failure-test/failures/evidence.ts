@@ -1,0 +1,59 @@
+/** Everything that an experiment has shown, and the means to turn a part of it into a failure. */
+import { hintFor } from '../../../diagnosis/caption/finding-caption.ts';
+import { causeOf, preventionOf, wordsOf } from '../../../diagnosis/findings/finding-words.ts';
+import { type Prevention, sentences } from '../../../diagnosis/words/findings/words.ts';
+import type { Failure } from '../../../protocol/failure-test.ts';
+import type { Finding, FindingCode } from '../../../protocol/finding.ts';
+import type { Baseline } from '../baseline.ts';
+import type { LostMarker } from '../data-markers.ts';
+import type { Observation } from '../observe.ts';
+import type { Plan } from '../plan.ts';
+import type { Subject } from '../subjects.ts';
+import type { Writer } from '../writers.ts';
+
+export interface Evidence extends Observation {
+  plan: Plan;
+  baseline: Baseline;
+  lostMarkers: readonly LostMarker[];
+  writerPairs: readonly [Writer, Writer][];
+  /** Computed on demand, because it reads the whole trace. */
+  findings(): readonly Finding[];
+}
+
+export type Explanation = Pick<Failure, 'cause' | 'finding'> & Prevention;
+
+/** `remedy` is the advice for the case that `remedies/changes.ts` has no change to try. */
+type Parts = Pick<Failure, 'is' | 'problem' | 'symptom' | 'cause'> & Partial<Failure> & Pick<Prevention, 'setting'>;
+
+export function failure({ service }: Subject, { baseline }: Evidence, { setting, ...parts }: Parts): Failure {
+  const place = setting && baseline.places.placeOf(service.name, setting);
+  return { service: service.name, callers: [], remedy: '', finding: null, restsOn: [], place, ...parts };
+}
+
+export function findingAbout(id: string, codes: readonly FindingCode[], { findings }: Evidence): Finding | undefined {
+  const relevant = findings().filter(({ subject }) => subject.id === id || subject.kind === 'cluster');
+  return codes.flatMap((wanted) => relevant.filter(({ code }) => code === wanted))[0];
+}
+
+export function explain(
+  finding: Finding | undefined,
+  { findings, plan }: Evidence,
+  isUpdate = false,
+): Explanation | null {
+  if (!finding) return null;
+  const all = findings();
+  const { symptom, cause, details, remedy: own } = wordsOf(finding, all);
+  // An effect leaves the remedy to its cause.
+  const behind = causeOf(finding, all);
+  const hint = hintFor(finding, all);
+  const likely = hint && wordsOf(hint, all);
+  const remedy = likely?.remedy || own || (behind ? wordsOf(behind, all).remedy : '');
+  // Before anything has failed, there is nothing to prevent.
+  const prevention = preventionOf(finding, isUpdate);
+  return {
+    finding: finding.code,
+    cause: sentences(symptom, cause, details, likely?.symptom),
+    remedy: plan.isBaseline || !prevention ? remedy : prevention.remedy,
+    setting: prevention ? prevention.setting : [],
+  };
+}

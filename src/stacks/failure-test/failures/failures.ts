@@ -1,0 +1,25 @@
+/** Says why an experiment has failed. The run gives the symptoms, and the diagnosis their causes. */
+import type { Failure } from '../../../protocol/failure-test.ts';
+import { lostData, twoWriters } from './data.ts';
+import type { Evidence } from './evidence.ts';
+import { brokenRoute } from './requests.ts';
+import { longOutages, shortages } from './tasks.ts';
+
+export function failuresOf(evidence: Evidence): Failure[] {
+  const own = evidence.plan.judge?.(evidence);
+  // Whether a rollback overtakes the task that is still stopping is a matter of chance, which no setting changes.
+  const pairs = evidence.plan.kind === 'broken-release' ? [] : evidence.writerPairs;
+  const failures = [
+    ...(own ? [own] : outages(evidence)),
+    ...pairs.map((pair) => twoWriters(pair, evidence)),
+    ...lostData(evidence),
+  ];
+  const keyOf = ({ problem, service }: Failure): string => `${problem} ${service}`;
+  return failures.filter((one, index) => failures.findIndex((other) => keyOf(other) === keyOf(one)) === index);
+}
+
+function outages(evidence: Evidence): Failure[] {
+  // While a service is missing, the requests that fail are its effect.
+  if (evidence.short.length > 0) return shortages(evidence);
+  return [...evidence.failing.map((route) => brokenRoute(route, evidence)), ...longOutages(evidence)];
+}

@@ -1,0 +1,63 @@
+/** Names the assumptions on which a failure rests, each with the option that changes it. */
+import { t } from '@lingui/core/macro';
+import type { Premise } from '../../../protocol/failure-test.ts';
+import type { Assumption, AssumptionKind } from '../../../protocol/import.ts';
+import { quoted } from '../../recreate/swarm-commands.ts';
+import { describeAssumption } from '../../report/assumption-words.ts';
+import type { Baseline } from '../baseline.ts';
+import type { Marker } from '../data-markers.ts';
+import type { Subject } from '../subjects.ts';
+
+const premise = (assumption: Assumption, value: string): Premise => ({
+  text: describeAssumption(assumption),
+  option: `--assume ${quoted(`${assumption.id}=${value}`)}`,
+});
+
+/** The user's own choices are left out. */
+function guessesFor({ service }: Subject, { start: { imported } }: Baseline, kinds: AssumptionKind[]): Assumption[] {
+  return (imported?.assumptions ?? []).filter(
+    ({ id, kind, services, options }) =>
+      kinds.includes(kind) &&
+      options?.length !== 0 &&
+      imported!.request.choices?.[id] === undefined &&
+      services.some((name) => `${imported!.name}_${name}` === service.name),
+  );
+}
+
+/** A program may fail only because its settings were made up. */
+export const guessedSettings = (subject: Subject, baseline: Baseline): Premise[] =>
+  guessesFor(subject, baseline, ['variable', 'file', 'external']).flatMap((one) =>
+    one.options ? [] : premise(one, 'VALUE'),
+  );
+
+export const guessedLabels = (subject: Subject, baseline: Baseline): Premise[] =>
+  guessesFor(subject, baseline, ['label'])
+    .filter(({ name }) => name.includes('.labels.'))
+    .map((one) => premise(one, 'NODE,NODE'));
+
+export const guessedHardware = (subject: Subject, baseline: Baseline): Premise[] =>
+  guessesFor(subject, baseline, ['hardware']).flatMap((one) => (one.name === 'nodes' ? [] : premise(one, 'VALUE')));
+
+export function guessedStorage(subject: Subject, baseline: Baseline, { source, target }: Marker): Premise[] {
+  const mount = subject.spec.TaskTemplate.ContainerSpec?.Mounts?.find(
+    ({ Target }) => Target?.replace(/\/+$/, '') === target,
+  );
+  const driver = mount?.VolumeOptions?.DriverConfig;
+  const names = [source, `volume ${source}`, driver?.Name, driver?.Options?.device];
+  return guessesFor(subject, baseline, ['bind', 'driver', 'external'])
+    .filter(({ name, value }) => value !== 'shared' && names.some((one) => one?.replace(/\/+$/, '') === name))
+    .map((one) => premise(one, 'shared'));
+}
+
+/** `other` is the size to suggest. */
+export function guessedSize({ start }: Baseline, other: (managers: number, workers: number) => string): Premise[] {
+  const request = start.imported?.request;
+  if (!request || request.nodes || request.text) return [];
+  const { managers, workers } = start;
+  return [
+    {
+      text: t`The swarm has ${managers} managers and ${workers} workers.`,
+      option: `--nodes ${other(managers, workers)}`,
+    },
+  ];
+}

@@ -1,0 +1,78 @@
+/** The failures in which requests fail although every service runs. */
+import { t } from '@lingui/core/macro';
+import type { ConnectionView } from '../../../protocol/connection-view.ts';
+import type { Failure } from '../../../protocol/failure-test.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { SECOND } from '../../../sandbox/copy/trial.ts';
+import { REQUEST_PATIENCE } from '../observe.ts';
+import { isTraefik, type Route, routeText } from '../routes.ts';
+import { standingsOf } from '../standing.ts';
+import type { Subject } from '../subjects.ts';
+import { type Evidence, explain, failure } from './evidence.ts';
+import { guessedSettings } from './premises.ts';
+
+export function brokenRoute(route: Route, evidence: Evidence): Failure {
+  const { snapshot, plan, baseline } = evidence;
+  const { subjects } = baseline;
+  const [address, seconds] = [routeText(route), REQUEST_PATIENCE / SECOND];
+  const symptom = plan.isBaseline
+    ? t`Requests to ${address} fail.`
+    : t`Requests to ${address} still fail ${seconds} s after every service is back.`;
+  const entry = subjects.get(route.serviceId)!;
+  const proxy = entry.name;
+  if (readsSwarmOnWorker(entry, snapshot) && evidence.traffic.some((one) => one.route === route && one.rejected > 0))
+    return failure(entry, evidence, {
+      is: 'requests-failing',
+      problem: 'needs-manager',
+      symptom,
+      cause: t`${proxy} answers 404, because it can read the services' labels only on a manager.`,
+      setting: ['deploy', 'placement', 'constraints'],
+    });
+  const failing = evidence.findings().filter((one) => one.code === 'requests-failing');
+  const along = [...route.reaches].flatMap((id) => subjects.get(id) ?? []);
+  // The innermost failure is the cause of the others.
+  const finding =
+    failing.find(({ figures: { from } }) => along.some(({ service }) => service.name === from)) ??
+    failing.find(({ figures: { from, port } }) => from === null && port === route.port);
+  const caller = along.find(({ service }) => service.name === finding?.figures.from);
+  const erring = finding ? undefined : errorSource(route, snapshot);
+  const subject = subjects.get(route.misses ?? '') ?? caller ?? subjects.get(erring?.to?.id ?? '') ?? entry;
+  const explanation = route.misses && route.status === 404 ? null : explain(finding, evidence);
+  const [fullName, name] = [(route.misses ? entry : subject).service.name, subject.name];
+  const [target, status] = [finding?.figures.target ?? '', erring?.lastStatus];
+  const isStale = !plan.isBaseline && caller !== undefined && finding?.figures.reason === 'no such address';
+  const otherwise = route.misses
+    ? t`The labels of ${name} ask for that route, but ${proxy} answers 404 or not at all.`
+    : status
+      ? t`${name} answers with status ${status}.`
+      : t`The diagnosis finds no cause.`;
+  return failure(subject, evidence, {
+    is: 'requests-failing',
+    problem: isStale ? 'stale-address' : 'dead-route',
+    finding: explanation?.finding ?? null,
+    symptom,
+    cause: isStale ? t`${name} still calls ${target}, which no task has any more.` : (explanation?.cause ?? otherwise),
+    remedy: isStale
+      ? t`Let ${name} look the name up again, or call the service by its own name, whose virtual IP outlives its tasks.`
+      : explanation?.remedy || t`Check the settings of ${name}, and read \`docker service logs ${fullName}\`.`,
+    setting: route.misses ? ['deploy', 'labels'] : caller || erring ? [] : ['ports'],
+    restsOn: plan.isBaseline ? [...new Set([subject, entry])].flatMap((one) => guessedSettings(one, baseline)) : [],
+  });
+}
+
+function readsSwarmOnWorker({ id, service }: Subject, snapshot: Snapshot): boolean {
+  const live = standingsOf(snapshot).get(id)?.live ?? [];
+  return (
+    isTraefik(service) &&
+    (service.mounts ?? []).some(({ source }) => source.endsWith('docker.sock')) &&
+    live.some((task) => snapshot.nodes.some(({ machine, role }) => machine === task.machine && role === 'worker'))
+  );
+}
+
+/** Returns the connection to the innermost service that answers 5xx. Its callers only pass the error on. */
+function errorSource({ reaches }: Route, { network }: Snapshot): ConnectionView | undefined {
+  const errors = (network?.connections ?? []).filter(
+    ({ to, lastStatus }) => lastStatus >= 500 && to && reaches.has(to.id),
+  );
+  return errors.find(({ to }) => !errors.some(({ from }) => from?.id === to?.id));
+}

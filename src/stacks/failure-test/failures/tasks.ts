@@ -1,0 +1,174 @@
+/** The failures in which a service lacks tasks. */
+import { t } from '@lingui/core/macro';
+import { SHORTAGES } from '../../../diagnosis/findings/finding-traits.ts';
+import { sentences } from '../../../diagnosis/words/findings/words.ts';
+import { listOf } from '../../../diagnosis/words/wording.ts';
+import type { Failure } from '../../../protocol/failure-test.ts';
+import type { Finding } from '../../../protocol/finding.ts';
+import { reachabilityOf } from '../../../protocol/reachability.ts';
+import type { ProblemId } from '../../../protocol/stack-problems.ts';
+import { SECOND } from '../../../sandbox/copy/trial.ts';
+import { TASK_PATIENCE } from '../observe.ts';
+import { isReached } from '../routes.ts';
+import type { Standing } from '../standing.ts';
+import { keepsMajority, PIN, type Subject, withCallers } from '../subjects.ts';
+import { type Evidence, type Explanation, explain, failure, findingAbout } from './evidence.ts';
+import { guessedHardware, guessedLabels, guessedSettings, guessedSize } from './premises.ts';
+
+export function shortages(evidence: Evidence): Failure[] {
+  const { short, plan, baseline, snapshot } = evidence;
+  const all = short.map((standing) => shortage(standing, evidence));
+  // A program that keeps exiting, or has used up its restarts, is not to blame while a service that it needs is away.
+  const isEffect = (one: Failure): boolean =>
+    all.some((other) => other.callers.includes(one.service) && !one.callers.includes(other.service))
+      ? one.problem === 'not-running' ||
+        (one.problem === 'not-restarted' && one.service !== plan.subject && plan.kind !== 'restart')
+      : one.problem === 'not-running' && all.some(({ problem }) => problem !== 'not-running');
+  const hasSurvived = ({ service }: Standing): boolean =>
+    !plan.isBaseline && !plan.isUpdate && keepsMajority(baseline.subjects.get(service.id)!, snapshot);
+  const roots = all.every(isEffect) ? all : all.filter((one) => !isEffect(one));
+  return all.filter((one, at) => roots.includes(one) && !hasSurvived(short[at]!));
+}
+
+function shortage({ service, live, wanted }: Standing, evidence: Evidence): Failure {
+  const { plan, baseline, snapshot } = evidence;
+  const subject = baseline.subjects.get(service.id)!;
+  const [name, running, desired] = [subject.name, live.length, Math.max(live.length + 1, wanted)];
+  const isUpdate = plan.isUpdate === true && plan.serviceId === service.id;
+  const hit = running === 0 ? withCallers(service.id, snapshot) : new Set();
+  const callers = snapshot.services.flatMap((one) => (one.id !== service.id && hit.has(one.id) ? one.name : []));
+  const names = listOf(callers.map(baseline.places.nameOf));
+  const minutes = TASK_PATIENCE / SECOND / 60;
+  const finding = findingAbout(service.id, SHORTAGES, evidence);
+  if (isUpdate && finding?.code === 'update-running' && finding.severity === 'progress')
+    return failure(subject, evidence, {
+      is: 'tasks-missing',
+      problem: 'update-stuck',
+      symptom: t`The update of ${name} has made no progress for ${minutes} minutes.`,
+      cause: t`It is still under way, but the test does not wait longer.`,
+      remedy: t`Check its update delay and its health check.`,
+      finding: finding.code,
+      setting: ['deploy', 'update_config'],
+    });
+  const explanation = explain(finding, evidence, isUpdate) ?? {
+    cause: t`It has gained no task for ${minutes} minutes.`,
+    remedy: t`Check its restart delay and its health check.`,
+    finding: null,
+    setting: ['deploy'],
+  };
+  const symptom = isUpdate
+    ? t`The update of ${name} does not finish.`
+    : plan.isBaseline
+      ? t`${name} has ${running} of ${desired} tasks running.`
+      : t`${name} does not recover: ${running} of ${desired} tasks run.`;
+  const problem = plan.isBaseline
+    ? 'not-running'
+    : isUpdate && finding?.code !== 'crash-loop'
+      ? 'update-stuck'
+      : problemOf(subject, finding, evidence);
+  return failure(subject, evidence, {
+    is: 'tasks-missing',
+    problem,
+    symptom: sentences(symptom, names && t`Calls from ${names} fail as a result.`),
+    callers,
+    ...explanation,
+    ...particulars(problem, subject, evidence),
+  });
+}
+
+function problemOf(subject: Subject, finding: Finding | undefined, { plan, baseline, snapshot }: Evidence): ProblemId {
+  const { id, service, store, cluster, spec } = subject;
+  const isUsed = isReached(id, baseline.routes);
+  if (plan.lostNodes && baseline.nodes.length === 1) return 'one-node';
+  if (reachabilityOf(snapshot).leader === null) return 'no-quorum';
+  // A stand-in stays up even if the real program is a migration that ends.
+  if (finding?.code === 'not-restarted')
+    return service.restarts === 'never' && !isUsed && !store && service.ports.length === 0
+      ? 'runs-once'
+      : 'not-restarted';
+  if (finding?.code !== 'unschedulable' && finding?.code !== 'no-eligible-node')
+    return (spec.TaskTemplate.RestartPolicy?.Delay ?? 0) / 1000 >= TASK_PATIENCE / 2 ? 'long-outage' : 'not-running';
+  const isByChoice = plan.kind !== 'zone' && guessedLabels(subject, baseline).length === 0;
+  if (cluster && cluster.size >= 3 && baseline.nodes.length >= 3 && isByChoice) return 'majority-lost';
+  const filters = finding.code === 'unschedulable' ? finding.figures.filters : [];
+  if (!service.isConstrained || filters.some((one) => one !== 'constraints' && one !== 'ready')) return 'no-spare-node';
+  const needsItsNode =
+    store || service.mounts || service.ports.some(({ mode }) => mode === 'host') || service.mode === 'global';
+  return isUsed && !needsItsNode && service.constraints?.some((one) => PIN.test(one)) ? 'needless-pin' : 'pinned';
+}
+
+/** The diagnosis advises to let the tasks move, which would part a service from its data. */
+function particulars(
+  problem: ProblemId,
+  subject: Subject,
+  { baseline, plan }: Evidence,
+): Partial<Explanation & Failure> {
+  const { id, store, cluster, live } = subject;
+  const hasLocalData = baseline.markers.some(({ serviceId, isShared }) => serviceId === id && !isShared);
+  switch (problem) {
+    case 'not-running':
+      return { restsOn: guessedSettings(subject, baseline) };
+    case 'one-node':
+      return {
+        cause: t`No other node can take over, whatever the file says.`,
+        remedy: t`To survive the loss of a node, run three managers.`,
+        setting: null,
+      };
+    case 'no-quorum':
+      return {
+        cause: t`Without a majority of the managers, Swarm replaces no task.`,
+        ...(plan.kind === 'zone' && {
+          remedy: t`Spread the managers over three zones.`,
+          restsOn: guessedLabels(subject, baseline),
+        }),
+      };
+    case 'majority-lost':
+      return {
+        cause: t`Too many members of the cluster are tied to the same node.`,
+        remedy: t`Give each member a node of its own.`,
+      };
+    case 'pinned':
+      return {
+        cause: t`No other node meets the constraints.`,
+        restsOn: hasLocalData ? [] : guessedLabels(subject, baseline),
+        ...(hasLocalData && {
+          remedy: sentences(
+            t`Keep the constraint, because it protects the data.`,
+            !cluster &&
+              live.length === 1 &&
+              t`To do without it, the data has to be replicated, or on shared storage that only one task uses at a time.`,
+          ),
+        }),
+      };
+    case 'no-spare-node':
+      return {
+        cause: t`Every other node lacks the resources or the port, or has as many tasks as the service allows.`,
+        restsOn: [
+          ...guessedLabels(subject, baseline),
+          ...guessedHardware(subject, baseline),
+          ...guessedSize(baseline, () => 'MANAGERS+WORKERS'),
+        ],
+        ...((store || hasLocalData) && { remedy: t`Keep the limit, because it keeps the tasks and their data apart.` }),
+      };
+    default:
+      return {};
+  }
+}
+
+export function longOutages(evidence: Evidence): Failure[] {
+  const { stopped, baseline, plan } = evidence;
+  const { maxOutage, subjects } = baseline;
+  return [...stopped].flatMap(([id, span]) => {
+    const subject = subjects.get(id)!;
+    const [name, seconds] = [subject.name, Math.ceil(span / SECOND)];
+    if (seconds <= maxOutage || (subject.cluster && plan.kind !== 'restart')) return [];
+    return failure(subject, evidence, {
+      is: 'long-outage',
+      problem: 'long-outage',
+      symptom: t`${name} has no running task for ${seconds} s, and ${maxOutage} s are allowed.`,
+      cause: t`Its new task starts late, or takes long to become healthy.`,
+      remedy: t`Check its restart delay and its health check.`,
+      setting: ['deploy', 'restart_policy'],
+    });
+  });
+}

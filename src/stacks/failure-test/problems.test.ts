@@ -1,0 +1,152 @@
+import { applyPatch } from 'diff';
+import { describe, expect, test } from 'vitest';
+import { stringify } from 'yaml';
+import { openStack, testStack } from '../../testing/fixtures/tested-stack.ts';
+import verdicts from '../../testing/testdata/verdicts.json' with { type: 'json' };
+
+const SLOW = { timeout: 120_000 };
+const LONG = { timeout: 600_000, tags: ['long'] };
+const shared = (id) => verdicts.find((one) => one.id === id).stack;
+const NFS = { driver_opts: { type: 'nfs', o: 'addr=nas', device: ':/data' } };
+const file = (services, data = null) => stringify({ services, volumes: { data } }, { aliasDuplicateObjects: false });
+const on = (node) => ({ placement: { constraints: [`node.hostname == ${node}`] } });
+const safe = { update_config: { order: 'start-first' } };
+const postgres = {
+  image: 'postgres:16',
+  environment: { POSTGRES_PASSWORD: 'x' },
+  volumes: ['data:/var/lib/postgresql/data'],
+};
+const mongo = (node) => ({
+  image: 'mongo:7',
+  command: 'mongod --replSet rs',
+  volumes: ['data:/data/db'],
+  deploy: on(node),
+});
+const own = (block, deploy) => ({ image: 'acme/store:1', volumes: ['data:/data'], 'x-swarmscope': block, deploy });
+const idsOf = ({ problems }) => problems.map(({ id }) => id);
+
+describe('finds exactly these problems', () => {
+  test.each([
+    ['a pinned database', file({ db: { ...postgres, deploy: on('node4') } }), ['pinned']],
+    ['a database without a mount', file({ db: { image: 'elasticsearch:8.15.0' } }), ['data-outside-mount']],
+    ['a cache without a mount', file({ cache: { image: 'redis:7' } }), []],
+    [
+      'a replica set and its caller',
+      file({
+        a: mongo('node1'),
+        b: mongo('node2'),
+        c: mongo('node4'),
+        web: { image: 'acme/web:1', ports: ['80:80'], environment: { DB: 'mongodb://a:27017,b:27017' }, deploy: safe },
+      }),
+      [],
+    ],
+    [
+      'a replica set on two nodes',
+      file({ a: mongo('node1'), b: mongo('node2'), c: { ...mongo('node2'), volumes: ['/srv/c:/data/db'] } }),
+      ['majority-lost'],
+    ],
+    [
+      'an own store with two tasks on one folder',
+      file({ db: own({ data: '/data' }, { replicas: 2 }) }, NFS),
+      ['two-writers'],
+    ],
+    ['an own store that may share', file({ db: own({ data: '/data', exclusive: false }, { replicas: 2 }) }, NFS), []],
+    ['files that do not matter', file({ db: own({ data: 'none' }) }), []],
+    ['a host folder with code', file({ app: { image: 'acme/app:1', volumes: ['/srv/code:/app'] } }), ['host-folder']],
+    [
+      'a cluster whose members may move',
+      file({ db: own({ data: '/data', cluster: 'x' }, { replicas: 3, placement: { max_replicas_per_node: 1 } }) }),
+      ['data-left-behind'],
+    ],
+    [
+      'a global service that is never restarted',
+      file({ agent: { image: 'acme/agent:1', deploy: { mode: 'global', restart_policy: { condition: 'none' } } } }),
+      ['runs-once'],
+    ],
+    [
+      'a script that empties the data folder at each start',
+      file({ db: { ...postgres, command: ['sh', '-c', 'rm -rf /var/lib/postgresql/data/*; exec postgres'] } }, NFS),
+      [],
+    ],
+    ['a route without a port label', shared('proxy-stale').replace(/.*server\.port.*\n/, ''), ['dead-route']],
+  ])('%s', SLOW, async (_, text, ids) => {
+    expect(idsOf((await testStack(text)).report)).toEqual(ids);
+  });
+});
+
+describe('a diff keeps the comments, and cures', () => {
+  test.each([
+    ['data-left-behind', file({ db: { ...postgres, deploy: safe } }), /stop-first/, ['pinned']],
+    ['separate-databases', shared('pg-pair'), /replicas: 1/, ['pinned']],
+    [
+      'data-folder-changes',
+      file({ mq: { image: 'rabbitmq:4', volumes: ['data:/var/lib/rabbitmq'] } }, NFS),
+      /hostname/,
+      [],
+    ],
+    ['update-loses-requests', `version: "3.2"\n${shared('web-unchecked')}`, /healthcheck/, []],
+    ['update-loses-requests', shared('proxy-stale').replaceAll('s.web.r', 's.frontend.r'), /docker\.lbswarm/, []],
+    ['not-restarted', shared('second-crash'), /^-.*max_attempts/m, []],
+    ['broken-release', shared('bad-release'), /rollback/, []],
+  ])('%s', SLOW, async (id, plain, change, left) => {
+    const text = plain.replace(/image: .*/g, '$& # mine');
+    const { report, port } = await testStack(undefined, { files: { 'shop.yml': text } });
+    const { price, changes } = report.problems.find((one) => one.id === id).fix;
+    const fixed = applyPatch(text, changes[0].diff);
+    expect(price).not.toEqual([]);
+    expect(changes[0].diff).toMatch(change);
+    expect(fixed).toContain('# mine');
+    expect((await port.call({ call: 'fixed-files', problem: id })).after).toEqual({ 'shop.yml': fixed });
+    expect(idsOf((await testStack(fixed)).report)).toEqual(left);
+  });
+});
+
+test('offers no change that brings another error', SLOW, async () => {
+  const text = shared('proxy-misplaced');
+  expect((await testStack(text)).report.problems).toMatchObject([
+    { id: 'needs-manager', fix: null, whyNoFix: expect.stringMatching(/web has another error/) },
+    { id: 'no-rollback' },
+  ]);
+});
+
+test('tries no change if the problem did not come from the file', SLOW, async () => {
+  const { swarm } = await openStack(shared('ok-web'));
+  await swarm.waitFor('converged');
+  await swarm.run('node1', 'docker service update -q --restart-max-attempts 1 pasted_web');
+  expect((await swarm.failureTest()).problems).toMatchObject([
+    { fix: null, whyNoFix: expect.stringMatching(/differs/) },
+  ]);
+});
+
+test('an acceptance covers its service alone, and is reported once it no longer applies', SLOW, async () => {
+  const accept = { pinned: 'It has the fast disk', 'two-writers': 'Old' };
+  const db = { ...postgres, deploy: on('node4'), 'x-swarmscope': { accept } };
+  expect((await testStack(file({ db }))).report).toMatchObject({
+    passed: true,
+    acceptances: [
+      { problem: 'two-writers', applies: false },
+      { problem: 'pinned', applies: true, reason: accept.pinned },
+    ],
+  });
+  const { report, swarm } = await testStack(file({ db, other: { ...postgres, deploy: on('node5') } }));
+  expect(report).toMatchObject({ passed: false, problems: [{ cases: [{ name: 'other' }] }] });
+  expect(await swarm.failureTest({ failOn: 'error' })).toMatchObject({ passed: true, problems: [{ id: 'pinned' }] });
+});
+
+test('a zone that holds two of three managers takes the quorum', SLOW, async () => {
+  const { swarm } = await openStack(shared('ok-web').replace('replicas: 3', 'replicas: 5'));
+  for (const [at, zone] of [...'aabbb'].entries())
+    await swarm.run('node1', `docker node update --label-add zone=${zone} node${at + 1}`);
+  expect((await swarm.failureTest()).problems).toMatchObject([{ id: 'no-quorum', experiments: ['zone:zone=a'] }]);
+});
+
+test('experiments that share a copy blame only the service at fault', SLOW, async () => {
+  const services = Object.fromEntries([...'abcdefghi'].map((name) => [name, { image: 'nginx:1.27' }]));
+  services.b.deploy = { restart_policy: { max_attempts: 1 } };
+  expect((await testStack(file(services))).failed.map(({ id }) => id)).toEqual(['second-crash:pasted_b']);
+});
+
+test.each([1, 2, 3, 4, 5])('a proxy that may land on a worker fails with seed %i', LONG, async (seed) => {
+  const text = shared('proxy-misplaced').replace('placement: { constraints: [node.role == worker] }', 'replicas: 1');
+  expect(idsOf((await testStack(text, { seed })).report)).toContain('needs-manager');
+});

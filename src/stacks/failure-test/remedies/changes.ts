@@ -1,0 +1,284 @@
+/** The changes to a stack file that may cure each problem, the best first. None repeats what the service has already. */
+import { t } from '@lingui/core/macro';
+import { sentences } from '../../../diagnosis/words/findings/words.ts';
+import { NOT_HTTP } from '../../../lib/behaviour/settings.ts';
+import type { ProblemId } from '../../../protocol/stack-problems.ts';
+import type { Edit } from '../../edit/edit-stack.ts';
+import type { Baseline } from '../baseline.ts';
+import { isBehindTraefik } from '../routes.ts';
+import { PIN, type Subject, startsFirst } from '../subjects.ts';
+
+export interface Change {
+  words: string;
+  price: string[];
+  edits: Edit[];
+}
+
+export interface Patient extends Subject {
+  baseline: Baseline;
+  /** The node to pin it to, if there is a safe one. */
+  home: string | undefined;
+}
+
+/** False: it does not apply. */
+type Option = Change | false;
+
+const NANOS = 1e9;
+
+const at = ({ service }: Subject, setting: string): string[] => [
+  'services',
+  service.name.slice(`${service.stack}_`.length),
+  ...setting.split('.'),
+];
+
+/** The first is needed, and the others come with it where they apply. */
+function together(first: Option, ...others: Option[]): Option {
+  const all = [first, ...others].filter((one) => one !== false);
+  return (
+    first && {
+      words: sentences(...all.map(({ words }) => words)),
+      price: all.flatMap(({ price }) => price),
+      edits: all.flatMap(({ edits }) => edits),
+    }
+  );
+}
+
+function stopFirst(one: Patient): Option {
+  const orders = { update_config: one.spec.UpdateConfig?.Order, rollback_config: one.spec.RollbackConfig?.Order };
+  const keys = Object.entries(orders).flatMap(([key, order]) => (order === 'start-first' ? key : []));
+  return (
+    keys.length > 0 && {
+      words: t`Use \`order: stop-first\`, so that the old task makes room for the new one.`,
+      price: [t`Each task is away for a moment during an update.`],
+      edits: keys.map((key) => ({ path: at(one, `deploy.${key}.order`), set: 'stop-first' })),
+    }
+  );
+}
+
+/** On one node, the old and the new task of a start-first update would meet in the same volume. */
+function pin(one: Patient, node = one.home): Option {
+  const { name, room } = one;
+  if (!node || room.every(({ machine }) => machine === one.live[0]?.machine)) return false;
+  return together(
+    {
+      words: t`Pin the service to the node that has its data. On your swarm, use that node's name.`,
+      price: [t`${name} is down while ${node} is.`],
+      edits: [{ path: at(one, 'deploy.placement.constraints'), append: `node.hostname == ${node}` }],
+    },
+    stopFirst(one),
+  );
+}
+
+function oneReplica(one: Patient): Option {
+  const { live, cluster, store, service } = one;
+  if (live.length < 2 || cluster || store?.isCopy || service.mode !== 'replicated') return false;
+  const isLocal = one.baseline.markers.some(({ serviceId, isShared }) => serviceId === one.id && !isShared);
+  return together(
+    {
+      words: t`Run one replica.`,
+      price: [t`Only the data of one replica stays in use.`],
+      edits: [{ path: at(one, 'deploy.replicas'), set: 1 }],
+    },
+    (isLocal && pin(one, live[0]!.machine)) || stopFirst(one),
+  );
+}
+
+const onePerNode = (one: Patient): Option =>
+  one.live.length > 1 &&
+  one.service.mode === 'replicated' &&
+  one.spec.TaskTemplate.Placement?.MaxReplicas !== 1 && {
+    words: t`Allow one task on each node, with \`max_replicas_per_node: 1\`.`,
+    price: [t`A task that finds no free node waits.`],
+    edits: [{ path: at(one, 'deploy.placement.max_replicas_per_node'), set: 1 }],
+  };
+
+function namedVolume(one: Patient): Option {
+  const { markers, places } = one.baseline;
+  const fleeting = markers.filter(({ serviceId, kind }) => serviceId === one.id && /anonymous|container/.test(kind));
+  const targets = [...new Set(fleeting.map(({ target }) => target))];
+  const edits = targets.flatMap((target, index): Edit[] => {
+    let volume = `${at(one, '')[1]}-data${index || ''}`;
+    while (places.has(['volumes', volume])) volume += '-new';
+    return [
+      { path: at(one, 'volumes'), removeItems: new RegExp(`^${target.replace(/\W/g, '\\$&')}/?$`) },
+      { path: at(one, 'volumes'), append: `${volume}:${target}` },
+      { path: ['volumes', volume], set: null },
+    ];
+  });
+  return {
+    words: t`Mount a named volume at the data folder.`,
+    price: [
+      t`The new volume starts empty, so back up the data first.`,
+      ...(/^postgres(:\D*)?(@|$)/.test(one.service.image)
+        ? [t`PostgreSQL 18 keeps its data elsewhere, so name a version in the image's tag.`]
+        : []),
+    ],
+    edits,
+  };
+}
+
+const fixedHostname = (one: Patient): Option =>
+  one.live.length === 1 &&
+  !one.spec.TaskTemplate.ContainerSpec?.Hostname &&
+  (one.store?.folder ?? '').includes(one.live[0]!.container.id.slice(0, 12)) && {
+    words: t`Set a \`hostname\`, because the server names its data folder after it.`,
+    price: [t`The server starts once more with an empty folder.`],
+    edits: [{ path: at(one, 'hostname'), set: one.name.replace(/[_.]/g, '-') }],
+  };
+
+function healthCheck(one: Patient, tool: string): Option {
+  const { service, live, behaviour, baseline } = one;
+  const { health, standInPorts = [] } = live[0]!.container;
+  const routed = Object.entries(service.labels ?? {}).find(([key]) => /^traefik\.(.*\.)?port$/i.test(key))?.[1];
+  const published = service.ports.find(
+    (port) => !NOT_HTTP.has(port.target) && baseline.routes.some((route) => route.port === port.published),
+  );
+  const port = routed ?? published?.target ?? behaviour.ports?.[0] ?? standInPorts[0] ?? 80;
+  const [test, program] = [`${tool} http://127.0.0.1:${port}/`, tool.split(' ')[0]!];
+  const period = Math.ceil((behaviour.startup ?? 0) / 1e6) + 30;
+  const lacksStartPeriod = Object.values(baseline.places.texts).some((text) =>
+    /^version: *["']?3\.[0-3]\b/m.test(text),
+  );
+  const patience: Record<string, number | string> = lacksStartPeriod
+    ? { retries: Math.ceil(period / 5) }
+    : { start_period: `${period}s` };
+  return (
+    health === undefined &&
+    !NOT_HTTP.has(Number(port)) && {
+      words: t`Add a \`healthcheck\`. A new task then gets requests, and the update goes on, only once it is healthy.`,
+      price: [
+        t`The real image needs \`${program}\` and must answer at that address, or its tasks never become healthy.`,
+      ],
+      edits: [{ path: at(one, 'healthcheck'), set: { test, interval: '5s', ...patience } }],
+    }
+  );
+}
+
+function virtualIpForTraefik(one: Patient): Option {
+  const keys = Object.keys(one.service.labels ?? {}).join(' ');
+  // Traefik refuses a service that has labels of both providers.
+  const label = /traefik\.([\w-]+\.)?frontend\./.test(keys)
+    ? 'traefik.backend.loadbalancer.swarm'
+    : `traefik.${keys.includes('traefik.swarm.') ? 'swarm' : 'docker'}.lbswarm`;
+  return (
+    isBehindTraefik(one, one.baseline) && {
+      words: t`Let Traefik use the service's virtual IP, with the label \`${label}=true\`.`,
+      price: [t`Swarm then balances the connections, so Traefik's sticky sessions no longer work.`],
+      edits: [{ path: at(one, 'deploy.labels'), label: [label, 'true'] }],
+    }
+  );
+}
+
+const oneAtATime = (one: Patient): Option =>
+  one.live.length > 1 &&
+  (one.spec.UpdateConfig?.Parallelism ?? 1) !== 1 && {
+    words: t`Update one task at a time, with \`parallelism: 1\`.`,
+    price: [t`An update takes longer.`],
+    edits: [{ path: at(one, 'deploy.update_config.parallelism'), set: 1 }],
+  };
+
+const rollBack = (one: Patient): Option =>
+  one.spec.UpdateConfig?.FailureAction !== 'rollback' && {
+    words: t`Let Swarm roll back by itself, with \`failure_action: rollback\`.`,
+    price: [t`The old version returns unasked, so it must cope with whatever the new one has written.`],
+    edits: [{ path: at(one, 'deploy.update_config.failure_action'), set: 'rollback' }],
+  };
+
+const noFailureRatio = (one: Patient): Option =>
+  Boolean(one.spec.UpdateConfig?.MaxFailureRatio) && {
+    words: t`Remove \`max_failure_ratio\`.`,
+    price: [t`A single failed task stops an update.`],
+    edits: [{ path: at(one, 'deploy.update_config.max_failure_ratio'), remove: true }],
+  };
+
+const noAttemptLimit = (one: Patient): Option =>
+  Boolean(one.spec.TaskTemplate.RestartPolicy?.MaxAttempts) && {
+    words: t`Remove \`max_attempts\` from the \`restart_policy\`.`,
+    price: [t`A program that cannot start is tried again for ever.`],
+    edits: [{ path: at(one, 'deploy.restart_policy.max_attempts'), remove: true }],
+  };
+
+const alwaysRestart = (one: Patient): Option =>
+  (one.spec.TaskTemplate.RestartPolicy?.Condition ?? 'any') !== 'any' && {
+    words: t`Set the \`restart_policy\` to \`condition: any\`.`,
+    price: [t`A program that ends on purpose is started again too.`],
+    edits: [{ path: at(one, 'deploy.restart_policy.condition'), set: 'any' }],
+  };
+
+const shortDelay = (one: Patient): Option =>
+  (one.spec.TaskTemplate.RestartPolicy?.Delay ?? 0) > 5 * NANOS && {
+    words: t`Shorten the restart \`delay\`.`,
+    price: [t`A program that keeps failing is restarted more often.`],
+    edits: [{ path: at(one, 'deploy.restart_policy.delay'), set: '5s' }],
+  };
+
+const shortInterval = (one: Patient): Option =>
+  (one.spec.TaskTemplate.ContainerSpec?.Healthcheck?.Interval ?? 0) > 30 * NANOS && {
+    words: t`Shorten the health check's \`interval\`, because a task serves only after its first check.`,
+    price: [t`The check runs more often, and gives up on a slow program sooner.`],
+    edits: [{ path: at(one, 'healthcheck.interval'), set: '30s' }],
+  };
+
+const unpin = (one: Patient): Option => ({
+  words: t`Remove the constraint that names the node.`,
+  price: [t`Every node has to be able to pull and run the image.`],
+  edits: [{ path: at(one, 'deploy.placement.constraints'), removeItems: PIN }],
+});
+
+const onManagers = (one: Patient): Option => ({
+  words: t`Keep the proxy on the managers, with the constraint \`node.role == manager\`.`,
+  price: [t`Whoever breaks into the proxy controls the swarm, through a manager's socket.`],
+  edits: [
+    { path: at(one, 'deploy.placement.constraints'), removeItems: /node\.role/i },
+    { path: at(one, 'deploy.placement.constraints'), append: 'node.role == manager' },
+  ],
+});
+
+function virtualIps({ id, baseline: { services, routes } }: Patient): Option {
+  const called = services.filter(
+    (other) =>
+      other.id !== id &&
+      other.spec.EndpointSpec?.Mode === 'dnsrr' &&
+      routes.some(({ reaches }) => reaches.has(id) && reaches.has(other.id)),
+  );
+  return (
+    called.length > 0 && {
+      words: t`Give the called service a virtual IP, which outlives its tasks, with \`endpoint_mode: vip\`.`,
+      price: [t`Its name no longer resolves to the addresses of its tasks.`],
+      edits: called.map((other) => ({ path: at(other, 'deploy.endpoint_mode'), set: 'vip' })),
+    }
+  );
+}
+
+function smoothUpdates(one: Patient): Option[] {
+  const checks = ['curl -fs', 'wget -qO /dev/null'].map((tool) => healthCheck(one, tool));
+  const [vip, single] = [virtualIpForTraefik(one), oneAtATime(one)];
+  const needsSingle =
+    !startsFirst(one) && (one.spec.UpdateConfig?.Parallelism || Infinity) >= one.live.length && single;
+  return [...checks.map((check) => together(check, vip, needsSingle)), together(vip, needsSingle), single];
+}
+
+const CHANGES: { readonly [Id in ProblemId]?: (one: Patient) => Option[] } = {
+  'needs-manager': (one) => [onManagers(one)],
+  'two-writers': (one) => [oneReplica(one), stopFirst(one), together(onePerNode(one), stopFirst(one))],
+  'separate-databases': (one) => [oneReplica(one)],
+  'data-outside-mount': (one) => [
+    one.live.length === 1 || one.service.mode === 'global'
+      ? together(namedVolume(one), pin(one) || stopFirst(one), fixedHostname(one))
+      : Boolean(one.store) && together(oneReplica(one), namedVolume(one)),
+  ],
+  'data-left-behind': (one) => [together(pin(one), fixedHostname(one))],
+  'data-folder-changes': (one) => [fixedHostname(one), together(fixedHostname(one), pin(one))],
+  'not-restarted': (one) => [noAttemptLimit(one), together(alwaysRestart(one), noAttemptLimit(one))],
+  'needless-pin': (one) => [unpin(one)],
+  'stale-address': (one) => [virtualIps(one)],
+  'long-outage': (one) => [shortDelay(one), together(shortInterval(one), shortDelay(one))],
+  'update-stuck': (one) => [stopFirst(one)],
+  'update-loses-requests': smoothUpdates,
+  'broken-release': (one) => [together(rollBack(one), noFailureRatio(one)), noFailureRatio(one), oneAtATime(one)],
+  'host-folder': (one) => [pin(one)],
+  'no-rollback': (one) => [together(rollBack(one), noFailureRatio(one))],
+};
+
+export const changesFor = (problem: ProblemId, patient: Patient): Change[] =>
+  (CHANGES[problem]?.(patient) ?? []).filter((change) => change !== false);

@@ -1,0 +1,201 @@
+/** Makes each change in a copy of the stack files, deploys that on a new swarm, and runs the experiments again. */
+import { t } from '@lingui/core/macro';
+import { sentences } from '../../../diagnosis/words/findings/words.ts';
+import { listOf } from '../../../diagnosis/words/wording.ts';
+import { CallError } from '../../../protocol/call-error.ts';
+import type { Experiment, Failure, Problem } from '../../../protocol/failure-test.ts';
+import { SEVERITIES } from '../../../protocol/stack-problems.ts';
+import { editStack, hunksOf } from '../../edit/edit-stack.ts';
+import { type Baseline, prepare } from '../baseline.ts';
+import { plansFor } from '../experiments/table.ts';
+import type { TestOrder } from '../failure-test.ts';
+import type { Plan } from '../plan.ts';
+import { titleOf } from '../problems.ts';
+import { coverageOf } from '../report.ts';
+import { relations } from '../rounds.ts';
+import { idOf, runExperiments } from '../run-experiments.ts';
+import { type Change, changesFor } from './changes.ts';
+import { homesOf } from './homes.ts';
+import { deployAnew, filesDescribe } from './redeploy.ts';
+
+/** The texts by their keys in `Start.files`. */
+export interface FixedFiles {
+  before: Record<string, string>;
+  after: Record<string, string>;
+}
+
+interface Context extends TestOrder {
+  baseline: Baseline;
+  ran: readonly Experiment[];
+}
+
+/** One service of a problem. */
+interface Treatment {
+  service: string;
+  /** The first is being tried. */
+  changes: Change[];
+  /** Why the first change that failed did so. */
+  setback?: string;
+}
+
+/** Each attempt runs the experiments again. */
+const MOST_ATTEMPTS = 5;
+
+export async function tryRemedies(
+  found: readonly Problem[],
+  context: Context,
+): Promise<{ problems: Problem[]; fixedFiles: Map<string, FixedFiles> }> {
+  const { baseline, onProgress } = context;
+  const [homes, subjects] = [homesOf(baseline), [...baseline.subjects.values()]];
+  const problems: Problem[] = [];
+  const fixedFiles = new Map<string, FixedFiles>();
+  let obstacle: string | null | undefined;
+  for (const problem of found) {
+    const treatments = problem.cases.map(({ service }): Treatment => {
+      const subject = subjects.find((one) => one.service.name === service)!;
+      return { service, changes: changesFor(problem.id, { ...subject, baseline, home: homes.get(subject.id) }) };
+    });
+    let result: Partial<Problem> = {};
+    if (treatments.some(({ changes }) => changes.length > 0)) {
+      onProgress({ done: problems.length, total: found.length, title: problem.title, isRemedy: true });
+      if (obstacle === undefined) obstacle = await obstacleIn(context);
+      const cure = obstacle === null ? await findCure(problem, treatments, context) : null;
+      if (cure) fixedFiles.set(problem.id, cure.files);
+      result = { fix: cure?.fix ?? null, whyNoFix: obstacle ?? setbacksOf(treatments, baseline) };
+    }
+    const cases = problem.cases.map((one, at) => {
+      const { changes, setback } = treatments[at]!;
+      return {
+        ...one,
+        remedy: changes[0]?.words ?? (setback && one.is !== 'data-lost' && one.is !== 'two-writers' ? '' : one.remedy),
+      };
+    });
+    problems.push({ ...problem, cases, ...result });
+  }
+  return { problems, fixedFiles };
+}
+
+/** Returns null if changes can be tried. */
+async function obstacleIn(context: Context): Promise<string | null> {
+  const { baseline } = context;
+  if (Object.keys(baseline.places.texts).length === 0) return t`Changes are tried only for an imported stack file.`;
+  return (await filesDescribe(baseline, context))
+    ? null
+    : t`No change was tried, because the running cluster differs from a new import of the files.`;
+}
+
+function setbacksOf(treatments: readonly Treatment[], { places }: Baseline): string {
+  const failed = treatments.filter(({ changes, setback }) => setback && changes.length === 0);
+  const texts = [...new Set(failed.map(({ setback }) => setback!))].map((text) => {
+    const names = listOf(failed.filter(({ setback }) => setback === text).map(({ service }) => places.nameOf(service)));
+    return t`Tried for ${names}, and not offered: ${text}`;
+  });
+  return sentences(...texts);
+}
+
+/** The services are treated together. One whose change fails gets its next, so the diff is exactly what was tried last. */
+async function findCure(
+  problem: Problem,
+  treatments: readonly Treatment[],
+  context: Context,
+): Promise<(Pick<Problem, 'fix'> & { files: FixedFiles }) | null> {
+  const { texts } = context.baseline.places;
+  const edited = (some: readonly Treatment[]): Record<string, string> | null =>
+    editStack(
+      texts,
+      Object.keys(texts),
+      some.flatMap(({ changes }) => changes[0]!.edits),
+    );
+  for (let attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
+    const active = treatments.filter(({ changes }) => changes.length > 0);
+    if (active.length === 0) return null;
+    const after = edited(active);
+    const { objections, risks } = after
+      ? await retest(problem, active, after, context)
+      : refusal(
+          active.filter((one) => !edited([one])),
+          t`It cannot be written into this file without changing something else.`,
+        );
+    if (after && objections.size === 0) {
+      const keys = Object.keys(after);
+      return {
+        files: { before: Object.fromEntries(keys.map((key) => [key, texts[key]!])), after },
+        fix: {
+          services: active.map(({ service }) => service),
+          price: [...new Set([...active.flatMap(({ changes }) => changes[0]!.price), ...risks])],
+          changes: keys.map((file) => ({ file, diff: hunksOf(texts[file]!, after[file]!) })),
+        },
+      };
+    }
+    const blamed = active.filter(({ service }) => objections.has(service));
+    for (const one of blamed.length > 0 ? blamed : active) {
+      const { words } = one.changes.shift()!;
+      one.setback ??= sentences(words, objections.get(one.service) ?? [...objections.values()][0]);
+    }
+  }
+  for (const one of treatments) one.changes = [];
+  return null;
+}
+
+interface Retest {
+  /** By the name of the service. One that is not being treated speaks against all. */
+  objections: Map<string, string>;
+  risks: string[];
+}
+
+const refusal = (blamed: readonly Treatment[], why: string): Retest => ({
+  objections: new Map(['', ...blamed.map(({ service }) => service)].map((name) => [name, why])),
+  risks: [],
+});
+
+async function retest(
+  problem: Problem,
+  active: readonly Treatment[],
+  files: Record<string, string>,
+  context: Context,
+): Promise<Retest> {
+  try {
+    const trial = await deployAnew(context.baseline, files, context);
+    return await compare(problem, active, await prepare(trial, context.baseline), context);
+  } catch (error) {
+    if (error instanceof CallError) return refusal([], error.message);
+    throw error;
+  }
+}
+
+async function compare(
+  problem: Problem,
+  active: readonly Treatment[],
+  anew: Baseline,
+  context: Context,
+): Promise<Retest> {
+  const isTreated = (name: string): boolean => active.some(({ service }) => service === name);
+  const known = context.ran.flatMap(({ failures }) => failures);
+  const isNew = (one: Failure): boolean =>
+    !known.some((other) => other.problem === one.problem && other.service === one.service);
+  const treated = anew.services.filter(({ service }) => isTreated(service.name));
+  const areRelated = relations(anew);
+  const showed = (plan: Plan): boolean => plan.isBaseline ?? problem.experiments.includes(idOf(plan));
+  const mayShow = ({ serviceId }: Plan): boolean => !serviceId || treated.some(({ id }) => areRelated(id, serviceId));
+  const plans = plansFor(anew);
+  const result: Retest = { objections: new Map(), risks: [] };
+  // Most changes that fail do so where the problem showed, which saves the rest.
+  for (const some of [plans.filter(showed), plans.filter((plan) => !showed(plan) && mayShow(plan))]) {
+    for (const failure of (await runExperiments(some, anew)).flatMap(({ experiment }) => experiment.failures)) {
+      const [title, name] = [titleOf(failure.problem), anew.places.nameOf(failure.service)];
+      if (failure.problem === problem.id && isTreated(failure.service))
+        result.objections.set(failure.service, t`The problem stays.`);
+      else if (!isNew(failure)) continue;
+      else if (SEVERITIES[failure.problem] === 'error')
+        result.objections.set(failure.service, t`With that, ${name} has another error: ${title}.`);
+      // A change that pins says so itself.
+      else if (failure.problem !== 'pinned') result.risks.push(t`${name} has a new risk: ${title}.`);
+    }
+    if (result.objections.size > 0) return result;
+  }
+  const tested = coverageOf(anew);
+  const hidesSomething = coverageOf(context.baseline).some(
+    ({ name, requests }) => requests && !tested.some((one) => one.name === name && one.requests),
+  );
+  return hidesSomething ? refusal([], t`With that, requests no longer reach every service.`) : result;
+}

@@ -1,0 +1,90 @@
+/** Reads what the experiments need to know of each service. */
+import type { Store } from '../../images/catalogue/stores.ts';
+import { behaviourOf } from '../../lib/behaviour/labels.ts';
+import type { Behaviour } from '../../lib/behaviour/settings.ts';
+import type { ContainerInspect, Service, ServiceSpec } from '../../lib/engine-api.ts';
+import type { NodeView, Snapshot } from '../../protocol/snapshot.ts';
+import type { Trial } from '../../sandbox/copy/trial.ts';
+import { readStore } from './read-store.ts';
+import { type LiveTask, managerOf, type Standing, standingsOf } from './standing.ts';
+
+/** A service before the experiments. */
+export interface Subject extends Standing {
+  id: string;
+  /** Without the stack's prefix. */
+  name: string;
+  spec: ServiceSpec;
+  behaviour: Behaviour;
+  store: Store | null;
+  /** Its members share this object. */
+  cluster: StoreCluster | null;
+  /** The nodes that could take one more of its tasks. */
+  room: readonly NodeView[];
+}
+
+/** Servers that replicate each other's data. Each task is a member. */
+export interface StoreCluster {
+  serviceIds: readonly string[];
+  size: number;
+  /** It works while this many members do. */
+  needed: number;
+}
+
+export const inspect = (trial: Trial, { machine, container }: LiveTask): ContainerInspect | null =>
+  trial.get<ContainerInspect>(machine, `/containers/${container.id}/json`);
+
+export function storeIn(trial: Trial, task: LiveTask): Store | null {
+  const details = inspect(trial, task);
+  return details && readStore(trial, task.machine, details);
+}
+
+export function readSubjects(trial: Trial, nameOf: (service: string) => string, knowsStores: boolean): Subject[] {
+  const snapshot = trial.world.snapshot();
+  const subjects = [...standingsOf(snapshot).values()].map((standing): Subject => {
+    const { id, name } = standing.service;
+    const [first] = standing.live;
+    const spec = trial.get<Service>(managerOf(snapshot), `/services/${id}`)!.Spec;
+    const labels = (first && inspect(trial, first)?.Config.Labels) ?? spec.TaskTemplate.ContainerSpec?.Labels;
+    return {
+      ...standing,
+      id,
+      name: nameOf(name),
+      spec,
+      behaviour: knowsStores ? behaviourOf({ ...spec.Labels, ...labels }) : {},
+      store: first && knowsStores ? storeIn(trial, first) : null,
+      cluster: null,
+      room: snapshot.nodes.filter((node) => first && trial.world.judgeNode(first.task.id, node.id)?.length === 0),
+    };
+  });
+  for (const key of new Set(subjects.flatMap((one) => clusterKey(one) ?? []))) {
+    const members = subjects.filter((one) => clusterKey(one) === key);
+    const size = members.reduce((sum, { live }) => sum + live.length, 0);
+    const needed = members[0]!.store!.cluster!.needs === 'one' ? 1 : Math.floor(size / 2) + 1;
+    const cluster = { serviceIds: members.map(({ id }) => id), size, needed };
+    if (size > 1) for (const member of members) member.cluster = cluster;
+  }
+  return subjects;
+}
+
+const clusterKey = ({ store, service }: Subject): string | null =>
+  store?.cluster ? `${service.stack} ${store.family} ${store.cluster.name}` : null;
+
+export function keepsMajority({ cluster }: Subject, snapshot: Snapshot): boolean {
+  if (!cluster) return false;
+  const standings = standingsOf(snapshot);
+  return cluster.serviceIds.flatMap((id) => standings.get(id)?.live ?? []).length >= cluster.needed;
+}
+
+export const startsFirst = ({ spec }: Subject): boolean => spec.UpdateConfig?.Order === 'start-first';
+
+/** Matches a constraint that only one node can meet. */
+export const PIN = /node\.(hostname|id)\s*==/i;
+
+/** Returns the ids of a service and of all whose calls lead to it. */
+export function withCallers(id: string, { network, inferredCalls = [] }: Snapshot): Set<string> {
+  const seen = (network?.connections ?? []).flatMap(({ from, to }) => (from && to ? { from: from.id, to: to.id } : []));
+  const calls = [...seen, ...inferredCalls.filter(({ isOff }) => !isOff)];
+  const found = new Set([id]);
+  for (const one of found) for (const { from, to } of calls) if (to === one) found.add(from);
+  return found;
+}
