@@ -18,9 +18,9 @@ const STACK = `services:
 
 test.use({ viewport: { width: 1366, height: 650 } });
 
-async function importStack(swarm: SwarmPage): Promise<void> {
+async function importStack(swarm: SwarmPage, body = STACK): Promise<void> {
   const { page } = swarm;
-  await page.route('**/files/shop.yml', (route) => route.fulfill({ body: STACK }));
+  await page.route('**/files/shop.yml', (route) => route.fulfill({ body }));
   await swarm.open('./?stack=./files/shop.yml&stack_name=shop');
   await page.getByLabel('Imported stack').getByRole('button', { name: 'Dismiss' }).click();
   await swarm.advanceUntil('the stack', ({ services }) => services.length === 2);
@@ -38,9 +38,11 @@ test('a failure leads to its line, and the edited file is tested again', async (
   const { page } = swarm;
   await importStack(swarm);
   const panel = await startTest(swarm);
-  await expect(swarm.caption).toContainText('shop survives 12 of 14 failures');
-  await expect(panel.getByRole('list', { name: 'Failed experiments' })).toContainText('db does not recover');
-  await expect(panel.getByRole('list', { name: 'Passed experiments' })).toContainText('The leader, node1, fails');
+  await expect(swarm.caption).toContainText('The test of shop found');
+  await expect(panel).toContainText('db does not recover');
+  await panel.getByText(/experiments showed no problem/).click();
+  await expect(panel.getByText('The leader, node1, fails')).toBeVisible();
+  await expect(panel.getByRole('table', { name: 'What was tested' }).getByRole('rowheader')).toHaveText(['api', 'db']);
   await expect(page.locator('[data-test-mark]')).toHaveCount(2);
   for (const colorScheme of ['dark', 'light'] as const) {
     await page.emulateMedia({ colorScheme });
@@ -69,8 +71,79 @@ test('a failure leads to its line, and the edited file is tested again', async (
   await page.keyboard.press('Control+s');
   await expect(panel).toContainText('An edit counts only once it is deployed.');
   await panel.getByRole('button', { name: 'Import and test' }).click();
-  await expect(panel).toContainText(/shop survives (all )?14 /);
+  await expect(panel).toContainText(/shop survives /);
   await expect(panel).not.toContainText('An edit counts');
+});
+
+const TWO_ERRORS = `services:
+  db:
+    image: postgres:16 # the orders
+    environment: { POSTGRES_PASSWORD: example }
+    volumes: ["data:/var/lib/postgresql/data"]
+  web:
+    image: nginx
+    deploy:
+      restart_policy: { condition: any, max_attempts: 1 }
+volumes:
+  data:
+`;
+
+const fileOf = async (swarm: SwarmPage): Promise<string> => (await swarm.run('node1', 'cat shop.yml')).stdout;
+const button = (panel: Locator, name: string): Locator => panel.getByRole('button', { name, exact: true });
+
+test('Apply writes each fix into the file, and Undo takes them back one by one', async ({ swarm }) => {
+  test.slow();
+  await importStack(swarm, TWO_ERRORS);
+  const panel = await startTest(swarm);
+  const errors = panel.getByRole('button', { name: /^Error:/ });
+  const press = async (name: string, errorsLeft: number): Promise<string> => {
+    await button(panel, name).dblclick();
+    await button(panel, 'Export').waitFor();
+    await expect(errors).toHaveCount(errorsLeft);
+    return fileOf(swarm);
+  };
+  const diff = await panel.getByRole('region', { name: 'Changes to shop.yml' }).innerText();
+  const [pin, node] = /node\.hostname == (node\d)/.exec(diff)!;
+  for (const one of [errors.nth(1), button(panel, 'Apply')]) await expect(one).toBeInViewport({ ratio: 1 });
+  const pinned = await press('Apply', 1);
+  expect(pinned).toContain(pin);
+  expect(pinned).toContain('# the orders');
+  await swarm.advance(30);
+  expect((await swarm.run('node1', 'docker service ps shop_db')).stdout).toMatch(
+    new RegExp(`${node} +Running +Running`),
+  );
+  await expect(panel.getByRole('button', { name: /^Risk:.* db$/ })).toBeVisible();
+  expect(await press('Apply', 0)).not.toBe(pinned);
+  expect(await press('Undo', 1)).toBe(pinned);
+  expect(await press('Undo', 2)).toBe(TWO_ERRORS);
+  await expect(button(panel, 'Undo')).toBeHidden();
+});
+
+test('Apply and Undo overwrite no edit, and Undo outlives Cancel but not the cluster @long', async ({ swarm }) => {
+  test.slow();
+  const { page } = swarm;
+  await importStack(swarm, TWO_ERRORS);
+  const panel = await startTest(swarm);
+  await button(panel, 'Apply').click();
+  await button(panel, 'Cancel').dispatchEvent('click');
+  await expect(button(panel, 'Undo')).toBeVisible();
+  await button(panel, 'Run again').click();
+  await panel.getByRole('button', { name: 'Show in the file' }).click();
+  await expect(page.locator('.cm-content')).toBeFocused();
+  await page.keyboard.press('Control+End');
+  await page.keyboard.insertText('# mine');
+  await button(panel, 'Apply').click();
+  await expect(panel).toContainText('shop.yml has unsaved edits');
+  await page.locator('.cm-content').press('Control+s');
+  await expect(panel).toContainText('An edit counts');
+  await button(panel, 'Undo').click();
+  await expect(panel).toContainText('you have edited shop.yml since Apply');
+  await button(panel, 'Apply').click();
+  await expect(panel).toContainText('you have edited shop.yml since the test');
+  await button(panel, 'Import and test').click();
+  await button(panel, 'Export').waitFor();
+  await expect(button(panel, 'Undo')).toBeHidden();
+  expect(await fileOf(swarm)).toContain('# mine');
 });
 
 test('Cancel ends the test without a report @long', async ({ swarm }) => {
@@ -90,6 +163,7 @@ test('Watch it repeats each experiment from the tested moment, and a link opens 
   const { page } = swarm;
   await importStack(swarm);
   const panel = await startTest(swarm);
+  await panel.getByText(/experiments showed no problem/).click();
   const deadNodes = async (of: SwarmPage): Promise<string[]> =>
     (await of.snapshot()).machines.filter(({ power }) => !power).map(({ name }) => name);
   for (const [title, node] of [

@@ -47,21 +47,25 @@ export function closeFailureTest(): void {
   document.getElementById(TEST_BUTTON_ID)?.focus();
 }
 
-/** Tests the cluster that is shown. A cancelled test leaves the previous report. */
+/** Tests the cluster that is shown. A cancelled test leaves the previous report, and Undo. */
 export async function runFailureTest(): Promise<void> {
-  if (useFailureTest.getState().progress) return;
+  const { progress, isImporting, applied } = useFailureTest.getState();
+  if (progress || isImporting) return;
   const run = ++lastRun;
   const { branch } = useCluster.getState();
   useFailureTest.setState({ progress: { done: 0, total: 0, title: '' }, error: '' });
   await reportingErrors(async () => {
     const { report } = await call({ call: 'failure-test' });
     if (run !== lastRun) return;
-    if (!report) return useFailureTest.setState(({ isOpen, result }) => ({ isOpen: isOpen && result !== null }));
+    if (!report)
+      return useFailureTest.setState(({ isOpen, result }) => ({
+        isOpen: isOpen && (result !== null || applied.length > 0),
+      }));
     // The recap of the deployment would keep the headline out of the caption.
     dismissRecaps(useCluster.getState().snapshot?.eventCount ?? 0);
     useFailureTest.setState({
       result: { report, branch, isOutdated: false, watched: {} },
-      selected: report.experiments.find(({ passed }) => !passed)?.id ?? null,
+      selected: report.problems[0]?.id ?? null,
     });
   });
   if (run === lastRun) useFailureTest.setState({ progress: null });
@@ -73,7 +77,7 @@ export function cancelFailureTest(): void {
 
 export function watchExperiment(experiment: Experiment): Promise<void> {
   const { id } = experiment;
-  useFailureTest.setState({ selected: id, error: '' });
+  useFailureTest.setState({ error: '' });
   return reportingErrors(async () => {
     await call({ call: 'watch-experiment', id });
     const { branch, setView } = useCluster.getState();
@@ -84,8 +88,8 @@ export function watchExperiment(experiment: Experiment): Promise<void> {
 }
 
 /** Failing calls are seen on the arrows. Elections, and tasks that move or are replaced, are seen on the nodes. */
-function viewFor({ failures }: Experiment): ViewId {
-  return failures.some(({ is, callers }) => is === 'requests-failing' || callers.length > 0)
+function viewFor({ failures, tolerated = [] }: Experiment): ViewId {
+  return [...failures, ...tolerated].some(({ is, callers }) => is === 'requests-failing' || callers.length > 0)
     ? 'application'
     : 'cluster';
 }

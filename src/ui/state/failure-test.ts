@@ -1,6 +1,7 @@
 /** The failure test's panel and its report. The first screen reads this; `actions/failure-test.ts`, which loads later, writes it. */
 import { create } from 'zustand';
 import type { FailureReport, FailureTestProgress } from '../../protocol/failure-test.ts';
+import type { ProblemId } from '../../protocol/stack-problems.ts';
 
 export interface TestResult {
   report: FailureReport;
@@ -12,14 +13,25 @@ export interface TestResult {
   watched: Readonly<Record<number, string>>;
 }
 
+/** The title of the problem, and the texts of the changed files by their keys in `Start.files`. */
+export interface AppliedFix {
+  title: string;
+  before: Record<string, string>;
+  after: Record<string, string>;
+}
+
 interface FailureTestState {
   /** The inspector and the event log lie over the panel. */
   isOpen: boolean;
   /** Null unless a test is running. */
   progress: FailureTestProgress | null;
   result: TestResult | null;
-  /** The id of the experiment whose services the Application view marks. */
-  selected: string | null;
+  /** The problem whose details are shown, and whose services the Application view marks. */
+  selected: ProblemId | null;
+  /** The stack is being imported and deployed again, and a test follows. */
+  isImporting: boolean;
+  /** The fixes that led to this cluster, oldest first. */
+  applied: readonly AppliedFix[];
   /** Why the last request failed. May be empty. */
   error: string;
 }
@@ -29,5 +41,7 @@ export const useFailureTest = create<FailureTestState>()(() => ({
   progress: null,
   result: null,
   selected: null,
+  isImporting: false,
+  applied: [],
   error: '',
 }));

@@ -31,10 +31,14 @@ export const useLastImport = create<LastImport>()(() => ({
 export const readPlan = async (request: ImportRequest): Promise<ImportPlan> =>
   (await call({ call: 'read-import', ...request })).plan;
 
-/** Plans the import of a running stack again, with the saved edits to its files. */
-export async function readPlanAgain(start: Start, choices: ImportRequest['choices'] = {}): Promise<ImportPlan> {
+/** Plans the import of a running stack again, with the saved edits to its files, and `rewritten` over those. */
+export async function readPlanAgain(
+  start: Start,
+  choices: ImportRequest['choices'] = {},
+  rewritten: Start['files'] = {},
+): Promise<ImportPlan> {
   const { files } = await call({ call: 'edited-files' });
-  const request = requestOf({ ...start, files: { ...start.files, ...files } });
+  const request = requestOf({ ...start, files: { ...start.files, ...files, ...rewritten } });
   const last = useLastImport.getState();
   const spareFiles = last.sessionNumber === useCluster.getState().sessionNumber ? last.spareFiles : {};
   return readPlan({ ...request, spareFiles, choices: { ...request.choices, ...choices } });

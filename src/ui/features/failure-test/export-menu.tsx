@@ -23,7 +23,11 @@ function formatsOf(report: FailureReport): MenuItem[] {
     label,
     onAction: () =>
       void reportingErrors(async () =>
-        downloadText(`${name}-failure-test.${ending}`, formatReport(await masked(report, 'report'), format), type),
+        downloadText(
+          `${name}-failure-test.${ending}`,
+          formatReport(await masked(report, 'report'), format, true),
+          type,
+        ),
       ),
   });
   return [

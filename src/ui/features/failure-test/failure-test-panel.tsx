@@ -12,18 +12,27 @@ import {
 import { Alert } from '../../components/alert.tsx';
 import { Button, CloseButton } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
+import { WithCode } from '../../components/with-code.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { openDialog } from '../../state/dialog.ts';
 import { type TestResult, useFailureTest } from '../../state/failure-test.ts';
-import { Disclosure, ExperimentList, type ShowsPlaces } from './experiment-list.tsx';
+import { Disclosure } from './disclosure.tsx';
 import { ExportMenu } from './export-menu.tsx';
+import type { ShowsPlaces } from './place-button.tsx';
+import { ProblemList } from './problem-list.tsx';
+import type { AppliesFixes } from './remedies.tsx';
+import { ReportScope } from './report-scope.tsx';
 
 /** `notice` is mounted anew with each report, above it. */
-export function FailureTestPanel({ onShowPlace, notice }: ShowsPlaces & { notice: ReactNode }): JSX.Element {
-  const { progress, result, error } = useFailureTest();
+export function FailureTestPanel({
+  onShowPlace,
+  onApply,
+  notice,
+}: ShowsPlaces & AppliesFixes & { notice: ReactNode }): JSX.Element {
+  const { progress, result, error, isImporting } = useFailureTest();
   const panel = useRef<HTMLElement>(null);
-  const isRunning = progress !== null;
+  const isRunning = progress !== null || isImporting;
   // biome-ignore lint/correctness/useExhaustiveDependencies: Run again and Cancel disappear with the focus.
   useEffect(() => {
     // A test can end while the user is typing.
@@ -51,18 +60,32 @@ export function FailureTestPanel({ onShowPlace, notice }: ShowsPlaces & { notice
         {shown && <ExportMenu report={shown.report} />}
       </div>
       <Alert message={error} className="mx-3 mb-2 flex-none rounded-card bg-danger-soft px-2.5 py-1.5" />
-      {shown && (
+      {!isRunning && (
         <div role="status" className="flex-none">
-          <Standing result={shown} />
+          {shown && <Standing result={shown} />}
           {notice}
         </div>
       )}
       <div className="min-h-0 flex-1 space-y-2 overflow-y-auto overscroll-contain px-3 pb-3">
         <p role="status" className="px-1 text-body font-[650]">
-          {isRunning ? t`Running experiments on copies of the cluster…` : shown?.report.headline}
+          {isImporting
+            ? t`Importing the stack again…`
+            : progress?.isRemedy
+              ? t`Trying remedies on copies of the files…`
+              : progress
+                ? t`Running experiments on copies of the cluster…`
+                : shown?.report.headline}
         </p>
         {progress && <Progress progress={progress} />}
-        {shown && <ExperimentList experiments={shown.report.experiments} onShowPlace={onShowPlace} />}
+        {shown &&
+          (shown.report.problems.length > 0 ? (
+            <ProblemList report={shown.report} onShowPlace={onShowPlace} onApply={onApply} />
+          ) : (
+            <p className="px-1 empty:hidden">
+              <WithCode text={shown.report.lead} />
+            </p>
+          ))}
+        {shown && <ReportScope report={shown.report} onShowPlace={onShowPlace} />}
         {shown && <Assumptions report={shown.report} />}
       </div>
     </section>
@@ -78,14 +101,18 @@ function closeOnEscape(event: KeyboardEvent): void {
 
 const numbered = (number: number, total: number, title: string): string => t`${number} of ${total}: ${title}`;
 
-function Progress({ progress: { done, total, title } }: { progress: FailureTestProgress }): JSX.Element {
+function Progress({ progress: { done, total, title, isRemedy } }: { progress: FailureTestProgress }): JSX.Element {
   // The first experiment only starts the services, and the report does not count it among the failures.
-  const text = done > 0 ? numbered(done, total - 1, title) : title || t`Copying the cluster`;
+  const text = isRemedy
+    ? numbered(done + 1, total, title)
+    : done > 0
+      ? numbered(done, total - 1, title)
+      : title || t`Copying the cluster`;
   return (
     <div className="space-y-2 px-1">
       <div
         role="progressbar"
-        aria-label={t`Experiments`}
+        aria-label={isRemedy ? t`Remedies` : t`Experiments`}
         aria-valuenow={done}
         aria-valuemax={Math.max(1, total)}
         aria-valuetext={text}
@@ -158,15 +185,15 @@ function Assumptions({ report: { assumed, assumptions, caveat } }: { report: Fai
           }
         >
           {canChange && (
-            <li className="pb-1">
-              <Button size="small" onClick={() => openDialog('assumptions')}>{t`Change the assumptions`}</Button>
-            </li>
+            <Button size="small" onClick={() => openDialog('assumptions')}>{t`Change the assumptions`}</Button>
           )}
-          {[...new Set(assumptions)].map((sentence) => (
-            <li key={sentence} className="ml-4 list-disc pb-1">
-              {sentence}
-            </li>
-          ))}
+          <ul>
+            {[...new Set(assumptions)].map((sentence) => (
+              <li key={sentence} className="ml-4 list-disc pb-1">
+                {sentence}
+              </li>
+            ))}
+          </ul>
         </Disclosure>
       )}
       <p>{caveat}</p>

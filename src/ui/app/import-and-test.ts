@@ -1,0 +1,85 @@
+/**
+ * Imports the running stack again and tests it: with the user's edits, with a fix, or without the last fix.
+ * An import also supplies what a remedy newly needs, such as an NFS server, and a deployment would not.
+ */
+import { t } from '@lingui/core/macro';
+import type { Problem } from '../../protocol/failure-test.ts';
+import { openFailureTest, reportingErrors, runFailureTest } from '../actions/failure-test.ts';
+import { useEditors } from '../features/terminal/editor/open-editors.ts';
+import { useCluster } from '../state/cluster-store.ts';
+import { endOf } from '../state/command-ends.ts';
+import { type AppliedFix, useFailureTest } from '../state/failure-test.ts';
+import { call } from '../state/worker-client.ts';
+import { openPlan, readPlanAgain, useLastImport } from './new-cluster/open-plan.ts';
+
+interface Rewrite {
+  files: Record<string, string>;
+  /** The fixes that can be undone afterwards. */
+  applied: readonly AppliedFix[];
+  /** Rejects if writing the files would lose an edit. */
+  guard?(): Promise<void>;
+}
+
+export const testEditedFiles = (): Promise<void> => importAndTest(async () => ({ files: {}, applied: [] }));
+
+export const applyFix = ({ id, title }: Problem): Promise<void> =>
+  importAndTest(async (applied) => {
+    const { before, after } = await call({ call: 'fixed-files', problem: id });
+    return {
+      files: after,
+      applied: [...applied, { title, before, after }],
+      guard: () =>
+        requireTexts(before, (name) => t`Nothing was applied, because you have edited ${name} since the test.`),
+    };
+  });
+
+export const undoFix = (): Promise<void> =>
+  importAndTest(async (applied) => {
+    const { before, after } = applied.at(-1)!;
+    return {
+      files: before,
+      applied: applied.slice(0, -1),
+      guard: () => requireTexts(after, (name) => t`Nothing was undone, because you have edited ${name} since Apply.`),
+    };
+  });
+
+/** Saved edits to other files go into the import. Unsaved ones would not, whichever file they are in. */
+async function requireTexts(expected: Record<string, string>, refusal: (name: string) => string): Promise<void> {
+  const { files } = await call({ call: 'edited-files' });
+  const current = { ...useCluster.getState().start?.files, ...files };
+  const edited = Object.keys(expected).find((key) => current[key] !== expected[key]);
+  if (edited) throw new Error(refusal(edited));
+  const { documents, modified } = useEditors.getState();
+  const name = documents.find(({ id }) => modified.has(id))?.name;
+  if (name !== undefined)
+    throw new Error(t`Nothing was changed, because ${name} has unsaved edits. Save or discard them first.`);
+}
+
+async function importAndTest(prepare: (applied: readonly AppliedFix[]) => Promise<Rewrite>): Promise<void> {
+  if (useFailureTest.getState().isImporting) return;
+  let { start, sessionNumber } = useCluster.getState();
+  const isReplaced = (): boolean => useCluster.getState().sessionNumber !== sessionNumber;
+  useFailureTest.setState({ isImporting: true, error: '' });
+  await reportingErrors(async () => {
+    const { files, applied, guard } = await prepare(useFailureTest.getState().applied);
+    const plan = await readPlanAgain(start!, {}, files);
+    // The user can go on typing while the import is planned, so this comes last.
+    await guard?.();
+    if (isReplaced()) return;
+    const deployed = endOf(plan.start.hosts[0]!.name, plan.command!);
+    const last = useLastImport.getState();
+    const { notes = [], host } = last.sessionNumber === sessionNumber ? last : {};
+    await openPlan(plan, notes, host);
+    // Every new cluster resets the test's state, and only this one takes over the fixes.
+    sessionNumber = useCluster.getState().sessionNumber;
+    useFailureTest.setState({ isImporting: true, applied });
+    openFailureTest();
+    const end = await deployed;
+    if (end !== 0 && !isReplaced())
+      useFailureTest.setState({ error: t`The stack was not deployed. The terminal shows why.` });
+  });
+  if (isReplaced()) return;
+  useFailureTest.setState({ isImporting: false });
+  const { isOpen, error } = useFailureTest.getState();
+  if (isOpen && !error) await runFailureTest();
+}

@@ -1,0 +1,24 @@
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import type { FilePlace } from '../../../protocol/failure-test.ts';
+import { Button } from '../../components/button.tsx';
+
+export interface ShowsPlaces {
+  onShowPlace(place: FilePlace): void;
+}
+
+export function PlaceButton(props: ShowsPlaces & { place: FilePlace | null; service: string }): JSX.Element | null {
+  const { place, service, onShowPlace } = props;
+  return (
+    place && (
+      <Button
+        size="small"
+        aria-label={t`Show in the file: ${service}`}
+        tooltip={`${place.file}:${place.line}`}
+        onClick={() => onShowPlace(place)}
+      >
+        {t`Show in the file`}
+      </Button>
+    )
+  );
+}

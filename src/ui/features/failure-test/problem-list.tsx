@@ -1,0 +1,133 @@
+/** The titles of all problems, and below them the selected one, so that a long diff pushes no title out of sight. */
+import { plural, t } from '@lingui/core/macro';
+import { OctagonX, TriangleAlert } from 'lucide-react';
+import type { JSX } from 'react';
+import type { Experiment, FailureReport, Problem } from '../../../protocol/failure-test.ts';
+import { watchExperiment } from '../../actions/failure-test.ts';
+import { Button } from '../../components/button.tsx';
+import { WithCode } from '../../components/with-code.tsx';
+import { openDialog } from '../../state/dialog.ts';
+import { useFailureTest } from '../../state/failure-test.ts';
+import { Disclosure } from './disclosure.tsx';
+import { ExperimentList } from './experiment-list.tsx';
+import { PlaceButton, type ShowsPlaces } from './place-button.tsx';
+import { type AppliesFixes, namesOf, Remedies } from './remedies.tsx';
+
+type Props = ShowsPlaces & AppliesFixes & { report: FailureReport };
+
+export function ProblemList(props: Props): JSX.Element {
+  const { problems } = props.report;
+  const shown = useFailureTest(({ selected }) => problems.find(({ id }) => id === selected));
+  return (
+    <>
+      <ul aria-label={t`Errors and risks`} className="space-y-0.5">
+        {problems.map((problem) => (
+          <Title key={problem.id} problem={problem} isSelected={problem === shown} />
+        ))}
+      </ul>
+      {shown && <Details key={shown.id} problem={shown} {...props} />}
+    </>
+  );
+}
+
+const edgeOf = ({ severity }: Problem): string => (severity === 'error' ? 'border-danger' : 'border-t2');
+
+function Title({ problem, isSelected }: { problem: Problem; isSelected: boolean }): JSX.Element {
+  const { id, severity, title, cases } = problem;
+  const isError = severity === 'error';
+  const Icon = isError ? OctagonX : TriangleAlert;
+  return (
+    <li>
+      <button
+        type="button"
+        aria-current={isSelected || undefined}
+        onClick={() => useFailureTest.setState({ selected: id })}
+        className={`flex w-full items-center gap-1.5 rounded-control border px-2 py-[3px] text-left phone:min-h-11 ${isError ? 'text-danger' : ''} ${isSelected ? `${edgeOf(problem)} ${isError ? 'bg-danger-soft' : 'bg-raise'}` : 'border-line bg-stage hover:border-line2'}`}
+      >
+        <Icon size={16} aria-hidden="true" className="flex-none" />
+        <b>{isError ? t`Error: ${title}` : t`Risk: ${title}`}</b>{' '}
+        <span className="min-w-8 flex-1 truncate text-right text-t2">{namesOf(cases)}</span>
+      </button>
+    </li>
+  );
+}
+
+function Details({ problem, report, onShowPlace, onApply }: Props & { problem: Problem }): JSX.Element {
+  const { id, title, cases } = problem;
+  const experiments = report.experiments.filter((one) => problem.experiments.includes(one.id));
+  const [first, ...others] = cases.map((one) => (
+    <Case
+      key={one.service}
+      of={one}
+      experiment={experiments.find((each) => each.id === one.experiment)!}
+      onShowPlace={onShowPlace}
+    />
+  ));
+  const names = namesOf(cases.slice(1));
+  const causes = cases.map(({ cause }) => cause).filter(Boolean);
+  const premises = cases.flatMap(({ restsOn }) => restsOn.map(({ text }) => text));
+  return (
+    <section
+      aria-label={title}
+      className={`divide-y divide-line rounded-card border bg-stage px-2.5 *:py-1.5 ${edgeOf(problem)}`}
+    >
+      <div>
+        {first}
+        {others.length > 0 && (
+          <Disclosure summary={<span className="line-clamp-2">{t`Also affected: ${names}`}</span>}>{others}</Disclosure>
+        )}
+        {/* Advice often refers to the cause, and without a fix there is room for it. */}
+        {causes.length > 0 && (
+          <Disclosure summary={t`Why it happens`} isOpen={!problem.fix}>
+            <Sentences texts={causes} />
+          </Disclosure>
+        )}
+        {premises.length > 0 && (
+          <Disclosure summary={<b className="text-accent">{t`This rests on an assumption`}</b>}>
+            <Sentences texts={premises} />
+            <Button size="small" onClick={() => openDialog('assumptions')}>{t`Change the assumptions`}</Button>
+          </Disclosure>
+        )}
+      </div>
+      <Remedies problem={problem} onApply={onApply} />
+      <div>
+        <ExperimentList
+          summary={plural(experiments.length, { one: 'Seen in # experiment', other: 'Seen in # experiments' })}
+          experiments={experiments}
+        />
+        <Disclosure summary={t`How to accept it`}>
+          <p>{t`To accept a problem, add this to the service:`}</p>
+          <pre className="rounded-control bg-chrome p-1.5 font-mono text-caption whitespace-pre-wrap select-all">
+            {`x-swarmscope:\n  accept:\n    ${id}: ${t`your reason`}`}
+          </pre>
+        </Disclosure>
+      </div>
+    </section>
+  );
+}
+
+function Case(props: ShowsPlaces & { of: Problem['cases'][number]; experiment: Experiment }): JSX.Element {
+  const { of, experiment, onShowPlace } = props;
+  const { title } = experiment;
+  return (
+    <div className="space-y-1 pb-0.5">
+      <p>
+        <b>{title}:</b> <WithCode text={of.symptom} />
+      </p>
+      <div className="flex flex-wrap gap-1.5">
+        <Button size="small" aria-label={t`Watch it: ${title}`} onClick={() => void watchExperiment(experiment)}>
+          {t`Watch it`}
+        </Button>
+        <PlaceButton place={of.place} service={of.name} onShowPlace={onShowPlace} />
+      </div>
+    </div>
+  );
+}
+
+function Sentences({ texts }: { texts: readonly string[] }): JSX.Element[] {
+  return [...new Set(texts)].map((text) => (
+    <p key={text}>
+      <WithCode text={text} />
+    </p>
+  ));
+}

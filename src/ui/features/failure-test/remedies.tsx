@@ -1,0 +1,92 @@
+/** The remedies of a problem. A change that was tried is kept apart from advice that was not. */
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import type { Fix, Problem } from '../../../protocol/failure-test.ts';
+import { Button } from '../../components/button.tsx';
+import { ScrollRegion } from '../../components/scroll-region.tsx';
+import { WithCode } from '../../components/with-code.tsx';
+
+export interface AppliesFixes {
+  onApply(problem: Problem): void;
+}
+
+export const namesOf = (cases: Problem['cases']): string => cases.map(({ name }) => name).join(', ');
+
+export function Remedies({ problem, onApply }: AppliesFixes & { problem: Problem }): JSX.Element {
+  const { cases, fix, whyNoFix } = problem;
+  const cured = cases.filter(({ service }) => fix?.services.includes(service));
+  const advised = cases.filter((one) => one.remedy && !cured.includes(one));
+  const price = fix?.price.join(' ');
+  return (
+    <>
+      {fix && (
+        <div className="space-y-1">
+          <div className="flex items-center justify-between gap-2">
+            <h3 className="font-bold">{t`Remedy, tried on a copy`}</h3>
+            <Button
+              variant="primary"
+              size="small"
+              tooltip={t`Changes the file and tests it on a new cluster, which replaces this one.`}
+              onClick={() => onApply(problem)}
+            >
+              {t`Apply`}
+            </Button>
+          </div>
+          <Words cases={cured} total={cases.length} />
+          {price && (
+            <p>
+              <b>{t`Price:`}</b> <WithCode text={price} />
+            </p>
+          )}
+          {fix.changes.map((change) => (
+            <Diff key={change.file} {...change} />
+          ))}
+        </div>
+      )}
+      {advised.length > 0 && (
+        <div className="space-y-1">
+          <h3 className="font-bold">{t`Advice, not tried`}</h3>
+          <Words cases={advised} total={cases.length} />
+        </div>
+      )}
+      {whyNoFix && (
+        <p className="text-t2">
+          <WithCode text={whyNoFix} />
+        </p>
+      )}
+    </>
+  );
+}
+
+/** A remedy names its services unless it is for all `total` of them. */
+function Words({ cases, total }: { cases: Problem['cases']; total: number }): JSX.Element[] {
+  return [...new Set(cases.map(({ remedy }) => remedy))].map((text) => {
+    const own = cases.filter(({ remedy }) => remedy === text);
+    return (
+      <p key={text}>
+        <WithCode text={text} /> {own.length < total && <span className="text-t2">({namesOf(own)})</span>}
+      </p>
+    );
+  });
+}
+
+const LINE_COLOURS: Record<string, string> = { '+': 'bg-accent-soft text-accent', '-': 'bg-danger-soft text-danger' };
+
+/** Lines do not wrap, because indentation has a meaning in YAML. */
+function Diff({ file, diff }: Fix['changes'][number]): JSX.Element {
+  return (
+    <ScrollRegion name={t`Changes to ${file}`} className="max-h-64 overflow-auto rounded-control border border-line">
+      <pre className="w-max min-w-full font-mono text-caption *:block *:px-1.5">
+        {diff.split('\n').map((line, index) => {
+          const start = /^@@ -(\d+)/.exec(line)?.[1];
+          return (
+            // biome-ignore lint/suspicious/noArrayIndexKey: a line can occur twice, and the lines never move.
+            <span key={index} className={start ? 'bg-chrome text-t2' : (LINE_COLOURS[line.charAt(0)] ?? 'text-t2')}>
+              {start ? `${file}:${start}` : line}
+            </span>
+          );
+        })}
+      </pre>
+    </ScrollRegion>
+  );
+}

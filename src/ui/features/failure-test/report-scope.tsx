@@ -1,0 +1,78 @@
+/** The part of a report below its problems: acceptances, the other experiments, and how far each service was tested. */
+import { plural, t } from '@lingui/core/macro';
+import { Check } from 'lucide-react';
+import type { JSX } from 'react';
+import type { Coverage, FailureReport } from '../../../protocol/failure-test.ts';
+import { ExperimentList } from './experiment-list.tsx';
+import { PlaceButton, type ShowsPlaces } from './place-button.tsx';
+
+export function ReportScope({ report, onShowPlace }: ShowsPlaces & { report: FailureReport }): JSX.Element {
+  const passed = report.experiments.filter((one) => one.passed);
+  const tolerated = passed.filter((one) => one.tolerated);
+  // The headline does not count the start either.
+  const clean = passed.filter((one) => !one.tolerated && one.kind !== 'start');
+  return (
+    <div className="space-y-1 px-1">
+      {report.acceptances.map(({ problem, name, reason, applies, place }) => (
+        <p key={`${problem} ${name}`} className="flex items-center justify-between gap-2">
+          {applies ? (
+            t`Accepted for ${name}: ${problem} (${reason})`
+          ) : (
+            <b>{t`${name} accepts ${problem}, which no longer applies.`}</b>
+          )}
+          <PlaceButton place={place} service={name} onShowPlace={onShowPlace} />
+        </p>
+      ))}
+      <ExperimentList
+        summary={plural(tolerated.length, {
+          one: '# experiment showed an accepted problem',
+          other: '# experiments showed an accepted problem',
+        })}
+        experiments={tolerated}
+      />
+      <ExperimentList
+        summary={
+          <span className="flex items-center gap-1.5 text-t1">
+            <Check size={14} strokeWidth={3} aria-hidden="true" className="flex-none" />
+            {plural(clean.length, { one: '# experiment showed no problem', other: '# experiments showed no problem' })}
+          </span>
+        }
+        experiments={clean}
+      />
+      <CoverageTable coverage={report.coverage} />
+    </div>
+  );
+}
+
+function CoverageTable({ coverage }: { coverage: readonly Coverage[] }): JSX.Element {
+  const cell = (isTested: boolean | null): JSX.Element => (
+    <td className={`pl-2 whitespace-nowrap ${isTested === false ? 'font-bold' : 'text-t2'}`}>
+      {isTested === null ? t`none known` : isTested ? t`tested` : t`not tested`}
+    </td>
+  );
+  return (
+    <table aria-label={t`What was tested`} className="w-full text-left text-caption/5">
+      <thead>
+        <tr className="border-b border-line text-t2">
+          {[t`Service`, t`Tasks`, t`Requests`, t`Data`].map((heading) => (
+            <th key={heading} scope="col" className="pl-2 font-normal whitespace-nowrap first:pl-0">
+              {heading}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        {coverage.map(({ name, tasks, requests, data }) => (
+          <tr key={name}>
+            <th scope="row" className="font-normal">
+              {name}
+            </th>
+            {cell(tasks)}
+            {cell(requests)}
+            {cell(data)}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
