@@ -5,7 +5,7 @@ import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
 import { copySandbox, type Sandbox } from '../../sandbox/copy/sandbox.ts';
 import { type OnProgress, Slices } from '../../sandbox/replay/slices.ts';
 import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
-import { usesAny } from '../format/check.ts';
+import { type TrialCheck, usesAny } from '../format/check.ts';
 import type { Step } from '../format/lesson.ts';
 import { type StepState, StepWatch } from '../goals/step-watch.ts';
 import { runTrial } from '../trials/trials.ts';
@@ -24,6 +24,8 @@ export interface Run {
   inputs: readonly RecordedInput[];
   /** The times at which the goals are checked in full. The last is the end of the run. */
   moments: readonly Micros[];
+  /** The student's release knew only the lenient failure test. */
+  isLenient: boolean;
   playTo(until: Micros): void;
   onProgress: OnProgress;
 }
@@ -50,6 +52,8 @@ export async function playChallenge(step: Step, run: Run, isClose: boolean): Pro
     run.playTo(until);
     return true;
   };
+  const asRecorded = (check: TrialCheck): TrialCheck =>
+    run.isLenient && 'failureTest' in check ? { failureTest: 'passes' } : check;
   let met: StepState | null = null;
   let now = world.now;
   do {
@@ -65,7 +69,7 @@ export async function playChallenge(step: Step, run: Run, isClose: boolean): Pro
     run.playTo(now);
     if (!met) {
       watch.observe(world.snapshot(), world.takeEvents());
-      if (isClose || moments.includes(now)) await watch.runTrials((check) => runTrial(check, sandbox));
+      if (isClose || moments.includes(now)) await watch.runTrials((check) => runTrial(asRecorded(check), sandbox));
       if (watch.state.done) met = watch.state;
     }
   } while (now < end || typed.length > 0);

@@ -25,6 +25,8 @@ const MOST_PREPARED = 40;
 const MOST_HINTS = 100;
 /** On a changed engine, the goals may be met this much later than recorded. */
 const GRACE = 30_000_000;
+/** The engine of release a6967708, which had no `failureTest: survives`. */
+const LAST_LENIENT_VERSION = 7;
 
 interface Played {
   state: StepState;
@@ -122,6 +124,8 @@ export class Challenges {
   ): Promise<Played> {
     const platform = this.#platform;
     const first = takeoverIn(saved.inputs);
+    // An assignment may only name its lesson, whose goal has become stricter since the student met it.
+    const isLenient = (saved.outcome?.engine ?? 1) <= LAST_LENIENT_VERSION;
     const once = async (isClose: boolean): Promise<Played> => {
       const world = restoreWorld(prepared.checkpoint);
       const began = world.now;
@@ -140,7 +144,7 @@ export class Challenges {
       const claimed = metAt === undefined ? [] : [Math.min(end, metAt + delay)];
       const moments = [...claimed, end, ...(replayer || metAt === undefined ? [] : [end + GRACE])];
       const sandbox = sandboxOf(world, prepared.start, readSavedFiles(saved.files), platform);
-      const state = await playChallenge(step, { sandbox, inputs, moments, playTo, onProgress }, isClose);
+      const state = await playChallenge(step, { sandbox, inputs, moments, isLenient, playTo, onProgress }, isClose);
       return { state, world, prepared, began, inputs: replayer ? [...prepared.inputs, ...inputs] : recording.inputs };
     };
     if (needsCloseLook(step)) return once(true);

@@ -176,7 +176,7 @@ export const trialChecks = [
   ),
   /** A file in this folder of a task is still there after the actions, or else after a crash of that task. */
   form({ keepsData: name, path: v.pipe(name, v.startsWith('/')) }, { after: actions }),
-  form({ failureTest: v.literal('passes') }),
+  form({ failureTest: v.picklist(['survives', 'passes']) }),
 ] as const;
 
 const simpleChecks = [...stateChecks, ...historyChecks, ...timeChecks, ...trialChecks];

@@ -9,15 +9,21 @@ import { askDaemon, TrialError } from './calls.ts';
 import { type InspectCheck, inspectText, textOf } from './inspect-text.ts';
 
 export async function tryInspect(check: InspectCheck, sandbox: Sandbox): Promise<Verdict> {
-  const { pathname: path, searchParams } = new URL(check.inspect, 'http://daemon');
+  const body = await readObject(sandbox, check.on ?? managerOf(sandbox.world.snapshot()), check.inspect);
+  const values = valuesAt(body, check.field);
+  return { holds: values.some((one) => matches(check, one)), saw: inspectText(check, values) };
+}
+
+/** Throws `TrialError` if the daemon refuses, or does not answer. */
+export async function readObject<Body>(sandbox: Sandbox, host: string, address: string): Promise<Body> {
+  const { pathname: path, searchParams } = new URL(address, 'http://daemon');
   const request = { method: 'GET', path, query: Object.fromEntries(searchParams) } as const;
-  const { status, body } = await askDaemon(sandbox, check.on ?? managerOf(sandbox.world.snapshot()), request);
+  const { status, body } = await askDaemon(sandbox, host, request);
   if (status >= 400) {
     const message = text(fieldsOf(body), 'message');
     throw new TrialError(t`Docker answers: ${message}`);
   }
-  const values = valuesAt(body, check.field);
-  return { holds: values.some((one) => matches(check, one)), saw: inspectText(check, values) };
+  return body as Body;
 }
 
 /** Follows a path through objects and through every item of a list. A key may contain dots, as labels do. */

@@ -1,17 +1,17 @@
 /** Tries the checks of a lesson that need more than a look. Each gets its own copy, so the learner's cluster stays as it is. */
-import { plural, t } from '@lingui/core/macro';
+import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { CallError } from '../../protocol/call-error.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
 import { copySandbox, type Sandbox } from '../../sandbox/copy/sandbox.ts';
 import { createYield } from '../../sandbox/copy/trial.ts';
-import { runFailureTest } from '../../stacks/failure-test/failure-test.ts';
 import { isTrial, type TrialCheck } from '../format/check.ts';
 import { faultLabel } from '../format/fault-text.ts';
 import { checkSchema } from '../format/lesson-schema.ts';
 import { type Move, moveOf, withRoles } from '../format/move.ts';
 import type { StepState } from '../goals/step-watch.ts';
 import { askDaemon, liveTasks, requireTasks, TrialError } from './calls.ts';
+import { tryFailures } from './failure-trial.ts';
 import { tryInspect } from './inspect-trial.ts';
 import { ImpossibleMove, MovePlayer } from './move-player.ts';
 import { tryConnection, tryIsolation, tryRequest } from './network-trials.ts';
@@ -37,7 +37,7 @@ export async function runTrial(check: TrialCheck, original: Sandbox): Promise<Ve
     if ('request' in check) return await tryRequest(check, sandbox);
     if ('inspect' in check) return await tryInspect(check, sandbox);
     if ('keepsData' in check) return await tryData(check, sandbox);
-    return await ('after' in check ? tryActions(check, sandbox) : tryFailures(sandbox));
+    return await ('after' in check ? tryActions(check, sandbox) : tryFailures(check, sandbox));
   } catch (error) {
     const isExpected = error instanceof TrialError || error instanceof ImpossibleMove || error instanceof CallError;
     if (isExpected) return { holds: false, saw: error.message };
@@ -139,16 +139,4 @@ async function tryData(check: Extract<TrialCheck, { keepsData: string }>, sandbo
   });
   if (read.status === 200) return { holds: true, saw: onCopy(actions, t`${name} keeps its files in ${path}.`) };
   return { holds: false, saw: onCopy(actions, t`${name} comes back on ${machine} without its files in ${path}.`) };
-}
-
-async function tryFailures({ world, runner, platform }: Sandbox): Promise<Verdict> {
-  const { start } = world;
-  const disk = runner.host(start.hosts[0]!.name)?.files;
-  const order = { world, start, disk, platform, isLenient: true };
-  const result = await runFailureTest({ ...order, onProgress: () => {}, isCancelled: () => false });
-  const failed = result!.report.experiments.filter(({ passed }) => !passed);
-  if (failed.length === 0) return { holds: true, saw: t`The failure test passes.` };
-  const [{ title, failures }] = failed as [(typeof failed)[number]];
-  const count = plural(failed.length, { one: '# experiment fails.', other: '# experiments fail.' });
-  return { holds: false, saw: `${count} ${title}: ${failures[0]?.symptom ?? ''}` };
 }

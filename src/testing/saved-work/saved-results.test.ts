@@ -1,13 +1,20 @@
 /** Assignments and results keep opening, and keep their scores when the engine changes. The samples are never written again. */
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
+import { readLessonFile } from '../../course/format/lesson-formats.ts';
 import { readAssignment } from '../../course/grading/assignment-file.ts';
 import { gradeFile, rosterOf, schemeOf } from '../../course/grading/roster.ts';
+import { courseFiles } from '../lessons/course-files.ts';
 import { connect } from './page-calls.ts';
 import { everyday, everything, shiftedIds, together } from './perturbations.ts';
 
 const sample = (path: string) => readFileSync(new URL(`../testdata/saved-results/${path}`, import.meta.url), 'utf8');
 const noCourse = () => undefined;
+
+function replayer() {
+  const call = connect();
+  return async (challenge, recording) => (await call({ call: 'replay-challenge', challenge, recording })).replay;
+}
 
 test.each([
   ['this engine', together()],
@@ -17,9 +24,7 @@ test.each([
 ])('the results score the same on %s', async (_name, perturbation) => {
   onTestFinished(perturbation());
   const scheme = schemeOf(readAssignment(sample('assignment.md'), noCourse), noCourse);
-  const call = connect();
-  const replay = async (challenge, recording) =>
-    (await call({ call: 'replay-challenge', challenge, recording })).replay;
+  const replay = replayer();
   const graded = [];
   for (const file of ['results/student-01.json', 'results/student-02.json', '../saved-homework/corrected-name.json'])
     graded.push(await gradeFile(scheme, file, sample(file), replay));
@@ -33,4 +38,23 @@ test.each([
     { name: 'Student 02', points: [0, 0, 0], warnings: [] },
     { name: 'Student 03', points: [4, 8, 4], warnings: [] },
   ]);
+});
+
+test.each([
+  ['holds', sample('final-project/assignment.md')],
+  ['only names', '---\nassignment: project\ntitle: Project\nlessons: [final-project]\n---\n'],
+])(
+  'a final project that only release a6967708 passes keeps its score if the assignment %s the lesson',
+  { timeout: 120_000 },
+  async (_how, file) => {
+    const course = (id) => courseFiles('en').get(id);
+    const scheme = schemeOf(readAssignment(file, course), course);
+    const { grade } = await gradeFile(scheme, 'result', sample('final-project/old-volume-name.json'), replayer());
+    expect(grade.percent).toBe(100);
+  },
+);
+
+test('a lesson with both verdicts of the failure test opens', () => {
+  const { steps } = readLessonFile(sample('../saved-v2/failure-test.lesson.md'), 'sample');
+  expect(steps[0].goals.map(({ check }) => check)).toEqual([{ failureTest: 'passes' }, { failureTest: 'survives' }]);
 });

@@ -1,0 +1,41 @@
+import { expect, test } from 'vitest';
+import { Student } from '../../testing/classroom/student.ts';
+import { LessonPlayer } from '../../testing/fixtures/lesson-player.ts';
+import { courseLessons } from '../../testing/lessons/course-files.ts';
+import { readMarkdownLesson } from '../format/markdown/read-markdown.ts';
+import { moveOf } from '../format/move.ts';
+import { challengeOf, gradedSteps } from '../grading/challenge.ts';
+import { runTrial } from './trials.ts';
+
+const LESSON = '---\ntitle: Trials\ncluster: { managers: 1, workers: 0 }\n---\n## Step\nText\n';
+const CREATE = 'docker service create -d --name db';
+const BUILD = `printf 'FROM redis:7\\nLABEL swarmscope.data=none\\n' > Dockerfile; docker build -t own .`;
+
+test.each([
+  [`${CREATE} redis:7`, 'no error and 1 risk'],
+  [`${CREATE} --label 'swarmscope.accept={"one-node": "cheap"}' redis:7`, '`accept`'],
+  [`${CREATE} --container-label swarmscope.cluster=a redis:7`, '`cluster`'],
+  [`${CREATE} --container-label swarmscope.exclusive=false redis:7`, '`exclusive`'],
+  [`${BUILD}; ${CREATE} own`, '`data`'],
+])('%s does not survive', { timeout: 60_000 }, async (command, saw) => {
+  const player = await LessonPlayer.begin(readMarkdownLesson(LESSON, 'trials'));
+  await player.play(moveOf(`node1: ${command}`));
+  await player.pass(20);
+  const verdict = await runTrial({ failureTest: 'survives' }, player.sandbox);
+  expect(verdict).toEqual({ holds: false, saw: expect.stringContaining(saw) });
+});
+
+test.each([1, 2, 3, 4, 5])(
+  "the final project fails with NFS under the old volume's name, with seed %i",
+  { tags: ['long'], timeout: 120_000 },
+  async (seed) => {
+    const lesson = courseLessons().find(({ id }) => id === 'final-project');
+    const challenge = challengeOf(lesson, gradedSteps(lesson)[0]);
+    const wrong = challenge.step.wrong.find((moves) => moves.join().includes('|  data:'));
+    const student = await new Student(challenge).begin(seed);
+    await (await student.play(wrong.map(moveOf))).wait(60);
+    const { link, seal } = await student.record();
+    const { goals } = await student.replay({ link, seal });
+    expect(goals[3]).toEqual({ isMet: false, saw: expect.stringContaining('without the data') });
+  },
+);

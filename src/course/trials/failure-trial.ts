@@ -1,0 +1,51 @@
+/** The trial that runs the failure test. `survives` is the verdict of the page, and `passes` that of release a6967708. */
+import { plural, t } from '@lingui/core/macro';
+import { LABEL_PREFIX } from '../../lib/behaviour/labels.ts';
+import type { Behaviour } from '../../lib/behaviour/settings.ts';
+import type { ContainerInspect, Service } from '../../lib/engine-api.ts';
+import type { Verdict } from '../../protocol/verdict.ts';
+import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
+import { runFailureTest } from '../../stacks/failure-test/failure-test.ts';
+import { managerOf, standingsOf } from '../../stacks/failure-test/standing.ts';
+import type { TrialCheck } from '../format/check.ts';
+import { TrialError } from './calls.ts';
+import { readObject } from './inspect-trial.ts';
+
+/** The test takes these on trust, so a learner could declare a problem away. */
+const CLAIMS: readonly (keyof Behaviour)[] = ['accept', 'data', 'exclusive', 'cluster'];
+
+export async function tryFailures(
+  { failureTest }: Extract<TrialCheck, { failureTest: string }>,
+  sandbox: Sandbox,
+): Promise<Verdict> {
+  const { world, platform } = sandbox;
+  const isLenient = failureTest === 'passes';
+  // Without a disk, no time is spent on trying remedies.
+  const order = { world, start: world.start, disk: undefined, platform, isLenient };
+  const { report } = (await runFailureTest({ ...order, onProgress: () => {}, isCancelled: () => false }))!;
+  if (!isLenient) await refuseClaims(sandbox);
+  if (report.passed) return { holds: true, saw: t`The failure test passes.` };
+  if (!isLenient) return { holds: false, saw: `${report.headline} ${report.lead}` };
+  const failed = report.experiments.filter(({ passed }) => !passed);
+  const { title, failures } = failed[0]!;
+  const count = plural(failed.length, { one: '# experiment fails.', other: '# experiments fail.' });
+  return { holds: false, saw: `${count} ${title}: ${failures[0]?.symptom ?? ''}` };
+}
+
+/** Throws `TrialError`. */
+async function refuseClaims(sandbox: Sandbox): Promise<void> {
+  const snapshot = sandbox.world.snapshot();
+  for (const { service, live } of standingsOf(snapshot).values()) {
+    const { id, name } = service;
+    const { Spec } = await readObject<Service>(sandbox, managerOf(snapshot), `/services/${id}`);
+    const labels = { ...Spec.Labels, ...Spec.TaskTemplate.ContainerSpec?.Labels };
+    // Only a container has the labels of its image.
+    for (const { machine, container } of live) {
+      const { Config } = await readObject<ContainerInspect>(sandbox, machine, `/containers/${container.id}/json`);
+      Object.assign(labels, Config.Labels);
+    }
+    const setting = CLAIMS.find((one) => LABEL_PREFIX + one in labels);
+    if (setting)
+      throw new TrialError(t`${name} has the simulator's setting \`${setting}\`, which this goal does not allow.`);
+  }
+}
