@@ -45,6 +45,8 @@ export interface Provisions {
   paths?: Readonly<Record<string, string | null>>;
   /** Those of `paths` that are on a network file system, so that all hosts see the same files. */
   sharedPaths?: readonly string[];
+  /** The names of volumes that have the same files on every host, without a driver or options that say so. */
+  sharedVolumes?: readonly string[];
   /** The names or addresses of NFS, CIFS and other file servers outside the swarm. */
   fileServers?: readonly string[];
   /** With `shared`, a volume has the same files on every host. */

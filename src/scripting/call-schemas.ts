@@ -60,6 +60,7 @@ const host = v.looseObject({
 const provisions = v.looseObject({
   paths: v.optional(v.record(absolutePath, v.nullable(text))),
   sharedPaths: v.optional(v.array(absolutePath)),
+  sharedVolumes: v.optional(v.array(text)),
   fileServers: v.optional(v.array(text)),
   volumePlugins: v.optional(v.array(v.looseObject({ name: text, shared: flag }))),
   images: v.optional(v.array(text)),

@@ -2,7 +2,8 @@
  * The storage outside the swarm that a scenario provides: shared folders, file servers and the backends of volume plugins.
  *
  * Simplified: it never fails and admits every node at once, where block storage attaches to one node at a time. Every
- * path on a server exists. A plugin ignores its options, and keeps the files of a removed volume.
+ * path on a server exists. A plugin ignores its options, and keeps the files of a removed volume. One of `sharedVolumes`
+ * keeps them too, and looks like a plain local volume to `docker volume inspect`.
  */
 import { isWithin } from '../../protocol/host-files.ts';
 import type { Provisions } from '../../protocol/start.ts';
@@ -46,9 +47,11 @@ export class OutsideStorage {
     return { host: OUTSIDE, source: `server ${server}`, path: normal(`/${path}`), readOnly };
   }
 
-  /** Returns the folder of a plugin's volume, or null if the plugin keeps its volumes on the node. */
-  ofPlugin(driver: string, volume: string): HostFolder | null {
-    if (!this.provisions.volumePlugins?.some(({ name, shared }) => shared && name === driver)) return null;
+  /** Returns the folder of a volume that its plugin or the scenario shares, or else null. */
+  ofVolume(driver: string, volume: string): HostFolder | null {
+    const { volumePlugins = [], sharedVolumes = [] } = this.provisions;
+    const isOfPlugin = volumePlugins.some(({ name, shared }) => shared && name === driver);
+    if (!isOfPlugin && !sharedVolumes.includes(volume)) return null;
     return { host: OUTSIDE, source: `plugin ${driver}`, path: `/${volume}`, readOnly: false };
   }
 

@@ -36,7 +36,7 @@ export class VolumeStore {
       return known;
     }
     const { labels = {}, options = {}, driver = 'local' } = wanted;
-    const folder = this.host.outside.ofPlugin(driver, name);
+    const folder = this.host.outside.ofVolume(driver, name);
     const volume: Volume = {
       name,
       createdAt: this.kernel.now,
@@ -61,7 +61,7 @@ export class VolumeStore {
   isShared(volume: Volume): boolean {
     const { outside } = this.host;
     const { driver, name, options } = volume;
-    if (driver !== 'local') return outside.ofPlugin(driver, name) !== null;
+    if (driver !== 'local' || volumeKind(volume) === 'plain') return outside.ofVolume(driver, name) !== null;
     if (volumeKind(volume) === 'bind') return outside.atHostPath(options.device ?? '') !== null;
     return volumeKind(volume) === 'nfs' || remoteFolder(options) !== null;
   }

@@ -87,6 +87,7 @@ const provisions = v.object({
     ),
   ),
   sharedPaths: v.optional(paths),
+  sharedVolumes: v.optional(v.array(v.string())),
   fileServers: v.optional(texts),
   volumePlugins: v.optional(v.array(v.object({ name: v.string(), shared: v.boolean() }))),
   images: v.optional(texts),

@@ -74,7 +74,9 @@ export function scenarioForStack(
     ...(project.offset === undefined ? [] : notesOnAssumptions(imported.assumptions)),
     ...notesOnFiles(project, loaded),
   ];
-  const start = { ...hosts.start, imported };
+  const { sharedVolumes } = externals;
+  const provisions = { ...hosts.start.provisions, sharedVolumes };
+  const start = { ...hosts.start, ...(sharedVolumes.length > 0 && { provisions }), imported };
   return { start, command: deployCommand(start), notes, ...(used && { leftOut: used.leftOut }) };
 }
 

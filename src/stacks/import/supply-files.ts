@@ -8,14 +8,15 @@ import type { Assumption } from '../../protocol/import.ts';
 import type { StartRequest } from '../../protocol/start.ts';
 import { resolvePath } from '../../shell/os/paths.ts';
 import { placeholders } from '../docker-output/imported-objects.ts';
+import { type Choices, chosen } from './hosts/needs.ts';
 import { placeholderContent, placeholderEnvironment, type Reader, serverConfiguration } from './placeholder-content.ts';
 import { type Files, hasRoom, keyOf } from './project-files.ts';
 import { EXAMPLE_SUFFIXES } from './supply-variables.ts';
 
-type Choices = Readonly<Record<string, string>>;
 type NamedReader = Reader & { name: string };
 
 const KINDS = ['secret', 'config'] as const;
+const VOLUME_STATES = ['separate', 'shared'] as const;
 
 /** `folder` is the one that the stack's relative paths start from. Each assumption's name is a key for `Start.files`. */
 export function supplyFiles(stack: StackFile, given: Files, folder: string, choices: Choices): Assumption[] {
@@ -63,12 +64,12 @@ export function supplyExternals(
   stack: StackFile,
   existing: readonly StartRequest[],
   choices: Choices,
-): { requests: StartRequest[]; assumptions: Assumption[] } {
+): { requests: StartRequest[]; assumptions: Assumption[]; sharedVolumes: string[] } {
   const created = new Set(existing.map(({ path, body }) => `${path} ${(body as { Name?: string }).Name}`));
   const assumptions = new Map<string, Assumption>();
-  const names = { networks: [] as string[], secrets: [] as string[], configs: [] as string[], volumes: [] as string[] };
+  const names = { networks: [] as string[], secrets: [] as string[], configs: [] as string[] };
   const supply = (
-    kind: 'network' | 'volume' | 'secret' | 'config',
+    kind: 'network' | 'secret' | 'config',
     object: string,
     services: string[],
     content?: string,
@@ -100,18 +101,27 @@ export function supplyExternals(
       const readers = readersOf(stack, kind, key);
       if (external.external) supply(kind, name, namesOf(readers), placeholderContent(kind, readers));
     }
+  const sharedVolumes = new Set<string>();
   for (const [key, { external, name }] of stack.volumes) {
     const users = services.filter(([, { volumes }]) => volumes?.some(({ source }) => source === key));
+    if (!external.external || users.length === 0 || created.has(`/volumes/create ${name}`)) continue;
     // A node creates a volume that a task needs, so there is no request for it.
-    if (external.external && users.length > 0)
-      supply(
-        'volume',
-        name,
-        users.map(([service]) => service),
-      );
+    const id = `external:volume ${name}`;
+    // Saved work can have the empty value, which was the only one in release a6967708.
+    const value = (choices[id] && chosen(choices, id, VOLUME_STATES)) || 'separate';
+    if (value === 'shared') sharedVolumes.add(name);
+    const all = new Set([...(assumptions.get(id)?.services ?? []), ...users.map(([service]) => service)]);
+    assumptions.set(id, {
+      id,
+      kind: 'external',
+      name: `volume ${name}`,
+      value,
+      options: VOLUME_STATES,
+      services: [...all],
+    });
   }
   const requests = placeholders(names, [], (kind, name) => assumptions.get(`external:${kind} ${name}`)!.value);
-  return { requests, assumptions: [...assumptions.values()] };
+  return { requests, assumptions: [...assumptions.values()], sharedVolumes: [...sharedVolumes] };
 }
 
 const namesOf = (readers: readonly { name: string }[]): string[] => [...new Set(readers.map(({ name }) => name))];

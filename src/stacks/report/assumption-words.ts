@@ -64,5 +64,6 @@ function describeExternal(kindAndName: string, value: string): string {
   if (kind === 'config') return t`The external config ${name} exists, and its content is assumed.`;
   if (kind === 'image')
     return value === 'missing' ? t`The image ${name} is on no node.` : t`The image ${name} is on every node.`;
+  if (value === 'shared') return t`The external volume ${name} is on shared storage, so all nodes see the same files.`;
   return t`The external volume ${name} is a local volume, so each node has its own.`;
 }

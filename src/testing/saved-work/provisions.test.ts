@@ -1,4 +1,5 @@
 /** Saved work of an imported stack, with everything that the import has put on its hosts. */
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { type Call, connect } from './page-calls.ts';
 
@@ -49,4 +50,11 @@ test('a rewind takes back what was written to shared storage', async () => {
   expect(await run(call, 'node2', LIST)).toBe('a b c\na');
   await call({ call: 'look', target: { at: before } });
   for (const host of ['node1', 'node2']) expect(await run(call, host, LIST)).toBe('');
+});
+
+test('a saved link keeps the files of a shared external volume', async () => {
+  const link = readFileSync(new URL('../testdata/saved-v2/shared-volume.link.txt', import.meta.url), 'utf8').trim();
+  const call = connect();
+  expect((await call({ call: 'open', moment: { link } })).failure).toBeNull();
+  for (const host of ['node1', 'node2']) expect(await run(call, host, inWeb('ls /files'))).toBe('a');
 });

@@ -195,8 +195,12 @@ async function supplyWhileRunning(
       if (text === null) disk.makeDirectory(path);
       else write(disk, path, text);
   }
+  const changesVolume = (name: string, value: string): boolean =>
+    name.startsWith('volume ') &&
+    (value === 'shared') !== (base.provisions?.sharedVolumes ?? []).some((one) => name === `volume ${one}`);
   const isPossible = ({ kind, name, value }: Assumption): boolean =>
-    ['override', 'variable', 'file', 'external'].includes(kind) ||
+    ['override', 'variable', 'file'].includes(kind) ||
+    (kind === 'external' && !changesVolume(name, value)) ||
     (kind === 'label' && name.startsWith('node.')) ||
     (kind === 'bind' && value !== 'shared');
   const earlier = new Set(base.imported?.assumptions.map(({ id }) => id));
