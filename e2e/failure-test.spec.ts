@@ -71,7 +71,8 @@ test('a failure leads to its line, and the edited file is tested again', async (
   await page.keyboard.press('Control+s');
   await expect(panel).toContainText('An edit counts only once it is deployed.');
   await panel.getByRole('button', { name: 'Import and test' }).click();
-  await expect(panel).toContainText(/shop survives /);
+  await expect(panel).toContainText('found no error and 1 risk');
+  await expect(panel).not.toContainText('db does not recover');
   await expect(panel).not.toContainText('An edit counts');
 });
 
@@ -105,6 +106,7 @@ test('Apply writes each fix into the file, and Undo takes them back one by one',
   const diff = await panel.getByRole('region', { name: 'Changes to shop.yml' }).innerText();
   const [pin, node] = /node\.hostname == (node\d)/.exec(diff)!;
   for (const one of [errors.nth(1), button(panel, 'Apply')]) await expect(one).toBeInViewport({ ratio: 1 });
+  expect(await seriousFindings(swarm)).toEqual([]);
   const pinned = await press('Apply', 1);
   expect(pinned).toContain(pin);
   expect(pinned).toContain('# the orders');
@@ -125,8 +127,13 @@ test('Apply and Undo overwrite no edit, and Undo outlives Cancel but not the clu
   await importStack(swarm, TWO_ERRORS);
   const panel = await startTest(swarm);
   await button(panel, 'Apply').click();
-  await button(panel, 'Cancel').dispatchEvent('click');
+  // The test is short, and a locator looks too rarely to catch it.
+  await page.waitForFunction(() => {
+    const cancel = document.querySelector('#failure-test [role=progressbar] + div button');
+    return cancel?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+  });
   await expect(button(panel, 'Undo')).toBeVisible();
+  await expect(button(panel, 'Export')).toBeHidden();
   await button(panel, 'Run again').click();
   await panel.getByRole('button', { name: 'Show in the file' }).click();
   await expect(page.locator('.cm-content')).toBeFocused();
@@ -196,10 +203,10 @@ test('the caption does not give the result at a moment before the test @long', a
   await swarm.advance(30);
   await swarm.view('Application').click();
   await startTest(swarm);
-  await expect(swarm.caption).toContainText('survives');
+  await expect(swarm.caption).toContainText('showed no problem');
   await swarm.page.getByRole('region', { name: 'Time' }).getByRole('slider', { name: 'Playhead' }).press('Home');
   await expect.poll(async () => (await swarm.snapshot()).services).toEqual([]);
-  await expect(swarm.caption).not.toContainText('survives');
+  await expect(swarm.caption).not.toContainText('showed no problem');
 });
 
 test('a long stack name fits the caption beside the report, and a huge reservation is in TiB @long', async ({
@@ -214,7 +221,7 @@ test('a long stack name fits the caption beside the report, and a huge reservati
   await swarm.view('Application').click();
   await swarm.chooseLayout('Work');
   const panel = await startTest(swarm);
-  await expect(panel).toContainText(`${name} has a problem`);
+  await expect(panel).toContainText(`${name} found 1 error`);
   await expect(swarm.caption).toContainText(`${name}_api.1 stays Pending`);
   const overflow = (): Promise<number[]> =>
     swarm.caption.evaluate((box) => [box.scrollWidth - box.clientWidth, box.scrollHeight - box.clientHeight]);

@@ -3,7 +3,6 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { Fix, Problem } from '../../../protocol/failure-test.ts';
 import { Button } from '../../components/button.tsx';
-import { ScrollRegion } from '../../components/scroll-region.tsx';
 import { WithCode } from '../../components/with-code.tsx';
 
 export interface AppliesFixes {
@@ -72,21 +71,28 @@ function Words({ cases, total }: { cases: Problem['cases']; total: number }): JS
 
 const LINE_COLOURS: Record<string, string> = { '+': 'bg-accent-soft text-accent', '-': 'bg-danger-soft text-danger' };
 
-/** Lines do not wrap, because indentation has a meaning in YAML. */
+/** Only changed lines wrap, because the change is often at their end. */
 function Diff({ file, diff }: Fix['changes'][number]): JSX.Element {
   return (
-    <ScrollRegion name={t`Changes to ${file}`} className="max-h-64 overflow-auto rounded-control border border-line">
-      <pre className="w-max min-w-full font-mono text-caption *:block *:px-1.5">
+    <section aria-label={t`Changes to ${file}`} className="overflow-hidden rounded-control border border-line">
+      <pre className="font-mono text-caption whitespace-pre-wrap *:block *:pr-1.5 *:pl-[12ch] *:-indent-[11ch]">
         {diff.split('\n').map((line, index) => {
           const start = /^@@ -(\d+)/.exec(line)?.[1];
           return (
             // biome-ignore lint/suspicious/noArrayIndexKey: a line can occur twice, and the lines never move.
-            <span key={index} className={start ? 'bg-chrome text-t2' : (LINE_COLOURS[line.charAt(0)] ?? 'text-t2')}>
+            <span
+              key={index}
+              className={
+                start
+                  ? 'bg-chrome text-t2'
+                  : (LINE_COLOURS[line.charAt(0)] ?? 'overflow-hidden text-ellipsis whitespace-pre text-t2')
+              }
+            >
               {start ? `${file}:${start}` : line}
             </span>
           );
         })}
       </pre>
-    </ScrollRegion>
+    </section>
   );
 }
