@@ -36,7 +36,7 @@ function LastFix(): JSX.Element | null {
   return (
     <Notice text={t`Applied the remedy for "${title}".`}>
       <Button size="small" tooltip={t`This replaces the cluster that is running now.`} onClick={() => void undoFix()}>
-        {t`Undo`}
+        {t({ message: 'Undo', context: 'remedy' })}
       </Button>
     </Notice>
   );

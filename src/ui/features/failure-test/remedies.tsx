@@ -79,8 +79,8 @@ function Diff({ file, diff }: Fix['changes'][number]): JSX.Element {
         {diff.split('\n').map((line, index) => {
           const start = /^@@ -(\d+)/.exec(line)?.[1];
           return (
-            // biome-ignore lint/suspicious/noArrayIndexKey: a line can occur twice, and the lines never move.
             <span
+              // biome-ignore lint/suspicious/noArrayIndexKey: a line can occur twice, and the lines never move.
               key={index}
               className={
                 start
