@@ -22,12 +22,14 @@ export const SEVERITIES = {
   'update-stuck': 'error',
   'update-loses-requests': 'error',
   'broken-release': 'error',
+  unconfirmed: 'risk',
   'one-node': 'risk',
   'no-quorum': 'risk',
   pinned: 'risk',
   'host-folder': 'risk',
   'no-spare-node': 'risk',
   'runs-once': 'risk',
+  'slow-restart': 'risk',
   'no-rollback': 'risk',
 } as const satisfies Record<string, Severity>;
 

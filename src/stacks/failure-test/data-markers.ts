@@ -43,6 +43,9 @@ const DISPOSABLE = /(^|[/._-])(logs?|cache|te?mp|run)(\/|$)/;
 const SETTINGS =
   /^\/(usr\/local\/)?etc\/|\/(docker-entrypoint[^/]*|conf(\.d)?|ssl|scripts|nginx\/html|provisioning|dashboards)(\/|$)/;
 
+/** These hold data, although they look like logs or settings. */
+const LASTING = /(kafka|kraft|combined)-logs|letsencrypt|acme/;
+
 const fileOf = ({ serviceId, place }: Marker): string => `${MARKER_PREFIX}${serviceId}-${place}`;
 
 /** `isGiven` tells a host folder that came with the stack's files, which holds configuration or code. */
@@ -78,18 +81,26 @@ function markersOf(trial: Trial, task: LiveTask, knowsStores: boolean, isGiven: 
   const store = knowsStores ? readStore(trial, node, details) : null;
   const [folder, mounts] = [store?.folder, details.Mounts ?? []];
   const home = folder ? mountOf(folder, details) : undefined;
-  // With a mount below the data folder, the author has chosen what to keep.
+  // A mount for data below the data folder suggests that the server was told to use it.
   const mustLast =
-    folder && !store?.isCache && !mounts.some((one) => one !== home && isWithin(one.Destination, folder));
+    folder &&
+    !store?.isCache &&
+    !mounts.some(
+      (one) =>
+        one !== home &&
+        isWithin(one.Destination, folder) &&
+        /data|db|mnesia/.test(one.Destination.slice(folder.length)),
+    );
   const common = { serviceId: task.task.serviceId!, place: placeOf(task), node };
   const candidates = mounts.flatMap((mount): Marker | [] => {
     const { Type, Name, Source, Destination: target, RW } = mount;
     const volume = volumes.find(({ name }) => name === Name);
     const isHome = mount === home;
+    const isData = isHome || (knowsStores && LASTING.test(target));
     if (!RW || (Type !== 'bind' && (!volume || volume.mounts === 'tmpfs'))) return [];
-    if (!volume && !isHome && (SYSTEM_PATH.test(Source) || isGiven(Source))) return [];
+    if (!volume && !isData && (SYSTEM_PATH.test(Source) || isGiven(Source))) return [];
     if (volume?.anonymous && (store ? !(isHome && mustLast) : volume.empty)) return [];
-    if (knowsStores && !isHome && (DISPOSABLE.test(target) || (!volume && SETTINGS.test(target)))) return [];
+    if (knowsStores && !isData && (DISPOSABLE.test(target) || (!volume && SETTINGS.test(target)))) return [];
     return {
       ...common,
       kind: !volume ? 'bind' : volume.anonymous ? 'anonymous' : 'named',

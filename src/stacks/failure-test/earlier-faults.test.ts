@@ -65,9 +65,7 @@ test('counts a blocked published port as a problem before any experiment', LONG,
 
 test('does not call an update with a long delay stuck', LONG, async () => {
   const report = await reportAfter('docker service update -d --update-delay 15m web', 5, 'first-swarm', 'node1');
-  expect(failuresIn(report)).toMatchObject([
-    { symptom: expect.stringContaining('15 minutes'), remedy: expect.stringContaining('delay') },
-  ]);
+  expect(failuresIn(report)).toEqual([]);
 });
 
 test('says that no manager runs, and which failure leaves no leader', LONG, async () => {

@@ -49,11 +49,12 @@ export function changeSpec<Stored extends Node | Service>(
   trial: Trial,
   path: string,
   specOf: (now: Stored) => Stored['Spec'],
+  query: Record<string, string> = {},
 ): void {
   const manager = managerOf(trial.world.snapshot());
   const now = trial.get<Stored>(manager, path);
   if (!now) throw new Error(`${manager} cannot read ${path}`);
-  trial.write(manager, 'POST', `${path}/update`, { version: String(now.Version.Index) }, specOf(now));
+  trial.write(manager, 'POST', `${path}/update`, { ...query, version: String(now.Version.Index) }, specOf(now));
 }
 
 export function setAvailability(trial: Trial, { id }: NodeView, Availability: NodeView['availability']): void {

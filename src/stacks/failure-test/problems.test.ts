@@ -68,6 +68,43 @@ describe('finds exactly these problems', () => {
       file({ db: { ...postgres, command: ['sh', '-c', 'rm -rf /var/lib/postgresql/data/*; exec postgres'] } }, NFS),
       [],
     ],
+    ['a database on every node', file({ db: { ...postgres, deploy: { mode: 'global' } } }), ['separate-databases']],
+    [
+      'certificates in a host folder',
+      file({ a: { image: 'acme/a:1', volumes: ['/etc/letsencrypt:/etc/letsencrypt'] } }),
+      ['data-left-behind'],
+    ],
+    [
+      'a mount point that may be shared',
+      file({ a: { image: 'acme/a:1', volumes: ['/mnt/big/a:/data'] } }),
+      ['host-folder'],
+    ],
+    [
+      'a mount below the data folder',
+      file({ db: { image: 'mongo:7', volumes: ['data:/data/db/backup'] } }, NFS),
+      ['data-outside-mount'],
+    ],
+    [
+      'a rollback that starts first',
+      file({ db: { ...postgres, deploy: { rollback_config: { order: 'start-first' } } } }, NFS),
+      ['two-writers'],
+    ],
+    [
+      'a restart delay as a schedule',
+      file({ a: { image: 'acme/backup:1', deploy: { restart_policy: { delay: '5m' } } } }),
+      ['slow-restart'],
+    ],
+    [
+      'a script that needs the real image',
+      file({
+        a: {
+          image: 'acme/docs:1',
+          command: ['sh', '-c', 'build-docs /d && cd /d/html && serve'],
+          volumes: ['data:/d'],
+        },
+      }),
+      ['unconfirmed'],
+    ],
     ['a route without a port label', shared('proxy-stale').replace(/.*server\.port.*\n/, ''), ['dead-route']],
   ])('%s', SLOW, async (_, text, ids) => {
     expect(idsOf((await testStack(text)).report)).toEqual(ids);
@@ -107,6 +144,11 @@ test('offers no change that brings another error', SLOW, async () => {
     { id: 'needs-manager', fix: null, whyNoFix: expect.stringMatching(/web has another error/) },
     { id: 'no-rollback' },
   ]);
+});
+
+test('pins no unknown program beside the server whose folder it mounts', SLOW, async () => {
+  const { report } = await testStack(file({ db: postgres, twin: { ...postgres, image: 'acme/db:1' } }));
+  expect(report.problems[0].fix.services).toEqual(['pasted_db']);
 });
 
 test('tries no change if the problem did not come from the file', SLOW, async () => {

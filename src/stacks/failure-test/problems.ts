@@ -24,12 +24,14 @@ export function titleOf(id: ProblemId): string {
     'update-stuck': t`An update does not finish`,
     'update-loses-requests': t`An update loses requests`,
     'broken-release': t`A broken release takes a service down`,
+    unconfirmed: t`A service fails here, but may work for you`,
     'one-node': t`The swarm has only one node`,
     'no-quorum': t`The managers lose their quorum`,
     pinned: t`A pinned service waits for its node`,
     'host-folder': t`A host folder differs between nodes`,
     'no-spare-node': t`No other node has room`,
     'runs-once': t`A service is set never to restart`,
+    'slow-restart': t`A background service restarts late`,
     'no-rollback': t`A single replica stays down after a broken release`,
   }[id];
 }

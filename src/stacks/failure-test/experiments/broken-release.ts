@@ -8,7 +8,7 @@ import { type Evidence, failure } from '../failures/evidence.ts';
 import { changeSpec, type Plan } from '../plan.ts';
 import { isReached } from '../routes.ts';
 import { keepsMajority, type Subject } from '../subjects.ts';
-import { needsRoom } from './update.ts';
+import { needsRoom, updateStateOf, withShortDelay } from './update.ts';
 
 /** No registry has it, so the outcome does not depend on how soon a program would fail. */
 const BROKEN_IMAGE = 'release:does-not-exist';
@@ -19,8 +19,7 @@ export function brokenReleases({ services, routes }: Baseline): Plan[] {
     .filter(({ id, live, store }) => live.length > 1 || (!store && isReached(id, routes)))
     .map((subject) => {
       const { id, name: service, cluster } = subject;
-      const stateIn = ({ services: now }: Snapshot): string =>
-        now.find((one) => one.id === id)?.updateStatus?.state ?? '';
+      const stateIn = (snapshot: Snapshot): string => updateStateOf(id, snapshot);
       const least = cluster ? cluster.needed - (cluster.size - subject.live.length) : 1;
       return {
         kind: 'broken-release',
@@ -31,7 +30,7 @@ export function brokenReleases({ services, routes }: Baseline): Plan[] {
         act: (trial) =>
           changeSpec<Service>(trial, `/services/${id}`, ({ Spec }) => {
             const ContainerSpec = { ...Spec.TaskTemplate.ContainerSpec, Image: BROKEN_IMAGE };
-            return { ...Spec, TaskTemplate: { ...Spec.TaskTemplate, ContainerSpec } };
+            return { ...withShortDelay(Spec), TaskTemplate: { ...Spec.TaskTemplate, ContainerSpec } };
           }),
         hasTakenEffect: (snapshot) => /paused|completed/.test(stateIn(snapshot)) || isWaiting(id, snapshot),
         isShort: ({ live }) => live.length < Math.min(least, Math.max(1, subject.live.length - 1)),

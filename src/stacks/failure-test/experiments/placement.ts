@@ -97,14 +97,18 @@ function memberMoves(baseline: Baseline): Plan[] {
   });
 }
 
-/** A node that has a volume already ignores the options that the service gives for it. */
-function onOlderVolumes(baseline: Baseline): Plan[] {
+/** A node may have a volume of the same name that another server uses, or that is older than the service's options. */
+function onOtherVolumes(baseline: Baseline): Plan[] {
   const volumeOn = (node: string, source: string): VolumeView | undefined =>
     baseline.snapshot.machines.find(({ name }) => name === node)?.volumes?.find(({ name }) => name === source);
   return baseline.services.flatMap((one) => {
     const shared = baseline.markers.filter(({ serviceId, isShared }) => serviceId === one.id && isShared);
-    const target = freeNodes(one, 1).find(({ machine }) =>
-      shared.map(({ source }) => volumeOn(machine, source)).some((volume) => volume && !volume.shared),
+    const exclusive = baseline.markers.filter(({ isExclusive, isShared }) => isExclusive && !isShared);
+    const sources = exclusive.flatMap(({ serviceId, source }) => (serviceId === one.id ? source : []));
+    const target = freeNodes(one, 1).find(
+      ({ machine }) =>
+        exclusive.some(({ node, source }) => node === machine && sources.includes(source)) ||
+        shared.map(({ source }) => volumeOn(machine, source)).some((volume) => volume && !volume.shared),
     );
     if (!target) return [];
     const [service, node] = [one.name, target.machine];
@@ -114,4 +118,4 @@ function onOlderVolumes(baseline: Baseline): Plan[] {
 }
 
 export const placements = (baseline: Baseline): Plan[] =>
-  [onWorkers, onLeader, memberMoves, onOlderVolumes].flatMap((plansOf) => plansOf(baseline));
+  [onWorkers, onLeader, memberMoves, onOtherVolumes].flatMap((plansOf) => plansOf(baseline));

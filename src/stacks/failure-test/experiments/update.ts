@@ -2,9 +2,10 @@
 import { plural, t } from '@lingui/core/macro';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import { LABEL_PREFIX } from '../../../lib/behaviour/labels.ts';
-import type { Service } from '../../../lib/engine-api.ts';
+import type { Service, ServiceSpec } from '../../../lib/engine-api.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { DropReason } from '../../../protocol/network-view.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { SECOND, type Trial } from '../../../sandbox/copy/trial.ts';
 import type { Baseline } from '../baseline.ts';
 import { type Evidence, failure, findingAbout } from '../failures/evidence.ts';
@@ -20,6 +21,7 @@ export function updates(baseline: Baseline): Plan[] {
   const old = new Set(baseline.snapshot.tasks.map(({ id }) => id));
   return baseline.services.map((subject) => {
     const service = subject.name;
+    const mayMeetInRollback = subject.store?.isExclusive && subject.spec.RollbackConfig?.Order === 'start-first';
     const isPolled = !baseline.isLenient && subject.live.length > 1 && isBehindTraefik(subject, baseline);
     return {
       kind: 'update',
@@ -30,12 +32,41 @@ export function updates(baseline: Baseline): Plan[] {
       rate: 5,
       isUpdate: true,
       runsAlone: needsRoom(subject),
-      act: (trial) => forceUpdate(trial, subject),
+      act: (trial) => forceUpdate(trial, subject, baseline.isLenient),
       ...(isPolled && { followUp: (trial: Trial) => updateAgain(trial, subject) }),
+      ...(mayMeetInRollback && { followUp: (trial: Trial) => rollBack(trial, subject) }),
       isShort: ({ live, wanted }) => live.filter(({ task }) => !old.has(task.id)).length < wanted,
       judge: (evidence) => lossyUpdate(subject, evidence),
     };
   });
+}
+
+const LONGEST_DELAY_NANOS = 30e9;
+
+/** A longer pause between the tasks shows nothing more. */
+export function withShortDelay(spec: ServiceSpec): ServiceSpec {
+  const { UpdateConfig: config } = spec;
+  return config?.Delay
+    ? { ...spec, UpdateConfig: { ...config, Delay: Math.min(config.Delay, LONGEST_DELAY_NANOS) } }
+    : spec;
+}
+
+export const updateStateOf = (id: string, { services }: Snapshot): string =>
+  services.find((one) => one.id === id)?.updateStatus?.state ?? '';
+
+const isUnderWay = ({ world }: Trial, { id }: Subject): boolean =>
+  /updating|rollback_started/.test(updateStateOf(id, world.snapshot()));
+
+function* untilOver(trial: Trial, subject: Subject): Steps {
+  do yield;
+  while (isUnderWay(trial, subject));
+}
+
+function* rollBack(trial: Trial, subject: Subject): Steps {
+  yield* untilOver(trial, subject);
+  if (updateStateOf(subject.id, trial.world.snapshot()) !== 'completed') return;
+  changeSpec<Service>(trial, `/services/${subject.id}`, ({ Spec }) => Spec, { rollback: 'previous' });
+  yield* untilOver(trial, subject);
 }
 
 const TRAEFIK_POLL = 15 * SECOND;
@@ -43,26 +74,26 @@ const TRAEFIK_POLL = 15 * SECOND;
 /** A poll at the right moment can spare one update, but not also one that begins half a period later. */
 function* updateAgain(trial: Trial, subject: Subject): Steps {
   const { world } = trial;
-  const isOver = (): boolean =>
-    world.snapshot().services.find(({ id }) => id === subject.id)?.updateStatus?.state !== 'updating';
   yield* wait(trial, TRAEFIK_POLL / 2);
-  while (!isOver()) yield* wait(trial, TRAEFIK_POLL);
+  while (isUnderWay(trial, subject)) yield* wait(trial, TRAEFIK_POLL);
   const hasFailedAlready = world.snapshot().network?.loads.every(({ failed }) => failed > 0);
   if (hasFailedAlready) return;
   forceUpdate(trial, subject);
-  do yield;
-  while (!isOver());
+  yield* untilOver(trial, subject);
 }
 
 export const needsRoom = (subject: Subject): boolean =>
   startsFirst(subject) && subject.live.some(({ task }) => task.reservations);
 
-function forceUpdate(trial: Trial, standing: Standing): void {
+function forceUpdate(trial: Trial, standing: Standing, keepsDelay = false): void {
   const slow = startsAtOnce(standing) && { [`${LABEL_PREFIX}startup`]: `${ASSUMED_STARTUP_SECONDS}s` };
   changeSpec<Service>(trial, `/services/${standing.service.id}`, ({ Spec }) => {
     const { ContainerSpec, ForceUpdate = 0 } = Spec.TaskTemplate;
     const container = { ...ContainerSpec, Labels: { ...ContainerSpec?.Labels, ...slow } };
-    return { ...Spec, TaskTemplate: { ...Spec.TaskTemplate, ContainerSpec: container, ForceUpdate: ForceUpdate + 1 } };
+    return {
+      ...(keepsDelay ? Spec : withShortDelay(Spec)),
+      TaskTemplate: { ...Spec.TaskTemplate, ContainerSpec: container, ForceUpdate: ForceUpdate + 1 },
+    };
   });
 }
 
@@ -74,12 +105,12 @@ export function startsAtOnce({ live: [first] }: Standing): boolean {
 }
 
 function lossyUpdate(subject: Subject, evidence: Evidence): Failure | null {
-  const { name, service, cluster } = subject;
+  const { name, service, store } = subject;
   const { short, failing, traffic, baseline } = evidence;
   const lost = traffic.reduce((sum, one) => sum + one.lost, 0);
   if (short.length > 0 || failing.length > 0 || lost === 0) return null;
-  // The clients of a replicated store turn to another member.
-  if (service.mode !== 'replicated' || service.desired <= 1 || cluster) return null;
+  // The clients of a store connect again, or turn to another member.
+  if (service.mode !== 'replicated' || service.desired <= 1 || store) return null;
   const isGossipBlocked = evidence
     .findings()
     .some((one) => one.code === 'port-blocked' && one.figures.carries === 'gossip');

@@ -2,11 +2,12 @@
 import { t } from '@lingui/core/macro';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
+import type { Baseline } from '../baseline.ts';
 import type { LostMarker } from '../data-markers.ts';
 import type { Subject } from '../subjects.ts';
 import type { Writer } from '../writers.ts';
 import { type Evidence, failure, findingAbout } from './evidence.ts';
-import { guessedLabels, guessedSize, guessedStorage } from './premises.ts';
+import { guessedLabels, guessedSize, guessedStorage, isGuessedPath } from './premises.ts';
 
 const serviceForEach = (): string => t`Give each server a service, a volume and a node of its own.`;
 
@@ -39,8 +40,11 @@ export function lostData(evidence: Evidence): Failure[] {
     const empty = lostMarkers.filter(({ serviceId }) => cluster?.serviceIds.includes(serviceId));
     const members = new Set(empty.map(({ serviceId, place }) => `${serviceId} ${place}`)).size;
     // An empty member copies the data from the others, and an update replaces one after another.
-    const isRestored = cluster ? plan.isUpdate || cluster.size - members >= cluster.needed : store?.isCopy;
-    const hasWorse = !holdsData(marker) && lostMarkers.some((one) => one.serviceId === subject.id && holdsData(one));
+    const atOnce = (plan.isUpdate && (subject.spec.UpdateConfig?.Parallelism ?? 1)) || Infinity;
+    const isRestored = cluster ? cluster.size - Math.min(members, atOnce) >= cluster.needed : store?.isCopy;
+    const hasWorse =
+      !isCertain(marker, baseline) &&
+      lostMarkers.some((one) => one.serviceId === subject.id && isCertain(one, baseline));
     if (isRestored || hasWorse) return [];
     const [name, from, to] = [subject.name, marker.node, marker.to];
     const symptom = sentences(
@@ -64,6 +68,47 @@ const DATA_PATH =
 /** A host folder may as well hold code or keys, of which every node has been given a copy. */
 const holdsData = ({ kind, folder, source, target }: LostMarker): boolean =>
   kind !== 'bind' || folder !== undefined || DATA_PATH.test(target) || DATA_PATH.test(source.replace(/.*\//, ''));
+
+/** Folders under which network storage is usually mounted. */
+const MOUNT_POINT = /^\/(mnt|media|net|cluster|shared?|swarm|storage|exports?)\//i;
+
+/** Returns false if the folder may hold no data, or may well be the same on the user's nodes. */
+function isCertain(marker: LostMarker, baseline: Baseline): boolean {
+  const subject = baseline.subjects.get(marker.serviceId)!;
+  const mount = subject.spec.TaskTemplate.ContainerSpec?.Mounts?.find(({ Source }) => Source === marker.source);
+  const path = mount?.VolumeOptions?.DriverConfig?.Options?.device ?? marker.source;
+  const mayBeShared = MOUNT_POINT.test(path) || isGuessedPath(path, subject, baseline);
+  return holdsData(marker) && !(mayBeShared && guessedStorage(subject, baseline, marker).length > 0);
+}
+
+const ONE_DATABASE = ['postgres', 'mysql', 'mssql', 'mongodb'];
+
+/** Tasks that never move lose no data, but callers who expect one database still find several. */
+export function splitDatabases(evidence: Evidence): Failure[] {
+  const { services, markers } = evidence.baseline;
+  return services.flatMap((subject) => {
+    const { id, name, store, cluster, spec } = subject;
+    const folders = markers.filter(
+      ({ serviceId, isExclusive, isShared }) => serviceId === id && isExclusive && !isShared,
+    );
+    // A template gives each task an identity of its own, which is done on purpose.
+    const isDeliberate = cluster || store?.isCopy || JSON.stringify(spec.TaskTemplate).includes('{{');
+    if (new Set(folders.map(({ node }) => node)).size < 2 || isDeliberate || !ONE_DATABASE.includes(store!.family))
+      return [];
+    return failure(subject, evidence, {
+      is: 'data-lost',
+      symptom: t`A write to one task of ${name} is missing from the others.`,
+      setting: ['deploy', 'replicas'],
+      ...separateDatabases(name),
+    });
+  });
+}
+
+const separateDatabases = (name: string): Pick<Failure, 'problem' | 'cause' | 'remedy'> => ({
+  problem: 'separate-databases',
+  cause: t`Nothing tells the replicas of ${name} to replicate, so each has data of its own on its node.`,
+  remedy: t`Run one task, or configure the servers as a cluster.`,
+});
 
 const isFleeting = ({ kind }: LostMarker): boolean => kind === 'anonymous' || kind === 'container';
 
@@ -94,14 +139,10 @@ function whyLost(
       cause: t`A node that already had a volume named ${source} keeps using it, and ignores the new options.`,
       remedy: t`Give the volume a new name, and copy the data into it.`,
     };
-  if (store?.isExclusive && store.folder && !cluster && live.length > 1)
-    return {
-      problem: 'separate-databases',
-      cause: t`Nothing tells the replicas of ${name} to replicate, so each has data of its own on its node.`,
-    };
+  if (store?.isExclusive && store.folder && !cluster && live.length > 1) return separateDatabases(name);
   const isOnManagers = service.constraints?.some((one) => /node\.role\s*==\s*manager/i.test(one));
   return {
-    problem: holdsData(marker) ? 'data-left-behind' : 'host-folder',
+    problem: isCertain(marker, baseline) ? 'data-left-behind' : 'host-folder',
     finding: kind === 'named' ? (findingAbout(subject.id, ['volume-left-behind'], evidence)?.code ?? null) : null,
     cause:
       kind === 'named'

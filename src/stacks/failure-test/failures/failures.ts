@@ -1,6 +1,6 @@
 /** Says why an experiment has failed. The run gives the symptoms, and the diagnosis their causes. */
 import type { Failure } from '../../../protocol/failure-test.ts';
-import { lostData, twoWriters } from './data.ts';
+import { lostData, splitDatabases, twoWriters } from './data.ts';
 import type { Evidence } from './evidence.ts';
 import { brokenRoute } from './requests.ts';
 import { longOutages, shortages } from './tasks.ts';
@@ -13,6 +13,7 @@ export function failuresOf(evidence: Evidence): Failure[] {
     ...(own ? [own] : outages(evidence)),
     ...pairs.map((pair) => twoWriters(pair, evidence)),
     ...lostData(evidence),
+    ...(evidence.plan.isBaseline ? splitDatabases(evidence) : []),
   ];
   const keyOf = ({ problem, service }: Failure): string => `${problem} ${service}`;
   return failures.filter((one, index) => failures.findIndex((other) => keyOf(other) === keyOf(one)) === index);

@@ -30,6 +30,15 @@ export const guessedSettings = (subject: Subject, baseline: Baseline): Premise[]
     one.options ? [] : premise(one, 'VALUE'),
   );
 
+/** The content of a secret rarely decides whether a program starts. */
+export const hasGuessedConfiguration = (subject: Subject, baseline: Baseline): boolean =>
+  guessesFor(subject, baseline, ['file', 'external']).some(
+    ({ name, options }) => !options && !/secret|passw|token|key/i.test(name),
+  );
+
+export const isGuessedPath = (path: string, subject: Subject, baseline: Baseline): boolean =>
+  guessesFor(subject, baseline, ['variable']).some(({ value }) => value.startsWith('/') && path.startsWith(value));
+
 export const guessedLabels = (subject: Subject, baseline: Baseline): Premise[] =>
   guessesFor(subject, baseline, ['label'])
     .filter(({ name }) => name.includes('.labels.'))

@@ -9,7 +9,7 @@ import { isTraefik, type Route, routeText } from '../routes.ts';
 import { standingsOf } from '../standing.ts';
 import type { Subject } from '../subjects.ts';
 import { type Evidence, explain, failure } from './evidence.ts';
-import { guessedSettings } from './premises.ts';
+import { guessedSettings, hasGuessedConfiguration } from './premises.ts';
 
 export function brokenRoute(route: Route, evidence: Evidence): Failure {
   const { snapshot, plan, baseline } = evidence;
@@ -46,9 +46,14 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
     : status
       ? t`${name} answers with status ${status}.`
       : t`The diagnosis finds no cause.`;
+  const guessing = plan.isBaseline ? [...new Set([subject, entry])] : [];
+  const restsOn = guessing.flatMap((one) => guessedSettings(one, baseline));
+  const isInDoubt =
+    guessing.some((one) => hasGuessedConfiguration(one, baseline)) ||
+    (route.misses && restsOn.some(({ option }) => option.includes('variable:')));
   return failure(subject, evidence, {
     is: 'requests-failing',
-    problem: isStale ? 'stale-address' : 'dead-route',
+    problem: isStale ? 'stale-address' : isInDoubt ? 'unconfirmed' : 'dead-route',
     finding: explanation?.finding ?? null,
     symptom,
     cause: isStale ? t`${name} still calls ${target}, which no task has any more.` : (explanation?.cause ?? otherwise),
@@ -56,7 +61,7 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
       ? t`Let ${name} look the name up again, or call the service by its own name, whose virtual IP outlives its tasks.`
       : explanation?.remedy || t`Check the settings of ${name}, and read \`docker service logs ${fullName}\`.`,
     setting: route.misses ? ['deploy', 'labels'] : caller || erring ? [] : ['ports'],
-    restsOn: plan.isBaseline ? [...new Set([subject, entry])].flatMap((one) => guessedSettings(one, baseline)) : [],
+    restsOn,
   });
 }
 

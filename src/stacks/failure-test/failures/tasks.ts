@@ -8,12 +8,13 @@ import type { Finding } from '../../../protocol/finding.ts';
 import { reachabilityOf } from '../../../protocol/reachability.ts';
 import type { ProblemId } from '../../../protocol/stack-problems.ts';
 import { SECOND } from '../../../sandbox/copy/trial.ts';
+import type { Baseline } from '../baseline.ts';
 import { TASK_PATIENCE } from '../observe.ts';
 import { isReached } from '../routes.ts';
 import type { Standing } from '../standing.ts';
 import { keepsMajority, PIN, type Subject, withCallers } from '../subjects.ts';
 import { type Evidence, type Explanation, explain, failure, findingAbout } from './evidence.ts';
-import { guessedHardware, guessedLabels, guessedSettings, guessedSize } from './premises.ts';
+import { guessedHardware, guessedLabels, guessedSettings, guessedSize, hasGuessedConfiguration } from './premises.ts';
 
 export function shortages(evidence: Evidence): Failure[] {
   const { short, plan, baseline, snapshot } = evidence;
@@ -27,7 +28,29 @@ export function shortages(evidence: Evidence): Failure[] {
   const hasSurvived = ({ service }: Standing): boolean =>
     !plan.isBaseline && !plan.isUpdate && keepsMajority(baseline.subjects.get(service.id)!, snapshot);
   const roots = all.every(isEffect) ? all : all.filter((one) => !isEffect(one));
-  return all.filter((one, at) => roots.includes(one) && !hasSurvived(short[at]!));
+  return all.flatMap((one, at) => {
+    if (!roots.includes(one) || hasSurvived(short[at]!)) return [];
+    return plan.isBaseline && isInDoubt(one, short[at]!, evidence) ? { ...one, problem: 'unconfirmed' } : one;
+  });
+}
+
+/** The program ended by itself, and the real one has files that the simulator lacks. */
+function isInDoubt({ finding, cause }: Failure, { service }: Standing, { baseline }: Evidence): boolean {
+  const subject = baseline.subjects.get(service.id)!;
+  const { Command = [], Args = [] } = subject.spec.TaskTemplate.ContainerSpec ?? {};
+  const missesFile = /sh -\w*c /.test([...Command, ...Args].join(' ')) && /No such file/.test(cause);
+  return (
+    (finding === 'crash-loop' || finding === 'not-restarted') &&
+    (missesFile || hasGuessedConfiguration(subject, baseline))
+  );
+}
+
+/** Nothing is known to wait for its answers. */
+function isBackground({ id, service, store }: Subject, { routes, snapshot }: Baseline): boolean {
+  const isRouted = Object.keys(service.labels ?? {}).some((key) => /^(traefik\..*rule$|caddy)/.test(key));
+  return (
+    !store && !isRouted && service.ports.length === 0 && !isReached(id, routes) && withCallers(id, snapshot).size === 1
+  );
 }
 
 function shortage({ service, live, wanted }: Standing, evidence: Evidence): Failure {
@@ -83,11 +106,11 @@ function problemOf(subject: Subject, finding: Finding | undefined, { plan, basel
   if (reachabilityOf(snapshot).leader === null) return 'no-quorum';
   // A stand-in stays up even if the real program is a migration that ends.
   if (finding?.code === 'not-restarted')
-    return service.restarts === 'never' && !isUsed && !store && service.ports.length === 0
-      ? 'runs-once'
-      : 'not-restarted';
+    return service.restarts === 'never' && isBackground(subject, baseline) ? 'runs-once' : 'not-restarted';
   if (finding?.code !== 'unschedulable' && finding?.code !== 'no-eligible-node')
-    return (spec.TaskTemplate.RestartPolicy?.Delay ?? 0) / 1000 >= TASK_PATIENCE / 2 ? 'long-outage' : 'not-running';
+    return (spec.TaskTemplate.RestartPolicy?.Delay ?? 0) / 1000 >= TASK_PATIENCE / 2
+      ? lateness(subject, baseline)
+      : 'not-running';
   const isByChoice = plan.kind !== 'zone' && guessedLabels(subject, baseline).length === 0;
   if (cluster && cluster.size >= 3 && baseline.nodes.length >= 3 && isByChoice) return 'majority-lost';
   const filters = finding.code === 'unschedulable' ? finding.figures.filters : [];
@@ -155,6 +178,9 @@ function particulars(
   }
 }
 
+const lateness = (subject: Subject, baseline: Baseline): ProblemId =>
+  isBackground(subject, baseline) ? 'slow-restart' : 'long-outage';
+
 export function longOutages(evidence: Evidence): Failure[] {
   const { stopped, baseline, plan } = evidence;
   const { maxOutage, subjects } = baseline;
@@ -164,7 +190,7 @@ export function longOutages(evidence: Evidence): Failure[] {
     if (seconds <= maxOutage || (subject.cluster && plan.kind !== 'restart')) return [];
     return failure(subject, evidence, {
       is: 'long-outage',
-      problem: 'long-outage',
+      problem: lateness(subject, baseline),
       symptom: t`${name} has no running task for ${seconds} s, and ${maxOutage} s are allowed.`,
       cause: t`Its new task starts late, or takes long to become healthy.`,
       remedy: t`Check its restart delay and its health check.`,

@@ -58,11 +58,15 @@ function stopFirst(one: Patient): Option {
 /** On one node, the old and the new task of a start-first update would meet in the same volume. */
 function pin(one: Patient, node = one.home): Option {
   const { name, room } = one;
-  if (!node || room.every(({ machine }) => machine === one.live[0]?.machine)) return false;
+  const from = one.live[0]?.machine;
+  if (!node || !from || room.every(({ machine }) => machine === from)) return false;
   return together(
     {
       words: t`Pin the service to the node that has its data. On your swarm, use that node's name.`,
-      price: [t`${name} is down while ${node} is.`],
+      price: [
+        t`${name} is down while ${node} is.`,
+        ...(node === from ? [] : [t`The data of ${name} has to be copied from ${from} to ${node} first.`]),
+      ],
       edits: [{ path: at(one, 'deploy.placement.constraints'), append: `node.hostname == ${node}` }],
     },
     stopFirst(one),
@@ -133,7 +137,7 @@ function healthCheck(one: Patient, tool: string): Option {
   const published = service.ports.find(
     (port) => !NOT_HTTP.has(port.target) && baseline.routes.some((route) => route.port === port.published),
   );
-  const port = routed ?? published?.target ?? behaviour.ports?.[0] ?? standInPorts[0] ?? 80;
+  const port = routed ?? (published ?? service.ports[0])?.target ?? behaviour.ports?.[0] ?? standInPorts[0] ?? 80;
   const [test, program] = [`${tool} http://127.0.0.1:${port}/`, tool.split(' ')[0]!];
   const period = Math.ceil((behaviour.startup ?? 0) / 1e6) + 30;
   const lacksStartPeriod = Object.values(baseline.places.texts).some((text) =>

@@ -158,7 +158,11 @@ async function retest(
     const trial = await deployAnew(context.baseline, files, context);
     return await compare(problem, active, await prepare(trial, context.baseline), context);
   } catch (error) {
-    if (error instanceof CallError) return refusal([], error.message);
+    if (error instanceof CallError)
+      return refusal(
+        active.filter(({ service }) => error.message.includes(`${service}:`)),
+        error.message,
+      );
     throw error;
   }
 }
@@ -177,7 +181,13 @@ async function compare(
   const areRelated = relations(anew);
   const showed = (plan: Plan): boolean => plan.isBaseline ?? problem.experiments.includes(idOf(plan));
   const mayShow = ({ serviceId }: Plan): boolean => !serviceId || treated.some(({ id }) => areRelated(id, serviceId));
-  const plans = plansFor(anew);
+  const paths = active.flatMap(({ changes }) => changes[0]!.edits.map(({ path }) => path));
+  // Such a change could make two writers, who met only by chance before, meet for good.
+  const movesData = paths.some((path) => path.includes('placement') || path.includes('volumes'));
+  const onlyUpdates = paths.every((path) => path.includes('update_config'));
+  const plans = plansFor(anew).filter(
+    (plan) => !onlyUpdates || showed(plan) || plan.isUpdate || plan.kind === 'broken-release',
+  );
   const result: Retest = { objections: new Map(), risks: [] };
   // Most changes that fail do so where the problem showed, which saves the rest.
   for (const some of [plans.filter(showed), plans.filter((plan) => !showed(plan) && mayShow(plan))]) {
@@ -185,7 +195,8 @@ async function compare(
       const [title, name] = [titleOf(failure.problem), anew.places.nameOf(failure.service)];
       if (failure.problem === problem.id && isTreated(failure.service))
         result.objections.set(failure.service, t`The problem stays.`);
-      else if (!isNew(failure)) continue;
+      else if (!isNew(failure) && !(movesData && failure.problem === 'two-writers' && isTreated(failure.service)))
+        continue;
       else if (SEVERITIES[failure.problem] === 'error')
         result.objections.set(failure.service, t`With that, ${name} has another error: ${title}.`);
       // A change that pins says so itself.

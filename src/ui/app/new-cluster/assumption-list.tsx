@@ -143,7 +143,7 @@ function Row(props: {
           <select {...field} className={`${look} h-8 phone:h-11`}>
             {options.map((option) => (
               <option key={option} value={option}>
-                {((kind === 'bind' || kind === 'driver') && storageNames[option]) || option || t`None`}
+                {((kind === 'driver' || options.includes('shared')) && storageNames[option]) || option || t`None`}
               </option>
             ))}
           </select>
