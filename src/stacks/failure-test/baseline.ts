@@ -7,10 +7,10 @@ import type { Start } from '../../protocol/start.ts';
 import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import { type Marker, writeMarkers, writtenMarkers } from './data-markers.ts';
-import { startPlan } from './experiments/start.ts';
 import { observer, STEP } from './observe.ts';
 import { findRoutes, isBroken, type Route, works } from './routes.ts';
 import { homePath, type StackPlaces } from './stack-places.ts';
+import { startPlan } from './start-plan.ts';
 import { readSubjects, type Subject } from './subjects.ts';
 
 export interface Setting {

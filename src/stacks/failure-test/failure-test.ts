@@ -2,31 +2,17 @@
 
 import { t } from '@lingui/core/macro';
 import { CallError } from '../../protocol/call-error.ts';
-import type { FailureReport, FailureTestOptions, FailureTestProgress } from '../../protocol/failure-test.ts';
-import type { Start } from '../../protocol/start.ts';
-import { Cancelled, Trial, type TrialPlatform } from '../../sandbox/copy/trial.ts';
-import type { World } from '../../sandbox/simulation/world.ts';
-import type { FileSystem } from '../../shell/process.ts';
+import type { FailureReport } from '../../protocol/failure-test.ts';
+import { Cancelled, Trial } from '../../sandbox/copy/trial.ts';
 import { prepare } from './baseline.ts';
-import { startPlan } from './experiments/start.ts';
 import { plansFor } from './experiments/table.ts';
 import { acceptancesOf, problemsOf, withVerdict } from './problems.ts';
 import { type FixedFiles, tryRemedies } from './remedies/try-remedies.ts';
 import { basisOf, coverageOf, verdictOf } from './report.ts';
 import { runExperiments, type Script } from './run-experiments.ts';
 import { StackPlaces } from './stack-places.ts';
-
-export interface TestOrder extends FailureTestOptions {
-  world: World;
-  start: Start;
-  /** The first host's disk, which has the imported files. */
-  disk: FileSystem | undefined;
-  platform: TrialPlatform;
-  /** Keeps to the criteria of release a6967708, by which the results that students have handed in were scored. */
-  isLenient?: boolean;
-  onProgress(progress: FailureTestProgress): void;
-  isCancelled(): boolean;
-}
+import { startPlan } from './start-plan.ts';
+import type { TestOrder } from './test-order.ts';
 
 export interface TestResult {
   report: FailureReport;

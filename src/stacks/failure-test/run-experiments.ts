@@ -10,7 +10,7 @@ import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import type { Baseline } from './baseline.ts';
 import { missingMarkers } from './data-markers.ts';
-import type { Evidence } from './failures/evidence.ts';
+import type { Evidence } from './evidence.ts';
 import { failuresOf } from './failures/failures.ts';
 import { type Observation, observer, STEP } from './observe.ts';
 import type { Plan } from './plan.ts';

@@ -4,7 +4,7 @@ import type { Service } from '../../../lib/engine-api.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Baseline } from '../baseline.ts';
-import { type Evidence, failure } from '../failures/evidence.ts';
+import { type Evidence, failure } from '../evidence.ts';
 import { changeSpec, type Plan } from '../plan.ts';
 import { isReached } from '../routes.ts';
 import { keepsMajority, type Subject } from '../subjects.ts';

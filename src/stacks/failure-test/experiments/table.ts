@@ -2,13 +2,13 @@
 import type { ExperimentKind } from '../../../protocol/failure-test.ts';
 import type { Baseline } from '../baseline.ts';
 import type { Plan } from '../plan.ts';
+import { startPlan } from '../start-plan.ts';
 import { brokenReleases } from './broken-release.ts';
 import { crashes, secondCrashes } from './crash.ts';
 import { drains } from './drain.ts';
 import { nodeFailures } from './node.ts';
 import { placements } from './placement.ts';
 import { restart } from './restart.ts';
-import { startPlan } from './start.ts';
 import { updates } from './update.ts';
 import { zoneFailures } from './zone.ts';
 

@@ -8,7 +8,7 @@ import type { DropReason } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { SECOND, type Trial } from '../../../sandbox/copy/trial.ts';
 import type { Baseline } from '../baseline.ts';
-import { type Evidence, failure, findingAbout } from '../failures/evidence.ts';
+import { type Evidence, failure, findingAbout } from '../evidence.ts';
 import { changeSpec, type Plan, type Steps, wait } from '../plan.ts';
 import { isBehindTraefik } from '../routes.ts';
 import type { Standing } from '../standing.ts';

@@ -4,9 +4,9 @@ import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Baseline } from '../baseline.ts';
 import type { LostMarker } from '../data-markers.ts';
+import { type Evidence, failure, findingAbout } from '../evidence.ts';
 import type { Subject } from '../subjects.ts';
 import type { Writer } from '../writers.ts';
-import { type Evidence, failure, findingAbout } from './evidence.ts';
 import { guessedLabels, guessedSize, guessedStorage, isGuessedPath } from './premises.ts';
 
 const serviceForEach = (): string => t`Give each server a service, a volume and a node of its own.`;

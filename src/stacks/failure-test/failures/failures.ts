@@ -1,7 +1,7 @@
 /** Says why an experiment has failed. The run gives the symptoms, and the diagnosis their causes. */
 import type { Failure } from '../../../protocol/failure-test.ts';
+import type { Evidence } from '../evidence.ts';
 import { lostData, splitDatabases, twoWriters } from './data.ts';
-import type { Evidence } from './evidence.ts';
 import { brokenRoute } from './requests.ts';
 import { longOutages, shortages } from './tasks.ts';
 

@@ -4,11 +4,11 @@ import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { SECOND } from '../../../sandbox/copy/trial.ts';
+import { type Evidence, explain, failure } from '../evidence.ts';
 import { REQUEST_PATIENCE } from '../observe.ts';
 import { isTraefik, type Route, routeText } from '../routes.ts';
 import { standingsOf } from '../standing.ts';
 import type { Subject } from '../subjects.ts';
-import { type Evidence, explain, failure } from './evidence.ts';
 import { guessedSettings, hasGuessedConfiguration } from './premises.ts';
 
 export function brokenRoute(route: Route, evidence: Evidence): Failure {

@@ -9,11 +9,11 @@ import { reachabilityOf } from '../../../protocol/reachability.ts';
 import type { ProblemId } from '../../../protocol/stack-problems.ts';
 import { SECOND } from '../../../sandbox/copy/trial.ts';
 import type { Baseline } from '../baseline.ts';
+import { type Evidence, type Explanation, explain, failure, findingAbout } from '../evidence.ts';
 import { TASK_PATIENCE } from '../observe.ts';
 import { isReached } from '../routes.ts';
 import type { Standing } from '../standing.ts';
 import { keepsMajority, PIN, type Subject, withCallers } from '../subjects.ts';
-import { type Evidence, type Explanation, explain, failure, findingAbout } from './evidence.ts';
 import { guessedHardware, guessedLabels, guessedSettings, guessedSize, hasGuessedConfiguration } from './premises.ts';
 
 export function shortages(evidence: Evidence): Failure[] {

@@ -6,8 +6,8 @@ import { formWorld } from '../../../sandbox/simulation/world.ts';
 import { runDeployment, runnerFor } from '../../import/read-import.ts';
 import { deployCommand } from '../../import/scenario-for-stack.ts';
 import type { Baseline } from '../baseline.ts';
-import type { TestOrder } from '../failure-test.ts';
 import { managerOf } from '../standing.ts';
+import type { TestOrder } from '../test-order.ts';
 
 /** Throws `CallError` if Docker refuses the files. */
 export async function deployAnew(

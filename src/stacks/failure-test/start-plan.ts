@@ -1,8 +1,8 @@
 /** Only waits for the services, and for the swarm to notice what happened before the test. */
 import { t } from '@lingui/core/macro';
-import { reachabilityOf } from '../../../protocol/reachability.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
-import type { Plan } from '../plan.ts';
+import { reachabilityOf } from '../../protocol/reachability.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import type { Plan } from './plan.ts';
 
 export function startPlan(): Plan {
   return {

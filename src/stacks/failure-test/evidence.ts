@@ -1,15 +1,15 @@
 /** Everything that an experiment has shown, and the means to turn a part of it into a failure. */
-import { hintFor } from '../../../diagnosis/caption/finding-caption.ts';
-import { causeOf, preventionOf, wordsOf } from '../../../diagnosis/findings/finding-words.ts';
-import { type Prevention, sentences } from '../../../diagnosis/words/findings/words.ts';
-import type { Failure } from '../../../protocol/failure-test.ts';
-import type { Finding, FindingCode } from '../../../protocol/finding.ts';
-import type { Baseline } from '../baseline.ts';
-import type { LostMarker } from '../data-markers.ts';
-import type { Observation } from '../observe.ts';
-import type { Plan } from '../plan.ts';
-import type { Subject } from '../subjects.ts';
-import type { Writer } from '../writers.ts';
+import { hintFor } from '../../diagnosis/caption/finding-caption.ts';
+import { causeOf, preventionOf, wordsOf } from '../../diagnosis/findings/finding-words.ts';
+import { type Prevention, sentences } from '../../diagnosis/words/findings/words.ts';
+import type { Failure } from '../../protocol/failure-test.ts';
+import type { Finding, FindingCode } from '../../protocol/finding.ts';
+import type { Baseline } from './baseline.ts';
+import type { LostMarker } from './data-markers.ts';
+import type { Observation } from './observe.ts';
+import type { Plan } from './plan.ts';
+import type { Subject } from './subjects.ts';
+import type { Writer } from './writers.ts';
 
 export interface Evidence extends Observation {
   plan: Plan;
