@@ -231,3 +231,20 @@ test('a long stack name fits the caption beside the report, and a huge reservati
   await swarm.painted();
   await expect.poll(overflow).toEqual([0, 0]);
 });
+
+test('a test that is asked for during the deployment covers the whole stack', async ({ swarm }) => {
+  const { page } = swarm;
+  const body = `services:\n${[...'abcdefgh'].map((name) => `  ${name}: { image: nginx }\n`).join('')}`;
+  await page.route('**/files/shop.yml', (route) => route.fulfill({ body }));
+  await page.addInitScript(() => {
+    const observer = new MutationObserver(() => {
+      const button = document.querySelector('#failure-test-button:not([disabled], [aria-disabled=true])');
+      if (!button) return;
+      observer.disconnect();
+      button.click();
+    });
+    observer.observe(document, { subtree: true, childList: true, attributes: true });
+  });
+  await swarm.open('./?stack=./files/shop.yml&stack_name=shop');
+  await expect(page.getByRole('table', { name: 'What was tested' }).getByRole('rowheader')).toHaveCount(8);
+});

@@ -343,6 +343,21 @@ export const STORE_IMAGES: readonly StoreImage[] = [
     folders: ['/victoria-metrics-data'],
     moves: ['storagedatapath'],
   },
+  {
+    family: 'gitea',
+    image: /gitea/,
+    server: /entrypoint/,
+    folders: ['/data/gitea'],
+    volume: '/data',
+    noFolder: /@tag=.*rootless/,
+  },
+  {
+    family: 'jenkins',
+    image: /jenkins/,
+    server: /jenkins\.sh/,
+    folders: ['/var/jenkins_home'],
+    moves: ['JENKINS_HOME'],
+  },
 ];
 
 /** Default folders that depend on a setting or a version, by family. */
@@ -354,4 +369,4 @@ export const OTHER_DEFAULTS: readonly { family: string; when: RegExp; folders: r
 
 /** Repositories whose layout is known. Anybody else's `zookeeper` may keep its data elsewhere. */
 export const KNOWN_MAKER: RegExp =
-  /^([^/]*[.:][^/]*\/)?[^/]+$|(^|\/)(library|amd64|arm\w+v\d|bitnami|apache|confluentinc|postgis|pgvector|ankane|tensorchord|timescale|zalando|acid|linuxserver|mysql|percona|mssql|rhel|microsoft|mongodb|redis|valkey|eqalpha|elasticsearch|opensearchproject|scylladb|cockroachdb|hashicorp|clickhouse|yandex|prom|prometheus|victoriametrics)\/[^/]+$/;
+  /^([^/]*[.:][^/]*\/)?[^/]+$|(^|\/)(library|amd64|arm\w+v\d|bitnami|apache|confluentinc|postgis|pgvector|ankane|tensorchord|timescale|zalando|acid|linuxserver|mysql|percona|mssql|rhel|microsoft|mongodb|redis|valkey|eqalpha|elasticsearch|opensearchproject|scylladb|cockroachdb|hashicorp|clickhouse|yandex|prom|prometheus|victoriametrics|gitea|jenkins)\/[^/]+$/;

@@ -5,6 +5,7 @@ import { afterAll, expect, test } from 'vitest';
 import { formatReport } from '../../stacks/report/report-formats.ts';
 import { openStack } from '../../testing/fixtures/tested-stack.ts';
 import verdicts from '../../testing/testdata/verdicts.json' with { type: 'json' };
+import { InputError } from '../library/read-stack-files.ts';
 import { readArguments } from './arguments.ts';
 import { checkStack } from './check-stack.ts';
 
@@ -41,6 +42,14 @@ test.each([['--nodes', '3'], ['--format', 'xml'], ['--seed', 'x'], ['--fail-on',
     expect(() => readArguments(['a.yml', ...option])).toThrow(option[0]);
   },
 );
+
+test('takes a stack without tasks for bad input', async () => {
+  await expect(check('services:\n  a: { image: nginx, deploy: { replicas: 0 } }\n')).rejects.toThrow(InputError);
+});
+
+test('says which version an acceptance needs', async () => {
+  await expect(check('version: "3.3"\nservices:\n  a: { image: nginx, x-swarmscope: {} }\n')).rejects.toThrow('3.7');
+});
 
 test('overrides nothing in a file that Docker refuses', async () => {
   await expect(check('services:\n  web: { image: nginx, networks: [edge] }\n')).rejects.toThrow('undefined network');

@@ -39,7 +39,11 @@ export async function checkStack(
     });
     if (result.exit !== 0) throw new InputError(await mask(result.screen));
   }
-  const { report } = await session.call({ call: 'failure-test', maxOutage, failOn });
+  const { report } = await session.call({ call: 'failure-test', maxOutage, failOn }).catch(async (error: Error) => {
+    // A session that still answers has refused the test, and has not crashed.
+    await session.call({ call: 'edited-files' }).catch(() => Promise.reject(error));
+    throw new InputError(await mask(error.message));
+  });
   if (!report) throw new Error('The failure test was cancelled.');
   // The page shows these notes before the import. Here the report is all that the user sees.
   const repeated = notesOnAssumptions(plan.start.imported?.assumptions ?? []);

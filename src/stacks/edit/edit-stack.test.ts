@@ -2,7 +2,8 @@ import { applyPatch } from 'diff';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parse, stringify } from 'yaml';
-import { type Edit, editStack, hunksOf } from './edit-stack.ts';
+import { type Edit, editStack } from './edit-stack.ts';
+import { hunksOf } from './hunks.ts';
 
 const path = ['a', 'b'];
 const set: Edit = { path, set: 2 };
@@ -67,3 +68,13 @@ test('any value replaces any other in every style, and the hunks apply', () => {
   });
   fc.assert(property, { seed: 1, numRuns: 150 });
 });
+
+test.each(['  command: run hunter2', '  environment:\n  - HOOK=hunter2', '  user: x # hunter2'])(
+  'a diff does not quote %j',
+  (line) => {
+    const before = `a:\n${line}\nc: 1\n`;
+    const after = edited(before, [set]);
+    expect(hunksOf(before, after)).not.toContain('hunter2');
+    expect(applyPatch(before, hunksOf(before, after))).toBe(after);
+  },
+);

@@ -1,5 +1,4 @@
 /** Edits the files of a stack. The edits change the files' values first, and `rewriteYaml` makes each text follow. */
-import { structuredPatch } from 'diff';
 import { readYaml } from '../../cli/compose/read-yaml.ts';
 import { isMapping, type Value } from '../../cli/compose/value.ts';
 import { isSame, rewriteYaml } from './rewrite-yaml.ts';
@@ -37,15 +36,6 @@ export function editStack(
     if (text !== files[name]) changed[name] = text;
   }
   return changed;
-}
-
-/** Returns a unified diff without its file header and final line break. */
-export function hunksOf(before: string, after: string): string {
-  const range = (start: number, count: number): string => `${count === 0 ? start - 1 : start},${count}`;
-  const { hunks } = structuredPatch('', '', before, after, '', '', { context: 2 });
-  return hunks
-    .flatMap((it) => [`@@ -${range(it.oldStart, it.oldLines)} +${range(it.newStart, it.newLines)} @@`, ...it.lines])
-    .join('\n');
 }
 
 function apply(roots: Value[], edit: Edit): boolean {

@@ -105,6 +105,12 @@ describe('finds exactly these problems', () => {
       }),
       ['unconfirmed'],
     ],
+    [
+      'a volume beside the data',
+      file({ db: { ...postgres, volumes: ['data:/var/lib/postgres'] } }),
+      ['data-outside-mount'],
+    ],
+    ['a forge without a volume', file({ git: { image: 'gitea/gitea' } }), ['data-outside-mount']],
     ['a route without a port label', shared('proxy-stale').replace(/.*server\.port.*\n/, ''), ['dead-route']],
   ])('%s', SLOW, async (_, text, ids) => {
     expect(idsOf((await testStack(text)).report)).toEqual(ids);
@@ -149,6 +155,25 @@ test('offers no change that brings another error', SLOW, async () => {
 test('pins no unknown program beside the server whose folder it mounts', SLOW, async () => {
   const { report } = await testStack(file({ db: postgres, twin: { ...postgres, image: 'acme/db:1' } }));
   expect(report.problems[0].fix.services).toEqual(['pasted_db']);
+});
+
+test('claims nothing for an unnamed volume, or for the acceptance of a service that did not start', SLOW, async () => {
+  const db = { image: 'alpine', command: 'false', 'x-swarmscope': { accept: { pinned: 'Fine' } } };
+  const { report } = await testStack(file({ db, registry: { image: 'registry:2' } }));
+  expect(report).toMatchObject({ acceptances: [], coverage: [{ tasks: false }, { data: false }] });
+});
+
+test('a port that serves only statistics is no dead route', SLOW, async () => {
+  const lb = {
+    image: 'haproxy:3.0',
+    ports: ['80:80'],
+    volumes: ['./lb.cfg:/usr/local/etc/haproxy/haproxy.cfg'],
+    deploy: safe,
+  };
+  const config = 'frontend stats\n  mode http\n  bind *:80\n  stats enable\n  stats uri /stats\n';
+  expect(idsOf((await testStack(undefined, { files: { 's.yml': file({ lb }), 'lb.cfg': config } })).report)).toEqual(
+    [],
+  );
 });
 
 test('tries no change if the problem did not come from the file', SLOW, async () => {

@@ -66,13 +66,18 @@ export function problemsOf(experiments: readonly Experiment[], { subjects, place
   });
 }
 
-export function acceptancesOf(experiments: readonly Experiment[], { subjects, places }: Baseline): Acceptance[] {
+export function acceptancesOf(
+  experiments: readonly Experiment[],
+  { subjects, services, places }: Baseline,
+): Acceptance[] {
   const failures = experiments.flatMap((one) => one.failures);
   return [...subjects.values()].flatMap((subject) =>
     PROBLEM_IDS.flatMap((problem) => {
       const reason = subject.behaviour.accept?.[problem];
       if (reason === undefined) return [];
       const applies = failures.some((failure) => failure.problem === problem && accepts(subject, failure));
+      // Nothing is known of a service that no experiment could test.
+      if (!applies && !services.includes(subject)) return [];
       const place = places.placeOf(subject.service.name, ['x-swarmscope', 'accept', problem]);
       return { problem, name: subject.name, reason, applies, place };
     }),

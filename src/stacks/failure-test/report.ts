@@ -32,9 +32,11 @@ export function summaryOf(experiment: Omit<Experiment, 'summary'>): string {
 
 export function coverageOf({ snapshot, subjects, services, routes, markers, places }: Baseline): Coverage[] {
   const all = snapshot.services.map(({ id, name, mounts }) => {
-    const { store, behaviour } = subjects.get(id) ?? {};
+    const { store, behaviour, live = [] } = subjects.get(id) ?? {};
     const tasks = services.some((one) => one.id === id);
-    const mayKeep = behaviour?.data !== 'none' && (store ? !store.isCache : !tasks && mounts !== undefined);
+    const volumes = snapshot.machines.find((one) => one.name === live[0]?.machine)?.volumes ?? [];
+    const hasVolume = volumes.some(({ containers }) => containers.includes(live[0]!.container.id));
+    const mayKeep = behaviour?.data !== 'none' && (store ? !store.isCache : tasks ? hasVolume : mounts !== undefined);
     const data = markers.some(({ serviceId }) => serviceId === id) || (mayKeep ? false : null);
     return { name: places.nameOf(name), tasks, requests: tasks && isReached(id, routes), data };
   });

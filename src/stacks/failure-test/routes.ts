@@ -93,7 +93,9 @@ export async function findRoutes(trial: Trial, files: readonly string[], isLenie
             if (isTraefik(service)) throughTraefik.push(route);
             if (route.status !== null && addsTo(found, route)) found.push(route);
           }
-      own.push(...found);
+      // HAProxy answers 503 where other servers answer 404, and nobody has asked for the root.
+      const isUnrouted = !isLenient && found[0]!.status === 503 && found[0]!.reaches.size === 1 && found.some(works);
+      own.push(...found.slice(Number(isUnrouted)));
     }
     const isRefused = !first.container.standIn && own.every((route) => route.isRefused);
     routes.push(...own.map((route) => ({ ...route, isRefused })));
@@ -166,7 +168,7 @@ export function reachedBy(flow: number, { network, inferredCalls = [] }: Snapsho
 const RULE_HOST = /\bHost(?:\(\s*[`"']|:\s*)([\w.-]+)/;
 const RULE_PATH = /\bPath(?:Prefix)?(?:Strip)?(?:\(\s*[`"']|:\s*)(\/[\w./-]*)/;
 const CONFIG_HOST = /\b(?:server_name|hdr(?:_\w+)?\(host\)(?:\s+-i)?)\s+([a-z\d][\w.-]*)/gi;
-const CONFIG_PATH = /\b(?:location(?:\s+(?:\^~|=))?|path(?:_beg)?(?:\s+-i)?)\s+(\/[\w./-]*)/g;
+const CONFIG_PATH = /\b(?:stats uri|monitor-uri|location(?:\s+(?:\^~|=))?|path(?:_beg)?(?:\s+-i)?)\s+(\/[\w./-]*)/g;
 
 const addressOf = (rule: string): Address => ({
   host: RULE_HOST.exec(rule)?.[1] ?? ROOT.host,

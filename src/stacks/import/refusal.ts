@@ -50,6 +50,8 @@ function hintFor(message: string): string {
   if (/no image specified/.test(message))
     return t`A swarm does not build images. Give the service an "image:" that is in a registry.`;
   if (/Additional property (cpus|mem_\w+|pids_limit) /.test(message)) return t`Set limits under deploy.resources.`;
+  if (/Additional property x-/.test(message))
+    return t`A key that begins with "x-" belongs in a service or at the top level, and needs version 3.7 or later.`;
   if (/Additional property .* is not allowed/.test(message))
     return t`Stack files have no such key. Check its spelling and indentation, or remove it if only docker compose knows it.`;
   if (/^unsupported Compose file version|^version mismatched/.test(message))

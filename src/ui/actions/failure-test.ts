@@ -28,6 +28,8 @@ const CHANGES = new Set<EventKind>([
 
 /** Counts the runs, so that the answer to an abandoned one is dropped. */
 let lastRun = 0;
+/** Cancels a run that still waits for the deployment. */
+let stopWaiting: (() => void) | undefined;
 
 /** Shows the panel, and runs the test unless there is a report already. */
 export function openFailureTest(): void {
@@ -49,13 +51,19 @@ export function closeFailureTest(): void {
 
 /** Tests the cluster that is shown. A cancelled test leaves the previous report, and Undo. */
 export async function runFailureTest(): Promise<void> {
-  const { progress, isImporting, applied } = useFailureTest.getState();
+  const { progress, isImporting, applied, deployment } = useFailureTest.getState();
   if (progress || isImporting) return;
   const run = ++lastRun;
   const { branch } = useCluster.getState();
   useFailureTest.setState({ progress: { done: 0, total: 0, title: '' }, error: '' });
   await reportingErrors(async () => {
-    const { report } = await call({ call: 'failure-test' });
+    const isCancelled = await new Promise<boolean>((resolve) => {
+      stopWaiting = () => resolve(true);
+      void Promise.resolve(deployment).then(() => resolve(false));
+    });
+    if (run !== lastRun) return;
+    useFailureTest.setState({ deployment: null });
+    const report = isCancelled ? null : (await call({ call: 'failure-test' })).report;
     if (run !== lastRun) return;
     if (!report)
       return useFailureTest.setState(({ isOpen, result }) => ({
@@ -72,6 +80,7 @@ export async function runFailureTest(): Promise<void> {
 }
 
 export function cancelFailureTest(): void {
+  stopWaiting?.();
   if (useFailureTest.getState().progress) send({ type: 'failure-test-stop' });
 }
 

@@ -7,7 +7,6 @@ import type { Problem } from '../../protocol/failure-test.ts';
 import { openFailureTest, reportingErrors, runFailureTest } from '../actions/failure-test.ts';
 import { useEditors } from '../features/terminal/editor/open-editors.ts';
 import { useCluster } from '../state/cluster-store.ts';
-import { endOf } from '../state/command-ends.ts';
 import { type AppliedFix, useFailureTest } from '../state/failure-test.ts';
 import { call } from '../state/worker-client.ts';
 import { openPlan, readPlanAgain, useLastImport } from './new-cluster/open-plan.ts';
@@ -66,7 +65,6 @@ async function importAndTest(prepare: (applied: readonly AppliedFix[]) => Promis
     // The user can go on typing while the import is planned, so this comes last.
     await guard?.();
     if (isReplaced()) return;
-    const deployed = endOf(plan.start.hosts[0]!.name, plan.command!);
     const last = useLastImport.getState();
     const { notes = [], host } = last.sessionNumber === sessionNumber ? last : {};
     await openPlan(plan, notes, host);
@@ -74,7 +72,7 @@ async function importAndTest(prepare: (applied: readonly AppliedFix[]) => Promis
     sessionNumber = useCluster.getState().sessionNumber;
     useFailureTest.setState({ isImporting: true, applied });
     openFailureTest();
-    const end = await deployed;
+    const end = await useFailureTest.getState().deployment;
     if (end !== 0 && !isReplaced())
       useFailureTest.setState({ error: t`The stack was not deployed. The terminal shows why.` });
   });

@@ -2,6 +2,7 @@
 import { create } from 'zustand';
 import type { FailureReport, FailureTestProgress } from '../../protocol/failure-test.ts';
 import type { ProblemId } from '../../protocol/stack-problems.ts';
+import type { CommandEnd } from './command-ends.ts';
 
 export interface TestResult {
   report: FailureReport;
@@ -23,6 +24,8 @@ export interface AppliedFix {
 interface FailureTestState {
   /** The inspector and the event log lie over the panel. */
   isOpen: boolean;
+  /** Resolves when the imported stack has been deployed. Before that, a test would miss services. */
+  deployment: Promise<CommandEnd> | null;
   /** Null unless a test is running. */
   progress: FailureTestProgress | null;
   result: TestResult | null;
@@ -38,6 +41,7 @@ interface FailureTestState {
 
 export const useFailureTest = create<FailureTestState>()(() => ({
   isOpen: false,
+  deployment: null,
   progress: null,
   result: null,
   selected: null,

@@ -13,6 +13,7 @@ import { changeSpec, type Plan, type Steps, wait } from '../plan.ts';
 import { isBehindTraefik } from '../routes.ts';
 import type { Standing } from '../standing.ts';
 import { type Subject, startsFirst } from '../subjects.ts';
+import type { Traffic } from '../traffic.ts';
 
 /** Real programs need a moment before they listen, and that moment is when an update loses requests. */
 export const ASSUMED_STARTUP_SECONDS = 2;
@@ -107,7 +108,10 @@ export function startsAtOnce({ live: [first] }: Standing): boolean {
 function lossyUpdate(subject: Subject, evidence: Evidence): Failure | null {
   const { name, service, store } = subject;
   const { short, failing, traffic, baseline } = evidence;
-  const lost = traffic.reduce((sum, one) => sum + one.lost, 0);
+  // On a host-mode port, the clients' own load balancer decides how soon a stopping task is left alone.
+  const isDirect = ({ route }: Traffic): boolean =>
+    !baseline.isLenient && service.ports.some(({ mode, published }) => mode === 'host' && published === route.port);
+  const lost = traffic.filter((one) => !isDirect(one)).reduce((sum, one) => sum + one.lost, 0);
   if (short.length > 0 || failing.length > 0 || lost === 0) return null;
   // The clients of a store connect again, or turn to another member.
   if (service.mode !== 'replicated' || service.desired <= 1 || store) return null;

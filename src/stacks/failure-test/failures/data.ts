@@ -42,9 +42,9 @@ export function lostData(evidence: Evidence): Failure[] {
     // An empty member copies the data from the others, and an update replaces one after another.
     const atOnce = (plan.isUpdate && (subject.spec.UpdateConfig?.Parallelism ?? 1)) || Infinity;
     const isRestored = cluster ? cluster.size - Math.min(members, atOnce) >= cluster.needed : store?.isCopy;
-    const hasWorse =
-      !isCertain(marker, baseline) &&
-      lostMarkers.some((one) => one.serviceId === subject.id && isCertain(one, baseline));
+    const hasWorse = lostMarkers.some(
+      (one) => one.serviceId === subject.id && weightOf(one, baseline) > weightOf(marker, baseline),
+    );
     if (isRestored || hasWorse) return [];
     const [name, from, to] = [subject.name, marker.node, marker.to];
     const symptom = sentences(
@@ -80,6 +80,10 @@ function isCertain(marker: LostMarker, baseline: Baseline): boolean {
   const mayBeShared = MOUNT_POINT.test(path) || isGuessedPath(path, subject, baseline);
   return holdsData(marker) && !(mayBeShared && guessedStorage(subject, baseline, marker).length > 0);
 }
+
+/** A server's own data folder says most, because a volume beside it may hold nothing. */
+const weightOf = (marker: LostMarker, baseline: Baseline): number =>
+  marker.folder ? 2 : Number(isCertain(marker, baseline));
 
 const ONE_DATABASE = ['postgres', 'mysql', 'mssql', 'mongodb'];
 
@@ -120,10 +124,14 @@ function whyLost(
   const { kind, source, target, folder, newFolder } = marker;
   const { name, store, cluster, live, service, spec } = subject;
   const { baseline } = evidence;
+  const beside = baseline.markers.find((one) => one.serviceId === subject.id && one.kind === 'named')?.target;
   if (isFleeting(marker))
     return {
       problem: 'data-outside-mount',
-      cause: t`No volume is named for ${target}, so every new task gets an empty one.`,
+      cause: sentences(
+        t`No volume is named for ${target}, so every new task gets an empty one.`,
+        beside && t`The volume at ${beside} does not hold it.`,
+      ),
       remedy: store ? serviceForEach() : t`Mount a named volume at ${target}.`,
     };
   if (folder && newFolder)

@@ -5,6 +5,8 @@ import type { Start } from '../../../protocol/start.ts';
 import type { ImportPlan } from '../../../protocol/worker-messages.ts';
 import { requestOf } from '../../../stacks/docker-output/request-of.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { endOf } from '../../state/command-ends.ts';
+import { useFailureTest } from '../../state/failure-test.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { call, loadScenario } from '../../state/worker-client.ts';
 
@@ -51,7 +53,10 @@ export async function openPlan(
   host?: string,
 ): Promise<void> {
   await loadScenario(start, { clients: true });
-  if (command) typeCommand(start.hosts[0]!.name, command);
+  if (command) {
+    useFailureTest.setState({ deployment: endOf(start.hosts[0]!.name, command) });
+    typeCommand(start.hosts[0]!.name, command);
+  }
   const { sessionNumber, setView } = useCluster.getState();
   if (start.imported) setView('application');
   const isUnseen = !seenNotes || notes.some((note) => !seenNotes.includes(note));
