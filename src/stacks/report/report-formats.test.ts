@@ -96,3 +96,8 @@ test('the JUnit XML has a test case for each experiment, and escapes what XML fo
   expect(xml.match(/<failure /g)).toHaveLength(2);
   expect(xml).toContain('No real image ran.</system-out>');
 });
+
+test('a diff keeps the line ends of its file', () => {
+  const fix = { services: ['db'], price: [], changes: [{ file: 'a.yml', diff: '@@ -1,0 +2,1 @@\n+b: 1\r' }] };
+  expect(formatReport({ ...report, problems: [{ ...report.problems[0], fix }] }, 'text')).toContain('+b: 1\r\n');
+});

@@ -31,7 +31,7 @@ export function junitError(message: string): string {
 
 /** XML allows no control characters, and a terminal would obey them. A log is searched with ordinary spaces. */
 function printable(text: string): string {
-  return `${text.replace(/(?![\n\t])[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '\ufffd').replaceAll('\u00a0', ' ')}\n`;
+  return `${text.replace(/(?![\n\t]|\r\n)[\p{Cc}\p{Cs}\ufffe\uffff]/gu, '\ufffd').replaceAll('\u00a0', ' ')}\n`;
 }
 
 function explanation({ symptom, cause, remedy, place, restsOn }: Failure): string[] {
