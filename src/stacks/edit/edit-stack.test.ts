@@ -78,3 +78,7 @@ test.each(['  command: run hunter2', '  environment:\n  - HOOK=hunter2', '  user
     expect(applyPatch(before, hunksOf(before, after))).toBe(after);
   },
 );
+
+test('keeps the space after a key without a value, which Docker needs in flow style', () => {
+  expect(edited('a: {x: }\n', [set])).toContain('x: ,');
+});

@@ -40,9 +40,11 @@ export class YamlText {
     if (at === 0) return this.#splice(start, start, lines + (parent.flow ? ',' : '') + (isInline ? ' ' : margin));
     const rest = this.#after(end);
     if (!parent.flow) return this.#splice(end, end + rest.length, rest + margin + lines);
-    if (isInline || !/^\s*,?\s*(#|$)/.test(rest)) return this.#splice(end, end, `, ${added}`);
+    // Docker would take `key:,` for a key that ends in a colon.
+    const comma = this.#text[end - 1] === ':' ? ' ,' : ',';
+    if (isInline || !/^\s*,?\s*(#|$)/.test(rest)) return this.#splice(end, end, `${comma} ${added}`);
     const line = rest + margin + added;
-    return this.#splice(end, end + rest.length, /^\s*,/.test(rest) ? `${line},` : `,${line}`);
+    return this.#splice(end, end + rest.length, /^\s*,/.test(rest) ? `${line},` : comma + line);
   }
 
   remove(parent: Collection, at: number): string {

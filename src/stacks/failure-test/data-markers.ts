@@ -111,8 +111,10 @@ function markersOf(trial: Trial, task: LiveTask, knowsStores: boolean, isGiven: 
       ...(isHome && { folder: folder! }),
     };
   });
-  if (mustLast && !home) {
-    const target = store?.mountAt ?? folder;
+  const isInMemory =
+    home?.Type === 'tmpfs' || volumes.some(({ name, mounts: kind }) => name === home?.Name && kind === 'tmpfs');
+  if (mustLast && (!home || isInMemory)) {
+    const target = home?.Destination ?? store?.mountAt ?? folder;
     candidates.push({ ...common, kind: 'container', source: '', target, isExclusive: false, isShared: false, folder });
   }
   const declared = candidates.filter(({ kind }) => kind !== 'anonymous');

@@ -25,7 +25,11 @@ export type Explanation = Pick<Failure, 'cause' | 'finding'> & Prevention;
 /** `remedy` is the advice for the case that `remedies/changes.ts` has no change to try. */
 type Parts = Pick<Failure, 'is' | 'problem' | 'symptom' | 'cause'> & Partial<Failure> & Pick<Prevention, 'setting'>;
 
-export function failure({ service }: Subject, { baseline }: Evidence, { setting, ...parts }: Parts): Failure {
+export function failure(
+  { service }: Pick<Subject, 'service'>,
+  { baseline }: Evidence,
+  { setting, ...parts }: Parts,
+): Failure {
   const place = setting && baseline.places.placeOf(service.name, setting);
   return { service: service.name, callers: [], remedy: '', finding: null, restsOn: [], place, ...parts };
 }

@@ -111,6 +111,40 @@ describe('finds exactly these problems', () => {
       ['data-outside-mount'],
     ],
     ['a forge without a volume', file({ git: { image: 'gitea/gitea' } }), ['data-outside-mount']],
+    [
+      'a database in memory',
+      file({ db: { ...postgres, volumes: [{ type: 'tmpfs', target: '/var/lib/postgresql/data' }] } }),
+      ['data-outside-mount'],
+    ],
+    [
+      'a job that fails',
+      file({ a: { image: 'nginx' }, job: { image: 'alpine', command: 'false', deploy: { mode: 'replicated-job' } } }),
+      ['unconfirmed'],
+    ],
+    [
+      'a proxy on a guessed label',
+      shared('proxy-misplaced').replace(
+        'node.role == worker] }',
+        'node.labels.edge == 1] }\n      update_config: { order: start-first }',
+      ),
+      ['unconfirmed', 'pinned'],
+    ],
+    [
+      'two members under one label',
+      file(
+        Object.fromEntries(
+          [...'aab'].map((zone, at) => [
+            `m${at}`,
+            {
+              ...mongo(),
+              volumes: [`/srv/${at}:/data/db`],
+              deploy: { placement: { constraints: [`node.labels.db == ${zone}`] } },
+            },
+          ]),
+        ),
+      ),
+      ['majority-lost'],
+    ],
     ['a route without a port label', shared('proxy-stale').replace(/.*server\.port.*\n/, ''), ['dead-route']],
   ])('%s', SLOW, async (_, text, ids) => {
     expect(idsOf((await testStack(text)).report)).toEqual(ids);

@@ -3,7 +3,7 @@ import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Evidence } from '../evidence.ts';
 import { lostData, splitDatabases, twoWriters } from './data.ts';
 import { brokenRoute } from './requests.ts';
-import { longOutages, shortages } from './tasks.ts';
+import { failedJobs, longOutages, shortages } from './tasks.ts';
 
 export function failuresOf(evidence: Evidence): Failure[] {
   const own = evidence.plan.judge?.(evidence);
@@ -13,7 +13,7 @@ export function failuresOf(evidence: Evidence): Failure[] {
     ...(own ? [own] : outages(evidence)),
     ...pairs.map((pair) => twoWriters(pair, evidence)),
     ...lostData(evidence),
-    ...(evidence.plan.isBaseline ? splitDatabases(evidence) : []),
+    ...(evidence.plan.isBaseline ? [...splitDatabases(evidence), ...failedJobs(evidence)] : []),
   ];
   const keyOf = ({ problem, service }: Failure): string => `${problem} ${service}`;
   return failures.filter((one, index) => failures.findIndex((other) => keyOf(other) === keyOf(one)) === index);

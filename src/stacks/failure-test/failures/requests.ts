@@ -9,7 +9,7 @@ import { REQUEST_PATIENCE } from '../observe.ts';
 import { isTraefik, type Route, routeText } from '../routes.ts';
 import { standingsOf } from '../standing.ts';
 import type { Subject } from '../subjects.ts';
-import { guessedSettings, hasGuessedConfiguration } from './premises.ts';
+import { guessedLabels, guessedSettings, hasGuessedConfiguration } from './premises.ts';
 
 export function brokenRoute(route: Route, evidence: Evidence): Failure {
   const { snapshot, plan, baseline } = evidence;
@@ -19,11 +19,12 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
     ? t`Requests to ${address} fail.`
     : t`Requests to ${address} still fail ${seconds} s after every service is back.`;
   const entry = subjects.get(route.serviceId)!;
-  const proxy = entry.name;
+  const [proxy, labels] = [entry.name, guessedLabels(entry, baseline)];
   if (readsSwarmOnWorker(entry, snapshot) && evidence.traffic.some((one) => one.route === route && one.rejected > 0))
     return failure(entry, evidence, {
       is: 'requests-failing',
-      problem: 'needs-manager',
+      problem: labels.length > 0 ? 'unconfirmed' : 'needs-manager',
+      restsOn: labels,
       symptom,
       cause: t`${proxy} answers 404, because it can read the services' labels only on a manager.`,
       setting: ['deploy', 'placement', 'constraints'],

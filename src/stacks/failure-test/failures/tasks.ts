@@ -111,7 +111,11 @@ function problemOf(subject: Subject, finding: Finding | undefined, { plan, basel
     return (spec.TaskTemplate.RestartPolicy?.Delay ?? 0) / 1000 >= TASK_PATIENCE / 2
       ? lateness(subject, baseline)
       : 'not-running';
-  const isByChoice = plan.kind !== 'zone' && guessedLabels(subject, baseline).length === 0;
+  const hasTwin = baseline.services.some(
+    (one) =>
+      one !== subject && one.cluster === cluster && String(one.service.constraints) === String(service.constraints),
+  );
+  const isByChoice = hasTwin || guessedLabels(subject, baseline).length === 0;
   if (cluster && cluster.size >= 3 && baseline.nodes.length >= 3 && isByChoice) return 'majority-lost';
   const filters = finding.code === 'unschedulable' ? finding.figures.filters : [];
   if (!service.isConstrained || filters.some((one) => one !== 'constraints' && one !== 'ready')) return 'no-spare-node';
@@ -131,6 +135,12 @@ function particulars(
   switch (problem) {
     case 'not-running':
       return { restsOn: guessedSettings(subject, baseline) };
+    case 'long-outage':
+    case 'slow-restart':
+      return {
+        cause: t`Its new task waits for the restart \`delay\`.`,
+        setting: ['deploy', 'restart_policy', 'delay'],
+      };
     case 'one-node':
       return {
         cause: t`No other node can take over, whatever the file says.`,
@@ -176,6 +186,25 @@ function particulars(
     default:
       return {};
   }
+}
+
+/** A job's script often needs more of the real programs than the simulator has. */
+export function failedJobs(evidence: Evidence): Failure[] {
+  const { snapshot, baseline } = evidence;
+  return snapshot.services.flatMap((service) => {
+    if (baseline.isLenient || !service.mode.endsWith('-job') || service.completed) return [];
+    const ended = snapshot.tasks.findLast(({ serviceId, err }) => serviceId === service.id && err !== '');
+    const name = baseline.places.nameOf(service.name);
+    return ended
+      ? failure({ service }, evidence, {
+          is: 'tasks-missing',
+          problem: 'unconfirmed',
+          symptom: t`The job ${name} does not complete.`,
+          cause: `“${ended.err}”`,
+          setting: ['command'],
+        })
+      : [];
+  });
 }
 
 const lateness = (subject: Subject, baseline: Baseline): ProblemId =>

@@ -255,7 +255,8 @@ function virtualIps({ id, baseline: { services, routes } }: Patient): Option {
 }
 
 function smoothUpdates(one: Patient): Option[] {
-  const checks = ['curl -fs', 'wget -qO /dev/null'].map((tool) => healthCheck(one, tool));
+  // Any status will do for curl, because nothing says that the real program has a page at the root.
+  const checks = ['curl -so /dev/null', 'wget -qO /dev/null'].map((tool) => healthCheck(one, tool));
   const [vip, single] = [virtualIpForTraefik(one), oneAtATime(one)];
   const needsSingle =
     !startsFirst(one) && (one.spec.UpdateConfig?.Parallelism || Infinity) >= one.live.length && single;
@@ -277,10 +278,11 @@ const CHANGES: { readonly [Id in ProblemId]?: (one: Patient) => Option[] } = {
   'needless-pin': (one) => [unpin(one)],
   'stale-address': (one) => [virtualIps(one)],
   'long-outage': (one) => [shortDelay(one), together(shortInterval(one), shortDelay(one))],
-  'update-stuck': (one) => [stopFirst(one)],
+  'update-stuck': (one) => [stopFirst(one), rollBack(one) && together(stopFirst(one), rollBack(one))],
   'update-loses-requests': smoothUpdates,
-  'broken-release': (one) => [together(rollBack(one), noFailureRatio(one)), noFailureRatio(one), oneAtATime(one)],
+  'broken-release': (one) => [oneAtATime(one), together(rollBack(one), noFailureRatio(one)), noFailureRatio(one)],
   'host-folder': (one) => [pin(one)],
+  'slow-restart': (one) => [shortDelay(one)],
   'no-rollback': (one) => [together(rollBack(one), noFailureRatio(one))],
 };
 

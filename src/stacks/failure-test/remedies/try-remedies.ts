@@ -53,7 +53,8 @@ export async function tryRemedies(
   let obstacle: string | null | undefined;
   for (const problem of found) {
     const treatments = problem.cases.map(({ service }): Treatment => {
-      const subject = subjects.find((one) => one.service.name === service)!;
+      const subject = subjects.find((one) => one.service.name === service);
+      if (!subject) return { service, changes: [] };
       return { service, changes: changesFor(problem.id, { ...subject, baseline, home: homes.get(subject.id) }) };
     });
     let result: Partial<Problem> = {};
