@@ -251,3 +251,17 @@ test.each([1, 2, 3, 4, 5])('a proxy that may land on a worker fails with seed %i
   const text = shared('proxy-misplaced').replace('placement: { constraints: [node.role == worker] }', 'replicas: 1');
   expect(idsOf((await testStack(text, { seed })).report)).toContain('needs-manager');
 });
+
+test.each([
+  ['proxy_pass http://', 'curl -so /dev/null http://127.0.0.1:5087/'],
+  ['fastcgi_pass ', 'nc -z 127.0.0.1 5087'],
+])('a health check uses the port and protocol of %s', SLOW, async (pass, check) => {
+  const door = { image: 'nginx', ports: ['80:80'], volumes: ['./a.conf:/etc/nginx/conf.d/default.conf'], deploy: safe };
+  const files = {
+    '.env': 'SCHEME=http\n',
+    's.yml': file({ door, app: { image: 'acme/app:1', environment: ['A=$SCHEME'], deploy: { replicas: 2 } } }),
+    'a.conf': `server { listen 80; location / { ${pass}app:5087; } }\n`,
+  };
+  const { swarm } = await openStack(undefined, { files });
+  expect((await swarm.failureTest()).problems[0].fix.changes[0].diff).toContain(check);
+});

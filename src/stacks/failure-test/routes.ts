@@ -1,5 +1,6 @@
 /** Finds the requests with which clients reach a cluster's services, by trying them on a copy. */
 import { decodeBase64Text } from '../../lib/base64.ts';
+import type { RequestHop } from '../../protocol/connection-view.ts';
 import type { CallResult, LoadOrder } from '../../protocol/network-call.ts';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
@@ -23,6 +24,8 @@ export interface Route {
   misses?: string;
   /** The ids of the services that the request passed through. */
   reaches: ReadonlySet<string>;
+  /** The ports on which services were called along the way, by their ids. */
+  dialled: ReadonlyMap<string, number>;
 }
 
 type Address = Pick<Route, 'host' | 'path'>;
@@ -134,7 +137,7 @@ function addsTo(found: readonly Route[], route: Route): boolean {
   return [...route.reaches].some((id) => !found.some((other) => works(other) && other.reaches.has(id)));
 }
 
-async function probe(trial: Trial, route: Omit<Route, 'status' | 'reaches'>): Promise<Route> {
+async function probe(trial: Trial, route: Omit<Route, 'status' | 'reaches' | 'dialled'>): Promise<Route> {
   const { world } = trial;
   const { node, port, host, path, tls } = route;
   const hello = tls && { tls: { serverName: host, trusted: null, nowMs: 0 } };
@@ -150,15 +153,23 @@ async function probe(trial: Trial, route: Omit<Route, 'status' | 'reaches'>): Pr
     for (const reply of world.takeReplies()) if (reply.type === 'answered' && reply.id === id) ({ result } = reply);
   }
   const reaches = reachedBy(result.flow, world.snapshot()).add(route.serviceId);
+  const dialled = new Map(
+    hopsOf(result.flow, world.snapshot()).flatMap(({ from, to, target }) =>
+      from && to ? [[to.workload.id, target.port] as const] : [],
+    ),
+  );
   const isRefused = !result.ok && result.reason === 'connection refused';
   // A port without TLS answers the handshake with 400.
   const status = result.ok && !(tls && result.response.status === 400) ? result.response.status : null;
-  return { ...route, status, reaches, isRefused };
+  return { ...route, status, reaches, dialled, isRefused };
 }
+
+const hopsOf = (flow: number, { network }: Pick<Snapshot, 'network'>): readonly RequestHop[] =>
+  network?.traces.find((trace) => trace.flow === flow)?.hops ?? [];
 
 /** Returns the ids of the services that a request has passed through. */
 export function reachedBy(flow: number, { network, inferredCalls = [] }: Snapshot): Set<string> {
-  const hops = network?.traces.find((trace) => trace.flow === flow)?.hops ?? [];
+  const hops = hopsOf(flow, { network });
   const reached = new Set(hops.flatMap(({ to }) => to?.workload.id ?? []));
   // A trace keeps only its first hops.
   for (const id of reached) for (const { from, to, isOff } of inferredCalls) if (from === id && !isOff) reached.add(to);

@@ -7,7 +7,7 @@ import { type Mask, occursIn, replaceInOutput } from './replace-values.ts';
 
 /** These hide nothing, and are also the words and figures of reports and configurations. */
 const HARMLESS =
-  /^(.{0,3}|\d{4}|true|false|null|none|node\d+|(# |-- )?placeholder(\d*|-password)|root|admin|user|test|password|secret|default|example|basic|bearer)$/is;
+  /^(.{0,3}|\d{4}|true|false|null|none|http|127\.0\.0\.1|node\d+|(# |-- )?placeholder(\d*|-password)|root|admin|user|test|password|secret|default|example|basic|bearer)$/is;
 
 /** The fields of reports, events and recordings whose values are fixed words. */
 const FIXED_WORDS = [

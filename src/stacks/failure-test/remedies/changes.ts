@@ -132,13 +132,18 @@ const fixedHostname = (one: Patient): Option =>
 
 function healthCheck(one: Patient, tool: string): Option {
   const { service, live, behaviour, baseline } = one;
-  const { health, standInPorts = [] } = live[0]!.container;
-  const routed = Object.entries(service.labels ?? {}).find(([key]) => /^traefik\.(.*\.)?port$/i.test(key))?.[1];
-  const published = service.ports.find(
-    (port) => !NOT_HTTP.has(port.target) && baseline.routes.some((route) => route.port === port.published),
+  const { health } = live[0]!.container;
+  const ports = baseline.routes.flatMap(
+    ({ port, dialled }) =>
+      dialled.get(one.id) ?? service.ports.find(({ published }) => published === port)?.target ?? [],
   );
-  const port = routed ?? (published ?? service.ports[0])?.target ?? behaviour.ports?.[0] ?? standInPorts[0] ?? 80;
-  const [test, program] = [`${tool} http://127.0.0.1:${port}/`, tool.split(' ')[0]!];
+  const files = Object.values(baseline.start.files ?? {});
+  const isHttp = (port: number): boolean =>
+    !NOT_HTTP.has(port) && !files.some((text) => new RegExp(`(cgi|uwsgi)_pass\\s+\\S+:${port}\\b`).test(text));
+  const port = ports.find(isHttp) ?? ports[0];
+  if (port === undefined) return false;
+  const test = isHttp(port) ? `${tool} http://127.0.0.1:${port}/` : `nc -z 127.0.0.1 ${port}`;
+  const program = test.split(' ')[0]!;
   const period = Math.ceil((behaviour.startup ?? 0) / 1e6) + 30;
   const lacksStartPeriod = Object.values(baseline.places.texts).some((text) =>
     /^version: *["']?3\.[0-3]\b/m.test(text),
@@ -147,8 +152,7 @@ function healthCheck(one: Patient, tool: string): Option {
     ? { retries: Math.ceil(period / 5) }
     : { start_period: `${period}s` };
   return (
-    health === undefined &&
-    !NOT_HTTP.has(Number(port)) && {
+    health === undefined && {
       words: t`Add a \`healthcheck\`. A new task then gets requests, and the update goes on, only once it is healthy.`,
       price: [
         t`The real image needs \`${program}\` and must answer at that address, or its tasks never become healthy.`,
