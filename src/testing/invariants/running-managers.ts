@@ -6,7 +6,6 @@ import type { Cluster } from '../../engine/cluster.ts';
 import type { Envelope } from '../../engine/hardware/hardware.ts';
 import type { Manager } from '../../engine/manager/manager.ts';
 import type { RaftState } from '../../engine/raft/state.ts';
-import { GOSSIP_PORT } from '../../protocol/swarm-ports.ts';
 
 export interface RunningManager {
   readonly name: string;
@@ -81,5 +80,5 @@ export class RunningManagers {
 
 const NONE: readonly Envelope[] = [];
 
-export const isGossip = ({ port, quiet }: Envelope): boolean => quiet && port === GOSSIP_PORT;
+export const isGossip = ({ kind }: Envelope): boolean => kind.startsWith('gossip.');
 const isRaft = ({ kind }: Envelope): boolean => kind.startsWith('raft.');

@@ -31,6 +31,8 @@ import {
 /** This node's private record of a member that is not alive. */
 interface FailureRecord {
   since: Micros;
+  /** When it stopped being present, or null while it is suspect. */
+  goneAt: Micros | null;
   /** While the member is suspect: the nodes that suspect it, the timeout and the timer's handle. */
   suspicion: { from: string[]; wanted: number; least: Micros; most: Micros; timer: number } | null;
 }
@@ -414,13 +416,26 @@ export class Membership {
     const update: ClusterUpdate = { type: 'suspect', name, incarnation, from };
     if (member.state === 'suspect') return this.confirm(member, update);
     if (member.state !== 'alive') return;
-    const size = this.size();
+    const size = this.estimatedSize();
     const least = GOSSIP.suspicionMultiplier * Math.max(1, Math.log10(Math.max(1, size))) * GOSSIP.probeInterval;
     const wanted = size - 2 < GOSSIP.suspicionMultiplier - 2 ? 0 : GOSSIP.suspicionMultiplier - 2;
     const most = least * GOSSIP.suspicionMaxMultiplier;
     this.become({ ...member, incarnation, state: 'suspect' }, 'alive', update);
     const timer = this.host.startSuspicion(wanted === 0 ? least : most, name, incarnation);
     this.state.doubts.get(name)!.suspicion = { from: [from], wanted, least, most, timer };
+  }
+
+  /**
+   * Members that failed or left still count for 30 s, so a suspicion may wait for confirmations that nobody can give.
+   * `state.go estNumNodes, resetNodes`
+   *
+   * Simplified: memberlist counts them until the end of that probe round, and also gossips to them.
+   */
+  private estimatedSize(): number {
+    const oldest = this.host.now - GOSSIP.gossipToTheDeadTime;
+    let size = this.size();
+    for (const { goneAt } of this.state.doubts.values()) if (goneAt !== null && goneAt >= oldest) size++;
+    return size;
   }
 
   private countsAsConfirmation(name: string, from: string): boolean {
@@ -482,8 +497,9 @@ export class Membership {
     members.changes.set(name, member);
     const suspicion = doubts.get(name)?.suspicion;
     if (suspicion) this.host.cancel(suspicion.timer);
+    const goneAt = isPresent(member) ? null : (doubts.get(name)?.goneAt ?? this.host.now);
     if (state === 'alive') doubts.delete(name);
-    else if (before !== state) doubts.set(name, { since: this.host.now, suspicion: null });
+    else if (before !== state) doubts.set(name, { since: this.host.now, goneAt, suspicion: null });
     this.updatePeerLists(member, before);
     const cause = before === state ? this.host.cause : this.host.stateChanged(member, before);
     if (update) this.queue(update, cause);

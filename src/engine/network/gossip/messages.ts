@@ -174,6 +174,7 @@ export const GOSSIP = {
   retransmitMultiplier: 4,
   suspicionMultiplier: 4,
   suspicionMaxMultiplier: 6,
+  gossipToTheDeadTime: 30_000_000,
   syncInterval: 30_000_000,
   rejoinInterval: 60_000_000,
   reapEntry: 1_800_000_000,

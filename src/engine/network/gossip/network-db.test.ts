@@ -11,6 +11,17 @@ function joined(count: number, seed = 1): GossipCluster {
   return cluster;
 }
 
+function closeGossipPort({ hardware }: GossipCluster, name: string): void {
+  for (const protocol of ['tcp', 'udp'] as const) hardware.machine(name).closedPorts.push({ port: 7946, protocol });
+}
+
+/** Cuts a node's power. Returns the seconds until node1 marks it as failed. */
+function timeToDetect(cluster: GossipCluster, name: string): number | null {
+  cluster.hardware.powerOff(name);
+  cluster.at(name).halt();
+  return cluster.until(() => cluster.opinion('node1', name) === 'failed', 40);
+}
+
 describe('membership', () => {
   it.each([2, 3, 5, 20, 50])('%i nodes that know only the first one discover each other within seconds', (count) => {
     const cluster = new GossipCluster(count).start();
@@ -58,6 +69,42 @@ describe('membership', () => {
     cluster.hardware.machine('node2').closedPorts = [{ port: 7946, protocol: 'udp' }];
     cluster.run(120);
     expect(cluster.opinion('node1', 'node2')).toMatch(/alive|suspect/);
+  });
+
+  it('revives a node behind a closed port 7946 for a few seconds at each of its own syncs', () => {
+    const cluster = joined(4);
+    closeGossipPort(cluster, 'node2');
+    const until = (state: string): number => cluster.until(() => cluster.opinion('node1', 'node2') === state, 60)!;
+    expect(until('failed')).toBeLessThan(8);
+    until('alive');
+    const present = until('failed');
+    expect(present).toBeGreaterThan(4);
+    expect(present).toBeLessThan(8);
+    expect(present + until('alive')).toBeCloseTo(30, 0);
+  });
+
+  it.each([
+    { pause: 5, least: 25, most: 27 },
+    { pause: 31, least: 5, most: 7 },
+  ])('the last of 4 nodes takes $least s to detect a failure $pause s after two others', ({ pause, least, most }) => {
+    const cluster = joined(4);
+    timeToDetect(cluster, 'node4');
+    timeToDetect(cluster, 'node3');
+    cluster.run(pause);
+    const took = timeToDetect(cluster, 'node2');
+    expect(took).toBeGreaterThanOrEqual(least);
+    expect(took).toBeLessThan(most);
+  });
+
+  it('does not count the old name of a node that returns long after it failed', () => {
+    const cluster = joined(3);
+    timeToDetect(cluster, 'node3');
+    cluster.run(60);
+    cluster.hardware.powerOn('node3');
+    cluster.hardware.machine('node3').listening = true;
+    cluster.at('node3').start();
+    cluster.run(3);
+    expect(timeToDetect(cluster, 'node2')).toBeLessThan(8);
   });
 
   it('removes a node that leaves gracefully at once', () => {
@@ -189,17 +236,18 @@ describe('tables', () => {
     expect(cluster.until(() => cluster.sees('node2') === 'web.1', 120)).not.toBeNull();
   });
 
-  it('knows only itself while 7946 is closed for TCP and UDP', () => {
+  it('a node behind a closed port 7946 keeps the rows that it has, and learns no others', () => {
     const cluster = joined(3);
     for (const name of names(3)) cluster.at(name).putEndpoint('n', `on-${name}`, endpoint(`on-${name}`, '10.0.1.3'));
     cluster.run(1);
-    cluster.hardware.machine('node2').closedPorts = [
-      { port: 7946, protocol: 'udp' },
-      { port: 7946, protocol: 'tcp' },
-    ];
-    cluster.run(30);
-    expect(cluster.sees('node2')).toBe('on-node2');
+    closeGossipPort(cluster, 'node2');
+    cluster.run(15);
     expect(cluster.sees('node1')).toBe('on-node1 on-node3');
+    cluster.at('node1').remove('n', 'endpoint_table', 'on-node1');
+    cluster.at('node1').putEndpoint('n', 'new', endpoint('new', '10.0.1.4'));
+    expect(cluster.until(() => cluster.sees('node2') !== 'on-node1 on-node2 on-node3', 100)).toBeNull();
+    cluster.hardware.machine('node2').closedPorts = [];
+    expect(cluster.until(() => cluster.sees('node2') === 'new on-node2 on-node3', 31)).not.toBeNull();
   });
 
   it('forgets deleted rows after half an hour', () => {

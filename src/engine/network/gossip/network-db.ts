@@ -409,7 +409,11 @@ export class NetworkDb {
     return event;
   }
 
-  /** Hides or restores a node's rows when it fails or returns. */
+  /**
+   * Hides or restores a node's rows when it fails or returns.
+   *
+   * Simplified: Docker deletes them, and may need a push/pull and a bulk sync, up to a minute, to learn them again.
+   */
   private ownerChanged(table: NetworkTable, member: Member, was: boolean): void {
     for (const entry of allEntries(table, member.name)) {
       if (entry.deleted) continue;
@@ -641,8 +645,13 @@ export class NetworkDb {
     // The ping was meant for an earlier incarnation of this daemon.
     if (target !== this.name) return;
     this.handleUpdates(updates);
-    const reply = this.membership.takeBroadcasts(GOSSIP.updatesPerPacket);
-    this.send(envelope.from, 'gossip.ack', { seq, updates: reply }, envelope.protocol);
+    const { from, protocol } = envelope;
+    // Simplified: memberlist adds broadcasts only to UDP packets. Here TCP pings and acks carry them too, but an ack must
+    // not take them past a firewall: the node behind it would refute every suspicion.
+    const isFiltered =
+      protocol === 'tcp' && this.hardware.blocked(this.machine, from, GOSSIP_PORT, 'udp')?.code === 'port-closed';
+    const reply = isFiltered ? [] : this.membership.takeBroadcasts(GOSSIP.updatesPerPacket);
+    this.send(from, 'gossip.ack', { seq, updates: reply }, protocol === 'tcp' ? 'tcp-reply' : 'udp');
   }
 
   private handleAck({ seq, updates }: GossipMessages['gossip.ack']): void {
@@ -702,7 +711,7 @@ export class NetworkDb {
     this.membership.merge(members);
     if (!answer) {
       const dump = this.membership.dump();
-      this.send(envelope.from, 'gossip.push-pull', { from: this.name, join, answer: true, members: dump }, 'tcp');
+      this.send(envelope.from, 'gossip.push-pull', { from: this.name, join, answer: true, members: dump }, 'tcp-reply');
     } else if (join) {
       const peer = this.member(from);
       // Simplified: in Docker, memberlist joins before any network does. Here the first peer that responds triggers the
@@ -744,6 +753,7 @@ export class NetworkDb {
     const { answer, networks } = envelope.payload as GossipMessages['gossip.bulk-sync'];
     if (!answer) {
       const contents = this.contents(networks.map(({ network }) => network));
+      // The answer opens a connection of its own. `cluster.go bulkSyncNode`
       this.send(envelope.from, 'gossip.bulk-sync', { from: this.name, answer: true, networks: contents }, 'tcp');
     }
     for (const theirs of networks) {
@@ -833,19 +843,19 @@ export class NetworkDb {
 
   /**
    * Takes ownership of `payload` and writes the key tag into it, because a copy would cost more than the rest of the
-   * send.
+   * send. A `tcp-reply` returns on the caller's connection, which a rule for port 7946 does not match.
    */
   private send<K extends GossipKind>(
     to: string,
     kind: K,
     payload: GossipMessages[K] & { key?: number },
-    protocol: 'tcp' | 'udp',
+    transport: 'tcp' | 'tcp-reply' | 'udp',
   ): void {
     if (this.state.primaryKey !== 0) payload.key = this.state.primaryKey;
-    this.hardware.send(protocol === 'udp' ? PACKETS : STREAMS, {
+    this.hardware.send(transport === 'udp' ? PACKETS : STREAMS, {
       from: this.machine,
       to,
-      port: GOSSIP_PORT,
+      port: transport === 'tcp-reply' ? 0 : GOSSIP_PORT,
       kind,
       payload,
     });
