@@ -24,6 +24,18 @@ testSentences([
     never: /Gossip is blocked on node5/,
   },
   {
+    name: 'a node without gossip keeps backends that an update has replaced',
+    moves: [
+      '!port-close node5 7946/udp',
+      '!port-close node5 7946/tcp',
+      'wait 40',
+      docker('service update -d --force web'),
+      'wait 90',
+    ],
+    says: /requests to web .*Gossip is blocked on node5/,
+    never: /cause is unknown/,
+  },
+  {
     name: 'the only task is replaced while gossip is blocked',
     start: 'microservices',
     moves: [

@@ -375,7 +375,7 @@ describe('failures', () => {
     expect(answers.filter((answer) => answer === 'timed out: does not answer')).toHaveLength(2);
   });
 
-  it('with 7946 closed a node knows its own tasks only', () => {
+  it('with 7946 closed a node learns of no new task', () => {
     const world = new NetworkWorld(3);
     for (const protocol of ['tcp', 'udp'] as const)
       world.cluster.fault({ kind: 'port-close', machine: 'node3', port: 7946, protocol });
