@@ -176,11 +176,30 @@ test('a request to a dead node fails, says why, and leads to its causes @long', 
   await swarm.open();
   const network = await Network.open(swarm);
   await swarm.page.evaluate(() => window.swarmscope.fault('power-off', 'node4'));
-  await network.send('node4:80', 5);
+  await network.send('node4:80', 9);
   await expect(network.outcome).toHaveText('The request failed. node4 is powered off.');
   await expect(network.view.getByRole('img', { name: 'The request stopped here' })).toBeVisible();
   await network.view.getByRole('button', { name: 'Why?' }).click();
   await expect(swarm.inspector).toContainText('Why did this request fail?');
+});
+
+test('a request to a dead task is answered late, and the lost attempt is drawn', async ({ swarm }) => {
+  await swarm.open('./?paused');
+  await swarm.run(
+    'node1',
+    'docker service create -q --name two --replicas 2 --constraint node.role==worker -p 81:80 nginx',
+  );
+  await swarm.page.getByRole('button', { name: /^Request rate/ }).click();
+  await expect(swarm.page.getByRole('menu')).toContainText(/timeout: 10\ss/);
+  await swarm.page.getByRole('menuitemradio', { name: 'Off' }).click();
+  const network = await Network.open(swarm);
+  await swarm.run('node1', 'curl -s localhost:81');
+  await expect(network.outcome).toContainText(/two\.\d on node\d answered/);
+  const next = (await network.outcome.innerText()).includes('node4') ? 'node5' : 'node4';
+  await swarm.page.evaluate((node) => window.swarmscope.fault('power-off', node), next);
+  expect((await swarm.run('node1', 'curl -s localhost:81')).exit).toBe(0);
+  await expect(network.outcome).toContainText(/answered\. node1 first chose two\.\d, which was unreachable/);
+  await expect(network.view.getByRole('img', { name: 'An earlier attempt was lost here' })).toBeVisible();
 });
 
 test('a name on another network is not found, and the view says why @long', async ({ swarm }) => {
@@ -406,9 +425,9 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await swarm.open();
       const network = await Network.open(swarm);
       await swarm.page.evaluate(() => window.swarmscope.fault('power-off', 'node4'));
-      await network.send('node4:80', 5);
+      await network.send('node4:80', 9);
       expect(await seriousFindings(swarm), 'a failed request').toEqual([]);
-      await network.send('node1:80', 5);
+      await network.send('node1:80', 9);
       for (const depth of depths) {
         await network.depth(depth);
         expect(await seriousFindings(swarm), depth).toEqual([]);

@@ -35,7 +35,7 @@ test('failures stand at their time, and a click opens the request', async ({ swa
   const { x: left, width } = await playhead.boundingBox();
   expect(await strip(swarm).boundingBox()).toMatchObject({ x: left, width });
 
-  const timedOutAt = failedBetween.from + 1e6;
+  const timedOutAt = failedBetween.from + 10e6;
   await expect.poll(async () => Math.abs((await failures(swarm))[0] - (timedOutAt / now) * width)).toBeLessThan(10);
   await strip(swarm).click({ position: { x: (await failures(swarm))[0], y: 8 } });
   await expect(swarm.page.locator('[data-selection^="flow:"]')).toContainText('The request failed.');

@@ -35,6 +35,7 @@ export type HopRule =
   | { code: 'to-internet' | 'from-internet' | 'node-in' | 'node-out'; node: string }
   | { code: 'lost'; from: string; to: string; outside: 'client' | 'internet'; detail: DropDetail }
   | { code: 'retransmit'; attempt: number }
+  | { code: 'rebalance'; attempt: number; node: string }
   | { code: 'discarded'; detail: DropDetail }
   // Netfilter and bridges. `iptables` is a rule as iptables lists it.
   | { code: 'iptables'; rule: string }

@@ -86,9 +86,12 @@ export interface LoadOrder {
 /** Requests per second that a scenario opens with. */
 export const DEFAULT_CLIENT_RATE = 2;
 
-/** The order for the background clients. Their timeout is short, so that a failure shows within a second. */
-export function ambientOrder(perSecond: number): LoadOrder {
-  return { targets: [], path: '/', perSecond, timeoutMs: 1000, ambient: true };
+/** Covers the SYN retransmission after 7 s, by which gossip has usually taken a dead task out of the load balancers. */
+export const CLIENT_TIMEOUT_MS = 10_000;
+
+/** The order for the background clients. */
+export function ambientOrder(perSecond: number, timeoutMs = CLIENT_TIMEOUT_MS): LoadOrder {
+  return { targets: [], path: '/', perSecond, timeoutMs, ambient: true };
 }
 
 /** Where a call comes from: a shell on a machine, a process in one of its containers (by id), or a client outside (a browser). */

@@ -155,6 +155,8 @@ export interface RequestView {
   /** HTTP status of the answer, else 0. */
   readonly status: number;
   readonly failure: CallFailure | null;
+  /** How long the answer took, if it was slow. */
+  readonly slowAfter?: Micros;
   readonly endedAt: Micros;
 }
 
@@ -162,6 +164,8 @@ export interface RequestView {
 export interface LoadView {
   readonly id: number;
   readonly perSecond: number;
+  /** A request counts as failed after this long. */
+  readonly timeout: Micros;
   readonly targets: readonly FlowGoal[];
   /** Marks the cluster's background clients, whose targets follow the nodes and published ports. They are listed last. */
   readonly ambient?: true;
@@ -170,6 +174,8 @@ export interface LoadView {
   readonly answered: number;
   /** Those of `answered` with a status from 400 to 499. Absent: none. */
   readonly clientErrors?: number;
+  /** Those of `answered` that took `SLOW_ANSWER` or longer. Absent: none. */
+  readonly slow?: number;
   readonly failed: number;
   readonly inFlight: number;
   /** Answers by container. */

@@ -3,17 +3,12 @@ import type { Micros } from './events.ts';
 
 /** Raise this with every change that alters the event hash of existing inputs. Format 1 was written by version 1. */
 export const ENGINE_VERSION = 8;
-/**
- * The first version whose event hashes this one reproduces, unless the scenario needs a mark (`markedStart`). A run in which a manager
- * stopped under a waiting command differs before version 6.
- */
-export const SAME_HASHES_VERSION = 4;
 /** The first version whose stand-ins infer their ports and calls. */
 export const INFERENCE_VERSION = 4;
 /** The first version that prebuilds services with ports, volumes and any program. */
 export const PREBUILDING_VERSION = 5;
-/** The first version in which nginx with a flag as its command starts and then exits, and a mount's trailing slash is ignored. */
-export const FLAG_COMMAND_VERSION = 8;
+/** The first version whose background clients wait longer than 1 s. */
+export const CLIENT_TIMEOUT_VERSION = 8;
 
 /**
  * The random decisions of a run, by topic and subject, each in the order in which they fell. A number is a position in the random

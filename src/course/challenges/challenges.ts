@@ -85,13 +85,12 @@ export class Challenges {
     if (takeover?.kind !== 'reseed') throw new InvalidSessionError(t`This is not the recording of a challenge.`);
     const prepared = await this.#prepare(challenge, onProgress);
     const { now, executed } = restoreWorld(prepared.checkpoint);
-    const whole = { ...saved, inputs: [...prepared.inputs, ...saved.inputs] };
-    const isSameStart = playsAsSaved(whole) && takeover.at === now && takeover.after === executed;
+    const isSameStart = playsAsSaved(saved) && takeover.at === now && takeover.after === executed;
     const play = (from: PreparedChallenge, how: 'exactly' | 'by time'): Promise<Played> =>
       this.#play(challenge, from, saved, recording, how, onProgress);
     const exact = isSameStart ? await play(prepared, 'exactly') : null;
     const isExact = exact?.world.eventHash === saved.hash;
-    const steered = () => prepareChallenge(challenge, this.#platform, onProgress, saved.outcome?.decisions);
+    const steered = () => prepareChallenge(challenge, this.#platform, onProgress, saved.outcome);
     const played = exact && isExact ? exact : await play(await steered(), 'by time');
     const { goals, seen = [], done } = played.state;
     const hints = Array.from({ length: MOST_HINTS }, (_, count) => count);

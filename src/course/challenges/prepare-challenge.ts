@@ -1,6 +1,7 @@
 /** Builds the cluster that a graded challenge starts from. The same challenge always gives the same cluster. */
 
-import type { Decisions } from '../../protocol/replay.ts';
+import { CLIENT_TIMEOUT_MS } from '../../protocol/network-call.ts';
+import { CLIENT_TIMEOUT_VERSION, type Decisions, type Outcome } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
 import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
 import { startAmbientClients } from '../../sandbox/history/ambient-clients.ts';
@@ -34,13 +35,16 @@ export async function prepareChallenge(
   challenge: Challenge,
   platform: SandboxPlatform,
   onProgress: OnProgress,
-  decisions?: Decisions,
+  saved?: Outcome,
 ): Promise<PreparedChallenge> {
-  const { start, travel, files } = await openCluster(challenge, platform, onProgress, decisions);
+  // The timeout decides which step a failed request counts against, so a result keeps the one that it was earned with.
+  const timeoutMs = saved && saved.engine < CLIENT_TIMEOUT_VERSION ? 1000 : CLIENT_TIMEOUT_MS;
+  const { start, travel, files } = await openCluster(challenge, platform, onProgress, timeoutMs, saved?.decisions);
   const { world, recording } = travel.branch;
   const note = (input: SessionInput): void => recording.note(world, input);
   const sandbox = sandboxOf(world, start, files, platform, note);
   const player = new Preparer(sandbox);
+  player.clientTimeoutMs = timeoutMs;
   for (const text of challenge.setup ?? []) await player.attempt(moveOf(text));
   for (const step of challenge.earlier) await player.solve(step);
   player.watch({ title: '', text: [] });
@@ -53,12 +57,13 @@ async function openCluster(
   { start: written, moment }: Challenge,
   platform: SandboxPlatform,
   onProgress: OnProgress,
+  timeoutMs: number,
   decisions?: Decisions,
 ): Promise<{ start: Start; travel: TimeTravel; files: SavedFiles }> {
   if (moment === undefined) {
     const start = decisions ? { ...written, decisions } : written;
     const travel = new TimeTravel(start, platform.createWorld(start));
-    startAmbientClients(travel);
+    startAmbientClients(travel, timeoutMs);
     return { start, travel, files: {} };
   }
   // Only the history that led to the saved moment is needed.

@@ -1,6 +1,6 @@
 /** Plays a lesson's actions in a simulation of its own, and watches a step's goals meanwhile. */
 
-import { ambientOrder } from '../../protocol/network-call.ts';
+import { ambientOrder, CLIENT_TIMEOUT_MS } from '../../protocol/network-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { CommandResult } from '../../sandbox/commands/command-runner.ts';
 import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
@@ -24,6 +24,7 @@ export class MovePlayer<Simulation extends World = World> {
   readonly world: Simulation;
   /** The commands' output, for failure messages. */
   readonly log: string[] = [];
+  clientTimeoutMs = CLIENT_TIMEOUT_MS;
   protected stepWatch: StepWatch | null = null;
   #stepBegan: Snapshot | null = null;
 
@@ -74,7 +75,7 @@ export class MovePlayer<Simulation extends World = World> {
   protected setClientRate(perSecond: number): void {
     const { driver } = this.sandbox.runner;
     const load = this.world.snapshot().network?.loads.find(({ ambient }) => ambient);
-    if (perSecond > 0) driver.apply({ kind: 'load-start', order: ambientOrder(perSecond) });
+    if (perSecond > 0) driver.apply({ kind: 'load-start', order: ambientOrder(perSecond, this.clientTimeoutMs) });
     else if (load) driver.apply({ kind: 'load-stop', id: load.id });
     driver.touch();
   }

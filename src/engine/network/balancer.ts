@@ -140,6 +140,11 @@ export interface Choice {
   readonly endpoint: string;
 }
 
+export function isInRotation(state: NodeNetworkState, { network, service, endpoint }: Choice): boolean {
+  const { destinations = [] } = state.balancers.get(network)?.get(service) ?? {};
+  return destinations.some((one) => one.endpoint === endpoint && one.weight > 0);
+}
+
 /** Counts a failed connection, unless its destination has been removed meanwhile. */
 export function countFailure(state: NodeNetworkState, { network, service: id, endpoint }: Choice): void {
   const service = state.balancers.get(network)?.get(id);

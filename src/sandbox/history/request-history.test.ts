@@ -21,12 +21,14 @@ test('the history stays bounded and loses no request', () => {
   world.fault({ kind: 'power-off', machine: 'node5' });
   run(600);
   expect(count('failed')).toBeGreaterThan(0);
-  expect(world.snapshot().network!.loads).toMatchObject([{ answered: count('answered'), failed: count('failed') }]);
+  expect(world.snapshot().network!.loads).toMatchObject([
+    { answered: count('answered') + count('slow'), slow: count('slow'), failed: count('failed') },
+  ]);
   expect(world.requestHistory.groups.length).toBeLessThan(MAX_INTERVALS);
 });
 
 test('a request that is answered after a retransmission is slow', () => {
-  const { world, count, run } = underLoad({ ...ambientOrder(10), timeoutMs: 10_000 });
+  const { world, count, run } = underLoad(ambientOrder(10));
   world.fault({ kind: 'cable-cut', machine: 'node5' });
   run(0.9);
   world.fault({ kind: 'cable-mend', machine: 'node5' });
@@ -39,7 +41,7 @@ test('any request can be replayed with its hops, which changes nothing that foll
   const { world, run } = underLoad(ambientOrder(2));
   world.fault({ kind: 'power-off', machine: 'node5' });
   const travel = new TimeTravel(start, world);
-  run(8);
+  run(14);
   for (const { first, outcome } of world.requestHistory.groups) {
     travel.look({ at: first.endedAt, request: first });
     const { shown } = travel;

@@ -9,7 +9,7 @@ import { describeSource } from '../report/inferred-calls.ts';
 import type { Baseline } from './baseline.ts';
 import { ASSUMED_STARTUP_SECONDS, startsAtOnce } from './experiments/update.ts';
 import { COPIES } from './rounds.ts';
-import { isReached, MOST_ROUTES, routeText } from './routes.ts';
+import { isReached, MOST_ROUTES, REQUEST_TIMEOUT_MS, routeText } from './routes.ts';
 import { startsFirst } from './subjects.ts';
 
 export function summaryOf(experiment: Omit<Experiment, 'summary'>): string {
@@ -123,11 +123,13 @@ export function basisOf(baseline: Baseline): Pick<FailureReport, 'assumptions' |
   );
   const copies = listOf(sound.flatMap(({ name, store, cluster }) => (store?.isCopy && !cluster ? name : [])));
   const startup = duration(ASSUMED_STARTUP_SECONDS);
+  const timeout = duration(REQUEST_TIMEOUT_MS / 1000);
   const assumptions = [
     t`The swarm has ${managerCount} and ${workerCount}.`,
     addresses
       ? t`Clients send requests to ${addresses}, through a load balancer that avoids a failed node at once.`
       : t`No published port answers, so no requests were sent.`,
+    addresses && t`A request counts as lost after ${timeout}. A client that waits longer may still get an answer.`,
     silent && t`${silent} did not answer before the test, and got no requests.`,
     baseline.routes.length > MOST_ROUTES && t`One experiment sends requests to at most ${MOST_ROUTES} addresses.`,
     sound.length > COPIES && t`Services that do not depend on each other crash and are updated side by side.`,

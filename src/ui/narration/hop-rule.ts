@@ -91,6 +91,10 @@ export function hopRuleText(rule: HopRule): string {
       const { attempt } = rule;
       return t`TCP retransmits the packet (attempt ${attempt}).`;
     }
+    case 'rebalance': {
+      const { attempt, node } = rule;
+      return t`TCP retransmits the SYN (attempt ${attempt}). ${node} no longer uses the task that it chose, so it treats the connection as new.`;
+    }
     case 'iptables':
       return shortContainerName(rule.rule);
     case 'nat': {

@@ -51,6 +51,7 @@ export class AddressFallback {
     choice.left = left;
     choice.since = this.kernel.now;
     flow.legs = [];
+    flow.backend = null;
     flow.dropped = null;
     delete flow.refusal;
     flow.state = 'out';

@@ -30,7 +30,7 @@ import type {
   ResolveResult,
   Transport,
 } from '../../runtime/sockets.ts';
-import { countFailure } from '../balancer.ts';
+import { countFailure, isInRotation } from '../balancer.ts';
 import type { FabricApi, FlowRequest, LoadRequest, ReplyHandler } from '../fabric-api.ts';
 import { publicAddress } from '../internet.ts';
 import type { NodeNetwork } from '../node-network.ts';
@@ -53,6 +53,7 @@ import { refreshEntry } from './idle-timeout.ts';
 import { type ClientTargets, LoadGenerators, type Responder } from './load-generators.ts';
 import { EMPTY_HEADER, originMachine, pathFrom, startTransit } from './packets.ts';
 import { RequestTraces } from './request-traces.ts';
+import { restartAtClient, scheduleRetransmission } from './retransmission.ts';
 import { type HopInfo, type RoutingContext, routeStep, type StepResult } from './routing.ts';
 import { Wires } from './wires.ts';
 
@@ -125,7 +126,7 @@ export class Fabric implements FabricApi, RoutingContext {
       const failing = this.state.flows.get(flow);
       if (failing) this.failed(failing, reason);
     });
-    kernel.on<number>('flow.again', (id) => this.wires.sendAgain(id));
+    kernel.on<number>('flow.again', (id) => this.retransmit(id));
     kernel.on('flow.next', (data) => {
       const { flow, tried } = data as { flow: number; tried: number };
       const waiting = this.state.flows.get(flow);
@@ -352,6 +353,24 @@ export class Fabric implements FabricApi, RoutingContext {
     while (go === 'on' && !flow.traced);
     if (go === 'end') state.transits.delete(id);
     else if (go === 'on') this.kernel.schedule(HOP_TIME, 'flow.step', 'world', id, transit.cause);
+  }
+
+  private retransmit(id: number): void {
+    const transit = this.state.transits.get(id);
+    const flow = transit && this.state.flows.get(transit.flow);
+    if (!transit || !flow) {
+      this.state.transits.delete(id);
+      return;
+    }
+    const backend = transit.path && flow.backend;
+    if (backend && !isInRotation(this.node(backend.machine).state, backend)) {
+      restartAtClient(this.hops, flow, transit, backend);
+      this.advance(id);
+    } else if (backend && flow.dropped?.room !== 'wire') {
+      // A node discarded the SYN. That stage runs again, and records its leg anew.
+      if (flow.recorded) flow.legs.pop();
+      this.advance(id);
+    } else this.wires.sendAgain(flow, transit);
   }
 
   /** Advances a packet by one leg of the connection's established route. */
@@ -703,7 +722,9 @@ export class Fabric implements FabricApi, RoutingContext {
     detail?: DropDetail,
   ): StepResult {
     this.hop(flow, transit, path, { room, rule, result: 'dropped', reason, detail });
-    return 'end';
+    // A paused task has completed the handshake, so its client has nothing to retransmit.
+    const mayBeRebalanced = flow.backend && reason !== 'does not answer';
+    return mayBeRebalanced && scheduleRetransmission(this.kernel, flow, transit) ? 'wait' : 'end';
   }
 
   refuse(

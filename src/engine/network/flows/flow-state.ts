@@ -109,7 +109,7 @@ export interface Transit {
   at: number;
   content: PacketContent;
   cause: EventId;
-  /** Number of failed transmissions on the current wire. */
+  /** Number of failed transmissions on the current wire, or for a SYN on its whole way. */
   attempts: number;
   /** ID of the message that last carried it over a wire. Null before the first. */
   message: number | null;
@@ -150,7 +150,7 @@ export interface Flow {
   legs: Leg[];
   /** The connection's entry in IPVS, if a load balancer chose its server. `service` is a name. */
   ipvs: { readonly machine: string; readonly service: string; lastPacketAt: Micros } | null;
-  /** The backend to count a failure against. It is cleared then, so that a connection counts once. */
+  /** The backend that IPVS chose. It is cleared when a failure is counted against it, so that a connection counts once. */
   backend?: Choice | null;
   /** The container that accepted the connection, and the peer address it sees. */
   server: {
@@ -185,6 +185,7 @@ export interface Load {
   answered: number;
   /** The answers with a status from 400 to 499. Absent: none. */
   clientErrors?: number;
+  slow?: number;
   failed: number;
   inFlight: number;
   byContainer: Record<string, number>;

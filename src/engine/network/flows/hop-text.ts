@@ -126,6 +126,8 @@ export function hopRuleText(rule: HopRule): string {
       return `lost between ${rule.from || `the ${rule.outside}`} and ${rule.to || `the ${rule.outside}`}: ${dropDetailText(rule.detail)}`;
     case 'retransmit':
       return `sent again (${rule.attempt}. time)`;
+    case 'rebalance':
+      return `SYN retransmitted (attempt ${rule.attempt}): ${rule.node} has taken its task out of IPVS`;
     case 'ping-reply':
       return `${rule.by} answers the ping`;
     case 'lb-ping-reply':

@@ -143,6 +143,7 @@ export class LoadGenerators {
       load.answered++;
       load.second.answered++;
       if (result.response.status >= 400) load.clientErrors = (load.clientErrors ?? 0) + 1;
+      if (outcome === 'slow') load.slow = (load.slow ?? 0) + 1;
       const by = result.servedBy?.container ?? '';
       load.byContainer[by] = (load.byContainer[by] ?? 0) + 1;
       load.latencies[load.answered % SAMPLES] = result.took;
@@ -195,12 +196,14 @@ export class LoadGenerators {
       return {
         id,
         perSecond: load.request.perSecond,
+        timeout: load.request.timeout,
         targets: load.request.targets,
         ...(load.request.ambient && { ambient: true }),
         running,
         sent,
         answered,
         ...(load.clientErrors && { clientErrors: load.clientErrors }),
+        ...(load.slow && { slow: load.slow }),
         failed,
         inFlight,
         byContainer: { ...load.byContainer },

@@ -3,6 +3,7 @@
  * no event, schedules nothing and draws no random number.
  */
 import type { RequestView } from '../../../protocol/network-view.ts';
+import { SLOW_ANSWER } from '../../../protocol/request-history.ts';
 import type { FlowResult } from '../../runtime/sockets.ts';
 import type { Flow } from './flow-state.ts';
 
@@ -41,6 +42,7 @@ export function noteRequest(
     lostTowards: stoppedAt === '' || stoppedAt === way.entry ? null : stoppedAt,
     status: result.ok ? result.response.status : 0,
     failure: result.ok ? null : result.reason,
+    ...(result.ok && result.took >= SLOW_ANSWER && { slowAfter: result.took }),
   };
   const { list } = recent;
   const isFull = list.reduce((sum, other) => sum + Number(other.kind === kind), 0) >= MAX_RECENT_REQUESTS;

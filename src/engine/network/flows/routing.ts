@@ -47,7 +47,7 @@ export interface RoutingContext {
   resolved(flow: Flow, transit: Transit, addresses: readonly string[]): void;
   /** Records a hop. A flow that is not `recorded` needs only those that cross a wire or drop the packet. */
   hop(flow: Flow, transit: Transit, path: Path, info: HopInfo): void;
-  /** Drops the packet silently. The client waits until it times out. */
+  /** Drops the packet silently. Unless IPVS may choose another task for it, the client waits until it times out. */
   drop(
     flow: Flow,
     transit: Transit,
@@ -154,8 +154,7 @@ function resolve(context: RoutingContext, flow: Flow, transit: Transit, path: Pa
   }
   flow.remote = { address: answer.addresses[0]!, port: flow.target.port };
   context.resolved(flow, transit, answer.addresses);
-  // Linux takes the wildcard address to mean the sender itself.
-  setDestination(path, answer.addresses[0] === '0.0.0.0' ? '127.0.0.1' : answer.addresses[0]!);
+  setDestination(path, answer.addresses[0]!);
   flow.ipvs = null;
   return next(path, 'leave');
 }
@@ -180,8 +179,10 @@ function resolverRule(host: string, answer: ResolveResult & { ok: true }): HopRu
   return { code: 'dns-answer', name: host, network: String(network), addresses };
 }
 
-/** Routing in the client's own namespace. */
+/** Routing in the client's own namespace. A retransmitted SYN already has its source port. */
 function leave(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
+  // Linux takes the wildcard address to mean the sender itself.
+  if (path.packet.dst === '0.0.0.0') setDestination(path, '127.0.0.1');
   if (flow.origin.kind === 'outside') return leaveOutside(context, flow, transit, path);
   const node = context.node(path.machine);
   const { dst } = path.packet;
@@ -189,7 +190,7 @@ function leave(context: RoutingContext, flow: Flow, transit: Transit, path: Path
   if (flow.origin.kind === 'host' || sandbox?.host) return leaveHost(context, flow, transit, path, node);
   if (!sandbox) return context.fail(flow, transit, 0, 'network unreachable');
   const start = (src: string): void => {
-    setSource(path, src, node.nextPort());
+    setSource(path, src, path.packet.srcPort || node.nextPort());
     flow.local = { address: src, port: path.packet.srcPort };
   };
   if (dst.startsWith('127.') || sandbox.interfaces.some(({ address }) => address === dst)) {
@@ -257,7 +258,7 @@ function leaveHost(context: RoutingContext, flow: Flow, transit: Transit, path: 
   const { dst } = path.packet;
   const isLocal = node.isOwnAddress(dst);
   const src = isLocal ? dst : node.address;
-  setSource(path, src, node.nextPort());
+  setSource(path, src, path.packet.srcPort || node.nextPort());
   flow.local = { address: src, port: path.packet.srcPort };
   if (flow.recorded)
     context.hop(flow, transit, path, {
@@ -301,7 +302,7 @@ function leaveOutside(context: RoutingContext, flow: Flow, transit: Transit, pat
   const machine = context.machineNamed(path.packet.dst);
   if (!machine) return context.fail(flow, transit, ARP_TIME, 'host unreachable');
   const src = outsideAddress(machine.address);
-  setSource(path, src, context.outsidePort());
+  setSource(path, src, path.packet.srcPort || context.outsidePort());
   flow.local = { address: src, port: path.packet.srcPort };
   if (flow.recorded)
     context.hop(flow, transit, path, {

@@ -16,6 +16,7 @@ import type { FabricState, Flow, Leg, Transit, Wire } from './flow-state.ts';
 import { type HopRecorder, noteDrop } from './hop-recorder.ts';
 import { oversize } from './packet-size.ts';
 import { EMPTY_HEADER, headerOf, replyPacket } from './packets.ts';
+import { scheduleRetransmission } from './retransmission.ts';
 import type { StepResult } from './routing.ts';
 
 /** One-way delay between an external client and a machine. */
@@ -23,10 +24,6 @@ const OUTSIDE_DELAY: Micros = 300;
 /** One-way delay between a machine and a server on the internet. */
 const INTERNET_DELAY: Micros = 6_000;
 const INTERNET_JITTER: Micros = 900;
-/** Retransmission timeout for a connection's first packet (RFC 6298). Later packets use `RETRANSMIT`. */
-const SYN_RETRANSMIT: Micros = 1_000_000;
-const RETRANSMIT: Micros = 200_000;
-const MAX_ATTEMPTS = 7;
 
 const channelsOf = (quiet: boolean): Record<Wire['protocol'] | 'icmp', Channel> => ({
   tcp: channel({ protocol: 'tcp', quiet, randomStream: 'packet-wires' }),
@@ -120,8 +117,10 @@ export class Wires {
   private crossed(id: number): void {
     const transit = this.state.transits.get(id);
     if (!transit || !this.isDecrypted(transit)) return;
-    transit.attempts = 0;
-    if (!transit.path) transit.at += transit.way === 'out' ? 1 : -1;
+    if (!transit.path) {
+      transit.attempts = 0;
+      transit.at += transit.way === 'out' ? 1 : -1;
+    }
     this.host.advance(id);
   }
 
@@ -220,21 +219,10 @@ export class Wires {
         ...(wire.encapsulation && { encapsulation: wire.encapsulation }),
       });
     }
-    if (flow.target.protocol !== 'tcp' || ++transit.attempts >= MAX_ATTEMPTS) {
-      this.state.transits.delete(transit.id);
-      return;
-    }
-    const base = transit.path ? SYN_RETRANSMIT : RETRANSMIT;
-    this.kernel.schedule(base * 2 ** (transit.attempts - 1), 'flow.again', 'world', transit.id, transit.cause);
+    if (!scheduleRetransmission(this.kernel, flow, transit)) this.state.transits.delete(transit.id);
   }
 
-  sendAgain(id: number): void {
-    const transit = this.state.transits.get(id);
-    const flow = transit && this.state.flows.get(transit.flow);
-    if (!transit || !flow) {
-      this.state.transits.delete(id);
-      return;
-    }
+  sendAgain(flow: Flow, transit: Transit): void {
     const wire = this.wireOf(flow, transit);
     const leg = legOf(flow, transit);
     if (flow.recorded && leg) {

@@ -27,6 +27,7 @@ export function hopTitle(hop: Hop): string {
     return t`Dropped: ${reason}`;
   }
   if (hop.ruleCode.code === 'retransmit') return t`Retransmitted`;
+  if (hop.ruleCode.code === 'rebalance') return t`Retransmitted, to be balanced again`;
   const isReply = hop.way === 'back';
   const node = nodeName(hop);
   switch (hop.room) {

@@ -15,7 +15,7 @@ import { useHighlight } from './highlight.ts';
 import { targetName } from './names.ts';
 import { useNetworkColour } from './network-colour.ts';
 import type { Route } from './route.ts';
-import { layoutRoute, type NodeLayout, overlayParts, pathOf, type RouteLayout } from './route-layout.ts';
+import { layoutRoute, lostPathOf, type NodeLayout, overlayParts, pathOf, type RouteLayout } from './route-layout.ts';
 import type { RouteModel } from './route-model.ts';
 import { sendRequest } from './send-request.ts';
 
@@ -48,6 +48,7 @@ export function RouteDiagram({ model, route, size, canSend, pathRoom }: Props): 
   const width = size.width / scale;
   const layout = layoutRoute(model, route, width, Math.min(MAX_HEIGHT, size.height / scale), pathRoom);
   const path = route ? pathOf(layout, route) : [];
+  const lostPath = route?.retry ? lostPathOf(layout, route.retry.lost) : [];
   const highlight = useHighlight();
   return (
     <div className="my-auto flex-none overflow-hidden" style={{ height: Math.floor(layout.height * scale) }}>
@@ -60,7 +61,7 @@ export function RouteDiagram({ model, route, size, canSend, pathRoom }: Props): 
             className={`rounded-card border ${node.isFailing ? 'border-dashed border-danger bg-danger-soft' : node.isLeader ? 'border-2 border-accent bg-node' : 'border-node-edge bg-node'} ${highlight(`machine:${node.name}`)}`}
           />
         ))}
-        <Lines layout={layout} model={model} route={route} path={path} width={width} />
+        <Lines layout={layout} model={model} route={route} path={path} lostPath={lostPath} width={width} />
         {route && route.status !== 'pending' && <Packet key={route.flow.id} path={line(path)} />}
         {route && layout.isColumn && pathRoom !== undefined && (
           <InSight key={`end ${route.flow.id} ${path.length}`} y={Math.max(...path.map(({ y }) => y))} />
@@ -76,8 +77,11 @@ export function RouteDiagram({ model, route, size, canSend, pathRoom }: Props): 
             isLow={layout.isLow}
           />
         ))}
+        {lostPath.length > 0 && (
+          <DropMark at={lostPath.at(-1)!} radius={10} label={t`An earlier attempt was lost here`} />
+        )}
         {route && (route.drop || route.status === 'failed') && (
-          <DropMark at={path.at(-1)!} radius={layout.isLow ? 11 : 13} />
+          <DropMark at={path.at(-1)!} radius={layout.isLow ? 11 : 13} label={t`The request stopped here`} />
         )}
       </div>
     </div>
@@ -112,8 +116,15 @@ function InSight({ y }: { y: number }): JSX.Element {
   return <div ref={element} className="absolute h-7" style={{ top: y }} />;
 }
 
-function Lines(props: { layout: RouteLayout; model: RouteModel; route: Route | null; path: Point[]; width: number }) {
-  const { layout, model, route, path, width } = props;
+function Lines(props: {
+  layout: RouteLayout;
+  model: RouteModel;
+  route: Route | null;
+  path: Point[];
+  lostPath: Point[];
+  width: number;
+}) {
+  const { layout, model, route, path, lostPath, width } = props;
   const color = useNetworkColour()(model.network?.name ?? '');
   const open = layout.nodes.filter(({ node }) => node.port === 'open');
   const stems = (isOff: boolean): string =>
@@ -147,6 +158,7 @@ function Lines(props: { layout: RouteLayout; model: RouteModel; route: Route | n
           )}
         </g>
       )}
+      {lostPath.length > 0 && <path d={line(lostPath)} stroke="var(--danger)" strokeWidth="4" strokeDasharray="8 5" />}
       {path.length > 0 && (
         <path
           data-testid="request-path"
@@ -199,11 +211,11 @@ function Packet({ path }: { path: string }) {
   );
 }
 
-function DropMark({ at, radius }: { at: Point; radius: number }) {
+function DropMark({ at, radius, label }: { at: Point; radius: number; label: string }) {
   return (
     <div
       role="img"
-      aria-label={t`The request stopped here`}
+      aria-label={label}
       data-transient
       style={place({ x: at.x - radius, y: at.y - radius, w: 2 * radius, h: 2 * radius })}
       className="pointer-events-none z-10 grid place-items-center rounded-full bg-danger text-on-inverse"

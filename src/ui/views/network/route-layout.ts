@@ -276,3 +276,9 @@ export function pathOf({ client, nodes }: RouteLayout, route: Route): Point[] {
   const hasArrived = route.attempt.some(({ room }) => room === 'task' || room === 'app');
   return [...entry.access, entry.junction, ...(hasArrived ? target.approach : [turn!])];
 }
+
+/** The path of an attempt that was given up. Empty if the picture has no room for its task. */
+export function lostPathOf(layout: RouteLayout, lost: Route): Point[] {
+  const isShown = layout.nodes.some(({ tasks }) => tasks.some(({ task }) => task.ref === lost.task?.ref));
+  return isShown ? pathOf(layout, lost) : [];
+}

@@ -73,7 +73,12 @@ export function routeModel(
     if (!isCandidate && !(endpoint.machine === chosen?.machine && refOf(endpoint) === chosen.ref)) continue;
     if (!candidates.get(endpoint.machine)?.push(endpoint)) candidates.set(endpoint.machine, [endpoint]);
   }
-  const shown = new Set([...machines.map(({ name }) => name), route?.entry, chosen?.machine]);
+  const shown = new Set([
+    ...machines.map(({ name }) => name),
+    route?.entry,
+    chosen?.machine,
+    route?.retry?.lost.task?.machine,
+  ]);
   const nodes = snapshot.machines
     .filter(({ name }) => shown.has(name))
     .map((machine): DiagramNode => {
@@ -134,9 +139,9 @@ function tasksOn(
       isStarting: endpoint.task !== null && endpoint.binding === 'none',
     }),
   );
-  const chosen = route?.task;
-  if (chosen?.machine === machine.name && !tasks.some(({ ref }) => ref === chosen.ref))
-    tasks.push({ ref: chosen.ref, ...names(chosen.name), isGone: true, isOld: false });
+  for (const chosen of [route?.task, route?.retry?.lost.task])
+    if (chosen?.machine === machine.name && !tasks.some(({ ref }) => ref === chosen.ref))
+      tasks.push({ ref: chosen.ref, ...names(chosen.name), isGone: true, isOld: false });
   return tasks.sort((a, b) => compareNames(a.name, b.name));
 }
 

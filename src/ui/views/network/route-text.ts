@@ -1,6 +1,7 @@
 /** Says in a sentence where a request went, or why it failed. */
 import { t } from '@lingui/core/macro';
 import { dropDetailText, dropReasonText } from '../../../diagnosis/words/reasons.ts';
+import { duration } from '../../../diagnosis/words/wording.ts';
 import type { DropDetail } from '../../../protocol/hop-rules.ts';
 import type { FlowView, Hop } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -33,8 +34,14 @@ export function routeText(snapshot: Snapshot, route: Route): RouteText {
   const answered = node ? t`${server} on ${node} answered.` : t`${server} answered.`;
   return {
     lead: error ? t`${server} answered with the error ${error}.` : answered,
-    explanation: pathText(snapshot, route),
+    explanation: retryText(route) ?? pathText(snapshot, route),
   };
+}
+
+function retryText({ retry, entry }: Route): string | null {
+  if (!retry?.lost.task || entry === null) return null;
+  const [task, delay] = [retry.lost.task.name, duration(Math.round(retry.after / 1e6))];
+  return t`${entry} first chose ${task}, which was unreachable. TCP retried, and after ${delay} ${entry} chose again.`;
 }
 
 function pathText(snapshot: Snapshot, { flow, via, entry, task }: Route): string {

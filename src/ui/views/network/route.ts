@@ -1,5 +1,5 @@
 /** Reduces the hops of a request to its route: where it entered, which task was chosen, and where it stopped. */
-import type { ObjectRef } from '../../../protocol/events.ts';
+import type { Micros, ObjectRef } from '../../../protocol/events.ts';
 import type { FlowView, Hop } from '../../../protocol/network-view.ts';
 import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { serviceWithId, taskWithId } from '../../state/rows.ts';
@@ -38,6 +38,8 @@ export interface Route {
   delivery: Hop | undefined;
   /** The drop that the request has not recovered from. */
   drop: { hop: Hop; segment: Segment } | null;
+  /** Set if a retransmission was balanced afresh: how long after the first packet, and the route that was given up. */
+  retry: { after: Micros; lost: Route } | null;
 }
 
 const connectionErrors = ['timed out', 'connection reset', 'connection refused'] as const;
@@ -73,10 +75,18 @@ export function routeOf(snapshot: Snapshot, flow: FlowView): Route {
     tunnel,
     delivery,
     drop: dropped && !isAnswered ? { hop: dropped, segment: segmentOf(dropped, entry) } : null,
+    retry: retryOf(snapshot, flow),
   };
 }
 
-/** A client that fails at one address of a name starts again with the next. */
+function retryOf(snapshot: Snapshot, flow: FlowView): Route['retry'] {
+  const index = flow.hops.findLastIndex(({ ruleCode }) => ruleCode.code === 'rebalance');
+  if (index < 0) return null;
+  const lost = routeOf(snapshot, { ...flow, state: 'out', hops: flow.hops.slice(0, index) });
+  return { after: flow.hops[index]!.at - flow.openedAt, lost };
+}
+
+/** A client starts again with the next address of a name, or with a SYN that is balanced afresh. */
 function lastAttempt(hops: readonly Hop[]): Hop[] {
   const outbound = hops.filter(({ way }) => way === 'out');
   const delivered = outbound.findIndex(({ result }) => result === 'delivered');

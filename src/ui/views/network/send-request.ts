@@ -3,8 +3,8 @@ import { create } from 'zustand';
 import { openRequest } from '../../state/client-requests.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 
-/** Long enough for two TCP retransmissions, short enough to wait for. */
-const TIMEOUT_MS = 4000;
+/** Long enough for the retransmission after 7 s, which usually gets past a dead task. */
+const TIMEOUT_MS = 8000;
 
 interface SenderState {
   /** The node and port chosen last. Null, or a value that no longer exists, stands for the default. */

@@ -3,6 +3,7 @@
  * it is drawn more slowly than it travelled, but never ahead of where it really is. Of a stream, only a sample is drawn.
  */
 import { t } from '@lingui/core/macro';
+import { duration } from '../../../diagnosis/words/wording.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { CallFailure } from '../../../protocol/network-call.ts';
 import type { RequestView } from '../../../protocol/network-view.ts';
@@ -200,14 +201,18 @@ export class Flights {
   }
 
   #startRequest(request: RequestView, ageMs: number, now: Micros, isChosen: boolean): void {
-    const { kind, failure, status, target, title, origin } = request;
+    const { kind, failure, status, target, title, origin, slowAfter } = request;
     const peers = this.list.filter(({ source }) => 'origin' in source && source.kind === kind);
-    // One place stays free for a failure, which matters more than another success.
-    if (peers.length >= MOST[kind] - (failure ? 0 : 1)) return;
+    // One place stays free for a failure or a slow answer, which matters more than another success.
+    if (peers.length >= MOST[kind] - (failure || slowAfter ? 0 : 1)) return;
     const route = requestRoute(this.#layout, request);
     if (!route) return;
     const isLabelFree = kind === 'load' && !this.#layout.model.isCalmed && !peers.some(({ label }) => label !== '');
-    const isLabelled = isChosen || kind === 'typed' || (isLabelFree && request.entry !== this.#lastLabelled);
+    const isLabelled =
+      isChosen ||
+      kind === 'typed' ||
+      (kind === 'load' && slowAfter !== undefined) ||
+      (isLabelFree && request.entry !== this.#lastLabelled);
     if (isLabelFree) this.#lastLabelled = isLabelled ? request.entry : null;
     const asked = origin.kind === 'container' || !title ? addressOf(target) : shortened(title);
     const task = route.target?.tile.label;
@@ -220,7 +225,11 @@ export class Flights {
       source: request,
       ...departure(route),
       label: isLabelled ? label : '',
-      outcome: failure ? failureText(failure) : task === undefined ? '' : answerText(status, task),
+      outcome: failure
+        ? failureText(failure)
+        : task === undefined
+          ? ''
+          : withDelay(answerText(status, task), slowAfter),
       failed: isError,
       travelMs: Math.max(least, Math.min(most, length / REQUEST_PIXELS_PER_MS)),
       restMs: isError ? REST_MS.failed : isLabelled ? REST_MS[kind === 'typed' ? 'typed' : 'answered'] : 0,
@@ -273,6 +282,12 @@ function failureText(failure: CallFailure): string {
     'network unreachable': t`unreachable`,
   };
   return texts[failure];
+}
+
+function withDelay(answer: string, took: Micros | undefined): string {
+  if (took === undefined) return answer;
+  const delay = duration(Math.round(took / 1e5) / 10);
+  return t`${answer} after ${delay}`;
 }
 
 function addressOf({ host, port, protocol }: RequestView['target']): string {

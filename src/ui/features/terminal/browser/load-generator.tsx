@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { Play, Square } from 'lucide-react';
 import { type FormEvent, useMemo, useState } from 'react';
 import { dropDetailText, dropReasonText } from '../../../../diagnosis/words/reasons.ts';
+import { CLIENT_TIMEOUT_MS } from '../../../../protocol/network-call.ts';
 import type { LoadView } from '../../../../protocol/network-view.ts';
 import type { Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { Alert } from '../../../components/alert.tsx';
@@ -18,7 +19,6 @@ import { useBrowser } from './browser-state.ts';
 import { publishedUrls } from './published.ts';
 
 const MAX_PER_SECOND = 1000;
-const TIMEOUT_MS = 5000;
 /** More containers than this are counted, not listed. */
 const MAX_ROWS = 60;
 /** The counts refresh at this interval, so that they can be read. */
@@ -68,7 +68,7 @@ function Controls({ running }: { running: LoadView | null }) {
     else {
       const names = useCluster.getState().snapshot?.machines.map(({ name }) => name) ?? [];
       const targets = (isEveryNode ? names : [url.host]).map((host) => ({ host, port: url.port }));
-      startLoad({ targets, path: url.path, perSecond: rate, timeoutMs: TIMEOUT_MS }).catch(failed);
+      startLoad({ targets, path: url.path, perSecond: rate, timeoutMs: CLIENT_TIMEOUT_MS }).catch(failed);
     }
   };
   const field = 'h-8 phone:h-11 min-w-0 rounded-control border border-line2 bg-stage px-2 font-mono disabled:text-t2';

@@ -1,6 +1,8 @@
 /** Chooses how many requests the clients send to the published ports. A watched swarm has no clients. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
+import { duration } from '../../../../diagnosis/words/wording.ts';
+import { CLIENT_TIMEOUT_MS } from '../../../../protocol/network-call.ts';
 import type { LoadView } from '../../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { setClientRate, useCanFault } from '../../../actions/quick-actions.ts';
@@ -21,9 +23,18 @@ async function chooseRate(perSecond: number): Promise<void> {
   await setClientRate(perSecond);
 }
 
+/** Returns the timeouts in use, as text. Saved sessions and experiments bring their own. */
+export function useClientTimeout(): string {
+  return useCluster(({ snapshot }) => {
+    const seconds = new Set(runningLoads(snapshot).map(({ timeout }) => timeout / 1e6));
+    return [...seconds].map((one) => duration(one)).join(', ') || duration(CLIENT_TIMEOUT_MS / 1000);
+  });
+}
+
 export function ClientRateMenu(): JSX.Element | null {
   const isSimulated = useCanFault();
   const rate = useCluster(({ snapshot }) => runningLoads(snapshot).reduce((sum, load) => sum + load.perSecond, 0));
+  const timeout = useClientTimeout();
   if (!isSimulated) return null;
   const items = RATES.map((perSecond) => ({
     label: rateText(perSecond),
@@ -38,7 +49,7 @@ export function ClientRateMenu(): JSX.Element | null {
       size="small"
       aria-label={t`Request rate: ${current}`}
       placement="top end"
-      sections={[{ title: t`Requests to published ports`, selection: 'single', items }]}
+      sections={[{ title: t`Requests to published ports (timeout: ${timeout})`, selection: 'single', items }]}
     >
       {current}
     </Menu>

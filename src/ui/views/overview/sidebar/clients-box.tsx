@@ -5,7 +5,7 @@ import { type JSX, memo } from 'react';
 import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.ts';
 import { useCanFault } from '../../../actions/quick-actions.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { ClientRateMenu } from '../../canvas/controls/client-rate-menu.tsx';
+import { ClientRateMenu, useClientTimeout } from '../../canvas/controls/client-rate-menu.tsx';
 
 const forms = {
   box: 'flex-none pt-0.5 pb-1',
@@ -37,10 +37,13 @@ export const ClientsBox = memo(function ClientsBox({ form }: { form: keyof typeo
 
 /** Adds up the requests of every load generator, because the picture draws them all. */
 function Counters(): JSX.Element {
-  const total = (field: 'answered' | 'clientErrors' | 'failed') => (state: ReturnType<typeof useCluster.getState>) =>
-    state.snapshot?.network?.loads.reduce((sum, load) => sum + (load[field] ?? 0), 0) ?? 0;
+  const total =
+    (field: 'answered' | 'clientErrors' | 'slow' | 'failed') => (state: ReturnType<typeof useCluster.getState>) =>
+      state.snapshot?.network?.loads.reduce((sum, load) => sum + (load[field] ?? 0), 0) ?? 0;
   const answered = useCluster(total('answered'));
   const failed = useCluster(total('failed'));
+  const slow = useCluster(total('slow'));
+  const timeout = useClientTimeout();
   const hasClientErrors = useCluster(total('clientErrors')) > 0;
   const hasPorts = useCluster(({ snapshot }) => snapshot?.services.some(({ ports }) => ports.length > 0) ?? false);
   const isUnlisted = useCluster(({ snapshot }) => snapshot !== null && hasNoRunningManager(snapshot));
@@ -53,9 +56,17 @@ function Counters(): JSX.Element {
     return <p className="text-small text-t2">{t`No service has a port`}</p>;
   if (hasPorts && hasNoTarget) return <p className="text-small text-t2">{t`Nothing to call`}</p>;
   return (
-    <p className="text-small whitespace-nowrap text-t2 tabular-nums">
-      {hasClientErrors ? t`${answered} replies` : t`${answered} OK`},{' '}
+    <p
+      className="text-small text-t2 tabular-nums *:whitespace-nowrap"
+      title={t`A request fails if it has no answer after ${timeout}.`}
+    >
+      <span>
+        {hasClientErrors ? t`${answered} replies` : t`${answered} OK`}
+        {slow > 0 && <SlowCount count={slow} />},
+      </span>{' '}
       <span className={failed > 0 ? 'font-bold text-danger' : ''}>{t`${failed} failed`}</span>
     </p>
   );
 }
+
+const SlowCount = ({ count }: { count: number }): JSX.Element => <span className="text-t1"> ({t`${count} slow`})</span>;
