@@ -1,0 +1,77 @@
+/**
+ * Repeats an experiment from a real swarm in the simulator. node1 leads, node2 and node3 are managers too, and node4 is a
+ * worker. `web` publishes port 8080. Clients open a new connection for each request, and wait 10 s for the answer.
+ */
+import { seconds } from '../../../engine/kernel/time.ts';
+import { type FlowFailureReason, httpGet } from '../../../engine/runtime/sockets.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { swarmOf, type User } from '../../fixtures/cli-user.ts';
+
+export interface Experiment {
+  /** Further flags of `docker service create`. Without them, each node has one task. */
+  flags?: string;
+  /** By their time in seconds. Observation begins at 0, so earlier steps only prepare. */
+  steps: Record<number, Step>;
+  /** Clients send requests until this time. */
+  duration: number;
+}
+
+export type Step = (user: User) => unknown;
+
+/** A `late` request was answered after its SYN was retransmitted. */
+export type Outcome = 'answered' | 'late' | FlowFailureReason;
+
+/** Times are in seconds, like those of the steps. A request has the time at which it was sent. */
+export interface Timeline {
+  requests: { at: number; entry: string; outcome: Outcome }[];
+  samples: { at: number; snapshot: Snapshot }[];
+}
+
+const REQUESTS_PER_SECOND = { node2: 5, node4: 2 };
+const TICKS_PER_SECOND = 10;
+const TIMEOUT_SECONDS = 10;
+const LATE = seconds(0.9);
+
+export async function runExperiment({ flags = '', steps, duration }: Experiment, seed: number): Promise<Timeline> {
+  const user = swarmOf(3, 1, 0, seed);
+  const { world } = user;
+  for (const { name } of world.machines) await user.ok(name, 'docker pull lab/probe');
+  const labels = '--container-label swarmscope.ports=80 --container-label swarmscope.startup=0s';
+  await user.ok('node2', `docker service create -q --name web --replicas 4 -p 8080:80 ${labels} ${flags} lab/probe`);
+  // Each seed meets the heartbeats and probes in another phase.
+  await user.wait(8 + ((seed * 1.7) % 5));
+
+  const timeline: Timeline = { requests: [], samples: [] };
+  world.fabric.onReply('test', {
+    done: (_machine, token, result) => {
+      const [entry, at] = token.split(' ');
+      const outcome = !result.ok ? result.reason : result.took > LATE ? 'late' : 'answered';
+      timeline.requests.push({ at: Number(at), entry: entry!, outcome });
+    },
+  });
+  const first = Math.min(...Object.keys(steps).map(Number));
+  const start = user.now - first;
+  for (let tick = first * TICKS_PER_SECOND; tick < duration * TICKS_PER_SECOND; tick++) {
+    const at = tick / TICKS_PER_SECOND;
+    await user.wait(Math.max(0, start + at - user.now));
+    if (at >= 0 && tick % 2 === 0) timeline.samples.push({ at, snapshot: world.snapshot() });
+    await steps[at]?.(user);
+    // No real request left in the very microsecond of a fault.
+    await user.wait(0.01);
+    for (const [entry, rate] of Object.entries(REQUESTS_PER_SECOND))
+      if (at >= 0 && tick % (TICKS_PER_SECOND / rate) === 0) sendRequest(user, entry, at);
+  }
+  await user.wait(TIMEOUT_SECONDS + 1);
+  return timeline;
+}
+
+function sendRequest({ world }: User, entry: string, at: number): void {
+  world.fabric.open({
+    origin: { kind: 'outside' },
+    target: { host: entry, port: 8080, protocol: 'tcp' },
+    payload: httpGet(entry),
+    timeout: seconds(TIMEOUT_SECONDS),
+    traced: false,
+    reply: { kind: 'test', machine: 'node2', token: `${entry} ${at}` },
+  });
+}
