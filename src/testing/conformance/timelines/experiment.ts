@@ -1,15 +1,18 @@
 /**
  * Repeats an experiment from a real swarm in the simulator. node1 leads, node2 and node3 are managers too, and node4 is a
- * worker. `web` publishes port 8080. Clients open a new connection for each request, and wait 10 s for the answer.
+ * worker. Clients of `web` open a new connection for each request, and wait 10 s for the answer.
  */
 import { seconds } from '../../../engine/kernel/time.ts';
 import { type FlowFailureReason, httpGet } from '../../../engine/runtime/sockets.ts';
+import type { FlowOrigin } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { swarmOf, type User } from '../../fixtures/cli-user.ts';
 
 export interface Experiment {
   /** Further flags of `docker service create`. Without them, each node has one task. */
   flags?: string;
+  /** The client is a container on node2 that calls the service's VIP. */
+  throughVip?: true;
   /** By their time in seconds. Observation begins at 0, so earlier steps only prepare. */
   steps: Record<number, Step>;
   /** Clients send requests until this time. */
@@ -27,17 +30,34 @@ export interface Timeline {
   samples: { at: number; snapshot: Snapshot }[];
 }
 
-const REQUESTS_PER_SECOND = { node2: 5, node4: 2 };
+interface Client {
+  /** The node that balances its requests. */
+  entry: string;
+  origin: FlowOrigin;
+  host: string;
+  port: number;
+  perSecond: number;
+}
+
+const OUTSIDE_CLIENTS: Client[] = [
+  { entry: 'node2', origin: { kind: 'outside' }, host: 'node2', port: 8080, perSecond: 5 },
+  { entry: 'node4', origin: { kind: 'outside' }, host: 'node4', port: 8080, perSecond: 2 },
+];
 const TICKS_PER_SECOND = 10;
 const TIMEOUT_SECONDS = 10;
 const LATE = seconds(0.9);
 
-export async function runExperiment({ flags = '', steps, duration }: Experiment, seed: number): Promise<Timeline> {
+export async function runExperiment(
+  { flags = '', throughVip, steps, duration }: Experiment,
+  seed: number,
+): Promise<Timeline> {
   const user = swarmOf(3, 1, 0, seed);
   const { world } = user;
   for (const { name } of world.machines) await user.ok(name, 'docker pull lab/probe');
+  const clients = throughVip ? [await startVipClient(user)] : OUTSIDE_CLIENTS;
+  const access = throughVip ? '--network app' : '-p 8080:80';
   const labels = '--container-label swarmscope.ports=80 --container-label swarmscope.startup=0s';
-  await user.ok('node2', `docker service create -q --name web --replicas 4 -p 8080:80 ${labels} ${flags} lab/probe`);
+  await user.ok('node2', `docker service create -q --name web --replicas 4 ${access} ${labels} ${flags} lab/probe`);
   // Each seed meets the heartbeats and probes in another phase.
   await user.wait(8 + ((seed * 1.7) % 5));
 
@@ -58,18 +78,25 @@ export async function runExperiment({ flags = '', steps, duration }: Experiment,
     await steps[at]?.(user);
     // No real request left in the very microsecond of a fault.
     await user.wait(0.01);
-    for (const [entry, rate] of Object.entries(REQUESTS_PER_SECOND))
-      if (at >= 0 && tick % (TICKS_PER_SECOND / rate) === 0) sendRequest(user, entry, at);
+    for (const client of clients)
+      if (at >= 0 && tick % (TICKS_PER_SECOND / client.perSecond) === 0) sendRequest(user, client, at);
   }
   await user.wait(TIMEOUT_SECONDS + 1);
   return timeline;
 }
 
-function sendRequest({ world }: User, entry: string, at: number): void {
+async function startVipClient(user: User): Promise<Client> {
+  await user.ok('node2', 'docker network create -d overlay --attachable app');
+  const container = await user.ok('node2', 'docker run -d --network app lab/probe');
+  const origin: FlowOrigin = { kind: 'container', machine: 'node2', container };
+  return { entry: 'node2', origin, host: 'web', port: 80, perSecond: 5 };
+}
+
+function sendRequest({ world }: User, { entry, origin, host, port }: Client, at: number): void {
   world.fabric.open({
-    origin: { kind: 'outside' },
-    target: { host: entry, port: 8080, protocol: 'tcp' },
-    payload: httpGet(entry),
+    origin,
+    target: { host, port, protocol: 'tcp' },
+    payload: httpGet(host),
     timeout: seconds(TIMEOUT_SECONDS),
     traced: false,
     reply: { kind: 'test', machine: 'node2', token: `${entry} ${at}` },

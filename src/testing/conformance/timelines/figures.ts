@@ -4,7 +4,7 @@ import type { Outcome, Timeline } from './experiment.ts';
 
 export interface Figure {
   name: string;
-  /** Returns NaN for the time of something that never happened. */
+  /** The time of something that never happened is not finite. */
   of(timeline: Timeline): number;
   /** How far it may lie outside the range of the real runs. A figure that was 0 in all of them must be 0. */
   tolerance: number;
@@ -39,6 +39,15 @@ export const requests = (selection: Selection, node = 'node2'): Figure => ({
 export const lastAffected: Figure = {
   name: 'the last affected request',
   of: (timeline) => timesOf(timeline, 'affected', 'node2').sort((a, b) => b - a)[0] ?? Number.NaN,
+  tolerance: TOLERANCE.seconds,
+};
+
+export const staysDown: Figure = {
+  name: 'all further requests fail',
+  of: (timeline) => {
+    const lastAnswered = Math.max(...timesOf(timeline, 'answered', 'node2'));
+    return Math.min(...timesOf(timeline, 'failed', 'node2').filter((at) => at > lastAnswered));
+  },
   tolerance: TOLERANCE.seconds,
 };
 

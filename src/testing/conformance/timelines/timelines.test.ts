@@ -11,6 +11,7 @@ import {
   replaced,
   replacedAfterDown,
   requests,
+  staysDown,
   updated,
 } from './figures.ts';
 
@@ -34,6 +35,7 @@ const drop = (protocol: string, port: number): string =>
   `sudo iptables -I INPUT -p ${protocol} --dport ${port} -j DROP`;
 
 const update = run('node2', 'docker service update -d --force web');
+const breakImage = run('node2', 'docker service update -d --no-resolve-image --image nginx:nope web');
 const kill = run('node4', 'docker kill $(docker ps -q)');
 const loseQuorum = fault('power-off', 'node1', 'node3');
 const loseWorker = fault('power-off', 'node4');
@@ -234,6 +236,43 @@ const RECORDINGS: Recording[] = [
       [dropsBackend(), 5.6],
       [requests('late'), 13],
       [requests('failed'), 0],
+    ],
+  },
+  {
+    name: 'a worker loses power behind a VIP',
+    throughVip: true,
+    steps: { 0: loseWorker },
+    duration: 25,
+    real: [
+      [requests('late'), 7],
+      [requests('failed'), 0],
+      [lastAffected, 5.1],
+      [nodeDown, 14.2],
+      [replacedAfterDown, 19.6],
+    ],
+  },
+  {
+    name: 'an update to a missing image continues',
+    flags: '--replicas 3 --update-failure-action continue',
+    steps: { 0: breakImage },
+    duration: 25,
+    real: [[staysDown, 8.4]],
+  },
+  {
+    name: 'an update to a missing image pauses',
+    flags: '--replicas 3',
+    steps: { 0: breakImage },
+    duration: 25,
+    real: [[requests('failed'), 0]],
+  },
+  {
+    name: 'a task with one restart attempt is killed twice',
+    flags: `${ONE_ON_WORKER} --restart-max-attempts 1`,
+    steps: { 0: kill, 10.5: kill },
+    duration: 25,
+    real: [
+      [requests('failed'), 102],
+      [staysDown, 10.7],
     ],
   },
 ];
