@@ -321,8 +321,12 @@ test('the table of networks shows load, failures and the gossip gap, and honours
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node4'));
   await swarm.advance(1);
   await expect(network.networks).toContainText(/4 nodes still send requests to a container of web\.\d that is gone\./);
-  await swarm.advance(7);
-  await expect(load).toContainText('node4 is powered off.');
+  await swarm.advance(12);
+  await expect(load).toContainText(/Total: \d+ sent, \d+ answered, 0 failed/);
+  expect((await swarm.snapshot()).network.loads[0].slow).toBeGreaterThan(0);
+  await page.evaluate(() => window.swarmscope.fault('port-close', 'node5', 4789, 'udp'));
+  await swarm.advance(12);
+  await expect(load).toContainText('4789/udp on node5');
   await expect(network.networks.getByRole('row', { name: 'node1' })).toContainText(/\d+ requests failed/);
 
   await network.view.getByRole('button', { name: 'Filter' }).click();

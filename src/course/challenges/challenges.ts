@@ -1,6 +1,8 @@
 /** Begins graded challenges, and replays their recordings. It builds each challenge's cluster once for a whole class. */
+
 import { t } from '@lingui/core/macro';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
+import type { Outcome } from '../../protocol/replay.ts';
 import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
 import { AdaptiveReplay } from '../../sandbox/replay/adaptive-replay.ts';
 import { type OnProgress, ReplayCancelled } from '../../sandbox/replay/slices.ts';
@@ -90,8 +92,14 @@ export class Challenges {
       this.#play(challenge, from, saved, recording, how, onProgress);
     const exact = isSameStart ? await play(prepared, 'exactly') : null;
     const isExact = exact?.world.eventHash === saved.hash;
-    const steered = () => prepareChallenge(challenge, this.#platform, onProgress, saved.outcome);
-    const played = exact && isExact ? exact : await play(await steered(), 'by time');
+    const playByTime = async (outcome: Partial<Outcome> | undefined): Promise<Played> =>
+      play(await prepareChallenge(challenge, this.#platform, onProgress, outcome), 'by time');
+    let played = exact && isExact ? exact : await playByTime(saved.outcome);
+    if (!isSameStart && !played.state.done && recording.metAt !== undefined) {
+      // Steering shifts the random streams, so a goal's trial may break a tie differently than it did for the student.
+      const unsteered = await playByTime({ engine: saved.outcome?.engine });
+      if (unsteered.state.done) played = unsteered;
+    }
     const { goals, seen = [], done } = played.state;
     const hints = Array.from({ length: MOST_HINTS }, (_, count) => count);
     return {

@@ -1,7 +1,7 @@
 /** Builds the cluster that a graded challenge starts from. The same challenge always gives the same cluster. */
 
 import { CLIENT_TIMEOUT_MS } from '../../protocol/network-call.ts';
-import { CLIENT_TIMEOUT_VERSION, type Decisions, type Outcome } from '../../protocol/replay.ts';
+import { CLIENT_TIMEOUT_VERSION, type Decisions, ENGINE_VERSION, type Outcome } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
 import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
 import { startAmbientClients } from '../../sandbox/history/ambient-clients.ts';
@@ -35,11 +35,11 @@ export async function prepareChallenge(
   challenge: Challenge,
   platform: SandboxPlatform,
   onProgress: OnProgress,
-  saved?: Outcome,
+  { engine = ENGINE_VERSION, decisions }: Partial<Outcome> = {},
 ): Promise<PreparedChallenge> {
   // The timeout decides which step a failed request counts against, so a result keeps the one that it was earned with.
-  const timeoutMs = saved && saved.engine < CLIENT_TIMEOUT_VERSION ? 1000 : CLIENT_TIMEOUT_MS;
-  const { start, travel, files } = await openCluster(challenge, platform, onProgress, timeoutMs, saved?.decisions);
+  const timeoutMs = engine < CLIENT_TIMEOUT_VERSION ? 1000 : CLIENT_TIMEOUT_MS;
+  const { start, travel, files } = await openCluster(challenge, platform, onProgress, timeoutMs, decisions);
   const { world, recording } = travel.branch;
   const note = (input: SessionInput): void => recording.note(world, input);
   const sandbox = sandboxOf(world, start, files, platform, note);

@@ -1,5 +1,8 @@
 import { docker, reboot, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
+/** These requests fail where those of the background clients are only slow. */
+const impatient = (host) => `${host}: for i in $(seq 6); do curl -s -m 1 localhost & done; wait`;
+
 testSentences([
   {
     name: 'requests failed while a locked manager restarted',
@@ -9,7 +12,7 @@ testSentences([
   },
   {
     name: 'requests reach a node that has just booted',
-    moves: [...reboot('node1', 3), 'wait 5'],
+    moves: [...reboot('node1', 3), 'wait 1', impatient('node2')],
     says: /on port 80 fail\. node1 is back, but has no overlay network/,
   },
   {
@@ -42,7 +45,7 @@ testSentences([
   },
   {
     name: 'a mildly slow link makes requests time out',
-    moves: ['!link-quality node2 node4 delayMs=500', 'wait 60'],
+    moves: ['!link-quality node2 node4 delayMs=500', 'wait 60', impatient('node2')],
     says: /port 80 fail\. No reply arrives in time over a degraded link/,
     never: /cause is unknown/,
   },
@@ -56,7 +59,13 @@ testSentences([
   {
     name: 'requests time out while two links are bad',
     start: 'voting-app',
-    moves: ['!link-quality node3 node4 loss=0.5', '!link-quality node1 node2 delayMs=3000', 'wait 30'],
+    moves: [
+      '!link-quality node3 node4 loss=0.5',
+      '!link-quality node1 node2 delayMs=3000',
+      'wait 30',
+      impatient('node1'),
+      impatient('node2'),
+    ],
     says: /vote on port 80 fail\. No reply arrives in time over a degraded link/,
   },
   {
@@ -332,7 +341,7 @@ testSentences([
   },
   {
     name: 'requests to a host whose disk is lost',
-    moves: ['!disk-lost node3 everything', 'wait 6'],
+    moves: ['!disk-lost node3 everything', 'wait 15'],
     says: /Client requests to web on port 80 fail\. node3 is powered off/,
   },
   {

@@ -339,7 +339,7 @@ test.each([
   })),
   {
     name: 'nodes that are cut off, and have not failed',
-    moves: ['!partition node4 node5', 'wait 30'],
+    moves: ['!partition node4 node5', 'wait 40'],
     told: [/^node4 is marked Down/, /^The swarm carries on without node4 and node5/],
     never: /has recovered/,
   },

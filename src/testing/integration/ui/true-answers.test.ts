@@ -559,7 +559,8 @@ describe('a repair is not the whole cause', () => {
   });
 
   test('of requests that fail at a node that has not rejoined', async () => {
-    const { why, snapshot } = await play('!power-off node1', 'wait 2', '!power-on node1', 'wait 6');
+    const impatient = 'node2: for i in $(seq 6); do curl -s -m 1 localhost & done; wait';
+    const { why, snapshot } = await play('!power-off node1', 'wait 2', '!power-on node1', 'wait 1', impatient);
     expect(await why(`service:${snapshot.services[0].id}`, /requests fail/)).toContain('You powered off node1');
   });
 });

@@ -22,7 +22,7 @@ export function routeText(snapshot: Snapshot, route: Route): RouteText {
   if (status === 'failed')
     return {
       lead: t`The request failed.`,
-      explanation: drop ? dropText(snapshot, route, drop.hop) : silentFailureText(route),
+      explanation: `${lostText(route)} ${drop ? dropText(snapshot, route, drop.hop) : silentFailureText(route)}`.trim(),
     };
   if (status === 'pending')
     return drop
@@ -38,10 +38,16 @@ export function routeText(snapshot: Snapshot, route: Route): RouteText {
   };
 }
 
-function retryText({ retry, entry }: Route): string | null {
-  if (!retry?.lost.task || entry === null) return null;
-  const [task, delay] = [retry.lost.task.name, duration(Math.round(retry.after / 1e6))];
-  return t`${entry} first chose ${task}, which was unreachable. TCP retried, and after ${delay} ${entry} chose again.`;
+function lostText({ retry, entry }: Route): string {
+  const task = retry?.lost.task?.name;
+  return task && entry ? t`${entry} first chose ${task}, which was unreachable.` : '';
+}
+
+function retryText(route: Route): string | null {
+  const { retry, entry } = route;
+  if (!retry || entry === null) return null;
+  const delay = duration(Math.round(retry.after / 1e6));
+  return `${lostText(route)} ${t`TCP retried, and after ${delay} ${entry} chose again.`}`;
 }
 
 function pathText(snapshot: Snapshot, { flow, via, entry, task }: Route): string {
