@@ -1,6 +1,7 @@
 /** Says in a sentence where a request went, or why it failed. */
 import { t } from '@lingui/core/macro';
 import { dropDetailText, dropReasonText } from '../../../diagnosis/words/reasons.ts';
+import { duration } from '../../../diagnosis/words/wording.ts';
 import type { DropDetail } from '../../../protocol/hop-rules.ts';
 import type { FlowView, Hop } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -21,7 +22,7 @@ export function routeText(snapshot: Snapshot, route: Route): RouteText {
   if (status === 'failed')
     return {
       lead: t`The request failed.`,
-      explanation: drop ? dropText(snapshot, route, drop.hop) : silentFailureText(route),
+      explanation: `${lostText(route)} ${drop ? dropText(snapshot, route, drop.hop) : silentFailureText(route)}`.trim(),
     };
   if (status === 'pending')
     return drop
@@ -33,8 +34,20 @@ export function routeText(snapshot: Snapshot, route: Route): RouteText {
   const answered = node ? t`${server} on ${node} answered.` : t`${server} answered.`;
   return {
     lead: error ? t`${server} answered with the error ${error}.` : answered,
-    explanation: pathText(snapshot, route),
+    explanation: retryText(route) ?? pathText(snapshot, route),
   };
+}
+
+function lostText({ retry, entry }: Route): string {
+  const task = retry?.lost.task?.name;
+  return task && entry ? t`${entry} first chose ${task}, which was unreachable.` : '';
+}
+
+function retryText(route: Route): string | null {
+  const { retry, entry } = route;
+  if (!retry || entry === null) return null;
+  const delay = duration(Math.round(retry.after / 1e6));
+  return `${lostText(route)} ${t`TCP retried, and after ${delay} ${entry} chose again.`}`;
 }
 
 function pathText(snapshot: Snapshot, { flow, via, entry, task }: Route): string {
