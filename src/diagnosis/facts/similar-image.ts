@@ -1,6 +1,8 @@
 /** Finds the well-known image that a reference may be a typo of. */
+
 import { meantImage } from '../../images/catalogue/spelling.ts';
 import { familiarRepository, parseImageReference } from '../../lib/image-reference.ts';
+import { missingImageIn } from '../../lib/pull-failure.ts';
 
 export function similarImage(text: string): string | undefined {
   const reference = parseImageReference(text);
@@ -9,5 +11,4 @@ export function similarImage(text: string): string | undefined {
 }
 
 /** Does the same for the image that a task's error calls missing. */
-export const imageMeantIn = (error: string): string | undefined =>
-  similarImage(/^No such image: (\S+)/.exec(error)?.[1] ?? '');
+export const imageMeantIn = (error: string): string | undefined => similarImage(missingImageIn(error) ?? '');

@@ -222,6 +222,24 @@ describe('a task that ends by itself', () => {
     expect(reject('d', 'e')).toMatch(/^web\.1 cannot be started\./);
   });
 
+  it.each([
+    [
+      'failed to resolve reference "docker.io/library/nginx:9": docker.io/library/nginx:9: not found',
+      /cannot pull its image/,
+    ],
+    ['manifest for nginx:9 not found: manifest unknown: manifest unknown', /cannot pull its image/],
+    ["pull access denied for web, repository does not exist or may require 'docker login'", /cannot pull its image/],
+    ['Head "https://r.test/v2/web/manifests/1": no basic auth credentials', /requires a login/],
+    ['error from registry: unauthorized', /requires a login/],
+    ['unauthorized: incorrect username or password', /rejected the login/],
+    ['no matching manifest for linux/arm64/v8 in the manifest list entries', /architecture|platform/],
+    ['failed to resolve reference "r.test/web:1": dial tcp: lookup r.test: no such host', /started\. Last error/],
+  ])('is explained by the error of its pull: %s', (error, caption) => {
+    putTask('a', 1, 'n1', 'rejected', 'shutdown', error);
+    putTask('c', 1, 'n1', 'preparing', 'ready');
+    expect(captionAfter(6)).toMatch(caption);
+  });
+
   it('counts against its service only until a later task has run', () => {
     crash('a', 'c');
     captionAfter(6);

@@ -1,6 +1,8 @@
 /** Reads how far the last update of an inspected service got, and why it stopped. */
+
 import { t } from '@lingui/core/macro';
 import { deepEqual } from '../../lib/deep-equal.ts';
+import { pullFailureIn } from '../../lib/pull-failure.ts';
 import { type StartUpdate, UPDATE_STATES } from '../../protocol/start.ts';
 import { type Fields, inner, list, number, text, texts, time } from '../../protocol/untrusted.ts';
 
@@ -116,7 +118,7 @@ function failureOf(current: readonly Fields[], { tasks, readAt }: Original): Sta
   if (!failed || current.some((task) => isRunning(task) && !isBetweenCrashes(task))) return undefined;
   const template = inner(failed, 'Spec');
   const error = text(inner(failed, 'Status'), 'Err');
-  if (/^No such image|failed to resolve reference|pull access denied/.test(error)) {
+  if (pullFailureIn(error)) {
     // The simulated registry loses a tag with all its digests.
     const hasTag = (task: Fields): boolean =>
       withoutDigest(imageOf(inner(task, 'Spec'))) === withoutDigest(imageOf(template));

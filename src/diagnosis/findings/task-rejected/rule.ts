@@ -1,5 +1,6 @@
 /** A node cannot start a task's container. */
 
+import { pullFailureIn } from '../../../lib/pull-failure.ts';
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
@@ -19,7 +20,6 @@ const REASONS: [RegExp, Reason][] = [
   [/port is already allocated|address already in use/, 'port-taken'],
   [/ip addresses may be exhausted/, 'no-address'],
   [/no space left on device/, 'disk-full'],
-  [/No such image|manifest unknown|not found: manifest|repository does not exist/, 'no-image'],
 ];
 
 export const taskRejected = serviceRule<'task-rejected'>('api', (service, situation, found) => {
@@ -34,7 +34,7 @@ export const taskRejected = serviceRule<'task-rejected'>('api', (service, situat
   const { current } = first;
   const { record, failure } = onHealthyDisk(rejected, service, situation) ?? first;
   const { error } = failure;
-  const known = record.pullRefusal ?? REASONS.find(([pattern]) => pattern.test(error))?.[1] ?? null;
+  const known = record.pullRefusal ?? reasonIn(error);
   const similar = known === 'no-image' && similarImage(current.image);
   const reason = failure.wasDiskFull && known === 'no-image' ? 'disk-full' : known;
   return {
@@ -56,6 +56,11 @@ export const taskRejected = serviceRule<'task-rejected'>('api', (service, situat
     },
   };
 });
+
+function reasonIn(error: string): Reason {
+  const reason = REASONS.find(([pattern]) => pattern.test(error))?.[1] ?? pullFailureIn(error);
+  return reason === 'other' ? null : reason;
+}
 
 /** A full disk explains only the attempts on its node, so one that has failed elsewhere tells more. */
 function onHealthyDisk(
