@@ -17,7 +17,15 @@ import {
 } from '../engine/runtime/program.ts';
 import { saysAbsent } from '../lib/says-absent.ts';
 import { busyboxHttpd } from './busybox/httpd.ts';
-import { baseName, imageLists, isOneShot, lacksTool, mayBeInstalled } from './catalogue/image-tools.ts';
+import {
+  baseName,
+  imageLists,
+  installsTools,
+  isOneShot,
+  lacksTool,
+  mayBeInstalled,
+  recordPackages,
+} from './catalogue/image-tools.ts';
 import { isPlainServer, metadataOfImage, originOf } from './catalogue/metadata.ts';
 import { programNamed } from './program-registry.ts';
 import { derived, type Step } from './servers/derived-context.ts';
@@ -127,16 +135,16 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
       return 'background';
     }
     context.log('stderr', `swarmscope: ${name} is not simulated, and is assumed to succeed.`);
+    // The real names would be taken for the distribution's: pip's `redis` has no `redis-cli`.
+    if (installsTools(launch.words)) recordPackages(context, ['language-packages']);
     launcher.skipped = launch;
     return 'skipped';
   };
 
   const mayServe = (context: ProgramContext, image: Image, words: readonly string[]): boolean => {
     const name = baseName(words[0] ?? '');
-    return (
-      !isOneShot(name) &&
-      (catalogue.isServer(image, words) || mayBeInstalled(context, name) || isScriptFile(context, words[0]!))
-    );
+    const isAdded = mayBeInstalled(context, name) && !installsTools(words);
+    return !isOneShot(name) && (catalogue.isServer(image, words) || isAdded || isScriptFile(context, words[0]!));
   };
 
   const shellContext = (context: ProgramContext, launcher: Launches): ProgramContext =>

@@ -7,6 +7,7 @@
 import { ConnectionError } from '../../protocol/api.ts';
 import type { Process } from '../../shell/process.ts';
 import { type CommandLine, type ParsedFlags, parseCommandLine } from '../flags/flag-set.ts';
+import { isNote } from '../flags/newer-options.ts';
 import { DockerClient, describeError, Interrupted } from './client.ts';
 import type { Command, CommandContext, CommandGroup } from './command.ts';
 import { CommandReports } from './command-reports.ts';
@@ -132,7 +133,7 @@ function reportFlagError(
   message: string,
   isPlugin = false,
 ): number {
-  return isPlugin
+  return isPlugin || isNote(message)
     ? reportError(process, `${message}\n`, 1)
     : reportError(process, flagErrorText(reached, message), badFlagStatus);
 }

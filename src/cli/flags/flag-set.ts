@@ -7,6 +7,7 @@
 
 import { quote } from '../../lib/go-template/go-strconv.ts';
 import type { Flag } from './flag.ts';
+import { isNote } from './newer-options.ts';
 
 /** The flags of one parsed command line. */
 export interface ParsedFlags {
@@ -153,6 +154,7 @@ class CommandLineReader {
   #set(flag: Flag<unknown>, text: string): string | null {
     const result = flag.accept(text, this.#given.get(flag.name));
     if (!result.ok) {
+      if (isNote(result.message)) return result.message;
       const spelling = flag.shorthand ? `-${flag.shorthand}, --${flag.name}` : `--${flag.name}`;
       return `invalid argument ${quote(text)} for "${spelling}" flag: ${result.message}`;
     }

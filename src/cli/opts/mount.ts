@@ -9,6 +9,7 @@ import { ownValue } from '../../lib/go-template/own-value.ts';
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import { parseMemoryBytes } from '../../lib/memory-bytes.ts';
 import { resolvePath } from '../../shell/os/paths.ts';
+import { newerOptionNote } from '../flags/newer-options.ts';
 import { parseCsv } from './csv.ts';
 import { cut } from './cut.ts';
 import { parseOctal } from './go-number.ts';
@@ -30,6 +31,7 @@ export function parseMount(text: string): ParseResult<Mount> {
 function setField(mount: Mount, field: string): string | null {
   const { head, rest: value } = cut(field, '=');
   const key = head.toLowerCase();
+  if (key === 'bind-create-src') return newerOptionNote(key);
   if (value === null) return setSwitch(mount, key) ? null : `invalid field '${field}' must be a key=value pair`;
   const setter = ownValue(SETTERS, key);
   if (setter === undefined) return `unexpected key '${key}' in '${field}'`;

@@ -113,6 +113,14 @@ export function recordPackages({ files }: ProgramContext, names: readonly string
   files.write(PACKAGES_FILE, names.map((name) => `${name}\n`).join(''), true);
 }
 
+const LANGUAGE_INSTALL =
+  /^((python[\d.]* -m )?pip[\dx.]*|gem|bundle|go|cargo)( -\S+)* install\b|^npm(?=.* (-g|--global)\b).* (i|install|add)\b|^yarn global add\b/;
+
+/** Returns true if a language's package manager, such as pip, is told to install something on the `PATH`. */
+export function installsTools([path = '', ...args]: readonly string[]): boolean {
+  return LANGUAGE_INSTALL.test([baseName(path), ...args].join(' '));
+}
+
 /** Returns true if an installed package contains the tool, or is one whose tools the simulator does not know. */
 export function mayBeInstalled(context: ProgramContext, tool: string): boolean {
   const packages = (context.files.read(PACKAGES_FILE) ?? '').split('\n').filter(Boolean);

@@ -8,6 +8,7 @@ import { parseDuration, parsePositiveDuration } from '../../../lib/go-template/g
 import { parseMemoryBytes } from '../../../lib/memory-bytes.ts';
 import { type Flag, type FlagOptions, listFlag, type Parse, parsed, valueFlag } from '../../flags/flag.ts';
 import { boolFlag, intFlag, optionalUintFlag, stringFlag, stringListFlag, uintFlag } from '../../flags/flag-types.ts';
+import { newerServiceFlags } from '../../flags/newer-options.ts';
 import { parseCredentialSpec } from '../../opts/credential-spec.ts';
 import { type FileReference, parseFileReference } from '../../opts/file-reference.ts';
 import { checkGenericResource } from '../../opts/generic-resource.ts';
@@ -395,10 +396,12 @@ export const createFlags: readonly Flag<unknown>[] = [
     return defaultText === undefined ? flag : { ...flag, defaultText };
   }),
   ...Object.values<Flag<unknown>>(createOnly),
+  ...newerServiceFlags,
 ];
 
 /** All flags of `service update`. */
 export const updateFlags: readonly Flag<unknown>[] = [
   ...Object.values<Flag<unknown>>(shared),
   ...Object.values<Flag<unknown>>(updateOnly),
+  ...newerServiceFlags,
 ];

@@ -1,0 +1,21 @@
+/** Options that only Docker 29 has. Docker 28's own error would make them look misspelt. */
+import { type Flag, unparsable, valueFlag } from './flag.ts';
+
+const NOTE = 'swarmscope: ';
+
+export const newerOptionNote = (option: string): string =>
+  `${NOTE}${option} needs Docker 29, and the simulator follows Docker 28. Leave it out here.`;
+
+/** Returns true for the simulator's own message, which is printed without Docker's usage text. */
+export const isNote = (message: string): boolean => message.startsWith(NOTE);
+
+export const newerServiceFlags: readonly Flag<unknown>[] = ['memory-swap', 'memory-swappiness'].map((name) =>
+  valueFlag({
+    name,
+    valueWord: '',
+    description: '',
+    default: null,
+    hidden: true,
+    parse: () => unparsable(newerOptionNote(`--${name} for a service`)),
+  }),
+);
