@@ -14,7 +14,7 @@ import { finishRoutes, noRoutes } from './routes.ts';
 import { below, isOn, keysOutside, type Settings, staticSettings, tables } from './settings.ts';
 import { optionsFromVersion1 } from './version-1.ts';
 
-const NEWEST = '3.4.1';
+const NEWEST = '3.6.1';
 const HEALTH_CHECK = 'healthcheck';
 const DISCOVER = 'discover';
 
