@@ -8,6 +8,7 @@
 import type {
   CallOrigin,
   CallResult,
+  ConnectCall,
   HostNetworkInfo,
   InterfaceInfo,
   NetworkCall,
@@ -94,18 +95,30 @@ export class Connections {
       info,
       0,
     );
-    const flow = this.fabric.open({
-      origin: flowOrigin(origin),
-      target,
-      payload: request,
-      timeout: milliseconds(timeoutMs),
-      hold: hold ?? false,
-      firstAddressOnly: firstAddressOnly ?? false,
-      traced: true,
-      reply: { kind: KIND, machine: machine ?? '', token: String(id) },
-    });
+    const flow =
+      this.sendOnHeld(id, call) ??
+      this.fabric.open({
+        origin: flowOrigin(origin),
+        target,
+        payload: request,
+        timeout: milliseconds(timeoutMs),
+        hold: hold ?? false,
+        firstAddressOnly: firstAddressOnly ?? false,
+        traced: true,
+        reply: { kind: KIND, machine: machine ?? '', token: String(id) },
+      });
     this.state.flows.set(id, flow);
     this.kernel.cause = 0;
+  }
+
+  /** Returns the flow that took the request, or null if the call needs a new one. */
+  private sendOnHeld(id: number, { continues, request }: ConnectCall): number | null {
+    if (continues === undefined) return null;
+    const flow = this.state.flows.get(continues);
+    if (flow === undefined || this.fabric.state.flows.get(flow)?.state !== 'held') return null;
+    this.state.flows.delete(continues);
+    this.fabric.send(flow, request, String(id));
+    return flow;
   }
 
   /** Closes a connection from the client's side. */

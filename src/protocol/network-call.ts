@@ -19,6 +19,8 @@ export interface CallRequest {
   body: string;
   /** Set if the client speaks TLS. */
   tls?: TlsHello;
+  /** The connection is held only for further requests, so an HTTP proxy routes each of them. */
+  keepAlive?: true;
 }
 
 /**
@@ -54,6 +56,8 @@ export type NetworkCall =
       timeoutMs: number;
       /** Keeps the connection open after the response. Later data from the server arrives as `pushed`. */
       hold?: boolean;
+      /** The id of a held connection, which this call takes over if it is still open. */
+      continues?: number;
       /** Tries only the first address of a name. By default, the next is tried if one is unreachable. */
       firstAddressOnly?: boolean;
     }
@@ -167,16 +171,21 @@ export type NetworkReply =
 /** Any reply to a program outside the engine. */
 export type WorldReply = ApiReply | NetworkReply;
 
+export interface ClientConnection {
+  result: Promise<CallResult>;
+  closed: Promise<void>;
+  close(): void;
+  /** Sends a further request on a held connection. The returned object replaces this one. */
+  send?(request: CallRequest): ClientConnection;
+}
+
 /** A shell program's access to its host's network. */
 export interface NetworkClient {
   /**
    * Opens a connection. If it is held, `onPushed` receives the data after the response, and `closed` resolves when it
    * ends. `close` aborts it (Ctrl-C).
    */
-  connect(
-    call: Extract<NetworkCall, { kind: 'connect' }>,
-    onPushed?: (body: string) => void,
-  ): { result: Promise<CallResult>; closed: Promise<void>; close(): void };
+  connect(call: Extract<NetworkCall, { kind: 'connect' }>, onPushed?: (body: string) => void): ClientConnection;
   lookUp(name: string): Promise<LookUpResult>;
   /** Returns the host's own network configuration, without sending a packet. */
   facts(): HostNetworkInfo;

@@ -4,6 +4,7 @@
  */
 
 import type { Client, ClientIo } from '../../lib/clients/client.ts';
+import type { ClientConnection } from '../../protocol/network-call.ts';
 import { addressInHostsFile } from '../../shell/os/hosts-file.ts';
 import { resolvePath } from '../../shell/os/paths.ts';
 import type { Process, Program } from '../../shell/process.ts';
@@ -29,7 +30,7 @@ class ClientRun {
   readonly #client: Client;
   readonly #process: Process;
   readonly #input: string;
-  readonly #connections = new Map<string, { close(): void }>();
+  readonly #connections = new Map<string, ClientConnection>();
   #state: unknown = null;
   #over = false;
   #finish: (code: number) => void = () => {};
@@ -76,6 +77,19 @@ class ClientRun {
     this.#finish(code);
   }
 
+  #listen(token: string, connection: ClientConnection, isHeld: boolean): void {
+    this.#connections.set(token, connection);
+    void connection.result.then((result) => {
+      if (!isHeld || !result.ok) this.#connections.delete(token);
+      this.#act((io) => this.#client.answered?.(io, this.#state, token, result));
+    });
+    if (isHeld)
+      void connection.closed.then(() => {
+        this.#connections.delete(token);
+        this.#act((io) => this.#client.closed?.(io, this.#state, token));
+      });
+  }
+
   #io(): ClientIo {
     const { host, stdout, stderr, env, cwd } = this.#process;
     return {
@@ -90,17 +104,11 @@ class ClientRun {
       writeFile: (path, text) => host.files.write(resolvePath(cwd, path), text),
       connect: (token, call) => {
         const target = { ...call.target, host: addressInHostsFile(host, call.target.host) ?? call.target.host };
-        const connection = host.network.connect({ ...call, target });
-        this.#connections.set(token, connection);
-        void connection.result.then((result) => {
-          if (!call.hold || !result.ok) this.#connections.delete(token);
-          this.#act((io) => this.#client.answered?.(io, this.#state, token, result));
-        });
-        if (call.hold)
-          void connection.closed.then(() => {
-            this.#connections.delete(token);
-            this.#act((io) => this.#client.closed?.(io, this.#state, token));
-          });
+        this.#listen(token, host.network.connect({ ...call, target }), call.hold ?? false);
+      },
+      send: (token, request) => {
+        const connection = this.#connections.get(token)?.send?.(request);
+        if (connection) this.#listen(token, connection, true);
       },
       close: (token) => {
         this.#connections.get(token)?.close();

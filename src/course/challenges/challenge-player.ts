@@ -9,6 +9,7 @@ import { type TrialCheck, usesAny } from '../format/check.ts';
 import type { Step } from '../format/lesson.ts';
 import { type StepState, StepWatch } from '../goals/step-watch.ts';
 import { runTrial } from '../trials/trials.ts';
+import type { SeparateConnections } from './separate-connections.ts';
 
 type Typed = Extract<RecordedInput, { kind: 'typed' }>;
 
@@ -26,6 +27,8 @@ export interface Run {
   moments: readonly Micros[];
   /** The student's release knew only the lenient failure test. */
   isLenient: boolean;
+  /** Set if `curl` kept no connection in the student's release. */
+  connections: SeparateConnections | null;
   playTo(until: Micros): void;
   onProgress: OnProgress;
 }
@@ -68,7 +71,9 @@ export async function playChallenge(step: Step, run: Run, isClose: boolean): Pro
     await slices.advance(world, now, playTo);
     run.playTo(now);
     if (!met) {
-      watch.observe(world.snapshot(), world.takeEvents());
+      const snapshot = world.snapshot();
+      const events = world.takeEvents().map((event) => run.connections?.asRecorded(event, snapshot) ?? event);
+      watch.observe(snapshot, events);
       if (isClose || moments.includes(now)) await watch.runTrials((check) => runTrial(asRecorded(check), sandbox));
       if (watch.state.done) met = watch.state;
     }

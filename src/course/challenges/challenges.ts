@@ -1,4 +1,5 @@
 /** Begins graded challenges, and replays their recordings. It builds each challenge's cluster once for a whole class. */
+
 import { t } from '@lingui/core/macro';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
 import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
@@ -18,6 +19,7 @@ import type { Challenge } from '../grading/challenge.ts';
 import { needsCloseLook, playChallenge } from './challenge-player.ts';
 import { type PreparedChallenge, prepareChallenge } from './prepare-challenge.ts';
 import { sealOf, takeoverIn } from './record-challenge.ts';
+import { SeparateConnections } from './separate-connections.ts';
 
 /** The number of prepared clusters that are kept. */
 const MOST_PREPARED = 40;
@@ -25,7 +27,7 @@ const MOST_PREPARED = 40;
 const MOST_HINTS = 100;
 /** On a changed engine, the goals may be met this much later than recorded. */
 const GRACE = 30_000_000;
-/** The engine of release a6967708, which had no `failureTest: survives`. */
+/** The engine of release a6967708, which had no `failureTest: survives`, and whose `curl` kept no connection. */
 const LAST_LENIENT_VERSION = 7;
 
 interface Played {
@@ -35,6 +37,7 @@ interface Played {
   /** All inputs since the scenario. */
   inputs: readonly RecordedInput[];
   began: number;
+  connections: SeparateConnections | null;
 }
 
 interface ReplayOptions {
@@ -98,7 +101,7 @@ export class Challenges {
     return {
       isSolved: done,
       goals: goals.map((isMet, index) => ({ isMet, saw: seen[index] ?? '' })),
-      match: isExact ? 'exact' : isSameStart ? 'altered' : 'adapted',
+      match: isExact ? 'exact' : isSameStart && !played.connections?.differs ? 'altered' : 'adapted',
       hints: hints.find((count) => sealOf(saved.hash, count) === recording.seal) ?? null,
       seed: takeover.seed,
       hash: saved.hash,
@@ -144,8 +147,20 @@ export class Challenges {
       const claimed = metAt === undefined ? [] : [Math.min(end, metAt + delay)];
       const moments = [...claimed, end, ...(replayer || metAt === undefined ? [] : [end + GRACE])];
       const sandbox = sandboxOf(world, prepared.start, readSavedFiles(saved.files), platform);
-      const state = await playChallenge(step, { sandbox, inputs, moments, isLenient, playTo, onProgress }, isClose);
-      return { state, world, prepared, began, inputs: replayer ? [...prepared.inputs, ...inputs] : recording.inputs };
+      const connections = isLenient ? new SeparateConnections() : null;
+      const state = await playChallenge(
+        step,
+        { sandbox, inputs, moments, isLenient, connections, playTo, onProgress },
+        isClose,
+      );
+      return {
+        state,
+        world,
+        prepared,
+        began,
+        connections,
+        inputs: replayer ? [...prepared.inputs, ...inputs] : recording.inputs,
+      };
     };
     if (needsCloseLook(step)) return once(true);
     const played = await once(false);

@@ -2,13 +2,14 @@
  * The context that a program gets for one step. Every step creates one, so it is a class, and whatever costs more than
  * a closure is computed on demand. Its functions do not depend on `this`, so programs may destructure them.
  */
+
 import type { Micros } from '../../protocol/events.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds } from '../kernel/time.ts';
 import type { Container, Image, ProcessState } from './container.ts';
 import type { ContainerFiles } from './container-files.ts';
 import type { ProcessNetwork, Program, ProgramContext } from './program.ts';
-import type { Sockets } from './sockets.ts';
+import type { AppRequest, Sockets } from './sockets.ts';
 import type { Wiring, WiringSource } from './wiring.ts';
 
 /** Delay from a program's `exit` until its process is gone. */
@@ -195,14 +196,18 @@ function socketsOf(container: Container, process: ProcessState, { wires: network
       network.sockets(container).hangUp(connection);
     },
     connect: (token, target, request, options) => {
-      const sent = process.token?.startsWith('probe/') ? { ...request, isCheck: true as const } : request;
-      const connection = network.sockets(container).connect(own(token), target, sent, options);
+      const connection = network.sockets(container).connect(own(token), target, markCheck(process, request), options);
       if (options?.hold || process.token !== null) process.connections.push(connection);
       return connection;
     },
-    send: (connection, token, request) => network.sockets(container).send(connection, own(token), request),
+    send: (connection, token, request) =>
+      network.sockets(container).send(connection, own(token), markCheck(process, request)),
     resolve: (token, name, dnsOnly) => network.sockets(container).resolve(own(token), name, dnsOnly),
   };
+}
+
+function markCheck({ token }: ProcessState, request: AppRequest): AppRequest {
+  return token?.startsWith('probe/') ? { ...request, isCheck: true } : request;
 }
 
 /** Returns the process that a token of its sockets belongs to, unless it has ended. */

@@ -112,6 +112,8 @@ export class Processes {
     if (incoming.request.connectOnly)
       return this.network.sockets(container).respond(incoming.connection, textResponse(''));
     const listener = container.listening.find((one) => one.port === port && one.protocol === protocol);
+    // A server that has stopped listening has closed its idle connections too.
+    if (!listener && incoming.request.keepAlive) return this.network.sockets(container).hangUp(incoming.connection);
     const process = container.processes.find(({ number }) => number === listener?.process);
     this.run(container, process, (program, context, state) => program.request?.(context, state, incoming));
   }

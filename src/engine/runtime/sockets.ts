@@ -25,6 +25,8 @@ export interface AppRequest {
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
   readonly tls?: TlsHello;
+  /** The connection is held only for further requests, so an HTTP proxy routes each of them. */
+  readonly keepAlive?: true;
   /** The client only tests whether the port is open, so the listening program sees no request. */
   readonly connectOnly?: true;
   /** A container may be stopped if it fails, so no stand-in on its way makes a guessed call. Proxies pass this on. */

@@ -1,6 +1,6 @@
 /**
  * Passes a client's request to an upstream server as a flow of its own, and the answer back. A connection that the
- * client holds becomes a tunnel.
+ * client holds becomes a tunnel, unless it carries HTTP requests that the proxy reads.
  * Simplified: each request opens a new upstream connection, and one timeout covers connecting and waiting.
  */
 
@@ -17,7 +17,7 @@ export interface RelayState<Waiting extends Exchange> {
   /** By the client's connection. */
   waiting: Record<string, Waiting>;
   /** Upstream connections by the client's held connection. */
-  tunnels: Record<string, number>;
+  tunnels: Record<string, { upstream: number; tls: AppRequest['tls'] }>;
 }
 
 export interface Endpoint {
@@ -41,14 +41,17 @@ export function forward<Waiting extends Exchange>(
   { host, port }: Endpoint,
   request: AppRequest,
   timeout: Micros,
+  readsHttp = true,
 ): void {
-  const { connection, hold } = exchange.incoming;
+  const { incoming } = exchange;
+  const { connection } = incoming;
+  const hold = incoming.hold && !(readsHttp && incoming.request.keepAlive);
   state.waiting[connection] = exchange;
   const upstream = sockets.connect(`${TOKEN}${connection}`, { host, port, protocol: 'tcp' }, request, {
     timeout,
     hold,
   });
-  if (hold) state.tunnels[connection] = upstream;
+  if (hold) state.tunnels[connection] = { upstream, tls: request.tls };
 }
 
 /** Sends a request through its connection's tunnel. Returns false if there is none. */
@@ -57,9 +60,9 @@ export function tunnelled(
   state: RelayState<Exchange>,
   incoming: IncomingRequest,
 ): boolean {
-  const upstream = state.tunnels[incoming.connection];
-  if (upstream !== undefined) sockets.send(upstream, `${TOKEN}${incoming.connection}`, incoming.request);
-  return upstream !== undefined;
+  const tunnel = state.tunnels[incoming.connection];
+  if (tunnel) sockets.send(tunnel.upstream, `${TOKEN}${incoming.connection}`, { ...incoming.request, tls: tunnel.tls });
+  return tunnel !== undefined;
 }
 
 /** Returns the exchange that an answer belongs to. An answer in a tunnel is passed on here. */
@@ -76,7 +79,7 @@ export function exchangeOf<Waiting extends Exchange>(
     if (result.ok) sockets.respond(connection, result.response);
     else sockets.hangUp(connection);
   }
-  if (!result.ok) delete state.tunnels[connection];
+  if (!result.ok || !result.servedBy) delete state.tunnels[connection];
   return exchange ?? null;
 }
 
@@ -88,7 +91,7 @@ export const tunnelHandlers: Pick<Program<RelayState<Exchange>>, 'chunk' | 'clos
     sockets.hangUp(clientOf(token));
   },
   hungUp({ sockets }, state, connection) {
-    const upstream = state.tunnels[connection];
+    const upstream = state.tunnels[connection]?.upstream;
     if (upstream === undefined) return;
     delete state.tunnels[connection];
     delete state.waiting[connection];

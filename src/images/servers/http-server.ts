@@ -72,11 +72,14 @@ export function json(status: number, value: unknown, headers: Readonly<Record<st
   return httpResponse(status, `${JSON.stringify(value)}\n`, { 'Content-Type': 'application/json', ...headers });
 }
 
+const WITHOUT_KEEP_ALIVE = /^(gunicorn|Werkzeug)/;
+
 /** Prepends the headers that every server sends. */
 export function served(context: ProgramContext, server: string, response: AppResponse): AppResponse {
   const headers = {
     Server: server,
     Date: httpDate(context.now),
+    ...(WITHOUT_KEEP_ALIVE.test(server) && { Connection: 'close' }),
     ...response.headers,
     'Content-Length': String(response.body.length),
   };

@@ -38,8 +38,8 @@ export interface ClientIo {
   /** Opens a connection. The result goes to `answered(token, ...)`. */
   connect(token: string, call: ConnectCall): void;
   close(token: string): void;
-  /** Sends a further request on a held connection. Absent where only the first request can be sent. */
-  send?(token: string, request: CallRequest): void;
+  /** Sends a further request on a held connection. */
+  send(token: string, request: CallRequest): void;
   /** Resolves a name. The result goes to `resolved(token, ...)`. `dnsOnly` skips the hosts file. */
   lookUp(token: string, name: string, dnsOnly?: boolean): void;
   /** Calls `woke(token)` after `ms`. */

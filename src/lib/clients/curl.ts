@@ -1,7 +1,8 @@
 /**
  * `curl` sends HTTP requests and prints the responses. Messages and exit codes follow curl(1) and `lib/strerror.c` of
  * curl 8.5.
- * Simplified: there are no client certificates, no HTTP/2 and no URL globbing.
+ * Simplified: there are no client certificates, no HTTP/2 and no URL globbing. A connection is kept only for a later
+ * URL of the command line, not for a redirect or a retry.
  */
 
 import type { CallRequest, CallResult, TlsHello } from '../../protocol/network-call.ts';
@@ -24,6 +25,7 @@ import { type Cookie, cookiesFor, readJar, withSetCookie, writeJar } from './coo
 import { certificateLines, tlsError } from './curl-tls.ts';
 import { UNSIMULATED_OPTIONS } from './curl-unsimulated.ts';
 import { follow, parseUrl, statusText, type Url } from './http.ts';
+import { asksToClose, type ConnectionPool, originOf, release, sendPooled, settle } from './keep-alive.ts';
 
 const VERSION = '8.5.0';
 
@@ -42,6 +44,7 @@ interface Settings {
   showError: boolean;
   fail: boolean;
   location: boolean;
+  keepsAlive: boolean;
   maxTimeMs: number | null;
   connectMs: number | null;
   retries: number;
@@ -75,7 +78,7 @@ interface CurlState {
   startedMs: number;
   /** Exit code of the last transfer that failed. */
   code: number;
-  requests: number;
+  pool: ConnectionPool;
   /** Null unless an option turns the cookie engine on. */
   cookies: Cookie[] | null;
 }
@@ -114,15 +117,23 @@ export const curl: Client<CurlState> = {
       nextDelayMs: 0,
       startedMs: 0,
       code: 0,
-      requests: 0,
+      pool: { opened: 0, held: [], reused: null },
       cookies: jars.length > 0 || options.has('c') ? jars.flatMap((name) => readJar(io.readFile(name) ?? '')) : null,
     };
     next(io, state);
     return state;
   },
-  answered(io, state, _token, result) {
-    if (result.ok) answered(io, state, result);
-    else failed(io, state, result);
+  answered(io, state, token, result) {
+    const isReused = token === state.pool.reused;
+    settle(io, state.pool, token, result);
+    if (result.ok) answered(io, state, token, result, isReused);
+    // The server may have closed the connection before it saw the request.
+    else if (isReused && result.reason === 'connection reset') ask(io, state);
+    else failed(io, state, { ...result, connected: result.connected || isReused });
+  },
+  closed(io, state, token) {
+    release(io, state.pool, token);
+    if (token === state.pool.reused) ask(io, state);
   },
   woke: ask,
 };
@@ -143,7 +154,7 @@ const OPTIONS = {
     globoff: 'g',
     'no-buffer': 'N',
     'http1.0': '0',
-    'http1.1': '0',
+    'http1.1': 'g',
     ipv4: '4',
     'progress-bar': '#',
     get: 'G',
@@ -233,6 +244,7 @@ function settingsOf(io: ClientIo, options: ParsedOptions): Settings | string {
     showError: options.has('S'),
     fail: options.has('f'),
     location: options.has('L'),
+    keepsAlive: !options.has('0') && !asksToClose(headers),
     maxTimeMs: seconds('m'),
     connectMs: seconds('connect-timeout'),
     retries: Number(options.value('retry') ?? 0),
@@ -273,7 +285,7 @@ function next(io: ClientIo, state: CurlState): void {
   const text = state.urls[state.at];
   if (text === undefined) {
     if (settings.jar !== null) save(io, settings.jar, writeJar(state.cookies ?? []));
-    return io.exit(state.code);
+    return exit(io, state, state.code);
   }
   const url = parseUrl(text);
   // Other protocols have no default port here.
@@ -281,7 +293,7 @@ function next(io: ClientIo, state: CurlState): void {
     return transferFailed(io, state, 3, 'URL rejected: Malformed input to a URL function');
   if (OTHER_PROTOCOLS.test(url.scheme)) {
     io.write('stderr', `swarmscope: curl speaks only HTTP here, not ${url.scheme}. To test a port, use nc -zv.\n`);
-    return void io.exit(1);
+    return exit(io, state, 1);
   }
   if (url.scheme !== 'http' && url.scheme !== 'https')
     return transferFailed(io, state, 1, `Protocol "${url.scheme}" not supported`);
@@ -294,6 +306,11 @@ function next(io: ClientIo, state: CurlState): void {
   state.method = settings.method ?? (settings.head ? 'HEAD' : settings.body !== null && !asQuery ? 'POST' : 'GET');
   state.body = settings.body ?? '';
   ask(io, state);
+}
+
+function exit(io: ClientIo, { pool }: CurlState, code: number): void {
+  for (const { token } of pool.held) io.close(token);
+  io.exit(code);
 }
 
 /** `-G` is not stored in the settings. It shows as a missing content type. */
@@ -312,8 +329,13 @@ function ask(io: ClientIo, state: CurlState): void {
   const body = asQuery ? '' : state.body;
   const request: CallRequest = { protocol: 'http', method: state.method, path, host, headers, body };
   if (url.scheme === 'https') request.tls = helloOf(io, state);
-  state.requests++;
-  io.connect(`request-${state.requests}`, tcpCall(addressOf(state), url.port, request, timeoutMs));
+  const origin = originOf(url);
+  const isNeededAgain = state.urls.some((text, at) => {
+    const later = at > state.at && parseUrl(text);
+    return later && originOf(later) === origin;
+  });
+  const call = tcpCall(addressOf(state), url.port, request, timeoutMs);
+  sendPooled(io, state.pool, origin, call, settings.keepsAlive && isNeededAgain);
 }
 
 function helloOf(io: ClientIo, { url, settings }: CurlState): TlsHello {
@@ -348,18 +370,20 @@ function save(io: ClientIo, name: string, text: string): void {
 type Answer = Extract<CallResult, { ok: true }>;
 type Failure = Extract<CallResult, { ok: false }>;
 
-function answered(io: ClientIo, state: CurlState, result: Answer): void {
+function answered(io: ClientIo, state: CurlState, token: string, result: Answer, isReused: boolean): void {
   const { settings, url } = state;
   const { status, body } = result.response;
   // Servers on the internet are always trusted.
-  const refusal = url.scheme === 'https' && result.servedBy ? tlsError(helloOf(io, state), result.response) : null;
+  const isVerified = url.scheme === 'https' && result.servedBy && !isReused;
+  const refusal = isVerified ? tlsError(helloOf(io, state), result.response) : null;
   if (refusal) {
+    release(io, state.pool, token);
     writeOut(io, state, null, refusal.code, refusal.text);
     return transferFailed(io, state, refusal.code, refusal.text);
   }
   // A daemon's port accepts the connection and sends nothing.
   if (status === 0 && body === '') return transferFailed(io, state, 52, 'Empty reply from server');
-  if (settings.verbose) trace(io, state, result);
+  if (settings.verbose) trace(io, state, result, isReused);
   const setCookie = headerOf(result.response.headers, 'set-cookie');
   if (state.cookies && setCookie) state.cookies = withSetCookie(state.cookies, cookieHost(state), setCookie);
   if (settings.headerFile !== null) save(io, settings.headerFile, headText(result));
@@ -408,8 +432,7 @@ function headerLines(headers: Readonly<Record<string, string>>): string[] {
   return Object.entries(headers).flatMap(([name, values]) => values.split('\n').map((value) => `${name}: ${value}`));
 }
 
-function trace(io: ClientIo, state: CurlState, { response, remote, tried }: Answer): void {
-  const { url, settings } = state;
+function connectLines({ url, settings }: CurlState, { response, remote, tried }: Answer): string[] {
   const lines: string[] = [];
   if (!isIpv4(url.host)) {
     lines.push(`* Host ${url.host}:${url.port} was resolved.`);
@@ -420,6 +443,13 @@ function trace(io: ClientIo, state: CurlState, { response, remote, tried }: Answ
   lines.push(`*   Trying ${remote.address}:${remote.port}...`);
   lines.push(`* Connected to ${url.host} (${remote.address}) port ${remote.port}`);
   lines.push(...certificateLines(response.certificate ?? '', settings.trusted !== null));
+  return lines;
+}
+
+function trace(io: ClientIo, state: CurlState, result: Answer, isReused: boolean): void {
+  const { url } = state;
+  const { response } = result;
+  const lines = isReused ? [`* Re-using existing connection with host ${url.host}`] : connectLines(state, result);
   const { Host: host = url.authority, ...headers } = headersOf(state);
   if (state.body !== '' && state.method !== 'GET') headers['Content-Length'] = String(state.body.length);
   lines.push(`> ${state.method} ${url.path} HTTP/1.1`, `> Host: ${host}`);

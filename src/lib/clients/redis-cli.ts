@@ -74,8 +74,8 @@ function sendNext(io: ClientIo, state: RedisState): void {
   state.repeats--;
   const { host, port, body, timeoutMs } = state;
   const request = textCall(body);
-  if (state.isConnected && io.send) return io.send('command', request);
-  const isKept = state.repeats !== 0 && io.send !== undefined;
+  if (state.isConnected) return io.send('command', request);
+  const isKept = state.repeats !== 0;
   io.connect('command', { ...tcpCall(host, port, request, timeoutMs), ...(isKept && { hold: true }) });
 }
 

@@ -103,6 +103,8 @@ export class AdaptiveReplay {
     const { at: _at, after: _after, ...saved } = recorded;
     const wasRejected = saved.kind === 'request' && (this.#saved.outcome?.rejected.includes(saved.id) ?? false);
     const input: SessionInput = this.#resolver.resolve(saved, wasRejected);
+    if (input.kind === 'connect' && input.call.kind === 'connect' && input.call.continues !== undefined)
+      input.call = { ...input.call, continues: this.#ids.get(input.call.continues) };
     if (input.kind === 'request' || input.kind === 'connect') {
       const id =
         input.kind === 'request'

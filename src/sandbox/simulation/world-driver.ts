@@ -14,7 +14,9 @@ import { type Fault, type FaultResult, withReachable } from '../../protocol/faul
 import type { HostFileChange } from '../../protocol/host-files.ts';
 import type {
   CallOrigin,
+  CallRequest,
   CallResult,
+  ClientConnection,
   LoadOrder,
   LookUpResult,
   NetworkCall,
@@ -298,7 +300,7 @@ export class WorldDriver {
     origin: CallOrigin,
     call: Extract<NetworkCall, { kind: 'connect' }>,
     onPushed: (body: string) => void = () => {},
-  ): ReturnType<NetworkClient['connect']> {
+  ): ClientConnection {
     let id = 0;
     let end: () => void = () => {};
     const closed = new Promise<void>((resolve) => {
@@ -319,7 +321,11 @@ export class WorldDriver {
       this.#options.onInput?.({ kind: 'disconnect', id });
       end();
     };
-    return { result, closed, close };
+    const send = (request: CallRequest): ClientConnection => {
+      const isOpen = this.#listening.delete(id);
+      return this.#connect(origin, { ...call, request, continues: isOpen ? id : undefined }, onPushed);
+    };
+    return { result, closed, close, send };
   }
 
   #deliverNetwork(reply: NetworkReply, listening: Listening): void {

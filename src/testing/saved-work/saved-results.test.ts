@@ -54,6 +54,19 @@ test.each([
   },
 );
 
+test('a result of release a6967708 with `curl api api api` and Traefik 3.3 keeps its score', {
+  timeout: 120_000,
+}, async () => {
+  const course = (id) => courseFiles('en').get(id);
+  const file = '---\nassignment: network\ntitle: Network\nlessons: [ports, reverse-proxy, websockets]\n---\n';
+  const scheme = schemeOf(readAssignment(file, course), course);
+  const [{ grade, remarks }] = rosterOf(scheme, [
+    await gradeFile(scheme, 'result', sample('network.json'), replayer()),
+  ]).rows;
+  expect(grade.percent).toBe(100);
+  expect(remarks.filter(({ level }) => level === 'warning')).toEqual([]);
+});
+
 test('a lesson with both verdicts of the failure test opens', () => {
   const { steps } = readLessonFile(sample('../saved-v2/failure-test.lesson.md'), 'sample');
   expect(steps[0].goals.map(({ check }) => check)).toEqual([{ failureTest: 'passes' }, { failureTest: 'survives' }]);

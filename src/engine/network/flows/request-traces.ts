@@ -58,7 +58,7 @@ export class RequestTraces {
   asked(flow: Flow, request: AppRequest, now: Micros): void {
     const { tracing } = flow;
     tracing.hop = null;
-    if (flow.hold) {
+    if (flow.hold && !request.keepAlive) {
       if (tracing.question?.body !== request.body) tracing.lastAnswer = null;
       tracing.question = request;
     }

@@ -296,6 +296,7 @@ function connect(context: ProgramContext, balancer: Balancer, session: Session):
     { host: server.address, port: server.port || incoming.port },
     request,
     Math.min(...limits),
+    isHttp(backend),
   );
 }
 

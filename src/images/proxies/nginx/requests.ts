@@ -29,7 +29,7 @@ import {
 import { endpointOf, forward, isFull, MAX_WAITING, neverConnected, type RelayState } from '../relay.ts';
 import { reencrypted, respond, shakeHands } from '../tls.ts';
 import { groupNamed, type NginxConfig, parsePass, serversOn } from './config.ts';
-import { isDenied, type Outcome, route, serverFor } from './routing.ts';
+import { captureServerName, isDenied, type Outcome, route, serverFor } from './routing.ts';
 import { inherited, locationOf, named, parameter, setting } from './syntax.ts';
 import { addressOf, choosePeer, type Peer, peerOf } from './upstreams.ts';
 import { expand, type Visit } from './variables.ts';
@@ -83,6 +83,7 @@ export function serve(context: ProgramContext, site: Site, incoming: IncomingReq
     variables: {},
     errorStatus: null,
   };
+  captureServerName(visit, hostName(request));
   if (isStream(visit)) {
     if (isDenied(visit)) return context.sockets.hangUp(incoming.connection);
     const authority = expand(context, visit, setting(scope, 'proxy_pass')[0] ?? '');
@@ -273,7 +274,7 @@ function tryNext(context: ProgramContext, site: Site, proxied: Proxied): boolean
   const limits = ['proxy_connect_timeout', 'proxy_read_timeout'].map(
     (name) => durationOf(setting(proxied.gateway ? [] : scope, name)[0], 's') ?? seconds(60),
   );
-  forward(context, site, proxied, peer, proxied.upstreamRequest, Math.min(...limits));
+  forward(context, site, proxied, peer, proxied.upstreamRequest, Math.min(...limits), !isStream(proxied));
   return true;
 }
 

@@ -45,6 +45,13 @@ export function serverFor(servers: readonly VirtualServer[], host: string): Virt
   return best.server;
 }
 
+/** Keeps the captures of the pattern in `server_name` that chose the visit's server, if one did. */
+export function captureServerName(visit: Visit, host: string): void {
+  const names = named(visit.scope[1]!, 'server_name').flatMap(({ args }) => args);
+  const [best] = names.sort((a, b) => nameRank(b, host) - nameRank(a, host));
+  if (best?.startsWith('~')) matches(visit, best.slice(1), true, host);
+}
+
 /** An exact name beats the longest leading wildcard, then the longest trailing one, then the first pattern. */
 function nameRank(written: string, host: string): number {
   if (written.startsWith('~')) return Number(compilePattern(written.slice(1), true)?.test(host) ?? false);

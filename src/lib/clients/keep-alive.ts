@@ -1,0 +1,41 @@
+/** Reuses an HTTP client's connections, so that its requests to one origin reach one task. Source: RFC 9112, 9.3. */
+
+import type { CallResult, ConnectCall } from '../../protocol/network-call.ts';
+import { headerOf } from '../header-of.ts';
+import type { ClientIo } from './client.ts';
+import type { Url } from './http.ts';
+
+export interface ConnectionPool {
+  opened: number;
+  /** The open connections. */
+  held: { origin: string; token: string }[];
+  /** The connection of the pending request, if an earlier one opened it. */
+  reused: string | null;
+}
+
+export const originOf = ({ scheme, host, port }: Url): string => `${scheme}://${host.toLowerCase()}:${port}`;
+
+export const asksToClose = (headers: Readonly<Record<string, string>>): boolean =>
+  /\bclose\b/i.test(headerOf(headers, 'connection') ?? '');
+
+/** Sends a request on the origin's connection, or on a new one, which stays open if `hold` is set. */
+export function sendPooled(io: ClientIo, pool: ConnectionPool, origin: string, call: ConnectCall, hold: boolean): void {
+  const request = { ...call.request, keepAlive: true as const };
+  pool.reused = pool.held.find((one) => one.origin === origin)?.token ?? null;
+  if (pool.reused !== null) return io.send(pool.reused, request);
+  const token = `request-${++pool.opened}`;
+  if (hold) pool.held.push({ origin, token });
+  io.connect(token, hold ? { ...call, request, hold } : call);
+}
+
+/** Ends the pending request. Only a container's HTTP server keeps the connection. */
+export function settle(io: ClientIo, pool: ConnectionPool, token: string, result: CallResult): void {
+  pool.reused = null;
+  const isKept = result.ok && result.servedBy && result.response.status > 0 && !asksToClose(result.response.headers);
+  if (!isKept) release(io, pool, token);
+}
+
+export function release(io: ClientIo, pool: ConnectionPool, token: string): void {
+  if (pool.held.some((one) => one.token === token)) io.close(token);
+  pool.held = pool.held.filter((one) => one.token !== token);
+}
