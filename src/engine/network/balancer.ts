@@ -145,6 +145,12 @@ export function isInRotation(state: NodeNetworkState, { network, service, endpoi
   return destinations.some((one) => one.endpoint === endpoint && one.weight > 0);
 }
 
+/** Returns true if the virtual service goes on without this destination. One with weight 0 is still there. */
+export function isRemoved(state: NodeNetworkState, { network, service, endpoint }: Choice): boolean {
+  const { destinations } = state.balancers.get(network)?.get(service) ?? {};
+  return destinations?.every((one) => one.endpoint !== endpoint) ?? false;
+}
+
 /** Counts a failed connection, unless its destination has been removed meanwhile. */
 export function countFailure(state: NodeNetworkState, { network, service: id, endpoint }: Choice): void {
   const service = state.balancers.get(network)?.get(id);

@@ -30,7 +30,7 @@ import type {
   ResolveResult,
   Transport,
 } from '../../runtime/sockets.ts';
-import { countFailure, isInRotation } from '../balancer.ts';
+import { countFailure, isInRotation, isRemoved } from '../balancer.ts';
 import type { FabricApi, FlowRequest, LoadRequest, ReplyHandler } from '../fabric-api.ts';
 import { publicAddress } from '../internet.ts';
 import type { NodeNetwork } from '../node-network.ts';
@@ -370,13 +370,19 @@ export class Fabric implements FabricApi, RoutingContext {
       // A node discarded the SYN. That stage runs again, and records its leg anew.
       if (flow.recorded) flow.legs.pop();
       this.advance(id);
-    } else this.wires.sendAgain(flow, transit);
+    } else if (this.hasLostDestination(flow, transit)) this.advance(id);
+    else this.wires.sendAgain(flow, transit);
   }
 
   /** Advances a packet by one leg of the connection's established route. */
   private follow(flow: Flow, transit: Transit): StepResult {
     const expired = refreshEntry(flow, this.now, (machine) => this.node(machine));
     if (expired) return this.discardIdle(flow, transit, expired);
+    if (this.hasLostDestination(flow, transit)) {
+      // An earlier drop names the fault, which explains more than the reset does.
+      if (!flow.dropped) noteDrop(flow, flow.ipvs!.choice.machine, 'ipvs', 'connection reset');
+      return this.fail(flow, transit, 0, 'connection reset');
+    }
     const leg = transit.at < 0 ? undefined : flow.legs[transit.at];
     if (!leg) return transit.way === 'out' ? this.arrivedAgain(flow, transit) : this.arrivedBack(flow, transit);
     const wire = leg.wire && this.wires.directed(leg.wire, transit.way);
@@ -384,6 +390,17 @@ export class Fabric implements FabricApi, RoutingContext {
     if (wire) return this.transmit(flow, transit, wire);
     transit.at += transit.way === 'out' ? 1 : -1;
     return 'on';
+  }
+
+  /**
+   * Returns true if a client's packet on an established connection is about to leave its load balancer for a task that has been removed
+   * there. IPVS has forgotten such a connection (`expire_nodest_conn`), so the node answers with a reset.
+   * Simplified: the server's packets still pass, and so do the client's while the service has no destination at all.
+   */
+  private hasLostDestination({ ipvs, legs }: Flow, { path, way, at }: Transit): boolean {
+    if (!ipvs || path || way !== 'out') return false;
+    const { choice } = ipvs;
+    return legs[at]?.wire?.from === choice.machine && isRemoved(this.node(choice.machine).state, choice);
   }
 
   /** Ends a packet of a connection that IPVS has forgotten. Only a client gets a reset. */

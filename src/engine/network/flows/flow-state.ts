@@ -149,7 +149,7 @@ export interface Flow {
   readonly firstAddressOnly: boolean;
   legs: Leg[];
   /** The connection's entry in IPVS, if a load balancer chose its server. `service` is a name. */
-  ipvs: { readonly machine: string; readonly service: string; lastPacketAt: Micros } | null;
+  ipvs: { readonly choice: Choice; readonly service: string; lastPacketAt: Micros } | null;
   /** The backend that IPVS chose. It is cleared when a failure is counted against it, so that a connection counts once. */
   backend?: Choice | null;
   /** The container that accepted the connection, and the peer address it sees. */

@@ -23,7 +23,7 @@ export function refreshEntry(
     ![server, origin.kind === 'container' ? origin : null].some(
       (end) => end && node(end.machine).sandboxOf(end.container)?.keepsAlive,
     );
-  if (isExpired) return { code: 'idle-timeout', node: ipvs.machine, service: ipvs.service, idleSeconds };
+  if (isExpired) return { code: 'idle-timeout', node: ipvs.choice.machine, service: ipvs.service, idleSeconds };
   ipvs.lastPacketAt = now;
   return null;
 }

@@ -605,7 +605,6 @@ function ipvs(context: RoutingContext, flow: Flow, transit: Transit, path: Path)
   if (chosen) context.node(path.machine).revisions.pointers++;
   if (!service || !chosen) return noBackend(context, flow, transit, path);
   const { dst, protocol } = path.packet;
-  if (protocol === 'tcp') flow.ipvs = { machine: path.machine, service: service.name, lastPacketAt: context.now };
   if (flow.load !== null) flow.destinations = service.destinations;
   flow.backend = {
     machine: path.machine,
@@ -613,6 +612,7 @@ function ipvs(context: RoutingContext, flow: Flow, transit: Transit, path: Path)
     service: service.service,
     endpoint: chosen.endpoint,
   };
+  if (protocol === 'tcp') flow.ipvs = { choice: flow.backend, service: service.name, lastPacketAt: context.now };
   const before = setDestination(path, chosen.address);
   if (flow.recorded)
     context.hop(flow, transit, path, {
