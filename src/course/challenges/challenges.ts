@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
-import type { Outcome } from '../../protocol/replay.ts';
+import { ENGINE_VERSION } from '../../protocol/replay.ts';
 import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
 import { AdaptiveReplay } from '../../sandbox/replay/adaptive-replay.ts';
 import { type OnProgress, ReplayCancelled } from '../../sandbox/replay/slices.ts';
@@ -85,19 +85,19 @@ export class Challenges {
     const { branches: _branches, branch: _branch, ...saved } = await decodeLink(recording.link);
     const takeover = saved.inputs[takeoverIn(saved.inputs)];
     if (takeover?.kind !== 'reseed') throw new InvalidSessionError(t`This is not the recording of a challenge.`);
-    const prepared = await this.#prepare(challenge, onProgress);
+    const prepared = await this.#prepare(challenge, onProgress, saved.outcome?.engine);
     const { now, executed } = restoreWorld(prepared.checkpoint);
-    const isSameStart = playsAsSaved(saved) && takeover.at === now && takeover.after === executed;
+    const isSameStart = takeover.at === now && takeover.after === executed;
+    const mustBeExact = isSameStart && playsAsSaved(saved);
     const play = (from: PreparedChallenge, how: 'exactly' | 'by time'): Promise<Played> =>
       this.#play(challenge, from, saved, recording, how, onProgress);
     const exact = isSameStart ? await play(prepared, 'exactly') : null;
     const isExact = exact?.world.eventHash === saved.hash;
-    const playByTime = async (outcome: Partial<Outcome> | undefined): Promise<Played> =>
-      play(await prepareChallenge(challenge, this.#platform, onProgress, outcome), 'by time');
-    let played = exact && isExact ? exact : await playByTime(saved.outcome);
-    if (!isSameStart && !played.state.done && recording.metAt !== undefined) {
+    const steered = () => prepareChallenge(challenge, this.#platform, onProgress, saved.outcome);
+    let played = exact && isExact ? exact : await play(await steered(), 'by time');
+    if (!isExact && !mustBeExact && !played.state.done && recording.metAt !== undefined) {
       // Steering shifts the random streams, so a goal's trial may break a tie differently than it did for the student.
-      const unsteered = await playByTime({ engine: saved.outcome?.engine });
+      const unsteered = await play(prepared, 'by time');
       if (unsteered.state.done) played = unsteered;
     }
     const { goals, seen = [], done } = played.state;
@@ -105,7 +105,7 @@ export class Challenges {
     return {
       isSolved: done,
       goals: goals.map((isMet, index) => ({ isMet, saw: seen[index] ?? '' })),
-      match: isExact ? 'exact' : isSameStart ? 'altered' : 'adapted',
+      match: isExact ? 'exact' : mustBeExact ? 'altered' : 'adapted',
       hints: hints.find((count) => sealOf(saved.hash, count) === recording.seal) ?? null,
       seed: takeover.seed,
       hash: saved.hash,
@@ -159,9 +159,9 @@ export class Challenges {
     return played.state.done || metAt === undefined ? played : once(true);
   }
 
-  async #prepare(challenge: Challenge, onProgress: OnProgress): Promise<PreparedChallenge> {
-    const key = JSON.stringify(challenge);
-    const prepared = this.#prepared.get(key) ?? prepareChallenge(challenge, this.#platform, onProgress);
+  async #prepare(challenge: Challenge, onProgress: OnProgress, engine = ENGINE_VERSION): Promise<PreparedChallenge> {
+    const key = JSON.stringify([challenge, engine]);
+    const prepared = this.#prepared.get(key) ?? prepareChallenge(challenge, this.#platform, onProgress, { engine });
     this.#prepared.set(key, prepared);
     if (this.#prepared.size > MOST_PREPARED) this.#prepared.delete(this.#prepared.keys().next().value!);
     try {

@@ -24,7 +24,8 @@ test('a stack recovers from the loss of a worker', async () => {
   const swarm = await loseWorker(7);
   const { network, services } = await swarm.snapshot();
   expect(network?.loads[0]?.answered).toBeGreaterThan(200);
-  expect(network?.loads[0]?.failed).toBeGreaterThan(0);
+  expect(network?.loads[0]?.slow).toBeGreaterThan(0);
+  expect(network?.loads[0]?.failed).toBe(0);
   expect((await swarm.run('node2', 'docker node ls')).screen).toMatch(/node4 +Down/);
   expect(services).toMatchObject([{ name: 'shop_web', running: 5 }]);
   const filters = encodeURIComponent('{"role":["worker"]}');

@@ -151,6 +151,23 @@ describe('an honest result', () => {
     expect(await student.call({ call: 'record-challenge', hints: 0 })).toMatchObject({ recording: null });
   });
 
+  test.each([-20, 500])('is not called altered if an earlier engine ran %i more events', async (more) => {
+    const earlier = await edited(solved, (session) => {
+      const takeover = session.inputs.findLast(({ kind }) => kind === 'reseed');
+      const shifted = (input) =>
+        input.at > takeover.at ? { ...input, after: Math.max(takeover.after, input.after + more) } : input;
+      const outcome = { ...session.outcome, engine: 7 };
+      return {
+        ...session,
+        inputs: session.inputs.map(shifted),
+        executed: session.executed + more,
+        hash: '0'.repeat(12),
+        outcome,
+      };
+    });
+    expect(await student.replay(earlier)).toMatchObject({ isSolved: true, match: 'adapted' });
+  });
+
   test('is replayed exactly if an earlier engine played it in the same way', async () => {
     const earlier = await edited(solved, (session) => ({ ...session, outcome: { ...session.outcome, engine: 4 } }));
     expect(await student.replay(earlier)).toMatchObject({ isSolved: true, match: 'exact' });
