@@ -56,7 +56,7 @@ export class SlotChecker implements HistoryListener {
       const task = object as Task;
       const service = this.history.tables.service.get(task.serviceId);
       if (!service) continue;
-      if (action === 'create') this.checkRestart(service, task);
+      if (action === 'create') this.checkRestart(service, task, entry);
       if (action === 'create' || task.desiredState !== (old as Task).desiredState) this.checkNumber(service, task);
       if (isReleased(task, old as Task | undefined)) this.checkStart(service, task, entry);
       if (action === 'update') this.checkReplaced(service, task, old as Task, entry.index);
@@ -79,7 +79,7 @@ export class SlotChecker implements HistoryListener {
   }
 
   /** S12: checks that the restart policy allows this restart. */
-  private checkRestart(service: Service, task: Task): void {
+  private checkRestart(service: Service, task: Task, entry: CommittedEntry): void {
     const record = this.ledger.record(task.id)!;
     const { replaces } = record;
     const key = keyOf(service, task);
@@ -94,7 +94,7 @@ export class SlotChecker implements HistoryListener {
     if (record.how !== 'restart' || !replaces) return;
     // A rollback ignores a slot whose task has ended, and refills it as a missing slot. `swarmkit: restart.go
     // UpdatableTasksInSlot`
-    if (task.desiredState === RUNNING && service.updateStatus?.state === 'rollback_started') return;
+    if (task.desiredState === RUNNING && rollsBackDuring(entry, service)) return;
     const { condition, maxAttempts, delay } = replaces.spec.restart;
     const isJob = replaces.jobIteration !== null;
     if (condition === 'none')
@@ -220,6 +220,12 @@ export class SlotChecker implements HistoryListener {
         `is to start after ${this.ledger.passed(created, now) / 1e6} s, the delay is ${delay / 1e6} s`,
       );
   }
+}
+
+/** A rollback with no task to replace completes in the write that refills its slots. */
+function rollsBackDuring({ changes }: CommittedEntry, service: Service): boolean {
+  const before = changes.find(({ id }) => id === service.id)?.old as Service | undefined;
+  return [before, service].some((version) => version?.updateStatus?.state === 'rollback_started');
 }
 
 function keyOf(service: Service, { slot, nodeId }: Task): string {
