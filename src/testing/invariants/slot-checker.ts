@@ -20,7 +20,7 @@ const ROUNDED = 1000;
 
 /**
  * A slot's restarts under one spec. The engine may have counted up to `more` others, which cannot be told apart from
- * updates or from restarts before a rollback.
+ * updates, or which it may have forgotten since.
  */
 interface Restarts {
   readonly specVersion: number;
@@ -31,8 +31,8 @@ interface Restarts {
 export class SlotChecker implements HistoryListener {
   private readonly history: CommittedHistory;
   private readonly ledger: SlotLedger;
-  /** Restarts by service and slot, under the current leader and the slot's current spec. */
-  private restarts = new Map<string, Restarts>();
+  /** Restarts by service and slot, under the current leader, for each spec whose count it may still hold. */
+  private restarts = new Map<string, readonly Restarts[]>();
   private term = 0;
   /** Waiting tasks that an update kept as the replacement for another task. They start when that task has stopped. */
   private readonly kept = new Set<string>();
@@ -83,14 +83,7 @@ export class SlotChecker implements HistoryListener {
     const record = this.ledger.record(task.id)!;
     const { replaces } = record;
     const key = keyOf(service, task);
-    // A new spec resets the restart count, even a spec that a rollback restored.
-    if (record.how === 'replacement' || record.how === 'update') {
-      const isBack = (replaces?.specVersion ?? 0) > task.specVersion;
-      const known = this.restarts.get(key);
-      const earlier = known?.specVersion === task.specVersion ? known.made.length + known.more : 0;
-      const more = isBack ? Number.POSITIVE_INFINITY : earlier + (record.how === 'replacement' ? 1 : 0);
-      this.restarts.set(key, { specVersion: task.specVersion, made: [], more });
-    }
+    if (record.how === 'replacement' || record.how === 'update') this.noteUpdate(key, task, record);
     if (record.how !== 'restart' || !replaces) return;
     // A rollback ignores a slot whose task has ended, and refills it as a missing slot. `swarmkit: restart.go
     // UpdatableTasksInSlot`
@@ -106,9 +99,8 @@ export class SlotChecker implements HistoryListener {
       throw taskViolation('S12 restart delay', task, `replaces ${replaces.id}, and is to start at once`);
     if (maxAttempts === 0) return;
     const counted = this.counted(key, replaces);
-    const known = this.restarts.get(key);
-    const earlier = known?.specVersion === task.specVersion ? known : { made: [], more: 0 };
-    this.restarts.set(key, { ...earlier, specVersion: task.specVersion, made: [...earlier.made, record] });
+    const earlier = this.restartsOf(key, task);
+    this.restarts.set(key, [{ ...earlier, made: [...earlier.made, record] }]);
     if (counted.least >= maxAttempts)
       throw taskViolation(
         'S12 restart attempts',
@@ -117,11 +109,29 @@ export class SlotChecker implements HistoryListener {
       );
   }
 
+  /**
+   * Only a restart under another spec resets a slot's count, so a spec that a rollback restores may find its attempts
+   * used. `swarmkit: restart.go RecordRestartHistory`
+   */
+  private noteUpdate(key: string, task: Task, { how }: TaskRecord): void {
+    const own = this.restartsOf(key, task);
+    const others = this.restarts.get(key)?.filter((other) => other !== own) ?? [];
+    const all = [...others, { ...own, more: own.more + (how === 'replacement' ? 1 : 0) }];
+    this.restarts.set(
+      key,
+      all.map(({ specVersion, made, more }) => ({ specVersion, made: [], more: made.length + more })),
+    );
+  }
+
+  private restartsOf(key: string, { specVersion }: Task): Restarts {
+    return (
+      this.restarts.get(key)?.find((known) => known.specVersion === specVersion) ?? { specVersion, made: [], more: 0 }
+    );
+  }
+
   /** Returns bounds on the number of earlier restarts that count against this task. */
   private counted(key: string, task: Task): { least: number; most: number } {
-    const known = this.restarts.get(key);
-    if (known?.specVersion !== task.specVersion) return { least: 0, most: 0 };
-    const { made, more } = known;
+    const { made, more } = this.restartsOf(key, task);
     const { window } = task.spec.restart;
     if (window === 0) return { least: made.length, most: made.length + more };
     if (!this.history.hasCorrectClocks) return { least: 0, most: made.length + more };
@@ -152,7 +162,7 @@ export class SlotChecker implements HistoryListener {
    * Reconstructs restart counts as a new leader does: in each slot, all remaining tasks of the newest spec except the
    * first. After a rollback the newest spec is not the current one, whose restarts are then unknown.
    */
-  private found(): Map<string, Restarts> {
+  private found(): Map<string, readonly Restarts[]> {
     const bySlot = new Map<string, Restarts>();
     for (const task of this.history.tables.task.values()) {
       const service = this.history.tables.service.get(task.serviceId);
@@ -165,7 +175,7 @@ export class SlotChecker implements HistoryListener {
         bySlot.set(key, { specVersion: task.specVersion, made: [record], more: 0 });
     }
     for (const { made } of bySlot.values()) made.sort((a, b) => a.created.index - b.created.index).shift();
-    return bySlot;
+    return new Map([...bySlot].map(([key, restarts]) => [key, [restarts]]));
   }
 
   /** S3, S12: checks that a replacement does not start too early. */
