@@ -26,8 +26,7 @@ export interface TaskRecord {
   /** The term of the leader that created the task. A leader's in-memory state ends with its term. */
   readonly term: number;
   /**
-   * `replacement` means that the predecessor had ended and had an older spec, so either a restart or an update may be
-   * the cause.
+   * `replacement` means that the predecessor had ended, but either a restart or an update may be the cause.
    */
   readonly how: 'new' | 'restart' | 'update' | 'replacement';
   /** The task that it replaces, as it was at that time. */
@@ -137,7 +136,10 @@ export class SlotLedger implements HistoryListener {
       ({ object }) => object.id === replaces?.id && (object as Task).desiredState > COMPLETE,
     );
     // A start-first update also starts a task in a slot that already has the new spec. Unlike a restart, it stops nothing yet.
-    const isRestart = ended?.specVersion === task.specVersion && (stopsPredecessor || !this.mayOverlap(task.serviceId));
+    // If both happen in one write, either task may be the restart.
+    const isRestart =
+      ended?.specVersion === task.specVersion &&
+      (!this.mayOverlap(task.serviceId) || (stopsPredecessor && !createsAnotherInSlot(entry, task)));
     this.records.set(task.id, {
       id: task.id,
       serviceId: task.serviceId,
@@ -186,6 +188,19 @@ export function needsReplacement(task: Task, node: Node | undefined): boolean {
   if (task.status.state > RUNNING) return true;
   if (task.nodeId === '') return false;
   return node === undefined || isLost(node);
+}
+
+/** A new task has either a slot number or, in a global service, a node. */
+function createsAnotherInSlot({ changes }: CommittedEntry, { id, serviceId, slot, nodeId }: Task): boolean {
+  return changes.some(
+    ({ action, object }) =>
+      action === 'create' &&
+      object.kind === 'task' &&
+      object.id !== id &&
+      object.serviceId === serviceId &&
+      object.slot === slot &&
+      object.nodeId === nodeId,
+  );
 }
 
 function isLost({ status, spec }: Node): boolean {
