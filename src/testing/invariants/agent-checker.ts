@@ -11,7 +11,6 @@ import type { Machine } from '../../engine/machine.ts';
 import type { EventOf, Micros, TraceEvent } from '../../protocol/events.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
 import { containerMismatch } from './container-rules.ts';
-import type { SlotLedger } from './slot-ledger.ts';
 import { taskViolation } from './task-checker.ts';
 import { Violation } from './violation.ts';
 
@@ -43,11 +42,12 @@ export class AgentChecker implements HistoryListener {
   /** The last state of each task, per incarnation of its agent. */
   private readonly last = new WeakMap<object, Map<string, number>>();
   private readonly history: CommittedHistory;
-  private readonly ledger: SlotLedger;
   /** Tasks that are enabled in their own machine's load balancers. */
   private readonly serving = new Set<string>();
   /** When tasks were taken out of the load balancers. */
   private readonly withdrawn = new Map<string, Micros>();
+  /** When tasks were told to stop or deleted. A container can outlive its task. */
+  private readonly toldToStopAt = new Map<string, Micros>();
   /** When tasks were first found unhealthy. */
   private readonly firstUnhealthyAt = new Map<string, Micros>();
   /** When each container was first seen unhealthy on a running daemon. */
@@ -66,10 +66,9 @@ export class AgentChecker implements HistoryListener {
   private nextCheck: Micros = 0;
   private violation: Violation | null = null;
 
-  constructor(cluster: Cluster, history: CommittedHistory, ledger: SlotLedger) {
+  constructor(cluster: Cluster, history: CommittedHistory) {
     this.cluster = cluster;
     this.history = history;
-    this.ledger = ledger;
     const { kernel } = cluster;
     kernel.onEventOf('input.fault', ({ data }) => {
       if (data.kind === 'container-crash') this.crashed = cluster.now;
@@ -101,10 +100,13 @@ export class AgentChecker implements HistoryListener {
     kernel.onEventOf('volume.removed', (event) => (this.violation ??= lostVolume(event)));
   }
 
-  after({ changes }: CommittedEntry): void {
-    for (const { object } of changes)
+  after({ changes, at }: CommittedEntry): void {
+    for (const { action, id, object } of changes) {
       if (object.kind === 'secret' || object.kind === 'config')
         this.fileData.set(object.id, object.spec.templating ? null : object.spec.data);
+      const mustStop = object.kind === 'task' && (action === 'remove' || object.desiredState >= SHUTDOWN);
+      if (mustStop && !this.toldToStopAt.has(id)) this.toldToStopAt.set(id, at);
+    }
   }
 
   /** Call after every event. */
@@ -154,7 +156,7 @@ export class AgentChecker implements HistoryListener {
     const { task } = run;
     // An unhealthy task's grace period begins before any manager knows about it.
     const stopped = Math.min(
-      this.ledger.record(task.id)?.stopped?.trueTime ?? Infinity,
+      this.toldToStopAt.get(task.id) ?? Infinity,
       this.firstUnhealthyAt.get(task.id) ?? Infinity,
     );
     const grace = task.spec.container.stopGracePeriod ?? DEFAULT_GRACE;

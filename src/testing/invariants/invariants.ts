@@ -75,7 +75,7 @@ export class Invariants {
     const ledger = new SlotLedger(history);
     const verdicts = new RejectionChecker(history);
     this.progress = new ProgressChecker(cluster, history, ledger, verdicts);
-    this.agents = new AgentChecker(cluster, history, ledger);
+    this.agents = new AgentChecker(cluster, history);
     this.health = new HealthChecker(cluster, history);
     if (this.raftOnly) {
       history.listen(new ApiRulesChecker(cluster, history));
