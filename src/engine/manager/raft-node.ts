@@ -293,6 +293,8 @@ export class RaftNode {
   private isAnswer(message: Message): boolean {
     const { type } = message;
     if (type === 'append' || type === 'heartbeat' || type === 'snapshot') return !this.isLeader;
+    // The request behind a reply from an earlier term says nothing about the messages that a leader sends now.
+    if (this.isLeader && message.term < this.raft.state.term) return false;
     return isReply(message);
   }
 
