@@ -57,6 +57,8 @@ export class CommittedHistory {
   readonly everWrongClock = new Set<string>();
   /** Machines whose disks have been full at some time. */
   readonly everFullDisk = new Set<string>();
+  /** Tasks that get no addresses until the allocator's next retry. `AllocationRetries` keeps this set. */
+  readonly awaitingRetry = new Set<string>();
   /** When any clock was last set or changed its rate. */
   clocksChangedAt: Micros = Number.NEGATIVE_INFINITY;
   /** When the limit of task histories was last changed, by the leader's clock. */

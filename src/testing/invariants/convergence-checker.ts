@@ -237,6 +237,7 @@ export function isUnschedulable(history: CommittedHistory, task: Task): boolean 
   if (task.status.state === NEW)
     return (
       (service !== undefined && !hasEndpoint(history, service)) ||
+      history.awaitingRetry.has(task.id) ||
       addressesRunOut(history, task) ||
       networkGone(history, task)
     );

@@ -6,6 +6,7 @@ import type { Micros } from '../../protocol/events.ts';
 import { AddressChecker } from './address-checker.ts';
 import { AddressReuseChecker } from './address-reuse-checker.ts';
 import { AgentChecker } from './agent-checker.ts';
+import { AllocationRetries } from './allocation-retries.ts';
 import { ApiResponseChecker } from './api-response-checker.ts';
 import { ApiRulesChecker } from './api-rules-checker.ts';
 import { CertificateChecker } from './certificate-checker.ts';
@@ -85,6 +86,7 @@ export class Invariants {
     }
     for (const rule of [
       ledger,
+      new AllocationRetries(history),
       this.replicas,
       new TaskChecker(history),
       new PlacementChecker(history),
