@@ -9,6 +9,7 @@ import { checkConvergence } from '../invariants/convergence-checker.ts';
 import type { Command } from '../simulation/commands.ts';
 import { Run, type SimulationOptions } from '../simulation/simulation.ts';
 import type { Step } from '../simulation/step.ts';
+import { restartAll } from '../simulation/stress/calm-stress.ts';
 import { simulate } from './run-seeds.ts';
 
 interface Script {
@@ -30,6 +31,16 @@ describe('a regression script violates no invariant', { tags: ['long'] }, () => 
   it.each(readdirSync(folder))('%s', (name) => {
     const { options, steps } = readScript(name);
     expect(simulate({ ...options, setPieces: true }, steps).violation).toBeNull();
+  });
+});
+
+// A script holds only inputs, so the part of the stress test that expects a leader has to be called.
+describe('a leader is elected after a regression script', { tags: ['long'] }, () => {
+  it.each([['restart-beside-a-removed-manager.json', restartAll]])('%s', (name, conclude) => {
+    const { options, steps } = readScript(name);
+    const run = new Run(options);
+    run.play(steps);
+    expect(() => conclude(run.stressContext())).not.toThrow();
   });
 });
 

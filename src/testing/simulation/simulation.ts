@@ -301,7 +301,11 @@ export class Run implements RunContext {
   }
 
   private stress(profile: RaftProfile): void {
-    const context: StressContext = {
+    STRESS_TESTS[profile](this.stressContext(), this.end, ELECTION_WAIT[this.timing]!);
+  }
+
+  stressContext(): StressContext {
+    return {
       cluster: this.cluster,
       rng: this.rng,
       advance: (until, stop) => this.advance(until, stop),
@@ -309,7 +313,6 @@ export class Run implements RunContext {
       command: () => this.perform(drawCommand(this.context)),
       ask: (host, command) => this.perform({ kind: 'command', host, command }),
     };
-    STRESS_TESTS[profile](context, this.end, ELECTION_WAIT[this.timing]!);
   }
 
   /** Performs the steps of a script. */

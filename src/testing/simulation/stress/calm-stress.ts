@@ -7,10 +7,12 @@
 import type { Machine } from '../../../engine/machine.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Fault } from '../../../protocol/faults.ts';
+import { majorityOf } from '../../../protocol/reachability.ts';
 import {
   electionTime,
   expectLeader,
   expectWrites,
+  membersOf,
   newestLeader,
   pickOne,
   SECOND,
@@ -152,19 +154,21 @@ function changeMembers(context: StressContext): void {
 }
 
 /** Restarts the managers at once or in turn. A minority stays down for a long time. */
-function restartAll(context: StressContext): void {
+export function restartAll(context: StressContext): void {
   const { cluster, rng } = context;
   const managers = cluster.machines.filter(({ swarm }) => swarm.manager);
+  // A manager that has not heard of its removal still runs, but has no vote.
+  const members = membersOf(cluster);
+  const voters = managers.filter(({ swarm }) => members.has(swarm.manager!.raftNode.state.raftId));
+  const away = voters.slice(0, -majorityOf(members.size));
   for (const { name } of managers) context.fault({ kind: 'power-off', machine: name });
   context.advance(cluster.now + rng.between(0, 5 * SECOND));
-  const away = Math.floor((managers.length - 1) / 2);
   const isAllAtOnce = rng.chance(0.5);
-  for (const [i, { name }] of managers.entries()) {
-    if (i < away) continue;
+  for (const { name } of managers.filter((manager) => !away.includes(manager))) {
     context.fault({ kind: 'power-on', machine: name });
     if (!isAllAtOnce) context.advance(cluster.now + rng.between(0, 8 * SECOND));
   }
   expectLeader(context, TIMES + 1, 'a restart of a majority');
-  for (const { name } of managers.slice(0, away)) context.fault({ kind: 'power-on', machine: name });
+  for (const { name } of away) context.fault({ kind: 'power-on', machine: name });
   context.advance(cluster.now + electionTime(cluster));
 }
