@@ -10,6 +10,7 @@ import type { Command } from '../simulation/commands.ts';
 import { Run, type SimulationOptions } from '../simulation/simulation.ts';
 import type { Step } from '../simulation/step.ts';
 import { restartAll } from '../simulation/stress/calm-stress.ts';
+import { recover } from '../simulation/stress/membership-stress.ts';
 import { simulate } from './run-seeds.ts';
 
 interface Script {
@@ -36,7 +37,10 @@ describe('a regression script violates no invariant', { tags: ['long'] }, () => 
 
 // A script holds only inputs, so the part of the stress test that expects a leader has to be called.
 describe('a leader is elected after a regression script', { tags: ['long'] }, () => {
-  it.each([['restart-beside-a-removed-manager.json', restartAll]])('%s', (name, conclude) => {
+  it.each([
+    ['restart-beside-a-removed-manager.json', restartAll],
+    ['only-electable-member-times-out-last.json', recover],
+  ])('%s', (name, conclude) => {
     const { options, steps } = readScript(name);
     const run = new Run(options);
     run.play(steps);

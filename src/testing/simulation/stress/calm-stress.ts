@@ -18,6 +18,7 @@ import {
   SECOND,
   type StressContext,
   snapshotOften,
+  timeoutsWithUnequalLogs,
   workingLeader,
 } from './stress-context.ts';
 
@@ -168,7 +169,7 @@ export function restartAll(context: StressContext): void {
     context.fault({ kind: 'power-on', machine: name });
     if (!isAllAtOnce) context.advance(cluster.now + rng.between(0, 8 * SECOND));
   }
-  expectLeader(context, TIMES + 1, 'a restart of a majority');
+  expectLeader(context, timeoutsWithUnequalLogs(voters.length - away.length), 'a restart of a majority');
   for (const { name } of away) context.fault({ kind: 'power-on', machine: name });
   context.advance(cluster.now + electionTime(cluster));
 }

@@ -20,6 +20,7 @@ import {
   snapshotOften,
   strandedManager,
   termOfNewestLeader,
+  timeoutsWithUnequalLogs,
 } from './stress-context.ts';
 
 const MILLISECOND = 1000;
@@ -75,8 +76,7 @@ function leaveOnlyMajority(context: StressContext): void {
   awaitLateMessages(context, core);
   const stranded = strandedManager(cluster);
   if (stranded) context.ask(stranded.name, { op: 'swarm force', address: stranded.hardwareState.address });
-  // Perhaps only one member has all committed entries. It must campaign first, which takes longer with more members.
-  expectLeader(context, 15 * Math.max(1, core.length - 2), 'a majority was put in order');
+  expectLeader(context, timeoutsWithUnequalLogs(core.length), 'a majority was put in order');
 }
 
 type Wait = (stop: (() => boolean) | undefined, longest?: Micros) => void;

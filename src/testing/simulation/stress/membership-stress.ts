@@ -16,6 +16,7 @@ import {
   type StressContext,
   shuffled,
   snapshotOften,
+  timeoutsWithUnequalLogs,
   workingLeader,
 } from './stress-context.ts';
 
@@ -45,7 +46,7 @@ export function stressMembership(context: StressContext, end: Micros): void {
  * started, a member is lost for good, or a voter does not know the candidate. Then the only way out is
  * `--force-new-cluster`.
  */
-function recover(context: StressContext): void {
+export function recover(context: StressContext): void {
   const { cluster, fault, advance } = context;
   for (const { name } of cluster.machines) restore(cluster, name, fault);
   awaitLateMessages(
@@ -57,7 +58,8 @@ function recover(context: StressContext): void {
   if (!best) return;
   // A voter must know the candidate. `swarmkit: raft.go ProcessRaftMessage`
   const voters = groups.filter(({ id, knows }) => best.members.has(id) && (id === best.id || knows(best.id)));
-  if (2 * voters.length > best.members.size) return expectLeader(context, 6, 'all was mended');
+  if (2 * voters.length > best.members.size)
+    return expectLeader(context, timeoutsWithUnequalLogs(voters.length), 'all was mended');
   const { name, hardwareState } = best.machine;
   context.ask(name, { op: 'swarm force', address: hardwareState.address });
   expectLeader(context, 3, `a new cluster by force on ${name}`);

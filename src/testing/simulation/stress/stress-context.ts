@@ -75,6 +75,14 @@ export function expectLeader(context: StressContext, times: number, where: strin
   if (!isThere()) throw new Violation('L1 a leader is elected', `nobody leads ${times} election times after ${where}`);
 }
 
+/**
+ * Returns the election timeouts to allow if perhaps only one voter's log is complete enough to win. It must time out
+ * first, and each futile campaign of another resets its timer. `etcd: raft.go Step, reset`
+ */
+export function timeoutsWithUnequalLogs(voters: number): number {
+  return 15 * Math.max(1, voters - 2);
+}
+
 /** Returns true if a majority of the newest leader's members follow it. */
 function canCommit(cluster: Cluster): boolean {
   const leader = newestLeader(cluster)?.swarm.manager?.raftNode.raft;
