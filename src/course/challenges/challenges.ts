@@ -38,7 +38,6 @@ interface Played {
   /** All inputs since the scenario. */
   inputs: readonly RecordedInput[];
   began: number;
-  connections: SeparateConnections | null;
 }
 
 interface ReplayOptions {
@@ -164,7 +163,6 @@ export class Challenges {
         world,
         prepared,
         began,
-        connections,
         inputs: replayer ? [...prepared.inputs, ...inputs] : recording.inputs,
       };
     };

@@ -11,11 +11,6 @@ export class SeparateConnections {
   readonly #answerers = new Set<string | null>();
   readonly #reusedServices = new Set<string | undefined>();
 
-  /** True if the run has reused a connection, so that it cannot have its recorded hash. */
-  get differs(): boolean {
-    return this.#reusedServices.size > 0;
-  }
-
   asRecorded(event: TraceEvent, { tasks }: Snapshot): TraceEvent {
     // Status 0 is another protocol than HTTP.
     if (event.kind !== 'packet.answered' || event.data.status === 0) return event;
