@@ -27,7 +27,7 @@ testSentences([
     moves: ['!link-clog node1 node4', '!link-quality node2 node5 loss=1', '!power-off node1', 'wait 60'],
     says: /link between node2 and node5/,
   },
-  ...['!link-clog node1 node2', '!link-quality node1 node2 delayMs=4000'].map((fault) => ({
+  ...['!link-clog node1 node2', '!link-quality node1 node2 delayMs=6000'].map((fault) => ({
     name: `requests time out after ${fault}`,
     moves: [fault, 'wait 20'],
     says: /Requests to web are failing as a result/,

@@ -98,6 +98,7 @@ export class Allocator implements Subsystem<AllocatorState> {
       this.follow(event);
       this.mark(event);
     }
+    // Simplified: SwarmKit also retries a waiting task whenever that task is updated.
     if (state.freed || context.now - state.lastRetry > RETRY_INTERVAL) this.retryWaiting();
     if (ORDER.some((kind) => state.dirty[kind].size > 0)) context.requestWrite(this.name);
   }
