@@ -7,7 +7,7 @@
 import { ConnectionError } from '../../protocol/api.ts';
 import type { Process } from '../../shell/process.ts';
 import { type CommandLine, type ParsedFlags, parseCommandLine } from '../flags/flag-set.ts';
-import { isNote } from '../flags/newer-options.ts';
+import { isNote } from '../opts/newer-options.ts';
 import { DockerClient, describeError, Interrupted } from './client.ts';
 import type { Command, CommandContext, CommandGroup } from './command.ts';
 import { CommandReports } from './command-reports.ts';

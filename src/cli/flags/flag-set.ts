@@ -6,8 +6,8 @@
  */
 
 import { quote } from '../../lib/go-template/go-strconv.ts';
+import { isNote } from '../opts/newer-options.ts';
 import type { Flag } from './flag.ts';
-import { isNote } from './newer-options.ts';
 
 /** The flags of one parsed command line. */
 export interface ParsedFlags {

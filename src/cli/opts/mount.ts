@@ -9,10 +9,10 @@ import { ownValue } from '../../lib/go-template/own-value.ts';
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import { parseMemoryBytes } from '../../lib/memory-bytes.ts';
 import { resolvePath } from '../../shell/os/paths.ts';
-import { newerOptionNote } from '../flags/newer-options.ts';
 import { parseCsv } from './csv.ts';
 import { cut } from './cut.ts';
 import { parseOctal } from './go-number.ts';
+import { newerOptionNote } from './newer-options.ts';
 
 /** Reads one `--mount`; `Source` stays as typed, see `withAbsoluteSource`. */
 export function parseMount(text: string): ParseResult<Mount> {

@@ -8,7 +8,6 @@ import { parseDuration, parsePositiveDuration } from '../../../lib/go-template/g
 import { parseMemoryBytes } from '../../../lib/memory-bytes.ts';
 import { type Flag, type FlagOptions, listFlag, type Parse, parsed, valueFlag } from '../../flags/flag.ts';
 import { boolFlag, intFlag, optionalUintFlag, stringFlag, stringListFlag, uintFlag } from '../../flags/flag-types.ts';
-import { newerServiceFlags } from '../../flags/newer-options.ts';
 import { parseCredentialSpec } from '../../opts/credential-spec.ts';
 import { type FileReference, parseFileReference } from '../../opts/file-reference.ts';
 import { checkGenericResource } from '../../opts/generic-resource.ts';
@@ -22,6 +21,7 @@ import { parsePlacementPreference } from '../../opts/placement-preference.ts';
 import { parsePorts } from '../../opts/port.ts';
 import { splitWords } from '../../opts/shell-words.ts';
 import { parseUlimit } from '../../opts/ulimit.ts';
+import { newerServiceFlags } from './newer-flags.ts';
 
 type Named = Pick<FlagOptions<never>, 'name' | 'description' | 'shorthand' | 'values'>;
 

@@ -59,7 +59,7 @@ export function recover(context: StressContext): void {
   // A voter must know the candidate. `swarmkit: raft.go ProcessRaftMessage`
   const voters = groups.filter(({ id, knows }) => best.members.has(id) && (id === best.id || knows(best.id)));
   if (2 * voters.length > best.members.size)
-    return expectLeader(context, timeoutsWithUnequalLogs(voters.length), 'all was mended');
+    return expectLeader(context, timeoutsWithUnequalLogs(voters.length), 'all faults were repaired');
   const { name, hardwareState } = best.machine;
   context.ask(name, { op: 'swarm force', address: hardwareState.address });
   expectLeader(context, 3, `a new cluster by force on ${name}`);

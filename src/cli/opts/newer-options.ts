@@ -1,5 +1,4 @@
 /** Options that only Docker 29 has. Docker 28's own error would make them look misspelt. */
-import { type Flag, unparsable, valueFlag } from './flag.ts';
 
 const NOTE = 'swarmscope: ';
 
@@ -8,14 +7,3 @@ export const newerOptionNote = (option: string): string =>
 
 /** Returns true for the simulator's own message, which is printed without Docker's usage text. */
 export const isNote = (message: string): boolean => message.startsWith(NOTE);
-
-export const newerServiceFlags: readonly Flag<unknown>[] = ['memory-swap', 'memory-swappiness'].map((name) =>
-  valueFlag({
-    name,
-    valueWord: '',
-    description: '',
-    default: null,
-    hidden: true,
-    parse: () => unparsable(newerOptionNote(`--${name} for a service`)),
-  }),
-);
