@@ -53,6 +53,7 @@ import { registerContainerReplies } from './network/process-sockets.ts';
 import { peek } from './peek.ts';
 import { sharedEndpointsOf } from './prebuilt-gossip.ts';
 import { complete, type Progress } from './progress.ts';
+import { countMove, finishMove } from './raft-moves.ts';
 import { referenceManager, shownManager } from './reference-manager.ts';
 import type { ImageLibrary } from './runtime/image-library.ts';
 import { initialOutsideTrees, OutsideStorage, type OutsideTrees } from './runtime/outside-storage.ts';
@@ -366,6 +367,7 @@ export class Cluster {
     if (request.method === 'GET' || request.method === 'HEAD') this.kernel.cause = 0;
     else
       this.kernel.begin('input.request', host, [`machine:${host}`], { method: request.method, path: request.path }, 0);
+    if (this.kernel.cause) countMove(this, this.kernel.cause);
     machine.activity++;
     machine.request(id, request);
     this.kernel.cause = 0;
@@ -467,6 +469,11 @@ export class Cluster {
   /** Injects a fault or repairs one. */
   fault(fault: Fault): FaultResult {
     return applyFault(this, fault);
+  }
+
+  /** Called after a fault has been recorded. While Raft messages are held, it advances until the fault has taken effect. */
+  finishMove(): void {
+    finishMove(this);
   }
 
   hostFiles(host: string): HostFilesView | undefined {
@@ -662,6 +669,7 @@ export class Cluster {
     };
     hardware.onSynced('raft', (name, token) => at(name).swarm.manager?.raftNode.synced(token as number));
     kernel.on<string>('manager.tick', (name) => at(name).swarm.manager?.raftNode.tick());
+    kernel.on<string>('manager.extra-tick', (name) => at(name).swarm.manager?.raftNode.extraTick());
     kernel.on<string>('manager.turn', (name) => at(name).swarm.manager?.runTurns());
     kernel.on<{ machine: string; name: string; kind: string; data: unknown }>(
       'manager.timer',

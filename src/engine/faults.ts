@@ -5,7 +5,15 @@
 import { isPrefixedAddress } from '../lib/subnets.ts';
 import type { ObjectRef } from '../protocol/events.ts';
 import { malformedFault, outOfRange, withoutUnknownFields } from '../protocol/fault-checks.ts';
-import type { Fault, FaultKind, FaultOf, FaultResult } from '../protocol/faults.ts';
+import {
+  type Fault,
+  type FaultKind,
+  type FaultOf,
+  type FaultResult,
+  hostsOfFault,
+  isRaftMove,
+  type RaftMove,
+} from '../protocol/faults.ts';
 import { MAX_HOSTS } from '../protocol/start.ts';
 import type { Cluster } from './cluster.ts';
 import { isClockTrue, jumpClock, resetClock, setClockRate } from './hardware/clock.ts';
@@ -15,6 +23,7 @@ import { PROGRAM_EVENTS } from './hardware/hardware.ts';
 import { applyAddressFault, checkAddressFault, ETHERNET_MTU } from './hardware/host-interfaces.ts';
 import { milliseconds, seconds } from './kernel/time.ts';
 import type { Machine } from './machine.ts';
+import { countMove, planRaftMove } from './raft-moves.ts';
 
 /** Applies a fault now. Malformed faults, unknown machines and faults that change nothing are refused with a reason. */
 export function applyFault(cluster: Cluster, given: Fault): FaultResult {
@@ -23,11 +32,15 @@ export function applyFault(cluster: Cluster, given: Fault): FaultResult {
   const fault = withoutUnknownFields(given);
   if (fault.kind === 'machine-create')
     return asInput(cluster, fault, whyNotCreate(cluster, fault), () => createMachine(cluster, fault));
-  const names = namesIn(fault);
-  if (names.length === 0) return refused('invalid', 'at least one host must be named');
+  const names = hostsOfFault(fault);
+  if ('machines' in fault && names.length === 0) return refused('invalid', 'at least one host must be named');
   const unknown = names.find((name) => cluster.machine(name)?.hardwareState.removed ?? !cluster.machine(name));
   if (unknown !== undefined) return refused('not-found', `there is no host named ${unknown}`);
   if ('from' in fault && fault.from === fault.to) return refused('invalid', 'a link needs two different hosts');
+  if (isRaftMove(fault)) {
+    const plan = planRaftMove(cluster, fault);
+    return typeof plan === 'string' ? refused('invalid', plan) : asInput(cluster, fault, null, plan);
+  }
   const machine = cluster.machine(names[0]!)!;
   const { refuse, perform } = HANDLERS[fault.kind] as Handler<typeof fault.kind>;
   return asInput(cluster, fault, refuse?.(machine, fault, cluster), () => perform(machine, fault, cluster));
@@ -35,18 +48,13 @@ export function applyFault(cluster: Cluster, given: Fault): FaultResult {
 
 function asInput(cluster: Cluster, fault: Fault, refusal: Refusal | undefined, perform: () => void): FaultResult {
   if (refusal) return refused('invalid', refusal);
-  const names = namesIn(fault);
+  const names = hostsOfFault(fault);
   const objects: ObjectRef[] = names.map((name) => `machine:${name}` as const);
-  cluster.kernel.begin('input.fault', names[0], objects, fault, 0);
+  countMove(cluster, cluster.kernel.begin('input.fault', names[0], objects, fault, 0));
   perform();
   if ('machine' in fault) noteFaults(cluster.hardware, fault.machine);
   cluster.kernel.cause = 0;
   return { ok: true };
-}
-
-function namesIn(fault: Fault): readonly string[] {
-  if ('machines' in fault) return fault.machines;
-  return 'machine' in fault ? [fault.machine] : [fault.from, fault.to];
 }
 
 function refused(kind: 'not-found' | 'invalid', message: string): FaultResult {
@@ -67,7 +75,7 @@ const changeAddress: Handler<'address-add' | 'address-remove'> = {
   perform: ({ hardwareState }, fault) => applyAddressFault(hardwareState, fault),
 };
 
-const HANDLERS: { readonly [Kind in Exclude<FaultKind, 'machine-create'>]: Handler<Kind> } = {
+const HANDLERS: { readonly [Kind in Exclude<FaultKind, 'machine-create' | RaftMove['kind']>]: Handler<Kind> } = {
   'power-off': {
     refuse: ({ name, hardwareState }) => !hardwareState.power && `${name} is already powered off`,
     perform: (machine) => machine.powerOff(),

@@ -108,6 +108,8 @@ export class SnapshotBuilder {
       cluster,
       networks,
       links: this.links,
+      raftHold: hardware.state.raftHold ?? null,
+      lastWritten: hardware.state.lastWritten ?? 0,
       commands: this.source.commands,
       inferredCalls: this.source.inference.state.calls,
       network: this.network.build(nodeNetworks, fabric),

@@ -30,6 +30,8 @@ export function applyDelta(before: Snapshot, delta: SnapshotDelta): Snapshot {
     ...(delta.story !== undefined && { story: delta.story }),
     ...(delta.findings && { findings: delta.findings }),
     ...(delta.commands && { commands: delta.commands }),
+    ...(delta.raftHold !== undefined && { raftHold: delta.raftHold }),
+    ...(delta.lastWritten !== undefined && { lastWritten: delta.lastWritten }),
     ...(delta.links && { links: delta.links }),
     ...(delta.inferredCalls && { inferredCalls: delta.inferredCalls }),
     network: delta.network ? mergeNetwork(before.network ?? noNetwork, delta.network) : before.network,

@@ -54,6 +54,8 @@ export interface RaftPayloads {
     lastLeader: string | null;
     members: number;
     isHandover?: true;
+    /** The user has ended its timer with `raft-timeout`. */
+    isForced?: true;
   };
   /** Emitted on the voter. */
   'raft.vote.asked': { candidate: string; term: number; lastIndex: number; lastTerm: number };

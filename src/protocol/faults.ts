@@ -163,6 +163,22 @@ export const FAULTS = {
     text('container', "a container's name or id"),
     defaulted(whole('exitCode', 0, 255), 137),
   ],
+  /** The election timer of a follower or candidate runs out now. */
+  'raft-timeout': [machine],
+  /** A leader gets `docker node update --label-add x=N` for its own node, which makes one entry. N counts up. */
+  'raft-write': [machine],
+  /** Raft messages wait on their links, and the managers' Raft timers stand still, until `raft-release`. */
+  'raft-hold': [],
+  'raft-release': [],
+  /** Delivers the oldest waiting message of this direction. */
+  'raft-deliver': link,
+  /** Loses the oldest Raft message of this direction, or the one at `position`. It need not be held. */
+  'raft-drop': [...link, optional(whole('position', 1, 10_000))],
+  /** One round: the messages that wait now, and not their replies. */
+  'raft-deliver-all': [],
+  'raft-drop-all': [],
+  /** While messages are held, advances every Raft timer. An election timer stops at zero and waits for `raft-timeout`. */
+  'raft-tick': [whole('ticks', 1, 100)],
 } as const satisfies Record<string, readonly Field[]>;
 
 export type FaultKind = keyof typeof FAULTS;
@@ -174,6 +190,25 @@ export type FaultOf<Kind extends FaultKind> = {
 }[Kind];
 
 export type Fault = FaultOf<FaultKind>;
+
+/** The faults that play Raft by hand. */
+export type RaftMove = Extract<Fault, { kind: `raft-${string}` }>;
+
+export const isRaftMove = (fault: Fault): fault is RaftMove => fault.kind.startsWith('raft-');
+
+/** The node label that `raft-write` sets. */
+export const WRITTEN_LABEL = 'x';
+
+/** Returns a value that no earlier `raft-write` had, and that changes these labels. */
+export const nextWrittenValue = (last = 0, labels: Readonly<Record<string, string>> = {}): number =>
+  last + (labels[WRITTEN_LABEL] === String(last + 1) ? 2 : 1);
+
+/** Lists the hosts that a fault names. */
+export function hostsOfFault(fault: Fault): readonly string[] {
+  if ('machines' in fault) return fault.machines;
+  if ('machine' in fault) return [fault.machine];
+  return 'from' in fault ? [fault.from, fault.to] : [];
+}
 
 /** The arguments of a script's `fault(kind, ...)` after the kind. */
 export type FaultArguments<Kind extends FaultKind> = ArgumentsOf<(typeof FAULTS)[Kind]>;

@@ -123,4 +123,4 @@ export type LinkFailure =
   | { code: 'link-cut' | 'link-congested' | 'backoff'; from: string; to: string }
   | { code: 'port-closed'; node: string; port: number; protocol: 'tcp' | 'udp' }
   | { code: 'firewall'; node: string; traffic: 'esp' | 'icmp' | 'replies' }
-  | { code: 'packet-loss' };
+  | { code: 'packet-loss' | 'dropped-by-hand' };

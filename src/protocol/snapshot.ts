@@ -11,6 +11,7 @@ import type { Finding } from './finding.ts';
 import type { ClosedPort, FilteredPort } from './firewall.ts';
 import type { InferredCall } from './inferred-call.ts';
 import type { LoadView, NetworkView } from './network-view.ts';
+import type { LogEntryView, RaftArrival, RaftFields, RaftHold } from './raft-messages.ts';
 import type { LinkFailure, VoteRefusal } from './reasons.ts';
 import type { StaleCause } from './stale-cause.ts';
 import type { StoryView } from './story.ts';
@@ -46,7 +47,7 @@ export interface RaftLogView {
   lastIndex: number;
   firstIndex: number;
   /** The newest entries, oldest first, each with a description. */
-  entries: { index: number; term: number; note: string }[];
+  entries: LogEntryView[];
 }
 
 /** One manager's view of Raft. Times are virtual. */
@@ -66,6 +67,10 @@ export interface RaftView extends RaftLogView {
   electionTimeout: Micros;
   /** Fixed part of `electionTimeout`. */
   electionTimeoutBase: Micros;
+  /** While messages are held and its timer stands still: how much of `electionTimeout` has passed. */
+  heldAt?: Micros;
+  /** The latest messages that it has handled, oldest first. Routine heartbeats count only while messages are held. */
+  arrivals?: readonly RaftArrival[];
   /** Candidate: who has said yes and no so far in this term (host names). */
   votesGranted: string[];
   votesRejected: string[];
@@ -371,6 +376,7 @@ export interface MessageView {
   kind: string;
   /** Raft messages: term. */
   term?: number;
+  raft?: RaftFields;
   /** Entries carried, votes granted and so on, ready to read. */
   note?: string;
   /** Replies: yes or no. */
@@ -476,6 +482,10 @@ export interface Snapshot {
   networks?: readonly SwarmNetworkView[];
   /** Links with a fault, one row per direction; the same object while none has changed. Absent: none. */
   links?: readonly LinkView[];
+  /** Set while Raft messages wait for the user. */
+  raftHold?: RaftHold | null;
+  /** The value of the latest `raft-write`. Absent or 0: none. */
+  lastWritten?: number;
   /** The calls that stand-ins make by inference; the same object while none has changed. Absent: none. */
   inferredCalls?: readonly InferredCall[];
   /** The invariants, checked on this snapshot; the same object while no result has changed. Added by the worker. */

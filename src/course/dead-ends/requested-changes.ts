@@ -1,5 +1,5 @@
 /** Reads from a step's actions which settings of the cluster it asks to change. A command is judged by its words alone. */
-import type { Fault, FaultKind } from '../../protocol/faults.ts';
+import { type FaultKind, hostsOfFault } from '../../protocol/faults.ts';
 import type { Move } from '../format/move.ts';
 import { type AspectKind, NO, YES } from './aspects.ts';
 
@@ -48,6 +48,15 @@ const FAULT_CHANGES: Record<FaultKind, Changes> = {
   'machine-create': { host: YES },
   'machine-remove': { host: NO },
   'container-crash': {},
+  'raft-timeout': {},
+  'raft-write': {},
+  'raft-hold': {},
+  'raft-release': {},
+  'raft-deliver': {},
+  'raft-drop': {},
+  'raft-deliver-all': {},
+  'raft-drop-all': {},
+  'raft-tick': {},
 };
 
 const SERVICE_SETTINGS: Changes = { replicas: null, image: null, spec: null };
@@ -95,7 +104,7 @@ export function requestedBy(move: Move, files: Readonly<Record<string, string>>)
   if (move.kind === 'wait') return [];
   if (move.kind === 'clients') return listed({ clients: move.perSecond > 0 ? YES : NO }, () => true);
   if (move.kind === 'fault') {
-    const hosts = hostsOf(move.fault);
+    const hosts = hostsOfFault(move.fault);
     return listed(FAULT_CHANGES[move.fault.kind], (name) => hosts.includes(name));
   }
   const scripts = Object.entries(files).filter(([name]) => name.endsWith('.sh') && move.command.includes(name));
@@ -123,9 +132,4 @@ function listed(changes: Changes, concerns: (name: string) => boolean, words: st
     concerns,
     ...(to !== null && { leadsTo: (value: string) => (to === SPELLED ? words.includes(value) : value === to) }),
   }));
-}
-
-function hostsOf(fault: Fault): readonly string[] {
-  if ('from' in fault) return [fault.from, fault.to];
-  return 'machines' in fault ? fault.machines : [fault.machine];
 }

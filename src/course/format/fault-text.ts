@@ -2,12 +2,13 @@
  * Labels the faults of lessons, and fits them to a cluster. A lesson names a container by a prefix of its name
  * (`container-crash node4 web 137`), because its id differs in every cluster.
  */
-import { t } from '@lingui/core/macro';
-import type { Fault } from '../../protocol/faults.ts';
+import { plural, t } from '@lingui/core/macro';
+import { type Fault, isRaftMove, type RaftMove } from '../../protocol/faults.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 
 /** Returns the label of the button that causes the fault. */
 export function faultLabel(fault: Fault): string {
+  if (isRaftMove(fault)) return raftMoveLabel(fault);
   if ('from' in fault) return linkFaultLabel(fault);
   if ('machines' in fault) {
     const nodes = fault.machines.join(', ');
@@ -82,7 +83,32 @@ export function faultLabel(fault: Fault): string {
   }
 }
 
-function linkFaultLabel(fault: Extract<Fault, { from: string }>): string {
+function raftMoveLabel(move: RaftMove): string {
+  if ('machine' in move) {
+    const node = move.machine;
+    return move.kind === 'raft-write' ? t`Write an entry on ${node}` : t`Time out ${node}`;
+  }
+  if ('from' in move) {
+    const { from, to } = move;
+    return move.kind === 'raft-drop' ? t`Drop a message from ${from} to ${to}` : t`Deliver from ${from} to ${to}`;
+  }
+  switch (move.kind) {
+    case 'raft-hold':
+      return t`Hold messages`;
+    case 'raft-release':
+      return t`Stop holding messages`;
+    case 'raft-deliver-all':
+      return t`Deliver all`;
+    case 'raft-drop-all':
+      return t`Drop all`;
+    case 'raft-tick': {
+      const { ticks } = move;
+      return plural(ticks, { one: 'Advance the timers by # tick', other: 'Advance the timers by # ticks' });
+    }
+  }
+}
+
+function linkFaultLabel(fault: Extract<Fault, { kind: `link-${string}` }>): string {
   const { from, to } = fault;
   switch (fault.kind) {
     case 'link-cut':

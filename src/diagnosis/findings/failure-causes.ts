@@ -127,6 +127,7 @@ function causeOf({ run, port, target: service }: FailedCall, situation: Situatio
       return found.get(idOf(detail.node), 'mtu-mismatch');
     case 'subnet-overlap':
       return found.withCode('subnet-overlap').find(({ subject }) => subject.name === detail.network);
+    case 'dropped-by-hand':
     case 'idle-timeout':
       return undefined;
     case 'no-reply':

@@ -198,6 +198,8 @@ export function linkFailureText(failure: LinkFailure): string {
       if (traffic === 'esp') return t`A firewall on ${node} blocks ESP, which carries encrypted overlay traffic.`;
       return traffic === 'icmp' ? t`A firewall on ${node} blocks pings.` : t`A firewall on ${node} blocks the replies.`;
     }
+    case 'dropped-by-hand':
+      return t`You dropped it.`;
     case 'packet-loss':
       return t`A link on the way loses packets.`;
   }

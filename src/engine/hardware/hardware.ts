@@ -16,6 +16,7 @@
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { EngineSettings, ExtraAddress } from '../../protocol/faults.ts';
 import type { ClosedPort, Firewall } from '../../protocol/firewall.ts';
+import type { RaftHold } from '../../protocol/raft-messages.ts';
 import type { LinkFailure } from '../../protocol/reasons.ts';
 import type { MessageView } from '../../protocol/snapshot.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -25,6 +26,7 @@ import type { Channel } from './channel.ts';
 import { type ClockState, monotonicTime, trueClock, wallTime } from './clock.ts';
 import { type DiskState, diskFlush, diskLosePower, diskSynced, diskWipe, emptyDisk } from './disk.ts';
 import { type FaultOrigins, faultOfDrop, noteOrigin } from './fault-origins.ts';
+import { holdBack } from './held-messages.ts';
 import { ownerOfExtraAddress } from './host-interfaces.ts';
 import { inputFailure } from './input-filter.ts';
 import { linkFailureText } from './link-failure.ts';
@@ -104,6 +106,8 @@ export interface Envelope {
   routed?: Routed;
   /** True while it is queued in a clogged link; `arrives` is not known yet. */
   waiting: boolean;
+  /** A Raft message that waits for the user, or that the user has let through. */
+  hold?: 'waits' | 'passed';
 }
 
 /** The details of a message that its sender supplies for the snapshot. */
@@ -139,6 +143,10 @@ export interface HardwareState {
   lastArrival: Map<string, Map<string, Micros>>;
   /** Persistent connections that are waiting for their next retransmission. */
   stalls: Stalls;
+  /** Present while the user delivers the Raft messages. */
+  raftHold?: RaftHold;
+  /** The value of the latest `raft-write`. */
+  lastWritten?: number;
 }
 
 /** A switched local network: 0.2-0.4 ms one way. */
@@ -546,7 +554,22 @@ export class Hardware {
     inFlight.set(envelope.id, envelope);
   }
 
+  /** Makes a message arrive after `delay`, whatever holds it up. */
+  pass(envelope: Envelope, delay: Micros = 0): void {
+    Object.assign(envelope, { hold: 'passed', waiting: false, arrives: this.kernel.now + delay });
+    this.kernel.schedule(delay, 'net.arrive', 'world', envelope, envelope.cause);
+  }
+
+  /** Loses a message that is on its way. */
+  discard(envelope: Envelope): void {
+    envelope.waiting = false;
+    this.drop(envelope, { code: 'dropped-by-hand' }, this.kernel.now);
+  }
+
   private arrive(envelope: Envelope): void {
+    // The user may have dropped or delivered it since it was scheduled.
+    if (!envelope.quiet && (envelope.dropped || !this.state.inFlight.has(envelope.id))) return;
+    if (holdBack(this.state, envelope)) return;
     const { from, to } = envelope;
     const receiver = this.machine(to);
     const reason = obstacle(

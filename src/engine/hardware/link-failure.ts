@@ -17,6 +17,8 @@ export function linkFailureText(failure: LinkFailure): string {
       return `port ${failure.port}/${failure.protocol} is closed on ${failure.node}`;
     case 'firewall':
       return `the firewall of ${failure.node} drops ${failure.traffic}`;
+    case 'dropped-by-hand':
+      return 'dropped by hand';
     case 'packet-loss':
       return 'lost on the way';
   }

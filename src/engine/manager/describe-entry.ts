@@ -1,4 +1,5 @@
 /** Summarises a Raft entry for the log view: `web 3 → 5`, `2 running`, `node4 down`, `+ node3`. */
+import type { LogEntryView } from '../../protocol/raft-messages.ts';
 import type { Entry } from '../raft/types.ts';
 import { type Node, type Service, type StoreObject, type Task, taskStateName } from '../store/objects.ts';
 import type { Store, StoreChange } from '../store/store.ts';
@@ -15,8 +16,22 @@ export function describeChanges(changes: readonly StoreChange[], store: Store): 
   return first ? `${first.action} ${kindOf(first)}` : '';
 }
 
+/** Names the label, if the changes set exactly one, on one node. */
+export function labelSetBy(changes: readonly StoreChange[], store: Store): Pick<LogEntryView, 'label'> {
+  const [change] = changes;
+  if (changes.length > 1 || change?.action !== 'update' || change.object.kind !== 'node') return {};
+  const old = store.get('node', change.object.id)?.spec.annotations.labels ?? {};
+  const set = Object.entries(change.object.spec.annotations.labels).filter(([key, value]) => old[key] !== value);
+  return set.length === 1 ? { label: set[0]!.join(' = ') } : {};
+}
+
+export function entryView(entry: Entry, hostOf: (nodeId: string) => string | null): LogEntryView {
+  const label = entry.type === 'normal' && (entry.data as { label?: string } | null)?.label;
+  return { index: entry.index, term: entry.term, note: entryNote(entry, hostOf), ...(label && { label }) };
+}
+
 /** Describes any entry, including membership changes and a leader's first, empty entry. */
-export function entryNote(entry: Entry, hostOf: (nodeId: string) => string | null): string {
+function entryNote(entry: Entry, hostOf: (nodeId: string) => string | null): string {
   if (entry.type === 'conf') {
     const sign = { add: '+', remove: '−', update: '~' }[entry.change.type];
     const nodeId = (entry.change.context as { nodeId?: string } | null)?.nodeId;

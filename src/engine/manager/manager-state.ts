@@ -38,6 +38,8 @@ export interface StoreEntry {
   readonly causes: Readonly<Record<string, EventId>>;
   /** A short description of the changes. */
   readonly note: string;
+  /** See `LogEntryView`. */
+  readonly label?: string;
 }
 
 /** A write that waits for its turn. */

@@ -21,7 +21,7 @@ import { bootstrapCluster } from './bootstrap.ts';
 import { ContextClock } from './context-clock.ts';
 import { ControlCalls } from './control-calls.ts';
 import type { ControlResult } from './controlapi/control-request.ts';
-import { describeChanges } from './describe-entry.ts';
+import { describeChanges, labelSetBy } from './describe-entry.ts';
 import { leaderSubsystems } from './leader-subsystems.ts';
 import type { AgentDirectory, ManagerContext, ManagerView, Silence } from './manager-context.ts';
 import type { ManagerState, StoreEntry, Turn } from './manager-state.ts';
@@ -272,6 +272,7 @@ export class Manager implements ManagerView {
     const changes = transaction.changes();
     const entry: StoreEntry = {
       note: describeChanges(changes, this.store),
+      ...labelSetBy(changes, this.store),
       changes,
       writer: turn.writer,
       cause: this.kernel.cause,

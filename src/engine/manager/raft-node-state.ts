@@ -5,6 +5,7 @@
  */
 
 import type { Micros } from '../../protocol/events.ts';
+import type { RaftArrival } from '../../protocol/raft-messages.ts';
 import type { RaftView } from '../../protocol/snapshot.ts';
 import type { TimingProfile } from '../../protocol/start.ts';
 import { diskSet } from '../hardware/disk.ts';
@@ -45,6 +46,10 @@ export interface RaftNodeState {
   traced: { role: Role; term: number };
   /** The latest term for which it stood because the leader had asked it to. */
   handoverTerm: number | null;
+  /** The latest messages that it has handled, oldest first. Routine heartbeats count only while messages are held. */
+  arrivals: readonly RaftArrival[];
+  /** The term that it would reach by its latest `raft-timeout`. */
+  forcedTerm?: number;
   /** The machines that granted their vote in the current candidacy, itself first. */
   grantedBy: string[];
   /** The machines that rejected it, and why. */
@@ -53,7 +58,10 @@ export interface RaftNodeState {
    * Vote and join requests whose sender has not answered its health check yet, by check number. `of` is the machine
    * being checked.
    */
-  unchecked: Record<number, { of: string; message: Message | null; join: RaftJoinRequest | null; until: Micros }>;
+  unchecked: Record<
+    number,
+    { of: string; message: Message | null; id?: number; join: RaftJoinRequest | null; until: Micros }
+  >;
   nextCheck: number;
   /** The last snapshot received from a leader, and when. Null if entries have always been enough. */
   restored: { index: number; at: Micros } | null;
@@ -181,6 +189,7 @@ function memberState(
     lastLeader: null,
     traced: { role: 'follower', term: raft.term },
     handoverTerm: null,
+    arrivals: [],
     grantedBy: [],
     refusals: [],
     restored: null,

@@ -11,6 +11,7 @@
  */
 
 import type { EventId, Micros } from '../../protocol/events.ts';
+import type { RaftDecision } from '../../protocol/raft-messages.ts';
 import { majorityOf } from '../../protocol/reachability.ts';
 import type { VoteRefusal } from '../../protocol/reasons.ts';
 import type { TimingProfile } from '../../protocol/start.ts';
@@ -37,6 +38,7 @@ import type {
 } from '../raft/types.ts';
 import { rejectionFields } from '../raft/vote-rejection.ts';
 import type { RaftJoinRequest } from './messages.ts';
+import { stepAndExplain } from './raft-decision.ts';
 import { DISK, type MemberContext, type Peer, type RaftNodeState } from './raft-node-state.ts';
 import type { RaftMember } from './subsystem.ts';
 
@@ -70,6 +72,7 @@ const JOIN_CHECK_TIMEOUT: Micros = seconds(5);
 const REJOIN_TICKS = 100;
 /** Leaderless for more ticks than this: calls fail at once. `swarmkit: raft.go lostQuorumTimeout` */
 const LOST_QUORUM_TICKS = 10;
+const KEPT_ARRIVALS = 12;
 
 /**
  * A probe, outside Raft's own messages, that checks whether a candidate is reachable. `swarmkit: transport/peer.go
@@ -192,7 +195,40 @@ export class RaftNode {
     if (this.state.failed) return;
     this.state.lastTick = this.kernel.now;
     this.scheduleTick();
+    if (this.isHeld) return this.forgetUnchecked();
     this.raft.tick();
+    this.afterTick();
+  }
+
+  /** True while the user delivers its messages and advances its timers. */
+  get isHeld(): boolean {
+    return this.hardware.state.raftHold !== undefined;
+  }
+
+  /** True while it waits for its disk or for a health check. */
+  get isBusy(): boolean {
+    return this.state.open !== null || Object.values(this.state.unchecked).some(({ until }) => until > this.kernel.now);
+  }
+
+  scheduleExtraTick(): void {
+    this.kernel.schedule(0, 'manager.extra-tick', this.process, this.machine);
+  }
+
+  /** One tick of `raft-tick`. */
+  extraTick(): void {
+    if (this.state.failed) return;
+    this.raft.tickWithoutElection();
+    this.afterTick();
+  }
+
+  /** Lets its election timer run out now. */
+  timeOut(): void {
+    this.state.forcedTerm = this.raft.state.term + 1;
+    this.raft.campaign();
+    this.drive();
+  }
+
+  private afterTick(): void {
     this.state.ticksWithNoLeader = this.raft.state.leader === null ? this.state.ticksWithNoLeader + 1 : 0;
     this.forgetUnchecked();
     this.drive();
@@ -271,7 +307,7 @@ export class RaftNode {
     }
     if (parts !== undefined && !this.isComplete(message as InstallSnapshot, parts)) return;
     if (this.isSteeredAway(message, envelope.from)) return;
-    if (message.type === 'vote-request') this.checkCandidate(message, envelope.from);
+    if (message.type === 'vote-request') this.checkCandidate(message, envelope);
     else this.step(message, envelope);
   }
 
@@ -301,7 +337,9 @@ export class RaftNode {
   private step(message: Message, envelope: Envelope): void {
     this.traceReceived(message, envelope);
     const { term } = this.raft.state;
-    this.raft.step(message);
+    const isRoutine = message.type.startsWith('heartbeat') && message.term === term && !this.isHeld;
+    if (isRoutine) this.raft.step(message);
+    else this.noteArrival(message, envelope, term, stepAndExplain(this, message));
     if (message.type === 'timeout-now' && this.raft.state.role === 'candidate' && this.raft.state.term > term)
       this.state.handoverTerm = this.raft.state.term;
     this.drive();
@@ -309,11 +347,24 @@ export class RaftNode {
     if (this.raft.state.notifiedRemoved) this.owner.removed();
   }
 
+  private noteArrival(
+    { type }: Message,
+    { id, from }: Envelope,
+    termBefore: number,
+    decision: RaftDecision | null,
+  ): void {
+    if (decision === null || type === 'member-removed') return;
+    const earlier = this.state.arrivals.filter((arrival) => arrival.id !== id).slice(1 - KEPT_ARRIVALS);
+    const { term } = this.raft.state;
+    this.state.arrivals = [...earlier, { id, from, type, at: this.kernel.now, termBefore, term, decision }];
+  }
+
   /**
    * Votes are granted only to reachable members, so that one that receives nothing cannot disrupt the others.
    * `swarmkit: raft.go ProcessRaftMessage`
    */
-  private checkCandidate(message: Message, from: string): void {
+  private checkCandidate(message: Message, envelope: Envelope): void {
+    const { from, id } = envelope;
     const { members } = this.raft.state.configuration;
     if (!members.has(message.from) && !this.state.bootstrap.includes(message.from)) {
       // Raft itself tells a removed member that it was removed.
@@ -321,7 +372,8 @@ export class RaftNode {
       return this.drive();
     }
     const check = this.state.nextCheck++;
-    this.state.unchecked[check] = { of: from, message, join: null, until: this.kernel.now + SEND_TIMEOUT };
+    this.state.unchecked[check] = { of: from, message, id, join: null, until: this.kernel.now + SEND_TIMEOUT };
+    this.noteArrival(message, envelope, this.raft.state.term, { code: 'checks-candidate' });
     this.sendHealth(HEALTH.ask, from, { check });
   }
 
@@ -342,7 +394,7 @@ export class RaftNode {
     if (waiting?.of !== envelope.from) return;
     delete this.state.unchecked[check];
     if (this.kernel.now >= waiting.until) return;
-    if (waiting.message) this.step(waiting.message, envelope);
+    if (waiting.message) this.step(waiting.message, { ...envelope, id: waiting.id ?? envelope.id });
     if (waiting.join) this.owner.joinerChecked(waiting.join, true);
   }
 
@@ -638,13 +690,18 @@ export class RaftNode {
       this.state.grantedBy = [this.machine];
       this.state.refusals = [];
       const { lastLeader } = this.state;
-      const why = lastLeader === null ? 0 : this.hardware.silenceBetween(lastLeader, this.machine);
+      const isForced = this.state.forcedTerm === term;
+      const why = lastLeader === null || isForced ? 0 : this.hardware.silenceBetween(lastLeader, this.machine);
       const payload = {
         term,
         silentFor: this.silence(),
         lastLeader,
         members: this.raft.state.configuration.members.size,
-        ...(this.state.handoverTerm === term ? { isHandover: true as const } : { fault: this.faultBehindElection() }),
+        ...(this.state.handoverTerm === term
+          ? { isHandover: true as const }
+          : isForced
+            ? { isForced: true as const }
+            : { fault: this.faultBehindElection() }),
       };
       this.kernel.begin('raft.election.started', this.machine, objects, payload, why || this.kernel.cause);
     } else if (role === 'leader') {

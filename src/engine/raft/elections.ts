@@ -30,7 +30,7 @@ export function startElection(raft: RaftContext, transfer: boolean): RequestResu
   return { ok: true };
 }
 
-function campaignError(raft: RaftContext): string | null {
+export function campaignError(raft: RaftContext): string | null {
   const { state } = raft;
   if (state.role === 'leader') return 'leads already';
   if (state.notifiedRemoved) return 'was removed';

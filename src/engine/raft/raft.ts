@@ -17,7 +17,7 @@ import { appendAsLeader, drawElectionTimeout } from './roles.ts';
 import type { RaftState } from './state.ts';
 import { statusOf } from './status.ts';
 import { step } from './step.ts';
-import { tick } from './tick.ts';
+import { tick, tickWithoutElection } from './tick.ts';
 import { transferLeadership } from './transfer.ts';
 import type {
   ConfChange,
@@ -62,6 +62,12 @@ export class Raft {
   /** Advances the logical clock by one tick. */
   tick(): void {
     tick(this);
+  }
+
+  /** Like `tick`, but leaves the start of an election to `campaign`. */
+  tickWithoutElection(): void {
+    if (this.state.role === 'leader') this.tick();
+    else tickWithoutElection(this);
   }
 
   /** Handles a message. Returns null, or the reason why it had no effect. */

@@ -14,6 +14,12 @@ export function tick(raft: RaftContext): void {
   else tickElection(raft);
 }
 
+/** Counts a tick of a member that does not lead. Its election timer stops at zero. */
+export function tickWithoutElection(raft: RaftContext): void {
+  const { state } = raft;
+  if (state.electionElapsed < state.randomizedElectionTimeout) state.electionElapsed++;
+}
+
 function tickElection(raft: RaftContext): void {
   const { state } = raft;
   state.electionElapsed++;

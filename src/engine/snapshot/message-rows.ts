@@ -1,7 +1,10 @@
 /** The rows of the messages in flight and of the links that have a fault. */
+import { type RaftFields, raftMessageType } from '../../protocol/raft-messages.ts';
 import type { LinkView, MessageView } from '../../protocol/snapshot.ts';
 import type { Envelope, Hardware } from '../hardware/hardware.ts';
+import { entryView } from '../manager/describe-entry.ts';
 import type { Assignments, CertificateRequest } from '../manager/messages.ts';
+import type { Message } from '../raft/types.ts';
 import { TaskState } from '../store/objects.ts';
 
 export function messageViews(hardware: Hardware): MessageView[] {
@@ -22,9 +25,32 @@ export function messageView(envelope: Envelope): MessageView {
     arrives,
     kind: kind.startsWith('relay.') ? kind.slice('relay.'.length) : kind,
     ...label,
+    ...(raftMessageType(kind) && { raft: raftFields((envelope.payload as { message: Message }).message) }),
     ...(OF_AGENTS.test(kind) && agentFields(envelope)),
     ...(dropped && { dropped }),
   };
+}
+
+const ENTRIES_SHOWN = 4;
+
+function raftFields(message: Message): RaftFields {
+  switch (message.type) {
+    case 'vote-request':
+    case 'pre-vote-request':
+      return { last: { index: message.lastIndex, term: message.lastTerm } };
+    case 'snapshot':
+      return { last: { index: message.snapshot.index, term: message.snapshot.term } };
+    case 'append': {
+      const entries = message.entries.slice(-ENTRIES_SHOWN).map((entry) => entryView(entry, () => null));
+      return { previous: { index: message.prevIndex, term: message.prevTerm }, entries, commit: message.commit };
+    }
+    case 'append-reply':
+      return { index: message.index };
+    case 'heartbeat':
+      return { commit: message.commit };
+    default:
+      return {};
+  }
 }
 
 const OF_AGENTS = /ca\.re(quest|ply)$|dispatcher\.(session|heartbeat|assignments)$/;

@@ -1,6 +1,8 @@
 /** A manager's Raft state and newest log entries, as the page shows them. */
+import { cached } from '../../lib/cached.ts';
+import type { LogEntryView } from '../../protocol/raft-messages.ts';
 import type { RaftLogView, RaftView } from '../../protocol/snapshot.ts';
-import { entryNote } from '../manager/describe-entry.ts';
+import { entryView } from '../manager/describe-entry.ts';
 import { RAFT_TIMING, type RaftNode } from '../manager/raft-node.ts';
 import { durableRaft, hasRaftLog } from '../manager/raft-node-state.ts';
 import { lastIndex, type RaftLog } from '../raft/log.ts';
@@ -11,7 +13,8 @@ import type { Entry } from '../raft/types.ts';
 const ENTRIES_SHOWN = 12;
 
 export class RaftRows {
-  private readonly notes = new WeakMap<Entry, string>();
+  /** Entries are immutable, so each is described once. */
+  private readonly entries = new WeakMap<Entry, LogEntryView>();
   private readonly hostOf: (nodeId: string) => string | null;
 
   constructor(hostOf: (nodeId: string) => string | null) {
@@ -56,6 +59,8 @@ export class RaftRows {
       electionTimerStarted: ends - timeout,
       electionTimeout: timeout,
       electionTimeoutBase: base * tick,
+      ...(node.isHeld && { heldAt: electionElapsed * tick }),
+      arrivals: state.arrivals,
       votesGranted: role === 'follower' ? [] : granted,
       votesRejected: rejected,
       refusals: state.refusals,
@@ -79,17 +84,7 @@ export class RaftRows {
       firstIndex: log.offset + 1,
       entries: log.entries
         .slice(-ENTRIES_SHOWN)
-        .map((entry) => ({ index: entry.index, term: entry.term, note: this.noteOf(entry) })),
+        .map((entry) => cached(this.entries, entry, () => entryView(entry, this.hostOf))),
     };
-  }
-
-  /** Entries are immutable, so each one's description is computed once. */
-  private noteOf(entry: Entry): string {
-    let note = this.notes.get(entry);
-    if (note === undefined) {
-      note = entryNote(entry, this.hostOf);
-      this.notes.set(entry, note);
-    }
-    return note;
   }
 }

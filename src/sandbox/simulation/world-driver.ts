@@ -162,6 +162,7 @@ export class WorldDriver {
     this.#options.beforeInput?.();
     const result = this.world.fault(fault);
     if (result.ok) this.#options.onInput?.({ kind: 'fault', fault: withReachable(fault, true) });
+    if (result.ok) this.world.finishMove();
     this.#delivered = true;
     return result;
   }

@@ -1,17 +1,27 @@
 /** Gives the command that causes a fault. It works when typed here, and on real hosts. */
 
 import { closingRule, ruleText } from '../../lib/firewall.ts';
-import type { Fault } from '../../protocol/faults.ts';
+import { type Fault, isRaftMove, nextWrittenValue, WRITTEN_LABEL } from '../../protocol/faults.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 
 /** Returns the command as typed in the terminal of `terminal`, or null if no single command causes the fault. */
 export function faultCommand(
   fault: Fault,
-  snapshot: Pick<Snapshot, 'machines' | 'services' | 'network'>,
+  snapshot: Pick<Snapshot, 'machines' | 'services' | 'network'> & Partial<Pick<Snapshot, 'nodes' | 'lastWritten'>>,
   terminal: string,
 ): string | null {
   const asRootOn = (host: string, command: string): string =>
     host === terminal ? `sudo ${command}` : `docker-machine ssh ${host} sudo ${command}`;
+  if (fault.kind === 'raft-write') {
+    const { machine } = fault;
+    const value = nextWrittenValue(
+      snapshot.lastWritten,
+      snapshot.nodes?.find((node) => node.machine === machine)?.labels,
+    );
+    const command = `docker node update --label-add ${WRITTEN_LABEL}=${value} ${machine}`;
+    return machine === terminal ? command : `docker-machine ssh ${machine} ${command}`;
+  }
+  if (isRaftMove(fault)) return null;
   switch (fault.kind) {
     case 'power-off':
       return `docker-machine kill ${fault.machine}`;

@@ -66,6 +66,8 @@ export function diffSnapshots(before: Snapshot, after: Snapshot): SnapshotDelta 
     ...(before.story !== after.story && { story: after.story ?? null }),
     ...(before.findings !== after.findings && { findings: after.findings ?? [] }),
     ...(before.commands !== after.commands && { commands: after.commands ?? NO_COMMANDS }),
+    ...(before.raftHold !== after.raftHold && { raftHold: after.raftHold ?? null }),
+    ...(before.lastWritten !== after.lastWritten && { lastWritten: after.lastWritten ?? 0 }),
     ...(before.links !== after.links && { links: after.links ?? [] }),
     ...(before.inferredCalls !== after.inferredCalls && { inferredCalls: after.inferredCalls ?? [] }),
     ...(before.stale !== after.stale && { stale: after.stale ?? null }),
@@ -73,9 +75,15 @@ export function diffSnapshots(before: Snapshot, after: Snapshot): SnapshotDelta 
   };
 }
 
-/** A message's content never changes in flight. Only its fate may become known. */
+/** A message's content never changes in flight. Only its fate may become known, or another branch may reuse its id. */
 function isSameMessage(a: MessageView, b: MessageView): boolean {
-  return a.arrives === b.arrives && a.dropped?.at === b.dropped?.at;
+  return (
+    a.kind === b.kind &&
+    a.from === b.from &&
+    a.to === b.to &&
+    a.arrives === b.arrives &&
+    a.dropped?.at === b.dropped?.at
+  );
 }
 
 /** Returns true if only the time has changed. */

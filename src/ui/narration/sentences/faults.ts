@@ -1,11 +1,12 @@
 /** Sentences for the faults that the user injects. */
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import { type CaptionText, listOf, say } from '../../../diagnosis/words/wording.ts';
-import type { Fault } from '../../../protocol/faults.ts';
+import { type Fault, isRaftMove, type RaftMove } from '../../../protocol/faults.ts';
 import type { Names } from '../event-subjects.ts';
 import { spanText } from '../time-text.ts';
 
 export function faultSentence(fault: Fault, names: Names): CaptionText {
+  if (isRaftMove(fault)) return say(raftMoveSentence(fault));
   if ('machines' in fault) return groupSentence(fault);
   if ('from' in fault) return linkSentence(fault);
   const node = fault.machine;
@@ -103,7 +104,39 @@ const blockedPorts: Readonly<Record<string, string>> = {
   '2377/tcp': t`Other nodes can no longer reach it as a manager.`,
 };
 
-function linkSentence(fault: Extract<Fault, { from: string }>): CaptionText {
+function raftMoveSentence(move: RaftMove): string {
+  if ('machine' in move) {
+    const node = move.machine;
+    return move.kind === 'raft-write'
+      ? t`You asked ${node} to write an entry.`
+      : t`You let the election timer of ${node} run out.`;
+  }
+  if ('from' in move) {
+    const { from, to } = move;
+    return move.kind === 'raft-drop'
+      ? t`You dropped a message from ${from} to ${to}.`
+      : t`You delivered a message from ${from} to ${to}.`;
+  }
+  switch (move.kind) {
+    case 'raft-hold':
+      return t`You began to hold the Raft messages.`;
+    case 'raft-release':
+      return t`You stopped holding the Raft messages.`;
+    case 'raft-deliver-all':
+      return t`You delivered all waiting messages.`;
+    case 'raft-drop-all':
+      return t`You dropped all waiting messages.`;
+    case 'raft-tick': {
+      const { ticks } = move;
+      return plural(ticks, {
+        one: 'You advanced the Raft timers by # tick.',
+        other: 'You advanced the Raft timers by # ticks.',
+      });
+    }
+  }
+}
+
+function linkSentence(fault: Extract<Fault, { kind: `link-${string}` }>): CaptionText {
   const { from, to } = fault;
   switch (fault.kind) {
     case 'link-cut':
