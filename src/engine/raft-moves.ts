@@ -106,14 +106,15 @@ export function countMove({ hardware: { state }, now }: Cluster, input: EventId)
   if (state.raftHold) state.raftHold = { moves: state.raftHold.moves + 1, lastMove: input, movedAt: now };
 }
 
-/** While messages are held, advances until the managers have reacted to a move and have nothing left to do by themselves. */
-export function finishMove(cluster: Cluster): void {
-  if (!cluster.hardware.state.raftHold) return;
-  const limit = cluster.now + LONGEST_MOVE;
+/** While messages are held, advances until the managers have reacted to a move and have nothing left to do by themselves. A second call does nothing. */
+export function finishMove(cluster: Cluster, advance = (until: Micros): unknown => cluster.advance(until)): void {
+  const { raftHold } = cluster.hardware.state;
+  if (!raftHold) return;
+  const limit = raftHold.movedAt + LONGEST_MOVE;
   const isBusy = (machine: Machine): boolean =>
     machine.state.daemon === 'starting' || runningManager(cluster, machine)?.raftNode.isBusy === true;
   const isDelivering = (): boolean =>
     [...cluster.hardware.state.inFlight.values()].some(({ hold, dropped }) => hold === 'passed' && !dropped);
-  do cluster.advance(cluster.now + MOVE_TIME);
-  while (cluster.now < limit && (isDelivering() || cluster.machines.some(isBusy)));
+  if (cluster.now < raftHold.movedAt + MOVE_TIME) advance(raftHold.movedAt + MOVE_TIME);
+  while (cluster.now < limit && (isDelivering() || cluster.machines.some(isBusy))) advance(cluster.now + MOVE_TIME);
 }

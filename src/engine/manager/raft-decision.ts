@@ -97,7 +97,11 @@ function stepAppend(raft: Raft, message: AppendRequest): RaftDecision | null {
 function stepAppendReply(raft: Raft, message: AppendReply): RaftDecision {
   const { log, progress } = raft.state;
   if (raft.step(message) !== null) return { code: 'in-contact' };
-  if (!message.ok) return { code: 'backs-up', next: progress.get(message.from)!.next };
+  if (!message.ok) {
+    const { state, next } = progress.get(message.from)!;
+    // It cannot back up to entries that it has compacted, and sends a snapshot instead.
+    return state === 'snapshot' ? { code: 'in-contact' } : { code: 'backs-up', next };
+  }
   let copies = 0;
   for (const { match } of progress.values()) if (match >= message.index) copies++;
   const entry = positionAt(log, message.index);

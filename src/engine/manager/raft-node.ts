@@ -197,6 +197,8 @@ export class RaftNode {
     this.scheduleTick();
     if (this.isHeld) return this.forgetUnchecked();
     this.raft.tick();
+    // Its timer has run out by itself. A forced pre-vote may have failed to reach the same term.
+    if (this.state.forcedTerm && this.raft.state.electionElapsed === 0) delete this.state.forcedTerm;
     this.afterTick();
   }
 
@@ -316,6 +318,8 @@ export class RaftNode {
    * are lost only just before the expected win, which leaves the votes of that term to the expected winner.
    */
   private isSteeredAway({ type }: Message, from: string): boolean {
+    // The recorded moves say which votes arrive.
+    if (this.isHeld) return false;
     const { decisions, now } = this.kernel;
     if (type === 'vote-request') return decisions.expectsOtherLeader(from, now, this.tickLength);
     return type === 'vote-reply' && decisions.expectsOtherLeader(this.machine, now);
