@@ -14,6 +14,7 @@ export function runRules(situation: Situation, firstSeen: (id: string) => EventR
   for (const [code, rule] of Object.entries<Rule<FindingCode>>(RULES)) {
     if (situation.isWatched && rule.needs === 'simulator') continue;
     if (situation.snapshot.stale && rule.needs !== 'nothing') continue;
+    if (situation.snapshot.raftHold && code !== 'raft-held') continue;
     for (const report of rule.find(situation, found)) found.add(entryOf(code as FindingCode, report, firstSeen));
   }
   return found;

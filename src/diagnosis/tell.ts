@@ -43,8 +43,9 @@ export interface Told {
 }
 
 export function tell(situation: Situation, found: Found, countRequests?: RequestCounter): Told {
-  // With two swarms, the events of one would be read against the state of the other.
-  if (situation.snapshot.stale || found.get(CLUSTER.id, 'several-swarms')) return { story: null, pacing: null };
+  // With two swarms, the events of one would be read against the state of the other. During a hold, no story goes on by itself.
+  if (situation.snapshot.stale || found.get(CLUSTER.id, 'several-swarms', 'raft-held'))
+    return { story: null, pacing: null };
   const stories = TELLERS.flatMap((teller) => teller(situation, found));
   const [moving] = stories.filter((story): story is Outline & Moving => 'phase' in story).sort(byUrgency);
   if (moving) {

@@ -183,6 +183,7 @@ export interface FindingFigures {
     hasAutolock?: true;
     containers: number | null;
   };
+  'raft-held': Record<never, never>;
   /** No machine is a manager any more. `last` is the one that was, if that is known. */
   'no-manager': { workers: number; last: { node: string; outage: 'left' | 'state-lost' | 'machine-removed' } | null };
   /** Each of these managers leads a swarm of its own. The snapshot is of `shown`'s. `forced` split from the others' swarm. `isLeaderless`: the last of them is only a manager of its swarm, which has no leader now. */

@@ -99,8 +99,8 @@ export type StoryPhase =
       /** Managers that have returned and not rejoined, without which the others are no majority. */
       awaited?: string[];
     }
-  /** `by` is a manager that returned with a higher term. */
-  | { is: 'stepped-down'; leader: string; by: { node: string; term: number } | null }
+  /** `by` is a manager that returned with a higher term, or that the user has timed out (`isForced`). */
+  | { is: 'stepped-down'; leader: string; by: { node: string; term: number; isForced?: true } | null }
   /** Its manager could not write to a full disk. Its daemon and its containers still run. */
   | { is: 'leader-stopped'; leader: string }
   /** `missLeader`: the managers still believe in a leader that is gone. */

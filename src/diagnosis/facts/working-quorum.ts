@@ -49,7 +49,8 @@ function corrected(topology: Topology, quorum: QuorumView): WorkingQuorum {
 
 /** Returns true if the countdown to Down is run by a leader that cannot commit its result. */
 export const isCountdownVoid = (node: NodeView | undefined, { findings = [] }: Snapshot): boolean =>
-  node?.silence !== undefined && findings.some(({ code }) => code === 'no-leader' || code === 'quorum-lost');
+  node?.silence !== undefined &&
+  findings.some(({ code }) => code === 'no-leader' || code === 'quorum-lost' || code === 'raft-held');
 
 /** Returns true if the countdown will probably not run out: it is void, or the node works and is looking for another manager. */
 export function isCountdownIdle(node: NodeView | undefined, snapshot: Snapshot): boolean {

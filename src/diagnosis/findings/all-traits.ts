@@ -37,6 +37,7 @@ export { traits as 'port-blocked' } from './port-blocked/traits.ts';
 export { traits as 'port-not-published' } from './port-not-published/traits.ts';
 export { traits as 'port-open-to-all' } from './port-open-to-all/traits.ts';
 export { traits as 'quorum-lost' } from './quorum-lost/traits.ts';
+export { traits as 'raft-held' } from './raft-held/traits.ts';
 export { traits as 'requests-failing' } from './requests-failing/traits.ts';
 export { traits as 'rotation-blocked' } from './rotation-blocked/traits.ts';
 export { traits as 'scaled-to-zero' } from './scaled-to-zero/traits.ts';

@@ -37,6 +37,7 @@ export { words as 'port-blocked' } from './port-blocked/words.ts';
 export { words as 'port-not-published' } from './port-not-published/words.ts';
 export { words as 'port-open-to-all' } from './port-open-to-all/words.ts';
 export { words as 'quorum-lost' } from './quorum-lost/words.ts';
+export { words as 'raft-held' } from './raft-held/words.ts';
 export { words as 'requests-failing' } from './requests-failing/words.ts';
 export { words as 'rotation-blocked' } from './rotation-blocked/words.ts';
 export { words as 'scaled-to-zero' } from './scaled-to-zero/words.ts';

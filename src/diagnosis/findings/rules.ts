@@ -38,6 +38,7 @@ import { portBlocked } from './port-blocked/rule.ts';
 import { portNotPublished } from './port-not-published/rule.ts';
 import { portOpenToAll } from './port-open-to-all/rule.ts';
 import { quorumLost } from './quorum-lost/rule.ts';
+import { raftHeld } from './raft-held/rule.ts';
 import { requestsFailing } from './requests-failing/rule.ts';
 import { rotationBlocked } from './rotation-blocked/rule.ts';
 import type { Rule } from './rule.ts';
@@ -65,6 +66,7 @@ import { vxlanBlocked } from './vxlan-blocked/rule.ts';
 
 export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'swarm-unreadable': swarmUnreadable,
+  'raft-held': raftHeld,
   'quorum-lost': quorumLost,
   'no-manager': noManager,
   'several-swarms': severalSwarms,

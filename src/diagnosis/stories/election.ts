@@ -83,6 +83,12 @@ export function waiting(since: EventRef, from: Micros, situation: Situation): Mo
   };
 }
 
+/** `rival` is the campaign whose term has unseated the leader. */
+export function steppedDown(leader: string, rival: Campaign | undefined): Moving['phase'] {
+  const by = rival && { node: rival.candidate, term: rival.term, ...(rival.isForced && { isForced: true as const }) };
+  return { is: 'stepped-down', leader, by: by ?? null };
+}
+
 /** Tells the first seconds of a new leader. */
 export function takingOver(won: Leadership | undefined, { now, reach, history, snapshot }: Situation): Moving | null {
   if (!won || won.ended || reach.leader !== won.leader || now >= won.at + REGISTRATION) return null;

@@ -5,6 +5,7 @@ import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Cluster } from '../../engine/cluster.ts';
 import { createCluster } from '../../images/clusters.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
+import { readFault } from '../../protocol/fault-syntax.ts';
 import { Replayer } from '../../sandbox/simulation/recording.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import { optionsOfSeed, PROFILES, simulate } from '../../testing/simulation/simulation.ts';
@@ -461,5 +462,51 @@ describe('why', () => {
       const [root] = await walkCauses(event, async (id) => world.event(id) ?? null, events);
       expect(root!.cause, root!.kind).toBe(0);
     }
+  });
+});
+
+describe('Raft by hand', () => {
+  function played(...moves: string[]): Cluster {
+    const world = swarm();
+    for (const move of moves) {
+      expect(world.fault(readFault(move))).toEqual({ ok: true });
+      world.advance(world.now + SECOND);
+    }
+    return world;
+  }
+
+  test('a forced election goes back to the move, and not to a silence', async () => {
+    const world = played('raft-hold', ...Array(10).fill('raft-tick 1'), 'raft-timeout node2');
+    const told = (await why(world, 'machine:node2', /candidate/)).join(' ');
+    expect(told).toContain('You let the election timer of node2 run out.');
+    expect(told).not.toContain('last heard');
+  });
+
+  test('a vote that is dropped in flight goes back to the move', async () => {
+    const world = played('raft-hold', 'power-off node1', 'raft-tick 10', 'raft-timeout node2');
+    world.fault({ kind: 'raft-release' });
+    const drop = readFault('raft-drop node3 node2');
+    for (let steps = 0; steps < 200 && !world.fault(drop).ok; steps++) world.advance(world.now + 100);
+    const event = world.event(world.lastEventId);
+    expect(await answer(world, { question: '', event, also: [], facts: [] })).toContain(
+      'You dropped a message from node3 to node2.',
+    );
+  });
+
+  test('a missing leader goes back to the hold', async () => {
+    expect(await why(played('raft-hold', 'raft-tick 20'), 'machine:node2', /no leader/)).toContain(
+      'You began to hold the Raft messages.',
+    );
+  });
+
+  test('a timer that runs out after a forced pre-vote has failed is not forced', () => {
+    const world = createCluster({ ...scenarioNamed('first-swarm')!, preVote: true });
+    for (const move of ['raft-timeout node2', 'raft-timeout node3', 'power-off node1']) {
+      world.advance(world.now + 3 * SECOND);
+      world.fault(readFault(move));
+    }
+    world.takeEvents();
+    world.advance(world.now + 40 * SECOND);
+    expect(world.takeEvents().find(({ kind }) => kind === 'raft.election.started').data).not.toHaveProperty('isForced');
   });
 });

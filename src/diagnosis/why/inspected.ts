@@ -37,7 +37,7 @@ export function findingsAbout(inspected: Inspected, findings: readonly Finding[]
 function involves({ code, figures }: Finding, { name, raft }: MachineView): boolean {
   if (code === 'link-degraded') return figures.nodes.includes(name);
   if (code === 'partition') return figures.pairs === 1 && figures.link.includes(name);
-  return (code === 'quorum-lost' || code === 'no-leader') && raft !== null;
+  return (code === 'quorum-lost' || code === 'no-leader' || code === 'raft-held') && raft !== null;
 }
 
 /** Returns the references under which events mention this object. */

@@ -42,8 +42,10 @@ export function ownCause(effect: TraceEvent, recorded: TraceEvent, log: readonly
   if (task && /^(agent|container|image)\./.test(effect.kind)) return causeOnNode(effect, recorded, past);
   switch (effect.kind) {
     case 'net.dropped':
+      // Unless the user picked this one, any other message would have been lost too.
+      return effect.data.reasonCode.code === 'dropped-by-hand' ? recorded : undefined;
     case 'manager.failed':
-      // Any other message would have been lost too, and any other write would have failed.
+      // Any other write would have failed too.
       return undefined;
     case 'gossip.member.suspect':
     case 'gossip.member.failed':

@@ -71,6 +71,7 @@ function troubleOf({ findings = [], tasks }: Snapshot, { id }: ServiceView): Tas
     ({ code, subject }) =>
       code === 'quorum-lost' ||
       code === 'no-leader' ||
+      code === 'raft-held' ||
       ((code === 'node-silent' || code === 'node-left') && waitsOn(subject.id)),
   );
   return isStalled || has('unallocated') ? 'stalled' : (['crash-loop', 'task-rejected'] as const).find(has);

@@ -45,7 +45,7 @@ export class History {
   /** The first event that it has seen. */
   first: EventRef = { id: 0, at: 0 };
   lastId: EventId = 0;
-  /** Events up to this one start no story: they formed the scenario, or happened while a watched swarm was out of reach. */
+  /** Events up to this one start no story: they formed the scenario, or happened during a hold or while a watched swarm was out of reach. */
   quietUpTo: EventId = 0;
   /** The latest input that may have repaired the way to a task on a working host. */
   lastRepair: EventRef | null = null;
@@ -80,6 +80,7 @@ export class History {
     const waiting = event.kind === 'allocator.waiting' && this.networks.get(objectId(event, 'network') ?? '');
     if (waiting) waiting.unallocated = event.data.reasonCode;
     this.raft.note(event);
+    if (this.raft.released?.id === event.id) this.quietUpTo = event.id;
     if (event.kind === 'manager.leader.started' && this.raft.leaderships.at(-1)?.forced && event.data.knownUpTo)
       this.services.forgetDecisionsAfter(event.data.knownUpTo);
     this.services.note(event, input !== undefined);

@@ -7,6 +7,8 @@ export interface Campaign extends EventRef {
   term: number;
   /** The leader asked it to take over, so no timer ran out. */
   isHandover: boolean;
+  /** The user has ended its timer. */
+  isForced: boolean;
   lastVoteAt: Micros;
 }
 
@@ -34,6 +36,9 @@ export class RaftHistory {
   /** The latest `docker swarm init`, and the latest change of the Raft group's members. */
   founded: EventRef | null = null;
   membersChanged: EventRef | null = null;
+  /** The latest `raft-hold` and `raft-release`. */
+  held: EventRef | null = null;
+  released: EventRef | null = null;
   /** When the removal of a member was last committed. */
   memberRemoved: EventRef | null = null;
   /** The host of that `docker swarm init`, unless it was the first. */
@@ -48,10 +53,14 @@ export class RaftHistory {
     const machine = event.machine ?? '';
     switch (event.kind) {
       case 'raft.election.started': {
-        const { term, isHandover = false } = event.data;
-        const campaign = { ...refOf(event), candidate: machine, term, isHandover, lastVoteAt: event.at };
+        const { term, isHandover = false, isForced = false } = event.data;
+        const campaign = { ...refOf(event), candidate: machine, term, isHandover, isForced, lastVoteAt: event.at };
         return append(this.campaigns, campaign, MOST_CAMPAIGNS);
       }
+      case 'input.fault':
+        if (event.data.kind === 'raft-hold') this.held = refOf(event);
+        if (event.data.kind === 'raft-release') this.released = refOf(event);
+        return;
       case 'raft.vote.asked':
       case 'raft.vote': {
         const campaign = this.campaigns.findLast(({ candidate }) => candidate === event.data.candidate);

@@ -20,7 +20,11 @@ export const noLeader: Rule<'no-leader'> = {
     const returns = situation.returned
       .filter(({ machine }) => machine.role === 'manager')
       .map(({ repaired }) => repaired);
-    const lost = latest([last, earliest([gone?.since, last?.ended]) ?? lostMajority(last?.leader, situation)]);
+    const lost = latest([
+      last,
+      history.raft.released,
+      earliest([gone?.since, last?.ended]) ?? lostMajority(last?.leader, situation),
+    ]);
     const since = latest([
       lost,
       ...returns,

@@ -2,6 +2,12 @@ import { docker, testSentences } from '../../../testing/fixtures/ui/sentence-cas
 
 testSentences([
   {
+    name: 'a follower that is timed out by hand unseats a healthy leader',
+    moves: ['!raft-timeout node2', 'wait 2'],
+    says: /^node2 has unseated the leader, node1\. You timed it out/,
+    never: /heartbeat|came back/,
+  },
+  {
     name: 'a new cluster is forced beside a working manager',
     start: '5+0',
     moves: [

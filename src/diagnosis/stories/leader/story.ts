@@ -4,7 +4,7 @@
  */
 import type { StoryStep } from '../../../protocol/story.ts';
 import { isAfter } from '../../facts/history/event-ref.ts';
-import { electionOf, takingOver, voting, waiting } from '../election.ts';
+import { electionOf, steppedDown, takingOver, voting, waiting } from '../election.ts';
 import { type Ended, isTold, type Moving, NODES_UNCHANGED, type Teller } from '../telling.ts';
 
 export const leaderStories: Teller = (situation, found) => {
@@ -28,12 +28,15 @@ export const leaderStories: Teller = (situation, found) => {
   const first: StoryStep = won?.forced ? 'new-cluster' : old?.hasFailed ? 'leader-fails' : 'leader-steps-down';
   const leader = old?.leader ?? '';
   const wait = won ? null : waiting(trigger, trigger.at, situation);
+  const forced = history.raft.campaigns.findLast(
+    ({ isForced, term }) => isForced && term > (old?.term ?? 0) && term === old?.steppedDownTo,
+  );
   const stepDown: Moving | null =
     wait?.phase.is === 'timers' && !history.raft.campaigns.some((campaign) => isAfter(campaign, trigger))
       ? {
           ...wait,
           step: first,
-          phase: old?.hasFailed ? { is: 'leader-stopped', leader } : { is: 'stepped-down', leader, by: null },
+          phase: old?.hasFailed ? { is: 'leader-stopped', leader } : steppedDown(leader, forced),
         }
       : wait && { ...wait, step: 'election' };
   const recap: Ended | null =

@@ -9,7 +9,9 @@ export const leaderPhases = {
     const { node } = by;
     return say(
       t`${node} has unseated the leader, ${leader}.`,
-      t`It came back with a higher term (election number), which makes any leader step down.`,
+      by.isForced
+        ? t`You timed it out, and its higher term (election number) makes any leader step down.`
+        : t`It came back with a higher term (election number), which makes any leader step down.`,
     );
   },
   'leader-stopped': ({ leader }) =>

@@ -15,7 +15,7 @@ import type { Situation } from '../../facts/situation/situation.ts';
 import { isWanted } from '../../facts/situation/task-index.ts';
 import { pairsOf } from '../../findings/link-pairs.ts';
 import type { Entry, Found } from '../../findings/rule.ts';
-import { electionOf, isLatestElection, REGISTRATION, takingOver, voting, waiting } from '../election.ts';
+import { electionOf, isLatestElection, REGISTRATION, steppedDown, takingOver, voting, waiting } from '../election.ts';
 import { replacementOf } from '../replacement.ts';
 import { isDelayed, problemOf, repeatedFailureOf, sorted } from '../slot-progress.ts';
 import {
@@ -164,13 +164,13 @@ function leaderless({ nodes, action, unseated }: Return, election: EventRef, sit
   const term = unseated.steppedDownTo ?? 0;
   if (situation.history.raft.campaigns.some((one) => one.id > election.id && one.term > term))
     return { ...wait, step: 'election' };
-  const node = situation.history.raft.campaigns.find(
+  const rival = situation.history.raft.campaigns.find(
     (one) => one.term === term && nodes.some(({ machine }) => machine.name === one.candidate),
-  )?.candidate;
+  );
   return {
     ...wait,
     step: 'unseated',
-    phase: { is: 'stepped-down', leader: unseated.leader, by: node ? { node, term } : null },
+    phase: steppedDown(unseated.leader, rival),
     ...(wait.pacing && { pacing: { ...wait.pacing, readMs: 5000 } }),
   };
 }

@@ -32,7 +32,9 @@ export function noLeader(known: Known): Question[] {
   const faults = quorum.members
     .filter(({ reachable }) => !reachable)
     .flatMap(({ machine }) => obstaclesOf(machine, known));
-  const findings = (snapshot.findings ?? []).filter(({ code }) => code === 'quorum-lost' || code === 'no-leader');
+  const findings = (snapshot.findings ?? []).filter(
+    ({ code }) => code === 'quorum-lost' || code === 'no-leader' || code === 'raft-held',
+  );
   const ends = [...new Set([...rootsOf(findings, known), ...faults, steppedDown, election, ...refusals.slice(-3)])]
     .filter((end) => end !== undefined)
     .sort((a, b) => a.id - b.id);

@@ -57,6 +57,8 @@ export class CompletenessChecker {
 }
 
 function* troublesOf(truth: TrueState): Generator<Trouble> {
+  if (truth.cluster.hardware.state.raftHold)
+    return yield { what: 'messages are held', codes: ['raft-held'], subject: '' };
   if (!truth.leader && truth.machines.some(({ swarm }) => swarm.state.identity))
     yield { what: 'there is no leader', codes: NO_LEADER, subject: '' };
   if (truth.cutPairs > 0) yield { what: 'links are cut', codes: ['partition'], subject: '' };

@@ -126,6 +126,9 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
     ),
     'no election has begun since':
       by !== null || !trace.has(startedAt, 'raft.election.started', ({ id }) => id > trigger),
+    'the user had timed it out':
+      !by?.isForced ||
+      trace.has(0, 'input.fault', ({ machine, data }) => machine === by.node && data.kind === 'raft-timeout'),
     'that manager had raised the term':
       !by || trace.has(0, 'raft.election.started', ({ machine, data }) => machine === by.node && data.term === by.term),
   }),

@@ -131,6 +131,10 @@ const CLAIMS: { [Code in FindingCode]: ClaimsOf<Code> } = {
     'no host is a manager':
       !truth.manager && !truth.machines.some(({ swarm }) => swarm.state.identity?.role === 'manager'),
   }),
+  'raft-held': (_, { truth, findings, story }) => ({
+    'messages are held': truth.cluster.hardware.state.raftHold !== undefined,
+    'nothing else is said': findings.length === 1 && story === null,
+  }),
   'no-leader': ({ figures: { quorum, containers, staleLeader } }, { truth }) => ({
     'that manager acts as leader': !staleLeader || raftOf(truth.machine(staleLeader))?.role === 'leader',
     'nobody leads a majority': !truth.leader,

@@ -17,10 +17,11 @@ const memberName = ({ nodeId, raftId }: RaftPayloads['raft.member.add'], names: 
 const LONG_SILENCE = 9;
 
 export const raftSentences: SentenceTable<RaftPayloads> = {
-  'raft.election.started': ({ term, silentFor, members, isHandover }, { host }) => {
+  'raft.election.started': ({ term, silentFor, members, isHandover, isForced }, { host }) => {
     const lead = t`${host} is a candidate in term ${term}.`;
     if (members === 1) return say(lead, t`It is the only manager, so its own vote is a majority.`);
     const needed = majorityOf(members);
+    if (isForced) return say(lead, t`You timed it out.`, t`It needs ${needed} of ${members} votes.`);
     const silence = spanText(silentFor * 1e6);
     return say(
       lead,

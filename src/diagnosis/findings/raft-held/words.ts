@@ -1,0 +1,8 @@
+import { t } from '@lingui/core/macro';
+import type { Words } from '../../words/findings/words.ts';
+
+export const words: Words<'raft-held'> = () => ({
+  symptom: t`You are holding the Raft messages.`,
+  cause: t`Elections and changes wait for you, and no other problem is listed.`,
+  remedy: t`Deliver them in the Raft view, or stop holding them.`,
+});
