@@ -140,6 +140,7 @@ describe('a page that watches', () => {
     { call: 'fault', fault: { kind: 'power-off', machine: 'm1' } },
     { call: 'advance', seconds: 10 },
     { call: 'run', host: 'm1', command: 'docker node ls' },
+    { call: 'fault', fault: { kind: 'raft-hold' } },
   ] as const)('cannot do $call', async (call) => {
     const { page, said } = watched();
     page.receive({ type: 'call', id: 7, call });

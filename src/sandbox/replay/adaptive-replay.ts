@@ -114,6 +114,8 @@ export class AdaptiveReplay {
       recording.note(world, { ...input, id });
       if (recorded.kind === 'request') this.#sent(id, recorded);
     } else if (input.kind === 'fault') {
+      // The previous move of a hold may take longer than it did.
+      world.finishMove();
       const result = world.fault(withReachable(input.fault, false));
       const name = `${input.fault.kind} ${text(input.fault, 'machine')}`.trim();
       if (result.ok) recording.note(world, input);

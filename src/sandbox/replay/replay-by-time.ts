@@ -48,6 +48,7 @@ export async function replayByTime(
       return branch.recording.inputs.length;
     });
     replay.playTo(Math.max(run.at + delay, branch.world.now));
+    branch.world.finishMove();
     if (branch.world.isSteered) branch.recording.apply(branch.world, { kind: 'steer', decisions: null });
     const found = [
       ...(outcome?.summary ? differencesFrom(outcome.summary, branch.world.snapshot()) : []),

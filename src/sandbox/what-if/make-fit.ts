@@ -3,11 +3,13 @@
  * with ordinary commands and faults, and the copy's own scheduler decides the result.
  */
 
+import { CallError } from '../../protocol/call-error.ts';
 import type { EventOf } from '../../protocol/events.ts';
 import type { Fit, TriedChange } from '../../protocol/fit.ts';
 import { outageOf, reachabilityOf } from '../../protocol/reachability.ts';
 import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import { nameOf } from '../../protocol/task-slot.ts';
+import { holdRefusal } from '../copy/hold-refusal.ts';
 import { copySandbox, type Sandbox } from '../copy/sandbox.ts';
 import type { World } from '../simulation/world.ts';
 import type { WorldDriver } from '../simulation/world-driver.ts';
@@ -19,10 +21,11 @@ const SAMPLE = 250_000;
 const COLUMNS = 200;
 const COMMAND_SECONDS = 30;
 
-/** Returns null if the task or the node does not exist. */
+/** Returns null if the task or the node does not exist. Throws `CallError` while Raft messages are held. */
 export async function makeFit(sandbox: Sandbox, taskId: string, machine: string): Promise<Fit | null> {
   const { world } = sandbox;
   const snapshot = world.snapshot();
+  if (snapshot.raftHold) throw new CallError(holdRefusal());
   const task = snapshot.tasks.find(({ id }) => id === taskId);
   const host = snapshot.machines.find(({ name }) => name === machine);
   if (!task?.serviceName || !host) return null;

@@ -62,6 +62,11 @@ describe('a preview', () => {
     expect(words(await preview(command))).toEqual(expect.arrayContaining([expect.stringContaining(verdicts[0]!)]));
   });
 
+  test('is refused while Raft messages are held', async () => {
+    runner.driver.fault({ kind: 'raft-hold' });
+    expect(words(await preview('docker service rm web'))).toEqual([expect.stringContaining('Stop holding')]);
+  });
+
   test("a drained node's tasks move to the others", async () => {
     const found = await preview('docker node update --availability drain node5');
     const there = cluster

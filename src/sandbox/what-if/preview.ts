@@ -12,6 +12,7 @@ import { CancelSource } from '../../shell/os/cancel.ts';
 import type { InputStream } from '../../shell/process.ts';
 import { Screen } from '../../shell/text/screen.ts';
 import type { TypedCommand } from '../commands/command-runner.ts';
+import { holdRefusal } from '../copy/hold-refusal.ts';
 import { copySandbox, type Sandbox } from '../copy/sandbox.ts';
 import { diagnose } from '../simulation/world-diagnosis.ts';
 import { Forecast } from './forecast.ts';
@@ -26,6 +27,8 @@ const COLUMNS = 400;
 export async function previewCommand(sandbox: Sandbox, { host, command, shell }: TypedCommand): Promise<Preview> {
   const { world, platform } = sandbox;
   const before = world.snapshot();
+  if (before.raftHold)
+    return { host, command, seconds: 0, verdicts: [{ text: holdRefusal(), grave: true }], goes: [], comes: [] };
   const begin = (): Forecast => new Forecast(before, copySandbox(sandbox));
   const forecast = begin();
   // A cluster that is not at rest changes without the command too, which a second copy shows.

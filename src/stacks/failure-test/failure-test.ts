@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { CallError } from '../../protocol/call-error.ts';
 import type { FailureReport } from '../../protocol/failure-test.ts';
+import { holdRefusal } from '../../sandbox/copy/hold-refusal.ts';
 import { Cancelled, Trial } from '../../sandbox/copy/trial.ts';
 import { prepare } from './baseline.ts';
 import { plansFor } from './experiments/table.ts';
@@ -39,6 +40,7 @@ async function runAll(order: TestOrder): Promise<TestResult> {
   if (world.isLarge) throw new CallError(t`This cluster is too large to be copied for every experiment.`);
   const snapshot = world.snapshot();
   const { services, quorum, nodes, machines, seed, now } = snapshot;
+  if (snapshot.raftHold) throw new CallError(holdRefusal());
   if (!quorum && machines.some(({ role, swarm }) => role === 'manager' || swarm === 'locked'))
     throw new CallError(t`No manager is running. Bring the managers back first.`);
   if (services.length === 0) throw new CallError(t`There is no service to test. Deploy a stack first.`);

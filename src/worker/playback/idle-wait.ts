@@ -25,13 +25,13 @@ export function isNotable({ kind }: TraceEvent): boolean {
 
 /** Describes the wait. Returns null if there is none, or if the user is watching requests of their own. */
 export function waitedFor(
-  snapshot: Pick<Snapshot, 'machines' | 'nodes' | 'services' | 'tasks' | 'network' | 'quorum' | 'links'>,
+  snapshot: Pick<Snapshot, 'machines' | 'nodes' | 'services' | 'tasks' | 'network' | 'quorum' | 'links' | 'raftHold'>,
 ): string | null {
   const { machines, nodes, services, tasks, network } = snapshot;
   const isWatched =
     network?.loads.some(({ running, ambient }) => running && !ambient) || network?.flows.some(isUnderWay);
-  // Only a leader marks nodes Down and moves tasks on.
-  if (isWatched || reachabilityOf(snapshot).leader === null) return null;
+  // Only a leader marks nodes Down and moves tasks on, and during a hold it waits for the user.
+  if (isWatched || snapshot.raftHold || reachabilityOf(snapshot).leader === null) return null;
   const byName = new Map(machines.map((machine) => [machine.name, machine]));
   const node = nodes.find(({ state, machine }) => state !== 'down' && isSilent(byName.get(machine)))?.machine;
   if (node) return t`The leader waits before it gives up on ${node}.`;

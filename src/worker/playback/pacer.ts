@@ -63,15 +63,15 @@ export interface Limit {
 
 export const limitOf = (mood: PaceReason): Limit => ({ mood, rate: REASONS[mood].rate });
 
-/** Reads the limit from a snapshot. Without a quorum no election can succeed, so there is nothing to slow down for. */
+/** Reads the limit from a snapshot. Without a quorum or during a hold no election succeeds by itself, so there is nothing to slow down for. */
 export function limitIn(
-  snapshot: Pick<Snapshot, 'now' | 'machines' | 'quorum' | 'links' | 'messages' | 'network'>,
+  snapshot: Pick<Snapshot, 'now' | 'machines' | 'quorum' | 'links' | 'messages' | 'network' | 'raftHold'>,
   watchPackets: boolean,
 ): Limit {
   const packet = watchPackets ? packetReason(snapshot) : 'calm';
   if (packet !== 'calm') return limitOf(packet);
   const reach = reachabilityOf(snapshot);
-  if (reach.leader !== null || !reach.hasQuorum) return limitOf('calm');
+  if (reach.leader !== null || !reach.hasQuorum || snapshot.raftHold) return limitOf('calm');
   const flights = votesInFlight(snapshot, reach).map(({ departs, arrives }) => Math.max(1, arrives - departs));
   if (flights.length === 0) return limitOf('leaderless');
   return { mood: 'voting', rate: Math.min(REASONS.voting.rate, Math.min(...flights) / (VOTE_MS * 1000)) };

@@ -213,6 +213,21 @@ test('a page that lags behind gets no event of the branch that it has left', asy
   expect(events.filter(({ kind }) => kind === 'machine.power-off').map(({ machine }) => machine)).toEqual(['node4']);
 });
 
+test.each(['left', 'right'] as const)('a Raft move and its undo on the %s apply to both sides', async (side) => {
+  const pages = await Pages.of(start(3));
+  const sideOf = (managers) => ({ start: start(managers), commands: [] });
+  await pages.compare({ left: sideOf(3), right: sideOf(5), settleSeconds: 3 });
+  const holdOf = async (one) => (await pages.call({ call: 'snapshot' }, one)).snapshot.raftHold;
+  const moves = async () => [(await holdOf('left'))?.moves, (await holdOf('right'))?.moves];
+  await pages.call({ call: 'fault', fault: { kind: 'raft-hold' } }, side);
+  for (const machine of ['node2', 'node3']) {
+    await pages.call({ call: 'fault', fault: { kind: 'raft-timeout', machine } }, side);
+    expect(await moves()).toEqual([1, 1]);
+    await pages.call({ call: 'look', target: { before: (await holdOf(side)).lastMove }, startsOver: true }, side);
+    expect(await moves()).toEqual([0, 0]);
+  }
+});
+
 describe('comparing two branches', () => {
   test('the sides show the same time, advance together, and can be swapped', async () => {
     const pages = await Pages.of(start(3));

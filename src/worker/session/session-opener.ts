@@ -95,8 +95,8 @@ function enter(host: SessionContext, { at, branches }: SavedSession, opened: Ope
   const hash = world.eventHash;
   travel.branch.recording.apply(world, { kind: 'abandon' });
   const playback = host.load(start, travel, shells);
-  // With branches, a session also holds what came after the time that was shown.
-  if (!branches || at + delay >= world.now) return { playback, hash };
+  // With branches, a session also holds what came after the time that was shown. A replay by time can end late.
+  if (!branches || at >= branches[travel.branch.id - 1]!.at) return { playback, hash };
   playback.look({ at: at + delay });
   return { playback, hash: travel.shown.eventHash };
 }

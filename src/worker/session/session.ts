@@ -37,7 +37,7 @@ import { PageView } from '../playback/page-view.ts';
 import { Playback } from '../playback/playback.ts';
 import { mask, share } from '../sharing/share.ts';
 import { ClusterFormer } from './cluster-former.ts';
-import { alignSides, syncFollower } from './comparison.ts';
+import { alignSides, startOver, syncFollower } from './comparison.ts';
 import { ReplayMonitor } from './replay-monitor.ts';
 import type { SessionContext } from './session-context.ts';
 import { SessionFailureTest } from './session-failure-test.ts';
@@ -286,7 +286,10 @@ export class Session {
     'wait-for': ({ condition, seconds }) =>
       this.#exclusive(async () => ({ isMet: await this.#current.waitFor(condition, seconds) })),
     step: () => this.#exclusive(async () => ({ event: await this.#current.step() })),
-    look: ({ target, startsOver }) => this.#exclusive(async () => ({ at: this.#current.look(target, startsOver) })),
+    look: ({ target, startsOver }) =>
+      this.#exclusive(async () => ({
+        at: startsOver ? await startOver(this.#context, target) : this.#current.look(target),
+      })),
     branch: ({ id }) => this.#exclusive(async () => this.#switchTo(id)),
     compare: (call) => this.#compare(call.with),
     'compare-end': () => this.#endCompare(),

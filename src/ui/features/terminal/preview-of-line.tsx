@@ -70,7 +70,7 @@ function Verdicts({ preview }: { preview: Preview }) {
       <p className="py-1.5 pr-4 text-small text-t3">
         {[
           ...taskSentences(preview.goes.length, preview.comes.length),
-          t`Simulated for ${seconds} s on a copy of the cluster.`,
+          seconds > 0 ? t`Simulated for ${seconds} s on a copy of the cluster.` : '',
         ].join(' ')}
         <span className="hidden desktop:inline"> {t`Esc closes the preview; Enter runs the command.`}</span>
       </p>
