@@ -12,6 +12,7 @@ import type { Cluster } from '../../engine/cluster.ts';
 import type { Node, StoreObject } from '../../engine/store/objects.ts';
 import type { ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
+import type { TimerClocks } from './raft/timer-clocks.ts';
 import type { RunningManagers } from './running-managers.ts';
 import { Violation } from './violation.ts';
 
@@ -44,6 +45,7 @@ export class ApiResponseChecker implements HistoryListener {
   reads = 0;
   writes = 0;
   private readonly cluster: Cluster;
+  private readonly clocks: TimerClocks;
   private readonly runningManagers: RunningManagers;
   private readonly history: CommittedHistory;
   private readonly open = new Map<number, PendingRequest>();
@@ -63,7 +65,8 @@ export class ApiResponseChecker implements HistoryListener {
   /** The highest term that has ever had a leader. */
   private newest = 0;
 
-  constructor(cluster: Cluster, runningManagers: RunningManagers, history: CommittedHistory) {
+  constructor(cluster: Cluster, runningManagers: RunningManagers, history: CommittedHistory, clocks: TimerClocks) {
+    this.clocks = clocks;
     this.cluster = cluster;
     this.runningManagers = runningManagers;
     this.history = history;
@@ -106,12 +109,13 @@ export class ApiResponseChecker implements HistoryListener {
   }
 
   private noteDeposed(name: string, tick: number): void {
-    const { now, kernel } = this.cluster;
+    const { kernel } = this.cluster;
+    const now = this.clocks.now(name);
     // A frozen daemon cannot notice and answers nobody, so its time starts when it resumes.
     if (kernel.isFrozen(name)) this.deposed.delete(name);
     const since = this.deposed.get(name) ?? now;
     this.deposed.set(name, since);
-    this.lastDeposed = now;
+    this.lastDeposed = kernel.now;
     if (now - since > DEPOSED_TICKS * tick)
       throw new Violation(
         'I16 a deposed leader steps down',

@@ -50,7 +50,7 @@ export class Invariants {
   private readonly progress: ProgressChecker;
   private readonly gossip: GossipChecker;
   private readonly cluster: Cluster;
-  private readonly raft: RaftChecker;
+  readonly raft: RaftChecker;
   private readonly durability: DurabilityChecker | null;
   /** True in Raft stress tests. Other profiles check the machines' workloads, with correct clocks. */
   private readonly raftOnly: boolean;
@@ -67,7 +67,7 @@ export class Invariants {
     this.addresses = new AddressChecker(cluster, history);
     this.replicas = new ReplicaChecker(cluster, this.runningManagers, history);
     this.snapshots = new SnapshotChecker(cluster, this.runningManagers);
-    this.api = new ApiResponseChecker(cluster, this.runningManagers, history);
+    this.api = new ApiResponseChecker(cluster, this.runningManagers, history, this.raft.clocks);
     this.packets = new PacketChecker(cluster, history);
     this.dispatcher = new DispatcherChecker(cluster, this.runningManagers, history);
     this.heartbeats = new HeartbeatChecker(cluster, history);

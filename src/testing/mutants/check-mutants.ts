@@ -13,8 +13,8 @@ export const mutants: readonly Mutant[] = [...raftMutants, ...swarmMutants, ...d
 const MAX_SEED = 60;
 /** The wall time after which an event counts as endless, for mutants that are expected to hang. */
 const HANG_TIMEOUT_MS = 5_000;
-/** The invariant that compares Raft's handling of each single message with the paper. */
-const MESSAGE_HANDLING = 'R8';
+/** The invariants that check Raft's handling of each single message. */
+const MESSAGE_HANDLING = ['R8', 'R10'];
 
 export interface Catch {
   options: SimulationOptions;
@@ -44,7 +44,7 @@ export function isExpected({ invariants }: Mutant, { invariant }: RunViolation):
 
 function optionsFor({ profile, invariants, ignoreDisks }: Mutant, seed: number): SimulationOptions {
   // The message checker would catch most Raft mutants at once, and leave the safety invariants untested.
-  const ignoreSteps = !invariants.includes(MESSAGE_HANDLING);
+  const ignoreSteps = !invariants.some((id) => MESSAGE_HANDLING.includes(id));
   return { ...optionsOfSeed(seed, profile), ignoreSteps, ...(ignoreDisks && { ignoreDisks }) };
 }
 

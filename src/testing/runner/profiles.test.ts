@@ -3,7 +3,13 @@
  * and the Raft stress tests. It is a separate file so that both run in parallel.
  */
 import { describe, expect, it } from 'vitest';
-import { runSeeds } from './run-seeds.ts';
+import { createCluster } from '../../images/clusters.ts';
+import { Replayer } from '../../sandbox/simulation/recording.ts';
+import { waitedFor } from '../../worker/playback/idle-wait.ts';
+import { LiveInvariants } from '../../worker/playback/live-invariants.ts';
+import { limitIn } from '../../worker/playback/pacer.ts';
+import { optionsOfSeed } from '../simulation/options.ts';
+import { runSeeds, simulate } from './run-seeds.ts';
 
 describe('profile failures: programs use up their restart attempts, and managers are lost permanently', {
   tags: ['long'],
@@ -60,6 +66,38 @@ describe('profile races: short windows are stretched until operations overlap', 
     const { failures, elections } = runSeeds(1, 20, 'races');
     expect(failures).toEqual([]);
     expect(elections).toBeGreaterThan(500);
+  });
+});
+
+describe('profile by-hand: the user delivers the messages', () => {
+  it('seeds 2 to 4, which have the other sizes and timings', () => {
+    const { failures, overwrites } = runSeeds(2, 3, 'by-hand');
+    expect(failures).toEqual([]);
+    expect(overwrites).toBeGreaterThan(3);
+  });
+
+  it('40 seeds', { tags: ['long'] }, () => {
+    const { failures, leaders, overwrites } = runSeeds(5, 40, 'by-hand');
+    expect(failures).toEqual([]);
+    expect(leaders).toBeGreaterThan(300);
+    expect(overwrites).toBeGreaterThan(80);
+  });
+
+  it('the page neither reports a violation nor changes the speed during a hold', { tags: ['long'] }, () => {
+    let withTwoLeaders = 0;
+    for (let seed = 1; seed <= 12; seed++) {
+      const { start, inputs } = simulate(optionsOfSeed(seed, 'by-hand'));
+      const replayer = new Replayer(createCluster(start), inputs);
+      const checks = new LiveInvariants();
+      for (const at of new Set(inputs.map((input) => input.at))) {
+        replayer.playTo(at);
+        const snapshot = replayer.world.snapshot();
+        expect(checks.look(snapshot).filter(({ state }) => state === 'broken')).toEqual([]);
+        if (snapshot.raftHold) expect([waitedFor(snapshot), limitIn(snapshot, false).mood]).toEqual([null, 'calm']);
+        if (snapshot.machines.filter(({ raft }) => raft?.role === 'leader').length > 1) withTwoLeaders++;
+      }
+    }
+    expect(withTwoLeaders).toBeGreaterThan(20);
   });
 });
 

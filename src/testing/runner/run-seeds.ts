@@ -15,6 +15,8 @@ export const { simulate } = await importBundledSimulation(fileURLToPath(new URL(
 export interface Totals {
   failures: string[];
   elections: number;
+  leaders: number;
+  overwrites: number;
   faults: number;
   commands: number;
   answers: number;
@@ -22,11 +24,12 @@ export interface Totals {
 
 /** Runs seeds `from..from+count-1` and reports those that failed. */
 export function runSeeds(from: number, count: number, profile?: FaultProfile): Totals {
-  const totals: Totals = { failures: [], elections: 0, faults: 0, commands: 0, answers: 0 };
+  const totals: Totals = { failures: [], elections: 0, leaders: 0, overwrites: 0, faults: 0, commands: 0, answers: 0 };
   for (let seed = from; seed < from + count; seed++) {
     const options = optionsOfSeed(seed, profile);
     const result = simulate(options);
-    for (const key of ['elections', 'faults', 'commands', 'answers'] as const) totals[key] += result[key];
+    for (const key of ['elections', 'leaders', 'overwrites', 'faults', 'commands', 'answers'] as const)
+      totals[key] += result[key];
     if (result.violation) totals.failures.push(`${result.violation.message}\n  ${replayCommand(options)}`);
   }
   return totals;

@@ -22,6 +22,7 @@ import {
   type FaultProfile,
   optionsOfSeed,
   PROFILES,
+  ROTATING_PROFILES,
   replayCommand,
   type SimulationOptions,
   type SimulationResult,
@@ -88,7 +89,17 @@ async function runSeeds(flags: Flags, thread: WatchedThread): Promise<boolean> {
   const { seeds = 200, from = 1, ...size } = flags.numbers;
   // In seconds, without the time spent shrinking.
   let [wall, busy] = [0, 0];
-  const totals = { virtual: 0, events: 0, faults: 0, commands: 0, requests: 0, answers: 0, elections: 0 };
+  const totals = {
+    virtual: 0,
+    events: 0,
+    faults: 0,
+    commands: 0,
+    requests: 0,
+    answers: 0,
+    elections: 0,
+    leaders: 0,
+    overwrites: 0,
+  };
   let failed = 0;
   for (let seed = from; seed < from + seeds; seed++) {
     const options = { ...optionsOfSeed(seed, flags.profile ?? profileOf(seed, size)), ...size };
@@ -98,7 +109,16 @@ async function runSeeds(flags: Flags, thread: WatchedThread): Promise<boolean> {
     wall += (performance.now() - begin) / 1000;
     busy += (user + system) / 1e6;
     totals.virtual += result?.virtualSeconds ?? 0;
-    for (const key of ['events', 'faults', 'commands', 'requests', 'answers', 'elections'] as const)
+    for (const key of [
+      'events',
+      'faults',
+      'commands',
+      'requests',
+      'answers',
+      'elections',
+      'leaders',
+      'overwrites',
+    ] as const)
       totals[key] += result?.[key] ?? 0;
     if (!violation) continue;
     failed++;
@@ -109,10 +129,10 @@ async function runSeeds(flags: Flags, thread: WatchedThread): Promise<boolean> {
     // A run that hangs cannot be shrunk.
     if (result) await explain(options, result, flags);
   }
-  const { virtual, events, faults, commands, requests, answers, elections } = totals;
+  const { virtual, events, faults, commands, requests, answers, elections, leaders, overwrites } = totals;
   console.log(
     `${seeds} seeds, ${Math.round(virtual)} virtual seconds, ${events} events, ${faults} faults, ${commands} commands, ` +
-      `${requests} requests (${answers} answered), ${elections} elections`,
+      `${requests} requests (${answers} answered), ${elections} elections (${leaders} won), ${overwrites} overwritten logs`,
   );
   console.log(
     `in ${wall.toFixed(1)} s: ${Math.round(virtual / wall)} virtual seconds per second, ${Math.round(virtual / busy)} per second of processor time`,
@@ -126,7 +146,9 @@ async function runSeeds(flags: Flags, thread: WatchedThread): Promise<boolean> {
  * swarm sizes, so an explicit size selects `mixed`.
  */
 function profileOf(seed: number, { managers, workers }: Flags['numbers']): FaultProfile {
-  return managers === undefined && workers === undefined ? PROFILES[(seed - 1) % PROFILES.length]! : 'mixed';
+  return managers === undefined && workers === undefined
+    ? ROTATING_PROFILES[(seed - 1) % ROTATING_PROFILES.length]!
+    : 'mixed';
 }
 
 /** Shrinks a failure and writes the result as a test script and as a session for the page. */

@@ -32,7 +32,7 @@ export interface SimulationOptions {
  * - `crowded`: addresses and ports run out.
  * - `roles`: nodes are promoted, demoted, removed and joined.
  * - `settings`: no setting keeps its default, managers are locked, and machines differ.
- * - `elections`, `members`, `races`, `calm`: the Raft stress tests in `stress/`.
+ * - `elections`, `members`, `races`, `calm`, `by-hand`: the Raft stress tests in `stress/`.
  */
 export type FaultProfile =
   | 'mixed'
@@ -43,8 +43,9 @@ export type FaultProfile =
   | 'roles'
   | 'settings'
   | RaftProfile;
-export type RaftProfile = 'elections' | 'members' | 'races' | 'calm';
-export const PROFILES: readonly FaultProfile[] = [
+export type RaftProfile = 'elections' | 'members' | 'races' | 'calm' | 'by-hand';
+/** Seeds take turns among these. Another entry would change the run of every seed. */
+export const ROTATING_PROFILES: readonly FaultProfile[] = [
   'mixed',
   'services',
   'network',
@@ -57,8 +58,9 @@ export const PROFILES: readonly FaultProfile[] = [
   'races',
   'calm',
 ];
+export const PROFILES: readonly FaultProfile[] = [...ROTATING_PROFILES, 'by-hand'];
 
-const RAFT_PROFILES: readonly string[] = ['elections', 'members', 'races', 'calm'] satisfies RaftProfile[];
+const RAFT_PROFILES: readonly string[] = ['elections', 'members', 'races', 'calm', 'by-hand'] satisfies RaftProfile[];
 
 export function isRaftProfile(profile: FaultProfile | undefined): profile is RaftProfile {
   return profile !== undefined && RAFT_PROFILES.includes(profile);
@@ -72,6 +74,10 @@ export function isRaftProfile(profile: FaultProfile | undefined): profile is Raf
 export function optionsOfSeed(seed: number, profile: FaultProfile = 'mixed'): SimulationOptions {
   if (profile === 'elections')
     return { seed, minutes: timingOf(seed, profile) === 'paper' ? 2 : 10, managers: 5, workers: 0, profile };
+  if (profile === 'by-hand') {
+    const minutes = timingOf(seed, profile) === 'paper' ? 1 : 8;
+    return { seed, minutes, managers: seed % 4 < 2 ? 5 : 3, workers: Number(seed % 5 === 0), profile };
+  }
   if (profile === 'races') return { seed, minutes: 15, managers: 5, workers: 0, profile };
   if (profile === 'members') return { seed, minutes: 10, managers: 3 + (seed % 3), workers: 2, profile };
   if (profile === 'calm') return { seed, minutes: 15, managers: 3 + 2 * (seed % 2), workers: 1, profile };
@@ -98,7 +104,7 @@ export function hasFixedProbes({ seed, profile = 'mixed', setPieces }: Simulatio
 }
 
 export function timingOf(seed: number, profile: FaultProfile = 'mixed'): TimingProfile {
-  return profile === 'elections' && seed % 2 === 1 ? 'paper' : 'docker';
+  return (profile === 'elections' || profile === 'by-hand') && seed % 2 === 1 ? 'paper' : 'docker';
 }
 
 /** Returns the command that reproduces a run. */

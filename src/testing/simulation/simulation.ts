@@ -10,6 +10,7 @@ import { stopGrowing } from '../../engine/kernel/trace.ts';
 import type { Machine } from '../../engine/machine.ts';
 import { createCluster } from '../../images/clusters.ts';
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
+import { isRaftMove } from '../../protocol/faults.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
 import { type AddressChecker, allocationsOf } from '../invariants/address-checker.ts';
@@ -63,6 +64,7 @@ import type { RunContext } from './run-context.ts';
 import type { Act, Step } from './step.ts';
 import { stressCalmly } from './stress/calm-stress.ts';
 import { sendEntriesOneByOne, stressElections } from './stress/election-stress.ts';
+import { stressByHand } from './stress/hand-stress.ts';
 import { stressMembership } from './stress/membership-stress.ts';
 import { stressRaces } from './stress/race-stress.ts';
 import { type StressContext, strandedManager } from './stress/stress-context.ts';
@@ -71,6 +73,7 @@ export {
   type FaultProfile,
   optionsOfSeed,
   PROFILES,
+  ROTATING_PROFILES,
   replayCommand,
   type SimulationOptions,
 } from './options.ts';
@@ -86,6 +89,10 @@ export interface SimulationResult {
   requests: number;
   answers: number;
   elections: number;
+  /** Elections that were won. */
+  leaders: number;
+  /** How often a member replaced entries that conflicted with its leader's. */
+  overwrites: number;
   hash: string;
   /** The steps before the healing phase, which are enough to reproduce the run. */
   steps: readonly Step[];
@@ -148,6 +155,8 @@ export function simulate(options: SimulationOptions, script?: readonly Step[]): 
     requests: run?.driver.requests ?? 0,
     answers: run?.driver.answers ?? 0,
     elections: run?.elections ?? 0,
+    leaders: run?.leaders ?? 0,
+    overwrites: run?.overwrites ?? 0,
     hash: run?.cluster.eventHash ?? '',
     steps: run?.steps ?? [],
     start: startOf(options),
@@ -167,6 +176,7 @@ const STRESS_TESTS: Readonly<Record<RaftProfile, (context: StressContext, end: M
     members: stressMembership,
     races: stressRaces,
     calm: stressCalmly,
+    'by-hand': stressByHand,
   };
 
 /** Each profile's shares of faults and commands (the rest is traffic), and its longest pause between steps. */
@@ -181,6 +191,7 @@ const TEMPO: Readonly<Record<FaultProfile, { faults: number; commands: number; p
   elections: { faults: 0.6, commands: 0.4, pause: 12 * SECOND },
   members: { faults: 0.6, commands: 0.4, pause: 12 * SECOND },
   races: { faults: 0.6, commands: 0.4, pause: 12 * SECOND },
+  'by-hand': { faults: 0.6, commands: 0.4, pause: 12 * SECOND },
   calm: { faults: 0.6, commands: 0.4, pause: 12 * SECOND },
 };
 
@@ -200,6 +211,7 @@ export class Run implements RunContext {
   readonly steps: Step[] = [];
   commands = 0;
   elections = 0;
+  leaders = 0;
   /** The virtual time spent in probes that wait for hours. */
   waited: Micros = 0;
   private readonly profile: FaultProfile;
@@ -244,6 +256,7 @@ export class Run implements RunContext {
     this.networkConvergence = new NetworkConvergenceChecker(this.cluster, this.history);
     this.context = { cluster: this.cluster, history: this.history, rng: this.rng, next: 1 };
     this.cluster.kernel.onEventOf('raft.election.started', () => this.elections++);
+    this.cluster.kernel.onEventOf('raft.leader', () => this.leaders++);
     this.cluster.kernel.onEvent((event) => {
       for (const listener of this.listeners) listener(event);
     });
@@ -252,6 +265,10 @@ export class Run implements RunContext {
 
   get history(): CommittedHistory {
     return this.invariants.history;
+  }
+
+  get overwrites(): number {
+    return this.invariants.raft.overwrites;
   }
 
   get addresses(): AddressChecker {
@@ -343,6 +360,8 @@ export class Run implements RunContext {
     if (act.kind === 'command') this.commands++;
     this.driver.perform(act);
     this.driver.deliver();
+    // A move changes a member's state without an event.
+    if (act.kind === 'fault' && isRaftMove(act.fault)) this.invariants.observe();
   }
 
   // ---- the phase in which all must come to rest

@@ -29,7 +29,7 @@ export class HandlingRules {
   watch(raft: Raft): void {
     if (this.watched.has(raft)) return;
     this.watched.add(raft);
-    const { step, tick, transferLeadership } = raft;
+    const { step, tick, tickWithoutElection, campaign, transferLeadership } = raft;
     const { state } = raft;
     raft.step = (message) => {
       const sent = state.messages.length;
@@ -61,6 +61,24 @@ export class HandlingRules {
       for (let i = sent; i < state.messages.length; i++) checkContent(raft, state.messages[i]!);
       if (due) checkLeading(raft, due, sent);
       else checkElectionTimer(raft, isTimedOut, sent);
+    };
+    raft.tickWithoutElection = () => {
+      const { role, electionElapsed, randomizedElectionTimeout: timeout } = state;
+      const sent = state.messages.length;
+      tickWithoutElection.call(raft);
+      // A leader's tick has been checked above.
+      if (role === 'leader') return;
+      checkElectionTimer(raft, false, sent);
+      if (state.role !== role || state.electionElapsed !== electionElapsed + Number(electionElapsed < timeout))
+        throw wrong(raft, `counts from ${electionElapsed} to ${state.electionElapsed} of ${timeout} ticks`);
+    };
+    raft.campaign = () => {
+      const sent = state.messages.length;
+      const isAllowed = state.role !== 'leader' && mayCampaign(state, raft.config);
+      const result = campaign.call(raft);
+      for (const message of state.messages.slice(sent)) checkContent(raft, message);
+      checkElectionTimer(raft, isAllowed, sent);
+      return result;
     };
   }
 }

@@ -17,8 +17,9 @@ import type { Micros } from '../../../protocol/events.ts';
 import { Violation } from '../violation.ts';
 import type { ObservedMember } from './observed-member.ts';
 import { type Member, majority, type RaftRecord, termIn } from './raft-record.ts';
+import type { TimerClocks } from './timer-clocks.ts';
 
-/** The recent contacts of one member. */
+/** The recent contacts of one member, by the clock of its timers. */
 interface Contacts {
   /** When this incarnation started. */
   began: Micros;
@@ -47,6 +48,9 @@ const answers = ({ type }: Message): boolean => type === 'append-reply' || type 
 
 export class LeadershipRules {
   private readonly record: RaftRecord;
+  private readonly clocks: TimerClocks;
+  /** The machine that the user has timed out since the last check. */
+  private timedOut: string | undefined;
   private readonly contacts = new Map<RaftId, Contacts>();
   /** Campaigns started by a leadership transfer, by candidate and term. */
   private readonly forced = new Set<string>();
@@ -60,7 +64,8 @@ export class LeadershipRules {
   private readonly answered = new Map<string, Micros>();
   private readonly firstCheck: Micros;
 
-  constructor(record: RaftRecord) {
+  constructor(record: RaftRecord, clocks: TimerClocks) {
+    this.clocks = clocks;
     this.firstCheck = record.cluster.now;
     this.record = record;
     const { hardware, kernel } = record.cluster;
@@ -70,12 +75,13 @@ export class LeadershipRules {
       deliver(envelope);
     };
     kernel.onEventOf('input.fault', ({ machine, data }) => {
+      if (data?.kind === 'raft-timeout') this.timedOut = machine;
       if (data?.kind === 'clock-rate')
         this.fastest.set(machine!, Math.max(data.rate as number, this.fastest.get(machine!) ?? 1));
     });
     kernel.onEventOf('daemon.resumed', ({ machine }) => {
       for (const member of record.running())
-        if (member.machine === machine) this.of(member.id).frozenUntil = kernel.now;
+        if (member.machine === machine) this.of(member.id).frozenUntil = clocks.now(machine);
     });
   }
 
@@ -83,17 +89,22 @@ export class LeadershipRules {
     return this.record.cluster.now;
   }
 
+  private nowOf(id: RaftId): Micros {
+    return this.clocks.now(this.record.machineOf.get(id) ?? '');
+  }
+
   private of(id: RaftId): Contacts {
     let contacts = this.contacts.get(id);
     if (!contacts) {
+      const now = this.nowOf(id);
       contacts = {
-        began: this.now,
+        began: now,
         leader: NEVER,
         leaderTerm: 0,
         voted: NEVER,
         campaigned: NEVER,
         transferTerm: 0,
-        leads: this.now,
+        leads: now,
         peers: new Map(),
         frozenUntil: NEVER,
       };
@@ -114,11 +125,12 @@ export class LeadershipRules {
     const { term, role } = member.state;
     if (message.type === 'append' || message.type === 'heartbeat' || message.type === 'snapshot') {
       if (message.term < term || role === 'leader') return;
-      contacts.leader = this.now;
+      contacts.leader = this.clocks.now(machine);
       contacts.leaderTerm = message.term;
     } else if (message.type === 'timeout-now') contacts.transferTerm = message.term;
     else if (message.type === 'pre-vote-request') this.askedForPreVote(member, message);
-    else if (role === 'leader' && message.term === term && answers(message)) contacts.peers.set(message.from, this.now);
+    else if (role === 'leader' && message.term === term && answers(message))
+      contacts.peers.set(message.from, this.clocks.now(machine));
   }
 
   /** Returns the election timeout in ticks, and the longest and shortest duration of a tick. */
@@ -134,12 +146,18 @@ export class LeadershipRules {
   }
 
   changed(member: Member, seen: ObservedMember): void {
-    const { id, state } = member;
+    const { id, machine, state } = member;
     const contacts = this.of(id);
     // Nothing is known about the time before the first check.
     if (seen.incarnation === null) contacts.began = NEVER;
     else if (seen.incarnation !== state)
-      this.contacts.set(id, { ...contacts, began: this.now, leader: NEVER, transferTerm: 0, peers: new Map() });
+      this.contacts.set(id, {
+        ...contacts,
+        began: this.clocks.now(machine),
+        leader: NEVER,
+        transferTerm: 0,
+        peers: new Map(),
+      });
     const mine = this.of(id);
     const isNewVote = seen.incarnation === state && state.vote !== null && state.vote !== id;
     if (isNewVote && (state.vote !== seen.vote || state.term !== seen.term)) this.gaveVote(member, seen, mine);
@@ -149,21 +167,24 @@ export class LeadershipRules {
       this.checkTermIncrease(member, seen);
     if (campaigns && !wasAsking && (seen.term !== state.term || seen.role !== state.role)) this.campaigns(member, mine);
     if (state.role === 'leader' && (seen.role !== 'leader' || seen.term !== state.term)) {
-      mine.leads = this.now;
+      mine.leads = this.clocks.now(machine);
       mine.peers = new Map();
     }
     this.checkRemoval(member, seen);
     if (seen.incarnation === state && seen.role === 'leader' && state.role !== 'leader' && seen.term === state.term)
       this.steppedDown(member, mine);
     if (state.role === 'leader')
-      for (const peer of state.configuration.members.keys()) if (!mine.peers.has(peer)) mine.peers.set(peer, this.now);
+      for (const peer of state.configuration.members.keys())
+        if (!mine.peers.has(peer)) mine.peers.set(peer, this.clocks.now(machine));
   }
 
   private campaigns({ id, machine, state }: Member, contacts: Contacts): void {
-    const quiet = this.now - Math.max(contacts.began, contacts.leader, contacts.voted, contacts.campaigned);
-    contacts.campaigned = this.now;
+    const quiet =
+      this.clocks.now(machine) - Math.max(contacts.began, contacts.leader, contacts.voted, contacts.campaigned);
+    contacts.campaigned = this.clocks.now(machine);
     const { ticks, shortest } = this.timing(machine);
-    const wasTold = contacts.transferTerm === state.term || contacts.transferTerm === state.term - 1;
+    const wasTold =
+      this.timedOut === machine || contacts.transferTerm === state.term || contacts.transferTerm === state.term - 1;
     if (wasTold || state.configuration.members.size === 1 || quiet >= (ticks - 1) * shortest) return;
     throw new Violation(
       'R1 elections have a cause',
@@ -183,7 +204,9 @@ export class LeadershipRules {
   private hasActiveLeader({ id, machine, state }: Member): boolean {
     const { leader, leaderTerm } = this.of(id);
     const { ticks, shortest } = this.timing(machine);
-    return state.leader !== null && leaderTerm === state.term && this.now - leader < (ticks - 1) * shortest;
+    return (
+      state.leader !== null && leaderTerm === state.term && this.clocks.now(machine) - leader < (ticks - 1) * shortest
+    );
   }
 
   /**
@@ -204,14 +227,15 @@ export class LeadershipRules {
   }
 
   private gaveVote({ id, machine, state }: Member, seen: ObservedMember, contacts: Contacts): void {
-    contacts.voted = this.now;
+    contacts.voted = this.clocks.now(machine);
     this.checkReachable(machine, state.vote!);
     const { ticks, shortest } = this.timing(machine);
-    const isHearing = contacts.leaderTerm === seen.term && this.now - contacts.leader < (ticks - 1) * shortest;
+    const isHearing =
+      contacts.leaderTerm === seen.term && this.clocks.now(machine) - contacts.leader < (ticks - 1) * shortest;
     if (!isHearing || this.forced.has(`${state.vote},${state.term}`)) return;
     throw new Violation(
       'R2 no vote away from a leader that is heard',
-      `${id} votes for ${state.vote} in term ${state.term}; it heard the leader of term ${seen.term} ${(this.now - contacts.leader) / 1e6} s ago`,
+      `${id} votes for ${state.vote} in term ${state.term}; it heard the leader of term ${seen.term} ${(this.clocks.now(machine) - contacts.leader) / 1e6} s ago`,
     );
   }
 
@@ -241,7 +265,7 @@ export class LeadershipRules {
       const left = new Map([...configuration.members].filter(([peer]) => peer !== raftId));
       const { ticks, longest } = this.timing(machine);
       // A leader that was frozen acts on the responses from before the freeze.
-      if (this.now - this.of(id).frozenUntil < 2 * ticks * longest) continue;
+      if (this.clocks.now(machine) - this.of(id).frozenUntil < 2 * ticks * longest) continue;
       if (this.reached(id, left, this.of(id), ticks * longest) >= majority(left.size)) continue;
       throw new Violation(
         'I13 a removal leaves a majority',
@@ -256,9 +280,10 @@ export class LeadershipRules {
     if (state.notifiedRemoved || !members.has(id)) return;
     const { ticks, shortest } = this.timing(machine);
     // Responses before the first check are unknown.
-    if (this.now - this.firstCheck < ticks * shortest) return;
+    if (this.clocks.now(machine) - this.firstCheck < ticks * shortest) return;
     const reached = this.reached(id, members, contacts, (ticks - 1) * shortest);
-    if (reached < majority(members.size) || this.now - contacts.frozenUntil < 2 * ticks * shortest) return;
+    if (reached < majority(members.size) || this.clocks.now(machine) - contacts.frozenUntil < 2 * ticks * shortest)
+      return;
     throw new Violation(
       'R3 a leader with a majority stays',
       `${id} steps down in term ${state.term}, having heard ${reached} of ${members.size} members of late`,
@@ -267,7 +292,8 @@ export class LeadershipRules {
 
   private reached(id: RaftId, members: ReadonlyMap<RaftId, unknown>, { peers }: Contacts, within: Micros): number {
     let reached = 0;
-    for (const peer of members.keys()) if (peer === id || this.now - (peers.get(peer) ?? NEVER) < within) reached++;
+    for (const peer of members.keys())
+      if (peer === id || this.nowOf(id) - (peers.get(peer) ?? NEVER) < within) reached++;
     return reached;
   }
 
@@ -290,15 +316,20 @@ export class LeadershipRules {
   /** Checks periodically that each leader can reach a majority. */
   observe(members: readonly Member[]): void {
     this.checkServing();
-    if (this.now < this.nextCheck) return;
+    this.timedOut = undefined;
     const { cluster } = this.record;
+    if (this.now < this.nextCheck && cluster.kernel.lastKind !== 'manager.extra-tick') return;
     this.nextCheck = this.now + RAFT_TIMING[cluster.start.profile].tick;
     for (const { id, machine, state } of members) {
       if (state.role !== 'leader' || cluster.kernel.isFrozen(machine)) continue;
       const contacts = this.of(id);
       const { ticks, longest } = this.timing(machine);
       const within = (2 * ticks + 2) * longest;
-      if (this.now - Math.max(contacts.leads, contacts.frozenUntil, this.clockChanged(machine)) < within) continue;
+      if (
+        this.clocks.now(machine) - Math.max(contacts.leads, contacts.frozenUntil, this.clockChanged(machine)) <
+        within
+      )
+        continue;
       const reached = this.reached(id, state.configuration.members, contacts, within);
       if (reached >= majority(state.configuration.members.size)) continue;
       throw new Violation(

@@ -95,7 +95,7 @@ export function drawPartition(cluster: Cluster, rng: Random): Act[] {
  * harmlessly.
  */
 export function healingFaults(cluster: Cluster): Fault[] {
-  const faults: Fault[] = [];
+  const faults: Fault[] = cluster.hardware.state.raftHold ? [{ kind: 'raft-release' }] : [];
   const names = cluster.machines.map(({ name }) => name);
   for (const machine of names) {
     faults.push({ kind: 'daemon-resume', machine }, { kind: 'power-on', machine }, { kind: 'daemon-start', machine });
