@@ -377,6 +377,8 @@ export interface MessageView {
   /** Raft messages: term. */
   term?: number;
   raft?: RaftFields;
+  /** A Raft message that has neither arrived nor been lost. During `raft-hold` it waits for the user. */
+  isPending?: true;
   /** Entries carried, votes granted and so on, ready to read. */
   note?: string;
   /** Replies: yes or no. */

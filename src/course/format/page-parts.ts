@@ -6,6 +6,7 @@ export const LAYERS = ['tasks', 'managers', 'network'] as const;
 const CONTROLS = [
   'faults',
   'start',
+  'moves',
   'scale',
   'add',
   'filter',

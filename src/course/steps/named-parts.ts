@@ -14,6 +14,9 @@ const NAMES: Readonly<Record<PagePart, readonly RegExp[]>> = {
   ],
   // A text that names Start shows all of `faults`.
   start: [],
+  moves: [
+    /\*\*(Time ?out|Write an entry|Hold messages|Deliver|Drop|Eintrag schreiben|Nachrichten anhalten|Zustellen|Verwerfen|Alle (zustellen|verwerfen))/,
+  ],
   scale: [/(^|[\s*`])[+−]([\s*`.,]|$)/, /\*\*(Scale (up|down)|\w+skalieren)/],
   add: [/Add (service|node)|(Service|Knoten) hinzufügen/],
   filter: [/\bFilter\b/],

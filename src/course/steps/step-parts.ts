@@ -3,6 +3,7 @@
  * step that needs it, and stays. A step needs what its text names, what its actions and goals are about, and the controls
  * for whatever the learner must do without a button.
  */
+import { isRaftMove } from '../../protocol/faults.ts';
 import { type Check, leavesOf } from '../format/check.ts';
 import { buttonsOf, type Lesson, movesOf, type Step } from '../format/lesson.ts';
 import { type Move, moveOf } from '../format/move.ts';
@@ -94,6 +95,7 @@ function moveControls(move: Move): PagePart[] {
       return ['clients'];
     case 'fault':
       if (move.fault.kind === 'machine-create') return ['add'];
+      if (isRaftMove(move.fault)) return ['moves', 'faults'];
       return [LINK_FAULT.test(move.fault.kind) ? 'tools' : 'faults'];
     case 'command':
       return [

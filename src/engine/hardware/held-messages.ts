@@ -2,11 +2,13 @@
 import { raftMessageType } from '../../protocol/raft-messages.ts';
 import type { Envelope, HardwareState } from './hardware.ts';
 
+export const isPending = ({ kind, dropped, hold }: Envelope): boolean =>
+  raftMessageType(kind) !== undefined && !dropped && hold !== 'passed';
+
 /** Lists those of one direction of a link, or of all links, oldest first. */
 export function raftMessagesOn({ inFlight }: HardwareState, link?: { from: string; to: string }): Envelope[] {
   return [...inFlight.values()].filter(
-    ({ kind, from, to, dropped, hold }) =>
-      raftMessageType(kind) && !dropped && hold !== 'passed' && (!link || (link.from === from && link.to === to)),
+    (one) => isPending(one) && (!link || (link.from === one.from && link.to === one.to)),
   );
 }
 
@@ -16,7 +18,7 @@ export function raftMessagesOn({ inFlight }: HardwareState, link?: { from: strin
  * heartbeat's reply when there is a newer one. Otherwise they would bury the messages that matter.
  */
 export function holdBack(state: HardwareState, envelope: Envelope): boolean {
-  if (!state.raftHold || envelope.hold === 'passed' || !raftMessageType(envelope.kind)) return false;
+  if (!state.raftHold || !isPending(envelope)) return false;
   for (const { id, kind } of raftMessagesOn(state, envelope)) {
     const isRoutine = kind === 'raft.heartbeat' || (kind === 'raft.heartbeat-reply' && kind === envelope.kind);
     if (isRoutine && id < envelope.id) state.inFlight.delete(id);

@@ -2,6 +2,7 @@
 import { type RaftFields, raftMessageType } from '../../protocol/raft-messages.ts';
 import type { LinkView, MessageView } from '../../protocol/snapshot.ts';
 import type { Envelope, Hardware } from '../hardware/hardware.ts';
+import { isPending } from '../hardware/held-messages.ts';
 import { entryView } from '../manager/describe-entry.ts';
 import type { Assignments, CertificateRequest } from '../manager/messages.ts';
 import type { Message } from '../raft/types.ts';
@@ -10,7 +11,8 @@ import { TaskState } from '../store/objects.ts';
 export function messageViews(hardware: Hardware): MessageView[] {
   const views: MessageView[] = [];
   for (const envelope of hardware.state.inFlight.values())
-    if (envelope.from !== envelope.to && !envelope.quiet) views.push(messageView(envelope));
+    if (envelope.from !== envelope.to && !envelope.quiet)
+      views.push(Object.assign(messageView(envelope), isPending(envelope) && { isPending: true }));
   return views;
 }
 

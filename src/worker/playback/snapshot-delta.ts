@@ -78,6 +78,7 @@ export function diffSnapshots(before: Snapshot, after: Snapshot): SnapshotDelta 
 /** A message's content never changes in flight. Only its fate may become known, or another branch may reuse its id. */
 function isSameMessage(a: MessageView, b: MessageView): boolean {
   return (
+    a.isPending === b.isPending &&
     a.kind === b.kind &&
     a.from === b.from &&
     a.to === b.to &&

@@ -4,7 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import { SlidersHorizontal } from 'lucide-react';
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, Suspense, useEffect, useState } from 'react';
 import { retrying } from '../../../lib/retry.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { openWhy } from '../../actions/open-why.ts';
@@ -18,9 +18,20 @@ import { FittedText } from './fitted-text.tsx';
 import { type StoryParts, useCaption, useIsGuided } from './use-caption.ts';
 
 const CaptionOptions = lazyWithRetry(() => import('./caption-options.tsx'));
+const HoldCaption = lazyWithRetry(() => import('./hold-caption.tsx'));
 
 /** `count` opens the problem list. It takes its room from the text, so that it moves no button. */
 export function Caption({ count }: { count: ReactNode }) {
+  const isHeld = useCluster(({ snapshot }) => Boolean(snapshot?.raftHold));
+  if (!isHeld) return <StoryCaption count={count} />;
+  return (
+    <Suspense fallback={<div className="h-[72px] flex-none" />}>
+      <HoldCaption />
+    </Suspense>
+  );
+}
+
+function StoryCaption({ count }: { count: ReactNode }) {
   const parts = useStoryParts();
   const { text, story } = useCaption(parts);
   const isSimulated = useCanFault();

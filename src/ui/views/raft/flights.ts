@@ -3,12 +3,13 @@
  * minimum duration on a clock that runs only while the simulation plays. A reply waits until its request is seen to arrive.
  */
 import type { Micros } from '../../../protocol/events.ts';
+import { type RaftMessageType, raftMessageType } from '../../../protocol/raft-messages.ts';
 import type { MessageView } from '../../../protocol/snapshot.ts';
-import { isReply, type MessageType, messageType } from './message-log.ts';
+import { isReply } from './message-log.ts';
 
 export interface Flight {
   message: MessageView;
-  type: MessageType;
+  type: RaftMessageType;
   /** Time on the playback clock, in milliseconds, at which it leaves. */
   startsAt: number;
 }
@@ -22,9 +23,9 @@ export interface FlightPosition {
 /** A lost message gets this far, and is then marked as lost. */
 const LOST_AT = 0.7;
 
-export const isHeartbeat = (type: MessageType): boolean => type.startsWith('heartbeat');
+export const isHeartbeat = (type: RaftMessageType): boolean => type.startsWith('heartbeat');
 
-const durationOf = (type: MessageType): number => (isHeartbeat(type) ? 420 : type.includes('vote') ? 1000 : 700);
+const durationOf = (type: RaftMessageType): number => (isHeartbeat(type) ? 420 : type.includes('vote') ? 1000 : 700);
 
 export class Flights {
   /** One flight per link, direction and type: a burst of messages is drawn as a sample. */
@@ -35,7 +36,7 @@ export class Flights {
   update(messages: readonly MessageView[], clock: number, isPlaying: boolean): void {
     const seen = new Set<number>();
     for (const message of messages.toSorted((a, b) => a.id - b.id)) {
-      const type = messageType(message.kind);
+      const type = raftMessageType(message.kind);
       if (!type) continue;
       seen.add(message.id);
       const key = `${message.from} ${message.to} ${type}`;
@@ -49,7 +50,7 @@ export class Flights {
     this.#seen = seen;
   }
 
-  #startOf({ from, to }: MessageView, type: MessageType, clock: number): number {
+  #startOf({ from, to }: MessageView, type: RaftMessageType, clock: number): number {
     if (!isReply(type)) {
       // A new leader's first messages must not overtake the votes that elected it.
       const votes = type.includes('vote')

@@ -1,7 +1,9 @@
 /** Names of Raft roles and messages, as in the Raft paper. */
 import { plural, t } from '@lingui/core/macro';
+import type { Micros } from '../../../protocol/events.ts';
+import type { RaftMessageType } from '../../../protocol/raft-messages.ts';
+import type { MessageView } from '../../../protocol/snapshot.ts';
 import type { Manager, ManagerStatus } from './managers.ts';
-import type { MessageType } from './message-log.ts';
 
 export const roleLabel = ({ status, raft }: Manager): string =>
   status === 'candidate' && raft?.preCandidate ? t`Pre-candidate` : statusLabel(status);
@@ -29,8 +31,21 @@ function statusLabel(status: ManagerStatus): string {
   }
 }
 
+/** Words a time in the unit that suits this election timeout. */
+export function timerText(time: Micros, timeout: Micros, digits = 1): string {
+  const seconds = (time / 1e6).toFixed(digits);
+  const milliseconds = Math.round(time / 1000);
+  return timeout < 1e6 ? t`${milliseconds} ms` : t`${seconds} s`;
+}
+
+/** Requests are filled, and replies are outlined. */
+export function messageColors({ kind, ok }: MessageView): string {
+  if (ok === false) return 'border-danger bg-stage text-danger';
+  return kind.endsWith('-reply') ? 'border-accent bg-stage text-accent' : 'border-accent bg-accent text-on-inverse';
+}
+
 /** `entries` is the number of log entries in an AppendEntries, where it is known. */
-export function messageLabel(type: MessageType, ok: boolean | undefined, entries = 0): string {
+export function messageLabel(type: RaftMessageType, ok: boolean | undefined, entries = 0): string {
   switch (type) {
     case 'vote-request':
       return 'RequestVote';

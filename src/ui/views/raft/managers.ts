@@ -122,5 +122,6 @@ export function contactTally(
 /** Returns the time until a follower or candidate starts an election, or null if it runs no election timer. */
 export function timeLeft({ status, raft }: Manager, now: Micros): Micros | null {
   if (!raft || (status !== 'follower' && status !== 'candidate') || raft.electionTimeout <= 0) return null;
+  if (raft.heldAt !== undefined) return Math.max(0, raft.electionTimeout - raft.heldAt);
   return Math.max(0, Math.min(raft.electionTimeout, raft.electionTimerStarted + raft.electionTimeout - now));
 }

@@ -8,15 +8,18 @@ import { Checkbox } from '../../components/fields.tsx';
 import { TabList } from '../../components/tabs.tsx';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { useFilter, useFiltered } from '../../state/filter.ts';
+import { useFilter } from '../../state/filter.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useRaftPanel } from '../../state/raft-panel.ts';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import { useElementSize } from '../canvas/element-size.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
+import { HeldView } from './held-view.tsx';
 import { LogTable } from './log-table.tsx';
 import { type Manager, managersOf } from './managers.ts';
+import { MessageCard } from './message-card.tsx';
 import { startMessageLog } from './message-log.ts';
+import { RaftBar } from './raft-bar.tsx';
 import { RaftStatus } from './raft-status.tsx';
 import { Ring } from './ring.tsx';
 import { detailsWidthBeside, leastRingHeight } from './ring-room.ts';
@@ -44,6 +47,7 @@ export default function RaftView(): JSX.Element {
   const managers = useMemo(() => managersOf({ machines: machines ?? [], quorum }), [machines, quorum]);
   const isAbandoned = useCluster(({ snapshot }) => snapshot !== null && hasNoRunningManager(snapshot));
   const hasLesson = useGuide((state) => state.lesson !== null);
+  const hold = useCluster((state) => state.snapshot?.raftHold);
   const count = managers.length;
   const detailsWidth = useMemo(() => detailsWidthBeside(count, width, height), [count, width, height]);
   const leastHeight = useMemo(() => leastRingHeight(count, width), [count, width]);
@@ -67,6 +71,8 @@ export default function RaftView(): JSX.Element {
           </p>
           {!hasLesson && !isAbandoned && <p className="text-t2">{t`Run docker swarm init to create the first one.`}</p>}
         </div>
+      ) : hold ? (
+        width > 0 && <HeldView managers={managers} hold={hold} now={now} width={width} height={height} />
       ) : isScene && !isWide ? (
         width > 0 && <ScenePanel managers={managers} now={now} width={width} />
       ) : (
@@ -90,6 +96,7 @@ export default function RaftView(): JSX.Element {
           </>
         )
       )}
+      <MessageCard />
     </div>
   );
 }
@@ -117,7 +124,6 @@ function RingPanel(props: {
   const isWide = ringHeight === null;
   const [area, { width, height }] = useElementSize<HTMLDivElement>();
   const leastHeight = useMemo(() => leastRingHeight(managers.length, width), [managers.length, width]);
-  const matching = new Set(useFiltered((snapshot) => snapshot?.machines)?.map(({ name }) => name));
   const isFiltered = useFilter((state) => state.text.trim() !== '');
   return (
     <section
@@ -133,7 +139,7 @@ function RingPanel(props: {
         className={isWide ? 'flex-1 overflow-auto' : 'overflow-x-auto'}
         style={{ minHeight: ringHeight ?? leastHeight }}
       >
-        {width > 0 && <Ring managers={managers} matching={matching} width={width} height={ringHeight ?? height} />}
+        {width > 0 && <Ring managers={managers} now={now} width={width} height={ringHeight ?? height} />}
         {isWide && <ScrollCue />}
       </div>
       {hasLegend && <Legend />}
@@ -196,6 +202,7 @@ function Details({ managers, now, width, showsBoth, className }: DetailsProps): 
       className={`flex min-w-0 flex-none flex-col border-line ${className}`}
       style={{ width, maxWidth: '100%' }}
     >
+      <RaftBar count={managers.length} />
       <div className="flex flex-none flex-wrap items-center justify-between pr-3">
         {showsBoth ? (
           <h2 className={heading}>{t`Messages`}</h2>

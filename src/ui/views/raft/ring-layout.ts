@@ -1,4 +1,4 @@
-/** Places the managers on an ellipse, as large as the region allows, with room for each one's power button. */
+/** Places the managers on an ellipse, as large as the region allows, with room for each one's two buttons. */
 import { type Box, overlaps, type Point } from '../../state/geometry.ts';
 
 export interface RingPosition {
@@ -13,17 +13,20 @@ export interface RingLayout {
   /** Radius of a manager, including its election timer. */
   radius: number;
   positions: RingPosition[];
-  /** Without labels, the power buttons show only their icon. */
+  /** Without labels, the buttons show only their icon. */
   hasButtonLabels: boolean;
 }
 
 const LARGEST_RADIUS = 84;
+const ROOMY_RADIUS = 60;
 const SMALLEST_RADIUS = 40;
 const MARGIN = 6;
 /** The timer's label sits on the lower rim and reaches this far beyond it. */
 const TIMER_LABEL = 9;
 const LABELLED_BUTTON_WIDTH = 72;
 const BUTTON_GAP = 6;
+const PAIR_GAP = 4;
+const SMALL_BUTTON = 24;
 export const BUTTON_HEIGHT = { desktop: 32, phone: 44 } as const;
 
 interface Shape {
@@ -31,29 +34,62 @@ interface Shape {
   maxAspect: number;
   /** A flat ring has the smallest managers and shorter links. */
   isFlat: boolean;
-  hasButtonLabels: boolean;
+  /** Beside a manager, labelled buttons stand above each other. */
+  buttons: 'labelled' | 'icon-row' | 'icon-column' | 'power';
+  /** The least length of a link, if it must hold labels. */
+  link?: number;
 }
 
 /** In order of preference. Only if none fits does the ring outgrow its region. */
 const SHAPES: readonly Shape[] = [
-  { maxAspect: 2.4, isFlat: false, hasButtonLabels: true },
-  { maxAspect: 6, isFlat: true, hasButtonLabels: true },
-  { maxAspect: 6, isFlat: true, hasButtonLabels: false },
+  { maxAspect: 2.4, isFlat: false, buttons: 'labelled' },
+  { maxAspect: 6, isFlat: true, buttons: 'labelled' },
+  { maxAspect: 6, isFlat: true, buttons: 'icon-row' },
+  { maxAspect: 6, isFlat: true, buttons: 'icon-column' },
 ];
 
-export function layoutRing(count: number, width: number, height: number, buttonHeight: number): RingLayout {
+/** More than five managers keep only their power buttons before they scroll. */
+const shapesFor = (count: number): readonly Shape[] =>
+  count > 5 ? [...SHAPES, { maxAspect: 6, isFlat: true, buttons: 'power' }] : SHAPES;
+
+export function layoutRing(
+  count: number,
+  width: number,
+  height: number,
+  buttonHeight: number,
+  shapes = shapesFor(count),
+): RingLayout {
   for (let extra = 0; ; extra += 40) {
     // A narrow region grows downwards first, because it scrolls that way anyway.
-    const layout = fitRing(count, width + Math.max(0, extra - 320), height + extra, buttonHeight);
+    const layout = fitRing(count, width + Math.max(0, extra - 320), height + extra, buttonHeight, shapes);
     if (layout) return layout;
   }
 }
 
+/** Gives up size for links on which held messages have room. */
+export function layoutRoomyRing(count: number, width: number, height: number, buttonHeight: number): RingLayout {
+  const shapes = (['labelled', 'icon-row'] as const).flatMap((buttons) =>
+    [140, 120, 100, 80, 60].map((link) => ({ ...SHAPES[0]!, buttons, link })),
+  );
+  return layoutRing(count, width, height, buttonHeight, [...shapes, ...SHAPES]);
+}
+
 /** Returns null if the managers do not fit. */
-export function fitRing(count: number, width: number, height: number, buttonHeight: number): RingLayout | null {
-  for (const shape of SHAPES) {
-    const { isFlat, hasButtonLabels } = shape;
-    for (let radius = isFlat ? SMALLEST_RADIUS : LARGEST_RADIUS; radius >= SMALLEST_RADIUS; radius -= 2) {
+export function fitRing(
+  count: number,
+  width: number,
+  height: number,
+  buttonHeight: number,
+  shapes = shapesFor(count),
+): RingLayout | null {
+  for (const shape of shapes) {
+    const { isFlat } = shape;
+    const hasButtonLabels = shape.buttons === 'labelled';
+    for (
+      let radius = isFlat ? SMALLEST_RADIUS : shape.link ? ROOMY_RADIUS : LARGEST_RADIUS;
+      radius >= SMALLEST_RADIUS;
+      radius -= 2
+    ) {
       for (const side of ['beside', 'below'] as const) {
         const positions = place(count, { width, height }, radius, side, buttonHeight, shape);
         if (positions && isClear(positions, radius, shape))
@@ -70,9 +106,12 @@ function place(
   radius: number,
   side: 'beside' | 'below',
   buttonHeight: number,
-  { maxAspect, isFlat, hasButtonLabels }: Shape,
+  { maxAspect, isFlat, buttons }: Shape,
 ): RingPosition[] | null {
-  const buttonWidth = hasButtonLabels ? LABELLED_BUTTON_WIDTH : buttonHeight;
+  const h = buttons === 'icon-column' && buttonHeight < BUTTON_HEIGHT.phone ? SMALL_BUTTON : buttonHeight;
+  const w = buttons === 'labelled' ? LABELLED_BUTTON_WIDTH : h;
+  const row = { w: buttons === 'power' ? w : 2 * w + PAIR_GAP, h };
+  const pair = buttons === 'icon-row' || buttons === 'power' ? row : { w, h: 2 * h + PAIR_GAP };
   const flatAspect = count > 6 ? 3 : 2;
   const aspect = isFlat && count > 3 ? flatAspect : width > height * 1.5 && count > 5 ? 1.35 : 1;
   // An even number of managers would put two above each other, for which a flat ring has no room.
@@ -82,8 +121,8 @@ function place(
   const bottom = Math.max(0, ...units.map(({ y }) => y));
   const widest = Math.max(0.01, ...units.map(({ x }) => Math.abs(x)));
   const above = radius + MARGIN;
-  const below = above + TIMER_LABEL + (side === 'below' ? BUTTON_GAP + buttonHeight : 0);
-  const freeWidth = width / 2 - above - (side === 'beside' ? BUTTON_GAP + buttonWidth : 0);
+  const below = above + TIMER_LABEL + (side === 'below' ? BUTTON_GAP + h : 0);
+  const freeWidth = width / 2 - above - (side === 'beside' ? BUTTON_GAP + pair.w : 0);
   const freeHeight = height - above - below;
   if (freeWidth < 0 || freeHeight < 0) return null;
   const maxX = freeWidth / widest;
@@ -95,14 +134,22 @@ function place(
     const center = { x: Math.round(width / 2 + unit.x * radiusX), y: Math.round(centerY + unit.y * radiusY) };
     // Where managers stand close, a button moves up or down, away from its neighbour.
     const outwards = (isFlat ? Math.abs(unit.y) > 0.75 : count > 5 && unit.y < -0.99) ? Math.sign(unit.y) : 0;
-    const corner =
-      side === 'below'
-        ? { x: center.x - buttonWidth / 2, y: center.y + radius + TIMER_LABEL + BUTTON_GAP }
-        : {
-            x: unit.x < -0.01 ? center.x - radius - BUTTON_GAP - buttonWidth : center.x + radius + BUTTON_GAP,
-            y: center.y - buttonHeight / 2 + outwards * (radius - buttonHeight / 2),
-          };
-    return { center, button: { ...corner, w: buttonWidth, h: buttonHeight } };
+    const { x, y } = center;
+    const beside = {
+      ...pair,
+      x: unit.x < -0.01 ? x - radius - BUTTON_GAP - pair.w : x + radius + BUTTON_GAP,
+      y: y - pair.h / 2 + outwards * (radius - pair.h / 2),
+    };
+    // Below the upper managers, the buttons would cover the links.
+    const outside =
+      unit.y < -0.01
+        ? { ...pair, x: x - pair.w / 2, y: y - radius - 2 * BUTTON_GAP - pair.h }
+        : { ...row, x: x - row.w / 2, y: y + radius + TIMER_LABEL + BUTTON_GAP };
+    const box = side === 'beside' || unit.y < -0.99 ? beside : outside;
+    return {
+      center,
+      button: { ...box, x: Math.max(MARGIN, Math.min(box.x, width - MARGIN - box.w)), y: Math.max(0, box.y) },
+    };
   });
 }
 
@@ -119,16 +166,16 @@ function unitPositions(count: number, aspect: number, turn: number): Point[] {
 }
 
 /** Returns true if nothing overlaps and the links are long enough to watch a message travel. */
-function isClear(positions: readonly RingPosition[], radius: number, { isFlat }: Shape): boolean {
-  const link = radius * (positions.length <= 3 ? 2.2 : positions.length <= 5 ? 0.9 : 0.5) * (isFlat ? 0.5 : 1);
+function isClear(positions: readonly RingPosition[], radius: number, { isFlat, link: least }: Shape): boolean {
+  const link = least ?? radius * (positions.length <= 3 ? 2.2 : positions.length <= 5 ? 0.9 : 0.5) * (isFlat ? 0.5 : 1);
   return positions.every((a) =>
-    positions.every(
-      (b) =>
-        a === b ||
-        (Math.hypot(a.center.x - b.center.x, a.center.y - b.center.y) >= 2 * radius + link &&
+    positions.every((b) =>
+      a === b
+        ? distanceToBox(a.center, a.button) >= radius
+        : Math.hypot(a.center.x - b.center.x, a.center.y - b.center.y) >= 2 * radius + link &&
           Math.max(Math.abs(a.center.x - b.center.x), Math.abs(a.center.y - b.center.y)) >= 2 * radius &&
           distanceToBox(a.center, b.button) >= radius + 4 &&
-          !overlaps(a.button, b.button)),
+          !overlaps(a.button, b.button),
     ),
   );
 }

@@ -6,8 +6,8 @@ import { type Box, overlaps, type Point } from '../../state/geometry.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 import { type Flight, type FlightPosition, Flights, isHeartbeat } from './flights.ts';
-import { messageLabel } from './labels.ts';
-import { isReply } from './message-log.ts';
+import { messageColors, messageLabel } from './labels.ts';
+import { isOpenAt, openMessages } from './message-card.tsx';
 import { distanceToBox, pointOnLink } from './ring-layout.ts';
 
 interface Props {
@@ -56,7 +56,7 @@ function animate(layer: HTMLElement, ring: Props, reducedMotion: boolean): () =>
     if (playing && lastFrameAt !== null) clock += wall - lastFrameAt;
     const positions = flights.positions(virtualNow(), clock);
     for (const [flight, { root }] of sprites) {
-      if (positions.has(flight)) continue;
+      if (positions.has(flight) || isOpenAt(root)) continue;
       root.remove();
       sprites.delete(flight);
     }
@@ -91,16 +91,15 @@ function animate(layer: HTMLElement, ring: Props, reducedMotion: boolean): () =>
   };
 }
 
-function createSprite({ type, message }: Flight, layer: HTMLElement): Sprite {
-  const colors =
-    message.ok === false
-      ? 'border-danger bg-stage text-danger'
-      : isReply(type)
-        ? 'border-accent bg-stage text-accent'
-        : 'border-accent bg-accent text-on-inverse';
-  const shape = `absolute -translate-1/2 rounded-full border-2 group-data-lost:hidden ${colors}`;
-  const root = append(layer, 'group absolute top-0 left-0 will-change-transform');
+function createSprite(flight: Flight, layer: HTMLElement): Sprite {
+  const { type, message } = flight;
+  const shape = `absolute -translate-1/2 rounded-full border-2 group-data-lost:hidden ${messageColors(message)}`;
+  const root = append(layer, 'group pointer-events-auto absolute cursor-pointer top-0 left-0 will-change-transform');
   root.dataset.message = type;
+  // A moving dot needs a larger target, and has left it by the time of a click.
+  append(root, 'absolute size-9 -translate-1/2 rounded-full');
+  root.onpointerdown = ({ pointerId }) => root.setPointerCapture(pointerId);
+  root.onclick = () => openMessages(root, [flight.message]);
   const dot = append(root, `${shape} ${isHeartbeat(type) ? 'size-2.5' : 'size-4'}`);
   append(root, 'absolute hidden -translate-1/2 text-[26px] font-bold text-danger group-data-lost:block', '✕');
   if (isHeartbeat(type)) return { root, dot, label: null, labelWidth: 0 };

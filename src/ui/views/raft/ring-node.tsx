@@ -1,13 +1,12 @@
 /** One manager on the ring: its name, role and term inside its election timer, and its power button. */
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import { Crown, Unplug } from 'lucide-react';
 import { type JSX, useEffect, useRef } from 'react';
-import { toggleNodePower } from '../../actions/quick-actions.ts';
 import { onTick } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
-import { PowerButton } from '../canvas/controls/power-button.tsx';
 import { objectProps, useEmphasis } from '../canvas/objects/object-props.ts';
-import { roleLabel } from './labels.ts';
+import { roleLabel, timerText } from './labels.ts';
+import { ManagerButtons } from './manager-buttons.tsx';
 import { isRunning, type Manager, timeLeft } from './managers.ts';
 import type { RingPosition } from './ring-layout.ts';
 
@@ -34,6 +33,7 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
   const term = raft?.term;
   const isLarge = radius >= LARGE_RADIUS;
   const hasTimer = timeLeft(manager, 0) !== null;
+  const stance = isMember && connected ? stanceText(manager) : null;
   const colors =
     status === 'leader'
       ? 'bg-accent text-on-inverse'
@@ -42,10 +42,6 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
         : isRunning(manager)
           ? 'bg-node text-t1'
           : 'border-2 border-dashed border-danger bg-danger-soft text-danger';
-  const isOff = status === 'off';
-  const action = isOff
-    ? t({ message: 'Start', context: 'node button' })
-    : t({ message: 'Kill', context: 'node button' });
   return (
     <div className={isDimmed ? 'opacity-35' : undefined}>
       <button
@@ -60,6 +56,7 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
         <span className={`font-semibold ${isLarge ? 'text-body' : 'text-caption/3.5'}`}>{role}</span>
         {term !== undefined && <span className={isLarge ? 'text-body' : 'text-caption/3.5'}>{t`Term ${term}`}</span>}
         {hasTimer && <ElectionTimer manager={manager} radius={radius} />}
+        {stance && <span className={`${BADGE} border-line2! text-t1!`}>{stance}</span>}
         {!isMember && connected && isRunning(manager) && <span className={BADGE}>{t`Not a member`}</span>}
         {!connected && (
           <span className={BADGE}>
@@ -68,36 +65,36 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
           </span>
         )}
       </button>
-      <div
-        className="absolute flex items-center justify-center"
-        style={{ left: button.x, top: button.y, width: button.w, height: button.h }}
-      >
-        <PowerButton
-          isOn={!isOff}
-          variant={isOff ? 'default' : 'danger'}
-          aria-label={isOff ? t`Start ${name}` : t`Kill ${name}`}
-          onClick={() => toggleNodePower(name)}
-        >
-          {hasButtonLabel ? action : undefined}
-        </PowerButton>
-      </div>
+      <ManagerButtons manager={manager} box={button} hasLabels={hasButtonLabel} />
     </div>
   );
 }
 
-/** A ring that empties as the election timeout runs out. Each heartbeat from the leader fills it again. */
+/** While messages are held, says what decides a manager's next vote, or how many votes it has. */
+function stanceText({ name, status, raft }: Manager): string | null {
+  if (raft?.heldAt === undefined) return null;
+  const { leaderMachine: leader, votedFor: candidate } = raft;
+  const votes = raft.votesGranted.length;
+  if (status === 'candidate') return raft.preCandidate ? null : plural(votes, { one: '# vote', other: '# votes' });
+  if (status !== 'follower') return null;
+  if (leader) return raft.heldAt < raft.electionTimeoutBase ? t`hears ${leader}` : null;
+  return candidate && candidate !== name ? t`vote: ${candidate}` : null;
+}
+
+/**
+ * A ring that empties as the election timeout runs out. Each heartbeat from the leader resets it. A full ring is the
+ * longest possible timeout, so that the managers can be compared.
+ */
 function ElectionTimer({ manager, radius }: { manager: Manager; radius: number }): JSX.Element {
   const arc = useRef<SVGCircleElement>(null);
   const text = useRef<HTMLSpanElement>(null);
   useEffect(() => {
     const draw = (): void => {
       const left = timeLeft(manager, virtualNow()) ?? 0;
-      const seconds = (left / 1e6).toFixed(1);
-      const milliseconds = Math.round(left / 1000);
-      const timeout = manager.raft?.electionTimeout ?? 1;
-      const label = timeout < 1e6 ? t`${milliseconds} ms` : t`${seconds} s`;
+      const longest = 2 * (manager.raft?.electionTimeoutBase ?? 1);
+      const label = timerText(left, longest);
       if (text.current && text.current.textContent !== label) text.current.textContent = label;
-      arc.current?.setAttribute('stroke-dasharray', `${left / timeout} 1`);
+      arc.current?.setAttribute('stroke-dasharray', `${left / longest} 1`);
     };
     draw();
     return onTick(draw);

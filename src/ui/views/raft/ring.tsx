@@ -2,20 +2,22 @@
 
 import { t } from '@lingui/core/macro';
 import { type JSX, useMemo } from 'react';
+import type { Micros } from '../../../protocol/events.ts';
 import { linkBetween } from '../../actions/link-effects.ts';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { useFiltered } from '../../state/filter.ts';
 import type { Point } from '../../state/geometry.ts';
 import { useTools } from '../../state/tools.ts';
 import type { Manager } from './managers.ts';
-import { BUTTON_HEIGHT, layoutRing, pointOnLink } from './ring-layout.ts';
+import { RingLabels } from './ring-labels.tsx';
+import { BUTTON_HEIGHT, layoutRing, layoutRoomyRing, pointOnLink } from './ring-layout.ts';
 import { RingMessages } from './ring-messages.tsx';
 import { RingNode } from './ring-node.tsx';
 
 interface Props {
   managers: readonly Manager[];
-  /** Names of the managers that match the filter. */
-  matching: ReadonlySet<string>;
+  now: Micros;
   width: number;
   height: number;
 }
@@ -23,18 +25,25 @@ interface Props {
 /** With more managers than this, the links would form a solid mesh. */
 const MAX_LINKED = 9;
 
-export function Ring({ managers, matching, width, height }: Props): JSX.Element {
+export function Ring({ managers, now, width, height }: Props): JSX.Element {
   const isPhone = useIsPhone();
+  const isHeld = useCluster(({ snapshot }) => Boolean(snapshot?.raftHold));
+  const matching = new Set(useFiltered((snapshot) => snapshot?.machines)?.map(({ name }) => name));
   const names = managers.map(({ name }) => name).join(' ');
   const { layout, centers } = useMemo(() => {
     const list = names.split(' ');
-    const layout = layoutRing(list.length, width, height, BUTTON_HEIGHT[isPhone ? 'phone' : 'desktop']);
+    const layout = (isHeld ? layoutRoomyRing : layoutRing)(
+      list.length,
+      width,
+      height,
+      BUTTON_HEIGHT[isPhone ? 'phone' : 'desktop'],
+    );
     return { layout, centers: new Map(list.map((name, index) => [name, layout.positions[index]!.center])) };
-  }, [names, width, height, isPhone]);
+  }, [names, width, height, isPhone, isHeld]);
   const ends = centers.size > MAX_LINKED ? [] : [...centers];
   return (
     <div className="relative" style={{ width: layout.width, height: layout.height }}>
-      <svg aria-hidden="true" className="absolute inset-0 size-full">
+      <svg aria-hidden="true" className={`absolute inset-0 size-full ${isHeld ? 'pointer-events-none' : ''}`}>
         {ends.flatMap((a, index) =>
           ends.slice(index + 1).map((b) => <Link key={`${a[0]} ${b[0]}`} a={a} b={b} radius={layout.radius} />),
         )}
@@ -49,7 +58,8 @@ export function Ring({ managers, matching, width, height }: Props): JSX.Element 
           isDimmed={!matching.has(manager.name)}
         />
       ))}
-      <RingMessages centers={centers} radius={layout.radius} />
+      <RingLabels managers={managers} layout={layout} centers={centers} now={now} />
+      {!isHeld && <RingMessages centers={centers} radius={layout.radius} />}
     </div>
   );
 }

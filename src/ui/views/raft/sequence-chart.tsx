@@ -1,6 +1,6 @@
 /** The message sequence chart: one lifeline per manager, with time running downwards. */
 import { t } from '@lingui/core/macro';
-import { type JSX, memo, useCallback, useLayoutEffect, useRef } from 'react';
+import { type JSX, type KeyboardEvent, memo, useCallback, useLayoutEffect, useRef } from 'react';
 import { eventsShown, useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { useElementSize } from '../canvas/element-size.ts';
@@ -23,8 +23,18 @@ const signature = (row: Row): string =>
 /** Rows are rebuilt on every refresh, but only the last few change. */
 const StableRow = memo(
   SequenceRow,
-  (a, b) => a.managers.join() === b.managers.join() && signature(a.row) === signature(b.row),
+  (a, b) =>
+    a.isTabStop === b.isTabStop && a.managers.join() === b.managers.join() && signature(a.row) === signature(b.row),
 );
+
+function moveFocus(event: KeyboardEvent<HTMLElement>): void {
+  const buttons: EventTarget[] = [...event.currentTarget.querySelectorAll('button')];
+  const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+  if (!step || !buttons.includes(event.target)) return;
+  event.preventDefault();
+  event.stopPropagation();
+  (buttons[buttons.indexOf(event.target) + step] as HTMLElement | undefined)?.focus();
+}
 
 /** `names` lists the managers, separated by spaces, so that the chart does not render for every snapshot. */
 export const SequenceChart = memo(function SequenceChart(props: { names: string; collapse: boolean }): JSX.Element {
@@ -36,6 +46,7 @@ export const SequenceChart = memo(function SequenceChart(props: { names: string;
   }, [names, collapse]);
   const rows = useThrottled(subscribe, read, REFRESH_MS);
   const managers = names.split(' ');
+  const newestMessage = rows.findLast((row) => 'peers' in row);
 
   const [scroller, { height }] = useElementSize<HTMLElement>();
   const followsEnd = useRef(true);
@@ -61,6 +72,7 @@ export const SequenceChart = memo(function SequenceChart(props: { names: string;
           aria-label={t`Message sequence chart`}
           // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the chart.
           tabIndex={0}
+          onKeyDown={moveFocus}
           onScroll={({ currentTarget: { scrollHeight, scrollTop, clientHeight } }) => {
             // A scroll event that arrives during a resize is not the user's.
             if (Math.abs(clientHeight - height) > 1) return;
@@ -70,7 +82,7 @@ export const SequenceChart = memo(function SequenceChart(props: { names: string;
         >
           <ol>
             {rows.map((row) => (
-              <StableRow key={row.key} row={row} managers={managers} />
+              <StableRow key={row.key} row={row} managers={managers} isTabStop={row === newestMessage} />
             ))}
           </ol>
           <div className="relative ml-14 min-h-2 flex-1">

@@ -3,8 +3,9 @@ import { plural, t } from '@lingui/core/macro';
 import type { JSX, ReactNode } from 'react';
 import { timeText } from '../../narration/time-text.ts';
 import { messageLabel } from './labels.ts';
-import { isReply } from './message-log.ts';
-import type { Lifeline, MessageRow, Note, NoteRow, Row } from './sequence.ts';
+import { openMessages } from './message-card.tsx';
+import { isReply, loggedMessages } from './message-log.ts';
+import { type Lifeline, type MessageRow, messagesOfRow, type Note, type NoteRow, type Row } from './sequence.ts';
 
 const lifelineStyles: Record<Lifeline, string> = {
   follower: 'border-l border-line2',
@@ -16,14 +17,35 @@ const lifelineStyles: Record<Lifeline, string> = {
 /** A row that covers more time than this shows its end, too. */
 const LONG_ROW = 900_000;
 
-export function SequenceRow({ row, managers }: { row: Row; managers: readonly string[] }): JSX.Element {
+/** Only the newest message is a stop of the Tab key. The arrow keys reach the others. */
+export function SequenceRow({
+  row,
+  managers,
+  isTabStop,
+}: {
+  row: Row;
+  managers: readonly string[];
+  isTabStop: boolean;
+}): JSX.Element {
   const xOf = (name: string): number => ((managers.indexOf(name) + 0.5) / managers.length) * 100;
   return (
     <li className="flex">
       <span className="w-14 flex-none self-center pr-1 text-right text-caption text-t3">{timeText(row.at)}</span>
       <div className="relative min-w-0 flex-1">
         <Lifelines managers={managers} lifelines={row.lifelines} />
-        {'note' in row ? <NoteBadge row={row} x={xOf(row.node)} /> : <Arrows row={row} xOf={xOf} />}
+        {'note' in row ? (
+          <NoteBadge row={row} x={xOf(row.node)} />
+        ) : (
+          <button
+            type="button"
+            aria-haspopup="dialog"
+            tabIndex={isTabStop ? 0 : -1}
+            className="relative block w-full -outline-offset-2 hover:bg-accent/10 phone:min-h-11"
+            onClick={({ currentTarget }) => openMessages(currentTarget, messagesOfRow(row, loggedMessages()))}
+          >
+            <Arrows row={row} xOf={xOf} />
+          </button>
+        )}
       </div>
     </li>
   );

@@ -5,8 +5,9 @@
 
 import { voteRefusalText } from '../../../diagnosis/words/reasons.ts';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
+import { type RaftMessageType, raftMessageType } from '../../../protocol/raft-messages.ts';
 import type { MessageView } from '../../../protocol/snapshot.ts';
-import { isReply, type MessageType, messageType } from './message-log.ts';
+import { isReply } from './message-log.ts';
 
 export type Delivery = 'delivered' | 'lost' | 'in-flight';
 
@@ -35,7 +36,7 @@ export interface NoteRow extends RowBase {
 }
 
 export interface MessageRow extends RowBase {
-  type: MessageType;
+  type: RaftMessageType;
   term: number | undefined;
   ok: boolean | undefined;
   /** The reason for a denied vote, or the number of entries in a single AppendEntries. */
@@ -47,7 +48,7 @@ export type Row = NoteRow | MessageRow;
 
 interface Message extends Pick<MessageView, 'from' | 'to' | 'term' | 'ok' | 'note'> {
   at: Micros;
-  type: MessageType;
+  type: RaftMessageType;
   delivery: Delivery;
 }
 
@@ -114,6 +115,23 @@ export function sequenceRows(input: SequenceInput): Row[] {
   return rows;
 }
 
+/** Finds the newest message behind each arrow of a row. */
+export function messagesOfRow(row: MessageRow, logged: Iterable<MessageView>): MessageView[] {
+  const found = new Map<string, MessageView>();
+  for (const message of logged) {
+    const { kind, from, to, term, ok, departs } = message;
+    const [node, peer] = isReply(row.type) ? [to, from] : [from, to];
+    const isAlike = kind === `raft.${row.type}` && term === row.term && ok === row.ok;
+    if (!isAlike || node !== row.node || !row.peers.has(peer) || departs > row.until) continue;
+    // An AppendEntries that only announces a commit says less than the one before it.
+    const rank = ({ raft, departs: at }: MessageView): number =>
+      at + (raft?.entries?.length && at >= row.at ? row.until : 0);
+    const known = found.get(peer);
+    if (!known || rank(message) >= rank(known)) found.set(peer, message);
+  }
+  return [...found.values()];
+}
+
 const isRepair = ({ type, ok, delivery }: Message): boolean =>
   delivery === 'delivered' && (type === 'snapshot' || (type === 'append-reply' && !ok));
 
@@ -133,10 +151,11 @@ function lifelineAfter({ type }: Note, before: Lifeline = 'follower'): Lifeline 
 /** Merges both sources in order of time. A vote that is in both is taken from the message log. */
 function itemsOf({ managers, events, messages, now }: SequenceInput): Item[] {
   const logged: Message[] = [];
-  for (const { kind, departs, arrives, dropped, from, to, term, ok, note } of messages) {
-    const type = messageType(kind);
+  for (const { kind, departs, arrives, dropped, from, to, term, ok, note, isPending } of messages) {
+    const type = raftMessageType(kind);
     if (!type || departs > now) continue;
-    const delivery = dropped && dropped.at <= now ? 'lost' : dropped || arrives > now ? 'in-flight' : 'delivered';
+    const delivery =
+      dropped && dropped.at <= now ? 'lost' : dropped || isPending || arrives > now ? 'in-flight' : 'delivered';
     // Only the trace has the reason for a denied vote as a code.
     if (type === 'vote-reply' && !ok && delivery === 'delivered') continue;
     logged.push({ at: departs, type, from, to, term, ok, note: type === 'append' ? note : undefined, delivery });

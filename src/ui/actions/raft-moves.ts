@@ -1,0 +1,61 @@
+/** The actions with which the user plays Raft by hand. */
+import { t } from '@lingui/core/macro';
+import type { RaftMove } from '../../protocol/faults.ts';
+import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
+import { useCluster, wantedTime } from '../state/cluster-store.ts';
+import { useDock } from '../state/dock.ts';
+import { useGuide } from '../state/guide.ts';
+import { call } from '../state/worker-client.ts';
+import { perform, refuse } from './effects.ts';
+import { lookAt, setPlaying } from './time-control.ts';
+
+let queue: Promise<unknown> = Promise.resolve();
+
+/** Quick clicks build on each other, so each action reads the worker's state after the one before it. */
+function inTurn(action: () => Promise<unknown>): void {
+  queue = queue.then(action).catch((error: Error) => refuse(error.message));
+}
+
+const latest = async (): Promise<Snapshot> => (await call({ call: 'snapshot' })).snapshot;
+
+export function makeMove(move: RaftMove): void {
+  inTurn(() => perform({ type: 'fault', fault: move }));
+}
+
+/** Time is paused meanwhile, or the agents' heartbeats would add entries of their own. */
+export function holdMessages(isHeld: boolean): void {
+  if (isHeld) setPlaying(false);
+  if (isHeld && useGuide.getState().lesson === null) useDock.setState({ layout: 'watch', height: null });
+  inTurn(async () => {
+    await perform({ type: 'fault', fault: { kind: isHeld ? 'raft-hold' : 'raft-release' } });
+    if (!isHeld) setPlaying(true);
+  });
+}
+
+export function undoMove(): void {
+  inTurn(async () => {
+    const { raftHold } = await latest();
+    if (raftHold?.moves) await call({ call: 'look', target: { before: raftHold.lastMove }, startsOver: true });
+  });
+}
+
+/** A message that has arrived is dropped in a new branch, which begins just before its arrival. */
+export function dropMessage({ id, from, to, arrives }: MessageView): void {
+  const positionNow = async (): Promise<number> =>
+    (await latest()).messages
+      .filter((one) => one.isPending && one.from === from && one.to === to)
+      .findIndex((one) => one.id === id) + 1;
+  inTurn(async () => {
+    if ((await positionNow()) === 0) await lookAt({ at: arrives - 1 });
+    const position = await positionNow();
+    if (position === 0) return refuse(t`That message is too old to be dropped.`);
+    return perform({ type: 'fault', fault: { kind: 'raft-drop', from, to, ...(position > 1 && { position }) } });
+  });
+}
+
+/** Pauses time, and returns a function that resumes it after the moves made meanwhile. */
+export function pauseForMove(): () => void {
+  const { playing } = wantedTime(useCluster.getState());
+  if (playing) setPlaying(false);
+  return () => inTurn(async () => playing && setPlaying(true));
+}

@@ -1,0 +1,88 @@
+/** The caption while Raft messages are held, with the moves that concern all managers. */
+import { plural, t } from '@lingui/core/macro';
+import { Undo2 } from 'lucide-react';
+import type { JSX } from 'react';
+import { say } from '../../../diagnosis/words/wording.ts';
+import type { RaftMove } from '../../../protocol/faults.ts';
+import { holdMessages, makeMove, undoMove } from '../../actions/raft-moves.ts';
+import { Button, type ButtonProps } from '../../components/button.tsx';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useHiddenParts } from '../../state/hidden-parts.ts';
+import { FittedText } from './fitted-text.tsx';
+
+export default function HoldCaption(): JSX.Element {
+  const count = useCluster(({ snapshot }) => snapshot?.messages.filter(({ isPending }) => isPending).length ?? 0);
+  const isRaftView = useCluster(({ view }) => view === 'raft');
+  const hasMoves = useHiddenParts(({ hidden }) => !hidden.includes('moves'));
+  const next =
+    count === 0
+      ? t`No message waits. Time out a manager, or write an entry.`
+      : plural(count, {
+          one: '# message waits. Open it to deliver or drop it.',
+          other: '# messages wait. Open one to deliver or drop it.',
+        });
+  const text =
+    isRaftView && hasMoves
+      ? say(t`You are the network.`, next)
+      : say(t`Raft messages are held.`, t`No change is committed until they are delivered.`);
+  return (
+    <div data-caption className="@container flex-none in-data-reading:hidden">
+      <div className="flex min-h-[72px] items-center gap-x-4 px-5 @max-[560px]:flex-col @max-[560px]:items-stretch @max-[800px]:px-3">
+        <div className="flex h-16 min-w-0 flex-1 @max-[560px]:h-11 @max-[560px]:flex-none">
+          <FittedText text={text} className="flex-1" />
+        </div>
+        {hasMoves && isRaftView && <Moves isEmpty={count === 0} />}
+        {hasMoves && !isRaftView && <Button onClick={() => holdMessages(false)}>{t`Stop holding messages`}</Button>}
+      </div>
+    </div>
+  );
+}
+
+/** A button that has nothing to do keeps the keyboard focus. */
+function MoveButton({ isIdle, onClick, ...button }: ButtonProps & { isIdle: boolean }): JSX.Element {
+  return (
+    <Button
+      {...button}
+      aria-disabled={isIdle}
+      className="aria-disabled:opacity-45"
+      onClick={isIdle ? undefined : onClick}
+    />
+  );
+}
+
+function Moves({ isEmpty }: { isEmpty: boolean }): JSX.Element {
+  const canUndo = useCluster(({ snapshot }) => Boolean(snapshot?.raftHold?.moves));
+  const isPaper = useCluster(({ start }) => start?.profile === 'paper');
+  const [beat, lease] = isPaper ? ['45 ms', '150 ms'] : ['1 s', '10 s'];
+  const making = (move: RaftMove) => (): void => makeMove(move);
+  return (
+    <div className="flex flex-none flex-col items-end gap-1 @max-[560px]:flex-row @max-[560px]:flex-wrap @max-[560px]:justify-between">
+      <div className="flex gap-1.5 phone:gap-1">
+        <MoveButton icon={Undo2} isIdle={!canUndo} onClick={undoMove}>
+          <span className="phone:sr-only">{t`Undo`}</span>
+        </MoveButton>
+        <MoveButton isIdle={isEmpty} onClick={making({ kind: 'raft-drop-all' })}>{t`Drop all`}</MoveButton>
+        <MoveButton variant="primary" isIdle={isEmpty} onClick={making({ kind: 'raft-deliver-all' })}>
+          {t`Deliver all`}
+        </MoveButton>
+      </div>
+      <fieldset aria-label={t`Let time pass`} className="flex items-center gap-1.5 text-small text-t2 phone:gap-1">
+        <span aria-hidden="true" className="phone:hidden">{t`Let time pass`}</span>
+        <Button
+          size="small"
+          tooltip={t`A leader sends a heartbeat.`}
+          onClick={making({ kind: 'raft-tick', ticks: isPaper ? 3 : 1 })}
+        >
+          +{beat}
+        </Button>
+        <Button
+          size="small"
+          tooltip={t`After this long without a heartbeat, a follower listens to candidates.`}
+          onClick={making({ kind: 'raft-tick', ticks: 10 })}
+        >
+          +{lease}
+        </Button>
+      </fieldset>
+    </div>
+  );
+}

@@ -1,0 +1,162 @@
+/** Words the comparison by which a manager has decided about a message. */
+import { plural, t } from '@lingui/core/macro';
+import type { RaftArrival, RaftDecision } from '../../../protocol/raft-messages.ts';
+import type { LogPosition } from '../../../protocol/reasons.ts';
+import { timerText } from './labels.ts';
+
+export interface DecisionText {
+  isRefusal: boolean;
+  /** A few words for the picture. */
+  short: string;
+  sentence: string;
+}
+
+const yes = (short: string, sentence: string): DecisionText => ({ isRefusal: false, short, sentence });
+const no = (short: string, sentence: string): DecisionText => ({ isRefusal: true, short, sentence });
+
+/** `node` is the receiver. */
+export function decisionText(node: string, { decision, from, type, term, termBefore }: RaftArrival): DecisionText {
+  switch (decision.code) {
+    case 'stale-term':
+    case 'term-reached': {
+      const { term: old, current } = decision;
+      const sign = old < current ? '<' : '=';
+      return no(
+        t`term ${old} ${sign} my ${current}`,
+        t`${node} rejects a message of term ${old} from ${from}: it is already in term ${current}.`,
+      );
+    }
+    case 'newer-term':
+      return no(
+        t`term ${term} > my ${termBefore}`,
+        t`${node} learns of term ${term} from ${from}, and is a follower in that term.`,
+      );
+    case 'hears-leader': {
+      const { leader } = decision;
+      const lease = timerText(decision.lease, decision.lease, 0);
+      return leader === node
+        ? no(t`I still lead`, t`${node} ignores the candidate ${from}, because it still leads.`)
+        : no(
+            t`I still hear ${leader}`,
+            t`${node} ignores the candidate ${from}: it heard its leader ${leader} less than ${lease} ago.`,
+          );
+    }
+    case 'checks-candidate':
+      return no(
+        t`${from} does not answer`,
+        t`${node} votes only for a candidate that it can reach, and ${from} has not answered.`,
+      );
+    case 'already-voted': {
+      const { member } = decision;
+      return member === node
+        ? no(t`I voted for myself`, t`${node} refuses ${from}: it gave its one vote of term ${term} to itself.`)
+        : no(t`I voted for ${member}`, t`${node} refuses ${from}: it gave its one vote of term ${term} to ${member}.`);
+    }
+    case 'has-leader': {
+      const { member } = decision;
+      return no(t`I follow ${member}`, t`${node} refuses ${from}: ${member} has already won term ${term}.`);
+    }
+    case 'log-behind':
+    case 'log-up-to-date': {
+      const short = lastEntries(decision.candidate, decision.voter);
+      const [theirs, own] = [positionText(decision.candidate), positionText(decision.voter)];
+      if (decision.code === 'log-behind')
+        return no(short, t`${node} refuses ${from}, whose last entry (${theirs}) is older than its own (${own}).`);
+      return type === 'pre-vote-request'
+        ? yes(short, t`${node} would vote for ${from}, whose last entry (${theirs}) is at least as new as its own.`)
+        : yes(short, t`${node} votes for ${from}, whose last entry (${theirs}) is at least as new as its own.`);
+    }
+    case 'counts-votes': {
+      const { yes: count, no: refusals, needed } = decision;
+      const votes =
+        type === 'pre-vote-reply'
+          ? plural(count, { one: '# pre-vote', other: '# pre-votes' })
+          : plural(count, { one: '# vote', other: '# votes' });
+      if (count >= needed) return yes(t`${votes}: a majority`, t`${node} has ${votes}, a majority.`);
+      if (refusals >= needed)
+        return no(t`refused by a majority`, t`A majority has refused ${node}, so it is a follower again.`);
+      return {
+        ...yes(t`${votes}, needs ${needed}`, t`${node} has ${votes} and needs ${needed}.`),
+        isRefusal: refusals > 0,
+      };
+    }
+    case 'role-ended':
+      return yes(t`no longer needed`, t`${node} no longer needs the reply of ${from}.`);
+    case 'follows':
+      return yes(t`I follow ${from}`, t`${node} follows ${from} in term ${term}, and restarts its election timer.`);
+    case 'in-contact':
+      return yes(t`${from} answers`, t`${node} notes that ${from} still answers.`);
+    default:
+      return replicationText(node, from, term, decision);
+  }
+}
+
+type AboutEntries = Extract<
+  RaftDecision,
+  { code: 'log-mismatch' | 'log-match' | 'already-committed' | 'counts-copies' | 'backs-up' }
+>;
+
+function replicationText(node: string, from: string, term: number, decision: AboutEntries): DecisionText {
+  switch (decision.code) {
+    case 'log-mismatch': {
+      const { index, term: wanted } = decision.previous;
+      const { index: last, term: found } = decision.own;
+      return last < index
+        ? no(t`I lack entry ${index}`, t`${node} refuses what follows entry ${index}: its log ends at ${last}.`)
+        : no(
+            t`my ${index} is of term ${found}`,
+            t`${node} refuses what follows entry ${index}: its own is of term ${found}, the leader's of term ${wanted}.`,
+          );
+    }
+    case 'log-match': {
+      const { previous, stored, deleted } = decision;
+      const { index } = previous;
+      if (stored === 0)
+        return replicationText(node, from, term, { code: 'already-committed', commit: decision.commit });
+      const count = deleted || stored;
+      const entries = plural(count, { one: '# entry', other: '# entries' });
+      return deleted > 0
+        ? yes(
+            t`${entries} overwritten`,
+            t`${node} matches ${from} up to entry ${index}, and overwrites ${entries} of its own.`,
+          )
+        : yes(t`entry ${index} matches`, t`${node} matches ${from} up to entry ${index}, and stores ${entries}.`);
+    }
+    case 'already-committed': {
+      const { commit } = decision;
+      return yes(
+        t`committed up to ${commit}`,
+        t`${node} stores nothing new, and knows that entry ${commit} is committed.`,
+      );
+    }
+    case 'counts-copies': {
+      const { entry, copies, needed, isCommitted } = decision;
+      const { index } = entry;
+      if (isCommitted)
+        return yes(t`${index} is committed`, t`${node} knows that a majority stores entry ${index}: it is committed.`);
+      if (entry.term < term)
+        return no(
+          t`${index} is not of my term`,
+          t`${node} does not count the copies of entry ${index}, which is of an earlier term.`,
+        );
+      return yes(
+        t`${copies} of ${needed} copies`,
+        t`${node} knows of ${copies} of the ${needed} copies that entry ${index} needs.`,
+      );
+    }
+    case 'backs-up': {
+      const { next } = decision;
+      return yes(t`again from ${next}`, t`${node} goes back, and sends ${from} the entries from ${next} on.`);
+    }
+  }
+}
+
+const positionText = ({ index, term }: LogPosition): string => t`${index}, term ${term}`;
+
+/** Raft 5.4.1: the terms decide, and between equal terms the indexes. */
+function lastEntries(candidate: LogPosition, voter: LogPosition): string {
+  const key = candidate.term === voter.term ? 'index' : 'term';
+  const [theirs, own] = [candidate[key], voter[key]];
+  const sign = theirs < own ? '<' : theirs > own ? '>' : '=';
+  return key === 'term' ? t`last term ${theirs} ${sign} my ${own}` : t`last entry ${theirs} ${sign} my ${own}`;
+}

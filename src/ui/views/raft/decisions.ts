@@ -1,0 +1,26 @@
+/** Chooses the decisions that the Raft view shows. */
+import type { Micros } from '../../../protocol/events.ts';
+import type { RaftArrival, RaftHold } from '../../../protocol/raft-messages.ts';
+import { type DecisionText, decisionText } from './decision-text.ts';
+import type { Manager } from './managers.ts';
+
+/** While time runs, a decision stays for this long. */
+const SHOWN_FOR: Micros = 3_000_000;
+
+const isRoutine = ({ decision: { code }, term, termBefore }: RaftArrival): boolean =>
+  term === termBefore && ['role-ended', 'in-contact', 'follows', 'already-committed'].includes(code);
+
+/** While time runs, entries are accepted all the time, and a health check takes a moment. */
+const isRemarkable = ({ type, decision: { code } }: RaftArrival): boolean =>
+  (type.endsWith('vote-request') && code !== 'checks-candidate') || code === 'log-mismatch' || code === 'newer-term';
+
+/** Returns what a manager has decided in the latest move or, while time runs, lately. The newest comes last. */
+export function decisionsOf({ name, raft }: Manager, hold: RaftHold | null, now: Micros): DecisionText[] {
+  const recent = (raft?.arrivals ?? []).filter((arrival) =>
+    hold ? arrival.at >= hold.movedAt : arrival.at > now - SHOWN_FOR && isRemarkable(arrival),
+  );
+  const notable = recent.every(isRoutine) ? recent : recent.filter((arrival) => !isRoutine(arrival));
+  // A later count replaces an earlier one.
+  const keyOf = ({ decision: { code }, from }: RaftArrival): string => (code.startsWith('counts') ? code : code + from);
+  return [...new Map(notable.map((arrival) => [keyOf(arrival), decisionText(name, arrival)])).values()];
+}

@@ -1,0 +1,68 @@
+/** The Raft view while messages are held: the ring beside the logs and the decisions of the latest move. */
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import type { Micros } from '../../../protocol/events.ts';
+import type { RaftHold } from '../../../protocol/raft-messages.ts';
+import { ScrollRegion } from '../../components/scroll-region.tsx';
+import { ScrollCue } from '../canvas/scroll-cue.tsx';
+import { decisionsOf } from './decisions.ts';
+import { LogTable } from './log-table.tsx';
+import type { Manager } from './managers.ts';
+import { RaftBar } from './raft-bar.tsx';
+import { Ring } from './ring.tsx';
+
+interface Props {
+  managers: readonly Manager[];
+  hold: RaftHold;
+  now: Micros;
+  width: number;
+  height: number;
+}
+
+const TWO_COLUMNS = 660;
+const LEAST_LOG_WIDTH = 300;
+
+export function HeldView({ managers, hold, now, width, height }: Props): JSX.Element {
+  const isWide = width >= TWO_COLUMNS;
+  const logWidth = isWide ? Math.max(LEAST_LOG_WIDTH, Math.round(0.41 * width)) : width;
+  const decisions = managers
+    .flatMap((manager) => decisionsOf(manager, hold, now))
+    .sort((a, b) => Number(b.isRefusal) - Number(a.isRefusal));
+  return (
+    <div className={`flex size-full ${isWide ? '' : 'flex-col overflow-y-auto'}`}>
+      <section aria-label={t`Managers`} className={`min-w-0 overflow-auto ${isWide ? 'flex-1' : 'flex-none'}`}>
+        <Ring
+          managers={managers}
+          now={now}
+          width={isWide ? width - logWidth : width}
+          height={isWide ? height : managers.length > 3 ? 400 : 300}
+        />
+      </section>
+      <div
+        className={`flex max-w-full flex-none flex-col border-line ${isWide ? 'border-l' : 'border-t'}`}
+        style={{ width: logWidth }}
+      >
+        <RaftBar count={managers.length} />
+        <div className="flex min-h-0 flex-col" style={{ flex: `0 ${isWide ? 1 : 0} ${70 + 56 * managers.length}px` }}>
+          <LogTable managers={managers} now={now} width={logWidth} />
+        </div>
+        <ScrollRegion
+          name={t`Decisions`}
+          className={`min-h-20 overflow-y-auto border-t border-line px-3 py-1.5 in-data-projector:text-large ${isWide ? 'flex-1' : 'flex-none'}`}
+        >
+          <div aria-live="polite" className="space-y-1">
+            {decisions.map(({ sentence, isRefusal }) => (
+              <p key={sentence} className={`border-l-4 pl-2 ${isRefusal ? 'border-danger' : 'border-t1'}`}>
+                {sentence}
+              </p>
+            ))}
+          </div>
+          {decisions.length === 0 && (
+            <p className="text-t2">{t`The managers follow Swarm's real rules. But on a real swarm, nobody can hold a message or stop a timer.`}</p>
+          )}
+        </ScrollRegion>
+      </div>
+      {!isWide && <ScrollCue isAtSide />}
+    </div>
+  );
+}

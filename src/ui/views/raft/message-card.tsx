@@ -1,0 +1,92 @@
+/** The card of opened Raft messages: their fields, their fate, and the buttons that decide it. */
+import { t } from '@lingui/core/macro';
+import { Fragment, type JSX, useEffect } from 'react';
+import { create } from 'zustand';
+import { linkFailureText } from '../../../diagnosis/words/reasons.ts';
+import type { MessageView } from '../../../protocol/snapshot.ts';
+import { dropMessage, makeMove, pauseForMove } from '../../actions/raft-moves.ts';
+import { Button } from '../../components/button.tsx';
+import { AnchoredPopover } from '../../components/popover.tsx';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useHiddenParts } from '../../state/hidden-parts.ts';
+import { decisionText } from './decision-text.ts';
+import { loggedArrival } from './message-log.ts';
+import { messageFields, messageTitle } from './message-text.ts';
+
+interface Opened {
+  anchor: Element;
+  messages: readonly MessageView[];
+  resume(): void;
+}
+
+const useOpened = create<{ opened: Opened | null }>()(() => ({ opened: null }));
+
+/** Time is paused while the card is open. */
+export function openMessages(anchor: Element, messages: readonly MessageView[]): void {
+  useOpened.setState(({ opened }) => ({ opened: { anchor, messages, resume: opened?.resume ?? pauseForMove() } }));
+}
+
+export const isOpenAt = (anchor: Element): boolean => useOpened.getState().opened?.anchor === anchor;
+
+function close(): void {
+  useOpened.getState().opened?.resume();
+  useOpened.setState({ opened: null });
+}
+
+export function MessageCard(): JSX.Element | null {
+  const { opened } = useOpened();
+  useEffect(() => close, []);
+  if (!opened) return null;
+  return (
+    <AnchoredPopover anchor={opened.anchor} title={t`Message`} placement="bottom" onClose={close}>
+      <div className="flex max-w-[min(840px,calc(100vw-56px))] flex-wrap gap-x-5 gap-y-3">
+        {opened.messages.map((message) => (
+          <Message key={message.id} message={message} />
+        ))}
+        {opened.messages.length === 0 && t`This page did not see that message. Rewind, and play that moment again.`}
+      </div>
+    </AnchoredPopover>
+  );
+}
+
+function Message({ message }: { message: MessageView }): JSX.Element {
+  const { id, from, to, dropped } = message;
+  const isHeld = useCluster(({ snapshot }) => Boolean(snapshot?.raftHold));
+  const pending = useCluster(({ snapshot }) => snapshot?.messages)?.filter(({ isPending }) => isPending) ?? [];
+  const isPending = pending.some((one) => one.id === id);
+  const isBehind = pending.some((one) => one.from === from && one.to === to && one.id < id);
+  const hasMoves = useHiddenParts(({ hidden }) => !hidden.includes('moves'));
+  const arrival = isPending ? undefined : loggedArrival(id);
+  const title = messageTitle(message);
+  const closing = (act: () => void) => (): void => {
+    act();
+    close();
+  };
+  return (
+    <section aria-label={title} className="flex w-64 flex-col gap-1.5">
+      <h3 className="font-bold">{title}</h3>
+      <dl className="grid grid-cols-[auto_1fr] gap-x-3 text-small">
+        {messageFields(message).map(([name, value]) => (
+          <Fragment key={name}>
+            <dt className="font-mono text-t2">{name}</dt>
+            <dd className="min-w-0 font-semibold break-words">{value}</dd>
+          </Fragment>
+        ))}
+      </dl>
+      {dropped?.reasonCode && <p className="text-danger">{linkFailureText(dropped.reasonCode)}</p>}
+      {!dropped && arrival && <p>{decisionText(to, arrival).sentence}</p>}
+      {!dropped && hasMoves && (
+        <div className="mt-auto flex items-center gap-2 text-caption text-t2">
+          {isHeld && isPending && !isBehind && (
+            <Button variant="primary" autoFocus onClick={closing(() => makeMove({ kind: 'raft-deliver', from, to }))}>
+              {t`Deliver`}
+            </Button>
+          )}
+          <Button variant="danger" onClick={closing(() => dropMessage(message))}>{t`Drop`}</Button>
+          {!isPending && t`Goes back to before it arrived.`}
+          {isHeld && isPending && isBehind && t`It waits behind an older message.`}
+        </div>
+      )}
+    </section>
+  );
+}

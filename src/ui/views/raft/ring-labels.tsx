@@ -1,0 +1,167 @@
+/** The labels on the ring: the held messages on their links, and beside each manager its latest decision. */
+import { plural, t } from '@lingui/core/macro';
+import { ArrowRight, Check, Heart, X } from 'lucide-react';
+import { type CSSProperties, type JSX, useLayoutEffect, useRef } from 'react';
+import type { Micros } from '../../../protocol/events.ts';
+import type { RaftHold } from '../../../protocol/raft-messages.ts';
+import type { MessageView } from '../../../protocol/snapshot.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import type { Box, Point } from '../../state/geometry.ts';
+import { useMedia } from '../../state/hooks.ts';
+import type { DecisionText } from './decision-text.ts';
+import { decisionsOf } from './decisions.ts';
+import { LabelPlaces } from './label-places.ts';
+import { messageColors } from './labels.ts';
+import type { Manager } from './managers.ts';
+import { openMessages } from './message-card.tsx';
+import { shortLabel } from './message-text.ts';
+import { pointOnLink, type RingLayout } from './ring-layout.ts';
+
+interface Props {
+  managers: readonly Manager[];
+  layout: RingLayout;
+  centers: ReadonlyMap<string, Point>;
+  now: Micros;
+}
+
+const DOT = { w: 28, h: 28 };
+const HEARTBEAT = { w: 36, h: 24 };
+/** The width of a short text with an icon, which must be known before it is placed. */
+const widthOf = (text: string): number => Math.ceil(text.length * 6.7) + 30;
+const styleOf = ({ x, y, w, h }: Box): CSSProperties => ({ left: x, top: y, width: w, height: h });
+const isHeartbeat = ({ kind }: MessageView): boolean => kind.startsWith('raft.heartbeat');
+
+/** Returns the waiting messages of each direction of a link or, if there are none, one that the latest move has lost. */
+function queuesOf(messages: readonly MessageView[], { movedAt }: RaftHold): MessageView[][] {
+  const queues = new Map<string, MessageView[]>();
+  const keyOf = ({ from, to }: MessageView): string => `${from} ${to}`;
+  for (const message of messages.toSorted((a, b) => a.id - b.id))
+    if (message.isPending) queues.set(keyOf(message), [...(queues.get(keyOf(message)) ?? []), message]);
+  for (const message of messages) {
+    const isJustLost = message.raft && message.dropped && message.dropped.at >= movedAt && !isHeartbeat(message);
+    if (isJustLost && !queues.has(keyOf(message))) queues.set(keyOf(message), [message]);
+  }
+  return [...queues.values()];
+}
+
+export function RingLabels({ managers, layout, centers, now }: Props): JSX.Element {
+  const hold = useCluster(({ snapshot }) => snapshot?.raftHold ?? null);
+  const messages = useCluster(({ snapshot }) => (snapshot?.raftHold ? snapshot.messages : null));
+  const places = new LabelPlaces(layout);
+  const decisions = managers.map((manager) => {
+    const { name } = manager;
+    const decision = decisionsOf(manager, hold, now).at(-1);
+    if (!decision) return null;
+    const center = centers.get(name)!;
+    const box = places.beside(center, { w: widthOf(decision.short) - 8, h: 22 });
+    return <Decision key={name} name={name} decision={decision} box={box} center={center} radius={layout.radius} />;
+  });
+  const queues = (hold && messages ? queuesOf(messages, hold) : []).map((queue) => {
+    const first = queue[0]!;
+    const [from, to] = [centers.get(first.from), centers.get(first.to)];
+    if (!from || !to) return null;
+    const box = places.onLink(
+      from,
+      to,
+      isHeartbeat(first) ? [HEARTBEAT] : [{ w: widthOf(shortLabel(first)), h: 26 }, DOT],
+    );
+    return <Queue key={`${first.id} ${first.from} ${first.to}`} queue={queue} box={box} start={from} end={to} />;
+  });
+  return (
+    <>
+      {decisions}
+      <div>{queues}</div>
+    </>
+  );
+}
+
+/** A speech bubble that points at its manager. */
+function Decision(props: {
+  name: string;
+  decision: DecisionText;
+  box: Box;
+  center: Point;
+  radius: number;
+}): JSX.Element {
+  const { name, decision, box, center, radius } = props;
+  const Icon = decision.isRefusal ? X : Check;
+  const base = { x: Math.max(box.x + 12, Math.min(center.x, box.x + box.w - 12)), y: box.y + box.h / 2 };
+  const tail = [
+    pointOnLink(center, base, radius + 2, 0),
+    pointOnLink(base, center, 0, 0, 9),
+    pointOnLink(base, center, 0, 0, -9),
+  ];
+  return (
+    <div
+      data-decision={name}
+      data-transient=""
+      aria-hidden="true"
+      className={`pointer-events-none absolute isolate flex items-center justify-center gap-0.5 rounded-sm text-small font-semibold whitespace-nowrap text-on-inverse ${decision.isRefusal ? 'bg-danger fill-danger' : 'bg-inverse fill-inverse'}`}
+      style={styleOf(box)}
+    >
+      <svg aria-hidden="true" className="absolute inset-0 -z-1 size-full overflow-visible">
+        <polygon points={tail.map(({ x, y }) => `${x - box.x},${y - box.y}`).join(' ')} />
+      </svg>
+      <Icon size={13} strokeWidth={3} className="flex-none" />
+      {decision.short}
+    </div>
+  );
+}
+
+function Queue({ queue, box, start, end }: { queue: MessageView[]; box: Box; start: Point; end: Point }): JSX.Element {
+  const first = queue[0]!;
+  const { from, to, dropped } = first;
+  const more = queue.length - 1;
+  const button = useRef<HTMLButtonElement>(null);
+  const reducedMotion = useMedia('(prefers-reduced-motion: reduce)');
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a message leaves its sender only once.
+  useLayoutEffect(() => {
+    const translate = `${start.x - box.x - box.w / 2}px ${start.y - box.y - box.h / 2}px`;
+    if (!reducedMotion)
+      button.current?.animate([{ translate, opacity: 0, offset: 0 }], { duration: 350, easing: 'ease-out' });
+  }, []);
+  const name = [
+    shortLabel(first),
+    dropped ? t`from ${from} to ${to}, lost` : t`from ${from} to ${to}`,
+    ...(more > 0 ? [plural(more, { one: '# more behind it', other: '# more behind it' })] : []),
+  ].join(', ');
+  const colors = dropped
+    ? 'border-dashed border-danger bg-danger-soft text-danger'
+    : isHeartbeat(first)
+      ? 'border-line2 bg-stage text-t2'
+      : messageColors(first);
+  return (
+    <button
+      ref={button}
+      type="button"
+      data-held={`${from} ${to}`}
+      aria-label={name}
+      aria-haspopup="dialog"
+      title={name}
+      className={`absolute flex items-center justify-center gap-0.5 rounded-full border-2 text-small font-semibold whitespace-nowrap outline-offset-2 hover:brightness-110 phone:before:absolute phone:before:-inset-2.5 ${colors}`}
+      style={styleOf(box)}
+      onClick={({ currentTarget }) => openMessages(currentTarget, queue)}
+    >
+      {isHeartbeat(first) ? (
+        <Heart size={12} fill={first.kind.endsWith('reply') ? 'none' : 'currentColor'} />
+      ) : (
+        box.w > DOT.w && shortLabel(first)
+      )}
+      {dropped ? (
+        <X size={14} strokeWidth={3} className="flex-none" />
+      ) : (
+        <ArrowRight
+          size={14}
+          strokeWidth={3}
+          className="flex-none"
+          style={{ rotate: `${Math.atan2(end.y - start.y, end.x - start.x)}rad` }}
+        />
+      )}
+      {more > 0 && (
+        <span className="absolute -top-3 -right-2 rounded-full bg-inverse px-1 text-caption text-on-inverse">
+          +{more}
+        </span>
+      )}
+    </button>
+  );
+}
