@@ -19,6 +19,7 @@ export type Check =
 
 export type StateCheck = CheckOf<typeof stateChecks>;
 export type LogCheck = Extract<StateCheck, { log: string }>;
+export type RoleCheck = Extract<StateCheck, { raft: string }>;
 export type HistoryCheck = CheckOf<typeof historyChecks>;
 
 export type TimeCheck =

@@ -3,6 +3,7 @@
  * where they are an error. `lesson-file.ts` turns the issues into messages.
  */
 import * as v from 'valibot';
+import type { RaftDecision } from '../../protocol/raft-messages.ts';
 import type { NodeView, ServiceView, TaskStateName } from '../../protocol/snapshot.ts';
 import type { Check } from './check.ts';
 import { isMove } from './move.ts';
@@ -117,14 +118,30 @@ export const stateChecks = [
   /** Who leads: a machine, `somebody` or `nobody`. */
   form({ leader: name }),
   form({ managers: count }),
+  /** The Raft state of a host, of `all` managers or of `any`. A manager that does not run matches nothing. */
+  form(
+    { raft: name },
+    {
+      role: v.picklist(['leader', 'candidate', 'follower']),
+      term: count,
+      /** A host, or `nobody`. */
+      votedFor: name,
+      /** The rule by which it has decided about one of its latest messages. */
+      decided: word<RaftDecision['code']>(),
+      /** How many managers match. */
+      count,
+    },
+  ),
   /** The Raft log of a host, of `all` managers or of `any`. */
   form(
     { log: name },
     {
-      /** The description of one of its newest entries, such as `web created`. */
+      /** The description or label of one of its newest entries, such as `web created` or `x = 1`. */
       entry: name,
       /** The state of that entry. It is `conflicting` if the leader has another at its index. */
-      is: v.picklist(['uncommitted', 'conflicting']),
+      is: v.picklist(['committed', 'uncommitted', 'conflicting']),
+      /** How many logs have that entry. */
+      copies: count,
       /** A host whose log is more up to date. */
       behind: name,
       /** By how many entries the leader's log is longer. */

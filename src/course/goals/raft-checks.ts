@@ -25,8 +25,10 @@ function hostVerdict(check: LogCheck, host: string, snapshot: Snapshot): Verdict
   const member = memberOf(host, snapshot);
   if (!member) return { holds: false, saw: t`${host} has no Raft log.` };
   const leader = memberOf(snapshot.quorum?.leader, snapshot);
+  const mayBeLost = check.is === undefined && check.copies !== undefined && fits(check.copies, 0);
   const verdicts = [
-    check.entry !== undefined && entryVerdict(check, member, leader, snapshot),
+    check.entry !== undefined && !mayBeLost && entryVerdict(check, member, leader, snapshot),
+    check.copies !== undefined && copiesVerdict(check, member, snapshot),
     check.behind !== undefined && behindVerdict(member, check.behind, snapshot),
     check.lacks !== undefined && lacksVerdict(check, member, leader),
     check.synced !== undefined && syncedVerdict(check.synced, member, leader),
@@ -41,7 +43,7 @@ function memberOf(host: string | null | undefined, { machines }: Snapshot): Memb
 }
 
 const findEntry = ({ entry }: LogCheck, log: RaftLogView | undefined): RaftLogView['entries'][number] | undefined =>
-  log?.entries.findLast(({ note }) => note === entry);
+  log?.entries.findLast(({ note, label = note }) => note === entry || label === entry);
 
 /** A log that is only a snapshot shows no term, and counts as older than any other. */
 const lastTerm = ({ entries }: RaftLogView): number => entries.at(-1)?.term ?? 0;
@@ -61,13 +63,24 @@ function entryVerdict(check: LogCheck, { machine, log }: Member, leader: Member 
   const isCommitted = snapshot.machines
     .flatMap((other) => logOf(other) ?? [])
     .some((other) => other.commitIndex >= index && versionsAt([other], index)[0]?.term === entry.term);
-  if (isCommitted) return { holds: check.is === undefined, saw: t`Entry ${index} of ${name} is committed.` };
+  if (isCommitted)
+    return { holds: (check.is ?? 'committed') === 'committed', saw: t`Entry ${index} of ${name} is committed.` };
   if (leader && differsFrom(leader.log))
-    return { holds: true, saw: t`Entry ${index} of ${name} conflicts with the leader's log.` };
+    return { holds: check.is !== 'committed', saw: t`Entry ${index} of ${name} conflicts with the leader's log.` };
   return {
-    holds: check.is !== 'conflicting',
+    holds: (check.is ?? 'uncommitted') === 'uncommitted',
     saw: t`Entry ${index} of ${name} is not committed, and no leader has another in its place.`,
   };
+}
+
+/** Descriptions repeat, so a copy has the index and term of the member's entry. Without `entry`, that is its last one. */
+function copiesVerdict(check: LogCheck, { log }: Member, { machines }: Snapshot): Verdict {
+  const own = check.entry === undefined ? log.entries.at(-1) : findEntry(check, log);
+  const count = machines
+    .flatMap((machine) => logOf(machine) ?? [])
+    .filter((other) => (own ? versionsAt([other], own.index)[0]?.term === own.term : findEntry(check, other))).length;
+  const saw = plural(count, { one: 'That entry is in # log.', other: 'That entry is in # logs.' });
+  return { holds: fits(check.copies, count), saw };
 }
 
 /** Raft 5.4.1: the later last term is more up to date, and then the longer log. */

@@ -6,8 +6,9 @@ import { withoutDigest } from '../../lib/image-reference.ts';
 import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
-import { fits, type LogCheck, type StateCheck } from '../format/check.ts';
+import { fits, type LogCheck, type RoleCheck, type StateCheck } from '../format/check.ts';
 import { logVerdict } from './raft-checks.ts';
+import { roleVerdict } from './role-checks.ts';
 
 type With<Field extends string> = Extract<StateCheck, Record<Field, unknown>>;
 
@@ -16,6 +17,7 @@ type Aspect = false | readonly [holds: boolean, saw: () => string];
 
 export function stateVerdict(check: StateCheck, snapshot: Snapshot): Verdict {
   if ('log' in check) return logVerdict(check, snapshot);
+  if ('raft' in check) return roleVerdict(check, snapshot);
   const aspects = aspectsOf(check, snapshot).filter((aspect) => aspect !== false);
   // If all hold, the last is the most specific, which is what a `not` around the check objects to.
   const [holds, saw] = aspects.find(([isMet]) => !isMet) ?? aspects.at(-1)!;
@@ -30,7 +32,7 @@ function leaderText(leader: string | null, snapshot: Snapshot): string {
     : t`${leader} is the leader.`;
 }
 
-function aspectsOf(check: Exclude<StateCheck, LogCheck>, snapshot: Snapshot): Aspect[] {
+function aspectsOf(check: Exclude<StateCheck, LogCheck | RoleCheck>, snapshot: Snapshot): Aspect[] {
   if ('service' in check) return serviceAspects(check, snapshot);
   if ('tasks' in check) return [[fits(check.count, tasksOf(check, snapshot).length), () => tasksText(check, snapshot)]];
   if ('spread' in check) {

@@ -111,7 +111,7 @@ function checkLayers(check: Check): PagePart[] {
   return [
     'tasks',
     ...when(
-      hasAny(check, 'node', 'nodes', 'leader', 'managers', 'swarm', 'log') || isEvent(check, /^(raft|node)/),
+      hasAny(check, 'node', 'nodes', 'leader', 'managers', 'swarm', 'log', 'raft') || isEvent(check, /^(raft|node)/),
       'managers',
     ),
     ...when(

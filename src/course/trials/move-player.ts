@@ -47,7 +47,11 @@ export class MovePlayer<Simulation extends World = World> {
     else if (move.kind === 'clients') this.setClientRate(move.perSecond);
     else {
       const result = move.kind === 'fault' ? this.#cause(move) : await this.#type(move);
-      await this.pass(0.1);
+      // As in the page, no time passes between the moves of a hold.
+      if (this.world.snapshot().raftHold) {
+        this.observe();
+        await this.betweenSlices();
+      } else await this.pass(0.1);
       return result;
     }
     return null;

@@ -1,0 +1,41 @@
+/** Evaluates the check of what the running managers themselves believe: their roles, terms and votes. */
+import { t } from '@lingui/core/macro';
+import type { RaftView, Snapshot } from '../../protocol/snapshot.ts';
+import type { Verdict } from '../../protocol/verdict.ts';
+import { fits, type RoleCheck } from '../format/check.ts';
+
+export function roleVerdict(check: RoleCheck, { machines }: Snapshot): Verdict {
+  const name = check.raft;
+  const isGroup = name === 'any' || name === 'all';
+  const managers = machines.filter((one) => (isGroup ? one.raft || one.storedLog : one.name === name));
+  const matching = managers.filter(({ raft }) => raft && matches(check, raft));
+  const wanted = check.count ?? { min: name === 'all' ? Math.max(1, managers.length) : 1 };
+  const holds = fits(wanted, matching.length);
+  if (managers.length === 0)
+    return { holds, saw: isGroup ? t`No manager is running.` : t`There is no host named ${name}.` };
+  if (check.decided !== undefined) return { holds, saw: '' };
+  const odd = name === 'any' ? undefined : managers.find((one) => !matching.includes(one));
+  const shown = odd ? [odd] : matching.length > 0 ? matching : managers;
+  return { holds, saw: shown.map((one) => stateText(check, one.name, one.raft)).join(' ') };
+}
+
+function matches({ role, term, votedFor, decided }: RoleCheck, raft: RaftView): boolean {
+  return (
+    (role === undefined || role === raft.role) &&
+    fits(term, raft.term) &&
+    (votedFor === undefined || votedFor === (raft.votedFor ?? 'nobody')) &&
+    (decided === undefined || (raft.arrivals ?? []).some(({ decision }) => decision.code === decided))
+  );
+}
+
+function stateText(check: RoleCheck, name: string, raft: RaftView | null | undefined): string {
+  if (!raft) return t`The manager on ${name} is not running.`;
+  const { role, term, votedFor } = raft;
+  if (check.votedFor === undefined || (check.role ?? role) !== role) return roleText(name, role, term);
+  return votedFor ? t`${name} has voted for ${votedFor} in term ${term}.` : t`${name} has not voted in term ${term}.`;
+}
+
+export function roleText(name: string, role: RaftView['role'], term: number): string {
+  if (role === 'leader') return t`${name} leads term ${term}.`;
+  return role === 'candidate' ? t`${name} is a candidate in term ${term}.` : t`${name} is a follower in term ${term}.`;
+}
