@@ -1,6 +1,6 @@
 /** The card of opened Raft messages: their fields, their fate, and the buttons that decide it. */
 import { t } from '@lingui/core/macro';
-import { Fragment, type JSX, useEffect } from 'react';
+import { Fragment, type JSX, type MouseEvent, useEffect } from 'react';
 import { create } from 'zustand';
 import { linkFailureText } from '../../../diagnosis/words/reasons.ts';
 import type { MessageView } from '../../../protocol/snapshot.ts';
@@ -27,6 +27,15 @@ export function openMessages(anchor: Element, messages: readonly MessageView[]):
 }
 
 export const isOpenAt = (anchor: Element): boolean => useOpened.getState().opened?.anchor === anchor;
+
+let isKeyboardMove = false;
+
+/** Returns true once after a button of the card was pressed by keyboard. */
+export function takeKeyboardMove(): boolean {
+  const was = isKeyboardMove;
+  isKeyboardMove = false;
+  return was;
+}
 
 function close(): void {
   useOpened.getState().opened?.resume();
@@ -58,10 +67,13 @@ function Message({ message }: { message: MessageView }): JSX.Element {
   const hasMoves = useHiddenParts(({ hidden }) => !hidden.includes('moves'));
   const arrival = isPending ? undefined : loggedArrival(id);
   const title = messageTitle(message);
-  const closing = (act: () => void) => (): void => {
-    act();
-    close();
-  };
+  const closing =
+    (act: () => void) =>
+    ({ detail }: MouseEvent): void => {
+      isKeyboardMove = isHeld && detail === 0;
+      act();
+      close();
+    };
   return (
     <section aria-label={title} className="flex w-64 flex-col gap-1.5">
       <h3 className="font-bold">{title}</h3>

@@ -1,7 +1,7 @@
 /** The labels on the ring: the held messages on their links, and beside each manager its latest decision. */
 import { plural, t } from '@lingui/core/macro';
 import { ArrowRight, Check, Heart, X } from 'lucide-react';
-import { type CSSProperties, type JSX, useLayoutEffect, useRef } from 'react';
+import { type CSSProperties, type JSX, useEffect, useLayoutEffect, useRef } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
 import type { RaftHold } from '../../../protocol/raft-messages.ts';
 import type { MessageView } from '../../../protocol/snapshot.ts';
@@ -13,7 +13,7 @@ import { decisionsOf } from './decisions.ts';
 import { LabelPlaces } from './label-places.ts';
 import { messageColors } from './labels.ts';
 import type { Manager } from './managers.ts';
-import { openMessages } from './message-card.tsx';
+import { openMessages, takeKeyboardMove } from './message-card.tsx';
 import { shortLabel } from './message-text.ts';
 import { pointOnLink, type RingLayout } from './ring-layout.ts';
 
@@ -47,6 +47,11 @@ function queuesOf(messages: readonly MessageView[], { movedAt }: RaftHold): Mess
 export function RingLabels({ managers, layout, centers, now }: Props): JSX.Element {
   const hold = useCluster(({ snapshot }) => snapshot?.raftHold ?? null);
   const messages = useCluster(({ snapshot }) => (snapshot?.raftHold ? snapshot.messages : null));
+  const layer = useRef<HTMLDivElement>(null);
+  // After a delivery, the keyboard follows the conversation to the newest message.
+  useEffect(() => {
+    if (hold && takeKeyboardMove()) (layer.current?.lastElementChild as HTMLElement | null)?.focus();
+  }, [hold]);
   const places = new LabelPlaces(layout);
   const decisions = managers.map((manager) => {
     const { name } = manager;
@@ -70,7 +75,7 @@ export function RingLabels({ managers, layout, centers, now }: Props): JSX.Eleme
   return (
     <>
       {decisions}
-      <div>{queues}</div>
+      <div ref={layer}>{queues}</div>
     </>
   );
 }

@@ -50,7 +50,7 @@ const SHAPES: readonly Shape[] = [
 
 /** More than five managers keep only their power buttons before they scroll. */
 const shapesFor = (count: number): readonly Shape[] =>
-  count > 5 ? [...SHAPES, { maxAspect: 6, isFlat: true, buttons: 'power' }] : SHAPES;
+  count > 5 ? [...SHAPES, ...SHAPES.slice(0, 2).map((shape): Shape => ({ ...shape, buttons: 'power' }))] : SHAPES;
 
 export function layoutRing(
   count: number,
