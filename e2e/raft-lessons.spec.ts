@@ -10,7 +10,7 @@ const logOf = (page: Page): Locator => page.getByRole('region', { name: 'Replica
 const termsAt = (page: Page, index: number): Promise<string[]> =>
   logOf(page)
     .locator(`[data-log-index="${index}"]`)
-    .evaluateAll((cells) => cells.map((cell) => cell.querySelector('span')?.textContent ?? ''));
+    .evaluateAll((cells) => cells.map((cell) => cell.querySelector('[data-term]')?.getAttribute('data-term') ?? ''));
 
 test.use({ viewport: { width: 1366, height: 650 } });
 

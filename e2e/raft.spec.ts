@@ -129,7 +129,7 @@ const logScreens = [
 ];
 
 for (const { name, address, width, height, fontSize } of logScreens) {
-  test(`the log shows ten entries of each manager on ${name} @long`, async ({ swarm }) => {
+  test(`the log names the newest entries of each manager on ${name} @long`, async ({ swarm }) => {
     const { page } = swarm;
     await page.setViewportSize({ width, height });
     await swarm.open(address);
@@ -142,10 +142,10 @@ for (const { name, address, width, height, fontSize } of logScreens) {
     await expect(table).toBeInViewport({ ratio: 0.99 });
     for (const manager of ['node1', 'node2', 'node3']) {
       const entries = table.getByRole('row', { name: new RegExp(`^${manager}`) }).getByTitle(/\(Applied\)$/);
-      await expect(entries.nth(9)).toBeInViewport({ ratio: 0.99 });
+      await expect(entries.nth(3)).toBeInViewport({ ratio: 0.99 });
     }
     const unreadable = await table
-      .locator('[data-slanted], [data-log-index] > div, th > b')
+      .locator('[data-term] > b, [data-term], th > b')
       .evaluateAll(
         (parts, least) =>
           parts

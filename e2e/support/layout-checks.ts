@@ -15,7 +15,7 @@ export interface LayoutRules {
   mayScroll?: boolean;
   /** Smallest width and height of a control, in pixels. */
   smallestTarget?: number;
-  /** Selector of further elements to skip. Messages in flight and slanted text, whose boxes overlap, are always skipped. */
+  /** Selector of further elements to skip. Messages in flight, whose boxes overlap, are always skipped. */
   ignore?: string;
 }
 
@@ -25,9 +25,7 @@ export function layoutProblems(region: Locator, rules: LayoutRules = {}): Promis
     type Rect = { left: number; top: number; right: number; bottom: number };
     type Item = { element: Element; name: string; rect: Rect; isControl: boolean };
     const SLACK = 1;
-    const skipped = ['[data-transient]', '[data-slanted]', '.sr-only', '[inert]', '.xterm', ignore]
-      .filter(Boolean)
-      .join(',');
+    const skipped = ['[data-transient]', '.sr-only', '[inert]', '.xterm', ignore].filter(Boolean).join(',');
     const isShown = (element: Element): boolean =>
       !element.closest(skipped) && element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
     const problems = new Set<string>();

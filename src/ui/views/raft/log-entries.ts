@@ -1,21 +1,43 @@
-/** Reads the entries of a manager's Raft log for the log table. */
+/** Describes the entries of a manager's Raft log for the log table. */
 import { plural, t } from '@lingui/core/macro';
 import type { LogEntry } from '../../../lib/raft-logs.ts';
-import type { RaftLogView } from '../../../protocol/snapshot.ts';
+import type { RaftLogView, RaftView } from '../../../protocol/snapshot.ts';
+import type { LogColumn } from './log-columns.ts';
 
-export type EntryState = 'missing' | 'compacted' | 'uncommitted' | 'committed' | 'applied';
+export const entryName = ({ label, note }: LogEntry): string => label ?? entryText(note);
 
-export function entryState(raft: RaftLogView | null, index: number): EntryState {
-  if (!raft || index > raft.lastIndex) return 'missing';
-  if (index < raft.firstIndex) return 'compacted';
-  if (index <= raft.lastApplied) return 'applied';
-  return index <= raft.commitIndex ? 'committed' : 'uncommitted';
+export function stateText({ commitIndex, lastApplied }: RaftLogView, index: number): string {
+  if (index > commitIndex) return t`Not committed`;
+  return index > lastApplied ? t`Committed` : t`Applied`;
 }
 
-/** Describes the entries that the logs have at one index. */
-export function columnText(versions: readonly LogEntry[]): string {
-  const note = versions[0]?.note ?? '';
-  return versions.every((entry) => entry.note === note) ? entryText(note) : t`logs differ`;
+export const rangeText = ({ from, to }: LogColumn): string =>
+  from === to ? String(to) : t({ message: `${from} to ${to}`, context: 'range of log indexes' });
+
+/** Describes a log that reaches into this column, but shows no entry there. */
+export function collapsedText({ firstIndex, lastIndex }: RaftLogView, { kind, to, isEqual }: LogColumn): string {
+  if (lastIndex < to) return t`ends at ${lastIndex}`;
+  if (firstIndex > to) return t`In snapshot`;
+  if (isEqual) return t`all equal`;
+  return kind === 'entry' ? t`older entry` : t`up to ${to}`;
+}
+
+/** Counts the leader's own copy and the acknowledged ones. Returns null if it has no such entry. */
+export function copiesText({ name, raft }: { name: string; raft: RaftView }, index: number): string | null {
+  if (raft.lastIndex < index) return null;
+  const copies = 1 + raft.peers.filter(({ matchIndex }) => matchIndex >= index).length;
+  return t`Entry ${index}: ${name} knows of ${plural(copies, { one: '# copy', other: '# copies' })}`;
+}
+
+export function conflictText(versions: readonly LogEntry[]): string {
+  const { index } = versions[0]!;
+  const list = versions
+    .map((entry) => {
+      const [text, term] = [entryName(entry), entry.term];
+      return t`“${text}” from term ${term}`;
+    })
+    .join(', ');
+  return t`The logs differ at ${index}: ${list}.`;
 }
 
 /** Translates the engine's summary of an entry. Notes that consist of names and Docker's states stay as they are. */

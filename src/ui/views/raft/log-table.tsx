@@ -1,15 +1,17 @@
-/** The replicated log: the newest entries of every manager, and the leader's record of each follower (Raft paper, 5.3). */
+/** The replicated log: every manager's entries in question, and the leader's record of each follower (Raft paper, 5.3). */
 import { t } from '@lingui/core/macro';
-import { Check } from 'lucide-react';
 import type { JSX } from 'react';
-import { type LogEntry, versionsAt } from '../../../lib/raft-logs.ts';
+import { versionsAt } from '../../../lib/raft-logs.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { RaftLogView, RaftView } from '../../../protocol/snapshot.ts';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
-import { termIdentity } from '../../look/identity.ts';
-import { useCluster } from '../../state/cluster-store.ts';
+import { useSettings } from '../../state/settings.ts';
+import { useElementSize } from '../canvas/element-size.ts';
 import { roleLabel } from './labels.ts';
-import { columnText, type EntryState, entryState, entryText } from './log-entries.ts';
+import { LogCell } from './log-cell.tsx';
+import { highestCommit, type LogColumn } from './log-columns.ts';
+import { conflictText, copiesText, rangeText } from './log-entries.ts';
+import { type LogLayout, logLayout } from './log-layout.ts';
 import { isRunning, type Manager, newestWithRole, SILENCE } from './managers.ts';
 
 interface Props {
@@ -18,163 +20,138 @@ interface Props {
   width: number;
 }
 
-const NAME_WIDTH = 60;
-const PROGRESS_WIDTH = 104;
-/** On a phone, the match index gives way to the entries. */
-const NARROW = { below: 440, progressWidth: 64 };
-const COLUMNS = { least: 10, most: 12, width: 44 };
+const PADDING = 6;
+const FONT_SIZE = { normal: 12, presentation: 14 };
+const ROW = 'col-span-full grid grid-cols-subgrid grid-rows-1';
+const COMMIT_BAR = 'mr-px border-r-3 border-t1';
+
+/** The indexes and terms of another swarm cannot be compared with those of this one. */
+const comparableLog = ({ log, isMember }: Manager): RaftLogView | null => (isMember && log?.lastIndex ? log : null);
 
 export function LogTable({ managers, now, width }: Props): JSX.Element {
-  const logs = managers.flatMap(({ log }) => log ?? []);
-  const last = Math.max(1, ...logs.map(({ lastIndex }) => lastIndex));
-  const commit = Math.max(0, ...managers.map(({ log, isMember }) => (isMember ? (log?.commitIndex ?? 0) : 0)));
-  const progressWidth = width < NARROW.below ? NARROW.progressWidth : PROGRESS_WIDTH;
-  const fitting = Math.floor((width - 24 - NAME_WIDTH - progressWidth) / COLUMNS.width);
-  const count = Math.min(last, COLUMNS.most, Math.max(COLUMNS.least, fitting));
-  const indexes = Array.from({ length: count }, (_, column) => last - count + 1 + column);
+  const [region, { height }] = useElementSize<HTMLElement>();
+  const fontSize = useSettings(({ presentationMode }) => FONT_SIZE[presentationMode ? 'presentation' : 'normal']);
+  const logs = managers.flatMap((manager) => comparableLog(manager) ?? []);
+  const names = managers.map(({ name }) => name);
+  const layout = logLayout(logs, names, { width: (width - 2 * PADDING) / fontSize, height: height / fontSize });
+  const { columns, isNarrow, style } = layout;
+  const commit = highestCommit(logs);
   const leader = newestWithRole(managers, 'leader');
-  const conflict = indexes.map((index) => versionsAt(logs, index)).find((versions) => versions.length > 1);
-  const commitLine = (index: number): string => (index === commit ? 'border-r-2 border-t1' : '');
+  const conflict = columns.map(({ to }) => versionsAt(logs, to)).find((versions) => versions.length > 1);
   return (
-    <ScrollRegion name={t`Replicated log`} className="relative min-h-0 flex-1 overflow-auto px-3">
-      <table className="w-full table-fixed border-separate border-spacing-0 text-small in-data-projector:text-large">
-        <thead>
-          <tr className="align-bottom text-caption text-t2 in-data-projector:text-body">
-            <th scope="col" className="text-left font-normal" style={{ width: NAME_WIDTH }}>{t`Index`}</th>
-            {indexes.map((index) => (
-              <th key={index} scope="col" className="p-0 font-normal">
-                <Note text={columnText(versionsAt(logs, index))} />
-                <b
-                  className={`block text-t1 ${last < 1000 ? '' : 'text-[0.85em] tracking-tight'} ${commitLine(index)}`}
-                >
-                  {index}
-                </b>
+    <ScrollRegion ref={region} name={t`Replicated log`} className="relative flex min-h-0 flex-1 flex-col overflow-auto">
+      {conflict && <p className="sr-only">{conflictText(conflict)}</p>}
+      <table className="grid leading-none" style={{ ...style, fontSize, marginInline: PADDING }}>
+        <thead className="contents">
+          <tr className={`${ROW} items-center whitespace-nowrap text-t2`}>
+            <th scope="col" className="text-left font-normal">
+              <span className="sr-only">{t`Manager`}</span>
+              {leader && managers.length > 1 && <span aria-hidden="true">{t`match/next`}</span>}
+            </th>
+            {columns.map((column) => (
+              <th key={column.from} scope="col" className={column.kind === 'entry' ? 'text-t1' : 'font-normal'}>
+                <span className={column.kind === 'gap' ? 'sr-only' : ''}>{rangeText(column)}</span>
               </th>
             ))}
-            <th scope="col" className="pl-2 text-left font-normal" style={{ width: progressWidth }}>
-              {t`Match index`}
-            </th>
           </tr>
         </thead>
-        <tbody>
+        <tbody className="contents">
           {managers.map((manager) => (
-            <tr key={manager.name}>
-              <th scope="row" className={`truncate text-left ${isRunning(manager) ? '' : 'text-danger'}`}>
-                {manager.name}
-              </th>
-              {(manager.log?.lastIndex ?? 0) < last - count + 1 ? (
-                <td colSpan={count} className={`h-6 px-1 text-t2 ${commitLine(last)}`}>
-                  {behindText(manager.log)}
-                </td>
-              ) : (
-                indexes.map((index) => (
-                  <td key={index} data-log-index={index} className={`p-px ${commitLine(index)}`}>
-                    <Entry log={manager.log} index={index} />
-                  </td>
-                ))
-              )}
-              <td className="pl-2 text-caption/3 text-t2">
-                <Progress manager={manager} leader={leader?.raft ?? null} now={now} />
-              </td>
+            <tr key={manager.name} className={ROW}>
+              <RowHeader manager={manager} leader={leader?.raft ?? null} now={now} isNarrow={isNarrow} />
+              <Cells manager={manager} layout={layout} commit={commit} />
             </tr>
           ))}
         </tbody>
+        <Footer columns={columns} commit={commit} copies={leader && copiesText(leader, commit + 1)} />
       </table>
-      <div className="space-y-1 py-1.5 text-caption text-t2 in-data-projector:text-body">
-        {conflict && <p className="font-semibold text-t1">{conflictText(conflict)}</p>}
-        <p>
-          {t`Each box shows its entry's term. The bar marks the commit index, ${commit}. Dashed entries are not committed on that manager; ticked ones are applied.`}
-        </p>
-      </div>
     </ScrollRegion>
   );
 }
 
-/** An entry's description. It is slanted, so that it can be longer than its column is wide. */
-function Note({ text }: { text: string }): JSX.Element {
+function Cells({ manager, layout, commit }: { manager: Manager; layout: LogLayout; commit: number }): JSX.Element {
+  const { columns, entrySize } = layout;
+  const log = comparableLog(manager);
+  const lastIndex = manager.log?.lastIndex;
+  if (!log)
+    return (
+      <td colSpan={columns.length || 1} className="col-[2/-1] self-center px-1 text-t2">
+        {lastIndex ? t`It is not in this Raft group. Its log ends at index ${lastIndex}.` : t`It has no log.`}
+      </td>
+    );
   return (
-    <span className="relative block h-[4.9em]">
-      <span
-        data-slanted=""
-        title={text}
-        className="absolute -bottom-1 left-1/2 max-w-[8.2em] origin-bottom-left -rotate-34 truncate leading-tight"
+    <>
+      {columns.map((column) => (
+        <td
+          key={column.from}
+          data-log-index={column.kind === 'entry' ? column.to : undefined}
+          className={`${entrySize === 'large' ? 'p-[3px]' : 'p-px'} ${column.to === commit ? COMMIT_BAR : ''}`}
+        >
+          <LogCell log={log} column={column} size={entrySize} />
+        </td>
+      ))}
+    </>
+  );
+}
+
+function RowHeader(props: { manager: Manager; leader: RaftView | null; now: Micros; isNarrow: boolean }): JSX.Element {
+  const { manager, leader, now, isNarrow } = props;
+  const { name, raft, isMember } = manager;
+  const peer = isMember && raft !== leader ? leader?.peers.findLast(({ machine }) => machine === name) : undefined;
+  // While messages are held, time passes without heartbeats.
+  const isSilent = peer && leader?.heldAt === undefined && now - peer.lastHeard > SILENCE;
+  const status = isSilent ? t`No reply` : statusText(manager);
+  return (
+    <th
+      scope="row"
+      title={`${name}: ${status}`}
+      className={`flex flex-wrap content-center items-baseline gap-x-1.5 pr-0.5 text-left font-normal leading-[1.15] ${isSilent ? 'text-danger' : 'text-t2'}`}
+    >
+      <b
+        className={`truncate text-[1.1em] ${isNarrow ? 'w-full' : 'max-w-max flex-1'} ${isRunning(manager) ? 'text-t1' : 'text-danger'}`}
       >
-        {text}
-      </span>
+        {name}
+      </b>
+      {peer && <Progress match={peer.matchIndex} next={peer.nextIndex} />}
+      <span className={peer && isNarrow ? 'sr-only' : 'w-full truncate'}>{status}</span>
+    </th>
+  );
+}
+
+function statusText(manager: Manager): string {
+  const { restored, firstIndex } = manager.raft ?? {};
+  const index = restored?.index;
+  const startsAtSnapshot = manager.status === 'follower' && index !== undefined && firstIndex === index + 1;
+  return startsAtSnapshot ? t`Snapshot up to ${index}` : roleLabel(manager);
+}
+
+function Progress({ match, next }: { match: number; next: number }): JSX.Element {
+  const text = t`Match index ${match}, next index ${next}`;
+  return (
+    <span title={text}>
+      <span aria-hidden="true">{`${match}/${next}`}</span>
+      <span className="sr-only">{text}</span>
     </span>
   );
 }
 
-function conflictText(versions: readonly LogEntry[]): string {
-  const { index } = versions[0]!;
-  const list = versions
-    .map(({ term, note }) => {
-      const text = entryText(note);
-      return t`“${text}” from term ${term}`;
-    })
-    .join(', ');
-  return t`The logs differ at ${index}: ${list}.`;
-}
-
-function behindText(log: RaftLogView | null): string {
-  if (!log || log.lastIndex === 0) return t`It has no log.`;
-  const { lastIndex } = log;
-  const term = log.entries.at(-1)?.term;
-  return term === undefined
-    ? t`Its log ends at index ${lastIndex}.`
-    : t`Its log ends at index ${lastIndex}, term ${term}.`;
-}
-
-function stateText(state: Exclude<EntryState, 'missing'>): string {
-  if (state === 'compacted') return t`In snapshot`;
-  if (state === 'uncommitted') return t`Not committed`;
-  return state === 'committed' ? t`Committed` : t`Applied`;
-}
-
-function Entry({ log, index }: { log: RaftLogView | null; index: number }): JSX.Element {
-  const theme = useCluster((state) => state.theme);
-  const state = entryState(log, index);
-  const cell = 'relative flex h-5.5 items-center justify-center rounded-sm border font-semibold in-data-projector:h-8';
-  if (state === 'missing') return <div className="h-5.5" />;
-  const entry = log?.entries.find((one) => one.index === index);
-  if (!entry || state === 'compacted')
-    return (
-      <div title={stateText(state)} className={`${cell} border-line text-t2`}>
-        <span aria-hidden="true">…</span>
-        <span className="sr-only">{stateText(state)}</span>
-      </div>
-    );
-  const { term } = entry;
-  const { fill, edge, ink } = termIdentity(term, theme);
+function Footer(props: { columns: readonly LogColumn[]; commit: number; copies: string | null }): JSX.Element {
+  const { columns, commit, copies } = props;
+  const span = 1 + columns.filter(({ to }) => to <= commit).length;
   return (
-    <div
-      title={`${entryText(entry.note)} (${stateText(state)})`}
-      className={`${cell} ${state === 'uncommitted' ? 'border-2 border-dashed' : ''}`}
-      style={state === 'uncommitted' ? { borderColor: edge } : { borderColor: edge, background: fill, color: ink }}
-    >
-      <span aria-hidden="true">{term}</span>
-      {state === 'applied' && <Check size={9} strokeWidth={3} aria-hidden="true" className="absolute top-0 right-0" />}
-      <span className="sr-only">{`${t`Term ${term}`}, ${stateText(state)}`}</span>
-    </div>
-  );
-}
-
-function Progress({ manager, leader, now }: { manager: Manager; leader: RaftView | null; now: Micros }): JSX.Element {
-  const peer = leader?.peers.findLast(({ machine }) => machine === manager.name);
-  if (!peer || !manager.isMember || manager.raft === leader) return <b>{roleLabel(manager)}</b>;
-  const next = peer.nextIndex;
-  const { restored, firstIndex } = manager.raft ?? {};
-  const index = restored?.index;
-  return (
-    <>
-      <span className="block">
-        <b className="text-small text-t1 in-data-projector:text-large">{peer.matchIndex}</b> {t`(next: ${next})`}
-      </span>
-      {now - peer.lastHeard > SILENCE ? (
-        <span className="text-danger">{t`No reply`}</span>
-      ) : (
-        index !== undefined && firstIndex === index + 1 && t`Snapshot up to ${index}`
-      )}
-    </>
+    <tfoot className="contents">
+      <tr className="col-span-full grid grid-cols-subgrid grid-rows-2 whitespace-nowrap text-right leading-[1.2]">
+        {commit > 0 && (
+          <td colSpan={span} className={`pr-1 font-semibold ${COMMIT_BAR}`} style={{ gridColumn: `span ${span}` }}>
+            {t`committed to ${commit}`}
+          </td>
+        )}
+        {copies && (
+          <td title={copies} className="col-[1/-2] truncate text-t2">
+            {copies}
+          </td>
+        )}
+      </tr>
+    </tfoot>
   );
 }

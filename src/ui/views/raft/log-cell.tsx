@@ -1,0 +1,54 @@
+/** One manager's part of a column of the log table: an entry, or a collapsed range. */
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import { entryAt, type LogEntry } from '../../../lib/raft-logs.ts';
+import type { RaftLogView } from '../../../protocol/snapshot.ts';
+import { termIdentity } from '../../look/identity.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import type { LogColumn } from './log-columns.ts';
+import { collapsedText, entryName, rangeText, stateText } from './log-entries.ts';
+import type { EntrySize } from './log-layout.ts';
+
+const BOX = 'flex h-full flex-col justify-center rounded-md text-center';
+const NAME: Record<EntrySize, string> = {
+  low: 'truncate',
+  normal: 'line-clamp-2',
+  large: 'line-clamp-2 text-[1.25em]',
+};
+
+export function LogCell({ log, column, size }: { log: RaftLogView; column: LogColumn; size: EntrySize }): JSX.Element {
+  if (log.lastIndex < column.from) return <span className="sr-only">{t`No entry`}</span>;
+  const entry = column.kind === 'entry' && entryAt(log, column.to);
+  if (entry) return <Entry log={log} entry={entry} size={size} />;
+  const text = collapsedText(log, column);
+  return (
+    <div title={`${rangeText(column)}: ${text}`} className={`${BOX} bg-raise text-t2`}>
+      {column.kind === 'gap' && <span aria-hidden="true">…</span>}
+      <span className={column.kind === 'gap' ? 'sr-only' : ''}>{text}</span>
+    </div>
+  );
+}
+
+function Entry({ log, entry, size }: { log: RaftLogView; entry: LogEntry; size: EntrySize }): JSX.Element {
+  const theme = useCluster((state) => state.theme);
+  const { term, index } = entry;
+  const { fill, edge, ink } = termIdentity(term, theme);
+  const isCommitted = index <= log.commitIndex;
+  const [name, state] = [entryName(entry), stateText(log, index)];
+  // The tint keeps the terms apart while nothing is committed.
+  const colors = isCommitted
+    ? { background: fill, color: ink }
+    : { background: `color-mix(in srgb, ${fill} 20%, transparent)` };
+  return (
+    <div
+      title={`${name} (${state})`}
+      data-term={term}
+      className={`${BOX} ${isCommitted ? 'border' : 'border-2 border-dashed'}`}
+      style={{ borderColor: edge, ...colors }}
+    >
+      <b className={`flex-none text-ellipsis font-semibold leading-[1.08] ${NAME[size]}`}>{name}</b>
+      <span className="whitespace-nowrap">{t`Term ${term}`}</span>
+      <span className="sr-only">{state}</span>
+    </div>
+  );
+}

@@ -1,0 +1,56 @@
+/** Chooses the entries that get a column of the log table, and collapses the rest into ranges. */
+import { equalUpTo, versionsAt } from '../../../lib/raft-logs.ts';
+import type { RaftLogView } from '../../../protocol/snapshot.ts';
+
+export interface LogColumn {
+  /** A `prefix` is the collapsed range at the start, and a `gap` is any later one. */
+  kind: 'entry' | 'prefix' | 'gap';
+  from: number;
+  to: number;
+  /** There are several logs, and they are proven to be equal in this range. */
+  isEqual: boolean;
+}
+
+/** Entries in question get up to `most` columns. Others only fill the table up to `preferred`. */
+export interface ColumnCounts {
+  most: number;
+  preferred: number;
+}
+
+export const highestCommit = (logs: readonly RaftLogView[]): number =>
+  Math.max(0, ...logs.map(({ commitIndex }) => commitIndex));
+
+/** The columns cover every index once, and one of them ends at the commit index. */
+export function logColumns(logs: readonly RaftLogView[], counts: ColumnCounts): LogColumn[] {
+  const shown = chooseIndexes(logs, counts);
+  const last = Math.max(0, ...logs.map(({ lastIndex }) => lastIndex));
+  const equal = logs.length > 1 ? equalUpTo(logs) : 0;
+  const ends = ascending([...shown, ...shown.map((index) => index - 1), highestCommit(logs), last]);
+  return ends.map((to, at) => {
+    const collapsed = at === 0 ? 'prefix' : 'gap';
+    return { kind: shown.includes(to) ? 'entry' : collapsed, from: (ends[at - 1] ?? 0) + 1, to, isEqual: to <= equal };
+  });
+}
+
+function chooseIndexes(logs: readonly RaftLogView[], { most, preferred }: ColumnCounts): number[] {
+  const entries = logs.flatMap((log) => log.entries);
+  const known = ascending(entries.map(({ index }) => index));
+  const commit = highestCommit(logs);
+  const conflicting = known.filter((index) => versionsAt(logs, index).length > 1);
+  const firstMissing = known.filter((index) => logs.some(({ lastIndex }) => lastIndex === index - 1));
+  const diverging = ascending([...conflicting, ...firstMissing]);
+  const uncommitted = known.filter((index) => index > commit);
+  const labelled = ascending(entries.filter(({ label }) => label).map(({ index }) => index)).reverse();
+  // Each reason gets one column before any gets a second, so a long uncommitted tail cannot crowd out the others.
+  const reasons = [conflicting.length > 0 ? conflicting : diverging, uncommitted, labelled, known.slice(-1), diverging];
+  const inQuestion = unique([...reasons.flatMap((indexes) => indexes.slice(0, 1)), ...reasons.flat()]);
+  const count = Math.min(most, Math.max(preferred, inQuestion.length));
+  // Beside an entry that was written by hand, the swarm's earlier entries would only distract.
+  const spare = labelled.length > 0 ? known.filter((index) => index > Math.min(...inQuestion)) : known;
+  return unique([...inQuestion, ...spare.toReversed()]).slice(0, count);
+}
+
+const unique = (indexes: readonly number[]): number[] => [...new Set(indexes)];
+
+const ascending = (indexes: readonly number[]): number[] =>
+  unique(indexes.filter((index) => index > 0)).sort((a, b) => a - b);
