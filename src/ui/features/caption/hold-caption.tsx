@@ -59,7 +59,7 @@ function Moves({ isEmpty }: { isEmpty: boolean }): JSX.Element {
     <div className="flex flex-none flex-col items-end gap-1 @max-[560px]:flex-row @max-[560px]:flex-wrap @max-[560px]:justify-between">
       <div className="flex gap-1.5 phone:gap-1">
         <MoveButton icon={Undo2} isIdle={!canUndo} onClick={undoMove}>
-          <span className="phone:sr-only">{t`Undo`}</span>
+          <span className="phone:sr-only">{t({ message: 'Undo', context: 'move' })}</span>
         </MoveButton>
         <MoveButton isIdle={isEmpty} onClick={making({ kind: 'raft-drop-all' })}>{t`Drop all`}</MoveButton>
         <MoveButton variant="primary" isIdle={isEmpty} onClick={making({ kind: 'raft-deliver-all' })}>

@@ -3,7 +3,7 @@ import { fitRing } from './ring-layout.ts';
 import { detailsWidthBeside, leastRingHeight } from './ring-room.ts';
 
 describe('the room for the ring', () => {
-  it('leaves the details room for ten log entries while the ring fits beside them', () => {
+  it('leaves the details their best width while the ring fits beside them', () => {
     expect(detailsWidthBeside(3, 911, 265)).toBe(500);
     expect(detailsWidthBeside(7, 1366, 243)).toBe(656);
   });

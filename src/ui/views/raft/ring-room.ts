@@ -16,7 +16,7 @@ const fits = (count: number, width: number, height: number): boolean =>
 /** Returns the width of the details beside the ring, or null if they stand below it. */
 export function detailsWidthBeside(count: number, width: number, height: number): number | null {
   if (width < TWO_COLUMNS) return null;
-  // Ten log entries need 500 px.
+  // The chart and the log read best from 500 px on.
   const best = Math.round(Math.max(0.48 * width, Math.min(500, 0.57 * width)));
   const ringHeights = [
     height - FRAME.wrappedStatus - FRAME.legend,
