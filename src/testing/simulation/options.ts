@@ -103,6 +103,11 @@ export function hasFixedProbes({ seed, profile = 'mixed', setPieces }: Simulatio
   return setPieces ?? ((profile !== 'mixed' && profile !== 'network') || seed % 5 === 1);
 }
 
+/** Otherwise a new leader's first entry travels with the older ones, and figure 8 of the paper cannot arise. */
+export function sendsSingleEntries({ seed, profile }: SimulationOptions): boolean {
+  return profile === 'elections' || (profile === 'by-hand' && seed % 7 >= 4);
+}
+
 export function timingOf(seed: number, profile: FaultProfile = 'mixed'): TimingProfile {
   return (profile === 'elections' || profile === 'by-hand') && seed % 2 === 1 ? 'paper' : 'docker';
 }

@@ -43,6 +43,7 @@ import {
   isRaftProfile,
   type RaftProfile,
   type SimulationOptions,
+  sendsSingleEntries,
   startOf,
   timingOf,
 } from './options.ts';
@@ -228,6 +229,7 @@ export class Run implements RunContext {
   /** In the other seeds of `roles`. */
   private readonly changesMembers: boolean;
   private readonly hasFixedProbes: boolean;
+  private readonly sendsSingleEntries: boolean;
   private readonly end: Micros;
   private readonly rng: Random;
   private readonly invariants: Invariants;
@@ -245,6 +247,7 @@ export class Run implements RunContext {
     this.testsRecovery = (this.profile === 'roles' || this.profile === 'failures') && options.seed % 2 === 0;
     this.changesMembers = this.profile === 'roles' && !this.testsRecovery;
     this.hasFixedProbes = hasFixedProbes(options);
+    this.sendsSingleEntries = sendsSingleEntries(options);
     this.timing = timingOf(options.seed, this.profile);
     this.end = options.minutes * 60 * SECOND - EPILOGUE[this.timing]!;
     this.rng = new Random(seedStream(options.seed, 'simulation'));
@@ -576,7 +579,7 @@ export class Run implements RunContext {
   }
 
   private runNext(until: Micros): boolean {
-    if (this.profile === 'elections') sendEntriesOneByOne(this.cluster);
+    if (this.sendsSingleEntries) sendEntriesOneByOne(this.cluster);
     const { now } = this.cluster;
     if (this.progress) {
       this.progress[0] = this.cluster.nextEventAt ?? now;

@@ -182,6 +182,8 @@ export class LeadershipRules {
     const quiet =
       this.clocks.now(machine) - Math.max(contacts.began, contacts.leader, contacts.voted, contacts.campaigned);
     contacts.campaigned = this.clocks.now(machine);
+    // Its leader's lease ends with its timer, even if a pre-vote leaves it in that term.
+    if (this.timedOut === machine) contacts.leader = NEVER;
     const { ticks, shortest } = this.timing(machine);
     const wasTold =
       this.timedOut === machine || contacts.transferTerm === state.term || contacts.transferTerm === state.term - 1;

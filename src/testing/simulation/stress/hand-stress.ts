@@ -18,6 +18,7 @@ const HOLDS = 3;
 const TERMS_PER_HOLD = 8;
 /** Enough for a vote, a rejected append and its repair. */
 const ROUNDS = 8;
+const ROUND_TRIP: Micros = 3000;
 
 export function stressByHand(context: StressContext, end: Micros): void {
   const { cluster, rng } = context;
@@ -60,7 +61,7 @@ class Player {
   playUnheld(): void {
     const { cluster, rng, advance } = this.context;
     for (let moves = rng.between(2, 12); moves > 0; moves--) {
-      if (rng.chance(0.2)) this.wait(electionTime(cluster));
+      this.wait(rng.chance(0.2) ? electionTime(cluster) : ROUND_TRIP);
       advance(cluster.now + electionTime(cluster), () => raftMessagesOn(cluster.hardware.state).length > 0);
       this.moveAtRandom();
     }
