@@ -268,7 +268,9 @@ export class LeadershipRules {
       const { ticks, longest } = this.timing(machine);
       // A leader that was frozen acts on the responses from before the freeze.
       if (this.clocks.now(machine) - this.of(id).frozenUntil < 2 * ticks * longest) continue;
-      if (this.reached(id, left, this.of(id), ticks * longest) >= majority(left.size)) continue;
+      // With the paper's timing, a call takes longer to time out than an election.
+      const within = Math.max(ticks * longest, HEALTH_TIME);
+      if (this.reached(id, left, this.of(id), within) >= majority(left.size)) continue;
       throw new Violation(
         'I13 a removal leaves a majority',
         `${id} takes out ${raftId}, and hears no majority of the ${left.size} members that are left`,
