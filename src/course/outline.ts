@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { FIRST_LESSON } from './first-lesson.ts';
 
-/** Each chapter but the first and the last ends with its test. */
+/** Each chapter between the intro and the final project ends with its test. */
 export const outline: readonly { id: string; title: string; lessons: readonly string[] }[] = [
   { id: 'start', title: t`Start here`, lessons: [FIRST_LESSON] },
   {
@@ -100,6 +100,19 @@ export const outline: readonly { id: string; title: string; lessons: readonly st
     lessons: ['mutual-tls', 'autolock', 'backup-and-restore', 'rotate-a-secret', 'patch-nodes', 'test-operating'],
   },
   { id: 'project', title: t`Final project`, lessons: ['final-project'] },
+  {
+    id: 'puzzles',
+    title: t`Raft puzzles`,
+    lessons: [
+      'puzzle-elect',
+      'puzzle-split-vote',
+      'puzzle-two-leaders',
+      'puzzle-lose-entry',
+      'puzzle-repair-log',
+      'puzzle-figure-8',
+      'puzzle-committed',
+    ],
+  },
 ];
 
 /** The ids of lessons that are now part of another. They still open, and their saved progress is kept. */
@@ -107,5 +120,8 @@ export const MERGED_LESSONS: ReadonlyMap<string, string> = new Map([
   ['no-rebalancing', 'drain'],
   ['one-port-one-service', 'routing-mesh'],
 ]);
+
+/** The course is complete without the puzzles. */
+export const isPuzzle = (id: string): boolean => id.startsWith('puzzle-');
 
 export const isChapterTest = (id: string): boolean => id.startsWith('test-');

@@ -125,6 +125,8 @@ export class DriftWatch {
 
   /** The differences that can matter to the step, those about what it names first. */
   get differences(): Difference[] {
+    // Every move of a puzzle leaves the path of its solution. Its own rules say when a position is lost.
+    if (this.#step.puzzle) return [];
     const isNamed = ({ kind, names }: Difference): boolean =>
       names.some((name) => this.#words.has(name)) || this.#requested.some((change) => covers(change, kind, names));
     const rank = (difference: Difference): number =>

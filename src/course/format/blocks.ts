@@ -24,6 +24,21 @@ export const FIGURES = [
 ] as const;
 export type FigureName = (typeof FIGURES)[number];
 
+export interface DrawnEntry {
+  entry?: string;
+  term: number;
+  committed?: boolean;
+}
+
+/** A manager in a figure, which draws only the fields that are given. */
+export interface DrawnManager {
+  name: string;
+  role?: 'leader' | 'candidate' | 'follower' | 'off';
+  term?: number;
+  votedFor?: string;
+  log?: readonly DrawnEntry[];
+}
+
 export type Block =
   | { kind: 'paragraph' | 'note'; text: Text }
   | { kind: 'list'; ordered: boolean; items: readonly Text[] }
@@ -35,6 +50,7 @@ export type Block =
   /** One button for each move. */
   | { kind: 'buttons'; moves: readonly Move[] }
   | { kind: 'figure'; name: FigureName }
+  | { kind: 'managers'; managers: readonly DrawnManager[] }
   /** The place of the step's question. */
   | { kind: 'question' };
 

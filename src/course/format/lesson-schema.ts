@@ -126,7 +126,7 @@ export const stateChecks = [
       term: count,
       /** A host, or `nobody`. */
       votedFor: name,
-      /** The rule by which it has decided about one of its latest messages. */
+      /** The rule by which it has decided about one of its latest messages. During a hold, only the latest move counts. */
       decided: word<RaftDecision['code']>(),
       /** How many managers match. */
       count,

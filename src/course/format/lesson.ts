@@ -49,6 +49,8 @@ export interface Step {
   position?: number;
   /** A challenge gives no commands. A recap ends the lesson. */
   kind?: 'challenge' | 'recap';
+  /** A challenge whose moves are counted. See `goals/puzzle-rules.ts`. */
+  puzzle?: boolean;
   /** The step is done when all are met at the same time. A step without goals is text only. */
   goals?: readonly Goal[];
   hints?: readonly Hint[];
@@ -86,6 +88,8 @@ export interface Step {
 export interface Goal {
   say: string;
   check: Check;
+  /** Shown once the goal is met. */
+  feedback?: string;
 }
 
 /** The first hint whose check holds is shown until the step is done. */

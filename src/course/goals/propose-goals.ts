@@ -1,7 +1,7 @@
 /** Proposes goals for a recorded step: one for each change since the step began, and one for each read-only command. */
 import { t } from '@lingui/core/macro';
 import type { NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
-import type { Check } from '../format/check.ts';
+import type { Check, StateCheck } from '../format/check.ts';
 import type { Goal } from '../format/lesson.ts';
 import { stateVerdict } from './state-checks.ts';
 
@@ -11,6 +11,7 @@ export function proposeGoals(before: Snapshot, now: Snapshot, commands: readonly
     ...before.services.filter(({ name }) => !now.services.some((service) => service.name === name)).map(goneService),
     ...now.services.flatMap((service) => ofService(service, before)),
     ...ofSwarm(before, now),
+    ...ofRaft(before, now),
     ...now.nodes.flatMap((node) => ofNode(node, before)),
     ...ofMachines(before, now),
     ...readOnlyGoals(commands),
@@ -55,6 +56,27 @@ function ofSwarm(before: Snapshot, now: Snapshot): Goal[] {
   const nodes = now.nodes.length;
   if (nodes !== before.nodes.length) goals.push({ say: t`Nodes in the swarm: ${nodes}`, check: { nodes } });
   return goals;
+}
+
+/** Only while messages are held does the learner decide who gets which role and entry. */
+function ofRaft(before: Snapshot, now: Snapshot): Goal[] {
+  if (!now.raftHold) return [];
+  const goals = now.machines.flatMap(({ name, raft }): { say: string; check: StateCheck }[] => {
+    if (!raft) return [];
+    const { role, entries } = raft;
+    const roles = {
+      leader: t`${name} is a leader`,
+      candidate: t`${name} is a candidate`,
+      follower: t`${name} is a follower`,
+    };
+    return [
+      { say: roles[role], check: { raft: name, role } },
+      ...entries.flatMap(({ label: entry }) =>
+        entry ? { say: t`${name} stores ${entry}`, check: { log: name, entry } } : [],
+      ),
+    ];
+  });
+  return goals.filter(({ check }) => !stateVerdict(check, before).holds);
 }
 
 const availabilities = { active: 'Active', pause: 'Pause', drain: 'Drain' } as const;

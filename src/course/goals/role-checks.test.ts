@@ -1,12 +1,13 @@
 import { beforeAll, expect, test } from 'vitest';
+import type { Snapshot } from '../../protocol/snapshot.ts';
 import { LessonPlayer } from '../../testing/fixtures/lesson-player.ts';
 import { readMarkdownLesson } from '../format/markdown/read-markdown.ts';
 import { stateVerdict } from './state-checks.ts';
 
 const SETUP = `raft-hold, raft-write node1, raft-deliver-all, raft-deliver-all, raft-deliver-all, raft-deliver-all,
-  raft-write node1, raft-tick 10, raft-drop-all, raft-timeout node3, raft-deliver-all, raft-deliver-all, power-off node2`;
+  raft-write node1, raft-tick 10, raft-drop-all, raft-timeout node3, raft-deliver-all, power-off node2, raft-deliver-all`;
 
-let snapshot;
+let snapshot: Snapshot;
 beforeAll(async () => {
   const lesson = readMarkdownLesson('---\ntitle: T\ncluster: { managers: 3, workers: 0 }\n---\n## S\nText.', 'own');
   const setup = ['wait 3', ...SETUP.split(/,\s+/).map((move) => `!${move}`)];
@@ -20,7 +21,8 @@ test.each([
   [{ raft: 'any', role: 'leader', count: 2 }, true, 'node1 leads term 2. node3 leads term 3.'],
   [{ raft: 'all', role: 'leader' }, false, 'The manager on node2 is not running.'],
   [{ raft: 'node9' }, false, 'There is no host named node9.'],
-  [{ raft: 'node1', decided: 'hears-leader' }, true, ''],
+  [{ raft: 'node1', decided: 'hears-leader' }, false, ''],
+  [{ raft: 'node3', decided: 'counts-votes' }, true, ''],
   [{ raft: 'any', decided: 'log-behind' }, false, ''],
   [{ log: 'node3', entry: 'x = 1', is: 'committed', copies: 3 }, true, 'is in 3 logs.'],
   [{ log: 'any', entry: 'x = 2', is: 'committed' }, false, 'of node1'],

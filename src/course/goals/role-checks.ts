@@ -1,14 +1,15 @@
 /** Evaluates the check of what the running managers themselves believe: their roles, terms and votes. */
 import { t } from '@lingui/core/macro';
+import type { Micros } from '../../protocol/events.ts';
 import type { RaftView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
 import { fits, type RoleCheck } from '../format/check.ts';
 
-export function roleVerdict(check: RoleCheck, { machines }: Snapshot): Verdict {
+export function roleVerdict(check: RoleCheck, { machines, raftHold }: Snapshot): Verdict {
   const name = check.raft;
   const isGroup = name === 'any' || name === 'all';
   const managers = machines.filter((one) => (isGroup ? one.raft || one.storedLog : one.name === name));
-  const matching = managers.filter(({ raft }) => raft && matches(check, raft));
+  const matching = managers.filter(({ raft }) => raft && matches(check, raft, raftHold?.movedAt ?? 0));
   const wanted = check.count ?? { min: name === 'all' ? Math.max(1, managers.length) : 1 };
   const holds = fits(wanted, matching.length);
   if (managers.length === 0)
@@ -19,12 +20,13 @@ export function roleVerdict(check: RoleCheck, { machines }: Snapshot): Verdict {
   return { holds, saw: shown.map((one) => stateText(check, one.name, one.raft)).join(' ') };
 }
 
-function matches({ role, term, votedFor, decided }: RoleCheck, raft: RaftView): boolean {
+function matches({ role, term, votedFor, decided }: RoleCheck, raft: RaftView, since: Micros): boolean {
   return (
     (role === undefined || role === raft.role) &&
     fits(term, raft.term) &&
     (votedFor === undefined || votedFor === (raft.votedFor ?? 'nobody')) &&
-    (decided === undefined || (raft.arrivals ?? []).some(({ decision }) => decision.code === decided))
+    (decided === undefined ||
+      (raft.arrivals ?? []).some(({ at, decision }) => at >= since && decision.code === decided))
   );
 }
 
@@ -35,7 +37,7 @@ function stateText(check: RoleCheck, name: string, raft: RaftView | null | undef
   return votedFor ? t`${name} has voted for ${votedFor} in term ${term}.` : t`${name} has not voted in term ${term}.`;
 }
 
-export function roleText(name: string, role: RaftView['role'], term: number): string {
+function roleText(name: string, role: RaftView['role'], term: number): string {
   if (role === 'leader') return t`${name} leads term ${term}.`;
   return role === 'candidate' ? t`${name} is a candidate in term ${term}.` : t`${name} is a follower in term ${term}.`;
 }

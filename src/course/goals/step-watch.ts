@@ -19,6 +19,7 @@ import {
 } from '../format/check.ts';
 import { movesOf, type Step } from '../format/lesson.ts';
 import { PrintedWatch } from './printed/printed-watch.ts';
+import { type Foul, foulOf } from './puzzle-rules.ts';
 import { stateVerdict } from './state-checks.ts';
 import { type Freshness, type RunTrial, TrialSchedule, type TrialVerdict } from './trial-schedule.ts';
 
@@ -35,8 +36,19 @@ export interface StepState {
   failedRequests: number;
   /** A command has been run, a fault caused or the cluster changed since the step began. */
   hasActed?: boolean;
+  /** In a puzzle: the moves so far, and why the position does not count, if it does not. */
+  moves?: number;
+  foul?: Foul | null;
   done: boolean;
   hint: string | null;
+}
+
+/** The part of a step that precedes a watch. */
+interface Earlier {
+  start: Snapshot;
+  events: readonly TraceEvent[];
+  /** The `sighted` of that part. */
+  sighted?: readonly boolean[];
 }
 
 /** Null: it depends on a trial that has yet to run. */
@@ -58,26 +70,36 @@ export class StepWatch {
   /** The step began after this event. */
   readonly since: EventId;
   readonly #trials: TrialSchedule;
+  readonly #movesBefore: number;
+  #foul: Foul | null = null;
   #hasTrials = false;
   #snapshot: Snapshot;
   #state: StepState;
 
-  /** `earlier` is the part of the step that precedes `snapshot`. Its failed requests and gaps in availability count. */
-  constructor(step: Step, snapshot: Snapshot, earlier?: { start: Snapshot; events: readonly TraceEvent[] }) {
+  constructor(step: Step, snapshot: Snapshot, earlier?: Earlier) {
     this.#step = step;
     this.since = snapshot.eventCount;
     this.#snapshot = snapshot;
     this.#trials = new TrialSchedule(snapshot.now);
     for (const check of this.#checks()) this.#remember(check, earlier?.start ?? snapshot);
-    for (const [check, memory] of this.#memories)
-      if (memory.kind === 'available')
-        for (const event of earlier?.events ?? []) noteTask(check as AvailableCheck, memory, event);
+    this.#movesBefore = (earlier?.start ?? snapshot).raftHold?.moves ?? 0;
+    for (const event of earlier?.events ?? []) this.#count(event);
+    for (const [index, memory] of this.#evers.entries()) memory.was = earlier?.sighted?.[index] ?? false;
     for (const [check, memory] of this.#memories) this.#keep(check, memory);
     this.#state = this.#look();
   }
 
   get state(): StepState {
     return this.#state;
+  }
+
+  /** Whether each `ever` check has held. */
+  get sighted(): boolean[] {
+    return this.#evers.map(({ was }) => was);
+  }
+
+  get #evers(): Extract<Memory, { kind: 'ever' }>[] {
+    return [...this.#memories.values()].filter((memory) => memory.kind === 'ever');
   }
 
   /** Takes a new snapshot and the events since the previous one. */
@@ -141,8 +163,10 @@ export class StepWatch {
   }
 
   #look(): StepState {
-    const { goals = [], hints = [] } = this.#step;
-    const outcomes = goals.map(({ check }) => this.#evaluate(check));
+    const { goals = [], hints = [], puzzle } = this.#step;
+    const { raftHold } = this.#snapshot;
+    const foul = puzzle ? (raftHold ? this.#foul : 'released') : null;
+    const outcomes = goals.map(({ check }) => (foul ? silent(false) : this.#evaluate(check)));
     // A goal whose trial is pending keeps its tick, so that it does not flicker with every command.
     const before: Partial<StepState> = this.#state ?? {};
     const done = outcomes.every((outcome) => outcome?.holds);
@@ -153,8 +177,9 @@ export class StepWatch {
       broken: goals.map(({ check }) => this.#isBroken(check)),
       failedRequests: [...this.#memories.values()].find((memory) => memory.kind === 'failures')?.count ?? 0,
       hasActed: this.#trials.hasActed,
+      ...(puzzle && { foul, moves: raftHold ? raftHold.moves - this.#movesBefore : 0 }),
       done,
-      hint: done ? null : (hints.find(({ when }) => this.#holds(when))?.say ?? null),
+      hint: done || foul === 'released' ? null : (hints.find(({ when }) => this.#holds(when))?.say ?? null),
     };
   }
 
@@ -181,12 +206,18 @@ export class StepWatch {
 
   #note(event: TraceEvent): void {
     this.#trials.noteEvent(event);
+    this.#count(event);
+    if (event.kind !== 'task.state') return;
+    // Without clients, nobody would notice the requests that this change makes fail.
+    for (const memory of this.#memories.values())
+      if (memory.kind === 'failures') memory.missedChange ||= !areClientsRunning(this.#snapshot);
+  }
+
+  #count(event: TraceEvent): void {
+    if (this.#foul !== 'released') this.#foul = foulOf(event) ?? this.#foul;
     for (const [check, memory] of this.#memories) {
       if (memory.kind === 'events') noteEvent(check as HistoryCheck, memory, event, this.#snapshot);
       else if (memory.kind === 'available') noteTask(check as AvailableCheck, memory, event);
-      // Without clients, nobody would notice the requests that this change makes fail.
-      else if (memory.kind === 'failures' && event.kind === 'task.state')
-        memory.missedChange ||= !areClientsRunning(this.#snapshot);
     }
   }
 

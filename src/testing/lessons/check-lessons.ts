@@ -9,6 +9,7 @@ import { parseArgs } from 'node:util';
 import type { Lesson } from '../../course/format/lesson.ts';
 import { BadLesson } from '../../course/format/markdown/mistake.ts';
 import { readAttempts } from '../../course/format/markdown/read-markdown.ts';
+import { ImpossibleMove } from '../../course/trials/move-player.ts';
 import { shapeProblems, wordCount } from './course-rules.ts';
 import { solve, tryWrongSolutions } from './solve.ts';
 
@@ -44,7 +45,8 @@ async function playProblems(lesson: Lesson, isOfCourse: boolean): Promise<string
 
 for (const path of positionals) {
   const problems = await problemsOf(resolve(path)).catch((error: unknown) => {
-    if (error instanceof BadLesson || (error instanceof Error && 'syscall' in error)) return [error.message];
+    if (error instanceof BadLesson || error instanceof ImpossibleMove || (error instanceof Error && 'syscall' in error))
+      return [error.message];
     throw error;
   });
   for (const problem of problems) console.log(`FAIL ${path}: ${problem}`);

@@ -8,7 +8,7 @@ import {
   type Step,
   solutionOf,
 } from '../../course/format/lesson.ts';
-import { isChapterTest } from '../../course/outline.ts';
+import { isChapterTest, isPuzzle } from '../../course/outline.ts';
 
 const LESSON_WORDS = { min: 300, max: 600 };
 /** More running text than this does not fit a 650 px window beside a question or goals. */
@@ -31,13 +31,13 @@ export function wordCount({ steps }: Lesson): number {
 /** Returns the ways in which an English lesson departs from the course's shape. */
 export function shapeProblems(lesson: Lesson): string[] {
   const { steps } = lesson;
-  const isTest = isChapterTest(lesson.id);
+  const mayBeShort = isChapterTest(lesson.id) || isPuzzle(lesson.id);
   const words = wordCount(lesson);
   const rules: [boolean, string][] = [
     [lesson.minutes !== undefined && lesson.about !== '', 'needs "minutes" and "about"'],
-    [words <= LESSON_WORDS.max && (isTest || words >= LESSON_WORDS.min), `has ${words} words, not 300 to 600`],
+    [words <= LESSON_WORDS.max && (mayBeShort || words >= LESSON_WORDS.min), `has ${words} words, not 300 to 600`],
     [steps.at(-1)?.kind === 'recap' && steps.at(-2)?.kind === 'challenge', 'must end with a challenge and a recap'],
-    [steps.some(({ predict }) => predict), 'needs a prediction'],
+    [isPuzzle(lesson.id) || steps.some(({ predict }) => predict), 'needs a prediction'],
     [lesson.start.standIns !== undefined, 'needs "images"'],
     ...steps.flatMap((step) =>
       stepRules(step).map(([holds, rule]): [boolean, string] => [holds, `${step.title}: ${rule}`]),

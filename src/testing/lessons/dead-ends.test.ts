@@ -3,11 +3,13 @@ import { describe, expect, test } from 'vitest';
 import { type Lesson, solutionOf } from '../../course/format/lesson.ts';
 import { moveOf } from '../../course/format/move.ts';
 import { Rng } from '../../course/incidents/rng.ts';
+import { isPuzzle } from '../../course/outline.ts';
 import { courseLessons } from './course-files.ts';
 import { mischiefFor } from './mischief.ts';
 import { WatchedLesson } from './watched-lesson.ts';
 
-const lessons = courseLessons();
+// A puzzle's solution fits only its starting position. `puzzles.test.ts` has their dead ends.
+const lessons = courseLessons().filter(({ id }) => !isPuzzle(id));
 const table = lessons.map((lesson, index) => [lesson.id, lesson, index] as const);
 const LONG_SEEDS = Number(process.env.MISCHIEF_SEEDS ?? 3);
 

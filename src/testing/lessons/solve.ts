@@ -1,6 +1,7 @@
 /** Plays a whole lesson, and reports the first step that is done too early or not at all, or by a wrong solution. */
 import { type Lesson, type Step, solutionOf } from '../../course/format/lesson.ts';
 import { moveOf } from '../../course/format/move.ts';
+import { foulText } from '../../course/goals/puzzle-rules.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
 
 /** Seconds that a step may take after its solution, for elections, grace periods and restarts. */
@@ -32,6 +33,7 @@ async function solveStep(player: LessonPlayer, step: Step, way: Way): Promise<st
   await player.runTrials();
   // A goal may hold from the start if it asks that something stays unchanged, but not all goals of a step may.
   if (step.goals && player.state.done) return 'done before it began';
+  if (player.state.foul) return 'a puzzle must begin while messages are held; add "!raft-hold" to the setup';
   for (const text of step.run ?? []) await player.play(moveOf(text));
   const moves = way === 'alternative' && step.alternative ? step.alternative.map(moveOf) : solutionOf(step);
   if (way === 'slow' && step.time !== 'paused') {
@@ -71,8 +73,8 @@ async function tryWrongSolution(player: LessonPlayer, step: Step, moves: readonl
   await player.passUntilDone(STEP_TIMEOUT_SECONDS);
   await player.runTrials('note');
   if (player.wasDone) return 'meets the goals';
-  const { hint, seen = [] } = player.state;
-  const feedback = [hint, ...seen].filter(Boolean);
+  const { hint, foul, seen = [] } = player.state;
+  const feedback = [foul && foulText(foul), hint, ...seen].filter(Boolean);
   player.log.push(...feedback.map((text) => `Feedback: ${text}`));
   return feedback.length > 0 ? null : 'gets no feedback; add a hint with "when"';
 }

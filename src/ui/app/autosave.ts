@@ -60,7 +60,7 @@ export async function startAutosave(): Promise<void> {
     const incident = useIncident.getState();
     const isSettingUp = busy === 'beginning' || (step < lesson.steps.length && !visits[step]?.start);
     const which = assigned ? { assigned, isSettingUp } : { lesson: lesson.id, attempt: lesson.attempt };
-    return { ...which, step, drift, ...(incident.before && { incident }) };
+    return { ...which, step, drift, history: visits[step]?.history, ...(incident.before && { incident }) };
   };
   // A lesson from the URL may have begun already.
   sendView();
@@ -75,7 +75,7 @@ function currentView(): SavedView {
 
 /** Resumes the lesson that was in progress, at its step. */
 async function resumeSavedLesson(view: SavedView): Promise<void> {
-  const { lesson, attempt, drift, incident, assigned } = view;
+  const { lesson, attempt, drift, history, incident, assigned } = view;
   if (typeof lesson !== 'string' && !assigned) return;
   const { sessionNumber } = useCluster.getState();
   const [{ lessonToResume }, { beginLesson, resumeLesson }, { resumeIncident }] = await Promise.all([
@@ -89,7 +89,7 @@ async function resumeSavedLesson(view: SavedView): Promise<void> {
   // A linked stack may have replaced the lesson's cluster meanwhile, or another lesson may have begun.
   if (!found || useGuide.getState().lesson !== null || useCluster.getState().sessionNumber !== sessionNumber) return;
   if (item && view.isSettingUp) return void beginLesson(found, step, item.assigned);
-  resumeLesson(found, step, drift, item?.assigned);
+  resumeLesson(found, step, drift, item?.assigned, history);
   resumeIncident(incident);
 }
 

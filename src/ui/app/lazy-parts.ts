@@ -35,6 +35,7 @@ export const dialogs: Record<DialogId, ComponentType> = {
   share: lazyDialog(prefetched(() => import('../features/sharing/share-dialog.tsx'))),
   compare: lazyDialog(prefetched(() => import('../features/comparison/compare-dialog.tsx'))),
   lessons: lazyDialog(() => import('./course/chooser-dialog.tsx')),
+  puzzles: lazyDialog(() => import('../features/lessons/course-map/puzzles-dialog.tsx')),
   teach: lazyDialog(() => import('./course/teach-dialog.tsx')),
   'assignment-link': lazyDialog(() => import('../features/homework/assignment-link-dialog.tsx')),
   review: lazyDialog(() => import('../features/lessons/review/review-dialog.tsx')),

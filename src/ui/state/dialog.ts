@@ -9,6 +9,7 @@ export type DialogId =
   | 'share'
   | 'cast'
   | 'lessons'
+  | 'puzzles'
   | 'teach'
   | 'assignment-link'
   | 'glossary'

@@ -4,6 +4,8 @@ import { create } from 'zustand';
 interface GuideState {
   /** The lesson being taken, by its id. */
   lesson: string | null;
+  /** The lesson's step began after this event, so Undo stops there. It is 0 outside a lesson. */
+  stepBeganAfter: number;
   /** The lesson editor is open in the lesson's column. */
   editingLesson: boolean;
   /** The presenter's notes and clicker keys are active. */
@@ -16,6 +18,7 @@ interface GuideState {
 
 export const useGuide = create<GuideState>()(() => ({
   lesson: null,
+  stepBeganAfter: 0,
   editingLesson: false,
   presenting: false,
   stage: null,

@@ -9,6 +9,8 @@ import { checkLines, checkProse, isComment } from './check-support.ts';
 import { type ImageData, readImage, separateImages } from './images.ts';
 import { LessonMistake } from './mistake.ts';
 import { readInline } from './read-inline.ts';
+import { readYaml } from './read-yaml.ts';
+import { managersSchema } from './schemas.ts';
 
 /** A top-level token and the line on which it begins. */
 export interface Located<Token = MarkedToken> {
@@ -142,6 +144,8 @@ function readFenced({ token, line }: Located<Tokens.Code>, hosts: Hosts): Block 
   const language = fenceName(token);
   if (language === 'do') return { kind: 'buttons', moves: readMoves({ token, line }, hosts).map(moveOf) };
   if (language === 'figure') {
+    if (/^\s*- /m.test(token.text))
+      return { kind: 'managers', managers: readYaml(managersSchema, token.text, line + 1) };
     const name = FIGURES.find((figure) => figure === token.text.trim());
     const names = FIGURES.join(', ');
     if (!name) throw new LessonMistake(line + 1, t`There is no such figure. The figures are: ${names}.`);

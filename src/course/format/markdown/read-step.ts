@@ -1,8 +1,9 @@
 /** Reads one step of a Markdown lesson: its visible blocks, and the fenced blocks that hold its settings and checks. */
 import { t } from '@lingui/core/macro';
 import type { Tokens } from 'marked';
+import { isPuzzleMove } from '../../goals/puzzle-rules.ts';
 import type { Block } from '../blocks.ts';
-import type { Step } from '../lesson.ts';
+import { type Step, solutionOf } from '../lesson.ts';
 import { LessonMistake } from './mistake.ts';
 import { fenceName, type Hosts, type Located, readBlock, readMoves } from './read-blocks.ts';
 import { readYaml } from './read-yaml.ts';
@@ -58,5 +59,16 @@ export function readStep(heading: Located<Tokens.Heading>, tokens: readonly Loca
   }
   if (step.kind === 'challenge' && !step.goals?.length)
     throw new LessonMistake(heading.line, t`A challenge needs a “goals” block.`);
+  if (step.puzzle) checkPuzzle(step, heading.line);
   return step;
+}
+
+function checkPuzzle(step: Step, line: number): void {
+  if (step.kind !== 'challenge' || step.run || !step.solution?.length)
+    throw new LessonMistake(line, t`A puzzle is a challenge with a “solution” block and no “run” block.`);
+  if (!solutionOf(step).every((move) => move.kind === 'fault' && isPuzzleMove(move.fault)))
+    throw new LessonMistake(
+      line,
+      t`The solution of a puzzle can use only the buttons of the Raft view, while messages are held.`,
+    );
 }

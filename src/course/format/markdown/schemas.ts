@@ -132,6 +132,7 @@ const drawings = v.pipe(
 
 export const stepSettingsSchema = v.strictObject({
   kind: v.optional(v.picklist(['challenge', 'recap'])),
+  puzzle: v.optional(v.boolean()),
   view: v.optional(view),
   panels: v.optional(list(v.picklist(PANELS), PANELS.length)),
   host: v.optional(name),
@@ -143,7 +144,25 @@ export const stepSettingsSchema = v.strictObject({
   hide: pageParts,
 });
 
-export const goalsSchema = list(v.strictObject({ say: name, check: checkSchema }), MAX_LIST);
+export const goalsSchema = list(
+  v.strictObject({ say: name, check: checkSchema, feedback: v.optional(paragraph) }),
+  MAX_LIST,
+);
+
+const MAX_DRAWN = 9;
+const term = between(1, 9999);
+const drawnEntry = v.strictObject({ entry: v.optional(textOrNumber), term, committed: v.optional(v.boolean()) });
+
+export const managersSchema = list(
+  v.strictObject({
+    name,
+    role: v.optional(v.picklist(['leader', 'candidate', 'follower', 'off'])),
+    term: v.optional(term),
+    votedFor: v.optional(name),
+    log: v.optional(list(drawnEntry, MAX_DRAWN)),
+  }),
+  MAX_DRAWN,
+);
 
 /** A hint with `when` appears by itself. The others wait for the Hint button. */
 export const hintsSchema = list(v.strictObject({ say: paragraph, when: v.optional(checkSchema) }), MAX_LIST);

@@ -24,7 +24,7 @@ import { beginLesson, leaveLesson } from '../../player/play/lesson-state.ts';
 import { withSolutionAsButtons } from '../../player/store/form-challenge.ts';
 import { stepOf } from '../../player/store/lesson-store.ts';
 import { markdownDraft, newId, saveUserLesson, tidied, useUserLessons } from '../../player/store/user-lessons.ts';
-import { useCluster } from '../../state/cluster-store.ts';
+import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { useDock } from '../../state/dock.ts';
 import { eventsAfter } from '../../state/event-log.ts';
@@ -64,6 +64,8 @@ const set = useRecorder.setState;
 /** The snapshot at the start of the step, and the commands run since. */
 let before: Snapshot | null = null;
 let commands: string[] = [];
+/** The count of `raftHold` at the newest moment. */
+let heldMoves = 0;
 
 const emptyStep: Step = { title: '', text: [] };
 
@@ -218,6 +220,7 @@ export function isSame(one: Check, other: Check): boolean {
 function beginStep(): void {
   before = useCluster.getState().snapshot;
   commands = [];
+  heldMoves = before?.raftHold?.moves ?? 0;
   beginWait();
   set({ proposed: [], notice: '' });
 }
@@ -300,6 +303,16 @@ onFaultCaused((fault: Fault) => {
   written = written.then(() => record(text && `!${text}`, fault.kind, waited));
 });
 
+/** Removes the buttons of the moves that Undo has taken back. */
+function dropUndoneMoves({ raftHold }: Snapshot): void {
+  const undone = raftHold ? heldMoves - raftHold.moves : 0;
+  heldMoves = raftHold?.moves ?? 0;
+  if (undone <= 0) return;
+  const text = stepOf(get())?.text ?? [];
+  const buttons = [...text.keys()].filter((at) => /^\[(?!wait )[^\]]+\]$/.test(text[at]!)).slice(-undone);
+  changeStep({ text: text.filter((_, at) => !buttons.includes(at)) });
+}
+
 /** The interval at which goals are proposed. */
 const PROPOSE_MS = 400;
 
@@ -316,6 +329,7 @@ useCluster.subscribe((state, last) => {
   if (!isRecordingNow()) return;
   if (state.sessionNumber !== last.sessionNumber) return beginStep();
   if (!state.snapshot || state.snapshot === last.snapshot) return;
+  if (!isPast(state)) dropUndoneMoves(state.snapshot);
   noteChange(state.snapshot, last.snapshot);
   updateProposals(state.snapshot);
 });

@@ -17,6 +17,7 @@ import { showTab, useDock } from '../../state/dock.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { DiagnosisFooter } from './incident-diagnosis.tsx';
 import { KeptFilesNotice } from './kept-files-notice.tsx';
+import { MoveCount } from './move-count.tsx';
 import { AnswerFeedback } from './question-card.tsx';
 import { StepBlock } from './step-block.tsx';
 import { StepFooter } from './step-footer.tsx';
@@ -67,6 +68,7 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
           <Goals goals={goals} />
         </div>
       )}
+      {step.puzzle && <MoveCount step={step} className={padding} />}
       <KeptFilesNotice className={padding} />
       {isAssigned && <ChallengeNotice className={padding} />}
       {isDiagnosis ? <DiagnosisFooter className={padding} /> : <StepFooter step={step} className={padding} />}

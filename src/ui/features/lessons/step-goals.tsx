@@ -11,10 +11,12 @@ import { skipTime } from '../../player/play/lesson-moves.ts';
 import { beginStepAgain } from '../../player/play/lesson-state.ts';
 import { stepOf, useLesson, visitOf } from '../../player/store/lesson-store.ts';
 import { InlineText } from '../../player/text/lesson-text.tsx';
+import { useCluster } from '../../state/cluster-store.ts';
 import { Proof } from './step-proof.tsx';
 
 export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
   const isChallenge = useLesson((state) => stepOf(state)?.kind === 'challenge');
+  const isPuzzle = useLesson((state) => stepOf(state)?.puzzle === true);
   const watched = useLesson((state) => state.watched);
   const isDone = useLesson((state) => visitOf(state).isDone);
   const { failedRequests, seen = [], checking = [], hasActed = false } = watched;
@@ -26,7 +28,7 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
         <GoalControls />
       </div>
       <ul aria-labelledby={title} className="space-y-1 text-lens">
-        {[...goals.entries()].map(([index, { say, check }]) => {
+        {[...goals.entries()].map(([index, { say, check, feedback }]) => {
           const isFailed = !isDone && watched.broken[index] === true;
           const isPending = !isDone && !isFailed && isInvariant(check);
           const isMet = isDone || (!isPending && watched.goals[index] === true);
@@ -34,7 +36,8 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
           // Before the learner has acted, every goal would only say that nothing has been done.
           const isChecking = checking[index] === true && !watched.goals[index];
           const note = isChecking ? t`Checking…` : seen.indexOf(seen[index] ?? '') === index && seen[index];
-          const saw = !isDone && hasActed && note;
+          // A puzzle's goals are met in turn, and its picture needs the room.
+          const saw = !isDone && hasActed && (!isPuzzle || index === watched.goals.indexOf(false)) && note;
           const Icon = isFailed ? CircleX : isMet ? CircleCheck : isPending ? CircleDashed : Circle;
           const color = isFailed ? 'text-danger' : isMet ? 'text-accent' : 'text-t3';
           return (
@@ -43,6 +46,11 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
               <span className="min-w-0 wrap-anywhere">
                 <InlineText text={say} />
                 <span className="sr-only">: {isFailed ? t`failed` : isMet ? t`done` : t`not done yet`}</span>
+                {isMet && feedback && (
+                  <span className="block text-small text-t2">
+                    <InlineText text={feedback} />
+                  </span>
+                )}
                 {saw && <span className="block text-small text-t2">{saw}</span>}
                 {!saw && (isPending || countsFailures) && (
                   <span className="block text-small text-t2">
@@ -73,11 +81,13 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
 export function GoalControls({ isCompact = false }: { isCompact?: boolean }): JSX.Element | null {
   const isDone = useLesson((state) => visitOf(state).isDone);
   const isCurrent = useLesson((state) => state.stepIndex === state.reached && state.busy !== 'beginning');
+  // Skipping would not move the Raft timers, which have their own buttons.
+  const isHeld = useCluster((state) => state.snapshot?.raftHold !== undefined);
   if (!isCurrent) return null;
   const skip = t`Skip 10 s`;
   return (
     <>
-      {!isDone && (
+      {!isDone && !isHeld && (
         <Button
           variant="quiet"
           size="small"

@@ -2,33 +2,28 @@
 
 import type { Step } from '../../../course/format/lesson.ts';
 import { goalFlags } from '../../../course/goals/goal-flags.ts';
-import { StepWatch } from '../../../course/goals/step-watch.ts';
+import { type StepState, StepWatch } from '../../../course/goals/step-watch.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
-import type { Micros } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
-import { eventsAfter, eventsUpTo, eventWithId } from '../../state/event-log.ts';
+import { eventsAfter, eventsUpTo } from '../../state/event-log.ts';
 import { useRemedies } from '../../state/findings.ts';
 import { setGoalFlags } from '../../state/goal-flags.ts';
 import { onCommandRun, onTerminalOutput } from '../../state/worker-client.ts';
 import { confirmGoals, forgetVerdict, openChallenge } from '../assigned/graded-challenge.ts';
-import { awaitsAnswer, stepOf, updateVisit, useLesson, visitOf } from '../store/lesson-store.ts';
+import { awaitsAnswer, notStarted, stepOf, updateVisit, useLesson, visitOf } from '../store/lesson-store.ts';
+import { type Moment, momentOf, precedes } from '../store/step-history.ts';
 import { PromptFilter } from './prompt-filter.ts';
 import { hidesRemedies } from './remedy-rule.ts';
 import { startTrials } from './trial-runner.ts';
 
-/** A moment of one branch. Event ids repeat between branches, so the time of its last event tells them apart. */
-interface Moment {
-  snapshot: Snapshot;
-  branch: number;
-  lastEventAt: Micros | undefined;
-}
-
 interface Watching {
   step: Step;
   watch: StepWatch;
-  start: Moment;
-  shown: Moment;
+  start: Moment & { snapshot: Snapshot };
+  shown: Moment & { snapshot: Snapshot };
+  /** When each `ever` check first held. */
+  sightings: readonly (Moment | null)[];
   lastEvent: number;
 }
 
@@ -36,21 +31,20 @@ let watching: Watching | null = null;
 /** The watch of the newest moment, which is set aside while an earlier one is shown. */
 let parked: Watching | null = null;
 
-function momentOf(snapshot: Snapshot): Moment {
-  const { branch, events } = useCluster.getState();
-  return { snapshot, branch, lastEventAt: eventWithId(events.list, snapshot.eventCount)?.at };
-}
+const withMoment = (snapshot: Snapshot): Watching['shown'] => ({ ...momentOf(snapshot), snapshot });
 
-function precedes({ snapshot, branch, lastEventAt }: Moment, later: Moment): boolean {
-  if (later.snapshot.eventCount < snapshot.eventCount || later.snapshot.now < snapshot.now) return false;
-  return branch === later.branch || momentOf(snapshot).lastEventAt === lastEventAt;
-}
-
-export function watchGoals(step: Step, snapshot: Snapshot): void {
-  const start = momentOf(snapshot);
-  watching = { step, watch: new StepWatch(step, snapshot), start, shown: start, lastEvent: snapshot.eventCount };
+/** A step that is resumed began at `start`, and has its `sightings` from then. */
+export function watchGoals(
+  step: Step,
+  snapshot: Snapshot,
+  start = snapshot,
+  sightings: Watching['sightings'] = [],
+): void {
+  watching = newWatch({ step, start: withMoment(start), shown: withMoment(snapshot), sightings });
   parked = null;
   useLesson.setState({ watched: watching.watch.state });
+  saveHistory(watching);
+  if (start !== snapshot) observe();
 }
 
 export function stopWatchingGoals(): void {
@@ -58,21 +52,29 @@ export function stopWatchingGoals(): void {
   forgetVerdict();
 }
 
+/** Returns a watch that knows what has happened between the step's start and the shown moment. */
+function newWatch({ step, start, shown, sightings: all }: Omit<Watching, 'watch' | 'lastEvent'>): Watching {
+  const events = eventsUpTo(eventsAfter(useCluster.getState().events.list, start.eventCount), shown.eventCount);
+  const sightings = all.map((moment) => (moment && precedes(moment, shown) ? moment : null));
+  const earlier = { start: start.snapshot, events, sighted: sightings.map(Boolean) };
+  const watch = new StepWatch(step, shown.snapshot, precedes(start, shown) ? earlier : undefined);
+  return { step, watch, start, shown, sightings, lastEvent: shown.eventCount };
+}
+
 /** Returns the watch for a newly shown snapshot. That is another one if the learner has moved in time. */
 function watchingAt(current: Watching, snapshot: Snapshot): Watching {
   const cluster = useCluster.getState();
   const { step, start } = current;
-  const shown = momentOf(snapshot);
+  const shown = withMoment(snapshot);
   const resumed = !isPast(cluster) && parked?.shown.branch === shown.branch ? parked : current;
+  const { sightings } = parked ?? current;
   parked = isPast(cluster) ? (parked ?? current) : null;
   const isInStep = precedes(start, shown);
-  // A branch from before the step's start begins the step anew.
-  const moments = { shown, start: isInStep || parked ? start : shown };
-  const entersStep = parked !== null && isInStep && !precedes(start, resumed.shown);
+  // A branch from before the step's start begins the step anew. A puzzle has only one starting position.
+  const moments = { shown, start: isInStep || parked || step.puzzle ? start : shown };
+  const entersStep = (parked !== null || step.puzzle) && isInStep && !precedes(start, resumed.shown);
   if (precedes(resumed.shown, shown) && !entersStep) return { ...resumed, ...moments };
-  const events = eventsUpTo(eventsAfter(cluster.events.list, start.snapshot.eventCount), snapshot.eventCount);
-  const watch = new StepWatch(step, snapshot, isInStep ? { start: start.snapshot, events } : undefined);
-  return { step, watch, ...moments, lastEvent: snapshot.eventCount };
+  return newWatch({ step, ...moments, sightings });
 }
 
 function observe(): void {
@@ -80,10 +82,17 @@ function observe(): void {
   const { snapshot, events } = cluster;
   if (!watching || !snapshot) return;
   if (snapshot !== watching.shown.snapshot) watching = watchingAt(watching, snapshot);
-  const { step, watch, lastEvent } = watching;
+  const { step, watch, start, shown, sightings, lastEvent } = watching;
   const fresh = eventsAfter(events.list, lastEvent).filter(({ id }) => id <= snapshot.eventCount);
   watching.lastEvent = fresh.at(-1)?.id ?? lastEvent;
-  const watched = watch.observe(snapshot, fresh);
+  const seen = watch.observe(snapshot, fresh);
+  const watched: StepState =
+    step.puzzle && !precedes(start, shown) ? { ...notStarted.watched, foul: 'before-start' } : seen;
+  watching.sightings = watch.sighted.map((was, index) => (was ? (sightings[index] ?? momentOf(snapshot)) : null));
+  if (!isPast(cluster)) {
+    saveHistory(watching);
+    noteMoves(watched);
+  }
   const state = useLesson.getState();
   if (JSON.stringify(watched) !== JSON.stringify(state.watched)) useLesson.setState({ watched });
   const graded = step.goals && openChallenge(state);
@@ -91,6 +100,23 @@ function observe(): void {
   else if (step.goals && watched.done && !isPast(cluster) && !visitOf(state, state.reached).isDone)
     updateVisit(state.reached, { isDone: true });
   if (!visitOf(useLesson.getState(), state.reached).isDone) startTrials(watch, observe);
+}
+
+function saveHistory({ start: { snapshot, ...start }, sightings }: Watching): void {
+  const state = useLesson.getState();
+  const history = snapshot.raftHold && { start, raftHold: snapshot.raftHold, sightings: [...sightings] };
+  if (JSON.stringify(history) !== JSON.stringify(visitOf(state, state.reached).history))
+    updateVisit(state.reached, { history });
+}
+
+/** Keeps the count with which a puzzle was solved. Undoing the last of those moves opens the puzzle again. */
+function noteMoves({ moves, foul, done }: StepState): void {
+  if (moves === undefined || foul) return;
+  const state = useLesson.getState();
+  const { solvedIn } = visitOf(state, state.reached);
+  if (solvedIn === undefined && done) updateVisit(state.reached, { solvedIn: moves });
+  else if (solvedIn !== undefined && moves < solvedIn)
+    updateVisit(state.reached, { solvedIn: undefined, isDone: false, hasRunSolution: false });
 }
 
 /** Tells the picture what the goals still lack, unless that would give away a prediction, a challenge or an incident. */

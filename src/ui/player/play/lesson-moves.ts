@@ -86,7 +86,9 @@ export async function perform(move: Move): Promise<Outcome> {
   const host = 'machine' in move.fault ? move.fault.machine : null;
   if (host) printNote(host, move.words);
   const { snapshot } = useCluster.getState();
+  if (move.fault.kind === 'raft-hold') setPlaying(false);
   const result = await causeFault(snapshot ? resolveFault(move.fault, snapshot) : move.fault);
+  if (move.fault.kind === 'raft-release') setPlaying(true);
   if (result.ok) return 'done';
   if (host) {
     printNote(host, result.error.message);
@@ -117,9 +119,14 @@ export function interruptHosts(moves: readonly Move[]): void {
   for (const host of hosts) send({ type: 'terminal-interrupt', host });
 }
 
-/** Carries out actions in order, each after the previous command has finished. */
-export async function performAll(moves: readonly Move[], isWanted: () => boolean): Promise<void> {
+/** Carries out actions in order, each after the previous command has finished. `pauseMs` precedes each move of a hold. */
+export async function performAll(moves: readonly Move[], isWanted: () => boolean, pauseMs = 0): Promise<void> {
   for (const move of moves) {
+    if (move.kind === 'fault' && (await latestSnapshot()).raftHold) {
+      // The goals must see every position.
+      await catchUp();
+      await new Promise((resolve) => setTimeout(resolve, pauseMs));
+    }
     if (!isWanted()) return;
     const ended = perform(move);
     await (move.kind === 'command' ? Promise.race([ended, new Promise((end) => setTimeout(end, PROMPT_MS))]) : ended);

@@ -4,6 +4,7 @@ import { readDrift } from '../../../course/dead-ends/drift.ts';
 import { type Lesson, solutionOf } from '../../../course/format/lesson.ts';
 import { type Move, moveOf, withRoles } from '../../../course/format/move.ts';
 import { INCIDENTS, incident, isIncident, STEPS } from '../../../course/incidents/incident.ts';
+import { isPuzzle } from '../../../course/outline.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { openSession } from '../../actions/share-link.ts';
 import { setPlaying } from '../../actions/time-control.ts';
@@ -33,6 +34,7 @@ import {
   visitOf,
   workOf,
 } from '../store/lesson-store.ts';
+import { readHistory, type StepHistory } from '../store/step-history.ts';
 import { stopWatchingGoals, watchGoals } from './goal-watch.ts';
 import { hideFault, isDiagnosing } from './incident-state.ts';
 import { closeFiles, copyFiles, keepingFiles, noteGivenFiles, openFiles, returnFiles } from './learner-files.ts';
@@ -43,7 +45,7 @@ import { hasDrifted, resumeDrift, stopWatchingObstacles, watchObstacles } from '
 import { startStepFocus } from './step-focus.ts';
 import { wouldComplete } from './step-rehearsal.ts';
 import { replayStep } from './step-replay.ts';
-import { clearScene, holdTime, runTime, showScene } from './step-scene.ts';
+import { clearScene, holdTime, playUnlessHeld, runTime, showScene } from './step-scene.ts';
 import { settingsOf } from './step-settings.ts';
 
 const get = useLesson.getState;
@@ -168,13 +170,14 @@ async function loadLessonCluster({ start, moment }: Lesson, isWanted: () => bool
 
 /**
  * Continues a lesson in a restored cluster, which already contains the effect of the step's own actions. Goals that
- * span time are watched from now on. The lesson may have become shorter since it was saved.
+ * span time are watched from now on, unless the step has a saved history. The lesson may have become shorter since it was saved.
  */
 export function resumeLesson(
   lesson: Lesson,
   saved: number,
   savedDrift?: unknown,
   assigned: AssignedItem | null = null,
+  savedHistory?: unknown,
 ): void {
   startJob();
   stopWatching();
@@ -189,8 +192,11 @@ export function resumeLesson(
   useDock.setState({ sheet: 'lesson', sheetUp: true });
   const { snapshot, view } = useCluster.getState();
   if (index === length || !snapshot) return;
+  const history = readHistory(savedHistory, snapshot);
+  if (lesson.steps[index]?.puzzle && !history) return void restoreCluster();
   resumeDrift(index, readDrift(savedDrift));
-  startVisit(index);
+  startVisit(index, history);
+  if (snapshot.raftHold) holdTime();
   if (assigned && workOf(get()).solved) updateVisit(index, { isDone: true });
   resumeChallenge();
   showScene({ ...settingsOf(lesson, index, snapshot), view, url: null });
@@ -248,20 +254,29 @@ async function showStep(index: number): Promise<void> {
   set({ stepIndex: index });
   showScene(settingsOf(lesson, index, visitOf(get()).start ?? snapshot));
   if (!isNew) return;
-  if (!isIncident(lesson) && !assigned)
+  // A puzzle on the side must not take the learner's place in the course.
+  if (!isIncident(lesson) && !isPuzzle(lesson.id) && !assigned)
     saveProgress({ steps: { ...progress.steps, [lesson.id]: index }, last: lesson.id });
   await playOpening();
 }
 
-function startVisit(index: number): void {
+function startVisit(index: number, history: StepHistory | null = null): void {
   const { lesson } = get();
   const step = lesson?.steps[index];
   const { snapshot } = useCluster.getState();
   if (!lesson || !step || !snapshot) return;
   watchObstacles(lesson, index, snapshot);
   set({ stepIndex: index, reached: index });
-  updateVisit(index, { start: snapshot, hasRunSolution: false, isDone: !step.goals && !isDiagnosing(get()) });
-  watchGoals(step, snapshot);
+  const start = history
+    ? { ...snapshot, now: history.start.now, eventCount: history.start.eventCount, raftHold: history.raftHold }
+    : snapshot;
+  updateVisit(index, {
+    start,
+    solvedIn: undefined,
+    hasRunSolution: false,
+    isDone: !step.goals && !isDiagnosing(get()),
+  });
+  watchGoals(step, snapshot, start, history?.sightings);
 }
 
 /** Runs the step's own actions, and then lets time pass as the step asks. Returns false if it was interrupted. */
@@ -282,6 +297,9 @@ async function playOpening(): Promise<boolean> {
   return true;
 }
 
+/** The real time before each move that Show me makes while messages are held. */
+const SHOWN_MOVE_MS = 1500;
+
 /** Returns false if something else has started meanwhile. */
 async function playMoves(moves: readonly Move[], busy: 'running' | 'showing'): Promise<boolean> {
   const isWanted = startJob();
@@ -290,7 +308,7 @@ async function playMoves(moves: readonly Move[], busy: 'running' | 'showing'): P
   const resolved = start ? moves.map((move) => withRoles(move, start)) : moves;
   if (busy === 'showing') interruptHosts(resolved);
   try {
-    await performAll(resolved, isWanted);
+    await performAll(resolved, isWanted, busy === 'showing' ? SHOWN_MOVE_MS : 0);
   } finally {
     if (isWanted()) set({ busy: null });
   }
@@ -320,7 +338,7 @@ async function rewindStep(): Promise<void> {
   const { lesson, stepIndex } = get();
   const step = stepOf(get());
   if (!lesson || !step) return;
-  if (challengeAt(get(), stepIndex)) return void (await rebuildStep('asked'));
+  if (challengeAt(get(), stepIndex) || get().watched.foul === 'before-start') return void (await rebuildStep('asked'));
   const beganAfter = visitOf(get()).start?.eventCount ?? 0;
   stopWatchingGoals();
   set({ busy: 'running' });
@@ -354,10 +372,12 @@ async function playSolution(): Promise<void> {
   await recordUnsolved();
   if (!isWanted()) return;
   noteSolutionShown();
-  const works = isIncident(lesson) || (await wouldComplete(solutionOf(step)));
-  if (!isWanted() || !(works || (await rebuildStep('solution')))) return;
+  const { moves, foul } = get().watched;
+  // A puzzle's solution is shown from its first move.
+  const works = step.puzzle ? moves === 0 && !foul : isIncident(lesson) || (await wouldComplete(solutionOf(step)));
+  if (!isWanted() || !(works || (await rebuildStep(step.puzzle ? 'asked' : 'solution')))) return;
   updateVisit(get().stepIndex, { hasRunSolution: true });
-  setPlaying(true);
+  playUnlessHeld();
   await playMoves(solutionOf(step), 'showing');
 }
 

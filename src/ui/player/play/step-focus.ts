@@ -5,6 +5,7 @@ import { LAYERS, type PagePart } from '../../../course/format/page-parts.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import { hiddenParts } from '../../../course/steps/step-parts.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useSettings } from '../../state/settings.ts';
 import { dismissRecaps } from '../../state/stories.ts';
@@ -54,7 +55,9 @@ export function startStepFocus(): void {
     if (state.lesson !== before.lesson || state.busy === 'beginning') hasExplored = false;
     const isNewVisit = visitOf(state, state.reached).start !== visitOf(before, before.reached).start;
     if (isNewVisit || state.lesson !== before.lesson || state.stepIndex !== before.stepIndex) hideParts();
-    if (isNewVisit) dismissEarlierRecaps();
+    if (!isNewVisit) return;
+    dismissEarlierRecaps();
+    useGuide.setState({ stepBeganAfter: visitOf(state, state.reached).start?.eventCount ?? 0 });
   });
   useCluster.subscribe((state, before) => {
     if (state.view !== before.view) hideParts();

@@ -33,8 +33,14 @@ export function showScene(settings: StepSettings): void {
 
 /** Lets time run, story step by story step if the lesson's step asks for that. */
 export function runTime(time: Step['time']): void {
-  heldAfter = null;
   setStepping(time === 'steps');
+  playUnlessHeld();
+}
+
+/** While Raft messages are held, time stays paused: agents and requests would time out while the learner thinks. */
+export function playUnlessHeld(): void {
+  if (useCluster.getState().snapshot?.raftHold) return holdTime();
+  heldAfter = null;
   setPlaying(true);
 }
 
@@ -45,9 +51,7 @@ export function holdTime(): void {
 }
 
 export function releaseTime(): void {
-  if (heldAfter === null) return;
-  heldAfter = null;
-  setPlaying(true);
+  if (heldAfter !== null && !useCluster.getState().snapshot?.raftHold) playUnlessHeld();
 }
 
 /** Undoes what a step has set, when the lesson ends. */
@@ -57,6 +61,7 @@ export function clearScene(): void {
   setStepLayout(null);
   setStepping(false);
   releaseTime();
+  heldAfter = null;
 }
 
 function setStepping(isWanted: boolean): void {

@@ -5,7 +5,7 @@
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { readMarkdownLesson } from '../../../course/format/markdown/read-markdown.ts';
 import { type LessonSummary, readSummary } from '../../../course/format/markdown/read-summary.ts';
-import { MERGED_LESSONS, outline } from '../../../course/outline.ts';
+import { isPuzzle, MERGED_LESSONS, outline } from '../../../course/outline.ts';
 
 export interface CourseChapter {
   id: string;
@@ -32,6 +32,10 @@ export const courseChapters: readonly CourseChapter[] = outline.map(({ id, title
   title,
   lessons: lessons.map((lesson) => readSummary(lessonSources.get(lesson)!, lesson)),
 }));
+
+const summaries = courseChapters.flatMap(({ lessons }) => lessons);
+export const requiredLessons: readonly LessonSummary[] = summaries.filter(({ id }) => !isPuzzle(id));
+export const puzzles: readonly LessonSummary[] = summaries.filter(({ id }) => isPuzzle(id));
 
 /** The id of a merged lesson gives the lesson that it is now part of. */
 export function courseLesson(requested: string, attempt = 0): Lesson | undefined {

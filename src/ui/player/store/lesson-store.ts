@@ -5,6 +5,7 @@ import type { StepState } from '../../../course/goals/step-watch.ts';
 import type { StepWork, Work } from '../../../course/grading/score.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { onProgressFromOtherTab, type Progress, readProgress, writeProgress } from './progress.ts';
+import type { StepHistory } from './step-history.ts';
 
 /** The learner's progress in one step. It is kept when they go back. */
 export interface Visit {
@@ -12,6 +13,9 @@ export interface Visit {
   start: Snapshot | null;
   /** All goals have been met at the same time. */
   isDone: boolean;
+  /** The moves that a puzzle took. */
+  solvedIn?: number | undefined;
+  history?: StepHistory | undefined;
   cluesShown: number;
   /** Show me has run the solution since the step began, so its commands must not run again. */
   hasRunSolution: boolean;

@@ -2,6 +2,7 @@
 import type { JSX } from 'react';
 import type { Block } from '../../../course/format/blocks.ts';
 import { Figure } from './figures/figure.tsx';
+import { ManagersFigure } from './figures/managers.tsx';
 import { LessonImage } from './lesson-image.tsx';
 import { LessonText } from './lesson-text.tsx';
 
@@ -39,6 +40,8 @@ export function ContentBlock({ block }: { block: Block }): JSX.Element | null {
       return <LessonImage {...block} />;
     case 'figure':
       return <Figure name={block.name} />;
+    case 'managers':
+      return <ManagersFigure managers={block.managers} />;
     case 'buttons':
     case 'question':
       return null;

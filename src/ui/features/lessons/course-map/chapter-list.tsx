@@ -50,7 +50,13 @@ const iconColours: Record<LessonStatus, string> = {
   done: 'fill-accent text-chrome',
 };
 
-function LessonRow({ lesson: { id, title, about, minutes }, progress }: { lesson: LessonSummary; progress: Progress }) {
+export function LessonRow({
+  lesson: { id, title, about, minutes },
+  progress,
+}: {
+  lesson: LessonSummary;
+  progress: Progress;
+}) {
   const status = statusOf(id, progress);
   const best = progress.results?.[id]?.best;
   const isRunning = useRunningLesson() === id;

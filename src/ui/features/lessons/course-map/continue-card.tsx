@@ -4,7 +4,7 @@ import { Play } from 'lucide-react';
 import { useId } from 'react';
 import { Button } from '../../../components/button.tsx';
 import { continueLesson, returnToLesson, useRunningLesson } from '../../../player/play/open-lesson.ts';
-import { courseChapters } from '../../../player/store/course.ts';
+import { requiredLessons as lessons, puzzles } from '../../../player/store/course.ts';
 import type { Progress } from '../../../player/store/progress.ts';
 import { lessonToContinue, standingIn, statusOf } from '../../../player/store/standing.ts';
 import { durationText } from './duration-text.ts';
@@ -13,8 +13,7 @@ import { ProgressBar } from './progress-bar.tsx';
 export function ContinueCard({ progress }: { progress: Progress }) {
   const titleId = useId();
   const runningId = useRunningLesson();
-  const lessons = courseChapters.flatMap((chapter) => chapter.lessons);
-  const running = lessons.find(({ id }) => id === runningId);
+  const running = [...lessons, ...puzzles].find(({ id }) => id === runningId);
   const next = running ?? lessonToContinue(lessons, progress);
   const standing = standingIn(lessons, progress);
   const { done, total } = standing;

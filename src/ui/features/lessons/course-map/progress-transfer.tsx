@@ -6,7 +6,7 @@ import { Button } from '../../../components/button.tsx';
 import type { ChosenFile } from '../../../components/chosen-files.ts';
 import { downloadText } from '../../../components/download.ts';
 import { FileButton } from '../../../components/file-button.tsx';
-import { courseChapters } from '../../../player/store/course.ts';
+import { requiredLessons as lessons } from '../../../player/store/course.ts';
 import { saveProgress, useLesson } from '../../../player/store/lesson-store.ts';
 import { standingIn } from '../../../player/store/standing.ts';
 import {
@@ -27,7 +27,6 @@ async function importProgress(file: Blob): Promise<{ text: string; isError: bool
     const opened = readProgressFile(new Uint8Array(await file.arrayBuffer()));
     const merged = mergeProgress(useLesson.getState().progress, opened);
     saveProgress(merged);
-    const lessons = courseChapters.flatMap((chapter) => chapter.lessons);
     const [inFile, done] = [standingIn(lessons, opened).done, standingIn(lessons, merged).done];
     return { text: t`Progress merged. Lessons completed in the file: ${inFile}. In total: ${done}.`, isError: false };
   } catch (error) {

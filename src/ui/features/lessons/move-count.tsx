@@ -1,0 +1,40 @@
+/** The moves of a puzzle beside the best known number, or the reason why they do not count. */
+import { plural, t } from '@lingui/core/macro';
+import { RotateCcw } from 'lucide-react';
+import type { JSX } from 'react';
+import { type Step, solutionOf } from '../../../course/format/lesson.ts';
+import { foulText } from '../../../course/goals/puzzle-rules.ts';
+import { Button } from '../../components/button.tsx';
+import { singlePress } from '../../player/controls/single-press.ts';
+import { beginStepAgain } from '../../player/play/lesson-state.ts';
+import { useLesson, visitOf } from '../../player/store/lesson-store.ts';
+
+export function MoveCount({ step, className }: { step: Step; className: string }): JSX.Element {
+  const { moves = 0, foul } = useLesson((state) => state.watched);
+  const { isDone, solvedIn, hasRunSolution } = useLesson(visitOf);
+  const isShowing = useLesson((state) => state.busy === 'showing');
+  const solution = solutionOf(step);
+  const best = solution.length;
+  const next = isShowing && hasRunSolution ? solution[moves] : undefined;
+  const move = next?.kind === 'fault' && next.words;
+  return (
+    <div role="status" className={`flex-none pt-1.5 text-small ${className}`}>
+      {foul && !isDone ? (
+        <div data-obstacle="" className="space-y-1 rounded-control bg-danger-soft px-2.5 py-1.5">
+          <p>{foulText(foul)}</p>
+          <Button size="small" icon={RotateCcw} {...singlePress} onClick={() => void beginStepAgain()}>
+            {t`Restart the step`}
+          </Button>
+        </div>
+      ) : (
+        <p className="flex flex-wrap justify-between gap-x-2">
+          {isDone && solvedIn !== undefined && (
+            <b className="text-accent">{plural(solvedIn, { one: 'Solved in # move', other: 'Solved in # moves' })}</b>
+          )}
+          {!isDone && <b>{t`Moves: ${moves}`}</b>}{' '}
+          <span className="text-t2">{move ? t`Next: ${move}` : t`Best known: ${best}`}</span>
+        </p>
+      )}
+    </div>
+  );
+}
