@@ -25,7 +25,8 @@ async function takeStep(column: LessonColumn, step: Step, isScored: boolean): Pr
     await column.button('Show me').press('Enter');
     if (isScored && step.kind === 'challenge') await column.button('Give up the points').press('Enter');
   }
-  await column.advanceUntilDone();
+  if (step.puzzle) await expect(column.next).toBeEnabled({ timeout: 60_000 });
+  else await column.advanceUntilDone();
   await column.next.press('Enter');
 }
 

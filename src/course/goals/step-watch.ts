@@ -166,7 +166,7 @@ export class StepWatch {
     const { goals = [], hints = [], puzzle } = this.#step;
     const { raftHold } = this.#snapshot;
     const foul = puzzle ? (raftHold ? this.#foul : 'released') : null;
-    const outcomes = goals.map(({ check }) => (foul ? silent(false) : this.#evaluate(check)));
+    const outcomes = goals.map(({ check }): Outcome => (foul ? silent(false) : this.#evaluate(check)));
     // A goal whose trial is pending keeps its tick, so that it does not flicker with every command.
     const before: Partial<StepState> = this.#state ?? {};
     const done = outcomes.every((outcome) => outcome?.holds);

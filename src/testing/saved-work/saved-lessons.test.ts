@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { solutionOf } from '../../course/format/lesson.ts';
 import { readLessonFile } from '../../course/format/lesson-formats.ts';
+import { solve } from '../lessons/solve.ts';
 import { connect } from './page-calls.ts';
 
 const sample = (path: string) =>
@@ -64,4 +65,14 @@ test('a scored test has its pass mark, its share of the questions, its values, i
 
 test('a step keeps the drawings that it asks for', () => {
   expect(sample('saved-v2/drawings.lesson.md').steps[0].draw).toEqual({ backends: 'web node2', requests: '' });
+});
+
+test('a puzzle keeps its picture and its feedback, and can be solved', async () => {
+  const lesson = sample('saved-v2/puzzle.lesson.md');
+  expect(lesson.steps[0]).toMatchObject({
+    puzzle: true,
+    blocks: [{ managers: [{ role: 'leader', log: [{ entry: 'x = 1', committed: true }] }, {}, { name: 'node3' }] }],
+    goals: [{ feedback: 'Two of three are a majority.' }, {}],
+  });
+  expect((await solve(lesson, 'solution')).problem).toBeNull();
 });

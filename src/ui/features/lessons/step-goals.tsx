@@ -82,7 +82,7 @@ export function GoalControls({ isCompact = false }: { isCompact?: boolean }): JS
   const isDone = useLesson((state) => visitOf(state).isDone);
   const isCurrent = useLesson((state) => state.stepIndex === state.reached && state.busy !== 'beginning');
   // Skipping would not move the Raft timers, which have their own buttons.
-  const isHeld = useCluster((state) => state.snapshot?.raftHold !== undefined);
+  const isHeld = useCluster((state) => Boolean(state.snapshot?.raftHold));
   if (!isCurrent) return null;
   const skip = t`Skip 10 s`;
   return (

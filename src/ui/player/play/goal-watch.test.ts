@@ -72,3 +72,16 @@ test('an earlier moment at which the goals held does not complete the step', () 
   show(3, 0, true);
   expect(visitOf(useLesson.getState()).isDone).toBe(false);
 });
+
+test.each<Check>([{ ever: { machine: 'node1', power: true } }, { happened: 'raft.vote', times: { min: 10 } }])(
+  'going back keeps what %j had seen by then, and nothing later',
+  (check) => {
+    begin(check);
+    show(20, 0, true);
+    show(30);
+    show(25);
+    expect(watched().goals[0]).toBe(true);
+    show(15);
+    expect(watched().goals[0]).toBe(false);
+  },
+);

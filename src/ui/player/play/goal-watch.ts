@@ -66,7 +66,7 @@ function watchingAt(current: Watching, snapshot: Snapshot): Watching {
   const cluster = useCluster.getState();
   const { step, start } = current;
   const shown = withMoment(snapshot);
-  const resumed = !isPast(cluster) && parked?.shown.branch === shown.branch ? parked : current;
+  const resumed = !isPast(cluster) && parked !== null && parked.shown.branch === shown.branch ? parked : current;
   const { sightings } = parked ?? current;
   parked = isPast(cluster) ? (parked ?? current) : null;
   const isInStep = precedes(start, shown);
@@ -104,7 +104,7 @@ function observe(): void {
 
 function saveHistory({ start: { snapshot, ...start }, sightings }: Watching): void {
   const state = useLesson.getState();
-  const history = snapshot.raftHold && { start, raftHold: snapshot.raftHold, sightings: [...sightings] };
+  const history = snapshot.raftHold ? { start, raftHold: snapshot.raftHold, sightings: [...sightings] } : undefined;
   if (JSON.stringify(history) !== JSON.stringify(visitOf(state, state.reached).history))
     updateVisit(state.reached, { history });
 }
