@@ -73,15 +73,16 @@ test('an earlier moment at which the goals held does not complete the step', () 
   expect(visitOf(useLesson.getState()).isDone).toBe(false);
 });
 
-test.each<Check>([{ ever: { machine: 'node1', power: true } }, { happened: 'raft.vote', times: { min: 10 } }])(
+test.each<Check>([{ ever: { machine: 'node1', power: true } }, { happened: 'raft.vote', times: { min: 25 } }])(
   'going back keeps what %j had seen by then, and nothing later',
   (check) => {
     begin(check);
-    show(20, 0, true);
-    show(30);
-    show(25);
+    useCluster.getState().showBranch([], 1, 30, events(31, 50));
+    show(40, 0, true);
+    show(50);
+    show(45);
     expect(watched().goals[0]).toBe(true);
-    show(15);
+    show(32);
     expect(watched().goals[0]).toBe(false);
   },
 );
