@@ -1,6 +1,8 @@
 /** The Raft puzzles, solved with the controls of the Raft view. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
+import { isPuzzle, outline } from '../src/course/outline.ts';
+import { HomeworkPage } from './support/homework-page.ts';
 import { LessonColumn } from './support/lesson-column.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 
@@ -95,4 +97,26 @@ test('a recorded lesson has the moves that were not undone @long', async ({ swar
   await press(swarm, 'Hold messages', 'Time out node2', 'Undo', 'Time out node3');
   await expect(editor.getByLabel('Text, with buttons')).toHaveValue('[!raft-hold]\n[!raft-timeout node3]');
   await expect(editor).toContainText('node3 is a candidate');
+});
+
+test('an assigned puzzle earns its points, also after Undo @long', async ({ swarm }) => {
+  const homework = new HomeworkPage(swarm);
+  await homework.open('---\nassignment: week-1\ntitle: Week 1\nlessons: [puzzle-elect]\n---\n');
+  await homework.enterName('Ada Lovelace');
+  await homework.take('Elect node3');
+  await press(swarm, 'Time out node2', 'Undo', 'Time out node3', 'Deliver all', 'Deliver all');
+  await expect(homework.lesson.region).toContainText('Solved in 3 moves');
+  await homework.next();
+  await homework.finish();
+  await expect(homework.item('Elect node3')).toContainText('3 of 3');
+});
+
+test('a course that was finished without the puzzles stays finished @long', async ({ swarm }) => {
+  const done = outline.flatMap(({ lessons }) => lessons).filter((id) => !isPuzzle(id));
+  const progress = JSON.stringify({ done, steps: {}, points: 0 });
+  await swarm.page.addInitScript((text) => localStorage.setItem('swarmscope.lessons', text), progress);
+  await swarm.open();
+  await press(swarm, 'Learn');
+  await expect(swarm.page.getByRole('dialog')).toContainText('You have completed the course.');
+  await expect(swarm.page.getByRole('region', { name: 'Raft puzzles' })).toContainText('0/7');
 });

@@ -35,7 +35,7 @@ describe.each([...files.keys()])('%s', (id) => {
       const { raft } = player.world.snapshot().machines.find((machine) => machine.name === name);
       expect(raft ?? { role: 'off' }).toMatchObject(facts);
       for (const { entry, term } of log)
-        expect(raft.entries).toContainEqual(expect.objectContaining({ term, ...(entry && { label: entry }) }));
+        expect(raft.entries.map((one) => [one.label ?? one.note, one.term])).toContainEqual([entry, term]);
     }
   });
 

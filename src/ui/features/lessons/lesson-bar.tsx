@@ -5,6 +5,7 @@ import { ChevronUp } from 'lucide-react';
 import type { JSX } from 'react';
 import { plainText } from '../../../course/format/blocks.ts';
 import { readInline } from '../../../course/format/markdown/read-inline.ts';
+import { foulText } from '../../../course/goals/puzzle-rules.ts';
 import { nextStep } from '../../player/play/lesson-state.ts';
 import { useObstacle } from '../../player/play/obstacle-store.ts';
 import {
@@ -29,6 +30,7 @@ export default function LessonBar(): JSX.Element {
   const goal = useLesson(openGoal);
   const isCurrent = useLesson((state) => state.stepIndex === state.reached);
   const obstacle = useObstacle((state) => (isCurrent ? state.obstacle : null));
+  const moves = useLesson(({ watched }) => (step?.puzzle && isCurrent && !watched.foul ? watched.moves : undefined));
   const isDone = useLesson(canContinue) && step?.goals !== undefined;
   const open = (): void => useDock.setState({ sheet: 'lesson', sheetUp: true, tab: 'terminal' });
   return (
@@ -42,6 +44,7 @@ export default function LessonBar(): JSX.Element {
           {obstacle && <ObstacleTitle isCertain={obstacle.isCertain} />}
           {goal && !obstacle && <span className="block text-small text-t2">{plainText(readInline(goal))}</span>}
         </span>
+        {moves !== undefined && <b className="ml-auto flex-none text-small">{t`Moves: ${moves}`}</b>}
       </button>
       {/* The feedback on a prediction must not be skipped. */}
       {isDone && (
@@ -64,5 +67,6 @@ function titleOf(state: LessonState): string {
 
 function openGoal(state: LessonState): string | undefined {
   if (visitOf(state).isDone || awaitsAnswer(state)) return undefined;
+  if (state.watched.foul) return foulText(state.watched.foul);
   return stepOf(state)?.goals?.find((_, index) => !state.watched.goals[index])?.say;
 }

@@ -5,6 +5,7 @@ import type { JSX } from 'react';
 import type { DrawnEntry, DrawnManager } from '../../../../course/format/blocks.ts';
 import { termIdentity } from '../../../look/identity.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
+import { entryText } from '../../../views/raft/log-entries.ts';
 
 const COLORS = {
   leader: 'border-accent bg-accent text-on-inverse',
@@ -24,7 +25,7 @@ export function ManagersFigure({ managers }: { managers: readonly DrawnManager[]
       {managers.map((manager) => (
         <div key={manager.name} className="contents">
           <div
-            className={`flex items-center border ${COLORS[manager.role ?? 'follower']} ${hasLogs ? 'gap-1 rounded-full px-1.5 py-0.5' : 'min-h-16 min-w-18 flex-col justify-center rounded-4xl px-2 py-1'}`}
+            className={`flex items-center border ${COLORS[manager.role ?? 'follower']} ${hasLogs ? 'gap-1 rounded-full px-1.5 py-0.5' : 'min-h-18 min-w-18 flex-col justify-center rounded-full px-2 py-1'}`}
           >
             {manager.role === 'leader' && <Crown size={12} fill="currentColor" />}
             <b>{manager.name}</b>
@@ -54,10 +55,10 @@ function Entry({ entry }: { entry: DrawnEntry }): JSX.Element {
     : { background: `color-mix(in srgb, ${fill} 20%, transparent)` };
   return (
     <span
-      className={`flex flex-wrap items-center justify-center gap-x-1 rounded-md border px-1 ${committed ? '' : 'border-dashed'}`}
+      className={`flex flex-wrap items-center justify-center gap-x-1 rounded-control border px-1.5 ${committed ? '' : 'border-dashed'}`}
       style={{ borderColor: edge, ...colors }}
     >
-      {entry.entry && <b>{entry.entry}</b>}
+      {entry.entry && <b>{entryText(entry.entry)}</b>}
       {t`Term ${term}`}
     </span>
   );
@@ -69,8 +70,9 @@ function factsOf({ role, term, votedFor }: DrawnManager): string[] {
 }
 
 function description(manager: DrawnManager): string {
-  const entries = (manager.log ?? []).map(({ entry = t`an entry`, term, committed }) =>
-    committed ? t`${entry} of term ${term} (committed)` : t`${entry} of term ${term}`,
-  );
+  const entries = (manager.log ?? []).map(({ entry: note, term, committed }) => {
+    const entry = note ? entryText(note) : t`an entry`;
+    return committed ? t`${entry} of term ${term} (committed)` : t`${entry} of term ${term}`;
+  });
   return `${[manager.name, ...factsOf(manager), ...entries].join(', ')}.`;
 }
