@@ -5,7 +5,6 @@ import type { JSX } from 'react';
 import type { DrawnEntry, DrawnManager } from '../../../../course/format/blocks.ts';
 import { termIdentity } from '../../../look/identity.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { entryText } from '../../../views/raft/log-entries.ts';
 
 const COLORS = {
   leader: 'border-accent bg-accent text-on-inverse',
@@ -45,6 +44,9 @@ export function ManagersFigure({ managers }: { managers: readonly DrawnManager[]
     </div>
   );
 }
+
+/** An author's name for an entry stays as it is. Raft's own entry is named as in the log table. */
+const entryText = (name: string): string => (name === 'new leader' ? t`new leader` : name);
 
 function Entry({ entry }: { entry: DrawnEntry }): JSX.Element {
   const theme = useCluster((state) => state.theme);
