@@ -97,7 +97,7 @@ test('killing the leader shows timers, votes, the new leader and the replaced ta
   await swarm.advance(4);
   expect((await swarm.tasksShown()).node1).toEqual(lost.map((name) => `${name}, Stopped`));
   await expect(swarm.raftTitle).toContainText('no leader');
-  await expect(swarm.card('node2')).toContainText(/Election in \d+ s/);
+  await expect(swarm.card('node2')).toContainText(/Election in \d+\ss/);
   await expect(swarm.stage.locator('[data-raft-link][data-broken]')).toHaveCount(2);
 
   await advanceToVoteRequest(swarm);

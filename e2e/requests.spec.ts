@@ -21,27 +21,35 @@ const columns = (swarm, colours) =>
 const failures = (swarm) => columns(swarm, { 16: '180,35,24,255' });
 const dips = (swarm) => columns(swarm, { 13: '0,0,0,0', 16: '251,203,107,255' });
 
-test('failures stand at their time, and a click opens the request', async ({ swarm }) => {
+test('failures stand where they were sent, and a click opens the request', async ({ swarm }) => {
   await swarm.open('./?paused');
   const playhead = swarm.page.getByRole('slider', { name: 'Playhead' });
   const bar = await swarm.timeBar.boundingBox();
   await swarm.advance(20);
   await kill(swarm);
-  await swarm.advance(60);
+  await swarm.advance(5);
+  await expect(swarm.page.getByRole('region', { name: 'Clients' })).toContainText(/\d waiting, 0 failed/);
+  await swarm.advance(55);
   const { now, network } = await swarm.snapshot();
-  const [{ answered, failed, failedBetween }] = network.loads;
-  await expect(strip(swarm)).toHaveAccessibleName(`Requests over time: ${answered} answered, ${failed} failed`);
+  const [{ answered, slow, failed, failedBetween }] = network.loads;
+  await expect(strip(swarm)).toHaveAccessibleName(
+    `Requests over time: ${answered} answered (${slow} slow), ${failed} failed`,
+  );
   expect(await swarm.timeBar.boundingBox()).toEqual(bar);
   const { x: left, width } = await playhead.boundingBox();
   expect(await strip(swarm).boundingBox()).toMatchObject({ x: left, width });
 
   const timedOutAt = failedBetween.from + 10e6;
-  await expect.poll(async () => Math.abs((await failures(swarm))[0] - (timedOutAt / now) * width)).toBeLessThan(10);
+  await expect
+    .poll(async () => Math.abs((await failures(swarm))[0] - (failedBetween.from / now) * width))
+    .toBeLessThan(10);
   await strip(swarm).click({ position: { x: (await failures(swarm))[0], y: 8 } });
   await expect(swarm.page.locator('[data-selection^="flow:"]')).toContainText('The request failed.');
   expect((await swarm.snapshot()).now).toBe(timedOutAt);
   await expect(swarm.stage.locator('[data-flight="request"]')).toHaveText(['✕ timed out']);
   await expect(strip(swarm)).toHaveAccessibleName(/, 1 failed/);
+  await strip(swarm).press('ArrowLeft');
+  await expect.poll(async () => (await swarm.snapshot()).now).toBeLessThan(timedOutAt - 2e6);
 });
 
 test('failures outlast an hour and a reload, and a branch from before them has none @long', async ({ swarm }) => {
@@ -56,7 +64,7 @@ test('failures outlast an hour and a reload, and a branch from before them has n
   await strip(swarm).press('PageDown');
   await expect(strip(swarm)).toHaveAttribute('aria-valuetext', /failed/);
   await swarm.page.keyboard.press('Home');
-  await expect(strip(swarm)).toHaveAccessibleName(/: 1 answered, 0 failed/);
+  await expect(strip(swarm)).toHaveAccessibleName(/: 1 answered \(0 slow\), 0 failed/);
   await run(swarm, 'docker service scale -d web=4');
   await swarm.advance(120);
   await expect.poll(() => failures(swarm)).toEqual([]);

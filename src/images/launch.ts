@@ -22,8 +22,10 @@ import {
   imageLists,
   installsTools,
   isOneShot,
+  LANGUAGE_PACKAGES,
   lacksTool,
   mayBeInstalled,
+  mayBeInstalledServer,
   recordPackages,
 } from './catalogue/image-tools.ts';
 import { isPlainServer, metadataOfImage, originOf } from './catalogue/metadata.ts';
@@ -135,15 +137,15 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
       return 'background';
     }
     context.log('stderr', `swarmscope: ${name} is not simulated, and is assumed to succeed.`);
-    // The real names would be taken for the distribution's: pip's `redis` has no `redis-cli`.
-    if (installsTools(launch.words)) recordPackages(context, ['language-packages']);
+    if (installsTools(launch.words)) recordPackages(context, [LANGUAGE_PACKAGES]);
     launcher.skipped = launch;
     return 'skipped';
   };
 
   const mayServe = (context: ProgramContext, image: Image, words: readonly string[]): boolean => {
-    const name = baseName(words[0] ?? '');
-    const isAdded = mayBeInstalled(context, name) && !installsTools(words);
+    const command = baseName(words[0] ?? '');
+    const name = command.startsWith('python') && words[1] === '-m' ? (words[2] ?? '') : command;
+    const isAdded = mayBeInstalledServer(context, words);
     return !isOneShot(name) && (catalogue.isServer(image, words) || isAdded || isScriptFile(context, words[0]!));
   };
 

@@ -289,6 +289,8 @@ export interface FindingFigures {
     port: number;
     protocol: 'tcp' | 'udp';
     carries: 'management' | 'gossip' | 'published';
+    /** Gossip's other protocol is blocked too, and has a finding of its own. */
+    also?: 'tcp' | 'udp';
     by?: BlockedBy;
     from?: string[];
   };

@@ -136,6 +136,8 @@ export type CallResult =
       servedBy: { machine: string; container: string } | null;
       /** The id of the flow, for looking up its path. */
       flow: number;
+      /** How long the handshake took, if it was completed. */
+      connectMs?: number;
       tookMs: number;
       /** Addresses of the name that were tried first and failed. */
       tried?: CallTries;
@@ -147,6 +149,8 @@ export type CallResult =
       /** True if the connection was established but no response came. */
       connected: boolean;
       flow: number;
+      /** How long the handshake took, if it was completed. */
+      connectMs?: number;
       tookMs: number;
       tried?: CallTries;
     };

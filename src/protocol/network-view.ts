@@ -129,7 +129,7 @@ export interface FlowView {
   readonly state: 'resolving' | 'out' | 'serving' | 'back' | 'held' | 'done' | 'failed';
   readonly hops: readonly Hop[];
   readonly outcome: string;
-  /** The HTTP status of the answer, if it was 500 or more. */
+  /** The last HTTP status of 500 or more on this connection. */
   readonly serverError?: number;
 }
 
@@ -178,6 +178,10 @@ export interface LoadView {
   readonly slow?: number;
   readonly failed: number;
   readonly inFlight: number;
+  /** Those of `inFlight` that have lost a packet, or are `SLOW_ANSWER` later than the median answer. Absent: none. */
+  readonly waiting?: number;
+  /** Only the ambient load has it. */
+  readonly overall?: AmbientRequests;
   /** Answers by container. */
   readonly byContainer: Readonly<Record<string, number>>;
   readonly byFailure: Readonly<Record<string, number>>;
@@ -188,6 +192,14 @@ export interface LoadView {
   readonly lastSecond: { readonly sent: number; readonly answered: number; readonly failed: number };
   /** Of the last answers, in microseconds. */
   readonly latency: { readonly median: Micros; readonly p95: Micros; readonly most: Micros };
+}
+
+/** The background clients' requests across all changes of their rate. The lists are bounded, and end with the newest. */
+export interface AmbientRequests {
+  readonly failed: number;
+  /** When the requests that failed last were sent. */
+  readonly failedSentAt: readonly Micros[];
+  readonly waiting: readonly { readonly sentAt: Micros; readonly host: string }[];
 }
 
 /**

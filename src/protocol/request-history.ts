@@ -13,7 +13,7 @@ export interface PastRequest {
   readonly endedAt: Micros;
 }
 
-/** The requests of one load generator that ended alike within one interval. */
+/** The requests of one load generator that were sent within one interval and ended alike. */
 export interface RequestGroup {
   readonly load: number;
   readonly outcome: RequestOutcome;
@@ -29,10 +29,10 @@ export interface RequestGroup {
 export interface RequestHistory {
   /** Intervals begin at the multiples of this duration. */
   readonly interval: Micros;
-  /** In the order in which their first requests ended. */
+  /** In the order of their intervals. */
   readonly groups: readonly RequestGroup[];
 }
 
 export const NO_REQUESTS: RequestHistory = { interval: 500_000, groups: [] };
 
-export const intervalOf = ({ first }: RequestGroup, interval: Micros): number => Math.floor(first.endedAt / interval);
+export const intervalOf = ({ first }: RequestGroup, interval: Micros): number => Math.floor(first.sentAt / interval);

@@ -233,6 +233,8 @@ export type StoryOutcome =
       interrupted?: string[];
       /** Nothing is wrong after a loss, except that nodes are missing. */
       hasRecovered?: true;
+      /** The background clients still wait for requests that they sent to the lost nodes. */
+      hasWaitingRequests?: true;
     }
   /** `docker swarm init --force-new-cluster` has made one manager the leader. */
   | { is: 'new-cluster'; leader: string }

@@ -31,7 +31,8 @@ export function parseMount(text: string): ParseResult<Mount> {
 function setField(mount: Mount, field: string): string | null {
   const { head, rest: value } = cut(field, '=');
   const key = head.toLowerCase();
-  if (key === 'bind-create-src') return newerOptionNote(key);
+  if (key === 'bind-create-src')
+    return newerOptionNote(key, 'Create the directory on the node first, and leave the option out.');
   if (value === null) return setSwitch(mount, key) ? null : `invalid field '${field}' must be a key=value pair`;
   const setter = ownValue(SETTERS, key);
   if (setter === undefined) return `unexpected key '${key}' in '${field}'`;

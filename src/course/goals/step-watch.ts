@@ -20,6 +20,7 @@ import {
 import { movesOf, type Step } from '../format/lesson.ts';
 import { PrintedWatch } from './printed/printed-watch.ts';
 import { stateVerdict } from './state-checks.ts';
+import { StepRequests } from './step-requests.ts';
 import { type Freshness, type RunTrial, TrialSchedule, type TrialVerdict } from './trial-schedule.ts';
 
 export interface StepState {
@@ -48,7 +49,7 @@ type Memory =
   | { kind: 'events'; count: number; seen: Set<string>; flows: Set<number> }
   | { kind: 'available'; running: Set<string>; broken: boolean }
   | { kind: 'printed'; watch: PrintedWatch }
-  | { kind: 'failures'; counted: number; count: number; missedChange: boolean }
+  | { kind: 'failures'; requests: StepRequests; missedChange: boolean }
   | { kind: 'held'; since: Micros | null }
   | { kind: 'ever'; was: boolean };
 
@@ -151,7 +152,7 @@ export class StepWatch {
       seen: outcomes.map((outcome) => (outcome?.holds === false ? outcome.saw : '')),
       checking: outcomes.map((outcome) => outcome === null || outcome.isOutdated === true),
       broken: goals.map(({ check }) => this.#isBroken(check)),
-      failedRequests: [...this.#memories.values()].find((memory) => memory.kind === 'failures')?.count ?? 0,
+      failedRequests: [...this.#memories.values()].find((memory) => memory.kind === 'failures')?.requests.failed ?? 0,
       hasActed: this.#trials.hasActed,
       done,
       hint: done ? null : (hints.find(({ when }) => this.#holds(when))?.say ?? null),
@@ -168,8 +169,7 @@ export class StepWatch {
     else if ('failedRequests' in check)
       this.#memories.set(check, {
         kind: 'failures',
-        counted: clientFailures(start),
-        count: 0,
+        requests: new StepRequests(start),
         missedChange: false,
       });
     else if ('available' in check) {
@@ -200,12 +200,7 @@ export class StepWatch {
       const isRemoved = Boolean(quorum?.leader) && !services.some(({ name }) => name === check.available);
       memory.broken ||= isRemoved && memory.running.size > 0 && check.atLeast > 0;
     } else if (memory.kind === 'ever' && 'ever' in check) memory.was ||= this.#holds(check.ever);
-    else if (memory.kind === 'failures') {
-      // The clients' counter starts again when their rate changes.
-      const counted = clientFailures(this.#snapshot);
-      memory.count += Math.max(0, counted - memory.counted);
-      memory.counted = counted;
-    }
+    else if (memory.kind === 'failures') memory.requests.observe(this.#snapshot);
   }
 
   #holds(check: Check): boolean {
@@ -261,7 +256,7 @@ export class StepWatch {
     const memory = this.#memories.get(check);
     if (memory?.kind === 'failures' && 'failedRequests' in check) {
       const limit = failureLimit(check);
-      return limit !== undefined && (memory.missedChange || memory.count > limit);
+      return limit !== undefined && (memory.missedChange || memory.requests.failed > limit);
     }
     return memory?.kind === 'available' && memory.broken;
   }
@@ -270,8 +265,6 @@ export class StepWatch {
 type AvailableCheck = Extract<TimeCheck, { available: string }>;
 type HeldCheck = Extract<TimeCheck, { held: Check }>;
 type FailuresCheck = Extract<TimeCheck, { failedRequests: unknown }>;
-
-const clientFailures = ({ network }: Snapshot): number => network?.loads.find(({ ambient }) => ambient)?.failed ?? 0;
 
 /** Without a published port, the clients have nowhere to send their requests. */
 const areClientsRunning = ({ network, services }: Snapshot): boolean =>
@@ -283,13 +276,15 @@ const failureLimit = ({ failedRequests: allowed }: FailuresCheck): number | unde
 
 function failuresVerdict(
   check: FailuresCheck,
-  { count, missedChange }: Extract<Memory, { kind: 'failures' }>,
+  { requests: { failed: count, waiting }, missedChange }: Extract<Memory, { kind: 'failures' }>,
   snapshot: Snapshot,
 ): Verdict {
   const saw = plural(count, { one: '# request has failed.', other: '# requests have failed.' });
   if (!fits(check.failedRequests, count)) return { holds: false, saw };
   if (failureLimit(check) === undefined) return { holds: true, saw };
   if (!areClientsRunning(snapshot)) return { holds: false, saw: t`The clients are not sending requests.` };
+  if (!missedChange && !fits(check.failedRequests, count + waiting))
+    return { holds: false, saw: t`Some requests are still waiting for an answer.` };
   return { holds: !missedChange, saw: missedChange ? t`Tasks changed while the clients sent no requests.` : saw };
 }
 

@@ -3,6 +3,7 @@
  * neither rebuilt nor compared and keep their identity.
  */
 import { cached } from '../../lib/cached.ts';
+import { deepEqual } from '../../lib/deep-equal.ts';
 import { keepRows } from '../../lib/keep-rows.ts';
 import type {
   BalancerView,
@@ -213,8 +214,12 @@ function pointersOf({ machine, state }: NodeNetwork): PointerView[] {
 
 /** Returns true if no load has sent, finished or changed anything, so that the page is not sent the same rows again. */
 function isSameCounts(before: NetworkView['loads'], after: NetworkView['loads']): boolean {
-  const keys = ['id', 'running', 'targets', 'sent', 'inFlight', 'lastSecond'] as const;
+  const keys = ['id', 'running', 'targets', 'sent', 'inFlight', 'waiting', 'lastSecond'] as const;
   return (
-    before.length === after.length && after.every((load, at) => keys.every((key) => load[key] === before[at]?.[key]))
+    before.length === after.length &&
+    after.every(
+      (load, at) =>
+        keys.every((key) => load[key] === before[at]?.[key]) && deepEqual(load.overall, before[at]?.overall),
+    )
   );
 }

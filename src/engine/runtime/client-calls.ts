@@ -7,14 +7,15 @@ export function callRequestOf({ request }: Extract<NetworkCall, { kind: 'connect
 }
 
 export function callResultOf(result: FlowResult): CallResult {
-  const tookMs = result.took / 1000;
+  const { took, connectedAfter = null } = result;
+  const times = { tookMs: took / 1000, ...(connectedAfter !== null && { connectMs: connectedAfter / 1000 }) };
   if (!result.ok) {
     const { flow, reason, remote, dropped } = result;
     // A request that was not dropped has arrived, so only the response is missing.
     // The handshake of a connection is small and comes first, so size and idleness only strike later.
     const connected =
       remote !== null && (!dropped || dropped.reason === 'too large' || dropped.reason === 'idle too long');
-    return { ok: false, reason, remote, connected, flow, tookMs, ...triedOf(result) };
+    return { ok: false, reason, remote, connected, flow, ...times, ...triedOf(result) };
   }
   const { flow, response, remote, local, servedBy } = result;
   return {
@@ -24,7 +25,7 @@ export function callResultOf(result: FlowResult): CallResult {
     local,
     servedBy: servedBy && { machine: servedBy.machine, container: servedBy.container },
     flow,
-    tookMs,
+    ...times,
     ...triedOf(result),
   };
 }

@@ -66,6 +66,8 @@ export type FlowResult =
       /** Container that answered. */
       readonly servedBy: { readonly machine: string; readonly container: string; readonly task: string | null } | null;
       readonly took: Micros;
+      /** How long the handshake took, if it was completed. */
+      readonly connectedAfter?: Micros | null;
       readonly event: EventId;
       /** The name's addresses that were tried first and failed. */
       readonly tried?: readonly {
@@ -87,6 +89,8 @@ export type FlowResult =
         readonly detailCode?: DropDetail;
       } | null;
       readonly took: Micros;
+      /** How long the handshake took, if it was completed. */
+      readonly connectedAfter?: Micros | null;
       readonly event: EventId;
       /** The name's addresses that were tried first and failed. */
       readonly tried?: readonly {

@@ -56,7 +56,7 @@ const BUSYBOX_BIN =
 
 /** Installed tools that do their work and exit. */
 const ONE_SHOT =
-  /^(jq|yq|git|vim?|nano|less|tree|file|make|gcc|zip|unzip|rsync|ssh|ssh-keygen|scp|openssl|pip3?|figlet|cowsay|htop|lsof|nmap|drill|ss|netstat|traceroute|mtr|free|pgrep|pkill|uptime|pg_dump|mysqldump|update-ca-certificates)$/;
+  /^(jq|yq|git|vim?|nano|less|tree|file|make|gcc|zip|unzip|rsync|ssh|ssh-keygen|scp|openssl|pip3?|figlet|cowsay|htop|lsof|nmap|drill|ss|netstat|traceroute|mtr|free|pgrep|pkill|uptime|aws|pytest|pg_dump|mysqldump|update-ca-certificates)$/;
 
 export function baseName(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1);
@@ -121,10 +121,25 @@ export function installsTools([path = '', ...args]: readonly string[]): boolean 
   return LANGUAGE_INSTALL.test([baseName(path), ...args].join(' '));
 }
 
-/** Returns true if an installed package contains the tool, or is one whose tools the simulator does not know. */
-export function mayBeInstalled(context: ProgramContext, tool: string): boolean {
+/** Stands for whatever a language's package manager has installed. The real names would be taken for the distribution's: pip's `redis` has no `redis-cli`. */
+export const LANGUAGE_PACKAGES = 'language-packages';
+
+const SERVER_NAME =
+  /server?$|corn$|^(daphne|uwsgi|puma|rackup|sidekiq|streamlit|fastapi|jupyter.*|locust|flower|nodemon|pm2-runtime|supervisord)$/;
+const SERVER_ARGUMENT =
+  /^(serve|(run)?server|start|dev|worker|beat|flower|--(port|bind|listen|watch)(=.*)?)$|0\.0\.0\.0/;
+
+/** Returns true if the command may be an installed server. Most of a language's packages are tools that end, so theirs must look like one. */
+export function mayBeInstalledServer(context: ProgramContext, words: readonly string[]): boolean {
+  const name = baseName(words[0] ?? '');
+  const looksLikeServer = SERVER_NAME.test(name) || words.some((word) => SERVER_ARGUMENT.test(word));
+  return !installsTools(words) && mayBeInstalled(context, name, looksLikeServer ? '' : LANGUAGE_PACKAGES);
+}
+
+/** Returns true if an installed package other than `except` contains the tool, or is one whose tools the simulator does not know. */
+export function mayBeInstalled(context: ProgramContext, tool: string, except = ''): boolean {
   const packages = (context.files.read(PACKAGES_FILE) ?? '').split('\n').filter(Boolean);
-  const isOpen = packages.some((name) => !isKnownPackage(name) && !isOneShot(name));
+  const isOpen = packages.some((name) => name !== except && !isKnownPackage(name) && !isOneShot(name));
   return isInstalled(context, tool) || (isOpen && !saysAbsent(tool));
 }
 

@@ -31,6 +31,7 @@ const VERSION = '8.5.0';
 
 const NO_LIMIT_MS = 24 * 3600 * 1000;
 const MOST_REDIRECTS = 50;
+const URL_GLOB = /\[\w+-\w+(:\d+)?\]|\{[^{}]*\}/;
 const HINT = "curl: try 'curl --help' or 'curl --manual' for more information";
 
 interface Settings {
@@ -76,6 +77,8 @@ interface CurlState {
   left: number;
   nextDelayMs: number;
   startedMs: number;
+  /** The milliseconds that each new connection of this transfer took to open. */
+  handshakes: number[];
   /** Exit code of the last transfer that failed. */
   code: number;
   pool: ConnectionPool;
@@ -98,6 +101,7 @@ export const curl: Client<CurlState> = {
     if (typeof settings === 'string') return refuse(io, settings, 2);
     const urls = [...options.values('url'), ...options.operands];
     if (urls.length === 0) return refuse(io, `curl: (2) no URL specified\n${HINT}`, 2);
+    if (!options.has('g') && urls.some((url) => URL_GLOB.test(url))) noteIgnored(io, 'URL globbing');
     const authority = options.has('k') ? null : options.value('cacert');
     if (authority !== null && readPem('CERTIFICATE', settings.trusted ?? '').length === 0)
       return refuse(io, `curl: (77) error setting certificate file: ${authority}`, 77);
@@ -116,6 +120,7 @@ export const curl: Client<CurlState> = {
       left: 0,
       nextDelayMs: 0,
       startedMs: 0,
+      handshakes: [],
       code: 0,
       pool: { opened: 0, held: [], reused: null },
       cookies: jars.length > 0 || options.has('c') ? jars.flatMap((name) => readJar(io.readFile(name) ?? '')) : null,
@@ -126,6 +131,8 @@ export const curl: Client<CurlState> = {
   answered(io, state, token, result) {
     const isReused = token === state.pool.reused;
     settle(io, state.pool, token, result);
+    if (!isReused && (result.ok || result.connected || result.connectMs !== undefined))
+      state.handshakes.push(result.connectMs ?? 0);
     if (result.ok) answered(io, state, token, result, isReused);
     // The server may have closed the connection before it saw the request.
     else if (isReused && result.reason === 'connection reset') ask(io, state);
@@ -154,7 +161,7 @@ const OPTIONS = {
     globoff: 'g',
     'no-buffer': 'N',
     'http1.0': '0',
-    'http1.1': 'g',
+    'http1.1': 'N',
     ipv4: '4',
     'progress-bar': '#',
     get: 'G',
@@ -163,8 +170,8 @@ const OPTIONS = {
     'no-progress-meter': 's',
     'retry-connrefused': 'retry-refused',
     'retry-all-errors': 'retry-all',
-    compressed: 'g',
-    'no-keepalive': 'g',
+    compressed: 'N',
+    'no-keepalive': 'N',
     'max-time=': 'm',
     'header=': 'H',
     'request=': 'X',
@@ -302,6 +309,7 @@ function next(io: ClientIo, state: CurlState): void {
   state.left = settings.retries;
   state.nextDelayMs = 1000;
   state.startedMs = io.nowMs;
+  state.handshakes = [];
   const asQuery = settings.body !== null && settings.method === null && isGet(settings);
   state.method = settings.method ?? (settings.head ? 'HEAD' : settings.body !== null && !asQuery ? 'POST' : 'GET');
   state.body = settings.body ?? '';
@@ -569,7 +577,8 @@ function writeOut(io: ClientIo, state: CurlState, result: Answer | null, code: n
     http_code: String(result?.response.status ?? 0).padStart(3, '0'),
     response_code: String(result?.response.status ?? 0).padStart(3, '0'),
     time_total: (totalMs / 1000).toFixed(6),
-    time_connect: (totalMs / 3000).toFixed(6),
+    time_connect: (state.handshakes.reduce((sum, ms) => sum + ms, 0) / 1000).toFixed(6),
+    num_connects: String(state.handshakes.length),
     size_download: String(result?.response.body.length ?? 0),
     remote_ip: result?.remote.address ?? '',
     remote_port: String(result?.remote.port ?? 0),
@@ -589,6 +598,10 @@ function writeOut(io: ClientIo, state: CurlState, result: Answer | null, code: n
     .replace(/\\n/g, '\n')
     .replace(/\\t/g, '\t')
     .replace(/\\r/g, '\r')
-    .replace(/%\{(\w+)\}/g, (whole, name: string) => values[name] ?? whole);
+    .replace(/%\{(\w+)\}/g, (whole, name: string) => {
+      if (Object.hasOwn(values, name)) return values[name]!;
+      noteIgnored(io, `curl's variable ${whole}`);
+      return '';
+    });
   io.write('stdout', text);
 }

@@ -68,7 +68,6 @@ export const redisCli: Client<RedisState> = {
   },
 };
 
-/** Simplified: on a host, each repetition opens a new connection. */
 function sendNext(io: ClientIo, state: RedisState): void {
   if (state.repeats === 0) return io.exit(0);
   state.repeats--;

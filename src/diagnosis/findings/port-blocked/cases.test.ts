@@ -5,7 +5,7 @@ testSentences([
     name: 'a firewall drops gossip',
     start: 'microservices',
     moves: ['!port-close node2 7946/udp', '!port-close node2 7946/tcp', 'wait 40'],
-    says: /^A firewall on node2 blocks port 7946.*as a result/,
+    says: /^A firewall on node2 blocks port 7946\/... and 7946\/.*as a result/,
     never: /Check that a service has that name/,
   },
   {

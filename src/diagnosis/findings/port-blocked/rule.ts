@@ -7,11 +7,15 @@ import { droppedPorts } from '../dropped-ports.ts';
 import { faultRule } from '../rule.ts';
 
 export const portBlocked = faultRule<'port-blocked'>((machine, { snapshot, tasks }) =>
-  droppedPorts(machine, snapshot.machines).flatMap(({ port, protocol, by, from }) => {
+  droppedPorts(machine, snapshot.machines).flatMap(({ port, protocol, by, from }, _index, dropped) => {
     const carries = machine.nodeId && trafficOn(port, protocol, machine, snapshot.services, tasks);
     if (!carries) return [];
     const key = `${port}/${protocol}`;
-    const figures = { port, protocol, carries, ...(by && { by }), ...(from && { from }) };
+    const twin = dropped.find(
+      (one) => one.port === port && one.protocol !== protocol && one.from?.join() === from?.join(),
+    );
+    const also = carries === 'gossip' && twin?.protocol;
+    const figures = { port, protocol, carries, ...(also && { also }), ...(by && { by }), ...(from && { from }) };
     return { fault: `port-close ${key}`, key, figures };
   }),
 );

@@ -1,6 +1,7 @@
 import { t } from '@lingui/core/macro';
 import { firewallText, listRules } from '../../words/findings/network-words.ts';
 import type { Words } from '../../words/findings/words.ts';
+import { listOf } from '../../words/wording.ts';
 
 export const words: Words<'port-blocked'> = ({ subject: { name: node }, figures }) => {
   const port = `${figures.port}/${figures.protocol}`;
@@ -10,7 +11,7 @@ export const words: Words<'port-blocked'> = ({ subject: { name: node }, figures 
     published: t`A service publishes that port, so clients cannot enter at this node.`,
   };
   return {
-    symptom: firewallText(node, port, figures.from),
+    symptom: firewallText(node, figures.also ? listOf([port, `${figures.port}/${figures.also}`]) : port, figures.from),
     cause: uses[figures.carries],
     command: listRules(figures.by ?? (figures.carries === 'published' ? 'DOCKER-USER' : 'INPUT')),
     host: node,

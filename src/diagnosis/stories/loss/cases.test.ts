@@ -9,6 +9,11 @@ testSentences([
     never: /carries on/,
   },
   {
+    name: 'requests to the dead node outlast the recovery',
+    moves: ['!power-off node4', 'wait 21'],
+    says: /^The swarm has recovered from losing node4\. Requests sent to node4 earlier are still timing out/,
+  },
+  {
     name: 'a swarm with a crash loop has not recovered',
     moves: [
       docker('service create -d --name c --constraint node.role==manager alpine false'),

@@ -231,6 +231,11 @@ function isSound({ snapshot }: Situation, found: Found): boolean {
   );
 }
 
+function areClientsWaiting({ nodes }: Loss, { snapshot }: Situation): boolean {
+  const waiting = snapshot.network?.loads.find(({ ambient }) => ambient)?.overall?.waiting ?? [];
+  return nodes.some(({ name, down }) => down && waiting.some(({ host, sentAt }) => host === name && sentAt <= down.at));
+}
+
 function replacing(
   loss: Loss,
   down: EventRef,
@@ -292,6 +297,7 @@ function replacing(
       },
       stillRunning,
       ...(hasRecovered && { hasRecovered }),
+      ...(areClientsWaiting(loss, situation) && { hasWaitingRequests: true }),
       ...(rejoined.length > 0 && { rejoined }),
       moved: placementsOf(tasks.started),
       ...(tasks.lastStart && isAfter(down, tasks.lastStart) && { hasMovedEarlier: true }),

@@ -58,7 +58,9 @@ export function lossRecap(outcome: Outcome<'nodes'>, lost: readonly string[]): C
   const nodes = listOf(lost.map((node) => (rejoined.includes(node) ? oldEntryOf(node) : node)));
   return say(
     hasRecovered ? t`The swarm has recovered from losing ${nodes}.` : t`The swarm carries on without ${nodes}.`,
-    aftermathText(outcome),
+    hasRecovered && outcome.hasWaitingRequests
+      ? t`Requests sent to ${nodes} earlier are still timing out.`
+      : aftermathText(outcome),
   );
 }
 

@@ -152,7 +152,7 @@ export class Fabric implements FabricApi, RoutingContext {
       id,
       origin,
       target,
-      title: payload.protocol === 'http' ? `${payload.method} ${payload.path}` : '',
+      title: titleOf(payload),
       hold: request.hold ?? false,
       traced: request.traced,
       recorded: request.traced || request.sampled === true || id === this.inspected?.id,
@@ -162,6 +162,9 @@ export class Fabric implements FabricApi, RoutingContext {
       state: 'resolving',
       askedAt: kernel.now,
       openedAt: kernel.now,
+      connectedAfter: null,
+      answered: null,
+      serverError: null,
       timeout,
       timer: kernel.schedule(timeout, 'flow.timeout', 'world', id),
       remote: null,
@@ -192,7 +195,7 @@ export class Fabric implements FabricApi, RoutingContext {
         flow: id,
         target: endText(target.protocol, target.host, target.port),
         from: origin.kind === 'container' ? origin.container.slice(0, 12) : origin.kind,
-        what: payload.protocol === 'http' ? `${payload.method} ${payload.path}` : payload.body.slice(0, 80),
+        what: flow.title || payload.body.slice(0, 80),
       });
     const path = pathFrom(flow, 'resolve', '');
     const transit = startTransit(this.state, this.kernel.cause, flow, 'out', { kind: 'question', payload }, path);
@@ -206,6 +209,7 @@ export class Fabric implements FabricApi, RoutingContext {
     const flow = this.state.flows.get(id);
     if (!flow?.reply) return;
     flow.reply = { ...flow.reply, token };
+    flow.title = titleOf(payload);
     flow.askedAt = this.kernel.now;
     this.traces.asked(flow, payload, this.kernel.now);
     this.kernel.cancel(flow.timer);
@@ -222,7 +226,7 @@ export class Fabric implements FabricApi, RoutingContext {
   close(id: number): void {
     const flow = this.state.flows.get(id);
     if (!flow) return;
-    this.forget(flow, 'closed');
+    this.forget(flow, closingOutcome(flow, 'closed'));
     if (flow.server) this.notifyServer(flow, { kind: 'hung-up', connection: id });
   }
 
@@ -441,6 +445,7 @@ export class Fabric implements FabricApi, RoutingContext {
         ...(sandbox?.task && { task: sandbox.task }),
       });
     transit.path = null;
+    flow.connectedAfter = this.now - flow.openedAt;
     const { src, srcPort, dstPort } = path.packet;
     if (sandbox)
       flow.server = {
@@ -461,6 +466,7 @@ export class Fabric implements FabricApi, RoutingContext {
 
   answer(flow: Flow, transit: Transit, response: AppResponse): StepResult {
     transit.path = null;
+    flow.connectedAfter = this.now - flow.openedAt;
     flow.state = 'back';
     this.kernel.because(transit.cause, () => this.sendBack(flow, { kind: 'answer', response }));
     return 'end';
@@ -515,7 +521,7 @@ export class Fabric implements FabricApi, RoutingContext {
           handler.chunk?.(machine, token, content.body, container),
         );
       else if (content.kind === 'close') {
-        this.forget(flow, 'closed by the server');
+        this.forget(flow, closingOutcome(flow, 'closed by the server'));
         this.notifyClient(flow, (handler, { machine, token, container = '' }) =>
           handler.closed?.(machine, token, container),
         );
@@ -550,14 +556,19 @@ export class Fabric implements FabricApi, RoutingContext {
       local: flow.local!,
       servedBy: server && { machine: server.machine, container: server.container, task: server.task },
       took,
+      connectedAfter: flow.connectedAfter,
       event: flow.event,
       ...(flow.choice?.tried.length && { tried: flow.choice.tried }),
     };
-    if (response.status >= 500) this.blameBackend(flow);
+    flow.answered = server ? `answered by ${server.container.slice(0, 12)}` : 'answered';
+    if (response.status >= 500) {
+      flow.serverError = response.status;
+      this.blameBackend(flow);
+    }
     if (flow.hold && server) {
       this.kernel.cancel(flow.timer);
       flow.state = 'held';
-    } else this.forget(flow, server ? `answered by ${server.container.slice(0, 12)}` : 'answered', response.status);
+    } else this.forget(flow, flow.answered);
     this.finish(flow, result);
   }
 
@@ -589,6 +600,9 @@ export class Fabric implements FabricApi, RoutingContext {
       });
     }
     this.forget(flow, reason);
+    // Simplified: the server learns at once that its client is gone. After an idle timeout it stays unaware, as a real one does.
+    if (flow.hold && dropped?.reason !== 'idle too long')
+      this.notifyServer(flow, { kind: 'hung-up', connection: flow.id });
     const { tried } = flow.choice ?? {};
     this.finish(flow, {
       ok: false,
@@ -597,6 +611,7 @@ export class Fabric implements FabricApi, RoutingContext {
       remote,
       dropped,
       took,
+      connectedAfter: flow.connectedAfter,
       event: flow.event,
       ...(tried?.length && { tried }),
     });
@@ -641,12 +656,12 @@ export class Fabric implements FabricApi, RoutingContext {
     else noteDrop(flow, originMachine(flow) ?? '', 'client', 'timed out', { code: 'not-sent' });
   }
 
-  private forget(flow: Flow, outcome: string, status = 0): void {
+  private forget(flow: Flow, outcome: string): void {
     this.kernel.cancel(flow.timer);
     if (!this.state.flows.delete(flow.id) || !flow.recorded) return;
     const { recent } = this.state;
     flow.state = outcome.startsWith('answered') ? 'done' : 'failed';
-    const view = { ...viewOf(flow, outcome), ...(status >= 500 && { serverError: status }) };
+    const view = viewOf(flow, outcome);
     if (flow.id === this.inspected?.id) {
       this.inspected.view = view;
       this.hops.moves++;
@@ -740,6 +755,7 @@ export class Fabric implements FabricApi, RoutingContext {
   ): StepResult {
     this.hop(flow, transit, path, { room, rule, result: 'dropped', reason, detail });
     // A paused task has completed the handshake, so its client has nothing to retransmit.
+    if (reason === 'does not answer') flow.connectedAfter = this.now - flow.openedAt;
     const mayBeRebalanced = flow.backend && reason !== 'does not answer';
     return mayBeRebalanced && scheduleRetransmission(this.kernel, flow, transit) ? 'wait' : 'end';
   }
@@ -771,6 +787,12 @@ const LISTENS_WITHIN: Micros = MINUTE / 4;
 /** The timeout for programs that do not set one. */
 export const DEFAULT_TIMEOUT: Micros = MINUTE;
 
-function viewOf({ id, origin, target, within, openedAt, state, hops }: Flow, outcome: string): FlowView {
-  return { id, origin, target, within, openedAt, state, hops, outcome };
+const titleOf = ({ protocol, method, path }: AppRequest): string => (protocol === 'http' ? `${method} ${path}` : '');
+
+/** Closing a connection is no failure unless a request is pending on it. */
+const closingOutcome = ({ state, answered }: Flow, interrupted: string): string =>
+  state === 'held' && answered ? answered : interrupted;
+
+function viewOf({ id, origin, target, within, openedAt, state, hops, serverError }: Flow, outcome: string): FlowView {
+  return { id, origin, target, within, openedAt, state, hops, outcome, ...(serverError && { serverError }) };
 }

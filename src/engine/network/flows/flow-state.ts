@@ -4,6 +4,7 @@ import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import type { DropDetail, HopRule } from '../../../protocol/hop-rules.ts';
 import type {
+  AmbientRequests,
   DropReason,
   Encapsulation,
   FlowOrigin,
@@ -119,8 +120,8 @@ export interface Flow {
   readonly id: number;
   readonly origin: FlowOrigin;
   readonly target: FlowTarget;
-  /** Method and path of its first request; empty if it is not HTTP. */
-  readonly title: string;
+  /** Method and path of its current request; empty if it is not HTTP. */
+  title: string;
   readonly hold: boolean;
   readonly traced: boolean;
   /** Its hops are kept, because it is traced or is a load generator's sample. */
@@ -133,6 +134,12 @@ export interface Flow {
   /** When the current request was sent. */
   askedAt: Micros;
   readonly openedAt: Micros;
+  /** How long the handshake took. Null until it is complete. */
+  connectedAfter: Micros | null;
+  /** Says who has answered last. Null before the first answer. */
+  answered: string | null;
+  /** The last status of 500 or more on this connection. */
+  serverError: number | null;
   readonly timeout: Micros;
   timer: number;
   remote: { address: string; port: number } | null;
@@ -212,6 +219,7 @@ export interface FabricState {
   sample: FlowView | null;
   loads: Map<number, Load>;
   nextLoad: number;
+  ambientFailures: Omit<AmbientRequests, 'waiting'>;
   outsidePort: number;
   connections: Map<string, ConnectionRecord>;
   /** Oldest first. */
@@ -231,6 +239,7 @@ export function initialFabric(): FabricState {
     sample: null,
     loads: new Map(),
     nextLoad: 1,
+    ambientFailures: { failed: 0, failedSentAt: [] },
     outsidePort: 40_000,
     connections: new Map(),
     traces: [],

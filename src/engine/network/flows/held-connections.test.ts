@@ -1,5 +1,5 @@
 /** The real times are those of Docker 28.5.2 on Linux 6.1, for a client that sends two requests a second on one connection. */
-import { expect, it } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { NetworkWorld, outside } from '../../../testing/fixtures/network-world.ts';
 import { httpGet } from '../../runtime/sockets.ts';
 
@@ -70,4 +70,41 @@ it('a load balancer that the client cannot reach resets nothing', () => {
     world.run(60);
   });
   expect(ends.map(([how]) => how)).toEqual(Array(4).fill('timed out'));
+});
+
+function heldToNode4() {
+  const world = new NetworkWorld(4);
+  const { fabric } = world.cluster;
+  world.service('web', { publish: ['8080:80'], constraints: ['node.hostname==node4'] });
+  fabric.onReply('held', { done() {} });
+  const reply = { kind: 'held', machine: '', token: '' };
+  const id = fabric.open({ ...PORT(), payload: httpGet('web'), timeout: 20e6, hold: true, traced: true, reply });
+  world.run(1);
+  return { world, fabric, id };
+}
+
+it.each([200, 503])('a reused connection names each request, and ends as answered with %d', (status) => {
+  const { world, fabric, id } = heldToNode4();
+  const respond = fabric.respond.bind(fabric);
+  vi.spyOn(fabric, 'respond').mockImplementation((flow, response) => respond(flow, { ...response, status }));
+  fabric.send(id, { ...httpGet('web'), path: '/b' }, '');
+  world.run(1);
+  fabric.close(id);
+  expect(world.last).toMatchObject({ state: 'done', outcome: expect.stringMatching(/^answered by/) });
+  expect(world.last.serverError).toBe(status === 503 ? 503 : undefined);
+  expect(fabric.state.requests.list.map(({ title }) => title)).toEqual(['GET /', 'GET /b']);
+});
+
+it.each(['connection reset', 'timed out'])('the server learns of a connection that ends with "%s"', (outcome) => {
+  const { world, fabric, id } = heldToNode4();
+  if (outcome === 'connection reset') {
+    world.cluster.fault({ kind: 'cable-cut', machine: 'node4' });
+    world.update('web', (spec) => Object.assign(spec.TaskTemplate, { Placement: {} }));
+  } else world.cluster.fault({ kind: 'cable-cut', machine: 'node1' });
+  world.run(60);
+  const notify = vi.spyOn(fabric.host, 'notify');
+  fabric.send(id, httpGet('web'), '');
+  world.run(21);
+  expect(world.last.outcome).toBe(outcome);
+  expect(notify).toHaveBeenCalledWith('node4', expect.anything(), { kind: 'hung-up', connection: id });
 });

@@ -9,7 +9,7 @@ import { type RequestGroup, SLOW_ANSWER } from '../../../protocol/request-histor
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { FlowResult } from '../../runtime/sockets.ts';
 import type { FlowRequest, LoadRequest } from '../fabric-api.ts';
-import type { FabricState, Load } from './flow-state.ts';
+import type { FabricState, Flow, Load } from './flow-state.ts';
 import { addRequests } from './request-history.ts';
 import { countRequest } from './request-tally.ts';
 
@@ -20,6 +20,8 @@ const SAMPLES = 256;
 const SHORTEST_TICK: Micros = 1_000;
 /** Time between sampled requests: long enough to read the explanation of one. */
 const SAMPLE_INTERVAL: Micros = 4 * SECOND;
+/** Limit on the lists of `AmbientRequests`. */
+const MAX_LISTED = 64;
 
 export type ClientTargets = (current: LoadRequest['targets'], port?: number) => LoadRequest['targets'];
 
@@ -129,16 +131,20 @@ export class LoadGenerators {
   }
 
   ended(id: number, result: FlowResult, { service, image, shortage }: Responder): void {
-    const load = this.state.loads.get(id);
-    if (!load) return;
-    this.rollSecond(load);
-    load.inFlight--;
     const isSuccess = result.ok && result.response.status < 500;
     countRequest(this.state.tally, this.kernel.state.trace.lastId, isSuccess);
     const sentAt = this.kernel.now - result.took;
     const first = { flow: result.flow, sentAt, endedAt: this.kernel.now };
     const outcome = !isSuccess ? 'failed' : result.took >= SLOW_ANSWER ? 'slow' : 'answered';
     addRequests(this.state.history, { load: id, outcome, service, image, shortage, count: 1, first });
+    if (!isSuccess && this.isAmbient(id)) {
+      const { failed, failedSentAt } = this.state.ambientFailures;
+      this.state.ambientFailures = { failed: failed + 1, failedSentAt: [...failedSentAt, sentAt].slice(-MAX_LISTED) };
+    }
+    const load = this.state.loads.get(id);
+    if (!load) return;
+    this.rollSecond(load);
+    load.inFlight--;
     if (isSuccess) {
       load.answered++;
       load.second.answered++;
@@ -185,6 +191,27 @@ export class LoadGenerators {
     load.second = { at, sent: 0, answered: 0, failed: 0 };
   }
 
+  /** Only an ambient load is ever removed, and its requests outlive it. */
+  private isAmbient(id: number): boolean {
+    const load = this.state.loads.get(id);
+    return !load || load.request.ambient === true;
+  }
+
+  private waitingOf({ id, request, inFlight }: Load, median: Micros): Pick<LoadView, 'waiting' | 'overall'> {
+    if (!request.ambient && inFlight === 0) return {};
+    const overdue: Flow[] = [];
+    for (const flow of this.state.flows.values()) {
+      const isOwn = flow.load !== null && (request.ambient ? this.isAmbient(flow.load) : flow.load === id);
+      if (isOwn && (flow.dropped || this.kernel.now - flow.askedAt >= median + SLOW_ANSWER)) overdue.push(flow);
+    }
+    const count = overdue.filter(({ load }) => load === id).length;
+    const waiting = overdue.slice(-MAX_LISTED).map(({ askedAt, target }) => ({ sentAt: askedAt, host: target.host }));
+    return {
+      ...(count > 0 && { waiting: count }),
+      ...(request.ambient && { overall: { ...this.state.ambientFailures, waiting } }),
+    };
+  }
+
   views(): LoadView[] {
     const isAmbient = (load: Load): number => Number(load.request.ambient ?? false);
     const loads = [...this.state.loads.values()].sort((a, b) => isAmbient(a) - isAmbient(b));
@@ -206,6 +233,7 @@ export class LoadGenerators {
         ...(load.slow && { slow: load.slow }),
         failed,
         inFlight,
+        ...this.waitingOf(load, at(0.5)),
         byContainer: { ...load.byContainer },
         byFailure: { ...load.byFailure },
         ...(load.failedBetween && { failedBetween: load.failedBetween }),

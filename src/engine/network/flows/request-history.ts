@@ -1,6 +1,7 @@
 /**
- * Counts every request of the load generators by the time at which it ended. The intervals double as the run grows, so
- * memory is bounded and no request is forgotten. It only observes: no event, timer or random draw.
+ * Counts every request of the load generators by the time at which it was sent, because a timeout comes long after its cause.
+ * The intervals double as the run grows, so memory is bounded and no request is forgotten.
+ * It only observes: no event, timer or random draw.
  */
 import type { Micros } from '../../../protocol/events.ts';
 import { intervalOf, type RequestGroup } from '../../../protocol/request-history.ts';
@@ -20,13 +21,14 @@ export function addRequests(history: RequestHistoryState, added: RequestGroup): 
   }
   const { groups, interval } = history;
   const current = intervalOf(added, interval);
-  for (let index = groups.length - 1; index >= 0 && intervalOf(groups[index]!, interval) === current; index--) {
+  const last = groups.findLastIndex((group) => intervalOf(group, interval) <= current);
+  for (let index = last; index >= 0 && intervalOf(groups[index]!, interval) === current; index--) {
     const group = groups[index]!;
     if (!areAlike(group, added)) continue;
     groups[index] = { ...group, count: group.count + added.count };
     return;
   }
-  groups.push(added);
+  groups.splice(last + 1, 0, added);
 }
 
 const areAlike = (a: RequestGroup, b: RequestGroup): boolean =>

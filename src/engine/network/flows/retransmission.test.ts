@@ -54,3 +54,12 @@ it('with no other task, the retransmission is refused', () => {
   world.cluster.fault({ kind: 'power-off', machine: 'node4' });
   expect(world.ask(outside, 'node1', 8080, { timeout: 20 })).toMatchObject({ reason: 'connection refused' });
 });
+
+it('the time to connect includes the retransmissions', () => {
+  const world = cluster();
+  world.cluster.fault({ kind: 'power-off', machine: 'node4' });
+  const slow = [1, 2, 3, 4]
+    .map(() => world.ask(outside, 'node1', 8080, { timeout: 20 }))
+    .find(({ took }) => took > 1e6);
+  expect(slow.connectedAfter / slow.took).toBeCloseTo(1, 1);
+});

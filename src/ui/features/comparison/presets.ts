@@ -3,6 +3,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { hostsNamed } from '../../../content/scenarios/scenarios.ts';
 import type { Fault } from '../../../protocol/faults.ts';
+import { CLIENT_TIMEOUT_MS } from '../../../protocol/network-call.ts';
 import type { Start, StartService } from '../../../protocol/start.ts';
 import type { Comparison, Move } from '../../state/comparison-plan.ts';
 
@@ -42,7 +43,7 @@ function links(kind: 'link-cut' | 'link-mend', some: readonly string[], others: 
 const everyNode = ['node1', 'node2', 'node3', 'node4', 'node5'].map((host) => ({ host, port: 80 }));
 const traffic = (perSecond: number): Move => ({
   label: t`Send ${perSecond} requests per second`,
-  load: { targets: everyNode, path: '/', perSecond, timeoutMs: 2000 },
+  load: { targets: everyNode, path: '/', perSecond, timeoutMs: CLIENT_TIMEOUT_MS },
 });
 
 const [pair, rest] = [

@@ -43,7 +43,7 @@ export function requestBars(history: RequestHistory, end: Micros, width: number,
     bar.groups.push(group);
     if (rank(group) > rank(bar.main)) bar.main = group;
     // A bar stands as close to its request as its interval allows, and the newest is never out of sight.
-    const centred = Math.max(index * pitch, bar.main.first.endedAt * scale - barWidth / 2);
+    const centred = Math.max(index * pitch, bar.main.first.sentAt * scale - barWidth / 2);
     bar.x = Math.min(centred, (index + 1) * pitch - 1 - barWidth, width - 3);
   }
   return bars;
@@ -85,5 +85,5 @@ export function barText({ groups, main }: RequestBar): string {
   });
   const shortage = groups.find((group) => group.shortage)?.shortage;
   if (shortage) parts.push(shortageText(shortage));
-  return `${timeText(main.first.endedAt, 0)} – ${[...new Set(parts)].join(', ')}`;
+  return `${timeText(main.first.sentAt, 0)} – ${[...new Set(parts)].join(', ')}`;
 }

@@ -106,15 +106,20 @@ function sizedContext(canvas: HTMLCanvasElement, width: number, size: Strip['siz
 function describe(canvas: HTMLCanvasElement, { bars, snapshot: { now, network } }: Strip): void {
   // A focused slider is read out at every change.
   if (document.activeElement === canvas && useCluster.getState().time.playing) return;
-  const total = (field: 'answered' | 'failed'): number =>
-    network?.loads.reduce((sum, load) => sum + load[field], 0) ?? 0;
-  const [answered, failed] = [total('answered'), total('failed')];
-  const index = bars.findLastIndex(({ groups }) => groups[0]!.first.endedAt <= now);
-  canvas.ariaLabel = t`Requests over time: ${answered} answered, ${failed} failed`;
+  const total = (field: 'answered' | 'slow' | 'failed'): number =>
+    network?.loads.reduce((sum, load) => sum + (load[field] ?? 0), 0) ?? 0;
+  const [answered, slow, failed] = [total('answered'), total('slow'), total('failed')];
+  const position = positionAt(bars, now);
+  const index = bars.findLastIndex(({ groups }) => groups.some(({ first }) => first.sentAt <= position));
+  canvas.ariaLabel = t`Requests over time: ${answered} answered (${slow} slow), ${failed} failed`;
   canvas.ariaValueMax = String(bars.length);
   canvas.ariaValueNow = String(index + 1);
   canvas.ariaValueText = bars[index] ? barText(bars[index]) : null;
 }
+
+/** A chosen request is shown at its end, while its bar stands where it was sent. */
+const positionAt = (bars: readonly RequestBar[], shown: number): number =>
+  bars.find(({ main }) => main.first.endedAt === shown)?.main.first.sentAt ?? shown;
 
 async function showRequest({ main: { first } }: RequestBar): Promise<void> {
   await lookAt({ at: first.endedAt, request: first });
@@ -123,9 +128,9 @@ async function showRequest({ main: { first } }: RequestBar): Promise<void> {
 
 /** Arrows move by a bar, Page Up and Page Down to a slow or failed request, Home and End to the ends. */
 function onKey(event: KeyboardEvent, bars: readonly RequestBar[]): void {
-  const shown = shownOf(useCluster.getState());
-  const earlier = bars.filter(({ main }) => main.first.endedAt < shown);
-  const later = bars.filter(({ main }) => main.first.endedAt > shown);
+  const shown = positionAt(bars, shownOf(useCluster.getState()));
+  const earlier = bars.filter(({ main }) => main.first.sentAt < shown);
+  const later = bars.filter(({ main }) => main.first.sentAt > shown);
   const targets: Record<string, RequestBar | undefined> = {
     ArrowLeft: earlier.at(-1),
     ArrowDown: earlier.at(-1),

@@ -8,11 +8,10 @@ import { copyText } from '../../components/copy-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { BackendList } from '../canvas/backends/backend-list.tsx';
 import { backendsAt } from '../canvas/backends/backends.ts';
-import { hopTitle, inspectCommands, ruleText } from './hop-text.ts';
+import { hopExplanation, hopTitle, inspectCommands } from './hop-text.ts';
 import { addressOf } from './names.ts';
 import { PacketHeaders } from './packet-headers.tsx';
 import type { Route } from './route.ts';
-import { dropText } from './route-text.ts';
 
 interface Props {
   snapshot: Snapshot;
@@ -27,15 +26,16 @@ export function HopDetails({ snapshot, route, index, isSample }: Props): JSX.Ele
   const hop = flow.hops[index];
   if (!hop) return null;
   const source = addressOf(hop.after.src);
+  const [rule, drop] = hopExplanation(snapshot, flow, hop);
   const node = hop.machine;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard.
     <div tabIndex={0} className="flex min-h-0 flex-1 flex-col gap-1.5 overflow-y-auto px-3 pb-2 text-small *:flex-none">
       <div aria-live="polite">
         <h3 className={`text-lens font-bold ${hop.result === 'dropped' ? 'text-danger' : ''}`}>{hopTitle(hop)}</h3>
-        <p className="break-words text-t2">{ruleText(hop)}</p>
+        <p className="break-words text-t2">{rule}</p>
       </div>
-      {hop.result === 'dropped' && <p>{dropText(snapshot, route, hop)}</p>}
+      {drop && <p>{drop}</p>}
       {hop.room !== 'resolver' && <PacketHeaders hop={hop} />}
       {hop.room === 'snat' && hop.way === 'out' && (
         <p>{t`The client's address is lost here. The task sees ${source}, so that its reply returns through ${node}.`}</p>

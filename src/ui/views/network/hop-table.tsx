@@ -8,7 +8,7 @@ import { stepToNextEvent } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { copyText } from '../../components/copy-text.ts';
 import { HopDetails } from './hop-details.tsx';
-import { changeText, elapsedText, hopTableText, hopTitle, ruleText } from './hop-text.ts';
+import { changeText, elapsedText, hopTableText, hopTitle, placeOf, ruleText } from './hop-text.ts';
 import { nodeName, stageName, targetName } from './names.ts';
 import type { Route } from './route.ts';
 import { hasEnded, shownHop, useNetworkView } from './shown-request.ts';
@@ -145,7 +145,8 @@ const Rows = memo(function Rows({ flow, current }: { flow: FlowView; current: nu
 
 function Row({ flow, hop, index, isCurrent }: { flow: FlowView; hop: Hop; index: number; isCurrent: boolean }) {
   const before = flow.hops[index - 1];
-  const startsGroup = before?.machine !== hop.machine || before.way !== hop.way;
+  const place = placeOf(flow, hop);
+  const startsGroup = !before || placeOf(flow, before).machine !== place.machine || before.way !== hop.way;
   const look = isCurrent
     ? 'bg-inverse font-semibold text-on-inverse'
     : `hover:bg-raise ${hop.result === 'dropped' ? 'font-semibold text-danger' : hop.way === 'back' ? 'text-t2' : ''}`;
@@ -163,8 +164,8 @@ function Row({ flow, hop, index, isCurrent }: { flow: FlowView; hop: Hop; index:
         </span>
       </td>
       <td className={`${cell} font-mono text-caption @max-[1200px]:hidden`}>{elapsedText(flow, hop)}</td>
-      <td className={`${cell} ${startsGroup ? 'font-bold' : ''}`}>{nodeName(hop)}</td>
-      <td className={cell}>{stageName(hop.room)}</td>
+      <td className={`${cell} ${startsGroup ? 'font-bold' : ''}`}>{nodeName(place)}</td>
+      <td className={cell}>{stageName(place.room)}</td>
       <td className={cell}>{hopTitle(hop)}</td>
       <td className={`${cell} font-mono text-caption @max-[1100px]:hidden`}>{changeText(hop)}</td>
       <td className={`${cell} @max-[1700px]:hidden`}>{ruleText(hop)}</td>

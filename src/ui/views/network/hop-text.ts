@@ -7,8 +7,8 @@ import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
 import { hopRuleText } from '../../narration/hop-rule.ts';
 import { withoutIds } from '../canvas/task-names.ts';
 import { addressOf, nodeName, portOf, stageName } from './names.ts';
-import { routeOf } from './route.ts';
-import { outcomeText, requestTitle } from './route-text.ts';
+import { routeOf, routeUpTo } from './route.ts';
+import { causeText, dropText, outcomeText, requestTitle } from './route-text.ts';
 
 /** The same stage stands for docker_gwbridge, docker0 and a user's bridge. Returns its network's name, if the hop has it. */
 const bridgeOf = ({ ruleCode }: Hop): string | null => ('bridge' in ruleCode ? ruleCode.bridge : null);
@@ -69,9 +69,21 @@ export function hopTitle(hop: Hop): string {
 
 export function ruleText({ ruleCode, detailCode }: Hop): string {
   // The rule of a lost packet already names the cause.
-  return detailCode && ruleCode.code !== 'lost'
+  return detailCode && ruleCode.code !== 'lost' && ruleCode.code !== 'discarded'
     ? `${hopRuleText(ruleCode)} ${dropDetailText(detailCode)}`
     : hopRuleText(ruleCode);
+}
+
+/** Returns the hop's rule and, for a drop, its meaning for the request. Only the rule names the cause. */
+export function hopExplanation(snapshot: Snapshot, flow: FlowView, hop: Hop): [rule: string, drop: string] {
+  const drop = hop.result === 'dropped' ? dropText(snapshot, routeUpTo(snapshot, flow, hop), hop) : '';
+  return [ruleText(hop), hop.detailCode ? drop.replace(causeText(snapshot, hop.detailCode), '').trim() : drop];
+}
+
+/** The engine repeats a packet from the link that lost it, but it is the sender that retransmits. */
+export function placeOf({ hops }: FlowView, hop: Hop): Pick<Hop, 'machine' | 'room'> {
+  if (hop.ruleCode.code !== 'retransmit') return hop;
+  return hops.find(({ room, result }) => (hop.way === 'out' ? room === 'client' : result === 'delivered')) ?? hop;
 }
 
 /** Says what the hop changed in the packet. Empty if it changed nothing. */
@@ -148,8 +160,8 @@ export function hopTableText(snapshot: Snapshot, flow: FlowView): string {
     String(index + 1),
     elapsedText(flow, hop),
     hop.way === 'out' ? t`request` : t`reply`,
-    nodeName(hop),
-    stageName(hop.room),
+    nodeName(placeOf(flow, hop)),
+    stageName(placeOf(flow, hop).room),
     ruleText(hop),
     changeText(hop),
   ]);

@@ -203,6 +203,7 @@ function Summary({ snapshot, route, port, canSend, isTraced, isCompact, children
   if (error !== '') text = { lead: t`The request could not be sent.`, explanation: error };
   else if (isWaiting && route?.status !== 'pending') text = { lead: t`The request is on its way.`, explanation: '' };
   else text = route ? routeText(snapshot, route) : invitation(snapshot, port, isFiltered, canSend);
+  if (isPending && isPaused) text = { ...text, explanation: `${text.explanation} ${t`Time is paused.`}`.trim() };
   return (
     <div className="flex min-h-11 flex-none flex-wrap items-center gap-x-2 px-4 py-0.5 in-data-compact:min-h-8 in-data-compact:py-0 phone:px-2.5">
       <p

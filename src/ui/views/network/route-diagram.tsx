@@ -66,7 +66,7 @@ export function RouteDiagram({ model, route, size, canSend, pathRoom }: Props): 
         {route && layout.isColumn && pathRoom !== undefined && (
           <InSight key={`end ${route.flow.id} ${path.length}`} y={Math.max(...path.map(({ y }) => y))} />
         )}
-        <Backends layout={layout} model={model} />
+        <Backends layout={layout} model={model} route={route} />
         <Client model={model} route={route} layout={layout} />
         <Captions layout={layout} model={model} />
         {layout.nodes.map((node) => (
@@ -91,7 +91,9 @@ export function RouteDiagram({ model, route, size, canSend, pathRoom }: Props): 
 function Backends({
   layout: { list: box, nodes, isColumn },
   model: { list },
+  route,
 }: {
+  route: Route | null;
   layout: RouteLayout;
   model: RouteModel;
 }) {
@@ -103,7 +105,7 @@ function Backends({
     <>
       {!isColumn && <div className="bg-t1" style={place({ x, y: port.y, w: 2, h: box.y - port.y })} />}
       <div style={place(box)}>
-        <BackendStrip id={list} width={box.w} stem={x - box.x} />
+        <BackendStrip id={list} width={box.w} stem={x - box.x} chosen={route ? (route.task?.ref ?? null) : undefined} />
       </div>
     </>
   );

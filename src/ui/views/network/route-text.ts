@@ -140,7 +140,7 @@ export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: 
 }
 
 /** A request stays on the page after its fault is repaired, so a fault that is not known to last is dated. */
-function causeText(snapshot: Snapshot, detail: DropDetail): string {
+export function causeText(snapshot: Snapshot, detail: DropDetail): string {
   const failure = dropDetailText(detail);
   return stillHolds(snapshot, detail) ? failure : t`At that time: ${failure}`;
 }

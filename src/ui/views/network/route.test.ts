@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { FlowOrigin } from '../../../protocol/network-view.ts';
 import { NetworkWorld, outside } from '../../../testing/fixtures/network-world.ts';
-import { changeText, hopTableText, hopTitle, inspectCommands } from './hop-text.ts';
+import { changeText, hopExplanation, hopTableText, hopTitle, inspectCommands } from './hop-text.ts';
 import { routeOf } from './route.ts';
 import { layoutRoute, pathOf } from './route-layout.ts';
 import { routeModel } from './route-model.ts';
@@ -183,4 +183,18 @@ describe('the picture of a request', () => {
       expect(more!.box.y + more!.box.h).toBeLessThanOrEqual(box.y + box.h);
     }
   });
+});
+
+it('the hops of a retried request name the task of their own attempt, and the client as the sender', () => {
+  const world = new NetworkWorld(4);
+  world.service('web', { publish: ['8080:80'], replicas: 4 });
+  world.cluster.fault({ kind: 'power-off', machine: 'node4' });
+  expect([1, 2, 3, 4].some(() => world.ask(shell, 'node2', 8080, { timeout: 20 }).took > 1e6)).toBe(true);
+  const [snapshot, flow] = [world.cluster.snapshot(), world.last];
+  expect(hopTableText(snapshot, flow).match(/node1\s+client\s+.*retransmit/g)).toHaveLength(3);
+  const lost = routeOf(snapshot, flow).retry!.lost.task!.name;
+  const drop = flow.hops.find(({ result }) => result === 'dropped')!;
+  expect(hopExplanation(snapshot, flow, drop).join(' ')).toBe(
+    `The packet is lost between node2 and node4. node4 is powered off. node2 forwarded it to ${lost}, but it did not arrive.`,
+  );
 });

@@ -59,7 +59,7 @@ export function routeOf(snapshot: Snapshot, flow: FlowView): Route {
   const hasReturned = flow.hops.some(
     ({ way, room, step }) => way === 'back' && room === 'client' && delivery && step > delivery.step,
   );
-  // A connection that was held open ends in the state `failed` when either side closes it, although it was answered.
+  // A held connection that is closed during a later request ends in the state `failed`, although it was answered.
   const wasClosed = flow.state === 'failed' && hasReturned && !dropped && !connectionError(flow);
   const isAnswered = flow.state === 'done' || flow.state === 'held' || wasClosed;
   return {
@@ -79,10 +79,14 @@ export function routeOf(snapshot: Snapshot, flow: FlowView): Route {
   };
 }
 
+/** Returns the route as it was at this hop. A later attempt may go to another task. */
+export const routeUpTo = (snapshot: Snapshot, flow: FlowView, last: Hop): Route =>
+  routeOf(snapshot, { ...flow, state: 'out', hops: flow.hops.filter(({ step }) => step <= last.step) });
+
 function retryOf(snapshot: Snapshot, flow: FlowView): Route['retry'] {
   const index = flow.hops.findLastIndex(({ ruleCode }) => ruleCode.code === 'rebalance');
   if (index < 0) return null;
-  const lost = routeOf(snapshot, { ...flow, state: 'out', hops: flow.hops.slice(0, index) });
+  const lost = routeUpTo(snapshot, flow, flow.hops[index - 1]!);
   return { after: flow.hops[index]!.at - flow.openedAt, lost };
 }
 

@@ -3,6 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import { hasLeft, isOutOfContact, isStranger, isUnreachable } from '../../../diagnosis/facts/actual-state.ts';
 import { isCountdownIdle, workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
 import { nodeStateText } from '../../../diagnosis/words/docker-terms.ts';
+import { duration } from '../../../diagnosis/words/wording.ts';
 import { cached } from '../../../lib/cached.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { ClosedPort } from '../../../protocol/firewall.ts';
@@ -259,5 +260,6 @@ function labelNotes(node: NodeView | undefined): Note[] {
 
 export function countdownText(countdown: Countdown, left: Micros): string {
   const seconds = Math.ceil(Math.max(0, left) / 1e6);
-  return countdown === 'down' ? t`Marked Down in ${seconds} s` : t`Election in ${seconds} s`;
+  const time = duration(seconds);
+  return countdown === 'down' ? t`Marked Down in ${time}` : t`Election in ${time}`;
 }

@@ -18,7 +18,7 @@ export interface Call {
   isNested: boolean;
 }
 
-/** A connection that was held open also ends in the state `failed`, when either side closes it. */
+/** A connection that was held open also ends in the state `failed`, when it is closed during a request. */
 export const hasFailed = ({ state, outcome, serverError }: FlowView): boolean =>
   serverError !== undefined || (state === 'failed' && !outcome.startsWith('closed'));
 

@@ -10,10 +10,10 @@ import { ClientRateMenu, useClientTimeout } from '../../canvas/controls/client-r
 const forms = {
   box: 'flex-none pt-0.5 pb-1',
   low: 'flex-none [&_h2]:text-small [&_p]:-mt-1',
-  bar: 'grid grow grid-cols-[1fr_auto] items-center *:leading-tight',
+  bar: 'relative grid grow items-center *:leading-tight',
 } as const;
 
-/** `bar`: the box shares a bar under the picture, so its menu stands beside both lines. */
+/** `bar`: the box shares a bar under the picture, so the counts run on under the menu's label. The menu keeps the full height for a finger. */
 export const ClientsBox = memo(function ClientsBox({ form }: { form: keyof typeof forms }): JSX.Element | null {
   if (!useCanFault()) return null;
   return (
@@ -24,7 +24,9 @@ export const ClientsBox = memo(function ClientsBox({ form }: { form: keyof typeo
     >
       <div
         className={
-          form === 'bar' ? 'contents *:leading-tight [&>button]:row-span-2' : 'flex items-center justify-between gap-1'
+          form === 'bar'
+            ? 'contents *:leading-tight [&>button]:absolute [&>button]:top-0 [&>button]:right-0 [&>button]:h-full [&>button]:bg-transparent! [&>button]:pb-5'
+            : 'flex items-center justify-between gap-1'
         }
       >
         <h2 className="text-lens font-bold">{t`Clients`}</h2>
@@ -38,11 +40,13 @@ export const ClientsBox = memo(function ClientsBox({ form }: { form: keyof typeo
 /** Adds up the requests of every load generator, because the picture draws them all. */
 function Counters(): JSX.Element {
   const total =
-    (field: 'answered' | 'clientErrors' | 'slow' | 'failed') => (state: ReturnType<typeof useCluster.getState>) =>
+    (field: 'answered' | 'clientErrors' | 'slow' | 'waiting' | 'failed') =>
+    (state: ReturnType<typeof useCluster.getState>) =>
       state.snapshot?.network?.loads.reduce((sum, load) => sum + (load[field] ?? 0), 0) ?? 0;
   const answered = useCluster(total('answered'));
   const failed = useCluster(total('failed'));
   const slow = useCluster(total('slow'));
+  const waiting = useCluster(total('waiting'));
   const timeout = useClientTimeout();
   const hasClientErrors = useCluster(total('clientErrors')) > 0;
   const hasPorts = useCluster(({ snapshot }) => snapshot?.services.some(({ ports }) => ports.length > 0) ?? false);
@@ -62,8 +66,14 @@ function Counters(): JSX.Element {
     >
       <span>
         {hasClientErrors ? t`${answered} replies` : t`${answered} OK`}
-        {slow > 0 && <SlowCount count={slow} />},
+        {/* There is room for three counts. */}
+        {slow > 0 && waiting === 0 && <SlowCount count={slow} />},
       </span>{' '}
+      {waiting > 0 && (
+        <>
+          <span className="font-bold text-t1">{t`${waiting} waiting`},</span>{' '}
+        </>
+      )}
       <span className={failed > 0 ? 'font-bold text-danger' : ''}>{t`${failed} failed`}</span>
     </p>
   );

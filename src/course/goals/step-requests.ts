@@ -1,0 +1,37 @@
+/** Counts the background clients' requests against the step in which they were sent, however late they fail. */
+import type { Micros } from '../../protocol/events.ts';
+import type { LoadView } from '../../protocol/network-view.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+
+/** Only the clients of earlier releases give up this soon. Results were earned with a failure counting when it happened. */
+const LEGACY_TIMEOUT: Micros = 1_000_000;
+
+const clientsOf = ({ network }: Snapshot): LoadView | undefined => network?.loads.find(({ ambient }) => ambient);
+
+export class StepRequests {
+  failed = 0;
+  /** These may yet fail. */
+  waiting = 0;
+  readonly #began: Micros;
+  #clients: LoadView | undefined;
+
+  constructor(start: Snapshot) {
+    this.#began = start.now;
+    this.#clients = clientsOf(start);
+  }
+
+  observe(snapshot: Snapshot): void {
+    const [before, clients] = [this.#clients, clientsOf(snapshot)];
+    this.#clients = clients;
+    if (!clients?.overall || clients.timeout <= LEGACY_TIMEOUT) {
+      // This counter starts again when the rate changes.
+      this.failed += Math.max(0, (clients?.failed ?? 0) - (before?.failed ?? 0));
+      return;
+    }
+    const { failed, failedSentAt, waiting } = clients.overall;
+    this.waiting = waiting.filter(({ sentAt }) => sentAt >= this.#began).length;
+    // A failure that has left the list is taken to be as old as the oldest in it.
+    for (let age = failed - (before?.overall?.failed ?? 0); age > 0; age--)
+      if ((failedSentAt.at(-age) ?? failedSentAt[0]!) >= this.#began) this.failed++;
+  }
+}
