@@ -29,21 +29,24 @@ test('one click on "Kill the leader" reaches a recap in 10 to 35 s, and a comman
   expect(Date.now() - clickedAt).toBeGreaterThan(10_000);
 
   const leader = await swarm.leader();
-  expect(await captions.jsonValue()).toEqual(
-    expect.arrayContaining(
-      [
-        /^node1 is powered off\. It was the leader/,
-        /^The other managers expect a heartbeat from the leader\. Skipping ahead/,
-        /timed out and started an election/,
-        new RegExp(`^${leader} is the new leader\\. A majority`),
-        /counts as Unknown until it reports in/,
-        /^Skipping ahead: the leader waits before it gives up on node1\./,
-        /^node1 is marked Down/,
-        /^The scheduler places each replacement task/,
-        new RegExp(`^The swarm has recovered from losing node1\\. ${leader} is the new leader`),
-      ].map((text) => expect.stringMatching(text)),
-    ),
-  );
+  // The last caption comes once the requests to node1 have timed out.
+  await expect
+    .poll(() => captions.jsonValue(), { timeout: 15_000 })
+    .toEqual(
+      expect.arrayContaining(
+        [
+          /^node1 is powered off\. It was the leader/,
+          /^The other managers expect a heartbeat from the leader\. Skipping ahead/,
+          /timed out and started an election/,
+          new RegExp(`^${leader} is the new leader\\. A majority`),
+          /counts as Unknown until it reports in/,
+          /^Skipping ahead: the leader waits before it gives up on node1\./,
+          /^node1 is marked Down/,
+          /^The scheduler places each replacement task/,
+          new RegExp(`^The swarm has recovered from losing node1\\. ${leader} is the new leader`),
+        ].map((text) => expect.stringMatching(text)),
+      ),
+    );
   expect(await picture.boundingBox(), 'the picture has not moved').toEqual(box);
   const tasks = await swarm.desiredTasks('web');
   expect(tasks.filter(({ state, machine }) => state === 'running' && machine !== 'node1')).toHaveLength(6);

@@ -208,7 +208,7 @@ test('a disconnected node is marked Down while its containers still run, and sto
   await page.keyboard.press('Alt+c');
   await expect(swarm.card('node5')).toContainText('Disconnected');
   await swarm.advance(10);
-  await expect(swarm.card('node5')).toContainText(/Down in \d+ s/);
+  await expect(swarm.card('node5')).toContainText(/Down in \d+\ss/);
   await swarm.advance(20);
   await expect(swarm.card('node5')).toContainText('Marked Down');
   await expect(swarm.selectButton(`${task.name}, Still running`)).toBeVisible();
