@@ -49,7 +49,7 @@ export interface Step {
   position?: number;
   /** A challenge gives no commands. A recap ends the lesson. */
   kind?: 'challenge' | 'recap';
-  /** A challenge whose moves are counted. See `goals/puzzle-rules.ts`. */
+  /** A challenge whose moves are counted. See `puzzle-rules.ts`. */
   puzzle?: boolean;
   /** The step is done when all are met at the same time. A step without goals is text only. */
   goals?: readonly Goal[];

@@ -18,8 +18,8 @@ import {
   type TrialCheck,
 } from '../format/check.ts';
 import { movesOf, type Step } from '../format/lesson.ts';
+import { type Foul, foulOf } from '../format/puzzle-rules.ts';
 import { PrintedWatch } from './printed/printed-watch.ts';
-import { type Foul, foulOf } from './puzzle-rules.ts';
 import { stateVerdict } from './state-checks.ts';
 import { StepRequests } from './step-requests.ts';
 import { type Freshness, type RunTrial, TrialSchedule, type TrialVerdict } from './trial-schedule.ts';

@@ -1,7 +1,7 @@
 /** Plays a whole lesson, and reports the first step that is done too early or not at all, or by a wrong solution. */
 import { type Lesson, type Step, solutionOf } from '../../course/format/lesson.ts';
 import { moveOf } from '../../course/format/move.ts';
-import { foulText } from '../../course/goals/puzzle-rules.ts';
+import { foulText } from '../../course/format/puzzle-rules.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
 
 /** Seconds that a step may take after its solution, for elections, grace periods and restarts. */

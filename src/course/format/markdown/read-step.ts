@@ -1,9 +1,9 @@
 /** Reads one step of a Markdown lesson: its visible blocks, and the fenced blocks that hold its settings and checks. */
 import { t } from '@lingui/core/macro';
 import type { Tokens } from 'marked';
-import { isPuzzleMove } from '../../goals/puzzle-rules.ts';
 import type { Block } from '../blocks.ts';
 import { type Step, solutionOf } from '../lesson.ts';
+import { isPuzzleMove } from '../puzzle-rules.ts';
 import { LessonMistake } from './mistake.ts';
 import { fenceName, type Hosts, type Located, readBlock, readMoves } from './read-blocks.ts';
 import { readYaml } from './read-yaml.ts';

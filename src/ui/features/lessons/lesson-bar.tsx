@@ -5,7 +5,7 @@ import { ChevronUp } from 'lucide-react';
 import type { JSX } from 'react';
 import { plainText } from '../../../course/format/blocks.ts';
 import { readInline } from '../../../course/format/markdown/read-inline.ts';
-import { foulText } from '../../../course/goals/puzzle-rules.ts';
+import { foulText } from '../../../course/format/puzzle-rules.ts';
 import { nextStep } from '../../player/play/lesson-state.ts';
 import { useObstacle } from '../../player/play/obstacle-store.ts';
 import {

@@ -3,7 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import { RotateCcw } from 'lucide-react';
 import type { JSX } from 'react';
 import { type Step, solutionOf } from '../../../course/format/lesson.ts';
-import { foulText } from '../../../course/goals/puzzle-rules.ts';
+import { foulText } from '../../../course/format/puzzle-rules.ts';
 import { Button } from '../../components/button.tsx';
 import { singlePress } from '../../player/controls/single-press.ts';
 import { beginStepAgain } from '../../player/play/lesson-state.ts';
