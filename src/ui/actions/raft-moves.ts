@@ -32,10 +32,15 @@ export function holdMessages(isHeld: boolean): void {
   });
 }
 
+/** The moves of a lesson's setup and of its earlier steps are not the learner's to take back. */
+export const canUndo = (hold: Snapshot['raftHold'], stepBeganAfter: number): boolean =>
+  Boolean(hold?.moves && hold.lastMove > stepBeganAfter);
+
 export function undoMove(): void {
   inTurn(async () => {
     const { raftHold } = await latest();
-    if (raftHold?.moves) await call({ call: 'look', target: { before: raftHold.lastMove }, startsOver: true });
+    if (raftHold && canUndo(raftHold, useGuide.getState().stepBeganAfter))
+      await call({ call: 'look', target: { before: raftHold.lastMove }, startsOver: true });
   });
 }
 

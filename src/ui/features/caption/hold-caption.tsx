@@ -4,9 +4,10 @@ import { Undo2 } from 'lucide-react';
 import type { JSX } from 'react';
 import { say } from '../../../diagnosis/words/wording.ts';
 import type { RaftMove } from '../../../protocol/faults.ts';
-import { holdMessages, makeMove, undoMove } from '../../actions/raft-moves.ts';
+import { canUndo, holdMessages, makeMove, undoMove } from '../../actions/raft-moves.ts';
 import { Button, type ButtonProps } from '../../components/button.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
+import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { FittedText } from './fitted-text.tsx';
 
@@ -26,9 +27,9 @@ export default function HoldCaption(): JSX.Element {
       ? say(t`You are the network.`, next)
       : say(t`Raft messages are held.`, t`No change is committed until they are delivered.`);
   return (
-    <div data-caption className="@container flex-none in-data-reading:hidden">
-      <div className="flex min-h-[72px] items-center gap-x-4 px-5 @max-[560px]:flex-col @max-[560px]:items-stretch @max-[800px]:px-3">
-        <div className="flex h-16 min-w-0 flex-1 @max-[560px]:h-11 @max-[560px]:flex-none">
+    <div data-caption className="@container flex-none">
+      <div className="flex min-h-[72px] in-data-reading:min-h-0 items-center gap-x-4 px-5 @max-[560px]:flex-col @max-[560px]:items-stretch @max-[800px]:px-3">
+        <div className="flex h-16 min-w-0 flex-1 in-data-reading:hidden @max-[560px]:h-11 @max-[560px]:flex-none">
           <FittedText text={text} className="flex-1" />
         </div>
         {hasMoves && isRaftView && <Moves isEmpty={count === 0} />}
@@ -51,14 +52,15 @@ function MoveButton({ isIdle, onClick, ...button }: ButtonProps & { isIdle: bool
 }
 
 function Moves({ isEmpty }: { isEmpty: boolean }): JSX.Element {
-  const canUndo = useCluster(({ snapshot }) => Boolean(snapshot?.raftHold?.moves));
+  const stepBeganAfter = useGuide((state) => state.stepBeganAfter);
+  const hasUndo = useCluster(({ snapshot }) => canUndo(snapshot?.raftHold, stepBeganAfter));
   const isPaper = useCluster(({ start }) => start?.profile === 'paper');
   const [beat, lease] = isPaper ? ['45 ms', '150 ms'] : ['1 s', '10 s'];
   const making = (move: RaftMove) => (): void => makeMove(move);
   return (
     <div className="flex flex-none flex-col items-end gap-1 @max-[560px]:flex-row @max-[560px]:flex-wrap @max-[560px]:justify-between">
       <div className="flex gap-1.5 phone:gap-1">
-        <MoveButton icon={Undo2} isIdle={!canUndo} onClick={undoMove}>
+        <MoveButton icon={Undo2} isIdle={!hasUndo} onClick={undoMove}>
           <span className="phone:sr-only">{t({ message: 'Undo', context: 'move' })}</span>
         </MoveButton>
         <MoveButton isIdle={isEmpty} onClick={making({ kind: 'raft-drop-all' })}>{t`Drop all`}</MoveButton>

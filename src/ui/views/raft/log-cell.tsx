@@ -9,7 +9,7 @@ import type { LogColumn } from './log-columns.ts';
 import { collapsedText, entryName, rangeText, stateText } from './log-entries.ts';
 import type { EntrySize } from './log-layout.ts';
 
-const BOX = 'flex h-full flex-col justify-center rounded-md text-center';
+const BOX = 'flex h-full flex-col justify-center rounded-control text-center';
 const NAME: Record<EntrySize, string> = {
   low: 'truncate',
   normal: 'line-clamp-2',

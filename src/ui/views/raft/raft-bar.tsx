@@ -1,6 +1,6 @@
 /** The Raft view's own controls: another cluster to experiment on, and Hold messages. */
 import { plural, t } from '@lingui/core/macro';
-import { Check, Hand } from 'lucide-react';
+import { Check, Hand, Puzzle } from 'lucide-react';
 import type { JSX } from 'react';
 import { scenarioOfSize } from '../../../content/scenarios/scenarios.ts';
 import type { TimingProfile } from '../../../protocol/start.ts';
@@ -9,6 +9,7 @@ import { holdMessages } from '../../actions/raft-moves.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
+import { openDialog } from '../../state/dialog.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { loadScenario } from '../../state/worker-client.ts';
@@ -21,6 +22,7 @@ export function RaftBar({ count }: { count: number }): JSX.Element | null {
   return (
     <div className="flex flex-none flex-wrap items-center justify-end gap-1 px-3 pt-0.5">
       {isFree && <ClusterMenu count={count} isHeld={isHeld} />}
+      {isFree && <Button variant="quiet" icon={Puzzle} onClick={() => openDialog('puzzles')}>{t`Puzzles`}</Button>}
       <Button
         icon={isHeld ? Check : Hand}
         aria-pressed={isHeld}

@@ -101,7 +101,7 @@ function Decision(props: {
       data-decision={name}
       data-transient=""
       aria-hidden="true"
-      className={`pointer-events-none absolute isolate flex items-center justify-center gap-0.5 rounded-sm text-small font-semibold whitespace-nowrap text-on-inverse ${decision.isRefusal ? 'bg-danger fill-danger' : 'bg-inverse fill-inverse'}`}
+      className={`pointer-events-none absolute isolate flex items-center justify-center gap-0.5 rounded-control text-small font-semibold whitespace-nowrap text-on-inverse ${decision.isRefusal ? 'bg-danger fill-danger' : 'bg-inverse fill-inverse'}`}
       style={styleOf(box)}
     >
       <svg aria-hidden="true" className="absolute inset-0 -z-1 size-full overflow-visible">
