@@ -18,8 +18,10 @@ import {
   type TrialCheck,
 } from '../format/check.ts';
 import { movesOf, type Step } from '../format/lesson.ts';
+import { type Foul, foulOf } from '../format/puzzle-rules.ts';
 import { PrintedWatch } from './printed/printed-watch.ts';
 import { stateVerdict } from './state-checks.ts';
+import { StepRequests } from './step-requests.ts';
 import { type Freshness, type RunTrial, TrialSchedule, type TrialVerdict } from './trial-schedule.ts';
 
 export interface StepState {
@@ -35,8 +37,19 @@ export interface StepState {
   failedRequests: number;
   /** A command has been run, a fault caused or the cluster changed since the step began. */
   hasActed?: boolean;
+  /** In a puzzle: the moves so far, and why the position does not count, if it does not. */
+  moves?: number;
+  foul?: Foul | null;
   done: boolean;
   hint: string | null;
+}
+
+/** The part of a step that precedes a watch. */
+interface Earlier {
+  start: Snapshot;
+  events: readonly TraceEvent[];
+  /** The `sighted` of that part. */
+  sighted?: readonly boolean[];
 }
 
 /** Null: it depends on a trial that has yet to run. */
@@ -48,7 +61,7 @@ type Memory =
   | { kind: 'events'; count: number; seen: Set<string>; flows: Set<number> }
   | { kind: 'available'; running: Set<string>; broken: boolean }
   | { kind: 'printed'; watch: PrintedWatch }
-  | { kind: 'failures'; counted: number; count: number; missedChange: boolean }
+  | { kind: 'failures'; requests: StepRequests; missedChange: boolean }
   | { kind: 'held'; since: Micros | null }
   | { kind: 'ever'; was: boolean };
 
@@ -58,26 +71,36 @@ export class StepWatch {
   /** The step began after this event. */
   readonly since: EventId;
   readonly #trials: TrialSchedule;
+  readonly #movesBefore: number;
+  #foul: Foul | null = null;
   #hasTrials = false;
   #snapshot: Snapshot;
   #state: StepState;
 
-  /** `earlier` is the part of the step that precedes `snapshot`. Its failed requests and gaps in availability count. */
-  constructor(step: Step, snapshot: Snapshot, earlier?: { start: Snapshot; events: readonly TraceEvent[] }) {
+  constructor(step: Step, snapshot: Snapshot, earlier?: Earlier) {
     this.#step = step;
     this.since = snapshot.eventCount;
     this.#snapshot = snapshot;
     this.#trials = new TrialSchedule(snapshot.now);
     for (const check of this.#checks()) this.#remember(check, earlier?.start ?? snapshot);
-    for (const [check, memory] of this.#memories)
-      if (memory.kind === 'available')
-        for (const event of earlier?.events ?? []) noteTask(check as AvailableCheck, memory, event);
+    this.#movesBefore = (earlier?.start ?? snapshot).raftHold?.moves ?? 0;
+    for (const event of earlier?.events ?? []) this.#count(event);
+    for (const [index, memory] of this.#evers.entries()) memory.was = earlier?.sighted?.[index] ?? false;
     for (const [check, memory] of this.#memories) this.#keep(check, memory);
     this.#state = this.#look();
   }
 
   get state(): StepState {
     return this.#state;
+  }
+
+  /** Whether each `ever` check has held. */
+  get sighted(): boolean[] {
+    return this.#evers.map(({ was }) => was);
+  }
+
+  get #evers(): Extract<Memory, { kind: 'ever' }>[] {
+    return [...this.#memories.values()].filter((memory) => memory.kind === 'ever');
   }
 
   /** Takes a new snapshot and the events since the previous one. */
@@ -141,8 +164,10 @@ export class StepWatch {
   }
 
   #look(): StepState {
-    const { goals = [], hints = [] } = this.#step;
-    const outcomes = goals.map(({ check }) => this.#evaluate(check));
+    const { goals = [], hints = [], puzzle } = this.#step;
+    const { raftHold } = this.#snapshot;
+    const foul = puzzle ? (raftHold ? this.#foul : 'released') : null;
+    const outcomes = goals.map(({ check }): Outcome => (foul ? silent(false) : this.#evaluate(check)));
     // A goal whose trial is pending keeps its tick, so that it does not flicker with every command.
     const before: Partial<StepState> = this.#state ?? {};
     const done = outcomes.every((outcome) => outcome?.holds);
@@ -151,10 +176,11 @@ export class StepWatch {
       seen: outcomes.map((outcome) => (outcome?.holds === false ? outcome.saw : '')),
       checking: outcomes.map((outcome) => outcome === null || outcome.isOutdated === true),
       broken: goals.map(({ check }) => this.#isBroken(check)),
-      failedRequests: [...this.#memories.values()].find((memory) => memory.kind === 'failures')?.count ?? 0,
+      failedRequests: [...this.#memories.values()].find((memory) => memory.kind === 'failures')?.requests.failed ?? 0,
       hasActed: this.#trials.hasActed,
+      ...(puzzle && { foul, moves: raftHold ? raftHold.moves - this.#movesBefore : 0 }),
       done,
-      hint: done ? null : (hints.find(({ when }) => this.#holds(when))?.say ?? null),
+      hint: done || foul === 'released' ? null : (hints.find(({ when }) => this.#holds(when))?.say ?? null),
     };
   }
 
@@ -168,8 +194,7 @@ export class StepWatch {
     else if ('failedRequests' in check)
       this.#memories.set(check, {
         kind: 'failures',
-        counted: clientFailures(start),
-        count: 0,
+        requests: new StepRequests(start),
         missedChange: false,
       });
     else if ('available' in check) {
@@ -181,12 +206,18 @@ export class StepWatch {
 
   #note(event: TraceEvent): void {
     this.#trials.noteEvent(event);
+    this.#count(event);
+    if (event.kind !== 'task.state') return;
+    // Without clients, nobody would notice the requests that this change makes fail.
+    for (const memory of this.#memories.values())
+      if (memory.kind === 'failures') memory.missedChange ||= !areClientsRunning(this.#snapshot);
+  }
+
+  #count(event: TraceEvent): void {
+    if (this.#foul !== 'released') this.#foul = foulOf(event) ?? this.#foul;
     for (const [check, memory] of this.#memories) {
       if (memory.kind === 'events') noteEvent(check as HistoryCheck, memory, event, this.#snapshot);
       else if (memory.kind === 'available') noteTask(check as AvailableCheck, memory, event);
-      // Without clients, nobody would notice the requests that this change makes fail.
-      else if (memory.kind === 'failures' && event.kind === 'task.state')
-        memory.missedChange ||= !areClientsRunning(this.#snapshot);
     }
   }
 
@@ -200,12 +231,7 @@ export class StepWatch {
       const isRemoved = Boolean(quorum?.leader) && !services.some(({ name }) => name === check.available);
       memory.broken ||= isRemoved && memory.running.size > 0 && check.atLeast > 0;
     } else if (memory.kind === 'ever' && 'ever' in check) memory.was ||= this.#holds(check.ever);
-    else if (memory.kind === 'failures') {
-      // The clients' counter starts again when their rate changes.
-      const counted = clientFailures(this.#snapshot);
-      memory.count += Math.max(0, counted - memory.counted);
-      memory.counted = counted;
-    }
+    else if (memory.kind === 'failures') memory.requests.observe(this.#snapshot);
   }
 
   #holds(check: Check): boolean {
@@ -261,7 +287,7 @@ export class StepWatch {
     const memory = this.#memories.get(check);
     if (memory?.kind === 'failures' && 'failedRequests' in check) {
       const limit = failureLimit(check);
-      return limit !== undefined && (memory.missedChange || memory.count > limit);
+      return limit !== undefined && (memory.missedChange || memory.requests.failed > limit);
     }
     return memory?.kind === 'available' && memory.broken;
   }
@@ -270,8 +296,6 @@ export class StepWatch {
 type AvailableCheck = Extract<TimeCheck, { available: string }>;
 type HeldCheck = Extract<TimeCheck, { held: Check }>;
 type FailuresCheck = Extract<TimeCheck, { failedRequests: unknown }>;
-
-const clientFailures = ({ network }: Snapshot): number => network?.loads.find(({ ambient }) => ambient)?.failed ?? 0;
 
 /** Without a published port, the clients have nowhere to send their requests. */
 const areClientsRunning = ({ network, services }: Snapshot): boolean =>
@@ -283,13 +307,15 @@ const failureLimit = ({ failedRequests: allowed }: FailuresCheck): number | unde
 
 function failuresVerdict(
   check: FailuresCheck,
-  { count, missedChange }: Extract<Memory, { kind: 'failures' }>,
+  { requests: { failed: count, waiting }, missedChange }: Extract<Memory, { kind: 'failures' }>,
   snapshot: Snapshot,
 ): Verdict {
   const saw = plural(count, { one: '# request has failed.', other: '# requests have failed.' });
   if (!fits(check.failedRequests, count)) return { holds: false, saw };
   if (failureLimit(check) === undefined) return { holds: true, saw };
   if (!areClientsRunning(snapshot)) return { holds: false, saw: t`The clients are not sending requests.` };
+  if (!missedChange && !fits(check.failedRequests, count + waiting))
+    return { holds: false, saw: t`Some requests are still waiting for an answer.` };
   return { holds: !missedChange, saw: missedChange ? t`Tasks changed while the clients sent no requests.` : saw };
 }
 

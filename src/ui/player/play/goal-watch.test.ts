@@ -72,3 +72,17 @@ test('an earlier moment at which the goals held does not complete the step', () 
   show(3, 0, true);
   expect(visitOf(useLesson.getState()).isDone).toBe(false);
 });
+
+test.each<Check>([{ ever: { machine: 'node1', power: true } }, { happened: 'raft.vote', times: { min: 25 } }])(
+  'going back keeps what %j had seen by then, and nothing later',
+  (check) => {
+    begin(check);
+    useCluster.getState().showBranch([], 1, 30, events(31, 50));
+    show(40, 0, true);
+    show(50);
+    show(45);
+    expect(watched().goals[0]).toBe(true);
+    show(32);
+    expect(watched().goals[0]).toBe(false);
+  },
+);
