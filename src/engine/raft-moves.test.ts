@@ -42,6 +42,12 @@ class Table {
 const ELECT_NODE3 = ['raft-tick 10', 'raft-drop-all', 'raft-timeout node3', 'raft-deliver-all', 'raft-deliver-all'];
 
 describe('while messages are held', () => {
+  it('a delivered vote counts, even in a replay that expects another winner', () => {
+    const table = new Table('raft-hold');
+    table.cluster.steer({ leader: { node2: [Math.floor(table.cluster.now / 1000)] } });
+    expect(table.play(...ELECT_NODE3).roles()[2]).toBe('leader 3');
+  });
+
   it('no Raft timer runs, and none starts an election', () => {
     const table = new Table('raft-hold').wait(120);
     expect(table.roles()).toEqual(['leader 2', 'follower 2', 'follower 2']);

@@ -316,6 +316,8 @@ export class RaftNode {
    * are lost only just before the expected win, which leaves the votes of that term to the expected winner.
    */
   private isSteeredAway({ type }: Message, from: string): boolean {
+    // Whoever delivers the votes by hand has chosen the winner.
+    if (this.isHeld) return false;
     const { decisions, now } = this.kernel;
     if (type === 'vote-request') return decisions.expectsOtherLeader(from, now, this.tickLength);
     return type === 'vote-reply' && decisions.expectsOtherLeader(this.machine, now);
