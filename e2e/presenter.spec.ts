@@ -88,7 +88,7 @@ test('scenes open with the log or the clients that their notes describe @long', 
   await page.goto('./?scene=dies-mid-commit');
   const presenter = new PresenterBar(page);
   await presenter.expectAt(1);
-  for (let index = 1; index <= 8; index++) await presenter.stepTo(talkOf('dies-mid-commit'), index);
+  for (let index = 1; index <= 10; index++) await presenter.stepTo(talkOf('dies-mid-commit'), index);
   const log = page.getByRole('region', { name: 'Replicated log' });
   const entry = log.getByRole('row', { name: /^node2/ }).locator('[data-log-index="36"]');
   await expect(entry).toContainText('Applied');

@@ -49,7 +49,7 @@ const FAULT_CHANGES: Record<FaultKind, Changes> = {
   'machine-remove': { host: NO },
   'container-crash': {},
   'raft-timeout': {},
-  'raft-write': {},
+  'raft-write': { labels: null },
   'raft-hold': {},
   'raft-release': {},
   'raft-deliver': {},

@@ -5,6 +5,7 @@ import { plainText, textsOf } from '../../../course/format/blocks.ts';
 import { blocksOf, type Step } from '../../../course/format/lesson.ts';
 import { readInline } from '../../../course/format/markdown/read-inline.ts';
 import { sceneView } from '../../../course/talks/scene.ts';
+import { logOf } from '../../../lib/raft-logs.ts';
 import { type EventKind, isKind } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { type PlayedStep, playScene } from '../../talks/play-scene.ts';
@@ -15,7 +16,9 @@ const raft = (snapshot: Snapshot, host: string) => machine(snapshot, host).raft!
 const clients = ({ network }: Snapshot) => network!.loads[0]!;
 const managers = ({ machines }: Snapshot) => machines.flatMap(({ name, raft }) => (raft ? [{ name, ...raft }] : []));
 const roles = (snapshot: Snapshot) => Object.fromEntries(managers(snapshot).map(({ name, role }) => [name, role]));
-const linkDelays = ({ links = [] }: Snapshot) => links.map(({ delayMs }) => delayMs);
+const heldMessages = ({ raftHold, messages }: Snapshot) =>
+  raftHold && messages.flatMap(({ raft, dropped, kind, to }) => (raft && !dropped ? [`${kind} to ${to}`] : []));
+const decisionOf = ({ after }: PlayedStep, host: string) => raft(after, host).arrivals!.at(-1)!.decision;
 const downNodes = ({ nodes }: Snapshot) =>
   nodes.flatMap((node) => (node.state === 'down' ? [node.machine] : [])).sort();
 const eventsOf = <Kind extends EventKind>({ events }: PlayedStep, kind: Kind) => events.filter(isKind(kind));
@@ -102,11 +105,18 @@ const checks: Record<string, Checks> = {
         expect(electionTimeout).toBeLessThanOrEqual(19e6);
       }
     },
-    'The follower whose election timeout expires first requests votes and becomes the leader.': (stop) => {
+    'The follower whose election timeout expires first becomes a candidate in term 3.': (stop) => {
       expect(timeoutAt(stop.before, 'node2')).toBeLessThan(timeoutAt(stop.before, 'node3'));
       expect(hostsOf(stop, 'raft.election.started')).toEqual(['node2']);
-      expect(roles(stop.after)).toEqual({ node2: 'leader', node3: 'follower' });
+      expect(Math.abs(timeoutAt(stop.before, 'node2') - stop.after.now)).toBeLessThan(100_000);
+      expect(raft(stop.after, 'node2')).toMatchObject({ role: 'candidate', term: 3 });
     },
+    'Its request is held on the link.': ({ after }) => expect(heldMessages(after)).toEqual(['raft.vote-request to node3']),
+    'node3 has not voted in term 3, and the log of node2 is as up to date as its own.': (stop) => {
+      expect(decisionOf(stop, 'node3').code).toBe('log-up-to-date');
+      expect(heldMessages(stop.after)).toEqual(['raft.vote-reply to node2']);
+    },
+    'Two votes of three are a majority.': (stop) => expect(decisionOf(stop, 'node2')).toMatchObject({ yes: 2, needed: 2 }),
     'The old leader restarts, sees the higher term and rejoins as a follower.': ({ before, after }) =>
       expect(raft(after, 'node1')).toMatchObject({
         role: 'follower',
@@ -115,8 +125,7 @@ const checks: Record<string, Checks> = {
       }),
   },
   'split-vote': {
-    "This cluster has slow links and the Raft paper's election timeouts of 150 to 300 ms.": ({ after }) => {
-      expect(linkDelays(after)).toEqual(Array(6).fill(20));
+    "This cluster has the Raft paper's election timeouts of 150 to 300 ms.": ({ after }) => {
       for (const host of ['node2', 'node3']) {
         expect(raft(after, host).electionTimeout).toBeGreaterThanOrEqual(150_000);
         expect(raft(after, host).electionTimeout).toBeLessThanOrEqual(300_000);
@@ -124,27 +133,23 @@ const checks: Record<string, Checks> = {
     },
     'Timeouts are random so that managers rarely become candidates at once.': ({ after }) =>
       expect(raft(after, 'node2').electionTimeout).toBeGreaterThan(raft(after, 'node2').electionTimeoutBase),
-    'Here, both followers happen to have the same one.': ({ after }) =>
-      expect(raft(after, 'node2').electionTimeout).toBe(raft(after, 'node3').electionTimeout),
+    'Here, timers and messages are held, so that you can force that case.': ({ after }) => expect(heldMessages(after)).toEqual([]),
     'The leader fails.': expectLeaderPoweredOff,
     'Two managers remain, and a candidate needs both votes.': ({ after }) => {
-      expect(roles(after)).toEqual({ node2: 'follower', node3: 'follower' });
+      expect(roles(after)).toEqual({ node2: 'candidate', node3: 'candidate' });
       expect(after.quorum?.needed).toBe(2);
     },
-    'Both time out before either request arrives.': (stop) => {
-      expect(hostsOf(stop, 'raft.election.started')).toEqual(['node3', 'node2']);
-      expect(eventsOf(stop, 'raft.election.started')[1]!.at).toBeLessThan(eventsOf(stop, 'raft.vote.asked')[0]!.at);
+    'Both followers time out before either request arrives.': ({ after }) =>
+      expect(heldMessages(after)).toEqual(['raft.vote-request to node2', 'raft.vote-request to node3']),
+    'Each votes for itself in term 3 and refuses the other, so the vote is split.': (stop) => {
+      for (const host of ['node2', 'node3']) {
+        expect(raft(stop.after, host)).toMatchObject({ role: 'candidate', term: 3, votesGranted: [host] });
+        expect(decisionOf(stop, host).code).toBe('already-voted');
+      }
     },
-    'Each votes for itself in term 3 and refuses the other, so the vote is split.': ({ after }) => {
-      const candidate = { role: 'candidate', term: 3 };
-      expect(raft(after, 'node2')).toMatchObject({ ...candidate, votesGranted: ['node2'], votesRejected: ['node3'] });
-      expect(raft(after, 'node3')).toMatchObject({ ...candidate, votesGranted: ['node3'], votesRejected: ['node2'] });
-    },
-    'Their new timeouts are further apart, and node3 is first.': (stop) => {
-      expect(timeoutAt(stop.before, 'node2') - timeoutAt(stop.before, 'node3')).toBeGreaterThan(60_000);
-      expect(hostsOf(stop, 'raft.election.started')).toEqual(['node3']);
-    },
-    "It gets node2's vote in term 4 and becomes the leader.": (stop) => {
+    'Term 4 is new, so node2 becomes a follower and has a vote to give.': ({ after }) =>
+      expect(raft(after, 'node2')).toMatchObject({ role: 'follower', term: 4, votedFor: 'node3' }),
+    'node3 leads term 4, and term 3 has ended without a leader.': (stop) => {
       expect(eventsOf(stop, 'raft.leader')).toMatchObject([{ data: { term: 4, votes: ['node3', 'node2'] } }]);
       expect(roles(stop.after)).toEqual({ node2: 'follower', node3: 'leader' });
     },
@@ -179,9 +184,7 @@ const checks: Record<string, Checks> = {
       expect(eventsOf(stop, 'raft.vote')[0]?.data.reasonCode?.code).toBe('stale-term');
     },
     'node1 cannot win: its log is behind, so both of the others refuse their votes.': (stop) => {
-      const refusal = { granted: false, reasonCode: { code: 'log-behind' } };
-      const votes = eventsOf(stop, 'raft.vote').filter(({ data }) => data.candidate === 'node1');
-      expect(votes.map(({ data }) => data)).toMatchObject([refusal, refusal]);
+      for (const host of ['node2', 'node3']) expect(decisionOf(stop, host).code).toBe('log-behind');
       expect(eventsOf(stop, 'raft.leader')).toEqual([]);
     },
     'node2 is elected again, and node1 follows it.': ({ after }) => {
@@ -195,8 +198,7 @@ const checks: Record<string, Checks> = {
     },
   },
   'dies-mid-commit': {
-    'The links between the managers now take 400 ms each way, so that you can watch a log entry travel.': ({ after }) =>
-      expect(linkDelays(after)).toEqual(Array(6).fill(400)),
+    'Messages are held on their links, so that you can watch a log entry travel.': ({ after }) => expect(heldMessages(after)).toEqual([]),
     'All three logs end at entry 35.': (stop) => expect(shownLogEnds(stop)).toEqual([35, 35, 35]),
     'The leader appends the change to its log as entry 36 and sends it to the followers.': (stop) => {
       expect(shownLogEnds(stop)).toEqual([36, 35, 35]);
@@ -211,7 +213,11 @@ const checks: Record<string, Checks> = {
     'The followers store entry 36, but the leader fails before their replies arrive.': (stop) => {
       expect(shownLogEnds(stop)).toEqual([36, 36]);
       expectLeaderPoweredOff(stop);
-      expect(raft(stop.during.at(-1)!, 'node1').commitIndex).toBe(35);
+      expect(heldMessages(stop.after)).toEqual(Array(2).fill('raft.append-reply to node1'));
+    },
+    'Voters compare their last entries, whether those are committed or not.': (stop) => {
+      expect(decisionOf(stop, 'node3')).toMatchObject({ candidate: { index: 36 }, voter: { index: 36 } });
+      expect(raft(stop.after, 'node3').commitIndex).toBe(35);
     },
     'A majority stored entry 36, so any new leader has it.': ({ after }) => {
       for (const host of ['node2', 'node3'])
@@ -223,7 +229,6 @@ const checks: Record<string, Checks> = {
       expect(raft(stop.after, 'node2').entries.at(-1)?.term).toBe(3);
     },
     'Once node3 has stored entry 37, the leader commits it, and entry 36 with it.': (stop) => {
-      // The table has room for the newest three entries, so entry 36 is still in it.
       expect(shownLogEnds(stop)).toEqual([38, 37]);
       expect(raft(stop.after, 'node2').commitIndex).toBe(37);
     },
@@ -439,10 +444,19 @@ const outcomes: Record<string, Outcome[]> = {
       'They mark it Down': downNodes(stop.after).length > 0,
     }),
     ({ before, after }) => ({
-      'Nobody, until node1 is back': leaders(after) === '',
-      'node3, with more time left': leaders(after) === 'node3',
+      'Nobody, until node1 is back': managers(after).every(({ role }) => role === 'follower'),
+      'node3, with more time left': roles(after).node3 === 'candidate',
       'node2, with less time left':
-        leaders(after) === 'node2' && timeoutAt(before, 'node2') < timeoutAt(before, 'node3'),
+        roles(after).node2 === 'candidate' && timeoutAt(before, 'node2') < timeoutAt(before, 'node3'),
+    }),
+    ({ after }) => {
+      const { votedFor } = raft(after, 'node3');
+      return { 'It votes for node2': votedFor === 'node2', 'It votes for itself': votedFor === 'node3', 'It refuses': !votedFor };
+    },
+    ({ after }) => ({
+      'It waits for node1': roles(after).node2 === 'candidate',
+      'It becomes the leader': leaders(after) === 'node2',
+      'It starts another term': raft(after, 'node2').term > 3,
     }),
     ({ after }) => ({
       'A follower': raft(after, 'node1').leaderMachine === 'node2',
@@ -459,15 +473,16 @@ const outcomes: Record<string, Outcome[]> = {
     ({ after }) => ({
       'node2, with two votes': leaders(after) === 'node2',
       'node3, with two votes': leaders(after) === 'node3',
-      'Neither of the candidates': managers(after).every(({ votesRejected }) => votesRejected.length === 1),
+      'Neither of the candidates': managers(after).every(({ name, votedFor }) => votedFor === name),
     }),
-    ({ before, after }) => {
-      const [earlier, later] = ['node2', 'node3'].sort((a, b) => timeoutAt(before, a) - timeoutAt(before, b));
-      return {
-        'The earlier one wins': leaders(after) === earlier,
-        'The later one wins': leaders(after) === later,
-        'The vote is split again': leaders(after) === '',
-      };
+    (stop) => ({
+      'No, it has voted': decisionOf(stop, 'node2').code === 'already-voted',
+      'Nothing, it is a rival': heldMessages(stop.after)!.length === 0,
+      'Yes, in a new term': raft(stop.after, 'node2').votedFor === 'node3',
+    }),
+    ({ after }) => {
+      const terms = managers(after).flatMap(({ entries }) => entries.flatMap(({ term }) => (term > 2 ? [term] : [])));
+      return { 'Term 4, but not term 3': terms.join() === '4', 'Terms 3 and 4': terms.includes(3), 'Neither 3 nor 4': terms.length === 0 };
     },
   ],
   'leader-isolated': [
@@ -499,7 +514,7 @@ const outcomes: Record<string, Outcome[]> = {
       'It expels node1': !raft(after, 'node2').members.includes('node1'),
     }),
     (stop) => {
-      const votes = eventsOf(stop, 'raft.vote').filter(({ data }) => data.candidate === 'node1' && data.granted).length;
+      const votes = ['node2', 'node3'].filter((host) => raft(stop.after, host).votedFor === 'node1').length;
       return { 'Neither of them': votes === 0, 'Just one of them': votes === 1, 'Both of them': votes === 2 };
     },
     (stop) => {
@@ -513,12 +528,20 @@ const outcomes: Record<string, Outcome[]> = {
       "Only the followers'": shownLogEnds(stop).join() === '35,36,36',
       'All three at once': shownLogEnds(stop).join() === '36,36,36',
     }),
-    ({ during }) => {
-      const committed = managers(during.at(-1)!).flatMap(({ name, commitIndex }) => (commitIndex > 35 ? [name] : []));
+    ({ after }) => {
+      const committed = after.machines.flatMap((one) => ((logOf(one)?.commitIndex ?? 0) > 35 ? [one.name] : []));
       return {
         'Only the leader': committed.join() === 'node1',
         'The two followers': committed.join() === 'node2,node3',
         'None of the three yet': committed.length === 0,
+      };
+    },
+    ({ after }) => {
+      const { votedFor, lastIndex } = raft(after, 'node3');
+      return {
+        'No, it refuses': votedFor !== 'node2',
+        'Yes, the logs are equal': votedFor === 'node2' && lastIndex === 36,
+        'Yes, but it deletes entry 36': lastIndex < 36,
       };
     },
     ({ after }) => {

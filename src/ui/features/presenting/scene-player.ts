@@ -40,10 +40,10 @@ function takeOwn(command: string): boolean {
 }
 
 /** Listens for commands and faults that are not a scene's. Returns a function that unsubscribes. */
-export function onOtherAction(listener: () => void): () => void {
+export function onOtherAction(listener: (fault?: Fault) => void): () => void {
   const stops = [
     onCommandRun((_host, command) => takeOwn(command) || listener()),
-    onFaultCaused((fault) => ownFaults.has(fault) || listener()),
+    onFaultCaused((fault) => ownFaults.has(fault) || listener(fault)),
   ];
   return () => {
     for (const stop of stops) stop();
