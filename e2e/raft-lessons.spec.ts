@@ -1,7 +1,8 @@
-/** The lessons of "Raft in depth" whose text depends on the timing of their faults, played in the page. */
+/** The Raft lessons and scenes that hold messages, played in the page. */
 import { expect, type Locator, type Page } from '@playwright/test';
 import { phoneSize } from './support/layout-checks.ts';
 import { LessonColumn } from './support/lesson-column.ts';
+import { PresenterBar } from './support/presenter-bar.ts';
 import { test } from './support/swarm-page.ts';
 
 const logOf = (page: Page): Locator => page.getByRole('region', { name: 'Replicated log' });
@@ -14,28 +15,59 @@ const termsAt = (page: Page, index: number): Promise<string[]> =>
 
 test.use({ viewport: { width: 1366, height: 650 } });
 
-test('the lesson on up-to-date logs opens on the logs that it describes @long', async ({ swarm }) => {
-  await new LessonColumn(swarm).open('up-to-date-log');
+test('the lesson on up-to-date logs begins with the logs that it describes @long', async ({ swarm }) => {
+  const lesson = new LessonColumn(swarm);
+  await lesson.open('up-to-date-log');
+  await lesson.button('Deliver from node3 to node2').click();
   await expect.poll(() => termsAt(swarm.page, 17)).toEqual(['2', '4', '']);
   expect(await termsAt(swarm.page, 18)).toEqual(['3', '', '']);
 });
 
-test('in the lesson on Figure 8, an entry on three of five managers is overwritten @long', async ({ swarm }) => {
+test('Figure 8 can be followed term by term at 1024x768 @long', async ({ swarm }) => {
   const { page } = swarm;
+  await page.setViewportSize({ width: 1024, height: 768 });
   const lesson = new LessonColumn(swarm);
-  await lesson.open('figure-8');
-  await expect.poll(() => termsAt(page, 27)).toEqual(['2', '2', '2', '', '3']);
-  expect(await termsAt(page, 28)).toEqual(['4', '', '4', '', '']);
-  await expect(logOf(page).getByRole('table')).toBeInViewport({ ratio: 0.99 });
-
-  for (const title of ['Term 3', 'Term 4', 'Three managers return']) {
+  const playStep = async (buttons: (string | RegExp)[], terms: string[]): Promise<void> => {
+    await expect(lesson.button('Hint')).toBeEnabled();
+    for (const name of buttons) await page.getByRole('button', { name }).click();
+    await expect.poll(() => termsAt(page, 27)).toEqual(terms);
+    await expect(logOf(page).getByRole('table')).toBeInViewport({ ratio: 0.99 });
     await lesson.next.click();
-    await expect(lesson.step).toContainText(title);
-  }
+  };
+  await lesson.open('figure-8');
+  await playStep(['Write an entry on node1', 'Deliver from node1 to node2'], ['2', '2', '', '', '']);
+  await playStep(['Deliver from node3 to node5', 'Deliver from node4 to node5'], ['2', '2', '', '', '3']);
+  await playStep(['Deliver from node1 to node3', 'Deliver from node3 to node1'], ['2', '2', '2', '', '3']);
   await lesson.region.getByText('node5, which has the latest last term').click();
-  for (const node of ['node2', 'node4', 'node5']) await lesson.button(`Power on ${node}`).click();
-  await lesson.advanceUntilDone();
+  await playStep([/^Time out.*node5/, 'Deliver all', 'Deliver all'], ['2', '2', '2', '', '3']);
+  await expect(lesson.button('Hint')).toBeEnabled();
+  for (let round = 0; round < 4; round++) await page.getByRole('button', { name: 'Deliver all' }).click();
   await expect.poll(() => termsAt(page, 27)).toEqual(['2', '3', '2', '3', '3']);
+  await page.getByRole('button', { name: 'Deliver all' }).click();
+  await expect(lesson.next).toBeEnabled();
+});
+
+test('a scene goes back from the vote to the candidate, and only a Raft move keeps its hold @long', async ({ swarm }) => {
+  const { page } = swarm;
+  const presenter = new PresenterBar(page);
+  const vote = async () => (await swarm.machine('node3')).raft?.votedFor;
+  const isHeld = () => page.evaluate(async () => Boolean((await window.swarmscope.snapshot()).raftHold));
+  await swarm.openRunning('./?scene=leader-dies');
+  await presenter.expectAt(1);
+  await page.evaluate(() => window.swarmscope.time.speed(1000));
+  for (let position = 2; position <= 7; position++) {
+    await page.keyboard.press('PageDown');
+    await presenter.expectAt(position);
+  }
+  expect(await vote()).toBe('node2');
+  await page.keyboard.press('PageUp');
+  await presenter.expectAt(6);
+  expect(await vote()).not.toBe('node2');
+  await page.getByRole('button', { name: /^Time out.*node3/ }).click();
+  await expect.poll(vote).toBe('node3');
+  expect(await isHeld()).toBe(true);
+  await page.getByRole('button', { name: /^Start node1/ }).click();
+  await expect.poll(isHeld).toBe(false);
 });
 
 test('on a phone, the scroll cue is clear of the tabs of the Raft view @long', async ({ swarm }) => {

@@ -54,14 +54,15 @@ test.each([
   },
 );
 
-test('a result of release a6967708 with `curl api api api` and Traefik 3.3 keeps its score', {
-  timeout: 120_000,
-}, async () => {
+test.each([
+  ['with `curl api api api` and Traefik 3.3', 'network', 'ports, reverse-proxy, websockets'],
+  ['whose lessons held no Raft messages', 'raft', 'votes-and-timers, log-replication, up-to-date-log, log-repair, figure-8, pre-vote'],
+])('a result of release a6967708 %s keeps its score', { timeout: 120_000 }, async (_what, name, lessons) => {
   const course = (id) => courseFiles('en').get(id);
-  const file = '---\nassignment: network\ntitle: Network\nlessons: [ports, reverse-proxy, websockets]\n---\n';
+  const file = `---\nassignment: ${name}\ntitle: Homework\nlessons: [${lessons}]\n---\n`;
   const scheme = schemeOf(readAssignment(file, course), course);
   const [{ grade, remarks }] = rosterOf(scheme, [
-    await gradeFile(scheme, 'result', sample('network.json'), replayer()),
+    await gradeFile(scheme, 'result', sample(`${name}.json`), replayer()),
   ]).rows;
   expect(grade.percent).toBe(100);
   expect(remarks.filter(({ level }) => level === 'warning')).toEqual([]);

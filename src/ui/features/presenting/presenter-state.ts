@@ -2,6 +2,8 @@
 
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
+import { type Fault, isRaftMove } from '../../../protocol/faults.ts';
+import { holdMessages } from '../../actions/raft-moves.ts';
 import { SCENE_IDS, type Scene, sceneMoves, sceneView } from '../../../course/talks/scene.ts';
 import { type Position, positionsOf, sceneStop, type Talk, talkOfScene } from '../../../course/talks/talk.ts';
 import { type Direction, onClicker } from '../../actions/clicker.ts';
@@ -81,8 +83,9 @@ export function startPresenting(): void {
     }),
     useCluster.subscribe((state, before) => {
       const isReplaced = state.sessionNumber !== before.sessionNumber;
-      const hasMoved = (state.time.playing && !before.time.playing) || (isPast(state) && !isPast(before));
-      if (isReplaced || (hasMoved && get().status === 'waiting')) improvise();
+      const isWaiting = get().status === 'waiting';
+      if (isReplaced || (isWaiting && isPast(state) && !isPast(before))) improvise();
+      else if (isWaiting && state.time.playing && !before.time.playing) onSpeakerActs();
     }),
   ];
 }
@@ -250,9 +253,14 @@ function improvise(): boolean {
   return true;
 }
 
-/** A scene waits with time paused, in which the speaker's action would have no effect. */
-function onSpeakerActs(): void {
-  if (improvise()) setPlaying(true);
+/**
+ * A scene waits with time paused, and perhaps with messages held, so that the speaker's action would have no effect.
+ * Only a Raft move continues the hold.
+ */
+function onSpeakerActs(fault?: Fault): void {
+  if (!improvise()) return;
+  if (!useCluster.getState().snapshot?.raftHold) setPlaying(true);
+  else if (!fault || !isRaftMove(fault)) holdMessages(false);
 }
 
 /** Handles the keys for the blank screen and the spotlight, and Shift with a digit for the scenes. */
