@@ -47,7 +47,28 @@ test('Figure 8 can be followed term by term at 1024x768 @long', async ({ swarm }
   await expect(lesson.next).toBeEnabled();
 });
 
-test('a scene goes back from the vote to the candidate, and only a Raft move keeps its hold @long', async ({ swarm }) => {
+test('a learner who undoes or ends the staging of a step can go on @long', async ({ swarm }) => {
+  const lesson = new LessonColumn(swarm);
+  const press = (name: string | RegExp): Promise<void> => swarm.page.getByRole('button', { name }).click();
+  await lesson.open('votes-and-timers');
+  for (let step = 1; step < 5; step++) await lesson.next.click();
+  await lesson.answer([2]);
+  await expect(lesson.button('Hint')).toBeEnabled();
+  for (let move = 0; move < 3; move++) await press('Undo');
+  await expect.poll(async () => (await swarm.machine('node1')).power).toBe(true);
+  await press('Restart the step');
+  await expect.poll(async () => (await swarm.machine('node1')).power).toBe(false);
+  await expect(lesson.button('Hint')).toBeEnabled();
+  await press('Hold messages');
+  await swarm.advance(40);
+  await lesson.button('Hint').click();
+  await lesson.button('Show me').click();
+  await expect(lesson.next).toBeEnabled({ timeout: 30_000 });
+});
+
+test('a scene goes back from the vote to the candidate, and only a Raft move keeps its hold @long', async ({
+  swarm,
+}) => {
   const { page } = swarm;
   const presenter = new PresenterBar(page);
   const vote = async () => (await swarm.machine('node3')).raft?.votedFor;

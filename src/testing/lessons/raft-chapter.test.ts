@@ -1,13 +1,13 @@
 /** The logs that the lessons on Raft describe in their text, and the check that compares logs. */
 import { expect, test } from 'vitest';
 import type { LogCheck } from '../../course/format/check.ts';
+import { solutionOf } from '../../course/format/lesson.ts';
 import { readMarkdownLesson } from '../../course/format/markdown/read-markdown.ts';
 import { moveOf } from '../../course/format/move.ts';
 import { logVerdict } from '../../course/goals/raft-checks.ts';
 import { logOf } from '../../lib/raft-logs.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
 import { courseFiles } from './course-files.ts';
-import { solutionOf } from '../../course/format/lesson.ts';
 
 /** Plays a lesson's first steps with their solutions. */
 async function playSteps(id: string, count: number): Promise<LessonPlayer> {

@@ -56,7 +56,11 @@ test.each([
 
 test.each([
   ['with `curl api api api` and Traefik 3.3', 'network', 'ports, reverse-proxy, websockets'],
-  ['whose lessons held no Raft messages', 'raft', 'votes-and-timers, log-replication, up-to-date-log, log-repair, figure-8, pre-vote'],
+  [
+    'whose lessons held no Raft messages',
+    'raft',
+    'votes-and-timers, log-replication, up-to-date-log, log-repair, figure-8, pre-vote',
+  ],
 ])('a result of release a6967708 %s keeps its score', { timeout: 120_000 }, async (_what, name, lessons) => {
   const course = (id) => courseFiles('en').get(id);
   const file = `---\nassignment: ${name}\ntitle: Homework\nlessons: [${lessons}]\n---\n`;

@@ -111,12 +111,14 @@ const checks: Record<string, Checks> = {
       expect(Math.abs(timeoutAt(stop.before, 'node2') - stop.after.now)).toBeLessThan(100_000);
       expect(raft(stop.after, 'node2')).toMatchObject({ role: 'candidate', term: 3 });
     },
-    'Its request is held on the link.': ({ after }) => expect(heldMessages(after)).toEqual(['raft.vote-request to node3']),
+    'Its request is held on the link.': ({ after }) =>
+      expect(heldMessages(after)).toEqual(['raft.vote-request to node3']),
     'node3 has not voted in term 3, and the log of node2 is as up to date as its own.': (stop) => {
       expect(decisionOf(stop, 'node3').code).toBe('log-up-to-date');
       expect(heldMessages(stop.after)).toEqual(['raft.vote-reply to node2']);
     },
-    'Two votes of three are a majority.': (stop) => expect(decisionOf(stop, 'node2')).toMatchObject({ yes: 2, needed: 2 }),
+    'Two votes of three are a majority.': (stop) =>
+      expect(decisionOf(stop, 'node2')).toMatchObject({ yes: 2, needed: 2 }),
     'The old leader restarts, sees the higher term and rejoins as a follower.': ({ before, after }) =>
       expect(raft(after, 'node1')).toMatchObject({
         role: 'follower',
@@ -133,7 +135,8 @@ const checks: Record<string, Checks> = {
     },
     'Timeouts are random so that managers rarely become candidates at once.': ({ after }) =>
       expect(raft(after, 'node2').electionTimeout).toBeGreaterThan(raft(after, 'node2').electionTimeoutBase),
-    'Here, timers and messages are held, so that you can force that case.': ({ after }) => expect(heldMessages(after)).toEqual([]),
+    'Here, timers and messages are held, so that you can force that case.': ({ after }) =>
+      expect(heldMessages(after)).toEqual([]),
     'The leader fails.': expectLeaderPoweredOff,
     'Two managers remain, and a candidate needs both votes.': ({ after }) => {
       expect(roles(after)).toEqual({ node2: 'candidate', node3: 'candidate' });
@@ -198,7 +201,8 @@ const checks: Record<string, Checks> = {
     },
   },
   'dies-mid-commit': {
-    'Messages are held on their links, so that you can watch a log entry travel.': ({ after }) => expect(heldMessages(after)).toEqual([]),
+    'Messages are held on their links, so that you can watch a log entry travel.': ({ after }) =>
+      expect(heldMessages(after)).toEqual([]),
     'All three logs end at entry 35.': (stop) => expect(shownLogEnds(stop)).toEqual([35, 35, 35]),
     'The leader appends the change to its log as entry 36 and sends it to the followers.': (stop) => {
       expect(shownLogEnds(stop)).toEqual([36, 35, 35]);
@@ -451,7 +455,11 @@ const outcomes: Record<string, Outcome[]> = {
     }),
     ({ after }) => {
       const { votedFor } = raft(after, 'node3');
-      return { 'It votes for node2': votedFor === 'node2', 'It votes for itself': votedFor === 'node3', 'It refuses': !votedFor };
+      return {
+        'It votes for node2': votedFor === 'node2',
+        'It votes for itself': votedFor === 'node3',
+        'It refuses the request': !votedFor,
+      };
     },
     ({ after }) => ({
       'It waits for node1': roles(after).node2 === 'candidate',
@@ -476,13 +484,17 @@ const outcomes: Record<string, Outcome[]> = {
       'Neither of the candidates': managers(after).every(({ name, votedFor }) => votedFor === name),
     }),
     (stop) => ({
-      'No, it has voted': decisionOf(stop, 'node2').code === 'already-voted',
+      'No, it has voted already': decisionOf(stop, 'node2').code === 'already-voted',
       'Nothing, it is a rival': heldMessages(stop.after)!.length === 0,
       'Yes, in a new term': raft(stop.after, 'node2').votedFor === 'node3',
     }),
     ({ after }) => {
       const terms = managers(after).flatMap(({ entries }) => entries.flatMap(({ term }) => (term > 2 ? [term] : [])));
-      return { 'Term 4, but not term 3': terms.join() === '4', 'Terms 3 and 4': terms.includes(3), 'Neither 3 nor 4': terms.length === 0 };
+      return {
+        'Term 4, but not term 3': terms.join() === '4',
+        'Terms 3 and 4': terms.includes(3),
+        'Neither 3 nor 4': terms.length === 0,
+      };
     },
   ],
   'leader-isolated': [

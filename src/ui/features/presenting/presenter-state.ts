@@ -2,12 +2,12 @@
 
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
-import { type Fault, isRaftMove } from '../../../protocol/faults.ts';
-import { holdMessages } from '../../actions/raft-moves.ts';
 import { SCENE_IDS, type Scene, sceneMoves, sceneView } from '../../../course/talks/scene.ts';
 import { type Position, positionsOf, sceneStop, type Talk, talkOfScene } from '../../../course/talks/talk.ts';
+import { type Fault, isRaftMove } from '../../../protocol/faults.ts';
 import { type Direction, onClicker } from '../../actions/clicker.ts';
 import { type LastCommand, useLastCommand } from '../../actions/last-command.tsx';
+import { holdMessages } from '../../actions/raft-moves.ts';
 import { playNextCaption, showPreviousCaption } from '../../actions/step-by-step.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
