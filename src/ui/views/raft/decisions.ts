@@ -17,7 +17,9 @@ const isRemarkable = ({ type, decision: { code } }: RaftArrival): boolean =>
 /** Returns what a manager has decided in the latest move or, while time runs, lately. The newest comes last. */
 export function decisionsOf({ name, raft }: Manager, hold: RaftHold | null, now: Micros): DecisionText[] {
   const recent = (raft?.arrivals ?? []).filter((arrival) =>
-    hold ? arrival.at >= hold.movedAt : arrival.at > now - SHOWN_FOR && isRemarkable(arrival),
+    hold
+      ? arrival.at >= hold.movedAt
+      : arrival.at > now - SHOWN_FOR && arrival.term === raft?.term && isRemarkable(arrival),
   );
   const notable = recent.every(isRoutine) ? recent : recent.filter((arrival) => !isRoutine(arrival));
   // A later count replaces an earlier one.

@@ -32,7 +32,7 @@ export class LabelPlaces {
 
   beside({ x, y }: Point, size: Size): Box {
     const { radius } = this.#layout;
-    const [dx, dy] = [radius + size.w / 2, radius + size.h / 2 + 9];
+    const [dx, dy] = [radius + size.w / 2, radius + size.h / 2 + 12];
     const shifts = [
       [0, -1],
       [0, 1],

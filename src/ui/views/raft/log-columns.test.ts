@@ -33,6 +33,12 @@ it.each([
   ['a label before a long uncommitted tail', [log('2x 2 3 3 3 3', 11)], '(1 to 9) 10 (11) 12 (13 to 14) 15'],
   ['no equality before a conflict that may be older', [log('2 2', 5), log('3 3', 11)], '(1 to 9) 10 11'],
   ['a boundary at an old commit index', [log('2', 5)], '(1 to 5) (6 to 9) 10'],
+  ['where the newest term begins', [log('2 3 3 3 3', 14)], '(1 to 10) 11 (12) 13 14'],
+  [
+    'no label that only a stale log still lists',
+    [log('2x 2', 11), log('2 2', 41, 40)],
+    '(1 to 10) 11 (12 to 39) 40 41',
+  ],
   ['no prefix in a new log', [log('1 2', 2, 1)], '1 2'],
   ['a snapshot without entries', [restored], '(1 to 70)'],
   ['nothing without a log', [], ''],

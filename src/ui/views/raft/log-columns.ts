@@ -1,5 +1,5 @@
 /** Chooses the entries that get a column of the log table, and collapses the rest into ranges. */
-import { equalUpTo, versionsAt } from '../../../lib/raft-logs.ts';
+import { entryAt, equalUpTo, versionsAt } from '../../../lib/raft-logs.ts';
 import type { RaftLogView } from '../../../protocol/snapshot.ts';
 
 export interface LogColumn {
@@ -40,9 +40,22 @@ function chooseIndexes(logs: readonly RaftLogView[], { most, preferred }: Column
   const firstMissing = known.filter((index) => logs.some(({ lastIndex }) => lastIndex === index - 1));
   const diverging = ascending([...conflicting, ...firstMissing]);
   const uncommitted = known.filter((index) => index > commit);
-  const labelled = ascending(entries.filter(({ label }) => label).map(({ index }) => index)).reverse();
+  // Where a log has moved on, its cell would be grey, as if the entry were lost.
+  const isListed = (index: number): boolean => logs.every((log) => log.lastIndex < index || entryAt(log, index));
+  const labelled = ascending(
+    entries.filter(({ label, index }) => label && isListed(index)).map(({ index }) => index),
+  ).reverse();
+  // An entry that was overwritten stood where the newest term begins.
+  const termAt = (index: number): number => versionsAt(logs, index).at(-1)?.term ?? Number.NaN;
+  const newTerm = known.filter((index) => termAt(index) > termAt(index - 1)).slice(-1);
   // Each reason gets one column before any gets a second, so a long uncommitted tail cannot crowd out the others.
-  const reasons = [conflicting.length > 0 ? conflicting : diverging, uncommitted, labelled, known.slice(-1), diverging];
+  const reasons = [
+    conflicting.length > 0 ? conflicting : diverging,
+    uncommitted,
+    labelled.length > 0 ? labelled : newTerm,
+    known.slice(-1),
+    diverging,
+  ];
   const inQuestion = unique([...reasons.flatMap((indexes) => indexes.slice(0, 1)), ...reasons.flat()]);
   const count = Math.min(most, Math.max(preferred, inQuestion.length));
   // Beside an entry that was written by hand, the swarm's earlier entries would only distract.

@@ -37,6 +37,8 @@ export function LogTable({ managers, now, width }: Props): JSX.Element {
   const { columns, isNarrow, style } = layout;
   const commit = highestCommit(logs);
   const leader = newestWithRole(managers, 'leader');
+  // A leader counts copies only for the entries of its own term.
+  const counted = leader?.raft.entries.find(({ index, term }) => index > commit && term === leader.raft.term);
   const conflict = columns.map(({ to }) => versionsAt(logs, to)).find((versions) => versions.length > 1);
   return (
     <ScrollRegion ref={region} name={t`Replicated log`} className="relative flex min-h-0 flex-1 flex-col overflow-auto">
@@ -63,7 +65,7 @@ export function LogTable({ managers, now, width }: Props): JSX.Element {
             </tr>
           ))}
         </tbody>
-        <Footer columns={columns} commit={commit} copies={leader && copiesText(leader, commit + 1)} />
+        <Footer columns={columns} commit={commit} copies={leader && copiesText(leader, counted?.index ?? commit + 1)} />
       </table>
     </ScrollRegion>
   );

@@ -1,8 +1,9 @@
 /** Divides the Raft view so that all managers are in sight. The details give way first, and then the legend. */
 import { BUTTON_HEIGHT, fitRing } from './ring-layout.ts';
 
-/** In a narrower view, the details stand below the ring. */
+/** In a narrower view, such as beside a lesson on a projector, the details are narrow or stand below the ring. */
 const TWO_COLUMNS = 820;
+const NARROW = { view: 720, details: 320 };
 /** The chart of seven managers needs this width. */
 const LEAST_DETAILS_WIDTH = 380;
 /** The heights of the flattest rings of three and of seven managers. */
@@ -15,7 +16,13 @@ const fits = (count: number, width: number, height: number): boolean =>
 
 /** Returns the width of the details beside the ring, or null if they stand below it. */
 export function detailsWidthBeside(count: number, width: number, height: number): number | null {
-  if (width < TWO_COLUMNS) return null;
+  if (width < TWO_COLUMNS) {
+    const hasRoom =
+      count <= 5 &&
+      width >= NARROW.view &&
+      fits(count, width - NARROW.details, height - FRAME.wrappedStatus - 2 * FRAME.legend);
+    return hasRoom ? NARROW.details : null;
+  }
   // The chart and the log read best from 500 px on.
   const best = Math.round(Math.max(0.48 * width, Math.min(500, 0.57 * width)));
   const ringHeights = [
