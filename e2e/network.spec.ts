@@ -198,7 +198,7 @@ test('a request to a dead task is answered late, and the lost attempt is drawn',
   const next = (await network.outcome.innerText()).includes('node4') ? 'node5' : 'node4';
   await swarm.page.evaluate((node) => window.swarmscope.fault('power-off', node), next);
   expect((await swarm.run('node1', 'curl -s localhost:81')).exit).toBe(0);
-  await expect(network.outcome).toContainText(/answered\. node1 first chose two\.\d, which was unreachable/);
+  await expect(network.outcome).toContainText(/answered\. node1 first chose two\.\d on node\d, which was unreachable/);
   await expect(network.view.getByRole('img', { name: 'An earlier attempt was lost here' })).toBeVisible();
 });
 

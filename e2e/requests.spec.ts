@@ -28,7 +28,7 @@ test('failures stand where they were sent, and a click opens the request', async
   await swarm.advance(20);
   await kill(swarm);
   await swarm.advance(5);
-  await expect(swarm.page.getByRole('region', { name: 'Clients' })).toContainText(/\d waiting, 0 failed/);
+  await expect(swarm.page.getByRole('region', { name: 'Clients' })).toContainText(/\d waiting$/);
   await swarm.advance(55);
   const { now, network } = await swarm.snapshot();
   const [{ answered, slow, failed, failedBetween }] = network.loads;

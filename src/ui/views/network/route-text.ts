@@ -39,8 +39,8 @@ export function routeText(snapshot: Snapshot, route: Route): RouteText {
 }
 
 function lostText({ retry, entry }: Route): string {
-  const task = retry?.lost.task?.name;
-  return task && entry ? t`${entry} first chose ${task}, which was unreachable.` : '';
+  const { name: task, machine: node } = retry?.lost.task ?? {};
+  return task && node && entry ? t`${entry} first chose ${task} on ${node}, which was unreachable.` : '';
 }
 
 function retryText(route: Route): string | null {

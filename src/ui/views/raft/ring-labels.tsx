@@ -92,7 +92,7 @@ function Decision(props: {
   const Icon = decision.isRefusal ? X : Check;
   const base = { x: Math.max(box.x + 12, Math.min(center.x, box.x + box.w - 12)), y: box.y + box.h / 2 };
   const tail = [
-    pointOnLink(center, base, radius + 2, 0),
+    pointOnLink(center, base, radius + 6, 0),
     pointOnLink(base, center, 0, 0, 9),
     pointOnLink(base, center, 0, 0, -9),
   ];

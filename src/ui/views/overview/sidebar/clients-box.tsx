@@ -59,6 +59,7 @@ function Counters(): JSX.Element {
   if (!hasPorts && !isUnlisted && answered + failed === 0)
     return <p className="text-small text-t2">{t`No service has a port`}</p>;
   if (hasPorts && hasNoTarget) return <p className="text-small text-t2">{t`Nothing to call`}</p>;
+  const hasBoth = waiting > 0 && failed > 0;
   return (
     <p
       className="text-small text-t2 tabular-nums *:whitespace-nowrap"
@@ -67,14 +68,13 @@ function Counters(): JSX.Element {
       <span>
         {hasClientErrors ? t`${answered} replies` : t`${answered} OK`}
         {/* There is room for three counts. */}
-        {slow > 0 && waiting === 0 && <SlowCount count={slow} />},
+        {slow > 0 && !hasBoth && <SlowCount count={slow} />},
       </span>{' '}
-      {waiting > 0 && (
-        <>
-          <span className="font-bold text-t1">{t`${waiting} waiting`},</span>{' '}
-        </>
+      {waiting > 0 && <span className="font-bold text-t1">{t`${waiting} waiting`}</span>}
+      {hasBoth && ', '}
+      {(failed > 0 || waiting === 0) && (
+        <span className={failed > 0 ? 'font-bold text-danger' : ''}>{t`${failed} failed`}</span>
       )}
-      <span className={failed > 0 ? 'font-bold text-danger' : ''}>{t`${failed} failed`}</span>
     </p>
   );
 }
