@@ -38,6 +38,8 @@ export class RaftHistory {
   memberRemoved: EventRef | null = null;
   /** The host of that `docker swarm init`, unless it was the first. */
   founder: string | null = null;
+  /** A new cluster has been forced at some time. */
+  wasForced = false;
   /** When a node last became a member of the Raft group, by its id. */
   readonly admitted = new Map<string, EventRef & { raftId: string }>();
   /** The Raft ids that have left the group. A manager that replays its log reports their admission again. */
@@ -88,6 +90,7 @@ export class RaftHistory {
         this.membersChanged = refOf(event);
         return;
       case 'swarm.force-new-cluster':
+        this.wasForced = true;
         this.#forced = { ...refOf(event), machine, nodeId: objectId(event, 'node') };
         return;
       case 'raft.stepped-down':

@@ -22,7 +22,13 @@ export const severalSwarms: Rule<'several-swarms'> = {
     const hasDropped = (a: MachineView, b: MachineView): boolean => lacks(a, b) && (lacks(b, a) || wasForcedOut(a, b));
     const isOwnMember = (one: MachineView): boolean => !lacks(one, one) && (one.raft?.memberIds.length ?? 0) > 1;
     const isFounder = ({ name }: MachineView): boolean => history.raft.founder === name;
-    const leading = managers.filter(({ isLeader, raft }) => isLeader && raft);
+    // If all members were replaced while a leader was paused, it does not even list its successor.
+    const wasRemovedFromOnlySwarm = ({ nodeId, raft }: MachineView): boolean =>
+      !history.raft.founder && !history.raft.wasForced && history.raft.isFormer(nodeId ?? '', raft?.raftId);
+    // A leader's subsystems stop a moment after it has stepped down.
+    const leading = managers.filter(
+      (one) => one.isLeader && one.raft?.role === 'leader' && !wasRemovedFromOnlySwarm(one),
+    );
     const hasStrayWorker = (): boolean =>
       snapshot.machines.some(
         ({ role, nodeId }) =>

@@ -101,7 +101,10 @@ const CLAIMS: { [Code in FindingCode]: ClaimsOf<Code> } = {
   'several-swarms': ({ figures: { leaders, isLeaderless, forced } }, { truth, trace }) => {
     const machines = leaders.map((host) => truth.machine(host));
     const groups = machines.map((one) => [...(raftOf(one)?.configuration.members.keys() ?? [])].sort().join());
+    const firstElection = trace.events.find(({ kind }) => kind === 'raft.leader')?.id ?? 0;
     return {
+      'a second swarm was founded or forced':
+        trace.has(0, 'swarm.init', ({ id }) => id > firstElection) || trace.has(0, 'swarm.force-new-cluster'),
       'their Raft groups differ': new Set(groups).size > 1,
       'they lead, except for one if it says so':
         machines.filter((one) => raftOf(one)?.role !== 'leader').length <= (isLeaderless ? 1 : 0),
