@@ -9,7 +9,7 @@ import type { Node, Service, ServiceSpec, Task, UpdateConfig } from '../../engin
 import type { Micros } from '../../protocol/events.ts';
 import type { CommittedEntry, CommittedHistory, HistoryListener } from './committed-history.ts';
 import { differsFromSpec, isMidUpdate } from './convergence-checker.ts';
-import type { SlotLedger } from './slot-ledger.ts';
+import { needsReplacement, type SlotLedger } from './slot-ledger.ts';
 import { taskViolation } from './task-checker.ts';
 import { Violation } from './violation.ts';
 
@@ -362,16 +362,19 @@ export class UpdateChecker implements HistoryListener {
 
   /**
    * Returns true if the slot already had another task of the new spec. An update keeps that task even if it is not
-   * running yet or awaits a restart. A task restarted in the same write counts only if its predecessor did not come
-   * from an update; otherwise the update is dropping the running task because its own has failed.
+   * running yet or awaits a restart. A task that is restarted or given up in the same write counts only if it did not
+   * come from an update; otherwise the update is dropping the running task because its own has failed.
+   * `swarmkit: updater.go worker, useExistingTask`
    */
   private hasOther({ id, serviceId, slot }: Task, index: number): boolean {
     for (const other of this.history.tasksOfService(serviceId)) {
-      if (other.slot !== slot || other.id === id || other.desiredState > RUNNING) continue;
-      if (other.desiredState === RUNNING && other.status.state > RUNNING) continue;
+      if (other.slot !== slot || other.id === id) continue;
       const record = this.ledger.record(other.id);
+      const hasEnded = needsReplacement(other, this.history.tables.node.get(other.nodeId));
+      if (hasEnded && record?.stopped?.index === index && record.stopsPredecessor) return true;
+      if (other.desiredState > RUNNING) continue;
+      if (other.desiredState === RUNNING && other.status.state > RUNNING) continue;
       if (!record || record.created.index < index) return true;
-      if (record.how === 'restart' && this.ledger.record(record.replaces!.id)?.stopsPredecessor) return true;
     }
     return false;
   }
