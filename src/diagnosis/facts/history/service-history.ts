@@ -156,6 +156,8 @@ export class ServiceHistory {
     // The tasks of a removed service are still being stopped, and have no service name.
     const service = serviceId && isOfSlot && event.data.service ? this.#service(serviceId, event) : undefined;
     const nodeId = objectId(event, 'node');
+    // A job that runs again removes all its old tasks. Those that their slot has forgotten must not return as its newest.
+    if (event.kind === 'task.desired' && event.data.from === 'shutdown' && !this.tasks.has(id)) return;
     const task =
       this.tasks.get(id) ??
       (service && isOfSlot && this.#addTask(service, id, String(event.data.slot || (nodeId ?? 0))));

@@ -92,12 +92,9 @@ export function failureOf(
   const lifetime = ref.at - (task.running ?? task.created ?? ref).at;
 
   const earlier = task.slot.slice(0, task.slot.indexOf(task));
-  const before = earlier.findLast(
-    (one) => one.failure || (one.stopped?.isRemoved && !isSurplus(one)) || hasStayedUp(one),
-  );
+  const before = earlier.findLast((one) => one.failure || one.stopped?.isRemoved || hasStayedUp(one));
   const hasStartedSince = earlier.some(({ running }) => isAfter(running, before?.failure));
-  const kept = before && !before.stopped?.isRemoved && isOfSpec(before, specChanged) ? before.failure : null;
-  const previous = !before && earlier.some(isSurplus) ? crowdedOut(task.slot, specChanged) : kept;
+  const previous = before && !before.stopped?.isRemoved && isOfSpec(before, specChanged) ? before.failure : null;
   const isRejected = details.kind === 'rejected';
   const continues =
     previous &&
@@ -112,7 +109,7 @@ export function failureOf(
     previous.kind === 'exited' &&
     previous.streak === 2 &&
     previous.lifetime > 2 * Math.max(lifetime, SHORT_LIFE);
-  const failure: Failure = {
+  return {
     ...ref,
     ...details,
     lifetime,
@@ -120,20 +117,6 @@ export function failureOf(
     streakSince: isNewLoop ? refOf(previous) : continues ? previous.streakSince : ref,
     isNeverStarted: isRejected && (!continues || previous.isNeverStarted),
   };
-  lastFailures.set(task.slot, failure);
-  return failure;
-}
-
-/** A global job can get several tasks for one node at once. Removing the spare ones scales nothing away. */
-const isSurplus = ({ slotNumber, running, stopped }: TaskRecord): boolean =>
-  slotNumber === 0 && !running && stopped?.isRemoved === true;
-
-const lastFailures = new WeakMap<readonly TaskRecord[], Failure>();
-
-/** Returns the slot's latest failure, whose task the surplus ones have pushed out. */
-function crowdedOut(slot: readonly TaskRecord[], specChanged: EventRef | null): Failure | null {
-  const last = lastFailures.get(slot);
-  return last && !isAfter(specChanged, last) ? last : null;
 }
 
 /** A task that was stopped or lost with its node before it had proved itself neither continues a streak nor ends it. */

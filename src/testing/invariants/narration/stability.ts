@@ -68,6 +68,15 @@ export class StabilityChecker {
       trace.has(before.finding.since, 'service.updated', ({ data }) => data.name === name && data.newTemplate === true)
     )
       return;
+    // So is that of a job's next iteration, which begins some writes after its command.
+    if (
+      trace.has(
+        before.seenAt,
+        'task.desired',
+        ({ data }) => data.service === name && data.reasonCode?.code === 'job-rerun',
+      )
+    )
+      return;
     const isSameSlot =
       before.finding.figures.task === finding.figures.task && before.finding.figures.node === finding.figures.node;
     if (before.finding.id !== finding.id || (isSameSlot && before.finding.since !== finding.since))
