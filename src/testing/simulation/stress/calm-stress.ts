@@ -11,6 +11,7 @@ import { majorityOf } from '../../../protocol/reachability.ts';
 import {
   electionTime,
   expectLeader,
+  expectLeaderAmong,
   expectWrites,
   membersOf,
   newestLeader,
@@ -18,7 +19,6 @@ import {
   SECOND,
   type StressContext,
   snapshotOften,
-  timeoutsWithUnequalLogs,
   workingLeader,
 } from './stress-context.ts';
 
@@ -169,7 +169,7 @@ export function restartAll(context: StressContext): void {
     context.fault({ kind: 'power-on', machine: name });
     if (!isAllAtOnce) context.advance(cluster.now + rng.between(0, 8 * SECOND));
   }
-  expectLeader(context, timeoutsWithUnequalLogs(voters.length - away.length), 'a restart of a majority');
+  expectLeaderAmong(context, voters.slice(away.length), 'a restart of a majority');
   for (const { name } of away) context.fault({ kind: 'power-on', machine: name });
   context.advance(cluster.now + electionTime(cluster));
 }

@@ -10,13 +10,13 @@ import {
   awaitLateMessages,
   electionTime,
   expectLeader,
+  expectLeaderAmong,
   newestLeader,
   pickOne,
   SECOND,
   type StressContext,
   shuffled,
   snapshotOften,
-  timeoutsWithUnequalLogs,
   workingLeader,
 } from './stress-context.ts';
 
@@ -57,9 +57,10 @@ export function recover(context: StressContext): void {
   const [best] = groups.sort((a, b) => b.commit - a.commit);
   if (!best) return;
   // A voter must know the candidate. `swarmkit: raft.go ProcessRaftMessage`
-  const voters = groups.filter(({ id, knows }) => best.members.has(id) && (id === best.id || knows(best.id)));
-  if (2 * voters.length > best.members.size)
-    return expectLeader(context, timeoutsWithUnequalLogs(voters.length), 'all faults were repaired');
+  const voters = groups
+    .filter(({ id, knows }) => best.members.has(id) && (id === best.id || knows(best.id)))
+    .map(({ machine }) => machine);
+  if (2 * voters.length > best.members.size) return expectLeaderAmong(context, voters, 'all faults were repaired');
   const { name, hardwareState } = best.machine;
   context.ask(name, { op: 'swarm force', address: hardwareState.address });
   expectLeader(context, 3, `a new cluster by force on ${name}`);

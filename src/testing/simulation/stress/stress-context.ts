@@ -6,6 +6,7 @@ import type { Cluster } from '../../../engine/cluster.ts';
 import type { Random } from '../../../engine/kernel/random.ts';
 import type { Machine } from '../../../engine/machine.ts';
 import { RAFT_TIMING } from '../../../engine/manager/raft-node.ts';
+import { lastIndex, lastTerm } from '../../../engine/raft/log.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import { Violation } from '../../invariants/violation.ts';
@@ -24,6 +25,8 @@ export interface StressContext {
 }
 
 export const SECOND = 1_000_000;
+/** Any voter can win then, so only split votes take time. */
+const TIMEOUTS_WITH_EQUAL_LOGS = 6;
 
 /** Returns the leader with the highest term. */
 export function newestLeader(cluster: Cluster): Machine | null {
@@ -68,11 +71,36 @@ export function awaitLateMessages({ cluster, advance }: StressContext, machines:
  * Asserts that an unhindered majority elects a leader within `times` election timeouts, and that its writes commit.
  * Three timeouts are normal; packet loss and split votes take more.
  */
-export function expectLeader(context: StressContext, times: number, where: string): void {
-  const { cluster } = context;
+export function expectLeader(
+  context: StressContext,
+  times: number,
+  where: string,
+  since: Micros = context.cluster.now,
+): void {
+  if (!awaitLeader(context, times, since))
+    throw new Violation('L1 a leader is elected', `nobody leads ${times} election times after ${where}`);
+}
+
+/**
+ * Like `expectLeader`, but allows for futile campaigns if the voters' logs or member lists differ. They are compared only
+ * once the shorter bound is over, because a machine that is still booting has not loaded its log.
+ */
+export function expectLeaderAmong(context: StressContext, voters: readonly Machine[], where: string): void {
+  const since = context.cluster.now;
+  if (awaitLeader(context, TIMEOUTS_WITH_EQUAL_LOGS, since)) return;
+  const logs = voters
+    .flatMap(({ swarm }) => swarm.manager?.raftNode.raft.state ?? [])
+    .map(({ log, configuration }) =>
+      [lastTerm(log), lastIndex(log), ...[...configuration.members.keys()].sort()].join(),
+    );
+  const times = new Set(logs).size > 1 ? timeoutsWithUnequalLogs(voters.length) : TIMEOUTS_WITH_EQUAL_LOGS;
+  expectLeader(context, times, where, since);
+}
+
+function awaitLeader({ cluster, advance }: StressContext, times: number, since: Micros): boolean {
   const isThere = (): boolean => workingLeader(cluster) !== null && canCommit(cluster);
-  context.advance(cluster.now + times * electionTime(cluster), isThere);
-  if (!isThere()) throw new Violation('L1 a leader is elected', `nobody leads ${times} election times after ${where}`);
+  advance(since + times * electionTime(cluster), isThere);
+  return isThere();
 }
 
 /**
