@@ -88,3 +88,15 @@ test("the view offers five managers with the paper's timing, on one scale @long"
     expect(Number.parseFloat(arc!) * 300).toBeCloseTo(Number.parseFloat(await timer.innerText()), 0);
   }
 });
+
+test('a typed command runs during a hold, and waits for its commit @long', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open('./?lens=raft');
+  await press(page, 'Hold messages');
+  await expect(button(page, 'Undo')).toBeVisible();
+  await page.locator('.xterm').click();
+  await page.keyboard.type('docker service scale -d web=8\n');
+  await expect(button(page, /^Append/)).toHaveCount(2);
+  await press(page, 'Deliver all', 'Deliver all');
+  await expect(page.locator('.xterm')).toContainText('web scaled to 8');
+});

@@ -114,6 +114,7 @@ it('drops a message in flight, also in a restored copy', () => {
 it.each([
   [['raft-timeout node1'], 'has no election timer'],
   [['raft-write node2'], 'not a leader'],
+  [['raft-write node1', 'raft-write node1'], 'one entry at a time'],
   [['power-off node2', 'raft-timeout node2'], 'not a running manager'],
   [['raft-tick 1'], 'not held'],
   [['raft-hold', 'raft-hold'], 'already held'],

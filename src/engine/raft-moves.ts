@@ -89,9 +89,11 @@ function planWrite(cluster: Cluster, name: string, manager: Manager): string | (
   const { log } = raftNode.raft.state;
   const isBlocked = cluster.hardware.state.raftHold && lastIndex(log) > log.commit;
   // A second update of the node would carry the version from before the first.
-  const isWriting = Object.values(manager.state.waiting).some(({ request }) => request.op === 'node.update');
-  if (!node || !manager.isLeading || isBlocked || (isWriting && lastIndex(log) > log.commit))
-    return `${name} must commit entry ${lastIndex(log)} first, because Swarm writes one entry at a time`;
+  const isWriting = Object.values(manager.state.waiting).some(
+    ({ request, sentTo }) => request.op === 'node.update' && sentTo === name,
+  );
+  if (!node || !manager.isLeading || isBlocked || isWriting)
+    return `${name} must commit its last entry first, because Swarm writes one entry at a time`;
   return () => {
     const { annotations } = node.spec;
     const { state } = cluster.hardware;

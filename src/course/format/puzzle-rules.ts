@@ -2,14 +2,27 @@
 import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../protocol/events.ts';
 import { type Fault, isRaftMove } from '../../protocol/faults.ts';
+import { leavesOf } from './check.ts';
+import { movesOf, type Step } from './lesson.ts';
 
 /** The reason why a position does not count. */
-export type Foul = 'released' | 'other-move' | 'before-start';
+export type Foul = 'released' | 'other-move' | 'before-start' | 'by-hand';
 
 export const isPuzzleMove = (fault: Fault): boolean =>
   isRaftMove(fault)
     ? fault.kind !== 'raft-hold' && fault.kind !== 'raft-release'
     : fault.kind === 'power-off' || fault.kind === 'power-on';
+
+const isByHand = (fault: Fault): boolean => isRaftMove(fault) && fault.kind !== 'raft-release';
+
+/** A real swarm has no Raft moves, so they solve a challenge only if its author has used or offered them. */
+export const forbidsRaftMoves = (step: Step): boolean =>
+  step.kind === 'challenge' &&
+  !step.show?.includes('moves') &&
+  !step.goals?.some(({ check }) => leavesOf(check).some((leaf) => 'raft' in leaf)) &&
+  !movesOf(step).some((move) => move.kind === 'fault' && isByHand(move.fault));
+
+export const isRaftMoveEvent = ({ kind, data }: TraceEvent): boolean => kind === 'input.fault' && isByHand(data);
 
 export function foulOf({ kind, data }: TraceEvent): Foul | null {
   if (kind === 'input.request' || kind === 'input.firewall') return 'other-move';
@@ -23,6 +36,8 @@ export function foulText(foul: Foul): string {
       return t`A puzzle counts only if the messages are held from start to finish. Restart the step.`;
     case 'other-move':
       return t`Only the buttons of the Raft view are moves in a puzzle. Press Undo, or restart the step.`;
+    case 'by-hand':
+      return t`Solve this challenge as on a real swarm, where nobody can hold a message or end a timer. Restart the step.`;
     case 'before-start':
       return t`You have gone back to before the puzzle began. Restart the step.`;
   }

@@ -446,3 +446,22 @@ describe('a goal that forbids something', () => {
     expect(isInvariant({ not: { machine: 'node1', power: false } })).toBe(false);
   });
 });
+
+describe('Raft moves', () => {
+  const raftHold = { moves: 0, lastMove: 101, movedAt: 0 };
+
+  it('do not make a check last, because a hold freezes the store', () => {
+    const watch = watchOf({ held: { service: 'web' }, seconds: 10 });
+    expect(watch.observe(picture(20, { raftHold }), []).done).toBe(false);
+  });
+
+  it.each([
+    [['!cable-cut node1'], false],
+    [['!raft-timeout node2'], true],
+  ])('count in a challenge that is solved by %j: %s', (solution, done) => {
+    const goals = [{ say: '', check: { happened: 'input.fault' } }];
+    const watch = new StepWatch({ title: '', text: [], kind: 'challenge', goals, solution }, picture(0));
+    const move = { id: 101, at: 0, kind: 'input.fault', objects: [], data: { kind: 'raft-timeout', machine: 'node2' } };
+    expect(watch.observe(picture(1), [move]).done).toBe(done);
+  });
+});

@@ -18,7 +18,7 @@ import {
   type TrialCheck,
 } from '../format/check.ts';
 import { movesOf, type Step } from '../format/lesson.ts';
-import { type Foul, foulOf } from '../format/puzzle-rules.ts';
+import { type Foul, forbidsRaftMoves, foulOf, foulText, isRaftMoveEvent } from '../format/puzzle-rules.ts';
 import { PrintedWatch } from './printed/printed-watch.ts';
 import { stateVerdict } from './state-checks.ts';
 import { StepRequests } from './step-requests.ts';
@@ -166,11 +166,12 @@ export class StepWatch {
   #look(): StepState {
     const { goals = [], hints = [], puzzle } = this.#step;
     const { raftHold } = this.#snapshot;
-    const foul = puzzle ? (raftHold ? this.#foul : 'released') : null;
+    const foul = puzzle && !raftHold ? 'released' : this.#foul;
     const outcomes = goals.map(({ check }): Outcome => (foul ? silent(false) : this.#evaluate(check)));
     // A goal whose trial is pending keeps its tick, so that it does not flicker with every command.
     const before: Partial<StepState> = this.#state ?? {};
     const done = outcomes.every((outcome) => outcome?.holds);
+    const hint = done || foul === 'released' ? null : hints.find(({ when }) => this.#holds(when));
     return {
       goals: outcomes.map((outcome, index) => outcome?.holds ?? before.goals?.[index] ?? false),
       seen: outcomes.map((outcome) => (outcome?.holds === false ? outcome.saw : '')),
@@ -180,7 +181,7 @@ export class StepWatch {
       hasActed: this.#trials.hasActed,
       ...(puzzle && { foul, moves: raftHold ? raftHold.moves - this.#movesBefore : 0 }),
       done,
-      hint: done || foul === 'released' ? null : (hints.find(({ when }) => this.#holds(when))?.say ?? null),
+      hint: foul === 'by-hand' ? foulText(foul) : (hint?.say ?? null),
     };
   }
 
@@ -214,7 +215,9 @@ export class StepWatch {
   }
 
   #count(event: TraceEvent): void {
-    if (this.#foul !== 'released') this.#foul = foulOf(event) ?? this.#foul;
+    if (this.#step.puzzle) {
+      if (this.#foul !== 'released') this.#foul = foulOf(event) ?? this.#foul;
+    } else if (isRaftMoveEvent(event) && forbidsRaftMoves(this.#step)) this.#foul = 'by-hand';
     for (const [check, memory] of this.#memories) {
       if (memory.kind === 'events') noteEvent(check as HistoryCheck, memory, event, this.#snapshot);
       else if (memory.kind === 'available') noteTask(check as AvailableCheck, memory, event);
@@ -224,7 +227,9 @@ export class StepWatch {
   #keep(check: Check, memory: Memory): void {
     if (memory.kind === 'held' && 'held' in check) {
       const outcome = this.#evaluate(check.held);
-      if (outcome) memory.since = outcome.holds ? (memory.since ?? this.#snapshot.now) : null;
+      // Held messages freeze the store, so that anything would last.
+      if (this.#snapshot.raftHold) memory.since = null;
+      else if (outcome) memory.since = outcome.holds ? (memory.since ?? this.#snapshot.now) : null;
     } else if (memory.kind === 'available' && 'available' in check) {
       // The tasks of a removed service report nothing more. Without a manager, a snapshot lists no services either.
       const { services, quorum } = this.#snapshot;

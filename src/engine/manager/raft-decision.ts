@@ -94,13 +94,13 @@ function stepAppend(raft: Raft, message: AppendRequest): RaftDecision | null {
   return { code: 'log-match', previous, stored: upTo(lastIndex(log)), deleted: upTo(last), commit: log.commit };
 }
 
-function stepAppendReply(raft: Raft, message: AppendReply): RaftDecision {
+function stepAppendReply(raft: Raft, message: AppendReply): RaftDecision | null {
   const { log, progress } = raft.state;
   if (raft.step(message) !== null) return { code: 'in-contact' };
   if (!message.ok) {
     const { state, next } = progress.get(message.from)!;
     // It cannot back up to entries that it has compacted, and sends a snapshot instead.
-    return state === 'snapshot' ? { code: 'in-contact' } : { code: 'backs-up', next };
+    return state === 'snapshot' ? null : { code: 'backs-up', next };
   }
   let copies = 0;
   for (const { match } of progress.values()) if (match >= message.index) copies++;

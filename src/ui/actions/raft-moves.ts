@@ -45,17 +45,34 @@ export function undoMove(): void {
 }
 
 /** A message that has arrived is dropped in a new branch, which begins just before its arrival. */
-export function dropMessage({ id, from, to, arrives }: MessageView): void {
+export function dropMessage({ id, from, to, departs, arrives }: MessageView): void {
   const positionNow = async (): Promise<number> =>
     (await latest()).messages
       .filter((one) => one.isPending && one.from === from && one.to === to)
       .findIndex((one) => one.id === id) + 1;
   inTurn(async () => {
-    if ((await positionNow()) === 0) await lookAt({ at: arrives - 1 });
-    const position = await positionNow();
-    if (position === 0) return refuse(t`That message is too old to be dropped.`);
+    const { now } = await latest();
+    let position = await positionNow();
+    // A round of deliveries takes its messages off their links a little before they arrive.
+    for (const at of [arrives - 1, departs]) {
+      if (position > 0) break;
+      await lookAt({ at });
+      position = await positionNow();
+    }
+    if (position === 0 || (await latest()).eventCount < useGuide.getState().stepBeganAfter) {
+      await lookAt({ at: now });
+      return refuse(t`That message is too old to be dropped.`);
+    }
     return perform({ type: 'fault', fault: { kind: 'raft-drop', from, to, ...(position > 1 && { position }) } });
   });
+}
+
+/** Enough for a command's requests to reach the leader. */
+const COMMAND_SECONDS = 0.05;
+
+/** A typed command needs time, which is paused during a hold. */
+export function letCommandRun(): void {
+  if (!wantedTime(useCluster.getState()).playing) inTurn(() => call({ call: 'advance', seconds: COMMAND_SECONDS }));
 }
 
 /** Pauses time, and returns a function that resumes it after the moves made meanwhile. */

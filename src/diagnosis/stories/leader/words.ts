@@ -10,7 +10,7 @@ export const leaderPhases = {
     return say(
       t`${node} has unseated the leader, ${leader}.`,
       by.isForced
-        ? t`You timed it out, and its higher term (election number) makes any leader step down.`
+        ? t`You timed it out, and its next reply told the leader of a higher term (election number).`
         : t`It came back with a higher term (election number), which makes any leader step down.`,
     );
   },

@@ -27,7 +27,7 @@ import { markdownDraft, newId, saveUserLesson, tidied, useUserLessons } from '..
 import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { useDock } from '../../state/dock.ts';
-import { eventsAfter } from '../../state/event-log.ts';
+import { eventsAfter, eventWithId } from '../../state/event-log.ts';
 import { useGuide } from '../../state/guide.ts';
 import { throttled } from '../../state/throttle.ts';
 import { call, loadScenario, onCommandRun, onFaultCaused } from '../../state/worker-client.ts';
@@ -66,6 +66,7 @@ let before: Snapshot | null = null;
 let commands: string[] = [];
 /** The count of `raftHold` at the newest moment. */
 let heldMoves = 0;
+let isLastMoveFault = true;
 
 const emptyStep: Step = { title: '', text: [] };
 
@@ -307,9 +308,12 @@ onFaultCaused((fault: Fault) => {
 function dropUndoneMoves({ raftHold }: Snapshot): void {
   const undone = raftHold ? heldMoves - raftHold.moves : 0;
   heldMoves = raftHold?.moves ?? 0;
+  // A command that only reads is a button but no move.
+  const pattern = isLastMoveFault ? /^\[![^\]]+\]$/ : /^\[(?!wait )[^\]]+\]$/;
+  isLastMoveFault = eventWithId(useCluster.getState().events.list, raftHold?.lastMove ?? 0)?.kind !== 'input.request';
   if (undone <= 0) return;
   const text = stepOf(get())?.text ?? [];
-  const buttons = [...text.keys()].filter((at) => /^\[(?!wait )[^\]]+\]$/.test(text[at]!)).slice(-undone);
+  const buttons = [...text.keys()].filter((at) => pattern.test(text[at]!)).slice(-undone);
   changeStep({ text: text.filter((_, at) => !buttons.includes(at)) });
 }
 

@@ -1,27 +1,25 @@
 /** The caption while Raft messages are held, with the moves that concern all managers. */
 import { plural, t } from '@lingui/core/macro';
 import { Undo2 } from 'lucide-react';
-import type { JSX } from 'react';
+import { type JSX, useEffect } from 'react';
 import { say } from '../../../diagnosis/words/wording.ts';
 import type { RaftMove } from '../../../protocol/faults.ts';
-import { canUndo, holdMessages, makeMove, undoMove } from '../../actions/raft-moves.ts';
+import type { MachineView } from '../../../protocol/snapshot.ts';
+import { canUndo, holdMessages, letCommandRun, makeMove, undoMove } from '../../actions/raft-moves.ts';
 import { Button, type ButtonProps } from '../../components/button.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
+import { onCommandRun } from '../../state/worker-client.ts';
 import { FittedText } from './fitted-text.tsx';
 
 export default function HoldCaption(): JSX.Element {
   const count = useCluster(({ snapshot }) => snapshot?.messages.filter(({ isPending }) => isPending).length ?? 0);
   const isRaftView = useCluster(({ view }) => view === 'raft');
   const hasMoves = useHiddenParts(({ hidden }) => !hidden.includes('moves'));
-  const next =
-    count === 0
-      ? t`No message waits. Time out a manager, or write an entry.`
-      : plural(count, {
-          one: '# message waits. Open it to deliver or drop it.',
-          other: '# messages wait. Open one to deliver or drop it.',
-        });
+  const isFree = useGuide(({ lesson }) => lesson === null);
+  const next = useCluster(({ snapshot, time }) => nextMoveText(count, snapshot?.machines ?? [], time.playing));
+  useEffect(() => onCommandRun(letCommandRun), []);
   const text =
     isRaftView && hasMoves
       ? say(t`You are the network.`, next)
@@ -33,10 +31,26 @@ export default function HoldCaption(): JSX.Element {
           <FittedText text={text} className="flex-1" />
         </div>
         {hasMoves && isRaftView && <Moves isEmpty={count === 0} />}
-        {hasMoves && !isRaftView && <Button onClick={() => holdMessages(false)}>{t`Stop holding messages`}</Button>}
+        {isFree && !isRaftView && <Button onClick={() => holdMessages(false)}>{t`Stop holding messages`}</Button>}
       </div>
     </div>
   );
+}
+
+function nextMoveText(count: number, machines: readonly MachineView[], isPlaying: boolean): string {
+  if (isPlaying) return t`The clock runs for the rest of the swarm, but the Raft timers stand still.`;
+  if (count > 0)
+    return plural(count, {
+      one: '# message waits. Open it to deliver or drop it.',
+      other: '# messages wait. Open one to deliver or drop it.',
+    });
+  const running = machines.flatMap(({ raft }) => raft ?? []);
+  const leader = running.find(({ role }) => role === 'leader');
+  if (running.length === 0) return t`No message waits. Start a manager.`;
+  if (!leader) return t`No message waits. Time out a manager.`;
+  return running.some(({ term, commitIndex }) => term !== leader.term || commitIndex < leader.lastIndex)
+    ? t`No message waits. Advance the timers, and a leader sends heartbeats.`
+    : t`No message waits. Time out a manager, or write an entry.`;
 }
 
 /** A button that has nothing to do keeps the keyboard focus. */
@@ -68,8 +82,8 @@ function Moves({ isEmpty }: { isEmpty: boolean }): JSX.Element {
           {t`Deliver all`}
         </MoveButton>
       </div>
-      <fieldset aria-label={t`Let time pass`} className="flex items-center gap-1.5 text-small text-t2 phone:gap-1">
-        <span aria-hidden="true" className="phone:hidden">{t`Let time pass`}</span>
+      <fieldset aria-label={t`Advance the timers`} className="flex items-center gap-1.5 text-small text-t2 phone:gap-1">
+        <span aria-hidden="true" className="phone:hidden">{t`Advance the timers`}</span>
         <Button
           size="small"
           tooltip={t`A leader sends a heartbeat.`}

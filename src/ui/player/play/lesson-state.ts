@@ -209,6 +209,8 @@ export function beginIncident(level?: number, number = Math.floor(Math.random() 
 
 /** Leaves the lesson and keeps the cluster. */
 export function leaveLesson(): void {
+  const { lesson } = get();
+  if (lesson && isPuzzle(lesson.id) && visitOf(get(), 0).isDone) noteCompletion(lesson);
   void recordUnsolved();
   void copyFiles();
   void returnFiles();

@@ -75,14 +75,16 @@ export function decisionText(node: string, { decision, from, type, term, termBef
       if (count >= needed) return yes(t`${votes}: a majority`, t`${node} has ${votes}, a majority.`);
       if (refusals >= needed)
         return no(t`refused by a majority`, t`A majority has refused ${node}, so it is a follower again.`);
-      return {
-        ...yes(t`${votes}, needs ${needed}`, t`${node} has ${votes} and needs ${needed}.`),
-        isRefusal: refusals > 0,
-      };
+      return yes(t`${votes}, needs ${needed}`, t`${node} has ${votes} and needs ${needed}.`);
     }
     case 'role-ended':
       return yes(t`no longer needed`, t`${node} no longer needs the reply of ${from}.`);
     case 'follows':
+      if (type === 'snapshot')
+        return yes(
+          t`snapshot received`,
+          t`${node} gets a snapshot in place of the entries that ${from} has compacted.`,
+        );
       return yes(t`I follow ${from}`, t`${node} follows ${from} in term ${term}, and restarts its election timer.`);
     case 'in-contact':
       return yes(t`${from} answers`, t`${node} notes that ${from} still answers.`);
@@ -115,6 +117,8 @@ function replicationText(node: string, from: string, term: number, decision: Abo
         return replicationText(node, from, term, { code: 'already-committed', commit: decision.commit });
       const count = deleted || stored;
       const entries = plural(count, { one: '# entry', other: '# entries' });
+      if (index === 0 && deleted === 0)
+        return yes(t`my log was empty`, t`${node} begins its log with the entries of ${from}.`);
       return deleted > 0
         ? yes(
             t`${entries} overwritten`,

@@ -34,7 +34,7 @@ export function ManagerButtons({
       {hasRoomForTwo && (isRunning(manager) ? <MoveButton manager={manager} hasLabel={hasLabels} /> : <span />)}
       <PowerButton
         isOn={!isOff}
-        variant={isOff ? 'default' : 'danger'}
+        {...(isOff && hasLabels && { variant: 'default' })}
         aria-label={isOff ? t`Start ${name}` : t`Kill ${name}`}
         onClick={() => toggleNodePower(name)}
       >

@@ -48,6 +48,8 @@ export default function RaftView(): JSX.Element {
   const isAbandoned = useCluster(({ snapshot }) => snapshot !== null && hasNoRunningManager(snapshot));
   const hasLesson = useGuide((state) => state.lesson !== null);
   const hold = useCluster((state) => state.snapshot?.raftHold);
+  // Another cluster or branch reuses the ids of messages.
+  const history = useCluster(({ sessionNumber, branch }) => `${sessionNumber} ${branch}`);
   const count = managers.length;
   const detailsWidth = useMemo(() => detailsWidthBeside(count, width, height), [count, width, height]);
   const leastHeight = useMemo(() => leastRingHeight(count, width), [count, width]);
@@ -96,7 +98,7 @@ export default function RaftView(): JSX.Element {
           </>
         )
       )}
-      <MessageCard />
+      <MessageCard key={history} />
     </div>
   );
 }

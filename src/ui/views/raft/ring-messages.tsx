@@ -44,6 +44,22 @@ export function RingMessages({ centers, radius }: Props): JSX.Element {
   );
 }
 
+/** A message moves about this far while the user clicks. */
+const NEAR_MISS = 110;
+
+/** Opens the message that a click has just missed. Heartbeats are always near, and do not count. */
+export function openMessageNear({ x, y }: Point): boolean {
+  const distanceOf = (sprite: Element): number => {
+    const { left, top } = sprite.getBoundingClientRect();
+    return Math.hypot(left - x, top - y);
+  };
+  const [nearest] = [...document.querySelectorAll<HTMLElement>('[data-message]:not([data-message^="heartbeat"])')]
+    .filter((sprite) => distanceOf(sprite) < NEAR_MISS)
+    .sort((a, b) => distanceOf(a) - distanceOf(b));
+  nearest?.click();
+  return nearest !== undefined;
+}
+
 function animate(layer: HTMLElement, ring: Props, reducedMotion: boolean): () => void {
   const flights = new Flights();
   const sprites = new Map<Flight, Sprite>();

@@ -12,7 +12,7 @@ import { useTools } from '../../state/tools.ts';
 import type { Manager } from './managers.ts';
 import { RingLabels } from './ring-labels.tsx';
 import { BUTTON_HEIGHT, layoutRing, layoutRoomyRing, pointOnLink } from './ring-layout.ts';
-import { RingMessages } from './ring-messages.tsx';
+import { openMessageNear, RingMessages } from './ring-messages.tsx';
 import { RingNode } from './ring-node.tsx';
 
 interface Props {
@@ -84,7 +84,7 @@ function Link({ a: [from, start], b: [to, end], radius }: { a: LinkEnd; b: LinkE
       data-link={`${from} ${to}`}
       data-state={state}
       className="group cursor-pointer"
-      onClick={() => useTools.setState({ link: { from, to } })}
+      onClick={({ clientX: x, clientY: y }) => openMessageNear({ x, y }) || useTools.setState({ link: { from, to } })}
     >
       <title>{t`Link between ${from} and ${to}. Click to cut it or slow it down.`}</title>
       <line {...line} stroke="transparent" strokeWidth={24} />
