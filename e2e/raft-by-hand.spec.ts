@@ -20,7 +20,7 @@ test('held messages elect a second leader, Undo takes that back, and leaving res
     'term3candidateIdnode3',
   );
   await press(page, 'Deliver');
-  await expect(page.locator('[data-decision="node2"]')).toHaveText('I still hear node1');
+  await expect(page.locator('[data-decision="node2"]')).toHaveText('I just heard node1');
   const { violations } = await new AxeBuilder({ page }).include('main').analyze();
   expect(violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')).toEqual([]);
 

@@ -47,6 +47,9 @@ function nextMoveText(count: number, machines: readonly MachineView[], isPlaying
   const running = machines.flatMap(({ raft }) => raft ?? []);
   const leader = running.find(({ role }) => role === 'leader');
   if (running.length === 0) return t`No message waits. Start a manager.`;
+  if (leader?.members.length === 1) return t`A single manager needs no messages.`;
+  const isLoyal = running.some((one) => one.role === 'follower' && one.leader && one.heldAt! < one.electionTimeoutBase);
+  if (!leader && isLoyal) return t`Followers still wait for the old leader. Advance the timers, and then time one out.`;
   if (!leader) return t`No message waits. Time out a manager.`;
   return running.some(({ term, commitIndex }) => term !== leader.term || commitIndex < leader.lastIndex)
     ? t`No message waits. Advance the timers, and a leader sends heartbeats.`

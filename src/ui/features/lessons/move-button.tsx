@@ -31,6 +31,11 @@ export function MoveButton({ move: written }: { move: Move }): JSX.Element {
   useEffect(() => {
     if (isRevealed) button.current?.focus();
   }, [isRevealed]);
+  // The next Raft move may bring the message that was missing.
+  const lastMove = useCluster(({ snapshot }) => snapshot?.raftHold?.lastMove);
+  useEffect(() => {
+    if (lastMove) setPhase((before) => (before === 'refused' ? 'new' : before));
+  }, [lastMove]);
   const isDone = phase === 'done' || phase === 0;
   const failure = failureOf(phase);
   const failureId = useId();

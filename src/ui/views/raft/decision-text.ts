@@ -37,7 +37,7 @@ export function decisionText(node: string, { decision, from, type, term, termBef
       return leader === node
         ? no(t`I still lead`, t`${node} ignores the candidate ${from}, because it still leads.`)
         : no(
-            t`I still hear ${leader}`,
+            t`I just heard ${leader}`,
             t`${node} ignores the candidate ${from}: it heard its leader ${leader} less than ${lease} ago.`,
           );
     }
@@ -144,7 +144,7 @@ function replicationText(node: string, from: string, term: number, decision: Abo
           t`${node} does not count the copies of entry ${index}, which is of an earlier term.`,
         );
       return yes(
-        t`${copies} of ${needed} copies`,
+        t`${index}: ${copies} of ${needed} copies`,
         t`${node} knows of ${copies} of the ${needed} copies that entry ${index} needs.`,
       );
     }

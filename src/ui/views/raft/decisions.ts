@@ -7,8 +7,13 @@ import type { Manager } from './managers.ts';
 /** While time runs, a decision stays for this long. */
 const SHOWN_FOR: Micros = 3_000_000;
 
-const isRoutine = ({ decision: { code }, term, termBefore }: RaftArrival): boolean =>
-  term === termBefore && ['role-ended', 'in-contact', 'follows', 'already-committed'].includes(code);
+/** Of the decisions of one move, a manager shows only those of the highest rank. */
+function rankOf({ decision, term, termBefore }: RaftArrival): number {
+  if (decision.code === 'log-match') return Math.sign(decision.deleted) + Math.sign(decision.stored);
+  return term === termBefore && ['role-ended', 'in-contact', 'follows', 'already-committed'].includes(decision.code)
+    ? 0
+    : 1;
+}
 
 /** While time runs, entries are accepted all the time, and a health check takes a moment. */
 const isRemarkable = ({ type, decision: { code } }: RaftArrival): boolean =>
@@ -21,7 +26,8 @@ export function decisionsOf({ name, raft }: Manager, hold: RaftHold | null, now:
       ? arrival.at >= hold.movedAt
       : arrival.at > now - SHOWN_FOR && arrival.term === raft?.term && isRemarkable(arrival),
   );
-  const notable = recent.every(isRoutine) ? recent : recent.filter((arrival) => !isRoutine(arrival));
+  const highest = Math.max(...recent.map(rankOf));
+  const notable = recent.filter((arrival) => rankOf(arrival) === highest);
   // A later count replaces an earlier one.
   const keyOf = ({ decision: { code }, from }: RaftArrival): string => (code.startsWith('counts') ? code : code + from);
   return [...new Map(notable.map((arrival) => [keyOf(arrival), decisionText(name, arrival)])).values()];

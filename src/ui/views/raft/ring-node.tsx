@@ -77,7 +77,7 @@ function stanceText({ name, status, raft }: Manager): string | null {
   const votes = raft.votesGranted.length;
   if (status === 'candidate') return raft.preCandidate ? null : plural(votes, { one: '# vote', other: '# votes' });
   if (status !== 'follower') return null;
-  if (leader) return raft.heldAt < raft.electionTimeoutBase ? t`hears ${leader}` : null;
+  if (leader) return raft.heldAt < raft.electionTimeoutBase ? t`heard ${leader}` : null;
   return candidate && candidate !== name ? t`vote: ${candidate}` : null;
 }
 
