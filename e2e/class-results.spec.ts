@@ -1,5 +1,5 @@
 /** A teacher grades the saved sample class. The recordings are replayed by the page's own worker. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { strToU8, zipSync } from 'fflate';
@@ -27,7 +27,10 @@ const isPlaying = (page: Page): Promise<boolean> =>
 test('a dropped folder is graded, shown by student and question, and downloaded @long', async ({ swarm, page }) => {
   const results = new ClassResultsPage(page);
   await swarm.openFullyLoaded();
-  await dropPaths(page, SAMPLE_FOLDER);
+  // The sample folder also holds the work of other classes.
+  const folder = dirname(write('saved-results/assignment.md', read(ASSIGNMENT)));
+  cpSync(RESULTS, join(folder, 'results'), { recursive: true });
+  await dropPaths(page, folder);
   // A student could have put this file into the folder.
   await expect(results.dialog).toContainText('saved-results/assignment.md');
   await expect(results.names).toHaveCount(0);
