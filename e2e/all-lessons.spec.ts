@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import { rightAnswers, type Step, solutionOf } from '../src/course/format/lesson.ts';
 import { scoreOf } from '../src/course/grading/score.ts';
+import { paths } from '../src/course/outline.ts';
 import { courseLessons } from '../src/testing/lessons/course-files.ts';
 import { LessonColumn } from './support/lesson-column.ts';
 import { test } from './support/swarm-page.ts';
@@ -31,8 +32,9 @@ async function takeStep(column: LessonColumn, step: Step, isScored: boolean): Pr
 }
 
 const lessons = courseLessons();
+const orders = paths.map(({ chapters }) => chapters.flatMap((chapter) => chapter.lessons));
 
-for (const [index, lesson] of lessons.entries()) {
+for (const lesson of lessons) {
   test(`the lesson ${lesson.id} can be finished @long`, async ({ swarm }) => {
     test.slow();
     const column = new LessonColumn(swarm);
@@ -44,7 +46,9 @@ for (const [index, lesson] of lessons.entries()) {
     const { isPassed } = scoreOf(lesson, Object.fromEntries(work.entries()));
     const result = isPassed ? 'Test passed' : 'Test not passed';
     await expect(column.step).toHaveText(lesson.pass === undefined ? 'Lesson complete' : result);
-    const next = lessons[index + 1];
-    if (next && isPassed) await expect(column.button(`Next: ${next.title}`)).toBeVisible();
+    // The last lesson of a path leads to the first one that was skipped.
+    const order = orders.find((ids) => ids.includes(lesson.id))!;
+    const next = lessons.find(({ id }) => id === (order[order.indexOf(lesson.id) + 1] ?? order[0]))!;
+    if (isPassed) await expect(column.button(`Next: ${next.title}`)).toBeVisible();
   });
 }

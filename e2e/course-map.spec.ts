@@ -1,6 +1,9 @@
 /** The way into the course: the first visit's offer, the course map, progress files, the glossary and figures. */
 import { readFile } from 'node:fs/promises';
 import { expect } from '@playwright/test';
+import { paths } from '../src/course/outline.ts';
+import { courseLessons } from '../src/testing/lessons/course-files.ts';
+import { LessonColumn } from './support/lesson-column.ts';
 import { test } from './support/swarm-page.ts';
 
 const asFile = (text: string) => ({ name: 'progress.json', mimeType: 'application/json', buffer: Buffer.from(text) });
@@ -20,12 +23,44 @@ test('the intro is offered until a lesson has been opened @long', async ({ swarm
   await expect(offer).toBeHidden();
 });
 
+test('Learn opens on Essentials, and its search reaches the tracks', async ({ swarm }) => {
+  await swarm.open('./?lesson=none');
+  const map = swarm.page.getByRole('dialog', { name: 'Learn' });
+  await expect(map).toContainText('Essentials: 0 of 11 completed');
+  await expect(map.getByRole('listitem')).toHaveCount(11);
+  await map.getByRole('searchbox').fill('xyzzy');
+  await expect(map).toContainText('No results');
+  await map.getByRole('searchbox').fill('VIP');
+  await map.getByRole('list', { name: 'Search results' }).getByRole('button').first().click();
+  await expect(new LessonColumn(swarm).region).toContainText('Service names and virtual IPs');
+});
+
+const essentials = paths[0]!.chapters[0]!.lessons;
+
+for (const [last, text, button] of [
+  ['ten-minutes', 'Essentials: 1 of 11 completed', 'Next: Create a swarm'],
+  ['shop', 'You have completed Essentials.', 'Choose what comes next'],
+] as const)
+  test(`the end of ${last} counts against Essentials @long`, async ({ swarm }) => {
+    test.slow();
+    const steps = { [last]: courseLessons().find(({ id }) => id === last)!.steps.length - 1 };
+    const stored = JSON.stringify({ done: essentials.slice(0, essentials.indexOf(last)), steps, last });
+    await swarm.page.addInitScript((value) => localStorage.setItem('swarmscope.lessons', value), stored);
+    await swarm.openRunning('./?lesson=none');
+    await swarm.page.getByRole('button', { name: 'Continue' }).click();
+    const lesson = new LessonColumn(swarm);
+    await lesson.button('Finish').click({ timeout: 60_000 });
+    await expect(lesson.region).toContainText(text);
+    await expect(lesson.button(button)).toBeInViewport();
+  });
+
 test('a progress file is merged, and the course continues from it @long', async ({ swarm }) => {
   const { page } = swarm;
   await page.addInitScript(() => localStorage.setItem('swarmscope.lessons', '{"done":["no-rebalancing"],"steps":{}}'));
   await swarm.open();
   await page.getByRole('button', { name: 'Learn' }).click();
   const map = page.getByRole('dialog', { name: 'Learn' });
+  await map.locator('summary', { hasText: 'Services and scheduling' }).click();
   await expect(map.getByRole('button', { name: /^Drain.*\(done\)/ })).toBeVisible();
 
   const input = map.getByRole('region', { name: 'Your progress' }).locator('input');
@@ -39,7 +74,8 @@ test('a progress file is merged, and the course continues from it @long', async 
     last: 'odd-numbers',
   };
   await input.setInputFiles(asFile(JSON.stringify(progress)));
-  await expect(map).toContainText('You have completed 2 of');
+  await expect(map).toContainText('In total: 2.');
+  await expect(map.getByRole('region', { name: 'Essentials', exact: true })).toContainText('1/11');
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     map.getByRole('button', { name: 'Export progress' }).click(),

@@ -75,7 +75,7 @@ test('the single-file build works from disk', async ({ swarm }) => {
   await page.getByRole('button', { name: 'Learn' }).click();
   await page
     .getByRole('dialog')
-    .getByRole('button', { name: /One machine is not enough/ })
+    .getByRole('button', { name: /Create a swarm/ })
     .click();
   await expect(page.getByText('Step 1 of')).toBeVisible();
   const notices = await page.evaluate(() => document.lastChild?.textContent);

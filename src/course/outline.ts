@@ -2,8 +2,14 @@
 import { t } from '@lingui/core/macro';
 import { FIRST_LESSON } from './first-lesson.ts';
 
+export interface Chapter {
+  id: string;
+  title: string;
+  lessons: readonly string[];
+}
+
 /** Each chapter between the intro and the final project ends with its test. */
-export const outline: readonly { id: string; title: string; lessons: readonly string[] }[] = [
+export const outline: readonly Chapter[] = [
   { id: 'start', title: t`Start here`, lessons: [FIRST_LESSON] },
   {
     id: 'why',
@@ -113,6 +119,44 @@ export const outline: readonly { id: string; title: string; lessons: readonly st
       'puzzle-committed',
     ],
   },
+];
+
+/** These keep the order of the outline, by which commands fade, and rely on no other lesson. */
+const ESSENTIALS: readonly string[] = [
+  FIRST_LESSON,
+  'init-and-join',
+  'who-is-who',
+  'create-and-scale',
+  'leader-dies',
+  'drupal-and-postgres',
+  'routing-mesh',
+  'stack',
+  'blog',
+  'voting-stack',
+  'shop',
+];
+
+/** A sequence of lessons with its own progress and its own end. */
+export interface Path {
+  title: string;
+  chapters: readonly Chapter[];
+}
+
+function track(title: string, chapterIds: readonly string[]): Path {
+  const chapters = outline
+    .filter(({ id }) => chapterIds.includes(id))
+    .map((chapter) => ({ ...chapter, lessons: chapter.lessons.filter((id) => !ESSENTIALS.includes(id)) }));
+  return { title, chapters };
+}
+
+/** Essentials, then the optional tracks that build on it. Each lesson is on exactly one path, so its id decides what follows it. */
+export const paths: readonly Path[] = [
+  { title: t`Essentials`, chapters: [{ id: 'essentials', title: t`Essentials`, lessons: ESSENTIALS }] },
+  track(t`Services and scheduling`, ['why', 'services', 'scheduling']),
+  track(t`Managers and Raft`, ['consensus', 'raft']),
+  track(t`Networks and applications`, ['networking', 'shipping', 'applications']),
+  track(t`Swarm in production`, ['releases', 'operating', 'project']),
+  track(t`Raft puzzles`, ['puzzles']),
 ];
 
 /** The ids of lessons that are now part of another. They still open, and their saved progress is kept. */

@@ -3,7 +3,7 @@
 import { type GlossaryEntry, glossary, TERM_IDS, type TermId } from './glossary.ts';
 
 /** Ignores case, accents and hyphens. */
-const fold = (text: string): string =>
+export const fold = (text: string): string =>
   text.normalize('NFD').replace(/\p{M}/gu, '').replaceAll('-', ' ').toLowerCase().trim();
 
 /**

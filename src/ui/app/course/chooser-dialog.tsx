@@ -7,14 +7,13 @@ import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { LessonsToTake } from '../../features/authoring/user-lesson-list.tsx';
 import { HomeworkSection } from '../../features/homework/homework-section.tsx';
-import { ChapterList } from '../../features/lessons/course-map/chapter-list.tsx';
 import { ContinueCard } from '../../features/lessons/course-map/continue-card.tsx';
+import { CourseMap } from '../../features/lessons/course-map/course-map.tsx';
 import { ProgressTransfer } from '../../features/lessons/course-map/progress-transfer.tsx';
 import { ReviewButton } from '../../features/lessons/review/review-button.tsx';
 import { openAssignmentFile } from '../../player/assignments/received-assignment.ts';
 import { Failure, OpenButton } from '../../player/controls/file-controls.tsx';
 import { beginIncident } from '../../player/play/lesson-state.ts';
-import { courseChapters } from '../../player/store/course.ts';
 import { levelNames } from '../../player/store/incident-levels.ts';
 import { useLesson } from '../../player/store/lesson-store.ts';
 import { closeDialog, openDialog } from '../../state/dialog.ts';
@@ -45,11 +44,7 @@ export default function ChooserDialog() {
         <p className="text-small text-t2 desktop:ml-auto">{t`Each lesson replaces the current cluster with its own.`}</p>
       </div>
       <Failure message={failure} />
-      <div className="columns-[300px] gap-x-8">
-        {courseChapters.map((chapter, index) => (
-          <ChapterList key={chapter.id} chapter={chapter} number={index + 1} progress={progress} />
-        ))}
-      </div>
+      <CourseMap progress={progress} />
       <div className="grid gap-x-8 gap-y-4 border-t border-line pt-4 md:grid-cols-2">
         <Incidents fixed={progress.done.filter((id) => id.startsWith('incident-')).length} points={progress.points} />
         <ProgressTransfer />

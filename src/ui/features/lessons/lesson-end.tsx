@@ -3,7 +3,7 @@
  * An item of an assignment leads back there.
  */
 
-import { plural, t } from '@lingui/core/macro';
+import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useRef } from 'react';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { scoreOf } from '../../../course/grading/score.ts';
@@ -14,12 +14,13 @@ import { ItemEnd } from '../../player/assigned-ui/assigned-parts.tsx';
 import { singlePress } from '../../player/controls/single-press.ts';
 import { beginIncident, beginLesson, enterStep } from '../../player/play/lesson-state.ts';
 import { openLesson } from '../../player/play/open-lesson.ts';
-import { chapterOf, lessonAfter, lessonWithId } from '../../player/store/lesson-lookup.ts';
+import { lessonWithId } from '../../player/store/lesson-lookup.ts';
 import { useLesson } from '../../player/store/lesson-store.ts';
 import { openDialog } from '../../state/dialog.ts';
 import { endTitle } from './end-title.ts';
 import { IncidentResult } from './incident-result.tsx';
 import { padding } from './lesson-step.tsx';
+import { PathEnd } from './path-end.tsx';
 import { ReviewButton, ReviewScope } from './review/review-button.tsx';
 import { HelpUsed, TestScore } from './test-score.tsx';
 
@@ -48,7 +49,6 @@ export function LessonEnd({ lesson }: { lesson: Lesson }): JSX.Element {
 }
 
 function CourseEnd({ lesson }: { lesson: Lesson }): JSX.Element {
-  const next = lessonAfter(lesson);
   const { isPassed } = scoreOf(
     lesson,
     useLesson((state) => state.work),
@@ -57,9 +57,9 @@ function CourseEnd({ lesson }: { lesson: Lesson }): JSX.Element {
   return (
     <>
       {lesson.pass !== undefined && <TestScore lesson={lesson} pass={lesson.pass} />}
+      {isPassed && <PathEnd lessonId={lesson.id} />}
       {!isIncident(lesson) && <HelpUsed />}
       {!isTest && <p>{t`The cluster stays as you left it. Keep experimenting, or start another lesson.`}</p>}
-      {next && isPassed && <NextLesson lesson={next} />}
       {!isIncident(lesson) && <ReviewScope lessonId={lesson.id} />}
       <div className="flex flex-wrap gap-2">
         {isIncident(lesson) && (
@@ -76,24 +76,5 @@ function CourseEnd({ lesson }: { lesson: Lesson }): JSX.Element {
         )}
       </div>
     </>
-  );
-}
-
-function NextLesson({ lesson }: { lesson: Lesson }): JSX.Element {
-  const { title, about, minutes } = lesson;
-  const duration = minutes && plural(minutes, { one: '# minute', other: '# minutes' });
-  return (
-    <div className="space-y-2 rounded-card border border-line bg-stage p-3">
-      <p className="text-small text-t2">{[chapterOf(lesson)?.title, duration].filter(Boolean).join(' · ')}</p>
-      <p className="text-lens">{about}</p>
-      <Button
-        variant="primary"
-        size="large"
-        className="h-auto! min-h-9 w-full py-1.5 whitespace-normal!"
-        onClick={() => void beginLesson(lesson)}
-      >
-        {t`Next: ${title}`}
-      </Button>
-    </div>
   );
 }

@@ -1,10 +1,10 @@
 /** Knows which commands the learner has met in the course. */
 import { patternsIn } from '../../../course/steps/fading.ts';
-import { courseChapters, lessonSources } from '../../player/store/course.ts';
+import { lessonSources, summaries } from '../../player/store/course.ts';
 import type { Progress } from '../../player/store/progress.ts';
 import { statusOf } from '../../player/store/standing.ts';
 
-const course = courseChapters.flatMap(({ lessons }) => lessons.map(({ id }) => id));
+const course = summaries.map(({ id }) => id);
 const patterns = new Map<string, ReadonlySet<string>>();
 
 function patternsOf(id: string): ReadonlySet<string> {

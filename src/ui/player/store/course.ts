@@ -5,11 +5,17 @@
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { readMarkdownLesson } from '../../../course/format/markdown/read-markdown.ts';
 import { type LessonSummary, readSummary } from '../../../course/format/markdown/read-summary.ts';
-import { isPuzzle, MERGED_LESSONS, outline } from '../../../course/outline.ts';
+import { type Chapter, isPuzzle, MERGED_LESSONS, outline, paths } from '../../../course/outline.ts';
 
 export interface CourseChapter {
   id: string;
   title: string;
+  lessons: readonly LessonSummary[];
+}
+
+export interface CoursePath {
+  title: string;
+  chapters: readonly CourseChapter[];
   lessons: readonly LessonSummary[];
 }
 
@@ -27,13 +33,28 @@ export const lessonSources: ReadonlyMap<string, string> = new Map(
 /** The attempt that was read last, by id. */
 const parsed = new Map<string, Lesson>();
 
-export const courseChapters: readonly CourseChapter[] = outline.map(({ id, title, lessons }) => ({
-  id,
-  title,
-  lessons: lessons.map((lesson) => readSummary(lessonSources.get(lesson)!, lesson)),
-}));
+export const summaries: readonly LessonSummary[] = outline.flatMap(({ lessons }) =>
+  lessons.map((id) => readSummary(lessonSources.get(id)!, id)),
+);
 
-const summaries = courseChapters.flatMap(({ lessons }) => lessons);
+function withSummaries(chapter: Chapter): CourseChapter {
+  return { ...chapter, lessons: summaries.filter(({ id }) => chapter.lessons.includes(id)) };
+}
+
+/** The whole chapters, from which teachers choose. Learners follow the paths. */
+export const courseChapters: readonly CourseChapter[] = outline.map(withSummaries);
+
+const coursePaths = paths.map((path): CoursePath => {
+  const chapters = path.chapters.map(withSummaries);
+  return { title: path.title, chapters, lessons: chapters.flatMap(({ lessons }) => lessons) };
+});
+export const essentials: CoursePath = coursePaths[0]!;
+export const tracks: readonly CoursePath[] = coursePaths.slice(1);
+
+export function pathOf(lessonId: string | undefined): CoursePath | undefined {
+  return coursePaths.find(({ lessons }) => lessons.some(({ id }) => id === lessonId));
+}
+
 export const requiredLessons: readonly LessonSummary[] = summaries.filter(({ id }) => !isPuzzle(id));
 export const puzzles: readonly LessonSummary[] = summaries.filter(({ id }) => isPuzzle(id));
 

@@ -5,12 +5,10 @@ import { readMarkdownLesson } from '../../../course/format/markdown/read-markdow
 import { firstOpenStep } from '../../../course/grading/score.ts';
 import { incidentWithId } from '../../../course/incidents/incident.ts';
 import { type AskedQuestion, answerOrder } from '../../../course/steps/answer-order.ts';
-import { type CourseChapter, courseChapters, courseLesson } from './course.ts';
+import { type CourseChapter, courseLesson, pathOf } from './course.ts';
 import { useLesson } from './lesson-store.ts';
 import { attemptToTake, savedWork } from './results.ts';
 import { draftProblem, tidied, useUserLessons } from './user-lessons.ts';
-
-const course = courseChapters.flatMap(({ lessons }) => lessons);
 
 /**
  * The id of a lesson that was merged into another gives its successor. The default attempt is the one that the learner
@@ -41,15 +39,8 @@ export function lessonToResume(id: string, attempt = 0, step = 0): Lesson | unde
   return isLatest && step <= firstOpenStep(lesson, savedWork(result, lesson, attempt)) ? lesson : undefined;
 }
 
-/** The lesson after this one in the course. */
-export function lessonAfter(lesson: Lesson): Lesson | null {
-  const index = course.findIndex(({ id }) => id === lesson.id);
-  const next = index < 0 ? undefined : course[index + 1];
-  return (next && lessonWithId(next.id)) ?? null;
-}
-
 export function chapterOf(lesson: Lesson): CourseChapter | undefined {
-  return courseChapters.find(({ lessons }) => lessons.some(({ id }) => id === lesson.id));
+  return pathOf(lesson.id)?.chapters.find(({ lessons }) => lessons.some(({ id }) => id === lesson.id));
 }
 
 /** A user's lesson keeps its order unless it has attempts, because an answer may say "Both of the above". */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { readProgress } from './progress.ts';
-import { lessonToContinue, standingIn, statusOf, stepToContinue } from './standing.ts';
+import { lessonAfter, lessonToContinue, standingIn, statusOf, stepToContinue } from './standing.ts';
 
 const lessons = ['stack', 'drain', 'routing-mesh'].map((id, index) => ({
   id,
@@ -42,4 +42,14 @@ it.each([
   ['a completed lesson', { done: ['drain'], steps: { drain: 8 }, last: 'drain' }, 0],
 ])('finds the step to continue at for %s', (_, progress, step) => {
   expect(stepToContinue('drain', 9, saved(progress))).toBe(step);
+});
+
+it.each<[string, string[], string | undefined]>([
+  ['stack', [], 'drain'],
+  ['stack', ['drain'], 'routing-mesh'],
+  ['routing-mesh', ['stack'], 'drain'],
+  ['routing-mesh', ['stack', 'drain'], undefined],
+  ['stack', ['stack', 'drain', 'routing-mesh'], 'drain'],
+])('after %s, with %j done, offers %s', (id, done, next) => {
+  expect(lessonAfter(id, lessons, saved({ done }))?.id).toBe(next);
 });

@@ -41,6 +41,12 @@ export function lessonToContinue(lessons: readonly LessonSummary[], progress: Pr
   return [...lessons.slice(last), ...lessons].find(({ id }) => statusOf(id, progress) !== 'done') ?? null;
 }
 
+/** Returns the lesson to offer at the end of this one: the next unfinished one, or on a completed path simply the next. */
+export function lessonAfter(id: string, lessons: readonly LessonSummary[], progress: Progress): LessonSummary | null {
+  const unfinished = lessonToContinue(lessons, { ...progress, done: [...progress.done, id], last: id });
+  return unfinished ?? lessons[lessons.findIndex((lesson) => lesson.id === id) + 1] ?? null;
+}
+
 /**
  * Returns the index of the step at which a lesson with `length` steps was left. Only the lesson opened last continues:
  * progress in format 1 names none, and its step numbers belong to lessons that have been rewritten since.

@@ -14,21 +14,13 @@ import { useMedia } from '../../../state/hooks.ts';
 import { durationText } from './duration-text.ts';
 import { ProgressBar } from './progress-bar.tsx';
 
-export function ChapterList({
-  chapter,
-  number,
-  progress,
-}: {
-  chapter: CourseChapter;
-  number: number;
-  progress: Progress;
-}) {
+export function ChapterList({ chapter, progress }: { chapter: CourseChapter; progress: Progress }) {
   const standing = standingIn(chapter.lessons, progress);
   return (
     <section aria-labelledby={`chapter-${chapter.id}`} className="break-inside-avoid pb-3">
       <div className="mb-1 flex items-baseline justify-between gap-2">
         <h3 id={`chapter-${chapter.id}`} className="text-lens font-[650]">
-          <span className="text-t3">{number}</span> {chapter.title}
+          {chapter.title}
         </h3>
         <span className="flex-none text-small text-t2">
           {standing.done}/{standing.total} · {durationText(standing.minutes)}
@@ -53,15 +45,17 @@ const iconColours: Record<LessonStatus, string> = {
 export function LessonRow({
   lesson: { id, title, about, minutes },
   progress,
+  withAbout = false,
 }: {
   lesson: LessonSummary;
   progress: Progress;
+  withAbout?: boolean;
 }) {
   const status = statusOf(id, progress);
   const best = progress.results?.[id]?.best;
   const isRunning = useRunningLesson() === id;
   // Without a pointer that hovers, the description is part of the row.
-  const showsAbout = useMedia(`${PHONE}, (hover: none)`);
+  const showsAbout = useMedia(`${PHONE}, (hover: none)`) || withAbout;
   const { triggerProps, overlay } = useTooltip(showsAbout ? undefined : about, undefined, {});
   const Icon = { done: CircleCheck, started: CircleDotDashed, new: isChapterTest(id) ? Flag : Circle }[status];
   return (

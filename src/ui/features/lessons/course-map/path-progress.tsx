@@ -1,0 +1,34 @@
+/** The learner's progress through Essentials or a track. */
+
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import { type CoursePath, essentials, requiredLessons } from '../../../player/store/course.ts';
+import type { Progress } from '../../../player/store/progress.ts';
+import { lessonToContinue, standingIn } from '../../../player/store/standing.ts';
+import { durationText } from './duration-text.ts';
+import { ProgressBar } from './progress-bar.tsx';
+
+export function PathProgress({
+  path: { title, lessons },
+  progress,
+}: {
+  path: CoursePath;
+  progress: Progress;
+}): JSX.Element {
+  const standing = standingIn(lessons, progress);
+  const { done, total } = standing;
+  const [time, left] = [durationText(standing.minutes), durationText(standing.minutesLeft)];
+  return (
+    <div className="grid gap-1 text-small text-t2">
+      <span className="font-semibold text-t1">{t`${title}: ${done} of ${total} completed`}</span>
+      <ProgressBar standing={standing} />
+      <span>{done === 0 || done === total ? t`About ${time} in total` : t`About ${left} left of ${time}`}</span>
+    </div>
+  );
+}
+
+export function completionText(path: CoursePath, progress: Progress): string {
+  if (!lessonToContinue(requiredLessons, progress)) return t`You have completed the course. Try an incident next.`;
+  if (path !== essentials) return t`You have completed this track.`;
+  return t`You have completed Essentials. You can now build a swarm and run applications on it. The rest is optional.`;
+}

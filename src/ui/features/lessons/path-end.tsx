@@ -1,0 +1,40 @@
+/** On a lesson's closing screen, shows the progress on its path, and offers the next lesson or another track. */
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import { Button } from '../../components/button.tsx';
+import { openLesson } from '../../player/play/open-lesson.ts';
+import { pathOf } from '../../player/store/course.ts';
+import { useLesson } from '../../player/store/lesson-store.ts';
+import { lessonAfter, standingIn } from '../../player/store/standing.ts';
+import { openDialog } from '../../state/dialog.ts';
+import { durationText } from './course-map/duration-text.ts';
+import { completionText, PathProgress } from './course-map/path-progress.tsx';
+
+export function PathEnd({ lessonId }: { lessonId: string }): JSX.Element | null {
+  const progress = useLesson((state) => state.progress);
+  const path = pathOf(lessonId);
+  if (!path) return null;
+  const { done, total } = standingIn(path.lessons, progress);
+  const next = lessonAfter(lessonId, path.lessons, progress);
+  const title = next?.title ?? '';
+  return (
+    <div className="space-y-2 rounded-card border border-line bg-stage p-3">
+      <PathProgress path={path} progress={progress} />
+      {done === total && <p className="font-[650]">{completionText(path, progress)}</p>}
+      {next && (
+        <p className="text-lens">
+          {next.about}{' '}
+          {next.minutes && <span className="whitespace-nowrap text-t2">({durationText(next.minutes)})</span>}
+        </p>
+      )}
+      <Button
+        variant="primary"
+        size="large"
+        className="h-auto! min-h-9 w-full py-1.5 whitespace-normal!"
+        onClick={() => (next ? openLesson(next.id) : openDialog('lessons'))}
+      >
+        {next ? t`Next: ${title}` : t`Choose what comes next`}
+      </Button>
+    </div>
+  );
+}
