@@ -66,3 +66,42 @@ test('a leader dies in German, in every view, and the page leads back to English
   await page.getByRole('menuitem', { name: 'English' }).click();
   await expect(page.getByRole('tab', { name: 'Network' })).toBeVisible();
 });
+
+test.describe('a German browser', () => {
+  test.use({ locale: 'de-AT' });
+  const offerOn = (page: Page) => page.getByRole('region', { name: 'Language' });
+
+  test('is offered German, and the choice holds for lesson links', async ({ swarm }) => {
+    const { page } = swarm;
+    await swarm.open('./?lesson=stack');
+    await offerOn(page).getByRole('button', { name: 'Deutsch' }).click();
+    await expect(page).toHaveURL(/\/de\/\?lesson=stack$/);
+    await page.goto('./?lesson=blog#part', { waitUntil: 'commit' });
+    await expect(page).toHaveURL(/\/de\/\?lesson=blog#part$/);
+    await expect(page.locator('[data-lesson=blog]')).toContainText('Schritt 1 von');
+
+    await page.getByRole('banner').getByRole('button', { name: 'Mehr' }).click();
+    await page.getByRole('menuitem', { name: 'English' }).click();
+    await expect(page.locator('[data-lesson=blog]')).toContainText('Step 1 of');
+    await expect(offerOn(page)).toBeHidden();
+  });
+
+  test('is not asked again after choosing English @long', async ({ swarm }) => {
+    await swarm.open();
+    await offerOn(swarm.page).getByRole('button', { name: 'English' }).click();
+    await expect(offerOn(swarm.page)).toBeHidden();
+    await swarm.open();
+    await expect(offerOn(swarm.page)).toBeHidden();
+  });
+
+  test('gets English when embedded, or when the German page is missing @long', async ({ swarm }) => {
+    const { page } = swarm;
+    await page.addInitScript(() => localStorage.setItem('swarmscope.language', 'de'));
+    await swarm.open('./?embed');
+    await expect(page.locator('html')).toHaveAttribute('lang', 'en');
+    await page.route(/\/de\/$/, (route) => route.fulfill({ status: 404, body: '' }));
+    await swarm.open('./?lesson=stack');
+    await expect(page.locator('[data-lesson=stack]')).toContainText('Step 1 of');
+    swarm.errors.splice(0);
+  });
+});

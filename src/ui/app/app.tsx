@@ -21,6 +21,7 @@ import { useTour } from '../state/tour-state.ts';
 import { Desktop } from './desktop.tsx';
 import { DialogLoading } from './dialog-loading.tsx';
 import { DownloadNotice } from './download-notice.tsx';
+import { LanguageOffer } from './language-offer.tsx';
 import {
   ActionMenu,
   CrashDialog,
@@ -106,6 +107,7 @@ function Overlays() {
       <OpeningProgress />
       <div className="pointer-events-none fixed right-3 bottom-3 z-20 flex max-w-[min(420px,calc(100vw-24px))] flex-col items-end gap-2">
         <DownloadNotice />
+        <LanguageOffer />
         {isImported && <ImportNotice />}
         {hasRescuedText && <RescuedTexts />}
         {hasRestoreNotice && <RestoreNotice />}

@@ -5,6 +5,7 @@ import { I18nProvider } from '@lingui/react';
 import { StrictMode, Suspense } from 'react';
 import { createRoot } from 'react-dom/client';
 import { i18n } from '#i18n';
+import { followChosenLanguage } from '../actions/language.ts';
 import { startPace } from '../actions/time-control.ts';
 import { hasCapability } from '../state/capabilities.ts';
 import { openDialog } from '../state/dialog.ts';
@@ -88,4 +89,4 @@ function begin(): void {
   );
 }
 
-begin();
+void followChosenLanguage(begin);

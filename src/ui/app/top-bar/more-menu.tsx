@@ -17,14 +17,12 @@ import {
 } from 'lucide-react';
 import { retrying } from '../../../lib/retry.ts';
 import { canTestFailures } from '../../actions/can-test.ts';
-import { useHasMissingPart } from '../../components/lazy.tsx';
+import { chooseLanguage, languageName, otherLanguages } from '../../actions/language.ts';
 import { Menu, type MenuItem, type MenuSection } from '../../components/menu.tsx';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { openDialog } from '../../state/dialog.ts';
-import { isScormPackage } from '../../state/is-scorm-package.ts';
-import { servedSession } from '../../state/server-connection.ts';
 import { changeSettings } from '../../state/settings.ts';
 import { chooseTheme } from '../../state/theme.ts';
 import { beginTour } from '../../state/tour-state.ts';
@@ -76,7 +74,11 @@ function sections(hasTeach: boolean): MenuSection[] {
         theme === 'dark'
           ? { label: t`Light theme`, icon: Sun, onAction: () => chooseTheme('light') }
           : { label: t`Dark theme`, icon: Moon, onAction: () => chooseTheme('dark') },
-        ...otherLanguages(),
+        ...otherLanguages().map((language) => ({
+          label: languageName(language),
+          icon: Languages,
+          onAction: () => void chooseLanguage(language),
+        })),
       ],
     },
     {
@@ -95,38 +97,4 @@ function sections(hasTeach: boolean): MenuSection[] {
 
 function openFailureTest(): void {
   void retrying(() => import('../../actions/failure-test.ts')).then((actions) => actions.openFailureTest());
-}
-
-/** Only the names of the catalogues reach the page. */
-const translations = Object.keys(import.meta.glob('../../../content/locales/*.po')).map((path) =>
-  path.slice(path.lastIndexOf('/') + 1, -'.po'.length),
-);
-
-/** Each language is a build in its own folder. The development server, a served cluster, the single file and a SCORM package have only one. */
-function otherLanguages(): MenuItem[] {
-  if (!import.meta.env.PROD || servedSession() !== null || !location.protocol.startsWith('http')) return [];
-  if (isScormPackage()) return [];
-  const current = document.documentElement.lang;
-  const site = new URL(current === 'en' ? './' : '../', location.href).href;
-  return ['en', ...translations]
-    .filter((language) => language !== current)
-    .map((language) => ({
-      label: new Intl.DisplayNames(language, { type: 'language' }).of(language) ?? language,
-      icon: Languages,
-      onAction: () => void openLanguage(language === 'en' ? site : `${site}${language}/`),
-    }));
-}
-
-/** Without a connection, a language that was never visited would replace the page by the browser's error. */
-async function openLanguage(folder: string): Promise<void> {
-  const isReachable = await canLoad(folder).catch(() => false);
-  if (isReachable) location.assign(`${folder}${location.search}`);
-  else useHasMissingPart.setState(true);
-}
-
-/** A request from this page would not pass through the service worker of the other language. */
-async function canLoad(folder: string): Promise<boolean> {
-  // A browser may lack service workers, or forbid them.
-  const registration = await navigator.serviceWorker?.getRegistration(folder).catch(() => undefined);
-  return (registration?.scope === folder && registration.active !== null) || (await fetch(folder)).status < 500;
 }

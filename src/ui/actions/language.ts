@@ -1,0 +1,80 @@
+/**
+ * The choice of language. Each language is a build in its own folder, with English at the top. An address of the English
+ * page names no language, so it follows the user's choice; that of a translation always opens the translation.
+ */
+import { useHasMissingPart } from '../components/lazy.tsx';
+import { isScormPackage } from '../state/is-scorm-package.ts';
+import { servedSession } from '../state/server-connection.ts';
+import { readSetting, writeSetting } from '../state/settings.ts';
+import { embeddedIn } from './requested-view.ts';
+
+const SETTING = 'swarmscope.language';
+
+/** The page stays blank while it asks for the chosen language, so it starts in English after this long. */
+const REDIRECT_TIMEOUT_MS = 4000;
+
+/** Only the names of the catalogues reach the page. */
+const translations = Object.keys(import.meta.glob('../../content/locales/*.po')).map((path) =>
+  path.slice(path.lastIndexOf('/') + 1, -'.po'.length),
+);
+
+const pageLanguage = (): string => document.documentElement.lang;
+
+export const languageName = (language: string): string =>
+  new Intl.DisplayNames(language, { type: 'language' }).of(language) ?? language;
+
+/** The development server, a served cluster, the single file and a SCORM package have only one language. */
+export function otherLanguages(): string[] {
+  if (!import.meta.env.PROD || servedSession() !== null || !location.protocol.startsWith('http')) return [];
+  return isScormPackage() ? [] : ['en', ...translations].filter((language) => language !== pageLanguage());
+}
+
+/** An embedded page keeps the language that its author chose. */
+function mayLeadTo(language: string): boolean {
+  const isEmbedded = window.parent !== window || embeddedIn(location.search) !== null;
+  return pageLanguage() === 'en' && !isEmbedded && otherLanguages().includes(language);
+}
+
+/** Returns the translation that the browser prefers to English, until the user has chosen a language. */
+export function languageToOffer(): string | null {
+  const preferred = navigator.languages
+    .map((tag) => tag.split('-')[0]!)
+    .find((language) => language === 'en' || translations.includes(language));
+  return preferred && readSetting(SETTING) === null && mayLeadTo(preferred) ? preferred : null;
+}
+
+export async function chooseLanguage(language: string): Promise<void> {
+  const isOther = language !== pageLanguage();
+  if (isOther && !(await canLoad(language))) return useHasMissingPart.setState(true);
+  writeSetting(SETTING, language);
+  if (isOther) location.assign(addressIn(language));
+}
+
+/** Opens this address in the chosen language, or else calls `stay`. Reload and Back stay, because they restore the tab's work. */
+export async function followChosenLanguage(stay: () => void): Promise<void> {
+  const chosen = readSetting(SETTING);
+  const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  const isDue = chosen !== null && navigation?.type === 'navigate' && mayLeadTo(chosen);
+  if (isDue && (await canLoad(chosen, AbortSignal.timeout(REDIRECT_TIMEOUT_MS)))) location.replace(addressIn(chosen));
+  else stay();
+}
+
+function folderOf(language: string): string {
+  const site = new URL(pageLanguage() === 'en' ? './' : '../', location.href).href;
+  return language === 'en' ? site : `${site}${language}/`;
+}
+
+const addressIn = (language: string): string => `${folderOf(language)}${location.search}${location.hash}`;
+
+/** Without a connection, a language that was never visited would replace the page by the browser's error. */
+async function canLoad(language: string, signal: AbortSignal | null = null): Promise<boolean> {
+  const folder = folderOf(language);
+  // A browser may lack service workers, or forbid them.
+  const registration = await navigator.serviceWorker?.getRegistration(folder).catch(() => undefined);
+  // A request from this page would not pass through the service worker of the other language.
+  if (registration?.scope === folder && registration.active !== null) return true;
+  return fetch(folder, { signal }).then(
+    ({ ok }) => ok,
+    () => false,
+  );
+}
