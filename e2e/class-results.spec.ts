@@ -89,7 +89,9 @@ test('a platform’s zip is graded against the chosen copy, and each bad file ha
 
   await results.choose('Add files', write('late.json', edited(GOOD, { name: '=1+1', id: 'copy' })));
   await expect(results.row('=1+1')).toContainText('Same run as Student 01.');
-  expect(await results.downloadCsv()).toContain("\r\n'=1+1,");
+  const csv = await results.downloadCsv();
+  expect(csv).toContain("\r\n'=1+1,");
+  expect(csv).toContain(',Not counted: This is not a result file.,,all.zip/f/essay.txt');
   // On the ordinary page, this file would open the import.
   await dropPaths(page, write('stack.yml', 'services: { web: { image: nginx } }'));
   await expect(results.rejected.filter({ hasText: 'stack.yml' })).toContainText('not a result');

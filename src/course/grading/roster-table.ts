@@ -40,7 +40,7 @@ const FORMULA = /^[\s\u200b-\u200f]*[=+\-@＝＋－＠]|^[\t\r]/;
  * Returns the rows as CSV with a byte order mark, without which Excel misreads UTF-8. With a semicolon as the delimiter,
  * numbers have a decimal comma, as spreadsheets expect in the countries that use it. No cell looks like a date unless it is one.
  */
-export function rosterCsv({ items }: MarkingScheme, { rows }: Roster, delimiter: ',' | ';' = ','): string {
+export function rosterCsv({ items }: MarkingScheme, { rows, rejected }: Roster, delimiter: ',' | ';' = ','): string {
   const heads = [
     t`Name`,
     t`Score (%)`,
@@ -68,6 +68,10 @@ export function rosterCsv({ items }: MarkingScheme, { rows }: Roster, delimiter:
       file,
     ];
   });
+  const uncounted = rejected.map(({ file, reason }) => {
+    const last = [t`Not counted: ${reason}`, '', file];
+    return [...heads.slice(last.length).fill(''), ...last];
+  });
   const cell = (value: string | number): string => {
     if (typeof value === 'number') return delimiter === ';' ? String(value).replace('.', ',') : String(value);
     // A spreadsheet that is set to the other delimiter splits a text there.
@@ -75,5 +79,5 @@ export function rosterCsv({ items }: MarkingScheme, { rows }: Roster, delimiter:
     return FORMULA.test(text) ? `'${text}` : text;
   };
   const format = dsvFormat(delimiter);
-  return `\uFEFF${[heads, ...body].map((row) => `${format.formatRow(row.map(cell))}\r\n`).join('')}`;
+  return `\uFEFF${[heads, ...body, ...uncounted].map((row) => `${format.formatRow(row.map(cell))}\r\n`).join('')}`;
 }

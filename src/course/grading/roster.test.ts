@@ -111,3 +111,12 @@ test('a former name does not excuse the work of somebody else', async () => {
     ['Grace', 'Same run as Ada.', 'Recorded under another name.', 'The name was changed from Ada.'],
   ]);
 });
+
+test('a rejected file has a row in the CSV, with its reason and without a score', () => {
+  const csv = rosterCsv(scheme, { rows: [], rejected: [{ file: '=Zoë/r.json', reason: 'It is damaged.' }] });
+  const [row] = dsvFormat(',').parse(csv.slice(1));
+  expect(Object.entries(row).filter(([, cell]) => cell !== '')).toEqual([
+    ['Check', 'Not counted: It is damaged.'],
+    ['File', "'=Zoë/r.json"],
+  ]);
+});

@@ -6,7 +6,6 @@ import { BadLesson } from '../../course/format/markdown/mistake.ts';
 import type { CourseSource } from '../../course/grading/assignment.ts';
 import { MAX_ASSIGNMENT, readAssignment } from '../../course/grading/assignment-file.ts';
 import type { ReplayChallenge } from '../../course/grading/grade.ts';
-import { MAX_RESULT } from '../../course/grading/result.ts';
 import {
   type GradedResult,
   gradeFile,
@@ -17,6 +16,7 @@ import {
   schemeOf,
 } from '../../course/grading/roster.ts';
 import { isSystemFile } from '../../course/grading/system-file.ts';
+import { LIMITS, type Unpacked, unpacked } from '../../course/grading/unpack.ts';
 import { MERGED_LESSONS, outline } from '../../course/outline.ts';
 import { decodeTextOrNull } from '../../lib/decode-text.ts';
 import type { ReplayProgress } from '../../protocol/replay.ts';
@@ -26,7 +26,7 @@ import { InputError } from '../library/read-stack-files.ts';
 
 export interface GradeOptions {
   assignment: string;
-  /** Folders and files. */
+  /** Folders, zip files and result files. */
   paths: readonly string[];
   /** The folder with the Markdown files of the course. */
   course: string;
@@ -40,10 +40,12 @@ export async function gradeFolder(
   onProgress: (done: number, total: number, replay?: ReplayProgress & { file: string }) => void,
 ): Promise<{ scheme: MarkingScheme; roster: Roster }> {
   const scheme = readScheme(assignment, courseIn(course));
-  const files = paths.flatMap((path) => asInput(path, () => filesIn(path)));
+  const files: Unpacked[] = [];
+  for (const { path, name } of paths.flatMap((root) => asInput(root, () => filesIn(root))))
+    for await (const one of contentsOf(path, name)) files.push(one);
   const challenges = new Challenges(localPlatform);
   const graded: (GradedResult | RejectedFile)[] = [];
-  for (const { path, name } of files) {
+  for (const one of files) {
     onProgress(graded.length, files.length);
     const replay: ReplayChallenge = (challenge, recording) => {
       const stopAt = localPlatform.wallNow() + maxSeconds * 1000;
@@ -51,19 +53,28 @@ export async function gradeFolder(
         onProgress: (progress) => {
           if (localPlatform.wallNow() > stopAt)
             throw new ReplayCancelled(`The replay was stopped after ${maxSeconds} s, so this run has not been graded.`);
-          onProgress(graded.length, files.length, { ...progress, file: name });
+          onProgress(graded.length, files.length, { ...progress, file: one.file });
         },
       });
     };
-    try {
-      const text = asInput(path, () => readText(path, MAX_RESULT));
-      graded.push(await gradeFile(scheme, name, text, replay));
-    } catch (error) {
-      if (!(error instanceof InputError)) throw error;
-      graded.push({ file: name, reason: error.message.slice(`${path}: `.length) });
+    if ('reason' in one) graded.push(one);
+    else {
+      const text = decodeTextOrNull(new Uint8Array(await one.blob.arrayBuffer()));
+      graded.push(await gradeFile(scheme, one.file, text, replay));
     }
   }
   return { scheme, roster: rosterOf(scheme, graded) };
+}
+
+/** Yields the file itself, or the files in it if it is a zip. */
+async function* contentsOf(path: string, name: string): AsyncGenerator<Unpacked> {
+  try {
+    const bytes = asInput(path, () => readBytes(path, LIMITS.totalBytes));
+    yield* unpacked([{ path: name, file: new Blob([bytes]) }]);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    yield { file: name, reason: error.message.slice(`${path}: `.length) };
+  }
 }
 
 function courseIn(folder: string): CourseSource {
@@ -75,7 +86,10 @@ function courseIn(folder: string): CourseSource {
 }
 
 function readScheme(path: string, course: CourseSource): MarkingScheme {
-  return asInput(path, () => schemeOf(readAssignment(readText(path, MAX_ASSIGNMENT) ?? '', course), course));
+  return asInput(path, () => {
+    const text = decodeTextOrNull(readBytes(path, 2 * MAX_ASSIGNMENT)) ?? '';
+    return schemeOf(readAssignment(text, course), course);
+  });
 }
 
 const REASONS: Readonly<Record<string, string>> = {
@@ -94,9 +108,9 @@ function asInput<Value>(path: string, read: () => Value): Value {
   }
 }
 
-function readText(path: string, most: number): string | null {
-  if (statSync(path).size > 2 * most) throw new InputError('This file is too large.');
-  return decodeTextOrNull(readFileSync(path));
+function readBytes(path: string, most: number): Uint8Array<ArrayBuffer> {
+  if (statSync(path).size > most) throw new InputError('This file is too large.');
+  return readFileSync(path);
 }
 
 /** A learning platform puts each student's file into a folder of its own. */

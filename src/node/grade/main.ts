@@ -13,7 +13,7 @@ const USAGE = `usage: swarmscope grade ASSIGNMENT FOLDER... [--csv] [--semicolon
 Replays each student's recordings against your copy of the assignment, and prints the scores.
 
   ASSIGNMENT   the assignment's file, or the file of a lesson that was shared by its address
-  FOLDER       a folder with result files, which is searched with its subfolders; or a result file
+  FOLDER       a folder with result files, which is searched with its subfolders; or a zip or result file
   --csv        prints CSV for a spreadsheet, in place of a table
   --semicolon  prints CSV with semicolons and decimal commas, as Excel expects in much of Europe
   --max-seconds N
@@ -21,7 +21,7 @@ Replays each student's recordings against your copy of the assignment, and print
                Without this, a replay goes on until it ends or you press Ctrl-C
   --help, --version
 
-A damaged, duplicate or foreign file is listed on standard error with its reason.
+A damaged, duplicate or foreign file is listed on standard error with its reason, and has a row in the CSV.
 The exit status is 0 if a result was graded, 1 if none was, 2 for input that cannot be read, and 3 for an
 error of Swarmscope itself.
 

@@ -38,10 +38,3 @@ export async function droppedIn({ items, files }: DataTransfer): Promise<ChosenF
 /** Resolves to null for a broken link, which is then listed as unreadable. */
 const fileOf = (entry: FileSystemFileEntry): Promise<File | null> =>
   new Promise((resolve) => entry.file(resolve, () => resolve(null)));
-
-/** Resolves to null if the file cannot be read. */
-export const bytesOf = async (file: Blob | null): Promise<Uint8Array | null> =>
-  file?.arrayBuffer().then(
-    (buffer) => new Uint8Array(buffer),
-    () => null,
-  ) ?? null;

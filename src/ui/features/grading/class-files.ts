@@ -8,13 +8,14 @@ import type { CourseSource } from '../../../course/grading/assignment.ts';
 import { readAssignment, writeAssignment } from '../../../course/grading/assignment-file.ts';
 import { BadResult, readResult } from '../../../course/grading/result.ts';
 import { type RejectedFile, schemeOf } from '../../../course/grading/roster.ts';
+import { unpacked } from '../../../course/grading/unpack.ts';
 import { MERGED_LESSONS } from '../../../course/outline.ts';
+import { bytesOf } from '../../../lib/blob-bytes.ts';
 import { decodeTextOrNull } from '../../../lib/decode-text.ts';
-import { bytesOf, type ChosenFile } from '../../components/chosen-files.ts';
+import type { ChosenFile } from '../../components/chosen-files.ts';
 import { useOwnAssignments } from '../../player/assignments/own-assignments.ts';
 import { lessonSources } from '../../player/store/course.ts';
 import { type ClassResults, type Copy, noClass, type ResultFile, useClassResults } from './results-store.ts';
-import { unpacked } from './unpack.ts';
 
 const get = useClassResults.getState;
 const set = useClassResults.setState;

@@ -31,7 +31,11 @@ export function CsvDownload(props: { scheme: MarkingScheme; roster: Roster; isGr
         <option value=",">{t`Commas`}</option>
         <option value=";">{t`Semicolons, decimal comma`}</option>
       </select>
-      <Button variant="primary" disabled={isGrading || roster.rows.length === 0} onClick={download}>
+      <Button
+        variant="primary"
+        disabled={isGrading || roster.rows.length + roster.rejected.length === 0}
+        onClick={download}
+      >
         {t`Download CSV`}
       </Button>
     </div>

@@ -1,8 +1,10 @@
 /** Recognises results among the files that are dropped on the ordinary page, without loading the course. */
+
+import { unpacked } from '../../../course/grading/unpack.ts';
+import { bytesOf } from '../../../lib/blob-bytes.ts';
 import { retrying } from '../../../lib/retry.ts';
-import { bytesOf, type ChosenFile } from '../../components/chosen-files.ts';
+import type { ChosenFile } from '../../components/chosen-files.ts';
 import { openDialog } from '../../state/dialog.ts';
-import { unpacked } from './unpack.ts';
 
 /** The mark is the first field of a result. */
 const HEAD_BYTES = 100;

@@ -94,7 +94,7 @@ function Content(): JSX.Element {
           <div className="flex flex-wrap gap-2">
             <FileButton onChoose={addChosen}>{t`Add files`}</FileButton>
             <FileButton takes="folder" onChoose={addChosen}>{t`Add a folder`}</FileButton>
-            {copy && <CsvDownload scheme={copy.scheme} roster={roster} isGrading={isGrading} />}
+            {copy && <CsvDownload scheme={copy.scheme} roster={{ ...roster, rejected }} isGrading={isGrading} />}
           </div>
         )}
       </div>

@@ -43,7 +43,7 @@ export function ProgressTransfer() {
     <section aria-labelledby="own-progress">
       <h3 id="own-progress" className="mb-1 font-[650]">{t`Your progress`}</h3>
       <p className="mb-2 text-t2">
-        {t`Progress is saved in this browser. Export it to hand it in or to continue elsewhere. Importing a file adds to what you have done here.`}
+        {t`Progress is saved in this browser. Export it to continue elsewhere. Importing a file adds to what you have done here.`}
       </p>
       <div className="flex flex-wrap gap-2">
         <Button icon={Download} onClick={exportProgress}>{t`Export progress`}</Button>

@@ -53,3 +53,10 @@ test('a zip with far too many entries is not opened', async () => {
   const zip = zipSync(Object.fromEntries(Array.from({ length: 41 }, (_, n) => [n, text(0)])));
   expect(await list({ 'all.zip': zip })).toEqual({ 'all.zip': 'This zip holds too many files.' });
 });
+
+test.each(['NFC', 'NFD'])('a name in UTF-8 (%s) is read without the flag that `zip -r` leaves out', async (form) => {
+  const zip = zipSync({ ['Zoë Łukasz/r.json'.normalize(form)]: text(1) });
+  const directory = zip.findIndex((_, at) => [0x50, 0x4b, 1, 2].every((byte, n) => zip[at + n] === byte));
+  for (const highByteOfFlags of [7, directory + 9]) zip[highByteOfFlags] = 0;
+  expect(await list({ 'all.zip': zip })).toEqual({ 'all.zip/Zoë Łukasz/r.json': 'a' });
+});

@@ -1,10 +1,11 @@
 /** Lists chosen files together with those inside zip files, within limits that a whole class stays far below. */
 import { t } from '@lingui/core/macro';
 import type { UnzipFileInfo } from 'fflate';
-import type { RejectedFile } from '../../../course/grading/roster.ts';
-import { isSystemFile } from '../../../course/grading/system-file.ts';
-import { retrying } from '../../../lib/retry.ts';
-import { bytesOf, type ChosenFile } from '../../components/chosen-files.ts';
+import { bytesOf } from '../../lib/blob-bytes.ts';
+import { decodeTextOrNull } from '../../lib/decode-text.ts';
+import { retrying } from '../../lib/retry.ts';
+import type { RejectedFile } from './roster.ts';
+import { isSystemFile } from './system-file.ts';
 
 export interface Limits {
   files: number;
@@ -13,7 +14,7 @@ export interface Limits {
   totalBytes: number;
 }
 
-const LIMITS: Limits = { files: 2000, fileBytes: 40_000_000, totalBytes: 300_000_000 };
+export const LIMITS: Limits = { files: 2000, fileBytes: 40_000_000, totalBytes: 300_000_000 };
 /** A student may have zipped the file that the platform's zip holds. */
 const MAX_DEPTH = 2;
 
@@ -28,7 +29,10 @@ interface Entry {
 }
 
 /** A file in a zip has the zip's path as its folder. A rejected file does not stop the others. */
-export async function* unpacked(chosen: readonly ChosenFile[], limits: Limits = LIMITS): AsyncGenerator<Unpacked> {
+export async function* unpacked(
+  chosen: readonly { path: string; file: Blob | null }[],
+  limits: Limits = LIMITS,
+): AsyncGenerator<Unpacked> {
   const queue = chosen.map(({ path, file }) => ({ path, size: file?.size ?? 0, open: () => file, depth: 0 }));
   let files = 0;
   let bytes = 0;
@@ -86,11 +90,20 @@ async function entriesIn(zip: Blob, most: number): Promise<Entry[] | string> {
   if (listed.length > maxEntries) return t`This zip holds too many files.`;
   if (!isListed) return t`This zip is damaged or incomplete.`;
   return listed.map(({ name, size, originalSize }, wanted) => ({
-    path: name.replaceAll('\\', '/').replace(/^(\.?\/)+/, ''),
+    path: decodedName(name)
+      .replaceAll('\\', '/')
+      .replace(/^(\.?\/)+/, ''),
     size: Math.max(size, originalSize),
     open() {
       const content = unzip((_, index) => index === wanted);
       return content && new Blob(content);
     },
   }));
+}
+
+/** `zip -r` writes UTF-8 without saying so, and fflate then gives each byte as a character. macOS stores accents apart from their letters. */
+function decodedName(name: string): string {
+  const codes = Array.from(name, (character) => character.charCodeAt(0));
+  const decoded = codes.every((code) => code <= 0xff) ? decodeTextOrNull(Uint8Array.from(codes)) : null;
+  return (decoded ?? name).normalize();
 }
