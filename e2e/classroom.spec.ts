@@ -23,7 +23,10 @@ async function doHomework(
   const homework = new HomeworkPage(swarm);
   await swarm.openRunning(link);
   await homework.enterName(name);
+  await swarm.page.reload();
+  await homework.openFromLearn(TITLE);
   await homework.take(TITLE);
+  await expect(homework.lesson.region).toContainText('This prediction earns no points.');
   await homework.lesson.answer([answer]);
   await homework.solve('node1', 'docker service scale -d web=3');
   await homework.next();
@@ -69,7 +72,7 @@ test('a lesson is written, shared, solved in three ways and graded, and an edite
   });
 
   const forged = JSON.parse(unsolved);
-  expect(forged.percent).toBe(25);
+  expect(forged.percent).toBe(0);
   forged.percent = 100;
   for (const item of Object.values<{ work: object }>(forged.items)) Object.assign(item.work, { 1: { solved: true } });
   const folder = test.info().outputPath('class');
@@ -86,8 +89,8 @@ test('a lesson is written, shared, solved in three ways and graded, and an edite
   const rows = dsvFormat(',').parse((await results.downloadCsv()).slice(1));
   const columns = ['Name', 'Score (%)', 'Points', 'Right answers', 'Passed challenges', 'Hints', 'Check'];
   expect(rows.map((row) => columns.map((column) => row[column]))).toEqual([
-    ["'=1+1", '62', '2.5', '0', '1', '1', 'Replayed'],
-    ['Student 3', '25', '1', '1', '0', '0', 'The file claims 100\u00a0%.'],
-    ['Zoë', '100', '4', '1', '1', '0', 'Replayed'],
+    ["'=1+1", '83', '2.5', '0', '1', '1', 'Replayed'],
+    ['Student 3', '0', '0', '0', '0', '0', 'The file claims 100\u00a0%.'],
+    ['Zoë', '100', '3', '0', '1', '0', 'Replayed'],
   ]);
 });

@@ -8,7 +8,7 @@ import { BadLesson, LessonMistake } from '../format/markdown/mistake.ts';
 import { lineCount } from '../format/markdown/read-blocks.ts';
 import { FRONT_MATTER } from '../format/markdown/read-markdown.ts';
 import { readYaml } from '../format/markdown/read-yaml.ts';
-import { type Assignment, type CourseSource, lessonOfItem } from './assignment.ts';
+import { type Assignment, type CourseSource, lessonOfItem, predictionsSchema } from './assignment.ts';
 
 export const MAX_ASSIGNMENT = 4_000_000;
 export const MAX_ITEMS = 30;
@@ -26,6 +26,7 @@ const frontMatter = v.strictObject({
   swarmscopeAssignment: formatNumber(1, () => t`This assignment was made with a later version of Swarmscope.`),
   assignment: id,
   title: v.pipe(name, v.trim()),
+  predictions: predictionsSchema,
   lessons: v.pipe(
     list(id, MAX_ITEMS),
     v.check(
@@ -53,7 +54,7 @@ export function readAssignment(file: string, courseSource: CourseSource): Assign
     const { title } = readLessonFile(source, '');
     return { id: `lesson-${slugOf(title)}`, title, items: [{ id: `own-${slugOf(title)}`, source }] };
   }
-  const { assignment, title, lessons } = readYaml(frontMatter, yaml, lineCount(opening) + 1);
+  const { assignment, title, predictions, lessons } = readYaml(frontMatter, yaml, lineCount(opening) + 1);
   const sources = readSources(source.slice(head.length), lineCount(head) + 1, lessons);
   const items = lessons.map((lesson) => ({ id: lesson, ...(sources.has(lesson) && { source: sources.get(lesson)! }) }));
   for (const item of items) {
@@ -64,7 +65,7 @@ export function readAssignment(file: string, courseSource: CourseSource): Assign
       throw new BadLesson(t`In the lesson “${item.id}”: ${error.message}`);
     }
   }
-  return { id: assignment, title, items };
+  return { id: assignment, title, predictions, items };
 }
 
 function readSources(body: string, firstLine: number, ids: readonly string[]): Map<string, string> {
@@ -86,8 +87,14 @@ function readSources(body: string, firstLine: number, ids: readonly string[]): M
   return sources;
 }
 
-export function writeAssignment({ id: assignment, title, items }: Assignment): string {
-  const settings = stringify({ swarmscopeAssignment: 1, assignment, title, lessons: items.map((item) => item.id) });
+export function writeAssignment({ id: assignment, title, predictions, items }: Assignment): string {
+  const settings = stringify({
+    swarmscopeAssignment: 1,
+    assignment,
+    title,
+    predictions,
+    lessons: items.map((item) => item.id),
+  });
   const blocks = items.flatMap(({ id: lesson, source }) => {
     if (source === undefined) return [];
     const longest = (source.match(/`+/g) ?? []).reduce((most, run) => Math.max(most, run.length), 3);

@@ -1,6 +1,7 @@
 /** An assignment is a list of lessons, tests and incidents that students hand in as one result. */
 
 import { t } from '@lingui/core/macro';
+import * as v from 'valibot';
 import { sha256 } from '../../lib/sha256.ts';
 import { suggestSpellings } from '../../lib/spelling-suggestions.ts';
 import type { Lesson } from '../format/lesson.ts';
@@ -12,8 +13,12 @@ export interface Assignment {
   /** Stays the same when the assignment is edited or shared again. Results name it. */
   id: string;
   title: string;
+  /** Without this, predictions earn points, as they do in the assignments of earlier releases. */
+  predictions?: 'unscored' | undefined;
   items: readonly AssignmentItem[];
 }
+
+export const predictionsSchema = v.optional(v.literal('unscored'));
 
 export interface AssignmentItem {
   /** The id of a lesson of the course, of an incident, or of the teacher's own lesson. It is unique in its assignment. */

@@ -2,15 +2,16 @@
 
 import { t } from '@lingui/core/macro';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
-import type { Lesson } from '../format/lesson.ts';
+import { blocksOf, type Lesson, type Step } from '../format/lesson.ts';
 import { isIncident, STEPS } from '../incidents/incident.ts';
+import type { Assignment } from './assignment.ts';
 import { type Challenge, challengeOf, gradedSteps } from './challenge.ts';
 import type { ItemResult, Result } from './result.ts';
 import { challengePoints, isRight, POINTS, percentOf } from './score.ts';
 import { isSameLayout, layoutOf } from './work.ts';
 
 /** An item of the teacher's copy. */
-export interface GradedItem {
+export interface GradedItem extends Pick<Assignment, 'predictions'> {
   id: string;
   lesson: Lesson;
 }
@@ -26,6 +27,7 @@ export interface QuestionGrade {
   /** The indexes of the chosen answers, or the first cause that was named in an incident. Null without an answer. */
   answer: readonly number[] | string | null;
   isRight: boolean;
+  isScored: boolean;
 }
 
 export interface ChallengeGrade {
@@ -109,7 +111,8 @@ function itemGrade(item: GradedItem, result: Pick<Result, 'items'>, challenges: 
   const { id, lesson } = item;
   const handedIn = resultOf(item, result);
   const stored = storedResult(item, result);
-  const questions = questionGrades(lesson, handedIn);
+  const questions = questionGrades(item, handedIn);
+  const scored = questions.filter(({ isScored }) => isScored);
   const counted = challenges.flatMap(({ step }) => stepsOf(lesson, step));
   const others = lesson.steps.flatMap((_, step) => (counted.includes(step) ? [] : [handedIn.work[step] ?? {}]));
   return {
@@ -118,22 +121,28 @@ function itemGrade(item: GradedItem, result: Pick<Result, 'items'>, challenges: 
     challenges,
     hints: sum([...challenges, ...others].map(({ hints = 0 }) => hints)),
     solutions: lesson.steps.filter((_, step) => handedIn.work[step]?.shown).length,
-    points: questions.filter((one) => one.isRight).length * POINTS.question + sum(challenges.map((one) => one.points)),
-    total: questions.length * POINTS.question + challenges.length * POINTS.challenge,
+    points: scored.filter((one) => one.isRight).length * POINTS.question + sum(challenges.map((one) => one.points)),
+    total: scored.length * POINTS.question + challenges.length * POINTS.challenge,
     ...(stored &&
       stored !== handedIn && { failure: t`“${lesson.title}” had other steps or answers when this student took it.` }),
   };
 }
 
-function questionGrades(lesson: Lesson, { work, guesses = [] }: ItemResult): QuestionGrade[] {
+/** Returns true if the step's question comes before the experiment or the text that explains it. A test asks only what has been taught. */
+const isPrediction = ({ pass }: Lesson, step: Step): boolean =>
+  pass === undefined && (step.goals !== undefined || blocksOf(step).at(-1)?.kind !== 'question');
+
+function questionGrades({ lesson, predictions }: GradedItem, { work, guesses = [] }: ItemResult): QuestionGrade[] {
   if (isIncident(lesson)) {
     const [answer = null] = guesses;
     const isNamed = lesson.causes.some((cause) => cause === answer);
-    return [{ step: STEPS.diagnosis, answer, isRight: isNamed && !work[STEPS.diagnosis]?.shown }];
+    return [{ step: STEPS.diagnosis, answer, isRight: isNamed && !work[STEPS.diagnosis]?.shown, isScored: true }];
   }
   return lesson.steps.flatMap(({ predict }, step) => {
+    if (!predict) return [];
     const answer = work[step]?.answer ?? null;
-    return predict ? [{ step, answer, isRight: isRight(predict, answer ?? []) }] : [];
+    const isScored = predictions !== 'unscored' || !isPrediction(lesson, lesson.steps[step]!);
+    return [{ step, answer, isRight: isRight(predict, answer ?? []), isScored }];
   });
 }
 

@@ -14,7 +14,7 @@ export interface Counts {
 }
 
 export function countsOf({ items }: Pick<Grade, 'items'>): Counts {
-  const questions = items.flatMap((item) => item.questions);
+  const questions = items.flatMap((item) => item.questions).filter(({ isScored }) => isScored);
   const challenges = items.flatMap((item) => item.challenges);
   return {
     right: questions.filter(({ isRight }) => isRight).length,

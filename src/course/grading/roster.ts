@@ -41,8 +41,12 @@ export interface Roster {
 }
 
 /** Throws `BadLesson`. */
-export function schemeOf({ id, title, items }: Assignment, courseSource: CourseSource): MarkingScheme {
-  return { id, title, items: items.map((item) => ({ id: item.id, lesson: lessonOfItem(item, courseSource) })) };
+export function schemeOf({ id, title, predictions, items }: Assignment, courseSource: CourseSource): MarkingScheme {
+  return {
+    id,
+    title,
+    items: items.map((item) => ({ id: item.id, lesson: lessonOfItem(item, courseSource), predictions })),
+  };
 }
 
 /** `text` is null if the file is not text. */

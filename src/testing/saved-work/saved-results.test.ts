@@ -3,7 +3,9 @@ import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { readLessonFile } from '../../course/format/lesson-formats.ts';
 import { readAssignment } from '../../course/grading/assignment-file.ts';
+import { statedGrade } from '../../course/grading/grade.ts';
 import { gradeFile, rosterOf, schemeOf } from '../../course/grading/roster.ts';
+import { layoutOf } from '../../course/grading/work.ts';
 import { courseFiles } from '../lessons/course-files.ts';
 import { connect } from './page-calls.ts';
 import { everyday, everything, shiftedIds, together } from './perturbations.ts';
@@ -75,4 +77,15 @@ test.each([
 test('a lesson with both verdicts of the failure test opens', () => {
   const { steps } = readLessonFile(sample('../saved-v2/failure-test.lesson.md'), 'sample');
   expect(steps[0].goals.map(({ check }) => check)).toEqual([{ failureTest: 'passes' }, { failureTest: 'survives' }]);
+});
+
+test.each([
+  ['no points with', sample('unscored-predictions.md'), ['1/1', '1/1']],
+  ['points without', sample('unscored-predictions.md').replace('predictions: unscored\n', ''), ['3/3', '1/1']],
+])('predictions outside a test earn %s `predictions: unscored`', (_how, file, expected) => {
+  const { items } = schemeOf(readAssignment(file, noCourse), noCourse);
+  const work = { 0: { answer: [0] }, 1: { answer: [0] }, 2: { answer: [0] } };
+  const results = items.map(({ id, lesson }) => [id, { layout: layoutOf(lesson), work, recordings: {} }]);
+  const grade = statedGrade(items, { items: Object.fromEntries(results) });
+  expect(grade.items.map(({ points, total }) => `${points}/${total}`)).toEqual(expected);
 });

@@ -65,7 +65,7 @@ function Marked(props: { isGood: boolean; label: string; children: ReactNode }):
 }
 
 function Answer({ lesson, question }: { lesson: Lesson; question: QuestionGrade }): JSX.Element {
-  const { step, answer, isRight } = question;
+  const { step, answer, isRight, isScored } = question;
   const { predict } = lesson.steps[step]!;
   // A file can name an answer that does not exist.
   const textOf = (choice: number | string): string =>
@@ -78,6 +78,7 @@ function Answer({ lesson, question }: { lesson: Lesson; question: QuestionGrade 
       <p className="text-t2">
         <Phrase text={given ? t`Answered: ${given}` : t`Not answered`} />
       </p>
+      {!isScored && <p className="text-t2">{t`This prediction earns no points.`}</p>}
       {!isRight && (
         <p className="text-t2">
           <Phrase text={t`Right: ${right}`} />

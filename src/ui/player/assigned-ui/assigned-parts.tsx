@@ -8,7 +8,7 @@ import { POINTS } from '../../../course/grading/score.ts';
 import { isIncident, STEPS } from '../../../course/incidents/incident.ts';
 import { Button } from '../../components/button.tsx';
 import { useRunningHomework } from '../assigned/assigned-work.ts';
-import { type AssignedChallenge, challengeAt } from '../assigned/graded-challenge.ts';
+import { challengeAt } from '../assigned/graded-challenge.ts';
 import { isSettled, standingOf } from '../assigned/homework-items.ts';
 import type { Homework } from '../assigned/homework-store.ts';
 import { showHomework } from '../assigned/open-assignment.ts';
@@ -49,9 +49,12 @@ export function AssignedRules(): JSX.Element | null {
   const isRepair = lesson !== null && isIncident(lesson) && stepIndex === STEPS.repair;
   const isDiagnosis = challenge !== null && challenge.step !== stepIndex;
   const isOpen = challenge !== null && !isSettled(challenge.lesson, challenge.step, state);
-  const earned = challenge && homework && earnedBy(homework, challenge);
+  const grade = homework && standingOf(homework).items.find(({ id }) => id === state.assigned?.item)?.grade;
+  const earned = grade?.challenges.find(({ step }) => step === challenge?.step)?.points.toLocaleString(i18n.locale);
+  const isUnscored = grade?.questions.some(({ step, isScored }) => step === stepIndex && !isScored);
   const rules = [
-    lesson?.steps[stepIndex]?.predict && t`Your first answer counts.`,
+    lesson?.steps[stepIndex]?.predict &&
+      (isUnscored ? t`This prediction earns no points.` : t`Your first answer counts.`),
     isOpen && !isRepair && t`A graded challenge starts from a prepared cluster.`,
     isDiagnosis && t`The right cause at your first try is worth ${forCause} point.`,
     earned && !isOpen && t`This challenge has earned ${earned} of ${worth} points.`,
@@ -60,11 +63,6 @@ export function AssignedRules(): JSX.Element | null {
     isOpen && t`Show me costs all points.`,
   ].filter(Boolean);
   return rules.length > 0 ? <p className="-mt-1.5 text-small text-t2">{rules.join(' ')}</p> : null;
-}
-
-function earnedBy(homework: Homework, { assigned, step }: AssignedChallenge): string | undefined {
-  const item = standingOf(homework).items.find(({ id }) => id === assigned.item);
-  return item?.grade.challenges.find((one) => one.step === step)?.points.toLocaleString(i18n.locale);
 }
 
 /** The points of the item that has just ended, and the way back to its assignment. */

@@ -24,7 +24,7 @@ export function itemsOf(assignment: Assignment): readonly GradedItem[] | BadLess
 function readItems(assignment: Assignment): readonly GradedItem[] | BadLesson {
   try {
     const { items } = schemeOf(assignment, (id) => lessonSources.get(id));
-    return items.map(({ id, lesson }) => ({ id, lesson: isIncident(lesson) ? withoutPointRules(lesson) : lesson }));
+    return items.map((item) => (isIncident(item.lesson) ? { ...item, lesson: withoutPointRules(item.lesson) } : item));
   } catch (error) {
     if (error instanceof BadLesson) return error;
     throw error;

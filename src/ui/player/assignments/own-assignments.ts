@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { create } from 'zustand';
-import type { Assignment } from '../../../course/grading/assignment.ts';
+import { type Assignment, predictionsSchema } from '../../../course/grading/assignment.ts';
 import { askForPersistentStorage } from '../../state/persistent-storage.ts';
 import { onSettingFromOtherTab, readSetting, writeSetting } from '../../state/settings.ts';
 import { lessonSources } from '../store/course.ts';
@@ -23,6 +23,7 @@ const setting = 'swarmscope.own-assignments';
 
 const entrySchema = v.looseObject({
   title: v.string(),
+  predictions: predictionsSchema,
   items: v.array(v.object({ id: v.string(), source: v.exactOptional(v.string()) })),
   isShared: v.optional(v.boolean()),
   isDeleted: v.optional(v.boolean()),
@@ -42,7 +43,7 @@ function currentState(): OwnAssignments {
   const readable = Object.entries(entries()).flatMap(([id, entry]) =>
     v.is(entrySchema, entry) ? [{ ...entry, id }] : [],
   );
-  const plain = ({ id, title, items }: Assignment): Assignment => ({ id, title, items });
+  const plain = ({ id, title, predictions, items }: Assignment): Assignment => ({ id, title, predictions, items });
   return {
     assignments: readable.filter(({ isDeleted }) => !isDeleted).map(plain),
     deleted: readable.filter(({ isDeleted }) => isDeleted).map(plain),
@@ -67,9 +68,9 @@ function change(id: string, changes: Partial<Entry>): void {
 }
 
 /** Stores an assignment, replacing the one with the same id. */
-export function saveAssignment({ id, title, items }: Assignment): void {
+export function saveAssignment({ id, title, predictions, items }: Assignment): void {
   void askForPersistentStorage();
-  change(id, { title, items: [...items], isDeleted: false });
+  change(id, { title, predictions, items: [...items], isDeleted: false });
 }
 
 export const markShared = (id: string): void => change(id, { isShared: true });

@@ -10,7 +10,7 @@ import { saveAssignment, useOwnAssignments } from '../../../player/assignments/o
 import { TextField } from '../../../player/controls/editor-fields.tsx';
 import { levelNames } from '../../../player/store/incident-levels.ts';
 import { useUserLessons } from '../../../player/store/user-lessons.ts';
-import { editWarnings, factsOf, type ItemFacts, newAssignment, updateOf } from './assignment-edits.ts';
+import { editWarnings, factsOf, type ItemFacts, newAssignment, pointsFor, updateOf } from './assignment-edits.ts';
 import { ItemPicker } from './item-picker.tsx';
 
 type Items = readonly AssignmentItem[];
@@ -28,8 +28,8 @@ export function AssignmentEditor({ assignment, onCopied }: Props): JSX.Element {
   const [title, setTitle] = useState(assignment.title);
   const [earlier, setEarlier] = useState<readonly Items[]>([]);
   const [pending, setPending] = useState<Items | null>(null);
-  const facts = items.map(factsOf);
-  const total = facts.reduce((sum, { points }) => sum + points, 0);
+  const points = items.map((item) => pointsFor(item, assignment));
+  const total = points.reduce((sum, worth) => sum + worth, 0);
   const apply = (changed: Items): void => {
     setEarlier([...earlier, items]);
     setPending(null);
@@ -64,7 +64,7 @@ export function AssignmentEditor({ assignment, onCopied }: Props): JSX.Element {
       {items.length > 0 && (
         <ol aria-label={t`Items`} className="border-t border-line">
           {items.map((item, index) => (
-            <ItemRow key={item.id} items={items} index={index} facts={facts[index]!} onEdit={edit} />
+            <ItemRow key={item.id} items={items} index={index} points={points[index]!} onEdit={edit} />
           ))}
         </ol>
       )}
@@ -82,6 +82,9 @@ export function AssignmentEditor({ assignment, onCopied }: Props): JSX.Element {
         >{t`Undo the last edit`}</Button>
       </div>
       <ItemPicker items={items} onAdd={(item) => edit([...items, item])} />
+      {assignment.predictions === 'unscored' && (
+        <p className="text-small text-t2">{t`A prediction that comes before its explanation earns no points.`}</p>
+      )}
       {isShared && (
         <p className="text-small text-t2">{t`A link or file that you have handed out does not change. Share the assignment again after an edit.`}</p>
       )}
@@ -99,10 +102,11 @@ export function AssignmentEditor({ assignment, onCopied }: Props): JSX.Element {
   );
 }
 
-function ItemRow(props: { items: Items; index: number; facts: ItemFacts; onEdit: (items: Items) => void }) {
-  const { items, index, facts, onEdit } = props;
-  const { title } = facts;
+function ItemRow(props: { items: Items; index: number; points: number; onEdit: (items: Items) => void }) {
+  const { items, index, points, onEdit } = props;
   const item = items[index]!;
+  const facts = factsOf(item);
+  const { title } = facts;
   const own = useUserLessons((state) => state.lessons);
   const update = updateOf(item, own);
   const moveTo = (other: number): void => onEdit(items.with(index, items[other]!).with(other, item));
@@ -110,7 +114,7 @@ function ItemRow(props: { items: Items; index: number; facts: ItemFacts; onEdit:
     <li className="flex items-center gap-1 border-b border-line py-1.5">
       <div className="min-w-0 flex-1 wrap-anywhere">
         <p className="font-semibold">{title}</p>
-        <p className="text-small text-t2">{describe(facts)}</p>
+        <p className="text-small text-t2">{describe(facts, points)}</p>
         {update && (
           <p className="text-small">
             {t`This copy differs from the lesson as it is now.`}{' '}
@@ -142,10 +146,10 @@ function ItemRow(props: { items: Items; index: number; facts: ItemFacts; onEdit:
   );
 }
 
-function describe(facts: ItemFacts): string {
+function describe(facts: ItemFacts, points: number): string {
   if (!facts.lesson) return facts.failure;
-  const { points, lesson } = facts;
-  if (points === 0) return t`No points: it has no question and no challenge.`;
+  const { lesson } = facts;
+  if (points === 0) return t`No points: it has no scored question and no challenge.`;
   const worth = plural(points, { one: '# point', other: '# points' });
   return isIncident(lesson) ? `${worth}. ${levelNames[lesson.level - 1]}: ${lesson.about.replaceAll('`', '')}` : worth;
 }

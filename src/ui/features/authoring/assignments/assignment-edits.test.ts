@@ -1,7 +1,15 @@
 import { expect, test } from 'vitest';
 import { readAssignment, writeAssignment } from '../../../../course/grading/assignment-file.ts';
 import { markdownDraft } from '../../../player/store/user-lessons.ts';
-import { currentItem, editWarnings, factsOf, incidentItem, newAssignment, updateOf } from './assignment-edits.ts';
+import {
+  currentItem,
+  editWarnings,
+  factsOf,
+  incidentItem,
+  newAssignment,
+  pointsFor,
+  updateOf,
+} from './assignment-edits.ts';
 
 const text = '---\ntitle: Mine\n---\n## Read\n\nSome text.\n';
 const challenge = `${text}\n\`\`\`step\nkind: challenge\n\`\`\`\n\n\`\`\`goals\n- say: Two run\n  check: { service: web, running: 2 }\n\`\`\`\n`;
@@ -30,9 +38,10 @@ test('an incident is found by its id, number or link, and its item does not name
 });
 
 test('only questions and challenges earn points, and an unknown lesson is reported', () => {
-  expect(factsOf(own(text)).points).toBe(0);
-  expect(factsOf(own(challenge)).points).toBeGreaterThan(0);
-  expect(factsOf({ id: 'gone' })).toMatchObject({ points: 0, failure: expect.stringContaining('no lesson “gone”') });
+  expect(pointsFor(own(text), {})).toBe(0);
+  expect(pointsFor(own(challenge), {})).toBeGreaterThan(0);
+  expect(pointsFor({ id: 'gone' }, {})).toBe(0);
+  expect(factsOf({ id: 'gone' })).toMatchObject({ failure: expect.stringContaining('no lesson “gone”') });
 });
 
 test('an edit is warned of if it affects earlier work', () => {

@@ -17,7 +17,7 @@ const RANDOM_LETTERS = 6;
 /** The random letters keep two teachers' "Homework 1" apart. */
 export function newAssignment(title: string, items: readonly AssignmentItem[] = []): Assignment {
   const letters = Array.from({ length: RANDOM_LETTERS }, () => (10 + Math.floor(Math.random() * 26)).toString(36));
-  return { id: `${slugOf(title)}-${letters.join('')}`, title, items };
+  return { id: `${slugOf(title)}-${letters.join('')}`, title, predictions: 'unscored', items };
 }
 
 /** Returns the item for a lesson of the course or an own lesson as it is now. A lesson with a mistake has none. */
@@ -46,7 +46,7 @@ export function withSources(assignment: Assignment): Assignment {
   return { ...assignment, items };
 }
 
-export type ItemFacts = { title: string; points: number } & ({ lesson: Lesson } | { lesson?: never; failure: string });
+export type ItemFacts = { title: string } & ({ lesson: Lesson } | { lesson?: never; failure: string });
 
 /** The item that was read last, by id. The editor asks for every item on each keystroke. */
 const known = new Map<string, { source: string | undefined; facts: ItemFacts }>();
@@ -58,13 +58,18 @@ export function factsOf(item: AssignmentItem): ItemFacts {
   return facts;
 }
 
+export function pointsFor(item: AssignmentItem, { predictions }: Pick<Assignment, 'predictions'>): number {
+  const { lesson } = factsOf(item);
+  return lesson ? statedGrade([{ id: item.id, lesson, predictions }], { items: {} }).total : 0;
+}
+
 function readFacts(item: AssignmentItem): ItemFacts {
   try {
     const lesson = lessonOfItem(item, (id) => lessonSources.get(id));
-    return { title: lesson.title, points: statedGrade([{ id: item.id, lesson }], { items: {} }).total, lesson };
+    return { title: lesson.title, lesson };
   } catch (error) {
     if (!(error instanceof BadLesson)) throw error;
-    return { title: item.id, points: 0, failure: error.message };
+    return { title: item.id, failure: error.message };
   }
 }
 

@@ -12,7 +12,7 @@ import { QrFigure } from '../../../components/qr-figure.tsx';
 import { downloadAssignment, linkTo } from '../../../player/assignments/assignment-transfer.ts';
 import { Failure } from '../../../player/controls/file-controls.tsx';
 import { useUserLessons } from '../../../player/store/user-lessons.ts';
-import { factsOf, updateOf } from './assignment-edits.ts';
+import { factsOf, pointsFor, updateOf } from './assignment-edits.ts';
 
 /** `children` are further ways to hand it out. */
 export function AssignmentShare({
@@ -27,14 +27,16 @@ export function AssignmentShare({
   const notes = useMemo(
     () =>
       assignment.items.flatMap((item) => {
-        const { title, points } = factsOf(item);
+        const { title } = factsOf(item);
         return [
           ...(updateOf(item, own)
             ? [
                 t`The assignment's copy of “${title}” differs from the lesson as it is now. Edit the assignment to update it.`,
               ]
             : []),
-          ...(points === 0 ? [t`“${title}” earns no points: it has no question and no challenge.`] : []),
+          ...(pointsFor(item, assignment) === 0
+            ? [t`“${title}” earns no points: it has no scored question and no challenge.`]
+            : []),
         ];
       }),
     [assignment, own],

@@ -4,7 +4,7 @@ import { MAX_ASSIGNMENT } from '../../../../course/grading/assignment-file.ts';
 import { compress } from '../../../../sandbox/saved/link-packing.ts';
 import { linkTo, readLinked } from '../../../player/assignments/assignment-transfer.ts';
 import { assignmentInUrl, lessonInUrl, urlWithoutAssignment } from '../../../state/requested-session.ts';
-import { currentItem, factsOf, newAssignment, withSources } from './assignment-edits.ts';
+import { currentItem, newAssignment, pointsFor, withSources } from './assignment-edits.ts';
 
 const page = 'https://example.org/swarm/';
 const open = async (link: string) =>
@@ -35,7 +35,7 @@ test('the saved link opens', async () => {
   const saved = await open(readFileSync('src/testing/testdata/saved-results/assignment.link.txt', 'utf8').trim());
   expect(saved).toMatchObject({ id: 'homework-2-raft-kqzvbn', title: 'Homework 2: Raft' });
   expect(saved.items.map(({ id }) => id)).toEqual(['test-consensus', 'incident-18-easy', 'own-k3x9a1']);
-  expect(saved.items.map(factsOf).filter(({ points }) => points === 0)).toEqual([]);
+  expect(saved.items.filter((item) => pointsFor(item, saved) === 0)).toEqual([]);
 });
 
 test('?lesson= tells an address from an id, and only an address leaves the URL', () => {
