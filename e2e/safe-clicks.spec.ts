@@ -41,6 +41,7 @@ node1: docker service scale -d web=3
 async function beginHomework(swarm: SwarmPage): Promise<HomeworkPage> {
   const homework = new HomeworkPage(swarm);
   await homework.open(LESSON);
+  await homework.lesson.button('Start as homework').click();
   await homework.enterName('Ada Lovelcae');
   await homework.take('Scaling');
   return homework;

@@ -5,6 +5,7 @@ import { createServer, type IncomingHttpHeaders } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { seriousFindings } from './support/axe.ts';
+import { HomeworkPage } from './support/homework-page.ts';
 import { type SwarmPage, test, waitForAutosave } from './support/swarm-page.ts';
 
 const savedFile = (name: string): URL => new URL(`../src/testing/testdata/saved-results/${name}`, import.meta.url);
@@ -186,7 +187,8 @@ test('Learn opens the file of an assignment, and reports one with a mistake @lon
 
 test.describe('?lesson=URL', () => {
   const files: Record<string, string> = {
-    '/lesson.md': LESSON,
+    '/lesson.md': `${LESSON}\n## Look again\n\nStill nothing.\n`,
+    '/test.md': readFileSync(savedFile('../saved-v2/scored.lesson.md'), 'utf8'),
     '/closed.md': LESSON,
     '/page.md': '<!DOCTYPE html>',
     '/large.md': '#'.repeat(4_000_001),
@@ -205,17 +207,53 @@ test.describe('?lesson=URL', () => {
   });
   test.afterAll(() => server.close().closeAllConnections());
 
-  test('opens a lesson without credentials, names its host and keeps the cluster', async ({ swarm, context }) => {
+  test('opens a test as homework without credentials, names its host and keeps the cluster', async ({
+    swarm,
+    context,
+  }) => {
     const { page } = swarm;
     await context.addCookies([{ name: 'login', value: 'mine', url: `http://${host}` }]);
     await swarm.open();
     await waitForAutosave(page);
     await swarm.run('node1', 'docker service scale -d web=2');
-    await swarm.openRunning(`./?lesson=http://${host}/lesson.md`);
-    await expect(dialog(page, 'From afar')).toContainText(`comes from ${host}`);
+    await swarm.openRunning(`./?lesson=http://${host}/test.md`);
+    await expect(page.getByRole('dialog')).toContainText(`comes from ${host}`);
     expect(page.url()).not.toContain('lesson=');
     expect((await swarm.snapshot()).services[0]!.desired).toBe(2);
     expect(requests.map(({ cookie, referer }) => [cookie, referer])).toEqual([[undefined, undefined]]);
+  });
+
+  test('starts a plain lesson at once, names its host once, and lets it be handed in', async ({ swarm }) => {
+    const { page } = swarm;
+    const homework = new HomeworkPage(swarm);
+    const { lesson } = homework;
+    const link = `./?lesson=http://${host}/lesson.md`;
+    await swarm.openRunning(link);
+    await expect(lesson.region).toContainText(`This lesson comes from ${host}`);
+    await homework.next();
+    await expect(lesson.step).toHaveText('Look again');
+    await expect(lesson.region).not.toContainText(host);
+
+    await swarm.openRunning(link);
+    await expect(page).not.toHaveURL(/lesson=/);
+    await expect(lesson.step).toHaveText('Look again');
+    await button(page, 'Learn').click();
+    await expect(button(page, 'Remove From afar')).toHaveCount(1);
+    await expect(page.getByRole('region', { name: 'Your assignments' })).toBeHidden();
+    await page.keyboard.press('Escape');
+
+    await lesson.button('Finish').click();
+    await lesson.button('Start as homework').click();
+    await homework.enterName('Ada');
+    await homework.take('From afar');
+    await homework.next();
+    await expect(lesson.region).not.toContainText(host);
+    await swarm.openRunning(link);
+    expect(JSON.parse((await homework.handIn()).text)).toMatchObject({
+      name: 'Ada',
+      assignment: { id: 'lesson-from-afar' },
+      items: { 'own-from-afar': {} },
+    });
   });
 
   test('names the cause of a failure, and takes the file instead @long', async ({ swarm }) => {

@@ -45,6 +45,12 @@ export function slugOf(title: string): string {
   return [...words.join('-')].slice(0, MAX_SLUG).join('');
 }
 
+/** Returns true if the assignment was read from a lesson file. */
+export function isLessonFile({ id, title, items: [item, ...others] }: Assignment): boolean {
+  const slug = slugOf(title);
+  return id === `lesson-${slug}` && item?.id === `own-${slug}` && others.length === 0;
+}
+
 /** A lesson file is an assignment of that one lesson, with an id from its title. Throws `BadLesson`. */
 export function readAssignment(file: string, courseSource: CourseSource): Assignment {
   if (file.length > MAX_ASSIGNMENT) throw new BadLesson(t`This file is too large.`);

@@ -11,6 +11,7 @@ import { LessonStep } from '../../features/lessons/lesson-step.tsx';
 import { useRequestedLesson } from '../../features/lessons/requested-lesson.ts';
 import { useRunningHomework } from '../../player/assigned/assigned-work.ts';
 import { AssignmentButton, AssignmentNotes } from '../../player/assigned-ui/assigned-parts.tsx';
+import { LinkedLessonNote } from '../../player/assigned-ui/linked-lesson-note.tsx';
 import { leaveLesson } from '../../player/play/lesson-state.ts';
 import { chapterOf } from '../../player/store/lesson-lookup.ts';
 import { useLesson } from '../../player/store/lesson-store.ts';
@@ -70,7 +71,7 @@ export default function LessonPanel(): JSX.Element {
           <span key={index} className={`h-1 flex-1 rounded-full ${index <= stepIndex ? 'bg-accent' : 'bg-line'}`} />
         ))}
       </div>
-      {homework && <AssignmentNotes homework={homework} />}
+      {homework ? <AssignmentNotes homework={homework} /> : <LinkedLessonNote />}
       {step ? (
         <LessonStep key={`${lesson.id} ${stepIndex} ${sessionNumber}`} step={step} />
       ) : (

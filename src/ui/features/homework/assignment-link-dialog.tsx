@@ -1,9 +1,10 @@
-/** Opens the assignment that the page's URL holds or names, and reports a failure. The current cluster stays as it is. */
+/** Opens the assignment or lesson that the page's URL holds or names, and reports a failure. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { openAssignment } from '../../player/assigned/open-assignment.ts';
+import { openFromAddress } from '../../player/assigned-ui/linked-lesson.ts';
 import { readLinked } from '../../player/assignments/assignment-transfer.ts';
 import { openAssignmentFile, whyNoAssignments } from '../../player/assignments/received-assignment.ts';
 import { Failure, OpenButton } from '../../player/controls/file-controls.tsx';
@@ -40,7 +41,8 @@ export default function AssignmentLinkDialog(): JSX.Element {
       ({ assignment, origin }) => {
         if (request.signal.aborted) return;
         close();
-        openAssignment(assignment, origin);
+        if ('address' in linked) openFromAddress(assignment, origin);
+        else openAssignment(assignment, origin);
       },
       (error: Error) => request.signal.aborted || setFailure(error.message),
     );

@@ -8,12 +8,15 @@ import { standingOf } from '../../player/assigned/homework-items.ts';
 import { type Homework, removeHomework, useHomework } from '../../player/assigned/homework-store.ts';
 import { showHomework } from '../../player/assigned/open-assignment.ts';
 import { originText, pointsText } from '../../player/assigned-ui/homework-texts.ts';
+import { hasStudent, linkedLessonOf } from '../../player/assigned-ui/linked-lesson.ts';
 import { singlePress } from '../../player/controls/single-press.ts';
 import { deleteFilesOf } from '../../player/store/stored-files.ts';
+import { useUserLessons } from '../../player/store/user-lessons.ts';
 import { deleteClustersOf } from '../../state/cluster-owner.ts';
 
 export function HomeworkSection(): JSX.Element | null {
-  const all = useHomework((state) => state.homework);
+  const own = useUserLessons((state) => state.lessons);
+  const all = useHomework((state) => state.homework).filter((one) => hasStudent(one) || !linkedLessonOf(one, own));
   const titleId = useId();
   if (all.length === 0) return null;
   return (

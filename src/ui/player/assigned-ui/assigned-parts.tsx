@@ -27,13 +27,16 @@ export function AssignmentButton({ homework }: { homework: Homework }): JSX.Elem
   );
 }
 
-/** Names the source of a foreign lesson, and reports work that is not stored. */
+/** Names the source of a foreign lesson in its first step, and reports work that is not stored. */
 export function AssignmentNotes({ homework }: { homework: Homework }): JSX.Element {
   const id = useLesson((state) => state.assigned?.item);
+  const isFirst = useLesson((state) => state.stepIndex === 0);
   const hasOwnText = homework.assignment.items.some((item) => item.id === id && item.source !== undefined);
   return (
     <div className="flex-none px-5 wrap-anywhere phone:px-3.5">
-      {hasOwnText && homework.origin !== null && <p className="mt-1 text-caption text-t2">{originText(homework)}</p>}
+      {isFirst && hasOwnText && homework.origin !== null && (
+        <p className="mt-1 text-caption text-t2">{originText(homework)}</p>
+      )}
       <StorageAlert homework={homework} />
     </div>
   );

@@ -7,7 +7,7 @@ import { MAX_LESSON } from '../../../course/format/lesson-schema.ts';
 import { BadLesson, LessonMistake } from '../../../course/format/markdown/mistake.ts';
 import { decodeTextOrNull } from '../../../lib/decode-text.ts';
 import { downloadText } from '../../components/download.ts';
-import { newId, saveUserLesson, storedForm, tidied, useUserLessons } from './user-lessons.ts';
+import { addUserLesson, tidied } from './user-lessons.ts';
 
 export interface FileFailure {
   message: string;
@@ -32,9 +32,7 @@ export async function openLessonFile(file: Blob): Promise<FileFailure | null> {
   const source = decodeTextOrNull(new Uint8Array(await file.arrayBuffer()));
   if (source === null) return { message: t`This file is not UTF-8 text. Save it with the encoding UTF-8.` };
   try {
-    const lesson = readLessonFile(source, newId());
-    const stored = useUserLessons.getState().lessons.map((other) => JSON.stringify(storedForm(other)));
-    if (!stored.includes(JSON.stringify(storedForm(lesson)))) saveUserLesson(lesson);
+    addUserLesson(readLessonFile(source, ''));
     return null;
   } catch (error) {
     if (error instanceof LessonMistake) return { message: error.message, source };

@@ -88,6 +88,22 @@ export function saveUserLesson(lesson: Lesson): void {
   persist(isThere ? lessons.map((one) => (one.id === lesson.id ? lesson : one)) : [...lessons, lesson]);
 }
 
+/** Returns the lesson with the same file, whatever its id. */
+export function copyAmong(lessons: readonly Lesson[], lesson: Lesson): Lesson | undefined {
+  const fileOf = (one: Lesson): string => one.source ?? writeLesson(one);
+  const file = fileOf(lesson);
+  return lessons.find((other) => fileOf(other) === file);
+}
+
+/** Stores a lesson under a new id, unless it is there already. Returns its id. */
+export function addUserLesson(lesson: Lesson): string {
+  const copy = copyAmong(useUserLessons.getState().lessons, lesson);
+  if (copy) return copy.id;
+  const id = newId();
+  saveUserLesson({ ...lesson, id });
+  return id;
+}
+
 export function deleteUserLesson(id: string): void {
   persist(useUserLessons.getState().lessons.filter((lesson) => lesson.id !== id));
 }

@@ -1,0 +1,28 @@
+/** Names the source of a linked lesson in its first step, and offers to take it as homework. */
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import { Button } from '../../components/button.tsx';
+import { useHomework } from '../assigned/homework-store.ts';
+import { showHomework } from '../assigned/open-assignment.ts';
+import { useLesson } from '../store/lesson-store.ts';
+import { useUserLessons } from '../store/user-lessons.ts';
+import { linkedLessonOf } from './linked-lesson.ts';
+
+export function LinkedLessonNote(): JSX.Element | null {
+  const id = useLesson((state) => state.lesson?.id);
+  const isFirst = useLesson((state) => state.stepIndex === 0);
+  const isOver = useLesson((state) => state.stepIndex === state.lesson?.steps.length);
+  const own = useUserLessons((state) => state.lessons.find((lesson) => lesson.id === id));
+  const homework = useHomework((state) => own && state.homework.find((one) => linkedLessonOf(one, [own])));
+  if (!homework || !(isFirst || isOver)) return null;
+  const origin = homework.origin ?? '';
+  return (
+    <div className="mt-1.5 flex-none space-y-1 px-5 text-caption text-t2 wrap-anywhere phone:px-3.5">
+      {isFirst && <p>{t`This lesson comes from ${origin}. Swarmscope has not checked it.`}</p>}
+      <p className="flex flex-wrap items-center gap-x-2">
+        {t`Do you have to hand it in?`}
+        <Button size="small" onClick={() => showHomework(homework.assignment.id)}>{t`Start as homework`}</Button>
+      </p>
+    </div>
+  );
+}
