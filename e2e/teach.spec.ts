@@ -141,6 +141,30 @@ test('a recorded lesson earns points once a step is a challenge @long', async ({
   expect(file).not.toContain('```do');
 });
 
+test('a lesson is played before it is shared, and a problem leads to its line', async ({ swarm }) => {
+  const { page } = swarm;
+  const action = '```do\nnode1: docker service scale -d web=2\n```\n';
+  const goal = '```goals\n- { say: Two run, check: { service: wbe, running: 2 } }\n```\n';
+  const source = page.getByLabel('Markdown of the lesson');
+  const link = page.getByLabel('Link to this assignment');
+  await swarm.open();
+  for (const name of ['Teach', 'Edit a copy']) await button(page, name).click();
+  await source.fill(LESSON + action + goal);
+  for (const name of ['Teach', 'Share as an assignment']) await button(page, name).click();
+  await expect(page.getByRole('dialog')).toContainText(/Line 11, step “Look”: .*“Two run”.*wbe/, { timeout: 60_000 });
+  await expect(link).toBeHidden();
+  await button(page, 'Share anyway').click();
+  await expect(link).toBeVisible();
+  await page.keyboard.press('Escape');
+
+  for (const name of ['Play the solution', 'Go to line 11']) await button(page, name).click();
+  await page.keyboard.press('ControlOrMeta+Shift+End');
+  await page.keyboard.insertText('- { say: Two run, check: { service: web, running: 2 } }\n```\n');
+  await button(page, 'Save as a file').click();
+  await expect(page.getByText('The solution of “From afar” works.')).toBeVisible({ timeout: 60_000 });
+  expect((await swarm.snapshot()).services[0]!.desired).not.toBe(2);
+});
+
 test('a link keeps the cluster and opens once, also when it is pasted into an open tab @long', async ({ swarm }) => {
   const { page } = swarm;
   const homework = dialog(page, 'Homework 2: Raft');

@@ -10,6 +10,7 @@ import type { Fault, FaultResult } from './faults.ts';
 import type { Fit } from './fit.ts';
 import type { Deployment, DeployRequest, ImportRequest, LeftOut, MaskedAs, SharedItem } from './import.ts';
 import type { Inventory } from './inventory.ts';
+import type { LessonProblem } from './lesson-problem.ts';
 import type { CallResult, ConnectCall, LoadOrder } from './network-call.ts';
 import type { OutageSpan } from './outage-span.ts';
 import type { Preview } from './preview.ts';
@@ -175,6 +176,9 @@ interface Calls {
   'replay-challenge'(call: { challenge: object; recording: ChallengeRecording; withSession?: boolean }): {
     replay: ChallengeReplay | string;
   };
+  /** Plays a lesson file in clusters of its own. The problems are null if `cancel-playtest` has named this `run`. */
+  playtest(call: { run: string; file: string }): { problems: LessonProblem[] | null };
+  'cancel-playtest'(call: { run: string }): { wasRunning: boolean };
   /** Repeats an experiment of the latest failure test in a branch of the cluster, and plays it. */
   'watch-experiment'(call: { id: string }): void;
   /** Reads stack files or docker output. The running cluster does not change. */

@@ -235,6 +235,8 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
     inPlace: v.boolean(),
   },
   rehearse: { actions: v.array(text), checks: v.array(v.looseObject({})) },
+  playtest: { run: v.string(), file: v.string() },
+  'cancel-playtest': { run: v.string() },
   'prepare-challenge': { challenge: v.looseObject({}), seed: v.pipe(v.number(), v.safeInteger()) },
   'record-challenge': { hints: v.number(), metAt: v.optional(v.number()) },
   'replay-challenge': {

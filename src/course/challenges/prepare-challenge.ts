@@ -53,8 +53,9 @@ export async function prepareChallenge(
   return { start, inputs: recording.inputs, checkpoint: world.checkpoint(), files: sandbox.runner.changedFiles() };
 }
 
-async function openCluster(
-  { start: written, moment }: Challenge,
+/** Builds the cluster that a lesson's setup starts from. */
+export async function openCluster(
+  { start: written, moment }: Pick<Challenge, 'start' | 'moment'>,
   platform: SandboxPlatform,
   onProgress: OnProgress,
   timeoutMs: number,

@@ -81,7 +81,7 @@ export class TrialPlayer extends MovePlayer {
 }
 
 /** Docker ends some errors with a line that only points to its help. */
-const isMessage = (line: string): boolean => line.trim() !== '' && !/^(Run|See) '.* --help'/.test(line);
+export const isMessage = (line: string): boolean => line.trim() !== '' && !/^(Run|See) '.* --help'/.test(line);
 
 /** A longer command line is not quoted, because neither all of it nor a part would help the learner. */
 const LONGEST_COMMAND = 100;

@@ -6,12 +6,9 @@
 import { readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import type { Lesson } from '../../course/format/lesson.ts';
-import { BadLesson } from '../../course/format/markdown/mistake.ts';
-import { readAttempts } from '../../course/format/markdown/read-markdown.ts';
-import { ImpossibleMove } from '../../course/trials/move-player.ts';
+import { playtest } from '../../course/playtest/playtest.ts';
+import { platform } from '../fixtures/lesson-player.ts';
 import { shapeProblems, wordCount } from './course-rules.ts';
-import { solve, tryWrongSolutions } from './solve.ts';
 
 const { values, positionals } = parseArgs({ allowPositionals: true, options: { print: { type: 'boolean' } } });
 if (positionals.length === 0) {
@@ -19,34 +16,25 @@ if (positionals.length === 0) {
   process.exit(2);
 }
 
-/** A test can have several attempts, with other questions and values. */
-const read = (path: string): Lesson[] => readAttempts(readFileSync(path, 'utf8'), basename(path, '.md'));
-
 async function problemsOf(path: string): Promise<string[]> {
   const isOfCourse = /[/\\]course[/\\]en[/\\][^/\\]+$/.test(path);
-  for (const [index, lesson] of read(path).entries()) {
-    const problems = await playProblems(lesson, isOfCourse);
-    if (problems.length > 0)
-      return problems.map((problem) => (index > 0 ? `attempt ${index + 1}: ${problem}` : problem));
-  }
-  return [];
-}
-
-async function playProblems(lesson: Lesson, isOfCourse: boolean): Promise<string[]> {
-  console.log(`${lesson.id}: ${lesson.steps.length} steps, ${wordCount(lesson)} words`);
-  const problems = isOfCourse ? shapeProblems(lesson) : [];
-  for (const way of ['solution', 'alternative', 'slow', 'wrong'] as const) {
-    const { problem, log } = await (way === 'wrong' ? tryWrongSolutions(lesson) : solve(lesson, way));
-    if (values.print && (way === 'solution' || way === 'wrong')) console.log(log.join('\n'));
-    if (problem !== null) return [...problems, `(${way}) ${problem}\n${log.slice(-25).join('\n')}`];
-  }
-  return problems;
+  const id = basename(path, '.md');
+  const ofShape: string[] = [];
+  const played = await playtest(readFileSync(path, 'utf8'), platform, {
+    onPlayed(lesson, way, { problems, log }) {
+      if (way === 'solution') {
+        console.log(`${id}: ${lesson.steps.length} steps, ${wordCount(lesson)} words`);
+        if (isOfCourse) ofShape.push(...shapeProblems({ ...lesson, id }));
+      }
+      if (values.print && (way === 'solution' || way === 'wrong' || problems.length > 0)) console.log(log.join('\n'));
+    },
+  });
+  return [...new Set(ofShape), ...played.map(({ message }) => message)];
 }
 
 for (const path of positionals) {
   const problems = await problemsOf(resolve(path)).catch((error: unknown) => {
-    if (error instanceof BadLesson || error instanceof ImpossibleMove || (error instanceof Error && 'syscall' in error))
-      return [error.message];
+    if (error instanceof Error && 'syscall' in error) return [error.message];
     throw error;
   });
   for (const problem of problems) console.log(`FAIL ${path}: ${problem}`);

@@ -55,6 +55,7 @@ type Handlers = {
   [Kind in CallKind]: (call: PageCall<Kind>, page: PageView) => AnswerOf<Kind> | Promise<AnswerOf<Kind>>;
 };
 
+const loadPlaytests = () => requiredCode(() => import('./playtest-calls.ts'));
 const loadChallenges = () => requiredCode(() => import('./challenge-calls.ts'));
 
 /** These control time, which the sides of a comparison share. */
@@ -329,6 +330,8 @@ export class Session {
     'prepare-challenge': async (call) => (await loadChallenges()).prepare(this.#context, call),
     'record-challenge': async (call) => (await loadChallenges()).record(this.#context, call),
     'replay-challenge': async (call) => (await loadChallenges()).replay(this.#context, call),
+    playtest: async (call) => (await loadPlaytests()).play(this.#platform, call),
+    'cancel-playtest': async (call) => (await loadPlaytests()).cancel(call),
     'read-import': async (call) => {
       const { readImport } = await requiredCode(() => import('../../stacks/import/read-import.ts'));
       return { plan: await readImport(call, this.#platform) };

@@ -49,7 +49,11 @@ function checkFence({ raw, text }: Tokens.Code, line: number): void {
 export const fenceName = (token: MarkedToken): string => (token.type === 'code' && token.lang?.split(/\s/)[0]) || '';
 
 /** Reads a block of actions, one per line. A line that ends with a backslash continues. */
-export function readMoves({ token, line }: Located<Tokens.Code>, hosts: Hosts): string[] {
+export function readMoves(block: Located<Tokens.Code>, hosts: Hosts): string[] {
+  return locateMoves(block, hosts).map(({ token }) => token);
+}
+
+export function locateMoves({ token, line }: Located<Tokens.Code>, hosts: Hosts): Located<string>[] {
   let next = line + 1;
   return token.text.split(/(?<!\\)\n/).flatMap((written) => {
     const at = next;
@@ -67,7 +71,7 @@ export function readMoves({ token, line }: Located<Tokens.Code>, hosts: Hosts): 
       const { host } = move;
       throw new LessonMistake(at, t`This lesson has no host named ${host}.`);
     }
-    return [text];
+    return [{ token: text, line: at }];
   });
 }
 

@@ -32,8 +32,17 @@ export function readAttempts(file: string, id: string): Lesson[] {
   return Array.from({ length: attempts }, (_, attempt) => (attempt ? readMarkdownLesson(file, id, attempt) : lesson));
 }
 
+/** Returns the tokens before the first step, and then those of each step of the file, from its heading on. Throws `BadLesson`. */
+export function readSections(file: string, attempt: number): Located[][] {
+  return readAttempt(file, '', attempt).sections;
+}
+
 /** `attempts` is how many it takes to meet every question and every set of values. */
-function readAttempt(file: string, id: string, attempt: number): { lesson: Lesson; attempts: number } {
+function readAttempt(
+  file: string,
+  id: string,
+  attempt: number,
+): { lesson: Lesson; attempts: number; sections: Located[][] } {
   if (file.length > MAX_LESSON) throw new BadLesson(t`This lesson file is too large.`);
   const source = file.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
   const [head, opening = '', yaml = ''] = FRONT_MATTER.exec(source) ?? [];
@@ -60,10 +69,11 @@ function readAttempt(file: string, id: string, attempt: number): { lesson: Lesso
     throw new LessonMistake(lineCount(head) + 1, t`This lesson has no steps. Begin each step with “## Title”.`);
   if (headings.length > MAX_STEPS)
     throw new LessonMistake(tokens[headings[MAX_STEPS]!]!.line, t`A lesson can have at most ${MAX_STEPS} steps.`);
-  const { setup, files } = readPreparation(tokens.slice(0, headings[0]), hosts);
-  const steps = headings.map((at, index) =>
-    readStep(tokens[at] as Located<Tokens.Heading>, tokens.slice(at + 1, headings[index + 1]), hosts),
-  );
+  const sections = [0, ...headings].map((at, index) => tokens.slice(at, headings[index]));
+  const { setup, files } = readPreparation(sections[0]!, hosts);
+  const steps = sections
+    .slice(1)
+    .map(([heading, ...rest]) => readStep(heading as Located<Tokens.Heading>, rest, hosts));
   const questions = steps.filter(isPlainQuestion).length;
   if (ask !== undefined && ask > questions)
     throw new LessonMistake(
@@ -85,7 +95,11 @@ function readAttempt(file: string, id: string, attempt: number): { lesson: Lesso
     ...((pass ?? ask ?? vary) !== undefined && { attempt }),
     steps: ask === undefined ? steps : stepsAsked(steps, ask, attempt),
   };
-  return { lesson, attempts: Math.max(valueSetCount(vary), ask === undefined ? 1 : Math.ceil(questions / ask)) };
+  return {
+    lesson,
+    sections,
+    attempts: Math.max(valueSetCount(vary), ask === undefined ? 1 : Math.ceil(questions / ask)),
+  };
 }
 
 function lineOfSetting(frontMatter: string, key: string): number {

@@ -34,6 +34,11 @@ export function readYaml<Schema extends v.GenericSchema>(
   throw new LessonMistake(lineAt(offsetOf(document.contents, keys)), problemOf(issue, keys));
 }
 
+/** Returns the number of lines that precede an item of a list. */
+export function linesBeforeItem(source: string, index: number): number {
+  return source.slice(0, offsetOf(parseDocument(source).contents, [index])).split('\n').length - 1;
+}
+
 function valuesOf(document: ReturnType<typeof parseDocument>, line: number): unknown {
   try {
     return document.toJS({ maxAliasCount: 0 }) ?? {};

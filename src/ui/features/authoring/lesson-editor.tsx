@@ -1,7 +1,8 @@
 /** Edits a lesson's title, texts and goals, step by step, in the column in which it will be shown. */
 import { t } from '@lingui/core/macro';
 import { FileText, Trash2 } from 'lucide-react';
-import type { Goal } from '../../../course/format/lesson.ts';
+import { useState } from 'react';
+import type { Goal, Lesson } from '../../../course/format/lesson.ts';
 import { Button, CloseButton } from '../../components/button.tsx';
 import { Checkbox } from '../../components/fields.tsx';
 import { CheckField, field, Labelled, TextField } from '../../player/controls/editor-fields.tsx';
@@ -22,11 +23,13 @@ import {
   tryLesson,
   useRecorder,
 } from './lesson-recorder.ts';
+import { SavedFileReport } from './playtest/saved-file-report.tsx';
 import { SourceEditor } from './source-editor.tsx';
 
 export function LessonEditor() {
   const { lesson, stepIndex, isRecording, notice } = useRecorder();
   const isLost = useUserLessons((state) => state.isLost);
+  const [saved, setSaved] = useState<Lesson | null>(null);
   const step = lesson?.steps[stepIndex];
   if (lesson?.source !== undefined) return <SourceEditor lesson={lesson} source={lesson.source} />;
   if (!lesson || !step) return null;
@@ -84,7 +87,13 @@ export function LessonEditor() {
         <Button disabled={lacks !== null} onClick={() => void tryLesson()}>
           {t`Preview`}
         </Button>
-        <Button disabled={lacks !== null} onClick={() => saveAsFile(lesson)}>
+        <Button
+          disabled={lacks !== null}
+          onClick={() => {
+            saveAsFile(lesson);
+            setSaved(lesson);
+          }}
+        >
           {t`Save as a file`}
         </Button>
         <span className="ml-auto flex">
@@ -96,6 +105,7 @@ export function LessonEditor() {
           <Button variant="quiet" icon={Trash2} aria-label={t`Remove this step`} onClick={removeStep} />
         </span>
         {lacks && <p className="basis-full text-small text-t2">{lacks}</p>}
+        {saved === lesson && <SavedFileReport lesson={lesson} />}
       </footer>
     </section>
   );

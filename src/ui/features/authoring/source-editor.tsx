@@ -1,12 +1,13 @@
 /** Edits a lesson's Markdown. Each change is saved and checked at once, and a mistake leads to its line. */
 import { plural, t } from '@lingui/core/macro';
-import { type JSX, useMemo, useRef } from 'react';
+import { type JSX, useMemo, useRef, useState } from 'react';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { mistakeLine } from '../../../course/format/lesson-formats.ts';
 import { Button, CloseButton } from '../../components/button.tsx';
 import { saveAsFile } from '../../player/store/lesson-files.ts';
 import { draftProblem, useUserLessons } from '../../player/store/user-lessons.ts';
 import { changeSource, closeRecorder, tryLesson } from './lesson-recorder.ts';
+import { PlaytestReport } from './playtest/playtest-report.tsx';
 
 /** The text area and the numbered copy beneath it must wrap alike. */
 const wrapping = 'font-mono text-small leading-5 whitespace-pre-wrap wrap-anywhere';
@@ -14,7 +15,8 @@ const wrapping = 'font-mono text-small leading-5 whitespace-pre-wrap wrap-anywhe
 export function SourceEditor({ lesson, source }: { lesson: Lesson; source: string }): JSX.Element {
   const isLost = useUserLessons((state) => state.isLost);
   const area = useRef<HTMLTextAreaElement>(null);
-  const faultyRow = useRef<HTMLDivElement>(null);
+  const rows = useRef<HTMLDivElement>(null);
+  const [played, setPlayed] = useState<string | null>(null);
   const problem = draftProblem(lesson);
   const faulty = useMemo(() => (problem === null ? null : mistakeLine(source)), [problem, source]);
   const lines = source.split(/\r\n?|\n/);
@@ -23,7 +25,7 @@ export function SourceEditor({ lesson, source }: { lesson: Lesson; source: strin
     const start = lines.slice(0, line - 1).reduce((offset, text) => offset + text.length + 1, 0);
     area.current?.focus({ preventScroll: true });
     area.current?.setSelectionRange(start, start);
-    faultyRow.current?.scrollIntoView({ block: 'center' });
+    rows.current?.children[line - 1]?.scrollIntoView({ block: 'center' });
   };
   return (
     <section aria-label={t`Lesson editor`} className="flex min-h-0 flex-1 flex-col">
@@ -33,16 +35,12 @@ export function SourceEditor({ lesson, source }: { lesson: Lesson; source: strin
       </header>
       <div className="min-h-0 flex-1 overflow-y-auto border-y border-line bg-stage focus-within:border-accent">
         <div className="relative min-h-full py-2">
-          <div aria-hidden="true" className={wrapping}>
+          <div ref={rows} aria-hidden="true" className={wrapping}>
             {lines.map((text, index) => {
               const number = index + 1;
               const isFaulty = number === faulty;
               return (
-                <div
-                  key={number}
-                  ref={isFaulty ? faultyRow : null}
-                  className={`flex ${isFaulty ? 'bg-danger/15' : ''}`}
-                >
+                <div key={number} className={`flex ${isFaulty ? 'bg-danger/15' : ''}`}>
                   <span className="w-10 flex-none pr-2 text-right whitespace-nowrap text-t3">{number}</span>
                   <span className="invisible min-w-0 flex-1 pr-2">{text}</span>
                 </div>
@@ -66,6 +64,9 @@ export function SourceEditor({ lesson, source }: { lesson: Lesson; source: strin
           {problem ?? plural(stepCount, { one: '# step, no mistakes.', other: '# steps, no mistakes.' })}{' '}
           {isLost && t`This browser cannot store the lesson. Save it as a file.`}
         </p>
+        {played === source && problem === null && (
+          <PlaytestReport title={lesson.title} file={source} onGoTo={goToMistake} />
+        )}
         {faulty === null ? (
           <Button variant="primary" disabled={problem !== null} onClick={() => void tryLesson()}>
             {t`Preview`}
@@ -73,7 +74,13 @@ export function SourceEditor({ lesson, source }: { lesson: Lesson; source: strin
         ) : (
           <Button onClick={() => goToMistake(faulty)}>{t`Go to line ${faulty}`}</Button>
         )}
-        <Button onClick={() => saveAsFile(lesson)}>{t`Save as a file`}</Button>
+        <Button disabled={problem !== null} onClick={() => setPlayed(source)}>{t`Play the solution`}</Button>
+        <Button
+          onClick={() => {
+            saveAsFile(lesson);
+            setPlayed(source);
+          }}
+        >{t`Save as a file`}</Button>
       </footer>
     </section>
   );

@@ -19,6 +19,7 @@ import {
   useUserLessons,
 } from '../../player/store/user-lessons.ts';
 import { editMarkdown, editUserLesson, recordLesson } from './lesson-recorder.ts';
+import { SavedFileReport } from './playtest/saved-file-report.tsx';
 
 /** The list in Learn. Released versions had Make a lesson here, so it stays. */
 export function LessonsToTake(): JSX.Element {
@@ -32,6 +33,7 @@ export function LessonsToTake(): JSX.Element {
 
 /** The list in Teach. */
 export function LessonsToEdit({ onShare }: { onShare: (lesson: Lesson) => void }): JSX.Element {
+  const [saved, setSaved] = useState<Lesson | null>(null);
   const controls = (lesson: Lesson): ReactNode => {
     const { title } = tidied(lesson);
     return (
@@ -44,13 +46,21 @@ export function LessonsToEdit({ onShare }: { onShare: (lesson: Lesson) => void }
           variant="quiet"
           icon={Download}
           aria-label={t`Save ${title} as a file`}
-          onClick={() => saveAsFile(lesson)}
+          onClick={() => {
+            saveAsFile(lesson);
+            setSaved(lesson);
+          }}
         />
       </>
     );
   };
   return (
     <UserLessonList controls={controls}>
+      {saved && (
+        <div className="mb-3">
+          <SavedFileReport lesson={saved} />
+        </div>
+      )}
       <RecordForm />
       <TemplateForm />
       <OpenFile open={openLessonFile} />

@@ -13,6 +13,7 @@ import { downloadAssignment, linkTo } from '../../../player/assignments/assignme
 import { Failure } from '../../../player/controls/file-controls.tsx';
 import { useUserLessons } from '../../../player/store/user-lessons.ts';
 import { factsOf, pointsFor, updateOf } from './assignment-edits.ts';
+import { PlaytestGate } from './playtest-gate.tsx';
 
 /** `children` are further ways to hand it out. */
 export function AssignmentShare({
@@ -50,33 +51,37 @@ export function AssignmentShare({
   const isLong = address.length > longestLink;
   const isLocal = location.protocol === 'file:' || isLoopback(location.hostname);
   return (
-    <div className="grid gap-x-8 gap-y-4 md:grid-cols-2">
-      <div className="min-w-0 space-y-3">
-        {notes.map((note) => (
-          <p key={note} className="border-l-2 border-t1 pl-3">
-            {note}
-          </p>
-        ))}
-        <h3 className="font-[650]">{t`For your students`}</h3>
-        {isLong ? (
-          <p>{t`The link would be too long for chat, email or a QR code. Hand out the file instead.`}</p>
-        ) : (
-          <LinkLine address={address} label={t`Link to this assignment`}>
-            <p className="text-small text-t2">
-              {t`The link contains the assignment; nothing is uploaded.`}{' '}
-              {isLocal &&
-                t`It leads to this computer, so students cannot open it. Share from a hosted Swarmscope, or hand out the file.`}
-            </p>
-          </LinkLine>
-        )}
-        <h3 className="font-[650]">{t`Keep this file for grading`}</h3>
-        <p className="text-t2">
-          {t`Results are graded against your copy, which only this browser has. The file is that copy, with all its lessons. Students can open it too, under Learn.`}
+    <div className="space-y-3">
+      {notes.map((note) => (
+        <p key={note} className="border-l-2 border-t1 pl-3">
+          {note}
         </p>
-        <Button icon={Download} onClick={() => downloadAssignment(assignment)}>{t`Download as a file`}</Button>
-        {children}
-      </div>
-      {!isLong && <QrFigure address={address} />}
+      ))}
+      <PlaytestGate assignment={assignment}>
+        <div className="grid gap-x-8 gap-y-4 md:grid-cols-2">
+          <div className="min-w-0 space-y-3">
+            <h3 className="font-[650]">{t`For your students`}</h3>
+            {isLong ? (
+              <p>{t`The link would be too long for chat, email or a QR code. Hand out the file instead.`}</p>
+            ) : (
+              <LinkLine address={address} label={t`Link to this assignment`}>
+                <p className="text-small text-t2">
+                  {t`The link contains the assignment; nothing is uploaded.`}{' '}
+                  {isLocal &&
+                    t`It leads to this computer, so students cannot open it. Share from a hosted Swarmscope, or hand out the file.`}
+                </p>
+              </LinkLine>
+            )}
+            <h3 className="font-[650]">{t`Keep this file for grading`}</h3>
+            <p className="text-t2">
+              {t`Results are graded against your copy, which only this browser has. The file is that copy, with all its lessons. Students can open it too, under Learn.`}
+            </p>
+            <Button icon={Download} onClick={() => downloadAssignment(assignment)}>{t`Download as a file`}</Button>
+            {children}
+          </div>
+          {!isLong && <QrFigure address={address} />}
+        </div>
+      </PlaytestGate>
     </div>
   );
 }

@@ -1,0 +1,152 @@
+/** Plays a whole lesson in one way, and reports each step that is done too early, not at all, or by a wrong solution. */
+import { t } from '@lingui/core/macro';
+import { CLIENT_TIMEOUT_MS } from '../../protocol/network-call.ts';
+import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
+import { Cancelled, createYield } from '../../sandbox/copy/trial.ts';
+import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
+import { openCluster } from '../challenges/prepare-challenge.ts';
+import { type Lesson, type Step, solutionOf } from '../format/lesson.ts';
+import type { ActionBlock, StepPart } from '../format/markdown/part-line.ts';
+import { type Move, moveOf } from '../format/move.ts';
+import { foulText } from '../format/puzzle-rules.ts';
+import { ImpossibleMove } from '../trials/move-player.ts';
+import { isMessage } from '../trials/trials.ts';
+import { StepPlayer } from './step-player.ts';
+
+/** Seconds that a step may take after its solution, for elections, grace periods and restarts. */
+const STEP_TIMEOUT_SECONDS = 90;
+/** Seconds that a slow learner reads each step before acting. */
+const READING_SECONDS = 30;
+
+/**
+ * `alternative` takes the second solution where there is one. `slow` reads each step first, which must not solve it.
+ * `wrong` plays each `wrong` block on a copy of its step's start.
+ */
+export const WAYS = ['solution', 'alternative', 'slow', 'wrong'] as const;
+export type Way = (typeof WAYS)[number];
+
+interface PartProblem extends StepPart {
+  text: string;
+  /** Lessons show failing commands on purpose, so one is reported only beside another problem. */
+  mayBeIntended?: boolean;
+}
+
+export interface Outcome {
+  /** `step` is the index of the step, or -1 for the setup. */
+  problems: (PartProblem & { step: number })[];
+  /** The steps' titles, and the commands with their output. */
+  log: readonly string[];
+}
+
+/** Throws `Cancelled`, and `InvalidSessionError` if the lesson's saved cluster is damaged. */
+export async function playLesson(
+  lesson: Lesson,
+  way: Way,
+  platform: SandboxPlatform,
+  isCancelled?: () => boolean,
+): Promise<Outcome> {
+  const onProgress = (): void => {
+    if (isCancelled?.()) throw new Cancelled();
+  };
+  const { start, travel, files } = await openCluster(lesson, platform, onProgress, CLIENT_TIMEOUT_MS);
+  const player = new StepPlayer(
+    sandboxOf(travel.branch.world, start, files, platform),
+    createYield(platform, isCancelled),
+  );
+  const ofSetup = await playMoves(player, 'setup', lesson.setup?.map(moveOf));
+  const problems = ofSetup.map((problem) => ({ ...problem, step: -1 }));
+  const wrongLog: string[] = [];
+  const steps =
+    way === 'wrong' ? lesson.steps.slice(0, lesson.steps.findLastIndex(({ wrong }) => wrong) + 1) : lesson.steps;
+  for (const [index, step] of steps.entries()) {
+    player.log.push(`## ${step.title} (at ${Math.round(player.world.now / 1e6)} s)`);
+    const ofWrong = way === 'wrong' ? await tryWrongSolutions(player, step, wrongLog) : [];
+    const ofSolution = unlessIntended(await solveStep(player, step, way));
+    problems.push(...[...ofSolution, ...ofWrong].map((problem) => ({ ...problem, step: index })));
+  }
+  return { problems: unlessIntended(problems), log: way === 'wrong' ? wrongLog : player.log };
+}
+
+const unlessIntended = <One extends PartProblem>(problems: One[]): One[] =>
+  problems.every(({ mayBeIntended }) => mayBeIntended) ? [] : problems;
+
+async function solveStep(player: StepPlayer, step: Step, way: Way): Promise<PartProblem[]> {
+  const problems: PartProblem[] = [];
+  player.watch(step);
+  await player.runTrials();
+  // A goal may hold from the start if it asks that something stays unchanged, but not all goals of a step may.
+  if (step.goals && player.state.done)
+    problems.push({ block: 'goals', text: t`All goals are met before the step begins.` });
+  if (player.state.foul)
+    problems.push({
+      block: 'solution',
+      text: t`A puzzle must begin while messages are held. Add \`!raft-hold\` to the setup.`,
+    });
+  problems.push(...(await playMoves(player, 'run', step.run?.map(moveOf))));
+  const alternative = way === 'alternative' ? step.alternative?.map(moveOf) : undefined;
+  const moves = alternative ?? solutionOf(step);
+  if (way === 'slow' && step.time !== 'paused') {
+    await player.pass(READING_SECONDS);
+    if (step.goals && moves.some(({ kind }) => kind !== 'wait') && player.state.done)
+      problems.push({ block: 'goals', text: t`The goals are met by waiting alone.` });
+  }
+  problems.push(...(await playMoves(player, alternative ? 'alternative' : step.solution ? 'solution' : 'do', moves)));
+  if (!step.goals || (await player.passUntilDone(STEP_TIMEOUT_SECONDS))) return problems;
+  await player.runTrials('note');
+  const { goals, seen = [] } = player.state;
+  const unmet = step.goals.flatMap(({ say }, index): PartProblem[] =>
+    goals[index] ? [] : [{ block: 'goals', index, text: `${unmetText(say, way)} ${seen[index] ?? ''}`.trim() }],
+  );
+  if (unmet.length === 0) problems.push({ block: 'goals', text: t`The goals are not met in time.` });
+  return [...problems, ...unmet];
+}
+
+function unmetText(goal: string, way: Way): string {
+  if (way === 'slow') return t`The solution does not meet the goal “${goal}” if the student reads slowly.`;
+  return way === 'alternative'
+    ? t`The alternative does not meet the goal “${goal}”.`
+    : t`The solution does not meet the goal “${goal}”.`;
+}
+
+/** Like the page, this goes on after an action that is not possible. */
+async function playMoves(player: StepPlayer, block: ActionBlock, moves: readonly Move[] = []): Promise<PartProblem[]> {
+  const problems: PartProblem[] = [];
+  for (const [index, move] of moves.entries()) {
+    try {
+      const result = await player.play(move);
+      if (!result || result.exit === 0) continue;
+      const output = result.screen.findLast(isMessage) ?? '';
+      problems.push({ block, index, text: t`This command fails. ${output}`.trim(), mayBeIntended: true });
+    } catch (error) {
+      if (!(error instanceof ImpossibleMove)) throw error;
+      const reason = error.message;
+      problems.push({ block, index, text: t`An action is not possible: ${reason}` });
+    }
+  }
+  return problems;
+}
+
+async function tryWrongSolutions(player: StepPlayer, step: Step, log: string[]): Promise<PartProblem[]> {
+  const problems: PartProblem[] = [];
+  for (const [index, moves] of (step.wrong ?? []).entries()) {
+    const copy = player.fork();
+    const text = await tryWrongSolution(copy, step, moves);
+    log.push(`## ${step.title}, wrong solution ${index + 1}`, ...copy.log);
+    if (text !== null) problems.push({ block: 'wrong', index, text });
+  }
+  return problems;
+}
+
+async function tryWrongSolution(player: StepPlayer, step: Step, moves: readonly string[]): Promise<string | null> {
+  player.watch(step);
+  await playMoves(player, 'run', step.run?.map(moveOf));
+  const impossible = (await playMoves(player, 'do', moves.map(moveOf))).find(({ mayBeIntended }) => !mayBeIntended);
+  if (impossible) return impossible.text;
+  await player.passUntilDone(STEP_TIMEOUT_SECONDS);
+  await player.runTrials('note');
+  if (player.wasDone) return t`This wrong solution meets the goals.`;
+  const { hint, foul, seen = [] } = player.state;
+  const feedback = [foul && foulText(foul), hint, ...seen].filter(Boolean);
+  player.log.push(...feedback.map((text) => `Feedback: ${text}`));
+  return feedback.length > 0 ? null : t`This wrong solution gets no feedback. Add a hint with \`when\`.`;
+}
