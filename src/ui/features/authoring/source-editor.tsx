@@ -19,6 +19,7 @@ export function SourceEditor({ lesson, source }: { lesson: Lesson; source: strin
   const [played, setPlayed] = useState<string | null>(null);
   const problem = draftProblem(lesson);
   const faulty = useMemo(() => (problem === null ? null : mistakeLine(source)), [problem, source]);
+  const hasReport = played === source && problem === null;
   const lines = source.split(/\r\n?|\n/);
   const stepCount = lesson.steps.length;
   const goToMistake = (line: number): void => {
@@ -61,12 +62,11 @@ export function SourceEditor({ lesson, source }: { lesson: Lesson; source: strin
       </div>
       <footer className="flex flex-none flex-wrap items-center gap-2 px-5 py-2.5 phone:px-3.5">
         <p role="status" className={`basis-full text-small wrap-anywhere ${problem ? 'text-danger' : 'text-t2'}`}>
-          {problem ?? plural(stepCount, { one: '# step, no mistakes.', other: '# steps, no mistakes.' })}{' '}
+          {problem ??
+            (!hasReport && plural(stepCount, { one: '# step, no mistakes.', other: '# steps, no mistakes.' }))}{' '}
           {isLost && t`This browser cannot store the lesson. Save it as a file.`}
         </p>
-        {played === source && problem === null && (
-          <PlaytestReport title={lesson.title} file={source} onGoTo={goToMistake} />
-        )}
+        {hasReport && <PlaytestReport title={lesson.title} file={source} onGoTo={goToMistake} />}
         {faulty === null ? (
           <Button variant="primary" disabled={problem !== null} onClick={() => void tryLesson()}>
             {t`Preview`}
