@@ -5,6 +5,8 @@ import { type FormEvent, type JSX, type ReactNode, useId, useState } from 'react
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { Button } from '../../components/button.tsx';
+import { useHomework } from '../../player/assigned/homework-store.ts';
+import { hasStudent, linkedLessonOf } from '../../player/assigned-ui/linked-lesson.ts';
 import { openLessonOrAssignment } from '../../player/assignments/received-assignment.ts';
 import { lineField } from '../../player/controls/editor-fields.tsx';
 import { Failure, FileInput } from '../../player/controls/file-controls.tsx';
@@ -23,8 +25,13 @@ import { SavedFileReport } from './playtest/saved-file-report.tsx';
 
 /** The list in Learn. Released versions had Make a lesson here, so it stays. */
 export function LessonsToTake(): JSX.Element {
+  const own = useUserLessons((state) => state.lessons);
+  // A student who continued here would do work that is not handed in.
+  const assigned = useHomework((state) => state.homework)
+    .filter(hasStudent)
+    .map((one) => linkedLessonOf(one, own));
   return (
-    <UserLessonList controls={() => null}>
+    <UserLessonList lessons={own.filter((lesson) => !assigned.includes(lesson))} controls={() => null}>
       <RecordForm />
       <OpenFile open={openLessonOrAssignment} />
     </UserLessonList>
@@ -33,6 +40,7 @@ export function LessonsToTake(): JSX.Element {
 
 /** The list in Teach. */
 export function LessonsToEdit({ onShare }: { onShare: (lesson: Lesson) => void }): JSX.Element {
+  const lessons = useUserLessons((state) => state.lessons);
   const [saved, setSaved] = useState<Lesson | null>(null);
   const controls = (lesson: Lesson): ReactNode => {
     const { title } = tidied(lesson);
@@ -55,7 +63,7 @@ export function LessonsToEdit({ onShare }: { onShare: (lesson: Lesson) => void }
     );
   };
   return (
-    <UserLessonList controls={controls}>
+    <UserLessonList lessons={lessons} controls={controls}>
       {saved && (
         <div className="mb-3">
           <SavedFileReport lesson={saved} />
@@ -68,8 +76,12 @@ export function LessonsToEdit({ onShare }: { onShare: (lesson: Lesson) => void }
   );
 }
 
-function UserLessonList({ controls, children }: { controls: (lesson: Lesson) => ReactNode; children: ReactNode }) {
-  const lessons = useUserLessons((state) => state.lessons);
+function UserLessonList(props: {
+  lessons: readonly Lesson[];
+  controls: (lesson: Lesson) => ReactNode;
+  children: ReactNode;
+}) {
+  const { lessons, controls, children } = props;
   const [removed, setRemoved] = useState<Lesson | null>(null);
   const title = removed ? tidied(removed).title : '';
   return (
