@@ -62,7 +62,7 @@ function MoveButton({ isIdle, onClick, ...button }: ButtonProps & { isIdle: bool
     <Button
       {...button}
       aria-disabled={isIdle}
-      className="aria-disabled:opacity-45"
+      className="aria-disabled:opacity-45 phone:px-1.5!"
       onClick={isIdle ? undefined : onClick}
     />
   );

@@ -22,7 +22,11 @@ export function RaftBar({ count }: { count: number }): JSX.Element | null {
   return (
     <div className="flex flex-none flex-wrap items-center justify-end gap-1 px-3 pt-0.5">
       {isFree && <ClusterMenu count={count} isHeld={isHeld} />}
-      {isFree && <Button variant="quiet" icon={Puzzle} onClick={() => openDialog('puzzles')}>{t`Puzzles`}</Button>}
+      {isFree && (
+        <Button variant="quiet" icon={Puzzle} onClick={() => openDialog('puzzles')}>
+          <span className="phone:sr-only">{t`Puzzles`}</span>
+        </Button>
+      )}
       <Button
         icon={isHeld ? Check : Hand}
         aria-pressed={isHeld}
