@@ -38,10 +38,23 @@ node1: docker service scale -d web=3
 ~~~
 `.replaceAll('~', '`');
 
-async function beginHomework(swarm: SwarmPage): Promise<HomeworkPage> {
+/** Asks for the name first. A plain lesson begins with a practice run, whose cluster belongs to nobody. */
+const ASSIGNMENT = `---
+swarmscopeAssignment: 1
+assignment: scaling
+title: Scaling
+lessons: [own-scaling]
+---
+
+\`\`\`\`lesson id=own-scaling
+${LESSON}
+\`\`\`\`
+`;
+
+async function beginHomework(swarm: SwarmPage, file = LESSON): Promise<HomeworkPage> {
   const homework = new HomeworkPage(swarm);
-  await homework.open(LESSON);
-  await homework.lesson.button('Start as homework').click();
+  await homework.open(file);
+  if (file === LESSON) await homework.lesson.button('Start as homework').click();
   await homework.enterName('Ada Lovelcae');
   await homework.take('Scaling');
   return homework;
@@ -98,7 +111,7 @@ test('repeated clicks and keys never give up a challenge @long', async ({ swarm 
 
 test('the next student finds nothing of the previous one, who loses nothing @long', async ({ swarm }) => {
   const { page } = swarm;
-  const homework = await beginHomework(swarm);
+  const homework = await beginHomework(swarm, ASSIGNMENT);
   const terminal = await swarm.openTerminal('node1');
   const unsaved = page.getByRole('complementary', { name: 'Unsaved text' });
   const autosaves = page.getByRole('region', { name: 'Autosaved clusters' }).getByRole('listitem');
