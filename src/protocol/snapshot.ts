@@ -285,7 +285,7 @@ export interface ServiceView {
   /** Its restart policy allows no restart, or only some. Absent if a failed task is always replaced. */
   restarts?: 'never' | 'limited';
   updateStatus: { state: string; message: string } | null;
-  /** Order of creation, from 0: the page draws hues from it, so that a service keeps its hue. */
+  /** Order of creation, from 0: the page draws hues from it, so that a service keeps its hue. `blue` and `green` get theirs. */
   hueIndex: number;
 }
 

@@ -10,8 +10,9 @@ import type { AskedDrawings, PagePart } from './page-parts.ts';
 
 export type LessonView = 'cluster' | 'application' | 'raft' | 'network' | 'orchestration';
 
-/** `log` and `messages` are the tabs of the Raft view. */
-export const PANELS = ['terminal', 'browser', 'events', 'timeline', 'log', 'messages'] as const;
+/** The tabs of the Raft, Network and Scheduler views. */
+const VIEW_TABS = ['log', 'messages', 'packet', 'hops', 'networks', 'heartbeats', 'reservations'] as const;
+export const PANELS = ['terminal', 'browser', 'events', 'timeline', ...VIEW_TABS] as const;
 export type LessonPanel = (typeof PANELS)[number];
 
 export interface Lesson {
@@ -27,6 +28,8 @@ export interface Lesson {
   /** Actions that run before the first step. */
   setup?: readonly string[];
   lens?: LessonView;
+  /** Like `hide` in every step. */
+  hide?: readonly PagePart[];
   steps: readonly Step[];
   /** Makes the lesson a scored test, which counts as done only with this percentage of its points. */
   pass?: number;
@@ -69,6 +72,8 @@ export interface Step {
   run?: readonly string[];
   /** The panels that are open. By default, the terminal is open in a step that has commands or goals. */
   panels?: readonly LessonPanel[];
+  /** The terminal's height. The step's own commands then scroll, where they would otherwise make it grow. */
+  rows?: number;
   /** The host whose terminal is shown. */
   host?: string;
   /** The address that the Browser opens. */

@@ -18,9 +18,14 @@ const CONTROLS = [
   'tools',
   'scenario',
   'share',
+  'caption',
+  'problems',
+  'kill-leader',
+  'send',
 ] as const;
 
-export const PAGE_PARTS = [...LAYERS, ...CONTROLS] as const;
+/** Without `cluster`, the lesson's text has the page to itself. */
+export const PAGE_PARTS = [...LAYERS, ...CONTROLS, 'cluster'] as const;
 export type PagePart = (typeof PAGE_PARTS)[number];
 
 /** The drawings that a step can ask for, each with the layers that it needs. Elements name theirs in `data-drawing`. */

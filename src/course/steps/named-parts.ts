@@ -31,6 +31,14 @@ const NAMES: Readonly<Record<PagePart, readonly RegExp[]>> = {
   tools: [/\bTools\b|Werkzeuge|Invariant/],
   scenario: [/s[cz]enario/i],
   share: [/\*\*(Share|Teilen)\*\*/],
+  caption: [/caption|narrator|bildunterschrift/i],
+  problems: [/problem (list|count)|problemliste/i, /\*\*(Why|Warum)\?/],
+  'kill-leader': [/\*\*(Kill the leader|Leader aus)\b/],
+  send: [
+    /\*\*(Send a request|Examples|Other requests|Cast a vote|Follow|Anfrage (senden|verfolgen)|Beispiele|Andere Anfragen|Abstimmen)/,
+    /load generator|lastgenerator|start load|last starten/i,
+  ],
+  cluster: [],
 };
 
 /** The text tells the learner to cause a fault, which needs a control unless the step has a button for it. */

@@ -5,38 +5,48 @@
  */
 import { isRaftMove } from '../../protocol/faults.ts';
 import { type Check, leavesOf } from '../format/check.ts';
-import { buttonsOf, type Lesson, movesOf, type Step } from '../format/lesson.ts';
+import { buttonsOf, type Lesson, movesOf, type Step, solutionOf } from '../format/lesson.ts';
 import { type Move, moveOf } from '../format/move.ts';
 import { DRAWING_LAYERS, DRAWINGS, LAYERS, PAGE_PARTS, type PagePart } from '../format/page-parts.ts';
 import { hasKnownLanguage, namedParts } from './named-parts.ts';
 
 /** A challenge may be solved in any way, so the learner can look at everything, and start a node that is off. */
-const CHALLENGE_PARTS: readonly PagePart[] = [...LAYERS, 'views', 'history', 'start'];
+const CHALLENGE_PARTS: readonly PagePart[] = [...LAYERS, 'views', 'history', 'start', 'caption', 'problems', 'send'];
 
-/** A control brings along the layer that it is drawn in, and Kill brings along Start. */
+/** A control brings along the part that it is drawn in, and Kill brings along Start. */
 const COMES_WITH: Partial<Record<PagePart, PagePart>> = {
   faults: 'start',
   scale: 'tasks',
   add: 'tasks',
   filter: 'tasks',
   clients: 'network',
+  story: 'caption',
+  problems: 'caption',
+  'kill-leader': 'caption',
 };
 
 /** `networks` are the names of the cluster's networks. The closing screen, one past the last step, hides nothing. */
 export function hiddenParts(lesson: Lesson, index: number, networks: readonly string[] = []): PagePart[] {
   const step = lesson.steps[index];
   if (!step || !hasKnownLanguage(lesson)) return [];
+  const unwanted = [...(lesson.hide ?? []), ...(step.hide ?? [])];
   const soFar = lesson.steps.slice(0, index + 1);
   const views = new Set(soFar.map(({ lens }, at) => lens ?? (at === 0 ? (lesson.lens ?? 'cluster') : null)));
   views.delete(null);
   const earlier = soFar.flatMap((one) => neededParts(one, networks));
   const offered: PagePart[] = [
+    'cluster',
+    // After a fault, Swarm waits for a long time, and the caption says what for.
+    ...when(
+      solutionOf(step).some((move) => move.kind === 'fault' && !isRaftMove(move.fault)),
+      'caption',
+    ),
     ...LAYERS.filter((layer) => earlier.includes(layer)),
     ...(views.size > 1 ? (['views'] as const) : []),
     ...(step.kind === 'challenge' ? CHALLENGE_PARTS : []),
     ...(soFar.some(({ kind }) => kind === 'challenge') ? LAYERS : []),
   ];
-  const shown = new Set([...neededParts(step, networks), ...offered.filter((part) => !step.hide?.includes(part))]);
+  const shown = new Set([...neededParts(step, networks), ...offered.filter((part) => !unwanted.includes(part))]);
   return PAGE_PARTS.filter((part) => !shown.has(part));
 }
 
@@ -48,6 +58,7 @@ function neededParts(step: Step, networks: readonly string[]): PagePart[] {
     ...(step.show ?? []),
     ...namedParts(step, networks),
     ...settingParts(step),
+    ...when(usesCluster(step), 'cluster'),
     ...movesOf(step).flatMap(moveLayers),
     ...checks.flatMap(checkLayers),
     ...(isUnaided ? [...ownMoves.flatMap(moveControls), ...checks.flatMap(checkControls)] : []),
@@ -56,6 +67,11 @@ function neededParts(step: Step, networks: readonly string[]): PagePart[] {
 }
 
 const when = (condition: boolean, ...parts: PagePart[]): PagePart[] => (condition ? parts : []);
+
+function usesCluster(step: Step): boolean {
+  const { goals, kind, lens, panels, url, spotlight, draw } = step;
+  return movesOf(step).length > 0 || [goals, kind, lens, panels, url, spotlight, draw].some(Boolean);
+}
 
 function settingParts({ panels = [], url, time, draw = {} }: Step): PagePart[] {
   return [
@@ -129,6 +145,7 @@ function checkControls(check: Check): PagePart[] {
     ...when(hasAny(check, 'power', 'leader') || ('node' in check && hasAny(check, 'state', 'reachability')), 'faults'),
     ...when(isEvent(check, /^(container\.exited|machine|raft|input\.fault)/), 'faults'),
     ...when('service' in check && hasAny(check, 'desired', 'running'), 'scale'),
-    ...when(hasAny(check, 'failedRequests', 'answerers'), 'clients'),
+    ...when(hasAny(check, 'failedRequests', 'answerers'), 'clients', 'send'),
+    ...when('leader' in check || isEvent(check, /^raft/), 'kill-leader'),
   ];
 }

@@ -8,8 +8,15 @@ import type { Service } from '../store/objects.ts';
 import type { Store } from '../store/store.ts';
 import { type TaskRows, withoutDigest } from './task-rows.ts';
 
+/** The page has six hues, which then repeat with a pattern. These are the places of its blue and its green. */
+const HUES = 6;
+const NAMED_HUES = { blue: 1, green: 3 } as const;
+const COLOUR_IN_NAME = /(?:^|[_-])(blue|green)$/;
+
 export class ServiceRows {
   private readonly hues = new Map<string, number>();
+  private readonly takenHues = new Set<number>();
+  private nextHue = 0;
   private views: ServiceView[] = [];
 
   /** `tasks` must have followed the store. */
@@ -50,9 +57,17 @@ export class ServiceRows {
     };
   }
 
-  private hueOf(service: Service): number {
-    let hue = this.hues.get(service.id);
-    if (hue === undefined) this.hues.set(service.id, (hue = this.hues.size));
+  private hueOf({ id, spec: { name } }: Service): number {
+    const colour = COLOUR_IN_NAME.exec(name)?.[1] as keyof typeof NAMED_HUES | undefined;
+    // Blue and green take turns, so each keeps its hue when it is created again.
+    const key = colour ? name : id;
+    let hue = this.hues.get(key);
+    if (hue !== undefined) return hue;
+    hue = colour ? NAMED_HUES[colour] : this.nextHue;
+    while (this.takenHues.has(hue)) hue += colour ? HUES : 1;
+    if (!colour) this.nextHue = hue + 1;
+    this.hues.set(key, hue);
+    this.takenHues.add(hue);
     return hue;
   }
 }

@@ -8,6 +8,7 @@ import { useComparison } from '../state/comparison.ts';
 import { shownLayout, useDock } from '../state/dock.ts';
 import { useFailureTest } from '../state/failure-test.ts';
 import { useGuide } from '../state/guide.ts';
+import { useHiddenParts } from '../state/hidden-parts.ts';
 import { useWindowHeight } from '../state/hooks.ts';
 import { useSidePanel } from '../state/side-panel.ts';
 import { ColumnLoading } from './column-loading.tsx';
@@ -26,9 +27,9 @@ export function Desktop() {
   return (
     <div className="flex h-dvh flex-col overflow-hidden">
       <TopBar />
-      <div className="flex min-h-0 flex-1">
+      <div className="relative flex min-h-0 flex-1">
         <GuideColumn />
-        <div className="flex min-w-0 flex-1 flex-col">
+        <div data-control="cluster" className="flex min-w-0 flex-1 flex-col">
           <main
             className="flex min-h-0 flex-1"
             style={viewHeightLimit}
@@ -49,11 +50,12 @@ export function Desktop() {
 function GuideColumn() {
   const hasLesson = useGuide((state) => state.lesson !== null || state.editingLesson);
   const isComparing = useComparison((state) => state.active !== null);
+  const isAlone = useHiddenParts(({ hidden }) => hidden.includes('cluster'));
   if (!hasLesson && !isComparing) return null;
   return (
     <aside
       aria-label={t`Guide`}
-      className="flex w-[clamp(300px,27vw,440px)] flex-none flex-col border-r border-line bg-chrome"
+      className={`flex flex-none flex-col bg-chrome ${isAlone ? 'absolute inset-0 z-10 px-[max(0px,50%-320px)] pt-4 pb-[max(1rem,100dvh-640px)]' : 'w-[clamp(300px,27vw,440px)] border-r border-line'}`}
     >
       <Suspense fallback={null}>{isComparing && <ComparePanel />}</Suspense>
       <Suspense fallback={<ColumnLoading />}>{hasLesson && <LessonPanel />}</Suspense>
@@ -73,6 +75,7 @@ function InspectorColumn() {
   return (
     <aside
       aria-label={t`Inspector`}
+      data-control="cluster"
       style={{ width }}
       className="relative flex max-w-[42vw] flex-none flex-col border-l border-line bg-chrome"
     >

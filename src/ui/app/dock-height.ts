@@ -18,6 +18,8 @@ export interface DockSituation {
   windowHeight: number;
   /** The height chosen with the divider. */
   chosen: number | null;
+  /** The rows that a lesson's step needs. They come between the heights of Watch and Work. */
+  stepRows?: number | null;
   timelineOpen: boolean;
 }
 
@@ -26,8 +28,9 @@ export const hasCompactCaption = (layout: Layout, windowHeight: number): boolean
 
 /** Returns the height of the tabs and their content, in pixels. */
 export function dockHeight(situation: DockSituation): number {
-  const { layout, windowHeight, chosen, timelineOpen } = situation;
-  const wanted = layout === 'work' ? Math.max(rows(14), windowHeight * 0.42) : Math.max(92, windowHeight * 0.2 - 20);
+  const { layout, windowHeight, chosen, stepRows, timelineOpen } = situation;
+  const usual = { work: Math.max(rows(14), windowHeight * 0.42), watch: Math.max(92, windowHeight * 0.2 - 20) };
+  const wanted = stepRows ? Math.min(usual.work, Math.max(usual.watch, rows(stepRows))) : usual[layout];
   const share = Math.min(340, windowHeight * (layout === 'work' ? 0.36 : 0.55));
   // The divider may take more from the picture than a layout does.
   const picture = chosen === null || timelineOpen ? Math.max(LEAST_PICTURE + 10, share) : LEAST_PICTURE;

@@ -15,14 +15,19 @@ export function Dock(): JSX.Element {
   const layout = useDock(shownLayout);
   const timelineOpen = useDock((state) => state.timelineOpen);
   const chosen = useDock((state) => (state.layout === layout ? state.height : null));
+  const stepRows = useDock((state) => (state.tab === 'terminal' ? state.stepRows : null));
   const folded = useDock((state) => state.terminalFolded) || (timelineOpen && windowHeight < SHORT_WINDOW);
-  const height = folded ? TABS_HEIGHT : dockHeight({ layout, windowHeight, chosen, timelineOpen });
+  const height = folded ? TABS_HEIGHT : dockHeight({ layout, windowHeight, chosen, stepRows, timelineOpen });
   const { min, max, work } = dividerRange(windowHeight);
   return (
     <div className="flex-none">
       <TimeBar />
       <div style={{ height }}>
-        <TerminalPanel folded={folded} onFold={fold} layoutButton={<LayoutButton layout={folded ? 'watch' : layout} />}>
+        <TerminalPanel
+          folded={folded}
+          onFold={fold}
+          layoutButton={<LayoutButton layout={folded || (stepRows && height < work) ? 'watch' : layout} />}
+        >
           {!folded && (
             <Splitter
               name={t`Height of the terminal`}

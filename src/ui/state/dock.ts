@@ -1,6 +1,6 @@
 /**
  * The area below the picture: its layout, its tabs, the timeline, and a phone's sheet. The page holds still, so only the
- * user and a lesson's step change the layout. The one exception is the first typed command, which a step in Watch counts anew.
+ * user and a lesson's step change the layout. The exceptions are the first typed command, and output that a step has no rows for.
  */
 
 import { create } from 'zustand';
@@ -16,6 +16,10 @@ export interface DockState {
   layout: Layout;
   /** The height chosen with the divider, in pixels; null for the layout's own. */
   height: number | null;
+  /** The terminal's rows in a lesson's step; null once the user has chosen the layout. */
+  stepRows: number | null;
+  /** Longer output scrolls, and does not add to `stepRows`. */
+  holdsRows: boolean;
   /** Only the tabs are shown. */
   terminalFolded: boolean;
   terminalHost: string | null;
@@ -37,14 +41,13 @@ const HEIGHT_SETTING = 'swarmscope.dock-height';
 /** Null until the user has chosen a layout or typed a command. */
 let choice = savedChoice();
 
-/** A lesson's step has chosen the layout, and the user has not changed it since. */
-let isSetByStep = false;
-
 /** Returns the user's own layout, which comes back when a lesson ends. */
 const chosenLayout = (): LayoutChoice => choice ?? { layout: 'watch', height: null };
 
 export const useDock = create<DockState>()(() => ({
   ...chosenLayout(),
+  stepRows: null,
+  holdsRows: false,
   terminalFolded: false,
   terminalHost: null,
   tab: 'terminal',
@@ -61,26 +64,35 @@ export const shownLayout = ({ layout, tab, terminalFolded }: DockState): Layout 
 /** Changes the layout on the user's request, and remembers it for the next visit. */
 export function chooseLayout(layout: Layout, height: number | null = null): void {
   choice = { layout, height };
-  isSetByStep = false;
   writeSetting(LAYOUT_SETTING, layout);
   writeSetting(HEIGHT_SETTING, String(height ?? ''));
-  useDock.setState({ ...choice, terminalFolded: false, ...(layout === 'watch' && { tab: 'terminal' }) });
+  useDock.setState({
+    ...choice,
+    stepRows: null,
+    terminalFolded: false,
+    ...(layout === 'watch' && { tab: 'terminal' }),
+  });
 }
 
 /** Shows the layout of a lesson's step without remembering it. Null brings back the user's own. */
-export function setStepLayout(layout: Layout | null): void {
+export function setStepLayout(step: { layout: Layout; stepRows: number; holdsRows: boolean } | null): void {
   const own = chosenLayout();
-  isSetByStep = layout !== null;
-  useDock.setState({
-    ...(layout === null || layout === own.layout ? own : { layout, height: null }),
-    terminalFolded: layout === 'watch',
-  });
+  if (!step) return useDock.setState({ ...own, stepRows: null, terminalFolded: false });
+  const height = step.layout === own.layout ? own.height : null;
+  useDock.setState({ ...step, height, terminalFolded: step.layout === 'watch' });
+}
+
+/** In a lesson, the terminal grows to show a command with its output. Only the next step shrinks it. */
+export function noteOutputRows(rows: number): void {
+  const { stepRows, holdsRows } = useDock.getState();
+  if (stepRows !== null && !holdsRows && rows > stepRows) useDock.setState({ stepRows: rows });
 }
 
 /** A typed command switches to Work, unless the user has chosen the layout that is shown. */
 export function noteTypedCommand(): void {
-  if (choice === null) chooseLayout('work');
-  else if (isSetByStep) setStepLayout('work');
+  const { stepRows, holdsRows } = useDock.getState();
+  if (stepRows !== null) setStepLayout({ layout: 'work', stepRows, holdsRows });
+  else if (choice === null) chooseLayout('work');
 }
 
 /** Brings a terminal into sight: that of `host`, or else the current one. */

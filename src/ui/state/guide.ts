@@ -6,6 +6,8 @@ interface GuideState {
   lesson: string | null;
   /** The lesson's step began after this event, so Undo stops there. It is 0 outside a lesson. */
   stepBeganAfter: number;
+  /** The time at which the step began. It is null where the caption speaks freely, as outside a lesson. */
+  stepBeganAt: number | null;
   /** The lesson editor is open in the lesson's column. */
   editingLesson: boolean;
   /** The presenter's notes and clicker keys are active. */
@@ -19,6 +21,7 @@ interface GuideState {
 export const useGuide = create<GuideState>()(() => ({
   lesson: null,
   stepBeganAfter: 0,
+  stepBeganAt: null,
   editingLesson: false,
   presenting: false,
   stage: null,

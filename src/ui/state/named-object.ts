@@ -23,12 +23,12 @@ export function namedObject(snapshot: Snapshot | null, name: string, theme: Them
     const parts = nodes.filter(({ machine }) => machine === name).map(({ id }): ObjectRef => `node:${id}`);
     return { ref: `machine:${name}`, parts, owner: null, colour: null };
   }
-  const service = services.find((one) => one.name === name);
+  const service = withName(services, name);
   if (service) {
     const parts = tasks.filter((task) => task.serviceId === service.id && !task.successor).flatMap(refsOf);
     return { ref: `service:${service.id}`, parts, owner: null, colour: serviceIdentity(service.hueIndex, theme).edge };
   }
-  const network = networks.find((one) => one.name === name);
+  const network = withName(networks, name);
   if (network) {
     const position = network.ingress ? 'ingress' : networks.filter(({ ingress }) => !ingress).indexOf(network);
     return { ref: `network:${network.id}`, parts: [], owner: null, colour: networkColour(position, theme) };
@@ -38,6 +38,12 @@ export function namedObject(snapshot: Snapshot | null, name: string, theme: Them
   if (!task || !owner) return null;
   const colour = serviceIdentity(owner.hueIndex, theme).edge;
   return { ref: `task:${task.id}`, parts: refsOf(task).slice(1), owner: `service:${owner.id}`, colour };
+}
+
+/** The picture and a stack's file leave out the stack's name, so a text may too, if only one object matches. */
+function withName<T extends { name: string }>(objects: readonly T[], name: string): T | undefined {
+  const inStacks = objects.filter((one) => one.name.endsWith(`_${name}`));
+  return objects.find((one) => one.name === name) ?? (inStacks.length === 1 ? inStacks[0] : undefined);
 }
 
 function refsOf({ id, containerId }: TaskView): ObjectRef[] {

@@ -52,7 +52,7 @@ function readAttempt(
   if (lineCount(source) > MAX_LINES || written.length > MAX_BODY)
     throw new BadLesson(t`This lesson file is too large.`);
   const front = readYaml(frontMatterSchema, yaml, lineCount(opening) + 1);
-  const { title, about, minutes, view, moment, images, pass, ask, vary } = front;
+  const { title, about, minutes, view, moment, images, pass, ask, vary, hide } = front;
   const start = startOf(front);
   const hosts: Hosts =
     moment !== undefined || source.includes('machine create') || source.includes('!machine-create')
@@ -90,6 +90,7 @@ function readAttempt(
     ...(minutes !== undefined && { minutes }),
     ...(moment !== undefined && { moment }),
     ...(view && { lens: view }),
+    ...(hide && { hide }),
     ...(setup.length > 0 && { setup }),
     ...(pass !== undefined && { pass }),
     ...((pass ?? ask ?? vary) !== undefined && { attempt }),

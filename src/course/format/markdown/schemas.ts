@@ -90,6 +90,8 @@ const vary = v.pipe(
   ),
 );
 
+const pageParts = v.optional(list(v.picklist(PAGE_PARTS), PAGE_PARTS.length));
+
 export const frontMatterSchema = v.strictObject({
   swarmscopeLesson: formatNumber(2, () => t`This lesson was made with a different version of Swarmscope.`),
   title: name,
@@ -111,9 +113,8 @@ export const frontMatterSchema = v.strictObject({
   pass: v.optional(between(1, 100)),
   ask: v.optional(between(1, MAX_STEPS)),
   vary: v.optional(vary),
+  hide: pageParts,
 });
-
-const pageParts = v.optional(list(v.picklist(PAGE_PARTS), PAGE_PARTS.length));
 
 /** A drawing's name, and then its subject if it takes one: `zone rack`. */
 const drawing = v.pipe(
@@ -135,6 +136,7 @@ export const stepSettingsSchema = v.strictObject({
   puzzle: v.optional(v.boolean()),
   view: v.optional(view),
   panels: v.optional(list(v.picklist(PANELS), PANELS.length)),
+  rows: v.optional(between(4, 14)),
   host: v.optional(name),
   url: v.optional(name),
   time: v.optional(v.picklist(['running', 'paused', 'steps'])),

@@ -25,7 +25,7 @@ export function Caption({ count }: { count: ReactNode }) {
   const isHeld = useCluster(({ snapshot }) => Boolean(snapshot?.raftHold));
   if (!isHeld) return <StoryCaption count={count} />;
   return (
-    <Suspense fallback={<div className="h-[72px] flex-none" />}>
+    <Suspense fallback={<div data-control="hold-caption" className="h-[72px] flex-none" />}>
       <HoldCaption />
     </Suspense>
   );
@@ -39,7 +39,7 @@ function StoryCaption({ count }: { count: ReactNode }) {
   const isRecap = story?.phase.is === 'recap';
   const rows = !story ? 'row-end-3' : isRecap ? '@max-[640px]:row-end-3' : '';
   return (
-    <div data-caption className="@container flex-none in-data-reading:hidden">
+    <div data-caption data-control="caption" className="@container flex-none in-data-reading:hidden">
       <div className="grid h-[72px] grid-cols-[minmax(0,1fr)_auto] grid-rows-[42px_24px] gap-x-4 px-5 pt-1 @max-[640px]:h-auto @max-[640px]:grid-rows-[60px_22px_auto] @max-[640px]:gap-x-0 @max-[640px]:px-3 @max-[640px]:pb-1 compact:flex compact:h-[52px] compact:gap-x-2 compact:py-px desktop:low:px-2">
         <div className={`col-start-1 row-start-1 flex min-h-0 min-w-0 flex-1 gap-2 @max-[640px]:col-end-3 ${rows}`}>
           <FittedText text={text} className="flex-1" />
@@ -103,7 +103,13 @@ export function OptionsButton() {
 
 export function WhyButton({ subject }: { subject: ObjectRef }) {
   return (
-    <Button variant="quiet" size="small" className="font-semibold text-accent!" onClick={() => openWhy(subject)}>
+    <Button
+      variant="quiet"
+      size="small"
+      data-control="problems"
+      className="font-semibold text-accent!"
+      onClick={() => openWhy(subject)}
+    >
       {t`Why?`}
     </Button>
   );

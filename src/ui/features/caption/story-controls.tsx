@@ -39,7 +39,13 @@ export function StoryButtons({ story }: { story: StoryView }) {
       <Button data-control="story" icon={RotateCcw} onClick={() => void replay(story)}>
         {t`Replay`}
       </Button>
-      <Button variant="quiet" icon={X} aria-label={t`Dismiss the recap`} onClick={() => dismissRecaps(story.trigger)} />
+      <Button
+        data-control="story"
+        variant="quiet"
+        icon={X}
+        aria-label={t`Dismiss the recap`}
+        onClick={() => dismissRecaps(story.trigger)}
+      />
     </>
   );
 }

@@ -3,8 +3,9 @@
 import { t } from '@lingui/core/macro';
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
+import { type CaptionChoice, chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
 import { type CaptionText, say } from '../../../diagnosis/words/wording.ts';
+import type { Micros } from '../../../protocol/events.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import type { StoryView } from '../../../protocol/story.ts';
 import type { TimeState } from '../../../protocol/worker-messages.ts';
@@ -42,9 +43,11 @@ export function useCaption(parts: StoryParts | null): { text: CaptionText; story
     isOpen && !progress && result?.branch === branch && !result.isOutdated ? result.report : null,
   );
   const isTested = useCluster(({ snapshot }) => report !== null && (snapshot?.now ?? 0) >= report.at);
+  const stepBeganAt = useGuide((state) => state.stepBeganAt);
   const isOnlyNote = choice.is === 'finding' && choice.finding.severity === 'note' && !choice.story;
   if (report && isTested && (choice.is === 'healthy' || (isOnlyNote && choice.finding.since <= report.at)))
     return { text: say(report.headline, report.lead), story: null };
+  if (stepBeganAt !== null && !isNews(choice, stepBeganAt)) return { text: say(''), story: null };
   if (choice.is === 'healthy') return { text: healthy, story: null };
   if (!parts) return { text: say(t`Loading the explanation…`), story: null };
   const reader = {
@@ -53,6 +56,13 @@ export function useCaption(parts: StoryParts | null): { text: CaptionText; story
     eventWithId: (id: number) => eventWithId(useCluster.getState().events.list, id),
   };
   return { text: parts.describeChoice(choice, findings, reader), story: choice.story };
+}
+
+/** A lesson's text describes the cluster that its step begins with, so the caption tells only what has happened since. */
+function isNews(choice: CaptionChoice, since: Micros): boolean {
+  if (choice.is === 'healthy') return false;
+  // The recaps of earlier steps have been dismissed.
+  return choice.story !== null || (choice.is === 'finding' && choice.finding.since >= since);
 }
 
 /** An incident hides the findings, so there the caption claims nothing about the cluster's health. */

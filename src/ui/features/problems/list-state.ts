@@ -1,6 +1,7 @@
 /** Whether the problem list is open. Only the user opens and closes it, so the picture beside it holds still. */
 import { create } from 'zustand';
 import { useCluster } from '../../state/cluster-store.ts';
+import { useHiddenParts } from '../../state/hidden-parts.ts';
 
 export const COUNT_ID = 'problem-count';
 export const LIST_ID = 'problem-list';
@@ -10,7 +11,8 @@ const useList = create<{ isOpen: boolean }>()(() => ({ isOpen: false }));
 /** An incident hides the list, because even "No problems" would be a claim about the cluster. */
 export function useIsListOpen(): boolean {
   const isWithheld = useCluster((state) => state.withheld !== null);
-  return useList((state) => state.isOpen) && !isWithheld;
+  const isHidden = useHiddenParts(({ hidden }) => hidden.includes('problems'));
+  return useList((state) => state.isOpen) && !isWithheld && !isHidden;
 }
 
 export function openList(): void {

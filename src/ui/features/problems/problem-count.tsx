@@ -31,6 +31,7 @@ export function ProblemCount({ hasControls }: { hasControls: boolean }): JSX.Ele
   return (
     <Button
       id={COUNT_ID}
+      data-control="problems"
       variant={isAlarming ? 'danger' : 'quiet'}
       aria-label={label}
       aria-expanded={isOpen}

@@ -18,6 +18,7 @@ import { fitTables } from './fit-tables.ts';
 import { followOutput } from './follow-output.ts';
 import { markSelected, refInRow } from './mark-selected.ts';
 import { linkNames } from './name-links.ts';
+import { reportOutputRows } from './output-rows.ts';
 
 export interface TerminalView {
   element: HTMLElement;
@@ -63,6 +64,7 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
   const stopMarking = markSelected(terminal);
   takeDroppedFiles(element, host);
   const stopFollowing = followOutput(terminal, element, host);
+  const stopReporting = reportOutputRows(terminal, host);
   const tables = fitTables(terminal, element, host);
   tables.fit();
   const detach = attachSink(host, tables);
@@ -79,6 +81,7 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
       stopLinks();
       stopMarking();
       stopFollowing();
+      stopReporting();
       // The listeners on the terminal and on its element end with them.
       terminal.dispose();
       element.remove();

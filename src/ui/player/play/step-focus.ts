@@ -1,10 +1,13 @@
 /** Keeps out of the learner's way what the current step does not need: layers, controls and the recaps of earlier steps. */
 
 import { movesOf } from '../../../course/format/lesson.ts';
+import { withRoles } from '../../../course/format/move.ts';
 import { LAYERS, type PagePart } from '../../../course/format/page-parts.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
+import { namedParts } from '../../../course/steps/named-parts.ts';
 import { hiddenParts } from '../../../course/steps/step-parts.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { useDock } from '../../state/dock.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useSettings } from '../../state/settings.ts';
@@ -33,14 +36,22 @@ function partsToHide(): PagePart[] {
 }
 
 function noteCommand(_host: string, command: string): void {
-  const step = stepOf(useLesson.getState());
-  if (!step || movesOf(step).some((move) => move.kind === 'command' && move.command === command.trim())) return;
+  const state = useLesson.getState();
+  const [step, { start }] = [stepOf(state), visitOf(state)];
+  if (!step || state.busy) return;
+  const foreseen = movesOf(step).map((move) => (start ? withRoles(move, start) : move));
+  if (foreseen.some((move) => move.kind === 'command' && move.command === command.trim())) return;
   hasExplored = true;
+  useDock.setState({ holdsRows: false });
   hideParts();
 }
 
 function hideParts(): void {
-  useHiddenParts.setState({ hidden: partsToHide() });
+  const state = useLesson.getState();
+  const [hidden, step] = [partsToHide(), stepOf(state)];
+  useHiddenParts.setState({ hidden });
+  const speaksFreely = !step || hidden.length === 0 || namedParts(step, []).includes('caption');
+  useGuide.setState({ stepBeganAt: speaksFreely ? null : (visitOf(state, state.reached).start?.now ?? 0) });
 }
 
 function dismissEarlierRecaps(): void {

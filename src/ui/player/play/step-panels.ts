@@ -1,15 +1,17 @@
 /** Chooses the layout and the panels that a lesson's step asks for. */
 
+import { useAskedPanels } from '../../state/asked-panels.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { setStepLayout, useDock } from '../../state/dock.ts';
 import { useRaftPanel } from '../../state/raft-panel.ts';
 import { useSidePanel } from '../../state/side-panel.ts';
 import type { StepSettings } from './step-settings.ts';
 
-export function openStepPanels({ panels, host }: StepSettings): void {
+export function openStepPanels({ panels, host, rows, holdsRows }: StepSettings): void {
   const hasTerminal = panels.includes('terminal');
   const hasBrowser = panels.includes('browser');
-  setStepLayout(hasTerminal || hasBrowser ? 'work' : 'watch');
+  setStepLayout({ layout: hasTerminal || hasBrowser ? 'work' : 'watch', stepRows: rows, holdsRows });
+  useAskedPanels.setState({ panels: [...panels] });
   useSidePanel.setState({ eventsOpen: panels.includes('events') });
   const raftPanel = panels.find((panel) => panel === 'log' || panel === 'messages');
   if (raftPanel) useRaftPanel.setState({ raftPanel });

@@ -3,6 +3,7 @@
 import type { Step } from '../../../course/format/lesson.ts';
 import { setStepByStep } from '../../actions/step-by-step.ts';
 import { setPlaying } from '../../actions/time-control.ts';
+import { useAskedPanels } from '../../state/asked-panels.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { setStepLayout } from '../../state/dock.ts';
 import { showDrawings } from '../../state/drawings.ts';
@@ -59,6 +60,7 @@ export function clearScene(): void {
   useSpotlight.setState({ names: [], pointed: null });
   showDrawings();
   setStepLayout(null);
+  useAskedPanels.setState({ panels: null });
   setStepping(false);
   releaseTime();
   heldAfter = null;

@@ -6,12 +6,18 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 export interface StepSettings {
   view: LessonView;
   panels: readonly LessonPanel[];
+  rows: number;
+  /** The step has named its rows. */
+  holdsRows: boolean;
   /** The host whose terminal is shown, or null to keep the current one. */
   host: string | null;
   url: string | null;
   spotlight: readonly string[];
   draw: Step['draw'];
 }
+
+/** The terminal begins with these, and grows with the output. */
+const ROWS = { guided: 5, challenge: 8 } as const;
 
 /** `start` is the cluster at the step's start. */
 export function settingsOf(lesson: Lesson, index: number, start: Snapshot): StepSettings {
@@ -27,6 +33,8 @@ export function settingsOf(lesson: Lesson, index: number, start: Snapshot): Step
   return {
     view: viewOf(lesson, index),
     panels: step.url && !panels.includes('browser') ? [...panels, 'browser'] : panels,
+    rows: step.rows ?? (step.kind === 'challenge' ? ROWS.challenge : ROWS.guided),
+    holdsRows: step.rows !== undefined,
     host: host === undefined ? null : resolve(host),
     url: step.url === undefined ? null : resolve(step.url),
     spotlight: (step.spotlight ?? []).map(resolve),

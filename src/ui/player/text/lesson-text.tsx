@@ -3,6 +3,7 @@ import { Fragment, type JSX, useEffect, useMemo } from 'react';
 import type { Inline, Text } from '../../../course/format/blocks.ts';
 import { readInline } from '../../../course/format/markdown/read-inline.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { namedObject } from '../../state/named-object.ts';
 import { useSpotlight } from '../../state/spotlight.ts';
 import { Term } from './glossary/term.tsx';
@@ -57,7 +58,8 @@ function Name({ name }: { name: string }): JSX.Element {
   const color = useCluster(({ snapshot, theme }) => namedObject(snapshot, name, theme)?.colour ?? undefined);
   // An element that is removed gets no event when the pointer leaves it.
   useEffect(() => (ref ? () => stopPointing(name) : undefined), [name, ref]);
-  if (!ref) return <strong className="font-bold">{name}</strong>;
+  const isHidden = useHiddenParts(({ hidden }) => hidden.includes('cluster'));
+  if (!ref || isHidden) return <strong className="font-bold">{name}</strong>;
   const point = (): void => {
     useSpotlight.setState({ pointed: name });
     useCluster.getState().setHover(ref);

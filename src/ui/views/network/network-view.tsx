@@ -10,11 +10,13 @@ import { typingHost } from '../../actions/actions.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { TabList } from '../../components/tabs.tsx';
+import { useAskedPanels } from '../../state/asked-panels.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useComparison } from '../../state/comparison.ts';
 import { useDock } from '../../state/dock.ts';
 import { filterSnapshot, useFilter } from '../../state/filter.ts';
 import { useGuide } from '../../state/guide.ts';
+import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { isComparisonFrame } from '../../state/is-comparison-frame.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { send } from '../../state/worker-client.ts';
@@ -55,8 +57,9 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const selection = useCluster((state) => state.selection);
   const filter = useFilter((state) => state.text);
   const chosenPort = useSender((state) => state.port);
+  const hidesSend = useHiddenParts(({ hidden }) => hidden.includes('send'));
   // A comparison applies its own actions to both sides at once.
-  const canSend = useComparison((state) => state.active === null) && !isComparisonFrame();
+  const canSend = useComparison((state) => state.active === null) && !isComparisonFrame() && !hidesSend;
   const hasLesson = useGuide((state) => state.lesson !== null);
   const [showsNetworks, setShowsNetworks] = useState(false);
   const [root, viewSize] = useElementSize<HTMLElement>();
@@ -71,6 +74,14 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const { machines, services } = filterSnapshot(snapshot, filter);
   const ports = publishedPorts(snapshot, services);
   const port = ports.find((one) => one.port === chosenPort) ?? ports[0];
+
+  const asked = useAskedPanels((state) => state.panels);
+  useEffect(() => {
+    if (!asked) return;
+    const isMiddle = asked.includes('packet') || asked.includes('networks');
+    useNetworkView.getState().setDepth(asked.includes('hops') ? 'hops' : isMiddle ? 'steps' : 'route');
+    setShowsNetworks(asked.includes('networks'));
+  }, [asked]);
 
   // At the deeper levels, time slows while a request that the user sent passes its hops.
   useEffect(() => {

@@ -7,6 +7,7 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { shownLayout, useDock } from '../../state/dock.ts';
 import { closeDrawing, openDrawing, useDrawings } from '../../state/drawings.ts';
+import { useGuide } from '../../state/guide.ts';
 import { callsOf } from '../canvas/backends/calls.ts';
 import { findList, type ListId, subjectOf } from '../canvas/backends/subject.ts';
 import type { Card, Layout } from './layout.ts';
@@ -26,21 +27,22 @@ export function useWantedList(): { list: ListId | null; isAsked: boolean } {
   const subject = useDrawings(({ backends, gossip }) => backends || (gossip ?? backends));
   const isWork = useDock((state) => shownLayout(state) === 'work');
   const dismissal = useDismissal();
+  const stepBeganAt = useGuide((state) => state.stepBeganAt ?? 0);
   const list = useCluster(
     useShallow(({ snapshot, sessionNumber }) => {
       if (!snapshot) return null;
       if (subject !== undefined) return findList(snapshot, subject);
       const after = sessionNumber === dismissal.sessionNumber ? dismissal.flow : 0;
-      const service = isWork && repeatedlyCalled(snapshot, after);
+      const service = isWork && repeatedlyCalled(snapshot, after, stepBeganAt);
       return service ? findList(snapshot, service) : null;
     }),
   );
   return { list, isAsked: subject !== undefined };
 }
 
-function repeatedlyCalled(snapshot: Snapshot, after: number): string | undefined {
+function repeatedlyCalled(snapshot: Snapshot, after: number, since: Micros): string | undefined {
   const calls = callsOf(snapshot).filter(
-    ({ flow, at, isNested }) => flow > after && !isNested && snapshot.now - at < REPEATED_WITHIN,
+    ({ flow, at, isNested }) => flow > after && at >= since && !isNested && snapshot.now - at < REPEATED_WITHIN,
   );
   return calls.findLast((call, index) => call.balancer === calls[index - 1]?.balancer)?.service;
 }

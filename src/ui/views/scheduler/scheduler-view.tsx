@@ -5,6 +5,7 @@ import { type JSX, useEffect, useMemo, useState } from 'react';
 import { hasNoRunningManager } from '../../../diagnosis/facts/working-quorum.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { TabList } from '../../components/tabs.tsx';
+import { useAskedPanels } from '../../state/asked-panels.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useFiltered } from '../../state/filter.ts';
@@ -150,6 +151,10 @@ interface HistoryProps {
 function History({ service, nodes, isFiltered, isWide, isCompact }: HistoryProps): JSX.Element {
   const [panel, { width, height }] = useElementSize<HTMLDivElement>();
   const [tab, setTab] = useState<'tasks' | 'heartbeats' | 'reservations'>('tasks');
+  const asked = useAskedPanels((state) => state.panels);
+  useEffect(() => {
+    if (asked) setTab(asked.find((panel) => panel === 'heartbeats' || panel === 'reservations') ?? 'tasks');
+  }, [asked]);
   const hasReservations = useCluster(({ snapshot }) => snapshot !== null && reservedByNode(snapshot.tasks).size > 0);
   const reservations =
     hasReservations || tab === 'reservations' ? [{ id: 'reservations', label: t`Reservations` } as const] : [];

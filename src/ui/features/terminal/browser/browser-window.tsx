@@ -30,7 +30,10 @@ export default function BrowserWindow() {
           <Content />
           <StatusLine />
         </section>
-        <div className="flex w-88 flex-none flex-col border-l border-line px-4 py-2 @max-[720px]:w-auto @max-[720px]:border-t @max-[720px]:border-l-0 @max-[720px]:px-[14px] desktop:@max-[720px]:max-h-1/2">
+        <div
+          data-control="send"
+          className="flex w-88 flex-none flex-col border-l border-line px-4 py-2 @max-[720px]:w-auto @max-[720px]:border-t @max-[720px]:border-l-0 @max-[720px]:px-[14px] desktop:@max-[720px]:max-h-1/2"
+        >
           <LoadGenerator />
         </div>
       </div>

@@ -1,0 +1,31 @@
+/** Tells the dock how many rows the latest command takes, with its output and the next prompt. */
+import type { IMarker, Terminal } from '@xterm/xterm';
+import { noteOutputRows, useDock } from '../../state/dock.ts';
+import { onCommandRun } from '../../state/worker-client.ts';
+
+/** Returns a function that stops it. */
+export function reportOutputRows(terminal: Terminal, host: string): () => void {
+  let command: IMarker | undefined;
+  const forget = (): void => {
+    command?.dispose();
+    command = undefined;
+  };
+  terminal.onWriteParsed(() => {
+    const { type, baseY, cursorY } = terminal.buffer.active;
+    if (command) noteOutputRows(type === 'alternate' ? Infinity : baseY + cursorY - command.line + 1);
+  });
+  const mark = (): void => {
+    forget();
+    command = terminal.registerMarker(terminal.buffer.active.cursorX === 0 ? -1 : 0);
+  };
+  // xterm parses its input later, so the mark waits in the same queue.
+  const stopMarking = onCommandRun((on) => (on === host ? terminal.write('', mark) : forget()));
+  // Typing in a new step must not bring back the rows of the last one.
+  const stopForgetting = useDock.subscribe(({ stepRows, holdsRows }, before) => {
+    if ((stepRows ?? 0) < (before.stepRows ?? Infinity) || holdsRows !== before.holdsRows) forget();
+  });
+  return () => {
+    stopMarking();
+    stopForgetting();
+  };
+}

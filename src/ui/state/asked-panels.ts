@@ -1,0 +1,5 @@
+/** The panels that a lesson's step asks for, or null outside a lesson. A view opens its tab with each new list, and the user can then choose another. */
+import { create } from 'zustand';
+import type { LessonPanel } from '../../course/format/lesson.ts';
+
+export const useAskedPanels = create<{ panels: readonly LessonPanel[] | null }>()(() => ({ panels: null }));
