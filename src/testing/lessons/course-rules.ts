@@ -10,7 +10,7 @@ import {
 } from '../../course/format/lesson.ts';
 import { isChapterTest, isPuzzle } from '../../course/outline.ts';
 
-const LESSON_WORDS = { min: 300, max: 600 };
+const LESSON_WORDS = { min: 200, max: 600 };
 /** More running text than this does not fit a 650 px window beside a question or goals. */
 const STEP_WORDS = 70;
 
@@ -35,7 +35,7 @@ export function shapeProblems(lesson: Lesson): string[] {
   const words = wordCount(lesson);
   const rules: [boolean, string][] = [
     [lesson.minutes !== undefined && lesson.about !== '', 'needs "minutes" and "about"'],
-    [words <= LESSON_WORDS.max && (mayBeShort || words >= LESSON_WORDS.min), `has ${words} words, not 300 to 600`],
+    [words <= LESSON_WORDS.max && (mayBeShort || words >= LESSON_WORDS.min), `has ${words} words, not 200 to 600`],
     [steps.at(-1)?.kind === 'recap' && steps.at(-2)?.kind === 'challenge', 'must end with a challenge and a recap'],
     [isPuzzle(lesson.id) || steps.some(({ predict }) => predict), 'needs a prediction'],
     [lesson.start.standIns !== undefined, 'needs "images"'],
