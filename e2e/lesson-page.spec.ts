@@ -31,6 +31,7 @@ test('a typed command switches a step from Watch to Work, unless the learner cho
   await page.keyboard.type('docker service ps web\n');
   await expect(page.getByRole('main')).toHaveAttribute('data-layout', 'work');
   await swarm.terminal('node1').expectText(/^ID +NAME[\s\S]*web\.6/m);
+  await swarm.chooseLayout('Work');
   await page.getByRole('button', { name: 'More room for the picture' }).click();
   await swarm.terminal('node1').enter('pwd');
   await swarm.terminal('node1').expectText('/home/docker');
@@ -64,7 +65,7 @@ test('the focus goes to Next when a key in the picture has met the goals @long',
 
 test('the caption and the Raft view fit between a lesson and the inspector @long', async ({ swarm }) => {
   const { page } = swarm;
-  await openStep(swarm, WATCH, 'raft');
+  await openStep(swarm, `${WATCH}Read the caption.`, 'raft');
   const managers = swarm.stage.locator('[data-ref^="machine:"]');
   await managers.first().click();
   await expect(swarm.inspector).toBeVisible();

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { courseFiles } from '../../testing/lessons/course-files.ts';
-import { readMarkdownLesson } from '../format/markdown/read-markdown.ts';
+import { readAttempts, readMarkdownLesson } from '../format/markdown/read-markdown.ts';
 import { LAYERS, PAGE_PARTS } from '../format/page-parts.ts';
 import { hiddenParts } from './step-parts.ts';
 
@@ -10,7 +10,7 @@ const block = (name: string, text: string): string => `\n\n\`\`\`${name}\n${text
 function shown(...steps: string[]): string[] {
   const source = `---\ntitle: T\nstart: first-swarm\n---\n${steps.map((step) => `\n## S\n\n${step}\n`).join('')}`;
   const hidden = hiddenParts(readMarkdownLesson(source, 'own-test'), steps.length - 1, ['backend']);
-  return PAGE_PARTS.filter((part) => !hidden.includes(part));
+  return PAGE_PARTS.filter((part) => part !== 'cluster' && !hidden.includes(part));
 }
 
 const PLAIN = 'Look at the picture.';
@@ -31,6 +31,10 @@ describe('a step shows', () => {
     ['Öffne die Zeitleiste und warte.', 'history'],
     ['Use the power button.', 'faults'],
     ['See the picture. Then turn node1 off.', 'faults'],
+    ['Read the caption.', 'caption'],
+    ['Press **Why?** beside the text.', 'caption'],
+    ['Press **Kill the leader**.', 'kill-leader'],
+    ['Start the load generator.', 'send'],
     ['Press the + of web.', 'scale'],
     ['Find the line of **backend**.', 'network'],
     ['Find the boxes of **web**.', 'tasks'],
@@ -39,12 +43,12 @@ describe('a step shows', () => {
 
   test('the controls for a goal, unless it has a button for that', () => {
     expect(shown(PLAIN + POWERED_OFF)).toContain('faults');
-    expect(shown(PLAIN + block('do', '!power-off node1') + POWERED_OFF)).toEqual(['tasks', 'managers']);
+    expect(shown(PLAIN + block('do', '!power-off node1') + POWERED_OFF)).toEqual(['tasks', 'managers', 'caption']);
   });
 
   test('Start in a challenge, and wherever it shows Kill', () => {
     const challenge = block('step', 'kind: challenge') + block('goals', '- { say: Done, check: { typed: ls } }');
-    expect(shown(PLAIN + challenge)).toEqual([...LAYERS, 'start', 'history', 'views']);
+    expect(shown(PLAIN + challenge)).toEqual([...LAYERS, 'start', 'history', 'views', 'caption', 'problems', 'send']);
     expect(shown(PLAIN + POWERED_OFF)).toContain('start');
   });
 
@@ -66,10 +70,18 @@ describe('a step shows', () => {
     expect(shown('See the leader and the tasks.', `Count the tasks.${hide}`)).toEqual(['tasks']);
   });
 
-  test('everything in an unknown language', () => expect(shown('Regardez les tâches.')).toEqual(PAGE_PARTS));
+  test('everything in an unknown language', () =>
+    expect([...shown('Regardez les tâches.'), 'cluster']).toEqual(PAGE_PARTS));
 });
 
 test('a drawing brings its layers along, and an unknown one is refused', () => {
   expect(shown(PLAIN + block('step', 'draw: [backends web node2]'))).toEqual(['tasks', 'network']);
   expect(() => shown(PLAIN + block('step', 'draw: [zones rack]'))).toThrow('“zones” is not a drawing');
+});
+
+test('the tests of the course hide the cluster beside a question, and only there', () => {
+  for (const [id, source] of [...courseFiles('en'), ...courseFiles('de')].filter(([id]) => id.startsWith('test-')))
+    for (const lesson of readAttempts(source, id))
+      for (const [index, { predict, title }] of lesson.steps.entries())
+        expect(hiddenParts(lesson, index).includes('cluster'), `${id}: ${title}`).toBe(predict !== undefined);
 });

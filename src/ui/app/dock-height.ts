@@ -37,6 +37,9 @@ export function dockHeight(situation: DockSituation): number {
   return Math.round(Math.max(rows(2), Math.min(chosen ?? wanted, roomBelowCaption(situation) - picture)));
 }
 
+/** On a phone the tabs are taller, and the command wraps. */
+export const phoneDockHeight = (stepRows: number): number => rows(stepRows + 3);
+
 /** Returns the range of the divider, and the height from which its position counts as Work. */
 export function dividerRange(windowHeight: number): { min: number; max: number; work: number } {
   const heightOf = (layout: Layout, chosen: number | null): number =>

@@ -10,9 +10,11 @@ import { useComparison } from '../state/comparison.ts';
 import { type DockState, useDock } from '../state/dock.ts';
 import { useFailureTest } from '../state/failure-test.ts';
 import { useGuide } from '../state/guide.ts';
+import { useHiddenParts } from '../state/hidden-parts.ts';
 import { useSidePanel } from '../state/side-panel.ts';
 import { useStories } from '../state/stories.ts';
 import { ColumnLoading } from './column-loading.tsx';
+import { phoneDockHeight } from './dock-height.ts';
 import { ComparePanel, LessonPanel, SidePanel } from './lazy-parts.ts';
 import { PhoneTopBar } from './top-bar/top-bar.tsx';
 import { ViewOrComparison } from './view-area.tsx';
@@ -31,24 +33,31 @@ export function Phone() {
   const tab = useDock((state) => state.tab);
   const terminalOpen = useDock((state) => state.sheet === 'terminal') || tab !== 'terminal';
   const onFold = (folded: boolean) => useDock.setState({ sheet: folded ? 'inspector' : 'terminal', tab: 'terminal' });
-  const shown = useSheet(terminalOpen);
+  const isAlone = useHiddenParts(({ hidden }) => hidden.includes('cluster'));
+  const sheet = useSheet(terminalOpen);
+  const shown = isAlone ? 'lesson' : sheet;
+  const stepRows = useDock((state) => (state.tab === 'terminal' ? state.stepRows : null));
   const isReading = useGuide((state) => state.lesson !== null) && shown === 'lesson';
   // While a lesson's text is open, the picture gets the room of the caption and of a terminal that the step does not need.
   const needsTerminal = useDock((state) => !state.terminalFolded) || !isReading;
   const needsCaption = useStories((state) => state.stepByStep) || !isReading;
   return (
-    <div data-reading={needsCaption ? undefined : ''} className="flex h-dvh flex-col overflow-hidden">
+    <div data-reading={needsCaption ? undefined : ''} className="group/page flex h-dvh flex-col overflow-hidden">
       <PhoneTopBar />
-      <main className="flex min-h-0 flex-1 flex-col">
+      <main data-control="cluster" className="flex min-h-0 flex-1 flex-col">
         <ViewOrComparison />
       </main>
-      <Sheet shown={shown} isReading={isReading} isAboveTerminal={needsTerminal} />
-      <TimeBar phone />
-      <div
-        hidden={!needsTerminal}
-        className={`flex-none ${tab === 'browser' ? 'h-[50dvh]' : terminalOpen ? 'h-[40dvh]' : 'h-12'}`}
-      >
-        <TerminalPanel folded={!terminalOpen} onFold={onFold} />
+      <Sheet shown={shown} isReading={isReading} isAlone={isAlone} isAboveTerminal={needsTerminal} />
+      {/* An open question needs this room for its answers. */}
+      <div data-control="cluster" className="flex-none group-has-data-asking/page:hidden">
+        <TimeBar phone />
+        <div
+          hidden={!needsTerminal}
+          className={tab === 'browser' ? 'h-[50dvh]' : terminalOpen ? 'h-[40dvh]' : 'h-12'}
+          style={{ maxHeight: stepRows ? phoneDockHeight(stepRows) : undefined }}
+        >
+          <TerminalPanel folded={!terminalOpen} onFold={onFold} />
+        </div>
       </div>
     </div>
   );
@@ -74,18 +83,21 @@ function useSheet(isCovered: boolean): SheetContent | undefined {
 interface SheetProps {
   shown: SheetContent | undefined;
   isReading: boolean;
+  /** The step hides the cluster. */
+  isAlone: boolean;
   isAboveTerminal: boolean;
 }
 
 /** The panel below the picture: the inspector, the lesson or the comparison. Its handle makes it taller. */
-function Sheet({ shown, isReading, isAboveTerminal }: SheetProps) {
+function Sheet({ shown, isReading, isAlone, isAboveTerminal }: SheetProps) {
   const isUp = useDock((state) => state.sheetUp);
   const hasLesson = useGuide((state) => state.lesson !== null || state.editingLesson);
   const isEditing = useGuide((state) => state.editingLesson);
   const lessonBar = <Suspense fallback={null}>{hasLesson && shown !== 'lesson' && <LessonBar />}</Suspense>;
   if (!shown) return <aside aria-label={t`Guide`}>{lessonBar}</aside>;
   // The terminal's bar takes its room from the text, or the picture would lose its lowest ports.
-  const readingHeight = isAboveTerminal ? 'max-h-[calc(44dvh-3rem)]' : 'max-h-[44dvh]';
+  const share = isAboveTerminal ? 'max-h-[calc(44dvh-3rem)]' : 'max-h-[44dvh]';
+  const readingHeight = isAlone ? 'fixed inset-0 top-11 z-10' : `${share} has-data-asking:max-h-[76dvh]`;
   return (
     <aside
       aria-label={shown === 'inspector' ? t`Inspector` : t`Guide`}

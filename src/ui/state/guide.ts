@@ -8,6 +8,8 @@ interface GuideState {
   stepBeganAfter: number;
   /** The time at which the step began. It is null where the caption speaks freely, as outside a lesson. */
   stepBeganAt: number | null;
+  /** The YAML that the lesson has shown so far, except for excerpts of its files. */
+  snippets: readonly string[];
   /** The lesson editor is open in the lesson's column. */
   editingLesson: boolean;
   /** The presenter's notes and clicker keys are active. */
@@ -22,6 +24,7 @@ export const useGuide = create<GuideState>()(() => ({
   lesson: null,
   stepBeganAfter: 0,
   stepBeganAt: null,
+  snippets: [],
   editingLesson: false,
   presenting: false,
   stage: null,

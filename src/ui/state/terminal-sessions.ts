@@ -78,8 +78,9 @@ export function ensureSession(host: string): Session {
     session = { sink: null, history: '', ...defaultSize };
     sessions.set(host, session);
     send({ type: 'terminal-open', host, columns: session.columns, rows: session.rows });
-    // A scene would show the hint as the output of its first command.
-    if (sessions.size === 1 && !useGuide.getState().presenting)
+    // A scene would show the hint as the output of its first command, and a lesson says itself what to type.
+    const { presenting, lesson } = useGuide.getState();
+    if (sessions.size === 1 && !presenting && lesson === null)
       printNote(host, t`Type a docker command, or help for examples.`);
   }
   return session;

@@ -62,6 +62,7 @@ export default function LessonPanel(): JSX.Element {
           icon={ChevronDown}
           aria-label={t`Collapse the panel`}
           onClick={() => useDock.setState({ sheetUp: false })}
+          data-control="cluster"
           className="desktop:hidden"
         />
         <CloseButton aria-label={t`Leave the lesson`} onClick={leaveLesson} className="-mr-2" />

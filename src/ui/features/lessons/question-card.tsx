@@ -33,6 +33,7 @@ export function QuestionCard({ label, predict, order, answer, phase, onAnswer }:
   return (
     <fieldset
       {...singlePress}
+      data-asking={isOpen || undefined}
       aria-labelledby={question}
       className="min-w-0 space-y-1.5 rounded-card border border-line bg-stage px-3 pt-2 pb-2.5"
     >

@@ -3,6 +3,9 @@ import type { IMarker, Terminal } from '@xterm/xterm';
 import { noteOutputRows, useDock } from '../../state/dock.ts';
 import { onCommandRun } from '../../state/worker-client.ts';
 
+/** The rows for a program that takes the whole screen, such as `watch`. */
+const FULL_SCREEN = 24;
+
 /** Returns a function that stops it. */
 export function reportOutputRows(terminal: Terminal, host: string): () => void {
   let command: IMarker | undefined;
@@ -12,7 +15,7 @@ export function reportOutputRows(terminal: Terminal, host: string): () => void {
   };
   terminal.onWriteParsed(() => {
     const { type, baseY, cursorY } = terminal.buffer.active;
-    if (command) noteOutputRows(type === 'alternate' ? Infinity : baseY + cursorY - command.line + 1);
+    if (command) noteOutputRows(type === 'alternate' ? FULL_SCREEN : baseY + cursorY - command.line + 1);
   });
   const mark = (): void => {
     forget();

@@ -1,9 +1,8 @@
-/** Commands to run with one click: as many as fit on the line. A lesson shows none, because they could lead away from its goals. */
+/** Commands to run with one click: as many as fit on the line. */
 
 import { t } from '@lingui/core/macro';
 import { useCluster } from '../../state/cluster-store.ts';
 import { noteTypedCommand, showTerminal } from '../../state/dock.ts';
-import { useGuide } from '../../state/guide.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { useElementSize } from '../../views/canvas/element-size.ts';
 import { suggestions } from './suggestions.ts';
@@ -16,9 +15,8 @@ const MOST_SHOWN = 3;
 export function SuggestedCommands({ host, className }: { host: string; className: string }) {
   const [row, size] = useElementSize<HTMLFieldSetElement>();
   let room = size.width;
-  const hasLesson = useGuide((state) => state.lesson !== null);
   const lines = useCluster(({ snapshot, selection }) =>
-    snapshot && !hasLesson ? suggestions(snapshot, host, selection).join('\n') : '',
+    snapshot ? suggestions(snapshot, host, selection).join('\n') : '',
   );
   const shown = lines
     .split('\n')

@@ -4,14 +4,16 @@ import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { type ReactNode, Suspense, useEffect } from 'react';
+import { flushSync } from 'react-dom';
 import { Button } from '../../components/button.tsx';
 import { lazyAfter, lazyWithRetry } from '../../components/lazy.tsx';
 import { WIDE } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { showTab, useDock } from '../../state/dock.ts';
+import { showTab, showTerminal, useDock } from '../../state/dock.ts';
 import { firstPaint } from '../../state/first-paint.ts';
+import { useGuide } from '../../state/guide.ts';
 import { useMedia } from '../../state/hooks.ts';
-import { ensureSession } from '../../state/terminal-sessions.ts';
+import { ensureSession, requestTerminalFocus } from '../../state/terminal-sessions.ts';
 import { DockTabs } from './dock-tabs.tsx';
 import { useEditorOf } from './editor/open-editors.ts';
 import { SuggestedCommands } from './suggested-commands.tsx';
@@ -54,6 +56,7 @@ export function TerminalPanel({ folded = false, onFold, layoutButton, children }
   const isWide = useMedia(WIDE);
   const isBeside = useDock((state) => state.sideBySide) && isWide && tab !== 'terminal';
   const isCovered = tab !== 'terminal' && !isBeside;
+  const hasLesson = useGuide((state) => state.lesson !== null);
   const editor = useEditorOf(host);
   const sessionNumber = useCluster((state) => state.sessionNumber);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new cluster needs a new session.
@@ -73,7 +76,8 @@ export function TerminalPanel({ folded = false, onFold, layoutButton, children }
         className="flex h-8 flex-none items-center gap-1 border-t border-line bg-stage px-2 text-t1 phone:h-auto phone:min-h-12 phone:flex-wrap phone:gap-0 phone:px-1"
       >
         {host && <DockTabs host={host} isCovered={isCovered} hasDocument={editor !== null} />}
-        {host && (
+        {host && hasLesson && <PromptButton isShown={folded} />}
+        {host && !hasLesson && (
           <SuggestedCommands
             host={host}
             className={folded || isCovered ? '' : 'phone:order-last phone:mb-1 phone:basis-full phone:justify-start'}
@@ -123,6 +127,29 @@ export function TerminalPanel({ folded = false, onFold, layoutButton, children }
         )}
       </section>
     </section>
+  );
+}
+
+/** A lesson suggests no commands, because they could lead away from its goals. On a phone, a prompt stands in their place. */
+function PromptButton({ isShown }: { isShown: boolean }): ReactNode {
+  const startTyping = (): void => {
+    // A phone opens its keyboard only if the focus moves during the tap.
+    flushSync(() => showTerminal());
+    requestTerminalFocus();
+  };
+  return (
+    <div className="min-w-0 flex-1">
+      {isShown && (
+        <button
+          type="button"
+          onClick={startTyping}
+          className="h-11 w-full truncate px-2 text-left font-mono text-small text-t2 desktop:hidden"
+        >
+          <span aria-hidden="true">$ </span>
+          {t`Type a command`}
+        </button>
+      )}
+    </div>
   );
 }
 

@@ -62,6 +62,8 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
   terminal.onResize(({ cols, rows }) => resizeTerminal(host, cols, rows));
   const stopLinks = linkNames(terminal, host, watchHover(terminal, element));
   const stopMarking = markSelected(terminal);
+  // xterm takes the focus on a mouse event, which not every browser sends for a tap.
+  element.addEventListener('click', () => terminal.focus());
   takeDroppedFiles(element, host);
   const stopFollowing = followOutput(terminal, element, host);
   const stopReporting = reportOutputRows(terminal, host);

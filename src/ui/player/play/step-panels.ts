@@ -10,7 +10,12 @@ import type { StepSettings } from './step-settings.ts';
 export function openStepPanels({ panels, host, rows, holdsRows }: StepSettings): void {
   const hasTerminal = panels.includes('terminal');
   const hasBrowser = panels.includes('browser');
-  setStepLayout({ layout: hasTerminal || hasBrowser ? 'work' : 'watch', stepRows: rows, holdsRows });
+  setStepLayout({
+    layout: hasTerminal || hasBrowser ? 'work' : 'watch',
+    stepRows: rows,
+    // On a phone, lines wrap.
+    holdsRows: holdsRows && !isPhoneNow(),
+  });
   useAskedPanels.setState({ panels: [...panels] });
   useSidePanel.setState({ eventsOpen: panels.includes('events') });
   const raftPanel = panels.find((panel) => panel === 'log' || panel === 'messages');

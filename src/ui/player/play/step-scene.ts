@@ -8,6 +8,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { setStepLayout } from '../../state/dock.ts';
 import { showDrawings } from '../../state/drawings.ts';
 import { eventsAfter } from '../../state/event-log.ts';
+import { useGuide } from '../../state/guide.ts';
 import { useSpotlight } from '../../state/spotlight.ts';
 import { useStories } from '../../state/stories.ts';
 import { onCommandRun } from '../../state/worker-client.ts';
@@ -28,6 +29,7 @@ export function showScene(settings: StepSettings): void {
   cluster.setView(view);
   useSpotlight.setState({ names: spotlight, pointed: null });
   showDrawings(settings.draw);
+  useGuide.setState({ snippets: settings.snippets });
   openStepPanels(settings);
   if (url !== null) useLesson.setState({ browserRequest: { url } });
 }
@@ -59,6 +61,7 @@ export function releaseTime(): void {
 export function clearScene(): void {
   useSpotlight.setState({ names: [], pointed: null });
   showDrawings();
+  useGuide.setState({ snippets: [] });
   setStepLayout(null);
   useAskedPanels.setState({ panels: null });
   setStepping(false);

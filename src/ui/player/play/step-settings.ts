@@ -14,6 +14,7 @@ export interface StepSettings {
   url: string | null;
   spotlight: readonly string[];
   draw: Step['draw'];
+  snippets: readonly string[];
 }
 
 /** The terminal begins with these, and grows with the output. */
@@ -39,12 +40,19 @@ export function settingsOf(lesson: Lesson, index: number, start: Snapshot): Step
     url: step.url === undefined ? null : resolve(step.url),
     spotlight: (step.spotlight ?? []).map(resolve),
     draw: step.draw,
+    snippets: [...new Set(lesson.steps.slice(0, index + 1).flatMap(snippetsOf))],
   };
 }
 
 /** A step's view lasts until another step chooses one. */
 export function viewOf(lesson: Lesson, index: number): LessonView {
   return lesson.steps.slice(0, index + 1).findLast(({ lens }) => lens)?.lens ?? lesson.lens ?? 'cluster';
+}
+
+/** The YAML of a question may be wrong on purpose, or give its answer away. */
+function snippetsOf({ blocks = [], predict }: Step): string[] {
+  if (predict) return [];
+  return blocks.flatMap((one) => (one.kind === 'code' && one.language === 'yaml' && !one.file ? [one.text] : []));
 }
 
 function usesTerminal(step: Step | undefined): boolean {

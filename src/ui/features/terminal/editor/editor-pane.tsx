@@ -10,6 +10,7 @@ import { Button } from '../../../components/button.tsx';
 import { showTab } from '../../../state/dock.ts';
 import { requestTerminalFocus } from '../../../state/terminal-sessions.ts';
 import { type CodeEditor, createCodeEditor, type EditorActions } from './code-editor.ts';
+import { LessonSnippets } from './lesson-snippets.tsx';
 import { askEditor, closeEditor, renameDocument, setUnsaved, useEditors } from './open-editors.ts';
 import { onLineRequest } from './show-line.ts';
 
@@ -159,7 +160,10 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
           <KeyButton keys={isVi ? ':q' : '^X'} name={t`Close`} onClick={() => close()} />
         </div>
       </header>
-      <div ref={parent} className="min-h-0 flex-1 overflow-hidden" />
+      <div className="flex min-h-0 flex-1 phone:flex-col">
+        <div ref={parent} className="min-h-0 min-w-0 flex-1 overflow-hidden" />
+        <LessonSnippets file={name} />
+      </div>
       <Problems problems={problems} onChoose={(line) => editor.current?.toLine(line)} />
       {question?.kind === 'unsaved' && <UnsavedQuestion onAnswer={answerUnsaved} />}
       {question?.kind === 'name' && <NameQuestion name={name} onAnswer={(to) => answerName(to, question.thenClose)} />}

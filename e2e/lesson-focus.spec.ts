@@ -1,0 +1,92 @@
+/** A lesson's step speaks alone, and leaves the picture the room that its text and its terminal do not need. */
+import { expect } from '@playwright/test';
+import { LessonColumn } from './support/lesson-column.ts';
+import { test } from './support/swarm-page.ts';
+import { TerminalPane } from './support/terminal-pane.ts';
+
+const block = (name: string, text: string): string => `\n\n\`\`\`${name}\n${text}\n\`\`\``;
+const lesson = (...steps: string[]): string =>
+  `---\ntitle: Own\nstart: first-swarm\n---\n${steps.map((step, at) => `\n## Step ${at}\n\nSee the tasks.${step}\n`).join('')}`;
+
+const LIST = block('do', 'node1: docker node ls');
+const CHALLENGE = block('step', 'kind: challenge') + block('goals', '- { say: Done, check: { typed: whoami } }');
+
+test.use({ viewport: { width: 1366, height: 650 } });
+
+test('the terminal grows to the output, unless the step has named its rows', async ({ swarm, page }) => {
+  const [column, terminal] = [new LessonColumn(swarm), new TerminalPane(page, 'node1')];
+  const picture = async () => (await page.locator('#stage').boundingBox())!.height;
+  await column.openOwn(lesson(LIST, block('step', 'rows: 4') + block('do', 'node1: seq 9')));
+  await terminal.waitForPrompt();
+  expect(await picture()).toBeGreaterThan(440);
+  await column.region.locator('[data-move]').click();
+  await terminal.expectText(/docker node ls\nID.*node5.*\$$/s);
+  expect(await picture()).toBeGreaterThan(390);
+  await column.next.press('Enter');
+  await column.region.locator('[data-move]').press('Enter');
+  await expect.poll(() => terminal.lines()).toEqual(['7', '8', '9', terminal.prompt]);
+  await terminal.enter('seq 6');
+  await terminal.expectText(/seq 6\n1\n.*6\n.*\$$/s);
+});
+
+test('the caption stays away from an explanation, and tells only news in a challenge', async ({ swarm, page }) => {
+  const column = new LessonColumn(swarm);
+  await column.openOwn(lesson(block('run', '!power-off node5'), CHALLENGE));
+  await column.advanceUntilDone();
+  await swarm.advance(120);
+  await expect(page.locator('[data-caption]')).toBeHidden();
+  await column.next.click();
+  await expect(page.locator('#problem-count')).toBeVisible();
+  await expect(swarm.caption).toHaveText('');
+  await swarm.run('node1', 'docker service scale -d web=7');
+  await expect(swarm.caption).toContainText('web');
+  await column.button('Leave the lesson').click();
+  await expect(page.getByRole('button', { name: 'Kill the leader' })).toBeVisible();
+});
+
+test('the editor of a YAML file keeps the snippets of earlier steps beside it', async ({ swarm, page }) => {
+  const [column, terminal] = [new LessonColumn(swarm), new TerminalPane(page, 'node1')];
+  await column.openOwn(lesson(block('yaml', 'interval: 2s'), CHALLENGE, block('yaml', 'later: true')));
+  await column.next.click();
+  await terminal.waitForPrompt();
+  await terminal.enter('edit stack.yml');
+  const snippets = page.getByRole('region', { name: 'From the lesson' });
+  await expect(snippets.locator('pre')).toHaveText(['interval: 2s']);
+  await expect(snippets).toBeInViewport({ ratio: 1 });
+});
+
+test("a test's question stands without a cluster", async ({ swarm, page }) => {
+  const column = new LessonColumn(swarm);
+  await column.open('test-networking');
+  for (const width of [1366, 390]) {
+    await page.setViewportSize({ width, height: 650 });
+    await expect(column.region.locator('[data-answer]').last()).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('#stage')).toBeHidden();
+  }
+  await column.button('Leave the lesson').click();
+  await expect(page.locator('#stage')).toBeVisible();
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  test('all answers are in sight', async ({ swarm }) => {
+    const column = new LessonColumn(swarm);
+    await column.open('routing-mesh');
+    await column.next.tap();
+    await expect(column.region.locator('[data-answer]').last()).toBeInViewport({ ratio: 1 });
+    await expect(column.step).toBeInViewport();
+  });
+
+  test('a tap on the terminal starts typing', async ({ swarm, page }) => {
+    const terminal = new TerminalPane(page, 'node1');
+    await new LessonColumn(swarm).openOwn(lesson(CHALLENGE));
+    await page.getByRole('button', { name: 'Show the terminal' }).tap();
+    await terminal.waitForPrompt();
+    await terminal.box.tap();
+    await expect(terminal.input).toBeFocused();
+    await page.getByRole('button', { name: 'Hide the terminal' }).tap();
+    await page.getByRole('button', { name: 'Type a command' }).tap();
+    await expect(terminal.input).toBeFocused();
+  });
+});
