@@ -1,8 +1,17 @@
 /**
- * The catalogue of well-known images, as data. docs/images.md lists the entries that were checked against their
- * Dockerfiles; the others are unverified. Sizes, start-up times and memory needs are estimates.
+ * The catalogue of well-known images, as data. Sizes, start-up times and memory needs are estimates.
  *
- * Simplified: no entry has a working directory or a health check.
+ * For these images, the entry point, command, ports, user, stop signal, volumes and the tools that are installed by name were
+ * compared with the Dockerfile. No image was run, so tools that come with a base image or as a dependency are unverified.
+ * - From `docker-library/*`: drupal 11, ghost 6, haproxy 3, httpd 2.4, memcached 1, mongo 8.0, mysql 8.4, php 8.4,
+ *   postgres 17, python 3.13, rabbitmq 4, redis 7.2 and wordpress.
+ * - From their makers: adminer 5, caddy 2, dockersamples/visualizer, mariadb 11, nextcloud 34, nginx 1.29, node 22,
+ *   prom/node-exporter, prom/prometheus, registry 2 and 3, traefik 3 and traefik/whoami.
+ * All other entries are unverified: a language model wrote them from memory.
+ *
+ * Simplified: no entry has a working directory or a health check. Every postgres tag has its volume at
+ * `/var/lib/postgresql/data`, where the real one is `/var/lib/postgresql` from version 18. Every mariadb tag has the `mysql*`
+ * commands, and every mongo tag both `mongo` and `mongosh`. The `fpm` tags of wordpress and drupal are stand-ins.
  */
 
 /** The base image, which decides its basic tools. `scratch` has no shell. */

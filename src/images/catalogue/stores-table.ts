@@ -1,6 +1,9 @@
 /**
  * The images that hold state. Patterns for settings match whole lines of `key=value`, as stores-settings.ts writes them.
  * Simplified: a cluster is assumed to have formed, and to keep its data on several members.
+ *
+ * The folders of Spilo and of Bitnami's ZooKeeper, etcd, RabbitMQ and MinIO were checked against public copies of their
+ * Dockerfiles and start scripts. The other facts were not checked against a source.
  */
 import { POSTGRES_DATA } from './stores-postgres.ts';
 

@@ -1,6 +1,8 @@
 /**
  * Infers from the services' specs on which ports stand-ins listen, and whom they call. See docs/images.md.
  * Simplified: these are guesses. Only the real program knows which addresses it uses, and whether it can do without one.
+ *
+ * Health checks and `needs` cause no inferred calls, also through a proxy, so that no container stops because of a guess.
  */
 import type { ServiceFacts, WiredCall, Wiring } from '../../engine/runtime/wiring.ts';
 import type { ContainerSpec } from '../../engine/store/objects.ts';

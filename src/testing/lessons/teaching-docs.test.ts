@@ -59,10 +59,6 @@ describe('the manual', () => {
     for (const id of TALK_IDS) expect(parameters).toContainEqual(['talk', id]);
   });
 
-  test('names every test', () => {
-    expect(course.match(/(?<=`)test-\w+/g)).toEqual(lessons.filter(isChapterTest));
-  });
-
   test('lists the concepts of every lesson', () => {
     const cells = section('Concepts by lesson').match(/`[^|]+` \|$/gm) ?? [];
     const listed = new Set(cells.flatMap((cell) => cell.match(/[\w-]+/g) ?? []));

@@ -69,6 +69,11 @@ test('the guides name only controls that the page has', () => {
     'your-stack',
     'watch',
     'teaching',
+    'terminal',
+    'images',
+    'real-docker',
+    'glossary',
+    'hosting',
   ];
   const unknown = guides.flatMap((name) =>
     [...markdown.render(read(`docs/${name}.md`)).matchAll(/<strong>(.*?)<\/strong>/g)]

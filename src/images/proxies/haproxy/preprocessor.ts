@@ -1,4 +1,9 @@
-/** Splits `haproxy.cfg` into words, and applies its variables and `.if` blocks. Source: its manual, chapter 2. */
+/**
+ * Splits `haproxy.cfg` into words, and applies its variables and `.if` blocks. Source: its manual, chapter 2.
+ *
+ * Only the conditions `defined`, `streq` and `strneq` are modelled. With any other, the whole block is left out, and errors in
+ * the file are then reported as notes.
+ */
 import { notModelled } from '../messages.ts';
 import type { HaproxyConfig, Line } from './config.ts';
 

@@ -1,6 +1,24 @@
 /**
  * Repeats an experiment from a real swarm in the simulator. node1 leads, node2 and node3 are managers too, and node4 is a
  * worker. Clients of `web` open a new connection for each request, and wait 10 s for the answer.
+ *
+ * `npx vitest run src/testing/conformance/timelines` repeats the timelines with three seeds each, within the tolerances of
+ * figures.ts. Held connections, reboots and logs have their tests in `src/engine`.
+ *
+ * The real figures in docs/real-docker.md were measured on Docker 28.5.2 in these ways:
+ *
+ * - The routing mesh ran on Linux 6.1, with all four nodes in one QEMU guest whose clock counts instructions. The service had
+ *   one task on each node, and the client called a surviving manager.
+ * - The reboots ran in network namespaces without systemd. The daemon got SIGTERM, and started again with a new namespace
+ *   and `/run`.
+ * - The stacks with nginx went to `check --nodes 3+0`, and then to three managers in network namespaces of a machine with 2
+ *   cores and no IPVS. A global nginx 1.22 on a host-mode port proxied to a BusyBox `httpd` with `endpoint_mode: dnsrr` that
+ *   sleeps 2 s before it listens. The updates ran three times, with 2 replicas and a health check every 2 s or none. To
+ *   resolve again, nginx had `resolver 127.0.0.11 valid=1s`, the name in a variable, and `proxy_next_upstream off`. The client
+ *   called the nodes in turn, with a timeout of 2 s.
+ * - The logs of a dead node were read in two runs, with one manager and two workers in such namespaces, and global services
+ *   that print one line. A worker's link was taken down, and then its processes were killed. `ss -tno 'sport = :2377'` on the
+ *   manager showed that its connection closes 20 s after the first write that is not acknowledged.
  */
 import { seconds } from '../../../engine/kernel/time.ts';
 import { type FlowFailureReason, httpGet } from '../../../engine/runtime/sockets.ts';

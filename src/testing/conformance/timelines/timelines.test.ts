@@ -1,4 +1,4 @@
-/** Timelines of the routing mesh that were recorded on Docker 28.5.2. docs/real-docker.md gives the method. */
+/** Timelines of the routing mesh that were recorded on Docker 28.5.2. experiment.ts gives the method. */
 import { describe, expect, test } from 'vitest';
 import { type Experiment, runExperiment, type Step } from './experiment.ts';
 import {
