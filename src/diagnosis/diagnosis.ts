@@ -1,6 +1,7 @@
 /**
  * Says what is so in a cluster and what has happened, for the simulator, `watch` and the library alike. It takes the events and a
  * snapshot, and reads no clock. What it remembers beyond the history only keeps the identity of results that have not changed.
+ * A simulation is diagnosed in the worker, because only the worker can slow time at the exact event.
  */
 
 import { keep, keepRows } from '../lib/keep-rows.ts';

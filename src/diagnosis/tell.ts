@@ -1,4 +1,9 @@
-/** Of all stories that are open, picks the one to tell: a moving one, the latest action first, or else a recap that still holds. */
+/**
+ * Of all stories that are open, picks the one to tell: a moving one, the latest action first, or else a recap that
+ * still holds. In a crowded cluster, two stories whose tasks keep waiting for a node can take turns. Opening a port or
+ * restoring a link's quality begins no story. A deployment, a loss or a drain gets no recap if a slot needs more than
+ * six tasks before one runs, and neither does an update whose tasks start only after Docker has completed it.
+ */
 
 import type { EventId } from '../protocol/events.ts';
 import type { RequestCount, StoryView } from '../protocol/story.ts';

@@ -4,6 +4,7 @@
  *
  * Nodes, services and tasks come from the leader's store or, while there is no leader, from the store of the most
  * advanced running manager.
+ * A machine's row is rebuilt when its `activity` has risen, so every event that can change the row must count there.
  */
 
 import { keep } from '../lib/keep-rows.ts';

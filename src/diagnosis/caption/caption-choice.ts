@@ -1,4 +1,7 @@
-/** Decides what the caption is about. The story has already won against the problems, or it would not be in the snapshot. */
+/**
+ * Decides what the caption is about. The story has already won against the problems, or it would not be in the
+ * snapshot. A caption is a headline and at most one more sentence, about 25 words in all.
+ */
 import type { Finding } from '../../protocol/finding.ts';
 import type { StoryView } from '../../protocol/story.ts';
 import { isBetweenAttempts, TRAITS } from '../findings/finding-traits.ts';

@@ -17,16 +17,19 @@ test.each(['traits', 'words'])('the table of %s lists every folder', async (part
 
 const read = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
 
-test('the manual lists every code with the opening comment of its rule', async () => {
+/** The first sentence of a rule's opening comment is written for users. The rest is for those who change the rule. */
+function rowOf(code) {
+  const comment = /^\/\*\*(.*?)\*\//s.exec(read(`./${code}/rule.ts`))[1].replace(/\n \*/g, '');
+  return `| \`${code}\` | ${comment.trim().split(/(?<=\.) /)[0]} |\n`;
+}
+
+test('the manual lists every code with the first sentence of its rule', async () => {
   const path = '../../../docs/findings.md';
-  const rows = codes.map((code) => {
-    const comment = /^\/\*\*(.*?)\*\//s.exec(read(`./${code}/rule.ts`))[1];
-    const meaning = comment.replace(/\n \*/g, '').trim();
-    return `| \`${code}\` | ${meaning} |${RULES[code].needs === 'simulator' ? '' : ' yes'} |\n`;
-  });
-  const table = /(?<=\| Watch \|\n.*\n)(\|.*\n)+/;
-  expect(read(path)).toMatch(table);
-  await expect(read(path).replace(table, rows.join(''))).toMatchFileSnapshot(path);
+  const simulated = codes.filter((code) => RULES[code].needs === 'simulator');
+  const groups = [codes.filter((code) => !simulated.includes(code)), simulated];
+  const tables = /(?<=\| Code \| Meaning \|\n.*\n)(\|.*\n)+/g;
+  expect(read(path).match(tables)).toHaveLength(groups.length);
+  await expect(read(path).replace(tables, () => groups.shift().map(rowOf).join(''))).toMatchFileSnapshot(path);
 });
 
 test('every finding has cases', () => {

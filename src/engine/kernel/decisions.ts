@@ -2,6 +2,8 @@
  * The log of a run's random decisions, and the steering that repeats them on an engine that has changed.
  * A decision is named by topic and subject (`ids`, `task web.2`), so it does not depend on what else was drawn before it.
  * Logging draws nothing and emits nothing. A run that is not steered is the same with and without it.
+ * Steering stays within the rules: a task goes to its saved node only if that node passes the filters, and an election
+ * is steered by losing votes for other candidates. It ends at the saved moment.
  */
 import type { Micros } from '../../protocol/events.ts';
 import { type Decisions, MAX_DECISIONS, MAX_DRAW_POSITION } from '../../protocol/replay.ts';

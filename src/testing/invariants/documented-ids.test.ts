@@ -1,4 +1,4 @@
-/** Keeps the table of invariants in `docs/testing.md` in step with the ids that the test code uses. */
+/** Keeps the table of invariants in `README.md` in step with the ids that the test code uses. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
@@ -10,7 +10,7 @@ const NOT_IDS = new Set(['V8']);
 
 /** The rows of the table: an id, and the files that check it. */
 const rows = [
-  ...readFileSync(new URL('../../docs/testing.md', root), 'utf8').matchAll(/^\| ([A-Z]\d+) \|.*\| (`.*`) \|$/gm),
+  ...readFileSync(new URL('invariants/README.md', root), 'utf8').matchAll(/^\| ([A-Z]\d+) \|.*\| (`.*`) \|$/gm),
 ].map(([, id, files]) => ({ id: id!, files: files!.replaceAll('`', '').split(', ') }));
 
 /** Conformance and integration tests are left out: they are full of shell output and name no invariants. */

@@ -1,4 +1,8 @@
-/** Samples of saved work, each with the facts that a user saw when it was saved. They must open in every release. */
+/**
+ * Samples of saved work, each with the facts that a user saw when it was saved. They must open in every release. The
+ * numbered ones were saved in the page: `saved-v1` by commit 3d917559, `saved-v2` by 81a9ddcf, and `saved-a6967708` by
+ * that commit.
+ */
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Snapshot } from '../../protocol/snapshot.ts';

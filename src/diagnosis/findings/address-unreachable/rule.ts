@@ -1,4 +1,7 @@
-/** A manager advertises an address that is not its own, or a further one to which no other host has a route. */
+/**
+ * A manager advertises an address that others cannot reach. It is not its own, or a further one to which no other host
+ * has a route.
+ */
 import { subnetsOverlap, withoutPrefix } from '../../../lib/subnets.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { latest } from '../../facts/history/event-ref.ts';

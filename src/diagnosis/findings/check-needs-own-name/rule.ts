@@ -1,4 +1,4 @@
-/** A health check looks up its own service, whose name enters DNS only with the first healthy task. */
+/** A health check looks up its own service, which enters DNS only once it is healthy. */
 import { SECOND } from '../../facts/history/event-ref.ts';
 import { isNamed } from '../failure-causes.ts';
 import { serviceRule } from '../rule.ts';

@@ -1,4 +1,4 @@
-/** A command has not returned, and what it waits for cannot happen now. A wait that is merely slow is no finding. */
+/** A command waits for something that cannot happen now. A wait that is merely slow is no finding. */
 import type { CommandWait } from '../../../protocol/command-report.ts';
 import type { Obstacle } from '../../../protocol/finding.ts';
 import { electedManager } from '../../../protocol/reachability.ts';

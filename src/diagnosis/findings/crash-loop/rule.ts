@@ -1,4 +1,7 @@
-/** Task after task of one slot exits by itself. The loop is one finding, from its first exit until a task stays up. */
+/**
+ * A service's tasks keep exiting and being replaced. A slot's loop is one finding, from its first exit until a task
+ * stays up.
+ */
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { exitFigures, isJob } from '../../facts/situation/slot-failures.ts';
 import { exitCauses, lackedBy, regainedBy, stillFailingFor, unreachedBy } from '../exit-causes.ts';

@@ -1,4 +1,4 @@
-/** A demotion was accepted, but without that manager too few reachable ones would be left for a quorum. */
+/** A demotion waits, because it would cost the quorum. The pending demotion of the last manager is not covered. */
 import { SECOND } from '../../facts/history/event-ref.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
 

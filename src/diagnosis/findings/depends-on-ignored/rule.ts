@@ -1,4 +1,4 @@
-/** The stack file gives a service a `depends_on`, which never reaches the swarm. */
+/** Swarm ignores the stack file's `depends_on`. */
 import { deployedRule } from '../deployed-rule.ts';
 
 export const dependsOnIgnored = deployedRule<'depends-on-ignored'>(({ dependsOn }, { stack }, { snapshot }) => {

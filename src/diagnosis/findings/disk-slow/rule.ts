@@ -1,4 +1,4 @@
-/** A manager's disk is slow to make a write durable. */
+/** A manager's disk writes slowly. */
 import { faultRule } from '../rule.ts';
 
 /** From this time for each write, a user notices that changes wait. */

@@ -1,4 +1,7 @@
-/** A service's definition uses variables that only `.env` sets. Any later change of its tasks may have supplied the values. */
+/**
+ * A service uses variables from `.env`, which `docker stack deploy` does not read. Any later change of its tasks may
+ * have supplied the values, and ends the finding.
+ */
 import { deployedRule } from '../deployed-rule.ts';
 
 export const envNotRead = deployedRule<'env-not-read'>(({ variables, after }, service, situation) => {

@@ -1,4 +1,4 @@
-/** The load balancer has forgotten a service's idle connection, and neither end has been changed since. */
+/** The load balancer has forgotten an idle connection. The finding lasts until either end is changed. */
 import { SECOND } from '../../facts/history/event-ref.ts';
 import { type Rule, serviceSubject } from '../rule.ts';
 

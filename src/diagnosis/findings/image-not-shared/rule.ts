@@ -1,4 +1,4 @@
-/** Some nodes could not pull an image that another one runs, as happens when it was built there and never pushed. */
+/** One node has an image that the others cannot pull. This happens when it was built there and never pushed. */
 import { earliest } from '../../facts/history/event-ref.ts';
 import { isOfSpec, type TaskRecord } from '../../facts/history/task-record.ts';
 import { serviceRule } from '../rule.ts';

@@ -1,4 +1,7 @@
-/** An image was built under the name that a service uses, and tasks from before still run. A new task template ends the note. */
+/**
+ * An image was rebuilt, but tasks still run the old one. A new task template ends the note, even if it has not brought
+ * the image.
+ */
 import { isRunning } from '../../facts/situation/task-index.ts';
 import { type Rule, serviceSubject } from '../rule.ts';
 

@@ -1,4 +1,7 @@
-/** A `docker swarm join` has timed out, and its node keeps trying. */
+/**
+ * A `docker swarm join` has timed out, and its node keeps trying. The finding ends when the daemon restarts, and does
+ * not cover a promotion.
+ */
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { SECOND } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';

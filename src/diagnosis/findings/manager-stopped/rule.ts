@@ -1,4 +1,4 @@
-/** The daemon of a manager runs, but its manager has stopped with an error. */
+/** A manager has stopped with an error, although its daemon runs. */
 import { machineSubject, type Rule } from '../rule.ts';
 
 export const managerStopped: Rule<'manager-stopped'> = {

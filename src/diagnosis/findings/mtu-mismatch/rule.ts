@@ -1,4 +1,4 @@
-/** A host's MTU is too small for the full packets of an overlay network on it. */
+/** A host's MTU is too small for full overlay packets. */
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { OverlayView } from '../../../protocol/network-view.ts';
 import { faultRule } from '../rule.ts';

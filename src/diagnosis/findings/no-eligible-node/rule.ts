@@ -1,4 +1,7 @@
-/** A global service has no task. Its orchestrator creates tasks only for eligible nodes, so none is even Pending. */
+/**
+ * No node is eligible for a global service. Its orchestrator creates tasks only for eligible nodes, so none is even
+ * Pending.
+ */
 import { isAfter, SECOND } from '../../facts/history/event-ref.ts';
 import { meetsConstraints } from '../../facts/situation/meets-constraints.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';

@@ -1,4 +1,4 @@
-/** A majority of the managers is there, but has no leader. */
+/** The managers have a quorum, but no leader. */
 import { allRunningContainers, electedManager } from '../../../protocol/reachability.ts';
 import { type EventRef, earliest, latest, SECOND } from '../../facts/history/event-ref.ts';
 import { raftPortClosed } from '../../facts/history/node-history.ts';

@@ -1,4 +1,4 @@
-/** The leader has given up on a node that is still a member of the swarm. */
+/** The leader has marked a node as Down. */
 import type { TaskView } from '../../../protocol/snapshot.ts';
 import { isAfter, latest } from '../../facts/history/event-ref.ts';
 import { REJOINS_WITHIN } from '../../facts/situation/returned-nodes.ts';

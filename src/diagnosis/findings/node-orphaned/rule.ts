@@ -1,4 +1,7 @@
-/** A worker joined a swarm whose managers are gone, and the swarm that was created since does not know it. */
+/**
+ * A worker still belongs to an earlier swarm. Its managers are gone, and the swarm that was created since does not know
+ * it.
+ */
 import { type EventRef, isAfter, latest } from '../../facts/history/event-ref.ts';
 import type { History } from '../../facts/history/history.ts';
 import { CLUSTER, machineSubject, type Rule } from '../rule.ts';

@@ -1,4 +1,4 @@
-/** A node's fault has been repaired, and it is not part of the swarm again yet. */
+/** A repaired node has not rejoined yet. */
 
 import { rejoining } from '../absence.ts';
 import { machineSubject, type Rule } from '../rule.ts';

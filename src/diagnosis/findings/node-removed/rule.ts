@@ -1,4 +1,4 @@
-/** A running host believes that it is in the swarm, which has removed its node. */
+/** A host does not know that its node was removed. */
 import { runningContainers } from '../../../protocol/reachability.ts';
 import { latest } from '../../facts/history/event-ref.ts';
 import { machineSubject, type Rule } from '../rule.ts';

@@ -1,4 +1,4 @@
-/** A node has failed or cannot be heard, and the managers have not marked it Down. */
+/** A node is not responding, but is not marked Down yet. */
 import { type EventRef, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
 import type { AbsentNode } from '../../facts/situation/absent-nodes.ts';
 import type { Situation } from '../../facts/situation/situation.ts';

@@ -1,4 +1,4 @@
-/** A task has failed or was lost with its node, and the restart policy allows no other. */
+/** The restart policy forbids replacing a failed or lost task. */
 import { isOfSpec } from '../../facts/history/task-record.ts';
 import { exitFigures } from '../../facts/situation/slot-failures.ts';
 import { exitCauses } from '../exit-causes.ts';

@@ -1,4 +1,4 @@
-/** An option of Docker's was typed after the image, and has become an argument of the container. */
+/** A Docker option was typed after the image, so the container received it. */
 import { isAmbiguousOption } from '../../../lib/stray-option.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { machineSubject, type Report, type Rule, serviceRule } from '../rule.ts';

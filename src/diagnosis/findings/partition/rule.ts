@@ -1,4 +1,7 @@
-/** Links between hosts are cut, or the only manager is disconnected from all other nodes and the clients. */
+/**
+ * The network is partitioned. Links between hosts are cut, or the only manager is disconnected from all other nodes and
+ * the clients.
+ */
 import { earliest } from '../../facts/history/event-ref.ts';
 import { disconnectedManager } from '../../facts/situation/absent-nodes.ts';
 import type { Situation } from '../../facts/situation/situation.ts';

@@ -1,4 +1,4 @@
-/** A node's firewall drops a port that the managers, gossip or a published service needs. */
+/** A firewall blocks a port that Swarm or a service needs. That is the managers' port, gossip's or a published one. */
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { MachineView, ServiceView } from '../../../protocol/snapshot.ts';
 import { GOSSIP_PORT, MANAGER_PORT } from '../../../protocol/swarm-ports.ts';

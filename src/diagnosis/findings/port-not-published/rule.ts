@@ -1,4 +1,4 @@
-/** The latest request that was sent by hand was refused by a node on which nothing publishes its port. */
+/** Your latest request went to a port that its node does not publish. */
 import { SECOND } from '../../facts/history/event-ref.ts';
 import { machineSubject, type Rule } from '../rule.ts';
 

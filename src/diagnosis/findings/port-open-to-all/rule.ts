@@ -1,4 +1,4 @@
-/** The stack file binds a published port to one address, and the routing mesh publishes it on all. */
+/** A port is published on all addresses, although the stack file names one. */
 import { deployedRule } from '../deployed-rule.ts';
 
 export const portOpenToAll = deployedRule<'port-open-to-all'>(

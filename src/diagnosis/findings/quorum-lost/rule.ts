@@ -1,4 +1,7 @@
-/** Fewer than a majority of the managers can reach each other, whether they failed, were cut off or left. */
+/**
+ * No majority of the managers can reach each other. They may have failed, been cut off or left. If all running managers
+ * have missed a promotion or a demotion, the counts are theirs, and there is no story.
+ */
 
 import type { MissingManager, NodeOutage } from '../../../protocol/finding.ts';
 import { allRunningContainers, dropsRaft, type RaftBlock, raftBlockOf } from '../../../protocol/reachability.ts';

@@ -1,4 +1,7 @@
-/** The user holds the Raft messages. It is the only finding meanwhile, because the others expect Raft to move by itself. */
+/**
+ * You are holding the Raft messages, which suspends other findings and stories. Those expect Raft to move by itself. A
+ * problem that began before the release gets its findings afterwards, but no story.
+ */
 import { CLUSTER, type Rule } from '../rule.ts';
 
 export const raftHeld: Rule<'raft-held'> = {

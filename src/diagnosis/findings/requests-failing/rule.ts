@@ -1,4 +1,4 @@
-/** Requests have failed just now, and whatever made them fail is still there. */
+/** Requests are failing. Some have failed just now, and whatever made them fail is still there. */
 import type { ConnectionView, FailureRun } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Severity } from '../../../protocol/finding.ts';

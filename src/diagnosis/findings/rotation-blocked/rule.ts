@@ -1,4 +1,7 @@
-/** A rotation of the root certificate ends only when every node has renewed its own, and one of them is Down. */
+/**
+ * A root certificate rotation waits for a node that is Down. It ends only when every node has renewed its own
+ * certificate.
+ */
 import { latest } from '../../facts/history/event-ref.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
 

@@ -1,4 +1,4 @@
-/** A replicated service wants no task. */
+/** A service is scaled to zero replicas. */
 import { serviceRule } from '../rule.ts';
 
 export const scaledToZero = serviceRule<'scaled-to-zero'>('api', (service, situation) => {

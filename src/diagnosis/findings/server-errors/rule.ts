@@ -1,4 +1,4 @@
-/** A service answers its clients, but every recent reply is a server error. */
+/** Every recent reply of a service is a server error. */
 import { SECOND } from '../../facts/history/event-ref.ts';
 import { targetOf } from '../failure-causes.ts';
 import { type Rule, serviceSubject } from '../rule.ts';

@@ -1,4 +1,7 @@
-/** A container has had its stop signal and runs on, so Docker waits for the grace period. There is one note for each service or host. */
+/**
+ * A container runs on after its stop signal, so Docker waits. There is one note for each service or host, during the
+ * grace period.
+ */
 
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';

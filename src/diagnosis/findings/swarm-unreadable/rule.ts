@@ -1,4 +1,4 @@
-/** A watched swarm does not answer, so nothing else is known about it. */
+/** The watched swarm does not answer. Nothing else is known about it then. */
 import { CLUSTER, type Rule } from '../rule.ts';
 
 export const swarmUnreadable: Rule<'swarm-unreadable'> = {

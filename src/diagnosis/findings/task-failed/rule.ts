@@ -1,4 +1,4 @@
-/** A task has exited or was killed, and its replacement has not settled yet. */
+/** A task has exited or was killed, and is being replaced. The finding lasts until the replacement has settled. */
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { exitFigures } from '../../facts/situation/slot-failures.ts';
 import { exitCauses } from '../exit-causes.ts';

@@ -1,4 +1,4 @@
-/** A service runs fewer tasks than it wants, beyond those that another finding accounts for. */
+/** A service runs fewer tasks than desired. Those that another finding accounts for are left out. */
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { type EventRef, earliest, isAfter, SECOND } from '../../facts/history/event-ref.ts';
 import { predecessorOf, type TaskRecord } from '../../facts/history/task-record.ts';

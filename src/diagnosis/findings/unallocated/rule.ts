@@ -1,4 +1,4 @@
-/** The allocator cannot give an address or a port to a task, its service or its node. */
+/** Swarm cannot allocate an address or a port. It may be for a task, its service or its node. */
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { earliest, SECOND } from '../../facts/history/event-ref.ts';

@@ -1,4 +1,7 @@
-/** A task's health check fails, or Swarm has stopped a task for that and no later one has proved healthy. */
+/**
+ * A task fails its health check. Once Swarm has stopped it for that, the finding lasts until a later one has proved
+ * healthy.
+ */
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { unreachedBy } from '../exit-causes.ts';
 import { serviceRule } from '../rule.ts';

@@ -1,4 +1,4 @@
-/** During the latest update, tasks without a health check refused connections that the load balancer had sent them. */
+/** An update sent requests to tasks that were not ready and have no health check. Only the latest update counts. */
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { isAfter } from '../../facts/history/event-ref.ts';

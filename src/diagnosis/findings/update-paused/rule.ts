@@ -1,4 +1,4 @@
-/** An update or a rollback has stopped at a failed task, and waits for a person. */
+/** An update or a rollback has paused at a failed task. */
 
 import { quietEndIn } from '../../facts/history/service-history.ts';
 import { imageMeantIn } from '../../facts/similar-image.ts';

@@ -1,4 +1,7 @@
-/** A task runs on another node than its predecessor, and got a new volume of the same name there. The data stayed behind, or is lost. */
+/**
+ * A task has moved to another node without its volume's data. It got a new volume of the same name there. A name that
+ * is a template is not covered, nor is a second replica that gets a volume of its own.
+ */
 
 import type { ServiceView, VolumeView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';

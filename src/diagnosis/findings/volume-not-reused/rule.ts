@@ -1,4 +1,7 @@
-/** A service's only task got a new volume, while another node has an older one of that name, as after a second deployment. */
+/**
+ * A task got a new volume, while another node has the older one. This covers a service's only task, as after a second
+ * deployment.
+ */
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { serviceRule } from '../rule.ts';
 import { isLocal, namedVolumesOf } from '../volume-left-behind/rule.ts';

@@ -1,4 +1,4 @@
-/** A node's firewall drops the port that carries all overlay traffic. */
+/** A firewall blocks the port that carries overlay traffic. */
 
 import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
 import { droppedPorts } from '../dropped-ports.ts';
