@@ -38,7 +38,7 @@ node1: docker service scale -d web=3
 ~~~
 `.replaceAll('~', '`');
 
-/** Asks for the name first. A plain lesson begins with a practice run, whose cluster belongs to nobody. */
+/** Asks for the name first. A plain lesson begins with a practice run. */
 const ASSIGNMENT = `---
 swarmscopeAssignment: 1
 assignment: scaling
@@ -54,7 +54,11 @@ ${LESSON}
 async function beginHomework(swarm: SwarmPage, file = LESSON): Promise<HomeworkPage> {
   const homework = new HomeworkPage(swarm);
   await homework.open(file);
-  if (file === LESSON) await homework.lesson.button('Start as homework').click();
+  if (file === LESSON) {
+    await expect(homework.lesson.button('Hint')).toBeEnabled();
+    await swarm.run('node1', 'echo practised > practice');
+    await homework.lesson.button('Start as homework').click();
+  }
   await homework.enterName('Ada Lovelcae');
   await homework.take('Scaling');
   return homework;
@@ -109,59 +113,60 @@ test('repeated clicks and keys never give up a challenge @long', async ({ swarm 
   await expect(lesson.region).toContainText('This challenge has earned 2 of 3 points.');
 });
 
-test('the next student finds nothing of the previous one, who loses nothing @long', async ({ swarm }) => {
-  const { page } = swarm;
-  const homework = await beginHomework(swarm, ASSIGNMENT);
-  const terminal = await swarm.openTerminal('node1');
-  const unsaved = page.getByRole('complementary', { name: 'Unsaved text' });
-  const autosaves = page.getByRole('region', { name: 'Autosaved clusters' }).getByRole('listitem');
-  await terminal.enter('docker service scale -d web=3 > solution');
-  await homework.lesson.advanceUntilDone();
-  await terminal.enter('nano draft');
-  await page.locator('.cm-content').fill('web=3');
-  await homework.lesson.button('Leave the lesson').click();
-  await homework.openFromLearn('Scaling');
-  await homework.enterName('Grace Hopper');
-  await expect(homework.dialog).toContainText('Points: 0 of 3 (0%)');
-  await homework.button('Close').click();
-  await expect.poll(async () => (await swarm.snapshot()).machines.length).toBe(5);
-  await terminal.enter('history; cat solution; touch grace');
-  await terminal.expectText('No such file');
-  expect(await terminal.text()).not.toContain('web=3');
-  await expect(unsaved).toBeHidden();
-  await homework.openFromLearn('Scaling');
-  await homework.take('Scaling');
-  await homework.lesson.button('Leave the lesson').click();
-  await swarm.scenarioButton.click();
-  await expect(autosaves, 'only the cluster that Grace has just left').toHaveCount(1);
-  await page.keyboard.press('Escape');
-
-  await homework.openFromLearn('Scaling');
-  await homework.button('Continue as Ada Lovelcae').dblclick();
-  await expect(homework.name).toHaveValue('Ada Lovelcae');
-  await homework.name.fill('Ada Lovelace');
-  await homework.name.press('Enter');
-  await homework.button('Correct my name').click();
-  const result = JSON.parse((await homework.handIn()).text);
-  expect(result).toMatchObject({ name: 'Ada Lovelace', formerNames: ['Ada Lovelcae'], percent: 100 });
-  await homework.button('Close').click();
-  await expect(unsaved).toContainText('draft');
-  await swarm.scenarioButton.click();
-  await expect(autosaves).toHaveCount(2);
-  await autosaves.last().getByRole('button').first().click();
-  await terminal.expectText('Session restored');
-  await expectFiles(swarm, 'solution', ['web scaled to 3']);
-
-  await page.getByRole('banner').getByRole('button', { name: 'Learn' }).click();
-  for (const name of ['Remove Scaling', 'Delete the work']) await page.getByRole('button', { name }).click();
-  await expect(async () => {
-    await page.keyboard.press('Escape');
+for (const [kind, file] of Object.entries({ 'a plain lesson': LESSON, 'an assignment': ASSIGNMENT }))
+  test(`the next student finds nothing of the previous one, who loses nothing, in ${kind} @long`, async ({ swarm }) => {
+    const { page } = swarm;
+    const homework = await beginHomework(swarm, file);
+    const terminal = await swarm.openTerminal('node1');
+    const unsaved = page.getByRole('complementary', { name: 'Unsaved text' });
+    const autosaves = page.getByRole('region', { name: 'Autosaved clusters' }).getByRole('listitem');
+    await terminal.enter('docker service scale -d web=3 > solution');
+    await homework.lesson.advanceUntilDone();
+    await terminal.enter('nano draft');
+    await page.locator('.cm-content').fill('web=3');
+    await homework.lesson.button('Leave the lesson').click();
+    await homework.openFromLearn('Scaling');
+    await homework.enterName('Grace Hopper');
+    await expect(homework.dialog).toContainText('Points: 0 of 3 (0%)');
+    await homework.button('Close').click();
+    await expect.poll(async () => (await swarm.snapshot()).machines.length).toBe(5);
+    await terminal.enter('history; cat solution; touch grace');
+    await terminal.expectText('No such file');
+    expect(await terminal.text()).not.toContain('web=3');
+    await expect(unsaved).toBeHidden();
+    await homework.openFromLearn('Scaling');
+    await homework.take('Scaling');
+    await homework.lesson.button('Leave the lesson').click();
     await swarm.scenarioButton.click();
-    await expect(autosaves).toHaveCount(1, { timeout: 2000 });
-  }).toPass();
-  await page.keyboard.press('Escape');
-  await expect(unsaved).toBeHidden();
-});
+    await expect(autosaves, 'only the cluster that Grace has just left').toHaveCount(1);
+    await page.keyboard.press('Escape');
+
+    await homework.openFromLearn('Scaling');
+    await homework.button('Continue as Ada Lovelcae').dblclick();
+    await expect(homework.name).toHaveValue('Ada Lovelcae');
+    await homework.name.fill('Ada Lovelace');
+    await homework.name.press('Enter');
+    await homework.button('Correct my name').click();
+    const result = JSON.parse((await homework.handIn()).text);
+    expect(result).toMatchObject({ name: 'Ada Lovelace', formerNames: ['Ada Lovelcae'], percent: 100 });
+    await homework.button('Close').click();
+    await expect(unsaved).toContainText('draft');
+    await swarm.scenarioButton.click();
+    await expect(autosaves).toHaveCount(file === LESSON ? 3 : 2);
+    await autosaves.nth(1).getByRole('button').first().click();
+    await terminal.expectText('Session restored');
+    await expectFiles(swarm, 'solution', ['web scaled to 3']);
+
+    await page.getByRole('banner').getByRole('button', { name: 'Learn' }).click();
+    for (const name of ['Remove Scaling', 'Delete the work']) await page.getByRole('button', { name }).click();
+    await expect(async () => {
+      await page.keyboard.press('Escape');
+      await swarm.scenarioButton.click();
+      await expect(autosaves).toHaveCount(1, { timeout: 2000 });
+    }).toPass();
+    await page.keyboard.press('Escape');
+    await expect(unsaved).toBeHidden();
+  });
 
 test('work on an item survives a visit to another version of it @long', async ({ swarm }) => {
   const homework = await beginHomework(swarm);

@@ -5,15 +5,13 @@ import { Button } from '../../components/button.tsx';
 import { useHomework } from '../assigned/homework-store.ts';
 import { showHomework } from '../assigned/open-assignment.ts';
 import { useLesson } from '../store/lesson-store.ts';
-import { useUserLessons } from '../store/user-lessons.ts';
-import { linkedLessonOf } from './linked-lesson.ts';
+import { homeworkOfLesson } from './linked-lesson.ts';
 
 export function LinkedLessonNote(): JSX.Element | null {
   const id = useLesson((state) => state.lesson?.id);
   const isFirst = useLesson((state) => state.stepIndex === 0);
   const isOver = useLesson((state) => state.stepIndex === state.lesson?.steps.length);
-  const own = useUserLessons((state) => state.lessons.find((lesson) => lesson.id === id));
-  const homework = useHomework((state) => own && state.homework.find((one) => linkedLessonOf(one, [own])));
+  const homework = useHomework((state) => homeworkOfLesson(id, state.homework));
   if (!homework || !(isFirst || isOver)) return null;
   const origin = homework.origin ?? '';
   return (

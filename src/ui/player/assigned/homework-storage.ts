@@ -25,6 +25,8 @@ export interface StudentWork extends Required<Pick<Result, 'id' | 'name' | 'form
   reached: Readonly<Record<string, number>>;
   /** The work on other versions of the items than those in `items`. */
   otherVersions?: readonly ItemVersion[] | undefined;
+  /** A name that is entered before any work brings a new id. The clusters of a practice run still have one of these. */
+  formerIds?: readonly string[] | undefined;
 }
 
 const ASSIGNMENT = 'swarmscope.homework.assignment.';
@@ -54,6 +56,7 @@ const studentsSchema = v.pipe(
       id: v.string(),
       name: v.string(),
       formerNames: v.fallback(v.array(v.string()), []),
+      formerIds: v.fallback(v.optional(v.array(v.string())), undefined),
       items: v.pipe(
         v.record(v.string(), v.fallback(v.nullable(itemResultSchema), null)),
         v.transform((items) =>

@@ -1,6 +1,7 @@
 import { beforeEach, expect, it, vi } from 'vitest';
 import type { Assignment } from '../../../course/grading/assignment.ts';
 import type { ItemResult } from '../../../course/grading/result.ts';
+import { isAbsent } from '../../state/cluster-owner.ts';
 import { askForPersistentStorage } from '../../state/persistent-storage.ts';
 import { itemsToHandIn, standingOf } from './homework-items.ts';
 import { readStudents } from './homework-storage.ts';
@@ -114,4 +115,14 @@ it('a name that replaces another before any work shares no id with it', () => {
   receiveAssignment(assignment, 'link');
   nameStudent('week', 'a', 'Grace');
   expect(current()).toMatchObject({ id: expect.not.stringMatching(/^a$/), name: 'Grace', formerNames: [], others: [] });
+});
+
+it('a practice run stays with its student through the entry and the correction of their name', () => {
+  receiveAssignment(assignment, 'example.org');
+  const owner = current().id;
+  for (const name of ['Aad', 'Ada']) nameStudent('week', current().id, name);
+  switchStudent('week', 'Grace');
+  expect(isAbsent(owner)).toBe(true);
+  switchStudent('week', 'Ada');
+  expect(isAbsent(owner)).toBe(false);
 });

@@ -6,7 +6,7 @@
 import { create } from 'zustand';
 import { type Assignment, nameKey } from '../../../course/grading/assignment.ts';
 import type { Result } from '../../../course/grading/result.ts';
-import { setAbsentStudents } from '../../state/cluster-owner.ts';
+import { deleteClustersOf, setAbsentStudents } from '../../state/cluster-owner.ts';
 import { askForPersistentStorage } from '../../state/persistent-storage.ts';
 import {
   onChangeInOtherTab,
@@ -54,14 +54,25 @@ function newStudent(name = ''): StudentWork {
   return { id, name, formerNames: [], items: {}, reached: {} };
 }
 
-function studentsOf({ id, name, formerNames, items, reached, otherVersions, others }: Homework): StudentWork[] {
-  return [{ id, name, formerNames, items, reached, otherVersions }, ...others];
+const idsOf = ({ id, formerIds = [] }: StudentWork): string[] => [...formerIds, id];
+
+function studentsOf({
+  id,
+  formerIds,
+  name,
+  formerNames,
+  items,
+  reached,
+  otherVersions,
+  others,
+}: Homework): StudentWork[] {
+  return [{ id, formerIds, name, formerNames, items, reached, otherVersions }, ...others];
 }
 
 function withStudents([current = newStudent(), ...others]: readonly StudentWork[]): StudentWork &
   Pick<Homework, 'others'> {
-  // The field is named, so that it replaces that of the previous student.
-  return { ...current, otherVersions: current.otherVersions, others };
+  // The optional fields are named, so that they replace those of the previous student.
+  return { ...current, otherVersions: current.otherVersions, formerIds: current.formerIds, others };
 }
 
 function stored(id: string): Homework | null {
@@ -134,7 +145,8 @@ export function nameStudent(assignmentId: string, studentId: string, name: strin
   const named = (student: StudentWork): StudentWork => {
     const formerNames = [...student.formerNames, student.name].filter(isOtherName);
     // Two results with one id look like a copy, and somebody else may have handed in an empty one.
-    return hasBegun(student) || formerNames.length === 0 ? { ...student, name, formerNames } : newStudent(name);
+    const keepsId = hasBegun(student) || formerNames.length === 0;
+    return keepsId ? { ...student, name, formerNames } : { ...newStudent(name), formerIds: idsOf(student) };
   };
   changeStudents(assignmentId, (students) =>
     students
@@ -152,8 +164,10 @@ export function switchStudent(assignmentId: string, name = ''): void {
   });
 }
 
-/** Deletes an assignment with the work of all its students. */
+/** Deletes an assignment with the work and the practice runs of all its students. */
 export function removeHomework(assignmentId: string): void {
+  const removed = known(assignmentId);
+  if (removed) void deleteClustersOf(studentsOf(removed).flatMap(({ formerIds = [] }) => formerIds));
   removeStored(assignmentId);
   useHomework.setState(({ homework }) => ({
     homework: homework.filter(({ assignment }) => assignment.id !== assignmentId),
@@ -161,7 +175,7 @@ export function removeHomework(assignmentId: string): void {
 }
 
 function reportAbsent({ homework }: HomeworkState): void {
-  setAbsentStudents(homework.flatMap(({ others }) => others.map(({ id }) => id)));
+  setAbsentStudents(homework.flatMap(({ others }) => others.flatMap(idsOf)));
 }
 
 reportAbsent(useHomework.getState());
