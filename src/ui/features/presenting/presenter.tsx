@@ -11,6 +11,7 @@ import { Menu } from '../../components/menu.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useSettings } from '../../state/settings.ts';
 import { destinations } from './destinations.ts';
+import { ExportButton } from './export-button.tsx';
 import { isBusy, presentLinked, stopPresenting, usePresenter } from './presenter-state.ts';
 import { prepareWindow, SpeakerNotes } from './speaker-notes.tsx';
 import { Spotlight } from './spotlight.tsx';
@@ -60,6 +61,7 @@ export default function Presenter(): JSX.Element {
             <Button icon={ChevronRight} aria-label={t`Next step`} shortcut="PageDown" onClick={() => click('next')} />
           </>
         )}
+        {!isEmbedded && <ExportButton />}
         {!notes && <Button onClick={openNotes}>{isBlocked ? t`Pop-up blocked. Try again` : t`Speaker notes`}</Button>}
         <Button variant="quiet" onClick={stopPresenting}>
           {t`End`}
