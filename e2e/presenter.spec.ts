@@ -96,6 +96,7 @@ test('scenes open with the log or the clients that their notes describe @long', 
   await page.keyboard.press('Shift+Digit1');
   await expect(page.getByRole('tab', { name: 'Messages', selected: true })).toBeVisible();
   await page.keyboard.press('Shift+Digit6');
+  await presenter.toggleControls();
   await expect(page.getByText('2 req/s')).toBeVisible();
 });
 
@@ -107,7 +108,9 @@ test('one press plays a whole step, and the answer appears only at its end @long
   for (const index of [1, 2, 3]) await presenter.stepTo(talkOf('worker-dies'), index);
   await page.evaluate(() => window.swarmscope.time.speed(0.001));
   await page.keyboard.press('PageDown');
-  await expect(presenter.band.getByRole('status')).toContainText('node5');
+  await expect(presenter.bar).toHaveAttribute('aria-busy', 'true');
+  await expect(presenter.band).toContainText('What becomes of its task?');
+  await expect(page.locator('[data-caption]')).toBeHidden();
   await expect(presenter.band).not.toContainText('Right answer');
   await page.evaluate(() => window.swarmscope.time.speed(100));
   await presenter.expectAt(5);
@@ -121,6 +124,7 @@ test('the speaker can take over the cluster, and Page Down returns to the scene 
   await swarm.openRunning('./?scene=leader-dies');
   await presenter.expectAt(1);
   await presenter.stepTo(talkOf('leader-dies'), 1);
+  await presenter.toggleControls();
   await page.getByRole('button', { name: /^Kill node2/ }).click();
   await expect(presenter.band).toContainText('docker-machine kill node2');
   await expect(presenter.band).toContainText('Page Down returns to the scene.');
@@ -141,6 +145,7 @@ test('the answer and the notes of a scene go while an earlier moment is shown @l
   await page.bringToFront();
   for (const index of [1, 2, 3, 4, 5]) await presenter.stepTo(talkOf('leader-isolated'), index);
   await expect(answer).toBeVisible();
+  await presenter.toggleControls();
   await page.getByRole('region', { name: 'Time' }).getByRole('slider', { name: 'Playhead' }).press('Home');
   await expect(presenter.band).toContainText('Page Down returns to the scene.');
   await expect(answer).toBeHidden();
@@ -154,6 +159,7 @@ test('with Step by step, the arrow keys move through the captions of a step @lon
   const presenter = new PresenterBar(page);
   await swarm.openRunning('./?scene=worker-dies');
   await presenter.expectAt(1);
+  await presenter.toggleControls();
   await page.getByRole('button', { name: 'Step by step' }).click();
   for (const index of [1, 2, 3]) {
     await page.keyboard.press('PageDown');
@@ -184,6 +190,7 @@ for (const size of [phoneSize, { width: 1024, height: 768 }])
     const presenter = new PresenterBar(page);
     const strip = presenter.bar;
     await presenter.expectAt(1);
+    await presenter.toggleControls();
     await expect(strip).toBeInViewport({ ratio: 1 });
     const bar = (await strip.boundingBox())!;
     const table = page.getByRole('region', { name: 'Replicated log' }).getByRole('table');

@@ -84,6 +84,7 @@ test('a scene goes back from the vote to the candidate, and only a Raft move kee
   await page.keyboard.press('PageUp');
   await presenter.expectAt(6);
   expect(await vote()).not.toBe('node2');
+  await presenter.toggleControls();
   await page.getByRole('button', { name: /^Time out.*node3/ }).click();
   await expect.poll(vote).toBe('node3');
   expect(await isHeld()).toBe(true);

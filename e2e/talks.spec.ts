@@ -34,7 +34,7 @@ async function expectReadable(
     ? [stop.kind === 'scene' ? stop.scene.steps[position.step]!.title : stop.title]
     : position.phase === 'before'
       ? [predict.question, ...predict.answers]
-      : [predict.answers[rightAnswers(predict)[0]!]!, predict.because.replaceAll('`', '')];
+      : [predict.question, predict.answers[rightAnswers(predict)[0]!]!, predict.because.replaceAll('`', '')];
   for (const text of said) {
     await expect(area.getByText(text, { exact: true })).toBeInViewport({ ratio: 0.99 });
     expect
@@ -43,13 +43,18 @@ async function expectReadable(
   }
   await expect(area.getByText('Right answer:')).toHaveCount(predict && position.phase === 'after' ? 1 : 0);
   expect.soft(await smallestType(area.locator('.font-mono')), where).toBeGreaterThanOrEqual(LEAST_TYPE.command);
+  await expect(swarm.timeBar, where).toBeHidden();
+  await expect(
+    swarm.page.locator('[data-caption], [data-control], [role=tab]').filter({ visible: true }),
+    where,
+  ).toHaveCount(0);
   if (stop.kind === 'lesson') {
     await expect(area.getByRole('link')).toHaveText(new URL(`/?lesson=${stop.lesson}`, swarm.page.url()).href);
     await expect(area.getByRole('img', { name: 'QR code of the link' })).toBeInViewport({ ratio: 0.99 });
   }
   if (stop.minutes && (stop.kind === 'lesson' || stop.kind === 'break'))
     await expect(area).toContainText(`${stop.minutes} minutes`);
-  if (stop.kind !== 'scene' || stop.scene.lens === 'application') return;
+  if (stop.kind !== 'scene' || sceneView(stop.scene, position.step).view === 'application') return;
   if (sceneView(stop.scene, position.step).raftPanel === 'log')
     await expect(swarm.page.getByRole('table')).toBeInViewport({ ratio: 0.99 });
   const name = swarm.page.locator('#stage').getByText('node3', { exact: true }).first();
@@ -104,24 +109,62 @@ test('a link opens a talk, Page Up walks back into a scene, and a reload returns
   const talk = shippedTalks()[0]!;
   await page.goto('./?talk=class-45');
   await presenter.expectAt(1);
-  for (const index of [1, 2, 3, 4]) {
+  for (const index of [1, 2, 3, 4, 5, 6, 7]) {
     await presenter.stepTo(talk, index);
     await expectReadable(swarm, presenter, talk, index);
   }
   const { hash } = await page.evaluate(() => window.swarmscope.share());
-  await presenter.stepTo(talk, 5);
+  await presenter.stepTo(talk, 8);
   await page.keyboard.press('PageUp');
-  await presenter.expectAt(5);
+  await presenter.expectAt(8);
   await expect(presenter.band).toContainText('docker service scale -d web=7');
   expect((await page.evaluate(() => window.swarmscope.share())).hash).toBe(hash);
   await page.keyboard.press('PageUp');
-  await presenter.expectAt(4);
+  await presenter.expectAt(7);
   expect(await swarm.desiredTasks()).toHaveLength(4);
   await page.reload();
-  await presenter.expectAt(3);
+  await presenter.expectAt(6);
   // A scene that is called up in between is a detour.
   await page.keyboard.press('Shift+Digit5');
-  await expect(presenter.bar).toContainText('A follower is far behind 6/');
+  await expect(presenter.bar).toContainText('A follower is far behind 9/');
+});
+
+test('a talk adds one layer with each press, and gives the speaker everything on request', async ({ swarm }) => {
+  const { page } = swarm;
+  const presenter = new PresenterBar(page);
+  const layers = ['web.1', 'Leader', 'ingress'].map((text) => swarm.stage.getByText(text, { exact: true }).first());
+  const expectLayers = async (count: number): Promise<void> => {
+    for (const [index, layer] of layers.entries()) await expect(layer).toBeVisible({ visible: index < count });
+  };
+  await page.goto('./?talk=class-45&stop=2');
+  await presenter.expectAt(2);
+  await presenter.toggleControls();
+  await expectLayers(3);
+  await expect(swarm.timeBar).toBeVisible();
+  await presenter.toggleControls();
+  for (const count of [0, 1, 2, 3]) {
+    await expectLayers(count);
+    await presenter.stepTo(shippedTalks()[0]!, count + 2);
+  }
+  await presenter.bar.getByRole('button', { name: 'End', exact: true }).click();
+  await expectLayers(3);
+  await expect(page.getByRole('button', { name: 'Kill the leader' })).toBeVisible();
+});
+
+test('the shorter plan shows a request cross the routing mesh @long', async ({ swarm }) => {
+  const { page } = swarm;
+  const presenter = new PresenterBar(page);
+  const talk = shippedTalks()[0]!;
+  const first = positionsOf(talk).findIndex(({ stop }) => stop === 6);
+  const balancer = swarm.stage.getByText('Load balancer on node1');
+  await page.goto('./?talk=class-45&stop=7');
+  await presenter.expectAt(first + 1);
+  await presenter.stepTo(talk, first + 1);
+  await expect(balancer).toBeHidden();
+  await presenter.stepTo(talk, first + 2);
+  await expect(balancer).toBeInViewport();
+  await expect(page.locator('[data-flight=request][data-from=node1]')).toHaveAttribute('data-to', /./);
+  await expect(page.locator('.overview-trail')).toHaveCSS('opacity', '1');
 });
 
 test("a teacher's file is presented once its mistake is fixed @long", async ({ swarm }) => {

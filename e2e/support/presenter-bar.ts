@@ -17,6 +17,10 @@ export class PresenterBar {
     this.slide = page.getByRole('region', { name: 'Slide', exact: true });
   }
 
+  async toggleControls(): Promise<void> {
+    await this.bar.getByRole('button', { name: 'Show all controls' }).click();
+  }
+
   /** Waits until the presenter rests at a position, counted from 1. */
   async expectAt(position: number): Promise<void> {
     await expect(this.bar).toContainText(new RegExp(` ${position}/\\d+(?!\\d| …)`));

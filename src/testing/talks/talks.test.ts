@@ -5,14 +5,20 @@ import { completeLanguages } from '../../content/locales/catalog.ts';
 import { readDocument } from '../../content/locales/documents.ts';
 import type { Prediction } from '../../course/format/lesson.ts';
 import { readSummary } from '../../course/format/markdown/read-summary.ts';
+import { LAYERS, PAGE_PARTS } from '../../course/format/page-parts.ts';
 import { readTalk } from '../../course/talks/read-talk.ts';
-import { SCENE_IDS, sceneMoves } from '../../course/talks/scene.ts';
+import { SCENE_IDS, type Scene, sceneMoves } from '../../course/talks/scene.ts';
+import { hiddenInScene, sceneDrawings } from '../../course/talks/scene-picture.ts';
 import { positionsOf, TALK_IDS, type Talk } from '../../course/talks/talk.ts';
 import { playScene } from './play-scene.ts';
 import { shippedScenes, shippedTalks } from './shipped.ts';
 
 const scenes = shippedScenes();
 const read = (source: string): Talk => readTalk(source, 'own', (id) => scenes.find((scene) => scene.id === id));
+
+const scenesOf = ({ stops }: Talk): Scene[] => stops.flatMap((stop) => (stop.kind === 'scene' ? [stop.scene] : []));
+const shownParts = (scene: Scene): string[][] =>
+  scene.steps.map((_, index) => PAGE_PARTS.filter((part) => !hiddenInScene(scene, index).includes(part)));
 
 describe.each(['en', ...completeLanguages])('in %s', (language) => {
   const steps = shippedScenes(language).flatMap((scene) => scene.steps);
@@ -51,6 +57,17 @@ describe.each(['en', ...completeLanguages])('in %s', (language) => {
       expect(shifts.filter((one) => one === shift).length / shifts.length).toBeLessThan(0.5);
   });
 
+  test('both plans begin with the nodes, and add one layer at a time', () => {
+    for (const talk of talks)
+      expect(shownParts(scenesOf(talk)[0]!)).toEqual([0, 1, 2, 3].map((count) => LAYERS.slice(0, count)));
+  });
+
+  test('a scene in the Overview shows the same layers as in English', () => {
+    const partsOf = (all: Scene[]) =>
+      all.filter(({ lens }) => lens !== 'raft').map((scene) => [scene.id, shownParts(scene)]);
+    expect(partsOf(shippedScenes(language))).toEqual(partsOf(scenes));
+  });
+
   test('the plans add up to their minutes', () => {
     expect(talks.map(({ stops }) => stops.reduce((sum, { minutes = 0 }) => sum + minutes, 0))).toEqual([45, 90]);
   });
@@ -62,6 +79,21 @@ describe.each(['en', ...completeLanguages])('in %s', (language) => {
       expect(stop.title).toBe(readSummary(file, stop.lesson).title);
     }
   });
+});
+
+test('a scene shows only the controls that it asks for, and can hide a layer that it names', () => {
+  const source =
+    '---\ntitle: S\n---\n## Kill the leader\n```step\nshow: [history]\nhide: [managers]\n```\nIts tasks fail.';
+  expect(shownParts(scenesOf(read(source))[0]!)).toEqual([['tasks', 'history']]);
+});
+
+test('an open question does not draw its outcome', () => {
+  const drawn = (id: string, step: number) =>
+    (['before', 'after'] as const).map((phase) =>
+      sceneDrawings(scenes.find((scene) => scene.id === id)!, { step, phase }),
+    );
+  expect(drawn('scale-up', 1)).toEqual([{ leader: '' }, { leader: '', ranking: '' }]);
+  expect(drawn('routing-mesh', 2)).toEqual([{ backends: 'web node1' }, { backends: 'web node2' }]);
 });
 
 test('every file is listed', () => {

@@ -8,9 +8,12 @@ import { CommandLine, resultOf, useLastCommand } from '../actions/last-command.t
 import { playNextCaption, setStepByStep, stepStoryBack } from '../actions/step-by-step.ts';
 import { Button } from '../components/button.tsx';
 import { Scrubber } from '../features/timeline/scrubber.tsx';
+import { Track } from '../features/timeline/track.tsx';
 import { StepButtons } from '../features/timeline/transport.tsx';
 import { useCapability } from '../state/capabilities.ts';
+import { useDrawings } from '../state/drawings.ts';
 import { useGuide } from '../state/guide.ts';
+import { useHiddenParts } from '../state/hidden-parts.ts';
 import { useZoom } from '../state/hooks.ts';
 import { changeSettings } from '../state/settings.ts';
 import { useStories } from '../state/stories.ts';
@@ -28,6 +31,9 @@ export function Presentation() {
   const zoom = stage ? 1 : scale;
   const last = useLastCommand((state) => state.last);
   const isPresenting = useGuide((state) => state.presenting);
+  const hidesViews = useHiddenParts(({ hidden }) => hidden.includes('views')) || stage === 'slide';
+  const hidesTime = useHiddenParts(({ hidden }) => hidden.includes('history')) || stage === 'slide';
+  const drawsRequests = useDrawings(({ requests }) => requests !== undefined) && stage === 'scene';
   useStoriesByClicker(stage === null);
   return (
     <div
@@ -36,7 +42,7 @@ export function Presentation() {
     >
       <header className="flex h-10 flex-none items-center gap-2 border-b border-line bg-chrome px-2">
         <h1 className="sr-only">Swarmscope</h1>
-        {stage !== 'slide' && <ViewTabs />}
+        {!hidesViews && <ViewTabs />}
         <p className="min-w-0 flex-1 truncate text-right font-mono text-body">
           {!isPresenting && last && <CommandLine {...last} />}
         </p>
@@ -57,11 +63,18 @@ export function Presentation() {
           <p className="truncate text-t2">{last && resultOf(last)}</p>
         </div>
       )}
-      <section aria-label={t`Time`} hidden={stage === 'slide'} className="flex-none border-t border-line bg-chrome">
-        <Scrubber>
-          <StepButtons />
-        </Scrubber>
-      </section>
+      {hidesTime && drawsRequests && (
+        <div inert className="mt-6 flex h-9 flex-none items-center px-3" style={{ zoom: scale }}>
+          <Track hasLargeStrip onDragging={() => {}} />
+        </div>
+      )}
+      {!hidesTime && (
+        <section aria-label={t`Time`} className="flex-none border-t border-line bg-chrome">
+          <Scrubber>
+            <StepButtons />
+          </Scrubber>
+        </section>
+      )}
     </div>
   );
 }

@@ -111,6 +111,7 @@ const checks: Record<string, Checks> = {
       expect(Math.abs(timeoutAt(stop.before, 'node2') - stop.after.now)).toBeLessThan(100_000);
       expect(raft(stop.after, 'node2')).toMatchObject({ role: 'candidate', term: 3 });
     },
+    'Its timer starts again.': ({ after }) => expect(raft(after, 'node2').heldAt).toBe(0),
     'Its request is held on the link.': ({ after }) =>
       expect(heldMessages(after)).toEqual(['raft.vote-request to node3']),
     'node3 has not voted in term 3, and the log of node2 is as up to date as its own.': (stop) => {
@@ -161,7 +162,7 @@ const checks: Record<string, Checks> = {
     'One of three managers is the leader.': expectOneLeaderOfThree,
     'The leader keeps running, but it is disconnected from the network.': ({ after }) =>
       expect(machine(after, 'node1')).toMatchObject({ cable: false, raft: { role: 'leader' } }),
-    'It cannot reach a majority and steps down, and the other two elect a new leader.': ({ after }) =>
+    'node1 cannot reach a majority and steps down, and the other two elect a new leader.': ({ after }) =>
       expect(roles(after)).toEqual({ node1: 'follower', node2: 'leader', node3: 'follower' }),
     'At no time can two leaders commit.': ({ before, after }) =>
       expect(raft(after, 'node1').commitIndex).toBe(raft(before, 'node1').commitIndex),

@@ -31,6 +31,17 @@ export function OpenQuestion({ predict, className }: { predict: Prediction; clas
   );
 }
 
+export function AnsweredQuestion({ predict }: { predict: Prediction }): JSX.Element {
+  return (
+    <>
+      <p className="font-bold">
+        <InlineText text={predict.question} />
+      </p>
+      <RightAnswer predict={predict} />
+    </>
+  );
+}
+
 export function RightAnswer({ predict }: { predict: Prediction }): JSX.Element {
   return (
     <>

@@ -2,7 +2,10 @@
 
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
+import { shallow } from 'zustand/shallow';
+import type { PagePart } from '../../../course/format/page-parts.ts';
 import { SCENE_IDS, type Scene, sceneMoves, sceneView } from '../../../course/talks/scene.ts';
+import { hiddenInScene, sceneDrawings } from '../../../course/talks/scene-picture.ts';
 import { type Position, positionsOf, sceneStop, type Talk, talkOfScene } from '../../../course/talks/talk.ts';
 import { type Fault, isRaftMove } from '../../../protocol/faults.ts';
 import { type Direction, onClicker } from '../../actions/clicker.ts';
@@ -14,9 +17,10 @@ import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { showDrawings } from '../../state/drawings.ts';
 import { useGuide } from '../../state/guide.ts';
+import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useRaftPanel } from '../../state/raft-panel.ts';
 import { parameterIn } from '../../state/requested-session.ts';
-import { changeSettings } from '../../state/settings.ts';
+import { changeSettings, useSettings } from '../../state/settings.ts';
 import { useSpotlight } from '../../state/spotlight.ts';
 import { useStories } from '../../state/stories.ts';
 import { sceneWithId, shippedTalks } from './catalogue.ts';
@@ -36,6 +40,8 @@ export interface PresenterState {
   failure: string | null;
   blank: boolean;
   spotlight: boolean;
+  /** The speaker has asked for all layers and controls. */
+  controls: boolean;
 }
 
 const begun: PresenterState = {
@@ -48,6 +54,7 @@ const begun: PresenterState = {
   failure: null,
   blank: false,
   spotlight: false,
+  controls: false,
 };
 
 export const usePresenter = create<PresenterState>()(() => begun);
@@ -56,6 +63,8 @@ const get = usePresenter.getState;
 const set = usePresenter.setState;
 
 export const isBusy = ({ status }: PresenterState): boolean => status === 'loading' || status === 'playing';
+
+export const showsEverything = ({ controls, status }: PresenterState): boolean => controls || status === 'improvising';
 
 let abandon = new AbortController();
 let skip = new AbortController();
@@ -76,12 +85,17 @@ export function startPresenting(): void {
     () => document.removeEventListener('keydown', onKey, true),
     onClicker('scene', onClick),
     onOtherAction(onSpeakerActs),
+    usePresenter.subscribe(hideParts),
+    useSettings.subscribe(hideParts),
+    // The lesson player, once loaded, resets the parts at every change of view.
+    useHiddenParts.subscribe(hideParts),
     // A lesson needs the room of the slide, and the clicker's keys.
     useGuide.subscribe(({ lesson }, before) => lesson !== null && lesson !== before.lesson && stopPresenting()),
     useLastCommand.subscribe(({ last }) => {
       if (last && get().status !== 'improvising') set({ commands: { ...get().commands, [acting.step]: last } });
     }),
     useCluster.subscribe((state, before) => {
+      if (state.view !== before.view) hideParts();
       const isReplaced = state.sessionNumber !== before.sessionNumber;
       const isWaiting = get().status === 'waiting';
       if (isReplaced || (isWaiting && isPast(state) && !isPast(before))) improvise();
@@ -103,6 +117,7 @@ function leaveTalk(): void {
   for (const stop of stopListening.splice(0)) stop();
   useGuide.setState({ stage: null });
   useSpotlight.setState({ names: [] });
+  useHiddenParts.setState({ hidden: [] });
   showDrawings();
 }
 
@@ -187,7 +202,7 @@ function goTo(at: number, change: Partial<PresenterState> = {}, isWatched = fals
   rememberStop(talk!, index);
   setPlaying(false);
   if (stop.kind !== 'scene') return;
-  showView(stop.scene, step);
+  showView(stop.scene, positions[at]!);
   const take: Take = { abandon: abandon.signal, skip: skip.signal, onStep };
   runs = runs.then(() => run(stop.scene, phase === 'after' && !plays ? step + 1 : step, plays, take));
 }
@@ -204,7 +219,7 @@ async function run(scene: Scene, steps: number, playsNext: boolean, take: Take):
     });
     if (take.abandon.aborted) return;
     // Loading a cluster can change the view.
-    showView(scene, get().positions[get().at]!.step);
+    showView(scene, get().positions[get().at]!);
     if (playsNext) await playStep(scene, steps, take);
     if (!take.abandon.aborted) set({ status: 'waiting' });
   } catch (error) {
@@ -221,12 +236,32 @@ function onStep(step: number): void {
   set({ commands });
 }
 
-function showView(scene: Scene, step: number): void {
+function showView(scene: Scene, { step, phase }: Position): void {
   const { view, raftPanel } = sceneView(scene, step);
   useCluster.getState().setView(view);
   useRaftPanel.setState({ raftPanel });
   useSpotlight.setState({ names: scene.steps[step]!.spotlight ?? [] });
-  showDrawings(scene.steps[step]!.draw);
+  showDrawings(sceneDrawings(scene, { step, phase }));
+}
+
+function hideParts(): void {
+  const hidden = partsToHide(get());
+  if (!shallow(hidden, useHiddenParts.getState().hidden)) useHiddenParts.setState({ hidden });
+}
+
+function partsToHide(state: PresenterState): PagePart[] {
+  const position = state.positions[state.at];
+  const stop = position && state.talk?.stops[position.stop];
+  if (!position || stop?.kind !== 'scene' || showsEverything(state) || !useSettings.getState().presentationMode)
+    return [];
+  const { snapshot, view } = useCluster.getState();
+  // A shortcut has opened a view that the scene has not prepared, and the tabs lead back.
+  if (state.status === 'waiting' && view !== sceneView(stop.scene, position.step).view) return [];
+  return hiddenInScene(
+    stop.scene,
+    position.step,
+    snapshot?.networks?.map(({ name }) => name),
+  );
 }
 
 /** A reload returns to the same stop of a talk that was opened by its link. */

@@ -1,6 +1,6 @@
 /** The presenter's overlays: the bar with the current stop, the blank screen, the spotlight and the window with the speaker notes. */
 import { t } from '@lingui/core/macro';
-import { ChevronLeft, ChevronRight } from 'lucide-react';
+import { ChevronLeft, ChevronRight, Hand } from 'lucide-react';
 import { type JSX, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { click } from '../../actions/clicker.ts';
@@ -11,7 +11,7 @@ import { Menu } from '../../components/menu.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useSettings } from '../../state/settings.ts';
 import { destinations } from './destinations.ts';
-import { isBusy, presentLinked, stopPresenting, usePresenter } from './presenter-state.ts';
+import { hasStep, isBusy, presentLinked, stopPresenting, usePresenter } from './presenter-state.ts';
 import { prepareWindow, SpeakerNotes } from './speaker-notes.tsx';
 import { Spotlight } from './spotlight.tsx';
 
@@ -22,7 +22,7 @@ const isEmbedded = embeddedIn(location.search) !== null;
 
 export default function Presenter(): JSX.Element {
   const state = usePresenter();
-  const { talk, positions, at, blank, spotlight, failure } = state;
+  const { talk, positions, at, blank, spotlight, controls, failure } = state;
   const floats = useSettings(({ presentationMode }) => presentationMode) && !isEmbedded;
   const hasCluster = useCluster(({ snapshot }) => snapshot !== null);
   useEffect(() => {
@@ -56,8 +56,30 @@ export default function Presenter(): JSX.Element {
         </Menu>
         {talk && (
           <>
-            <Button icon={ChevronLeft} aria-label={t`Previous step`} shortcut="PageUp" onClick={() => click('back')} />
-            <Button icon={ChevronRight} aria-label={t`Next step`} shortcut="PageDown" onClick={() => click('next')} />
+            {talk.stops[positions[at]!.stop]!.kind === 'scene' && (
+              <Button
+                icon={Hand}
+                aria-label={t`Show all controls`}
+                aria-pressed={controls}
+                onClick={() => usePresenter.setState({ controls: !controls })}
+              />
+            )}
+            <Button
+              icon={ChevronLeft}
+              aria-label={t`Previous step`}
+              shortcut="PageUp"
+              aria-disabled={!hasStep('back')}
+              className="aria-disabled:opacity-45"
+              onClick={() => click('back')}
+            />
+            <Button
+              icon={ChevronRight}
+              aria-label={t`Next step`}
+              shortcut="PageDown"
+              aria-disabled={!hasStep('next')}
+              className="aria-disabled:opacity-45"
+              onClick={() => click('next')}
+            />
           </>
         )}
         {!notes && <Button onClick={openNotes}>{isBlocked ? t`Pop-up blocked. Try again` : t`Speaker notes`}</Button>}

@@ -1,19 +1,23 @@
 /**
- * Takes the caption's place during a scene: the question, the caption while the step plays, and then the answer with the step's
- * command. Its height is fixed, so the picture below holds still.
+ * Takes the caption's place during a scene: the question, which stays while the step plays, and then gets its answer and the
+ * step's command. Its height is fixed, so the picture below holds still.
  */
 import { t } from '@lingui/core/macro';
 import type { JSX, ReactNode } from 'react';
 import { CommandLine, type LastCommand, resultOf, useLastCommand } from '../../actions/last-command.tsx';
 import { Alert } from '../../components/alert.tsx';
 import { useFittedType } from '../../components/use-fitted-type.ts';
-import { OpenQuestion, RightAnswer } from './answers.tsx';
-import { usePresenter } from './presenter-state.ts';
+import { useStories } from '../../state/stories.ts';
+import { AnsweredQuestion, OpenQuestion } from './answers.tsx';
+import { showsEverything, usePresenter } from './presenter-state.ts';
+import './scene-band.css';
 
 const SIZES = [21, 20, 19, 18, 17, 16, 15, 14, 13];
 
 export default function SceneBand({ caption }: { caption: ReactNode }): JSX.Element | null {
   const { talk, positions, at, status, commands, failure } = usePresenter();
+  const isFree = usePresenter(showsEverything);
+  const stepByStep = useStories((state) => state.stepByStep);
   const last = useLastCommand((state) => state.last);
   const position = positions[at];
   const stop = position && talk?.stops[position.stop];
@@ -21,7 +25,7 @@ export default function SceneBand({ caption }: { caption: ReactNode }): JSX.Elem
   const { title, predict } = stop.scene.steps[position.step]!;
   const command = position.phase === 'after' ? commands[position.step] : undefined;
   const content = (): JSX.Element => {
-    if (status === 'playing' || status === 'improvising')
+    if (status === 'improvising' || (status === 'playing' && stepByStep))
       return (
         <>
           {caption}
@@ -41,26 +45,31 @@ export default function SceneBand({ caption }: { caption: ReactNode }): JSX.Elem
       return (
         <>
           <Fitted>
-            <h2 className="font-bold text-accent">{title}</h2>
+            <h2 className="my-auto text-[1.3em] font-bold">{title}</h2>
             {command && <Command last={command} />}
           </Fitted>
-          {!command && status === 'waiting' && caption}
+          {isFree && !command && status === 'waiting' && caption}
         </>
       );
     return (
       <Fitted>
-        {position.phase === 'before' ? (
+        {position.phase === 'before' || status === 'playing' ? (
           <OpenQuestion predict={predict} className="@min-[560px]:grid-cols-[repeat(auto-fit,minmax(150px,1fr))]" />
         ) : (
-          <RightAnswer predict={predict} />
+          <AnsweredQuestion predict={predict} />
         )}
         {command && <Command last={command} />}
       </Fitted>
     );
   };
   return (
-    <section aria-label={t`Scene`} className="@container flex-none border-b border-line">
-      <div className="flex h-[124px] flex-col @max-[640px]:h-[196px]">{content()}</div>
+    <section
+      aria-label={t`Scene`}
+      data-rehearsed={isFree ? undefined : true}
+      className="@container flex-none border-b border-line"
+    >
+      {/* With all controls, the time bar takes its room from the band and not from the picture. */}
+      <div className={`flex flex-col @max-[640px]:h-[196px] ${isFree ? 'h-[124px]' : 'h-[148px]'}`}>{content()}</div>
     </section>
   );
 }
@@ -70,7 +79,7 @@ function Fitted({ children }: { children: ReactNode }): JSX.Element {
     <div
       ref={useFittedType(SIZES, children)}
       aria-live="polite"
-      className="flex min-h-0 flex-1 flex-col justify-center-safe gap-[0.2em] overflow-y-auto px-3 py-1 leading-[1.15] wrap-anywhere transition-none *:flex-none **:transition-none"
+      className="flex min-h-0 flex-1 flex-col gap-[0.2em] overflow-y-auto px-3 pt-1.5 pb-0.5 leading-[1.15] wrap-anywhere transition-none *:flex-none **:transition-none"
     >
       {children}
     </div>

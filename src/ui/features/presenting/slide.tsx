@@ -6,8 +6,7 @@ import { isLoopback } from '../../actions/fetch-text.ts';
 import { qrCode, qrSvg } from '../../components/qr-code.ts';
 import { useFittedType } from '../../components/use-fitted-type.ts';
 import { ContentBlock } from '../../player/text/content-block.tsx';
-import { InlineText } from '../../player/text/lesson-text.tsx';
-import { OpenQuestion, RightAnswer } from './answers.tsx';
+import { AnsweredQuestion, OpenQuestion } from './answers.tsx';
 import { usePresenter } from './presenter-state.ts';
 
 const SIZES = [30, 28, 26, 24, 22, 20, 18, 16, 14];
@@ -35,14 +34,7 @@ export default function Slide(): JSX.Element | null {
         {stop.kind === 'question' && position.phase === 'before' && (
           <OpenQuestion predict={stop.predict} className="" />
         )}
-        {stop.kind === 'question' && position.phase === 'after' && (
-          <>
-            <p className="font-bold">
-              <InlineText text={stop.predict.question} />
-            </p>
-            <RightAnswer predict={stop.predict} />
-          </>
-        )}
+        {stop.kind === 'question' && position.phase === 'after' && <AnsweredQuestion predict={stop.predict} />}
       </div>
     </section>
   );

@@ -40,7 +40,10 @@ export function InfoBar({ diagram, emphasis, collapsing, children }: Props): JSX
   const problems = problemsOf(diagram);
   const isHint = !walk && !active && !isPending && problems.length === 0;
   return (
-    <div className="flex min-h-11 flex-none items-center gap-x-3 gap-y-1 border-t border-line px-4 py-0.5 @max-2xl:flex-wrap @max-2xl:py-2">
+    <div
+      data-speaker-only
+      className="flex min-h-11 flex-none items-center gap-x-3 gap-y-1 border-t border-line px-4 py-0.5 @max-2xl:flex-wrap @max-2xl:py-2"
+    >
       <div className={walk ? 'contents @max-5xl:hidden' : 'contents'}>
         <FollowButtons entrances={entrances} />
         <FailureTestButton />

@@ -14,7 +14,12 @@ import type { Layout } from './layout.ts';
 import { closeList } from './open-backends.ts';
 
 const MOST_NODES = 48;
-const SMALL = { variant: 'quiet', size: 'small', className: 'size-6! min-h-0! min-w-0!' } as const;
+const SMALL = {
+  variant: 'quiet',
+  size: 'small',
+  className: 'size-6! min-h-0! min-w-0!',
+  'data-speaker-only': true,
+} as const;
 
 interface Props {
   list: ListId;

@@ -106,6 +106,7 @@ function LeaderButton({ size }: { size: number }): JSX.Element {
   return (
     <Button
       data-action
+      data-speaker-only
       data-layer="managers"
       variant="quiet"
       icon={isOpen ? ZoomOut : ZoomIn}

@@ -4,6 +4,9 @@ import type { JSX } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
 import type { RaftHold } from '../../../protocol/raft-messages.ts';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
+import { useGuide } from '../../state/guide.ts';
+import { useHiddenParts } from '../../state/hidden-parts.ts';
+import { useRaftPanel } from '../../state/raft-panel.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
 import { decisionsOf } from './decisions.ts';
 import { LogTable } from './log-table.tsx';
@@ -23,6 +26,10 @@ const TWO_COLUMNS = 660;
 const LEAST_LOG_WIDTH = 300;
 
 export function HeldView({ managers, hold, now, width, height }: Props): JSX.Element {
+  // A scene says itself what was decided, and asks for the logs where it is about them.
+  const isScene = useGuide(({ stage }) => stage === 'scene');
+  const isRehearsed = useHiddenParts(({ hidden }) => hidden.includes('moves')) && isScene;
+  const hasLog = useRaftPanel(({ raftPanel }) => raftPanel === 'log') || !isRehearsed;
   const isWide = width >= TWO_COLUMNS;
   const logWidth = isWide ? Math.max(LEAST_LOG_WIDTH, Math.round(0.41 * width)) : width;
   const decisions = managers
@@ -34,11 +41,12 @@ export function HeldView({ managers, hold, now, width, height }: Props): JSX.Ele
         <Ring
           managers={managers}
           now={now}
-          width={isWide ? width - logWidth : width}
+          width={isWide && hasLog ? width - logWidth : width}
           height={isWide ? height : managers.length > 3 ? 400 : 300}
         />
       </section>
       <div
+        hidden={!hasLog}
         className={`flex max-w-full flex-none flex-col border-line ${isWide ? 'border-l' : 'border-t'}`}
         style={{ width: logWidth }}
       >
@@ -48,7 +56,7 @@ export function HeldView({ managers, hold, now, width, height }: Props): JSX.Ele
         </div>
         <ScrollRegion
           name={t`Decisions`}
-          className={`min-h-20 overflow-y-auto border-t border-line px-3 py-1.5 in-data-projector:text-large ${isWide ? 'flex-1' : 'flex-none'}`}
+          className={`min-h-20 overflow-y-auto border-t border-line px-3 py-1.5 in-data-projector:text-large ${isWide ? 'flex-1' : 'flex-none'} ${isRehearsed ? 'hidden' : ''}`}
         >
           <div aria-live="polite" className="space-y-1">
             {decisions.map(({ sentence, isRefusal }) => (

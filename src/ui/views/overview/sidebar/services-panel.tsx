@@ -94,6 +94,8 @@ export const ServicesBar = memo(function ServicesBar(): JSX.Element | null {
   return (
     <section
       data-layer="tasks"
+      // More services have to be scrolled, which a class cannot do.
+      data-speaker-only={services.length > 2 || undefined}
       aria-label={t`Services`}
       className="grid max-h-12 w-1/2 flex-none *:content-center [&_ul]:grid [&_ul]:grid-cols-[repeat(auto-fit,minmax(160px,1fr))] [&_ul]:divide-y-0"
     >

@@ -1,0 +1,30 @@
+/** Decides which layers, controls and drawings the class sees at a step of a scene. */
+import { moveOf } from '../format/move.ts';
+import { type AskedDrawings, LAYERS, PAGE_PARTS, type PagePart } from '../format/page-parts.ts';
+import { hiddenParts } from '../steps/step-parts.ts';
+import { type Scene, sceneMoves } from './scene.ts';
+import type { Position } from './talk.ts';
+
+/**
+ * Layers appear as in a lesson. But a scene plays itself, so it needs no control that it does not `show`, and `hide` cannot take
+ * away anything that a student needs to go on.
+ */
+export function hiddenInScene(scene: Scene, index: number, networks?: readonly string[]): PagePart[] {
+  const { show = [], hide = [] } = scene.steps[index]!;
+  const unneeded = hiddenParts(scene, index, networks);
+  const hasClients = scene.setup?.some((text) => moveOf(text).kind === 'clients');
+  const layers = LAYERS.filter((layer) => !unneeded.includes(layer) || (layer === 'network' && hasClients));
+  const shown = [...show, ...layers.filter((layer) => !hide.includes(layer))];
+  return PAGE_PARTS.filter((part) => !shown.includes(part));
+}
+
+/** Before a step has played, its list of backends would give the answer away, and its ranking would be of an older decision. */
+export function sceneDrawings({ steps }: Scene, { step, phase }: Omit<Position, 'stop'>): AskedDrawings {
+  const { draw = {} } = steps[step]!;
+  if (phase === 'after' || sceneMoves(steps[step]!).length === 0) return draw;
+  const isOutcome = ([name]: [string, string]): boolean => name === 'backends' || name === 'ranking';
+  return Object.fromEntries([
+    ...Object.entries(draw).filter((entry) => !isOutcome(entry)),
+    ...Object.entries(steps[step - 1]?.draw ?? {}).filter(isOutcome),
+  ]);
+}
