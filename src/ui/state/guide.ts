@@ -6,6 +6,10 @@ interface GuideState {
   lesson: string | null;
   /** The lesson's step began after this event, so Undo stops there. It is 0 outside a lesson. */
   stepBeganAfter: number;
+  /** The time at which the step began. It is null where the caption speaks freely, as outside a lesson. */
+  stepBeganAt: number | null;
+  /** The YAML that the lesson has shown so far, except for excerpts of its files. */
+  snippets: readonly string[];
   /** The lesson editor is open in the lesson's column. */
   editingLesson: boolean;
   /** The presenter's notes and clicker keys are active. */
@@ -19,6 +23,8 @@ interface GuideState {
 export const useGuide = create<GuideState>()(() => ({
   lesson: null,
   stepBeganAfter: 0,
+  stepBeganAt: null,
+  snippets: [],
   editingLesson: false,
   presenting: false,
   stage: null,

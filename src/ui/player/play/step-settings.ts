@@ -6,12 +6,19 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 export interface StepSettings {
   view: LessonView;
   panels: readonly LessonPanel[];
+  rows: number;
+  /** The step has named its rows. */
+  holdsRows: boolean;
   /** The host whose terminal is shown, or null to keep the current one. */
   host: string | null;
   url: string | null;
   spotlight: readonly string[];
   draw: Step['draw'];
+  snippets: readonly string[];
 }
+
+/** The terminal begins with these, and grows with the output. */
+const ROWS = { guided: 5, challenge: 8 } as const;
 
 /** `start` is the cluster at the step's start. */
 export function settingsOf(lesson: Lesson, index: number, start: Snapshot): StepSettings {
@@ -27,16 +34,25 @@ export function settingsOf(lesson: Lesson, index: number, start: Snapshot): Step
   return {
     view: viewOf(lesson, index),
     panels: step.url && !panels.includes('browser') ? [...panels, 'browser'] : panels,
+    rows: step.rows ?? (step.kind === 'challenge' ? ROWS.challenge : ROWS.guided),
+    holdsRows: step.rows !== undefined,
     host: host === undefined ? null : resolve(host),
     url: step.url === undefined ? null : resolve(step.url),
     spotlight: (step.spotlight ?? []).map(resolve),
     draw: step.draw,
+    snippets: [...new Set(lesson.steps.slice(0, index + 1).flatMap(snippetsOf))],
   };
 }
 
 /** A step's view lasts until another step chooses one. */
 export function viewOf(lesson: Lesson, index: number): LessonView {
   return lesson.steps.slice(0, index + 1).findLast(({ lens }) => lens)?.lens ?? lesson.lens ?? 'cluster';
+}
+
+/** The YAML of a question may be wrong on purpose, or give its answer away. */
+function snippetsOf({ blocks = [], predict }: Step): string[] {
+  if (predict) return [];
+  return blocks.flatMap((one) => (one.kind === 'code' && one.language === 'yaml' && !one.file ? [one.text] : []));
 }
 
 function usesTerminal(step: Step | undefined): boolean {
