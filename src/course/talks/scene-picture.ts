@@ -5,6 +5,9 @@ import { hiddenParts } from '../steps/step-parts.ts';
 import { type Scene, sceneMoves } from './scene.ts';
 import type { Position } from './talk.ts';
 
+/** The band above the picture decides itself when it gives way to the caption. */
+export const ALWAYS_SHOWN: readonly PagePart[] = ['cluster', 'caption'];
+
 /**
  * Layers appear as in a lesson. But a scene plays itself, so it needs no control that it does not `show`, and `hide` cannot take
  * away anything that a student needs to go on.
@@ -14,7 +17,8 @@ export function hiddenInScene(scene: Scene, index: number, networks?: readonly s
   const unneeded = hiddenParts(scene, index, networks);
   const hasClients = scene.setup?.some((text) => moveOf(text).kind === 'clients');
   const layers = LAYERS.filter((layer) => !unneeded.includes(layer) || (layer === 'network' && hasClients));
-  const shown = [...show, ...layers.filter((layer) => !hide.includes(layer))];
+  const unwanted = [...(scene.hide ?? []), ...hide];
+  const shown = [...ALWAYS_SHOWN, ...show, ...layers.filter((layer) => !unwanted.includes(layer))];
   return PAGE_PARTS.filter((part) => !shown.includes(part));
 }
 

@@ -8,7 +8,7 @@ import { readSummary } from '../../course/format/markdown/read-summary.ts';
 import { LAYERS, PAGE_PARTS } from '../../course/format/page-parts.ts';
 import { readTalk } from '../../course/talks/read-talk.ts';
 import { SCENE_IDS, type Scene, sceneMoves } from '../../course/talks/scene.ts';
-import { hiddenInScene, sceneDrawings } from '../../course/talks/scene-picture.ts';
+import { ALWAYS_SHOWN, hiddenInScene, sceneDrawings } from '../../course/talks/scene-picture.ts';
 import { positionsOf, TALK_IDS, type Talk } from '../../course/talks/talk.ts';
 import { playScene } from './play-scene.ts';
 import { shippedScenes, shippedTalks } from './shipped.ts';
@@ -18,7 +18,9 @@ const read = (source: string): Talk => readTalk(source, 'own', (id) => scenes.fi
 
 const scenesOf = ({ stops }: Talk): Scene[] => stops.flatMap((stop) => (stop.kind === 'scene' ? [stop.scene] : []));
 const shownParts = (scene: Scene): string[][] =>
-  scene.steps.map((_, index) => PAGE_PARTS.filter((part) => !hiddenInScene(scene, index).includes(part)));
+  scene.steps.map((_, index) =>
+    PAGE_PARTS.filter((part) => ![...ALWAYS_SHOWN, ...hiddenInScene(scene, index)].includes(part)),
+  );
 
 describe.each(['en', ...completeLanguages])('in %s', (language) => {
   const steps = shippedScenes(language).flatMap((scene) => scene.steps);
