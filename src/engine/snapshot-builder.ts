@@ -9,7 +9,7 @@
 import { keep } from '../lib/keep-rows.ts';
 import type { CommandsView } from '../protocol/command-report.ts';
 import type { EventId, Micros, TraceEvent } from '../protocol/events.ts';
-import type { LinkView, NodeView, QuorumView, Snapshot } from '../protocol/snapshot.ts';
+import type { ImageView, LinkView, NodeView, QuorumView, Snapshot } from '../protocol/snapshot.ts';
 import type { Hardware } from './hardware/hardware.ts';
 import type { InferenceState } from './inference.ts';
 import type { Kernel } from './kernel/kernel.ts';
@@ -21,6 +21,7 @@ import type { NodeNetwork } from './network/node-network.ts';
 import { NetworkViewBuilder } from './network/view-builder.ts';
 import { shownManager } from './reference-manager.ts';
 import { clusterView, networkViews } from './snapshot/cluster-rows.ts';
+import { builtImageViews } from './snapshot/image-rows.ts';
 import { MachineRows } from './snapshot/machine-rows.ts';
 import { linkViews, messageViews } from './snapshot/message-rows.ts';
 import { NodeRows } from './snapshot/node-rows.ts';
@@ -69,6 +70,7 @@ export class SnapshotBuilder {
   private fromStore: { rows: StoreRows; store: Store; version: number } | null = null;
   private quorum: QuorumView | null = null;
   private leaderlessSince: Micros | null = null;
+  private pushedImages: ImageView[] = [];
   private links: readonly LinkView[] = [];
 
   constructor(source: SnapshotSource) {
@@ -93,6 +95,8 @@ export class SnapshotBuilder {
     this.quorum = keep(this.quorum, manager && quorumView(manager, managers, hardware, leaderlessSince));
     if (this.quorum?.leader !== null) this.leaderlessSince = null;
     this.links = keep<readonly LinkView[]>(this.links, linkViews(hardware));
+    const pushed = Object.values(present[0]?.runtime.state.registry.pushed ?? {});
+    this.pushedImages = keep(this.pushedImages, builtImageViews(pushed));
     const { nodes, services, tasks, cluster, networks } = manager ? this.swarmRows(manager) : NO_SWARM;
     return {
       now: kernel.now,
@@ -108,6 +112,7 @@ export class SnapshotBuilder {
       cluster,
       networks,
       links: this.links,
+      pushedImages: this.pushedImages,
       raftHold: hardware.state.raftHold ?? null,
       lastWritten: hardware.state.lastWritten ?? 0,
       commands: this.source.commands,

@@ -32,6 +32,7 @@ export function applyDelta(before: Snapshot, delta: SnapshotDelta): Snapshot {
     ...(delta.commands && { commands: delta.commands }),
     ...(delta.raftHold !== undefined && { raftHold: delta.raftHold }),
     ...(delta.lastWritten !== undefined && { lastWritten: delta.lastWritten }),
+    ...(delta.pushedImages && { pushedImages: delta.pushedImages }),
     ...(delta.links && { links: delta.links }),
     ...(delta.inferredCalls && { inferredCalls: delta.inferredCalls }),
     network: delta.network ? mergeNetwork(before.network ?? noNetwork, delta.network) : before.network,

@@ -145,8 +145,17 @@ export interface MachineView {
   /** Secrets and configs that the node holds, because a task here needs them: names. */
   secrets?: readonly string[];
   configs?: readonly string[];
+  /** The images on its disk that were built in this cluster. Absent: none. */
+  builtImages?: readonly ImageView[];
   /** When the machine was powered off, for display. */
   downSince: Micros | null;
+}
+
+export interface ImageView {
+  name: string;
+  createdAt: Micros;
+  /** Absent until it has been pushed. */
+  digest?: string;
 }
 
 /** A container as the machine's runtime has it: the actual state, known or not to the managers. */
@@ -161,6 +170,8 @@ export interface ContainerView {
   finishedAt: Micros | null;
   /** A task's container that was started again by hand. The task ended with its first run. */
   isRerun?: true;
+  /** It has never started, because another container had this port of the host. */
+  takenPort?: number;
   /** The result of its health check. Absent if it has none. */
   health?: 'starting' | 'healthy' | 'unhealthy';
   /** Its latest health checks, oldest first. Absent if it has no health check. */
@@ -348,6 +359,9 @@ export interface TaskView {
   reservations?: ResourcesView;
   /** The ports that its node reported as published in host mode. They stay after it has ended. Absent: none. */
   hostPorts?: readonly HostPortView[];
+  /** While it runs: its secrets' names, and the templates in its host name, variables and mounts. Absent: none, or a watched swarm. */
+  secrets?: readonly string[];
+  templates?: readonly { readonly text: string; readonly value: string }[];
 }
 
 export interface ResourcesView {
@@ -459,6 +473,8 @@ export interface ClusterView {
   rootDigest: string;
   /** During a root rotation, how many of the nodes still lack a certificate from the new root, their ids, and those of them that are Down. Null otherwise. */
   rootRotation: { left: number; nodes: number; waiting?: readonly string[]; down: readonly string[] } | null;
+  /** The names of the stored secrets. Absent: none. */
+  secrets?: readonly string[];
   /** Address pools that networks are cut from, and the length of their masks. */
   addressPools: readonly string[];
   subnetSize: number;
@@ -484,6 +500,8 @@ export interface Snapshot {
   networks?: readonly SwarmNetworkView[];
   /** Links with a fault, one row per direction; the same object while none has changed. Absent: none. */
   links?: readonly LinkView[];
+  /** The built images in the registry; the same object while none has changed. Absent: none. */
+  pushedImages?: readonly ImageView[];
   /** Set while Raft messages wait for the user. */
   raftHold?: RaftHold | null;
   /** The value of the latest `raft-write`. Absent or 0: none. */

@@ -44,6 +44,15 @@ export const DRAWING_LAYERS = {
   secret: ['managers', 'tasks'],
   certificate: ['managers'],
   zone: [],
+  loop: ['managers', 'tasks'],
+  replaced: ['tasks'],
+  image: ['tasks'],
+  registry: [],
+  template: ['tasks'],
+  mount: ['tasks'],
+  grant: ['tasks'],
+  store: ['managers'],
+  trust: ['managers'],
 } as const;
 export type Drawing = keyof typeof DRAWING_LAYERS;
 export const DRAWINGS = Object.keys(DRAWING_LAYERS) as Drawing[];

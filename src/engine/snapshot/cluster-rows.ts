@@ -11,6 +11,7 @@ export function clusterView(store: Store): ClusterView | null {
   const { id, spec, rootCa, rootRotation, defaultAddressPool, subnetSize } = cluster;
   const left = rootRotation ? unconvergedNodes(store, cluster) : [];
   const down = left.filter(({ status }) => status.state === 'down').map((node) => node.id);
+  const secrets = Array.from(store.all('secret'), (secret) => secret.spec.annotations.name);
   return {
     id,
     settings: settingsOf(spec),
@@ -21,6 +22,7 @@ export function clusterView(store: Store): ClusterView | null {
       waiting: left.map((node) => node.id),
       down,
     },
+    ...(secrets.length > 0 && { secrets }),
     addressPools: defaultAddressPool.length > 0 ? defaultAddressPool : DEFAULT_POOLS,
     subnetSize,
   };

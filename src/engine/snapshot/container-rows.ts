@@ -29,6 +29,7 @@ export function containerViews(
 function containerView(container: Container, isStandIn: boolean): ContainerView {
   const { id, config, state, exitCode, taskId, startedAt, finishedAt } = container;
   const stopping = stoppingOf(container);
+  const takenPort = takenPortOf(container);
   return {
     id,
     name: config.name,
@@ -39,6 +40,7 @@ function containerView(container: Container, isStandIn: boolean): ContainerView 
     startedAt,
     finishedAt,
     ...(container.isRerun && { isRerun: true }),
+    ...(takenPort && { takenPort }),
     ...healthOf(container),
     ...(stopping && { stopping }),
     ...composeOf(config.labels),
@@ -65,12 +67,18 @@ function describes(view: ContainerView, container: Container, isStandIn: boolean
     view.exitCode === container.exitCode &&
     Boolean(view.standIn) === isStandIn &&
     (!isStandIn || view.standInPorts?.length === container.listening.length) &&
+    view.takenPort === takenPortOf(container) &&
     view.health === health &&
     view.probes?.join() === probes?.join() &&
     view.failedCheck?.output === failedCheck?.output &&
     view.stopping?.killAt === stoppingOf(container)?.killAt &&
     view.name === container.config.name
   );
+}
+
+function takenPortOf({ state, error }: Container): number | undefined {
+  const match = state === 'created' && /:(\d+) failed: port is already allocated/.exec(error);
+  return match ? Number(match[1]) : undefined;
 }
 
 /** A stop signal applies only to the run that got it. */

@@ -10,6 +10,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { Machine } from '../machine.ts';
 import type { Config, Secret } from '../store/objects.ts';
 import { containerViews, volumeViews } from './container-rows.ts';
+import { builtImageViews } from './image-rows.ts';
 import type { RaftRows } from './raft-rows.ts';
 
 interface MachineRow {
@@ -103,14 +104,16 @@ export class MachineRows {
 }
 
 /** Returns the data that a machine stores for its containers. Fields are absent when empty. */
-function diskViews(machine: Machine): Pick<MachineView, 'volumes' | 'secrets' | 'configs'> {
-  const { volumes } = machine.runtime.state;
+function diskViews(machine: Machine): Pick<MachineView, 'volumes' | 'secrets' | 'configs' | 'builtImages'> {
+  const { volumes, images } = machine.runtime.state;
+  const builtImages = builtImageViews(images.values());
   const { secrets = {}, configs = {} } = machine.swarm.state.agent ?? {};
   const names = (files: Readonly<Record<string, Secret | Config>>): string[] =>
     Object.values(files).map(({ spec }) => spec.annotations.name);
   const [secretNames, configNames] = [names(secrets), names(configs)];
   return {
     ...(volumes.size > 0 && { volumes: volumeViews(machine.runtime) }),
+    ...(builtImages.length > 0 && { builtImages }),
     ...(secretNames.length > 0 && { secrets: secretNames }),
     ...(configNames.length > 0 && { configs: configNames }),
   };

@@ -6,6 +6,7 @@ import { changedRows, splicesBetween } from '../../lib/row-changes.ts';
 import type { EventId, TraceEvent } from '../../protocol/events.ts';
 import type { NodeView, TaskView } from '../../protocol/snapshot.ts';
 import { claimFields } from '../../protocol/task-claims.ts';
+import { expandTemplate, templateContext } from '../manager/template/template-context.ts';
 import { type Task, TaskState, taskStateName } from '../store/objects.ts';
 import type { Store } from '../store/store.ts';
 import { type SlotKey, slotKey, TaskCounts } from './task-counts.ts';
@@ -171,6 +172,7 @@ export class TaskRows {
       return;
     row.shown = task;
     row.view = taskView(task, machine, successor, lastEvent);
+    if (task.status.state === TaskState.running) Object.assign(row.view, settingsOf(task, store));
     const isOfJob = store.get('service', task.serviceId)?.spec.mode.kind === 'replicated-job';
     if (task.slot === 0 && isOfJob) row.view.isSlotZero = true;
     if (task.jobIteration !== null) row.view.jobIteration = task.jobIteration;
@@ -222,6 +224,23 @@ function taskView(task: Task, machine: string | null, successor: string | null, 
         protocol,
       })),
     ),
+  };
+}
+
+function settingsOf(task: Task, store: Store): Pick<TaskView, 'secrets' | 'templates'> {
+  const { hostname, env, mounts, secrets } = task.spec.container;
+  const templates: { text: string; value: string }[] = [];
+  const add = (text: string): void => {
+    const node = text.includes('{{') && store.get('node', task.nodeId)?.description;
+    const expanded = node ? expandTemplate(text, templateContext(task, node)) : null;
+    if (expanded?.ok) templates.push({ text, value: expanded.value });
+  };
+  add(hostname);
+  for (const entry of env) if (entry.includes('=')) add(entry.slice(entry.indexOf('=') + 1));
+  for (const { source, target } of mounts) [source, target].forEach(add);
+  return {
+    ...(secrets.length > 0 && { secrets: secrets.map(({ name }) => name) }),
+    ...(templates.length > 0 && { templates }),
   };
 }
 

@@ -68,6 +68,7 @@ export function diffSnapshots(before: Snapshot, after: Snapshot): SnapshotDelta 
     ...(before.commands !== after.commands && { commands: after.commands ?? NO_COMMANDS }),
     ...(before.raftHold !== after.raftHold && { raftHold: after.raftHold ?? null }),
     ...(before.lastWritten !== after.lastWritten && { lastWritten: after.lastWritten ?? 0 }),
+    ...(before.pushedImages !== after.pushedImages && { pushedImages: after.pushedImages ?? [] }),
     ...(before.links !== after.links && { links: after.links ?? [] }),
     ...(before.inferredCalls !== after.inferredCalls && { inferredCalls: after.inferredCalls ?? [] }),
     ...(before.stale !== after.stale && { stale: after.stale ?? null }),

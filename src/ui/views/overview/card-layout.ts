@@ -96,6 +96,8 @@ export const MARK_WIDTH = 6;
 const ICON_WIDTH = 16;
 /** The width of the health checks' marks, with the space before them. */
 const PROBES_WIDTH = 60;
+/** The width of a detail's icon and margins. */
+const DETAIL_FRAME = 24;
 
 /** Returns null if the node's name, its button or one of its tiles does not fit into `width`. */
 export function planCard(node: NodeModel, width: number, density: Density, measure: Measure): CardPlan | null {
@@ -140,7 +142,7 @@ function planHeader(node: NodeModel, inner: number, density: Density, measure: M
   const volumes = planVolumes(node.holdings, inner, density, measure);
   const { files, certificate } = node.holdings;
   const volumeLines = volumes.isLarge ? 2 : volumes.states.length > VOLUMES_NAMED ? 1 : volumes.states.length;
-  const heldLines = volumeLines + files.length + Number(certificate !== null);
+  const heldLines = volumeLines + files.length + node.details.length + Number(certificate !== null);
   return {
     title,
     volumes,
@@ -191,7 +193,11 @@ function planGrid(tiles: readonly Tile[], inner: number, density: Density, measu
   const columnsWith = (gutter: number): number =>
     Math.min(isList ? 1 : Number.POSITIVE_INFINITY, Math.floor((inner + tileGap) / (narrowest + gutter + tileGap)));
   const wires = sharesWires(density) ? 0 : new Set(tiles.flatMap(({ networks }) => networks)).size;
-  const hasGutter = tiles.length > columnsWith(0) && wires > 0;
+  const share = Math.max(narrowest, Math.min(taskName * 8, (inner + tileGap) / columnsWith(0) - tileGap));
+  const isWide = ({ details = [] }: Tile): boolean =>
+    task !== 'cell' &&
+    details.some(({ text }) => measure(text, density.taskState, 400) + tileInset(density) + DETAIL_FRAME > share);
+  const hasGutter = tiles.length > (tiles.some(isWide) ? 1 : columnsWith(0)) && wires > 0;
   const gutterWith = (pitch: number): number => (hasGutter ? wires * pitch + 3 : 0);
   const isSqueezed = columnsWith(gutterWith(WIRE_PITCH)) < 1;
   const wirePitch = !hasGutter ? 0 : isSqueezed ? SQUEEZED_WIRE_PITCH : WIRE_PITCH;
@@ -205,11 +211,17 @@ function planGrid(tiles: readonly Tile[], inner: number, density: Density, measu
   const fillsColumn = isList || (density.isPinned && columns === 1);
   const widest = task === 'cell' ? narrowest : fillsColumn ? inner : Math.max(whole, taskName * 8);
   const tileWidth = Math.floor(Math.min(widest, (inner + tileGap) / columns - tileGap - gutter));
-  const places = tiles.map((_, index) => ({
-    row: Math.floor(index / columns),
-    x: gutter + (index % columns) * (gutter + tileWidth + tileGap),
-    width: tileWidth,
-  }));
+  let next = 0;
+  const places = tiles.map((tile) => {
+    const takesRow = isWide(tile);
+    const index = takesRow ? Math.ceil(next / columns) * columns : next;
+    next = index + (takesRow ? columns : 1);
+    return {
+      row: Math.floor(index / columns),
+      x: gutter + (index % columns) * (gutter + tileWidth + tileGap),
+      width: takesRow ? inner - gutter : tileWidth,
+    };
+  });
   return { columns, wirePitch, ...fitNames(tiles, places, density, measure) };
 }
 
@@ -312,7 +324,7 @@ export function fitName(
     task === 'chip'
       ? Math.max(tileHeight, lines.length * line + (isPacked ? 0 : 2))
       : tileHeight + (lines.length - 1) * line;
-  return { lines, hasButtonRoom, height };
+  return { lines, hasButtonRoom, height: height + (tile.details?.length ?? 0) * density.statusLine };
 }
 
 /** Returns the line height of a tile's name. */
@@ -331,11 +343,12 @@ export function placeTiles(plan: CardPlan, x: number, y: number, density: Densit
     const { row, x: offset, width, name } = spots[index]!;
     const box = { x: x + offset, y: tops[row]!, w: width, h: rows[row]! };
     const room = width - tileInset(density) - markWidthOf(tile);
-    const hasLine = density.name === 'large' && !tile.states.includes(tile.image);
+    const hasLine = density.name === 'large' && !tile.states.includes(tile.image) && !tile.details;
     const image = hasLine && measure(tile.image, density.taskState, 400) <= room - 3 ? tile.image : '';
     const isChip = density.task === 'chip';
     const hasProbeRoom =
       tile.probes &&
+      !tile.details &&
       (isChip
         ? measure(tile.label, density.taskName, 700) + PROBES_WIDTH + density.killButton <= room
         : density.task === 'tile');

@@ -21,6 +21,7 @@ import { NodeCard } from './node-card.tsx';
 import { OpenLeader } from './open-leader.tsx';
 import { diagramHandlers } from './pointer.ts';
 import { RaftArcs, RaftBands } from './raft-group.tsx';
+import { RegistryBar } from './registry-bar.tsx';
 import { TaskTile } from './task-tile.tsx';
 import { useTileMotion } from './tile-motion.ts';
 import type { Tray } from './tray.ts';
@@ -82,6 +83,7 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
       ))}
       {cards.map((card) => card.portLabel && <PortLabel key={card.node.name} card={card} mode="ingress" />)}
       {cards.map((card) => card.hostPortLabel && <PortLabel key={card.node.name} card={card} mode="host" />)}
+      {model.registry && layout.rows.map((row) => <RegistryBar key={row.top} layout={layout} row={row} />)}
       <OpenLeader layout={layout} measure={measure} />
       <ControlPlaneLabels layout={layout} measure={measure} />
       {tray && <PendingTray tray={tray} />}

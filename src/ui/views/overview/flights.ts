@@ -83,7 +83,7 @@ export class Flights {
   setLayout(layout: Layout, now: Micros = 0): void {
     const before = this.#layout.model;
     this.#layout = layout;
-    if (before.isLeaderOpen) this.#startPassage(before.passage, now);
+    if (before.isLeaderOpen && !before.loop) this.#startPassage(before.passage, now);
     this.list = this.list.filter((flight) => {
       const route = this.#routeOf(flight);
       if (route) Object.assign(flight, { route, length: lengthOf(route.line) });

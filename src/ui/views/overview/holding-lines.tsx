@@ -1,12 +1,13 @@
 /** Draws a node's volumes, secrets, configs and certificate, between its role and its tasks. */
 import { plural, t } from '@lingui/core/macro';
-import { Badge, BadgeCheck, Cloud, FileCog, KeyRound } from 'lucide-react';
+import { Badge, BadgeCheck, Ban, Cloud, Database, FileCog, KeyRound, Layers, Lock, Signature } from 'lucide-react';
 import type { JSX } from 'react';
 import { serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { VolumePlan } from './card-layout.ts';
 import { type HeldFiles, type HeldVolume, type Holdings, VOLUMES_NAMED } from './holdings.ts';
 import { LabelledMark } from './labelled-mark.tsx';
+import type { Detail } from './tiles.ts';
 
 export function HoldingLines({ holdings, plan }: { holdings: Holdings; plan: VolumePlan }): JSX.Element {
   const { volumes, files, certificate } = holdings;
@@ -32,6 +33,20 @@ export function HoldingLines({ holdings, plan }: { holdings: Holdings; plan: Vol
       ))}
     </>
   );
+}
+
+const DETAIL_ICONS = { image: Layers, key: KeyRound, volume: Database, lock: Lock, ban: Ban, signature: Signature };
+
+export function DetailLines({ details }: { details: readonly Detail[] }): JSX.Element[] {
+  return details.map(({ icon, text }) => {
+    const Icon = icon && DETAIL_ICONS[icon];
+    return (
+      <div key={`${icon} ${text}`} className={`overview-line ${icon === 'ban' ? 'font-bold text-danger' : ''}`}>
+        {Icon && <Icon aria-hidden="true" className="overview-icon" />}
+        <TailFirst text={text} separator={icon ? '/' : '→'} />
+      </div>
+    );
+  });
 }
 
 interface VolumeProps {
@@ -77,7 +92,7 @@ export function TailFirst({ text, separator }: { text: string; separator: string
   const prefix = text.slice(0, Math.max(0, text.indexOf(separator)));
   return (
     <span className="flex min-w-0">
-      {prefix && <span className="min-w-[1ch] shrink-[10000] truncate">{prefix}</span>}
+      {prefix && <span className="min-w-[1ch] shrink-[10000] truncate whitespace-pre!">{prefix}</span>}
       <span className="truncate">{text.slice(prefix.length)}</span>
     </span>
   );

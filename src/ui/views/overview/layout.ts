@@ -98,6 +98,8 @@ const RAFT_TITLE = 30;
 const ABOVE_LEADER = TRAY_HEIGHT + 10;
 /** Pinned cards are at most this wide. */
 const PINNED_WIDTH = 320;
+/** The heights of the registry and of the arrows above it. */
+export const REGISTRY = { arrow: 28, bar: 28 } as const;
 
 interface Plan {
   density: Density;
@@ -209,7 +211,8 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
     model.nodes.some(({ name }) => name === model.leader) && !model.pending.some(({ unplaceable }) => unplaceable);
   const showsLeader = model.isLeaderOpen && model.nodes.some(({ name }) => name === model.leader);
   const pending = showsLeader ? [] : model.pending;
-  const footer = model.zones.length > 0 ? density.powerButton + 8 : 0;
+  const zoneFooter = model.zones.length > 0 ? density.powerButton + 8 : 0;
+  const footer = zoneFooter + (model.registry ? REGISTRY.arrow + REGISTRY.bar + 2 : 0);
   const trayHasOwnLine = pending.length > 0 && !isTrayAtLeader && space.width - titleRight < TRAY_MIN_WIDTH;
 
   // The name of the lowest line stands between the ports of two cards.
@@ -243,7 +246,7 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
       sessionLine:
         top - Math.max(SESSION_LANE.least, Math.min(SESSION_LANE.most, Math.floor((bandHeight - RAFT_TITLE) / 2))),
       clientLine: bottom + spacing.clientLine,
-      end: bottom + spacing.clientLine + footer,
+      end: bottom + spacing.clientLine + zoneFooter,
     };
     rows.push(row);
     for (const [index, card] of plans.entries()) {
@@ -256,7 +259,7 @@ function place(model: OverviewModel, space: Space, plan: Plan, spare: number): L
         ...placePorts(card.node, { x, y: bottom }, cardWidth, density, besidePorts),
       });
     }
-    y = row.end + 12;
+    y = row.clientLine + footer + 12;
   }
 
   const last = rows.at(-1);

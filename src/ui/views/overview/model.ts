@@ -17,12 +17,15 @@ import { shortNames, withoutSharedPrefix } from '../canvas/short-names.ts';
 import { GHOST_MICROS, hasEnded, isVisible, isWantedDown, replacementHost } from '../canvas/task-states.ts';
 import { cutsOf, type OddLink } from '../canvas/tools/cuts.ts';
 import { type Zone, zonesOf } from '../canvas/zones.ts';
+import { cardDetails, tileDetails } from './details.ts';
 import { type Holdings, holdingsOf } from './holdings.ts';
+import { type Loop, loopOf } from './loop.ts';
 import { isAlive, type NodeStatus, type Note, nodeStatus } from './node-status.ts';
 import { type Passage, passageOf } from './passage.ts';
 import { type Rank, ranksOf } from './ranking.ts';
-import { dispatcherOf, type Session, sessionOf } from './sessions.ts';
-import { containerTile, type ServiceLook, slotOf, type Tile, taskTile } from './tiles.ts';
+import { imageText, transferOf } from './registry.ts';
+import { dispatcherOf, fatalSilence, type Session, sessionOf } from './sessions.ts';
+import { containerTile, type Detail, type ServiceLook, slotOf, type Tile, taskTile } from './tiles.ts';
 
 export interface NodeModel extends NodeStatus {
   name: string;
@@ -35,6 +38,8 @@ export interface NodeModel extends NodeStatus {
   session: Session | null;
   rank: Rank | null;
   holdings: Holdings;
+  details: Detail[];
+  transfer: string;
   power: boolean;
   /** Clients can reach it. */
   isReachable: boolean;
@@ -88,6 +93,9 @@ export interface OverviewModel {
   /** The leader shows its components, and this task in them. */
   isLeaderOpen: boolean;
   passage: Passage | null;
+  /** Takes the place of the leader's components. */
+  loop: Loop | null;
+  registry: string[] | null;
   zones: Zone[];
   /** A mechanism is prominent, so routine traffic fades. */
   isCalmed: boolean;
@@ -131,17 +139,18 @@ export function overviewModel(
     events.slice(firstEventAt(events, now - RECENT), firstEventAt(events, now + 1)),
     eventCount,
   );
+  const past = (): readonly TraceEvent[] => eventsUpTo(events, eventCount);
   const zones = asked.zone === undefined ? [] : zonesOf(snapshot, asked.zone);
   const zoneOf = ({ name, isManager }: NodeModel): number => {
     const at = zones.findIndex(({ hosts }) => hosts.includes(name));
     return at < 0 && !isManager ? zones.length : at;
   };
   const leader = dispatcherOf(snapshot);
+  // Passing badges would draw the eye from the loop.
+  const passing = asked.loop === undefined ? recent : [];
   const ranks =
-    asked.ranking === undefined
-      ? ranksOf(snapshot, recent, looks, false)
-      : ranksOf(snapshot, eventsUpTo(events, eventCount), looks, true);
-  const tiles = tilesByMachine(snapshot, shown, looks);
+    asked.ranking === undefined ? ranksOf(snapshot, passing, looks, false) : ranksOf(snapshot, past(), looks, true);
+  const tiles = tilesByMachine(snapshot, shown, looks, asked);
   const hostNames = withoutSharedPrefix(shown.machines.map(({ name }) => name));
   const { letters, odd } = cutsOf(snapshot);
   const members = new Set(snapshot.quorum?.members.map(({ machine }) => machine));
@@ -150,6 +159,8 @@ export function overviewModel(
       const { name, address, power } = machine;
       const status = nodeStatus(machine, nodeOfMachine(snapshot, name), snapshot);
       const partition = letters.get(name) ?? null;
+      const session = sessionOf(machine, status, leader, snapshot);
+      if (session && asked['node-heartbeat'] !== undefined) session.missed ??= fatalSilence(name, snapshot, past());
       return {
         ...status,
         notes: [...status.notes, ...linkNotes(name, partition, odd, snapshot.links)],
@@ -158,9 +169,11 @@ export function overviewModel(
         address,
         isManager: snapshot.quorum ? members.has(name) : machine.role === 'manager',
         isInSwarm: machine.swarm !== 'inactive' || (!power && nodeOfMachine(snapshot, name) !== undefined),
-        session: sessionOf(machine, status, leader, snapshot),
+        session,
         rank: ranks.get(name) ?? null,
         holdings: holdingsOf(machine, snapshot, recent, asked.certificate !== undefined),
+        details: cardDetails(asked, machine, snapshot),
+        transfer: asked.registry === undefined ? '' : transferOf(machine, snapshot, past()),
         power,
         isReachable: isAlive(machine) && machine.cable,
         isConnected: !isOffOverlay(snapshot, machine),
@@ -170,15 +183,18 @@ export function overviewModel(
       };
     })
     .sort((a, b) => zoneOf(a) - zoneOf(b) || Number(b.isManager) - Number(a.isManager));
-  const isLeaderOpen = asked.leader !== undefined;
+  const showsComponents = asked.leader !== undefined;
+  const loop = asked.loop === undefined || showsComponents ? null : loopOf(snapshot, past(), asked.loop);
   return {
     nodes,
     pending: tiles.get(null) ?? [],
     networks: networksOf(snapshot),
     raft: raftOf(snapshot),
     leader,
-    isLeaderOpen,
-    passage: isLeaderOpen && leader ? passageOf(snapshot, events) : null,
+    isLeaderOpen: showsComponents || loop !== null,
+    loop,
+    registry: asked.registry === undefined ? null : (snapshot.pushedImages ?? []).map(imageText),
+    passage: showsComponents && leader ? passageOf(snapshot, events) : null,
     zones,
     isCalmed:
       nodes.some(({ rank, holdings }) => rank || holdings.certificate) ||
@@ -190,16 +206,24 @@ function tilesByMachine(
   snapshot: Snapshot,
   shown: Shown,
   looks: ReadonlyMap<string, ServiceLook>,
+  asked: AskedDrawings,
 ): Map<string | null, Tile[]> {
   const endpoints = new Map(snapshot.network?.endpoints.map((endpoint) => [endpoint.container, endpoint]));
   const networksOf = (container: string): string[] =>
     endpoints.get(container)?.interfaces.flatMap(({ kind, network }) => (kind === 'overlay' ? [network] : [])) ?? [];
   const tiles = new Map<string | null, Tile[]>();
-  const add = (machine: string | null, tile: Tile): void => {
+  const add = (machine: string | null, tile: Tile, task?: TaskView): void => {
+    const host = tile.canBeKilled ? machineNamed(snapshot, machine) : undefined;
+    const details = host ? tileDetails(asked, host, tile, task) : [];
+    if (details.length > 0) tile.details = details;
     if (!tiles.get(machine)?.push(tile)) tiles.set(machine, [tile]);
   };
 
-  const tasks = currentTasks(shown.tasks, snapshot.now).filter((task) => !isScaledAway(task, snapshot));
+  const isKept = ({ successor, containerId }: TaskView): boolean =>
+    asked.replaced !== undefined && successor !== null && containerId !== null;
+  const tasks = currentTasks(shown.tasks, snapshot.now, isKept).filter(
+    (task) => isKept(task) || !isScaledAway(task, snapshot),
+  );
   const updating = new Set(
     tasks
       .filter((task) => !isWantedDown(task) && task.image !== serviceWithId(snapshot, task.serviceId)?.image)
@@ -226,7 +250,7 @@ function tilesByMachine(
       networksOf,
     });
     if (task.successor || successors.has(task.id)) tile.generation = task.successor ? 'old' : 'new';
-    add(task.machine, tile);
+    add(task.machine, tile, task);
   }
 
   if (shown.tasks !== snapshot.tasks) return tiles;
@@ -251,9 +275,9 @@ function isUnaccounted({ taskId, state, isRerun }: ContainerView, snapshot: Snap
 }
 
 /** Returns the tasks worth a tile, oldest first: the live ones, and for a while the last one that ended in each slot. */
-function currentTasks(tasks: readonly TaskView[], now: Micros): TaskView[] {
+function currentTasks(tasks: readonly TaskView[], now: Micros, isKept: (task: TaskView) => boolean): TaskView[] {
   const visible = tasks
-    .filter((task) => isVisible(task, now))
+    .filter((task) => isVisible(task, now) || isKept(task))
     .sort((a, b) => a.createdAt - b.createdAt || a.slot - b.slot);
   const lastEnded = new Map(visible.filter(({ state }) => hasEnded(state)).map((task) => [slotOf(task), task]));
   return visible.filter((task) => !hasEnded(task.state) || lastEnded.get(slotOf(task)) === task);

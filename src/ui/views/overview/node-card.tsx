@@ -11,7 +11,7 @@ import { type ButtonLabel, LABEL_BELOW, powerWord } from './card-layout.ts';
 import { CountdownText, ElectionRing } from './clocks.tsx';
 import type { Density } from './density.ts';
 import { useHighlight } from './highlight.ts';
-import { HoldingLines, TailFirst } from './holding-lines.tsx';
+import { DetailLines, HoldingLines, TailFirst } from './holding-lines.tsx';
 import type { Card } from './layout.ts';
 import type { NodeModel } from './model.ts';
 import type { NodeTone, Note } from './node-status.ts';
@@ -80,6 +80,7 @@ export function NodeCard({ card, density, canKill }: { card: Card; density: Dens
         <NoteLine key={note.text} node={name} note={note} />
       ))}
       <HoldingLines holdings={node.holdings} plan={card.volumes} />
+      <DetailLines details={node.details} />
       {card.tiles.map((placed) => (
         <TaskTile key={placed.tile.ref} placed={placed} origin={box} form={density.task} canKill={canKill} />
       ))}

@@ -68,7 +68,7 @@ export function closeList(): void {
 /** Frees the lowest `height` pixels by shortening the last row's wires, which moves no tile and no Kill button. Null if they are too short. */
 export function withRoomBelow(layout: Layout, height: number): Layout | null {
   const last = layout.rows.at(-1);
-  if (!last || layout.model.zones.length > 0) return null;
+  if (!last || layout.model.zones.length > 0 || layout.model.registry) return null;
   const { padding, powerButton, statusLine } = layout.density;
   const top = layout.height - height;
   const lift = Math.max(0, last.bottom + LEAST.toList - top);

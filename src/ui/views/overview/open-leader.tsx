@@ -1,4 +1,4 @@
-/** The inside of the leader, above its card: four components, and what each has done with the newest task. */
+/** The inside of the leader, above its card: four components, and what each has done with the newest task, or else a service's loop. */
 import { t } from '@lingui/core/macro';
 import { Ban, Check, ChevronRight, Hourglass } from 'lucide-react';
 import type { JSX } from 'react';
@@ -12,8 +12,8 @@ export function OpenLeader({ layout, measure }: { layout: Layout; measure: Measu
   const leader = model.leader ?? '';
   const card = cards.get(leader);
   if (!box || !card) return null;
-  const { passage } = model;
-  const components = [
+  const { passage, loop } = model;
+  const components = loop?.map(({ name }) => [name, name]) ?? [
     [t`Orchestrator`, t`Creates a task for each empty slot.`],
     [t`Allocator`, t`Gives the task an address on each of its networks.`],
     [t`Scheduler`, t`Chooses a node for the task.`],
@@ -25,7 +25,7 @@ export function OpenLeader({ layout, measure }: { layout: Layout; measure: Measu
     <div data-layer="managers">
       <ol
         aria-label={t`Inside the leader, ${leader}`}
-        data-drawing="leader"
+        data-drawing={loop ? 'loop' : 'leader'}
         className="overview-leader"
         style={{ left: box.x, top: box.y, width: box.w, height: box.h }}
       >
@@ -34,11 +34,12 @@ export function OpenLeader({ layout, measure }: { layout: Layout; measure: Measu
           const hasTask = passage?.results.length === at;
           const state = result ? 'done' : !hasTask ? 'idle' : passage.obstacle ? 'stuck' : 'busy';
           const Icon = { done: Check, stuck: Ban, busy: Hourglass, idle: null }[state];
-          const texts = result ?? (hasTask ? [passage.obstacle || passage.label, passage.label] : []);
+          const texts =
+            (loop ? [loop[at]!.text] : result) ?? (hasTask ? [passage.obstacle || passage.label, passage.label] : []);
           const text = texts.find(fits) ?? texts.at(-1);
           return (
             <Tooltip key={name} content={text ? `${job} (${texts[0]})` : job}>
-              <li data-state={state}>
+              <li data-state={loop?.[at]?.state ?? state}>
                 {at > 0 && <ChevronRight aria-hidden="true" strokeWidth={3} />}
                 <b className="truncate">{name}</b>
                 <span>

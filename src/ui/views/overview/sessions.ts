@@ -2,6 +2,7 @@
 
 import { isOutOfContact } from '../../../diagnosis/facts/actual-state.ts';
 import { workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
+import type { TraceEvent } from '../../../protocol/events.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
 import { missedHeartbeats } from '../canvas/node-problems.ts';
@@ -10,7 +11,7 @@ import { isAlive, type NodeStatus } from './node-status.ts';
 export interface Session {
   /** `seeking`: the node has yet to register with a leader. */
   state: 'open' | 'seeking' | 'broken';
-  /** Present while the leader counts towards marking the node Down. */
+  /** Present while the leader counts towards marking the node Down, and afterwards if the heartbeats are asked for. */
   missed?: { count: number; limit: number };
 }
 
@@ -18,6 +19,14 @@ export interface Session {
 export function dispatcherOf(snapshot: Snapshot): string | null {
   const leader = machineNamed(snapshot, workingQuorum(snapshot)?.leader ?? null);
   return leader && isAlive(leader) && !snapshot.stale ? leader.name : null;
+}
+
+/** Returns the missed heartbeats for which a node is now Down. */
+export function fatalSilence(host: string, snapshot: Snapshot, events: readonly TraceEvent[]): Session['missed'] {
+  const node = nodeOfMachine(snapshot, host);
+  if (node?.state !== 'down' || !node.message.startsWith('heartbeat failure')) return undefined;
+  const event = events.findLast(({ kind, objects }) => kind === 'node.silent' && objects.includes(`node:${node.id}`));
+  return event?.kind === 'node.silent' ? { count: event.data.periods, limit: event.data.periods } : undefined;
 }
 
 /** Returns null for a host outside this swarm, and where the managers do not tell. */

@@ -11,6 +11,7 @@ import { splitRef } from '../../state/rows.ts';
 import type { PlacedTile } from './card-layout.ts';
 import type { Density } from './density.ts';
 import { useTileHighlight } from './highlight.ts';
+import { DetailLines } from './holding-lines.tsx';
 import { markStyle } from './hue-mark.ts';
 import { Probes, probesText } from './probes.tsx';
 import type { Tile, TileLook } from './tiles.ts';
@@ -40,6 +41,7 @@ export function TaskTile({ placed, origin, form, canKill }: Props): JSX.Element 
   const highlight = useTileHighlight(tile);
   const { fill, edge, ink } = serviceIdentity(tile.hueIndex, theme);
   const { name } = tile;
+  const details = form === 'cell' ? undefined : tile.details;
   const hasButton = canKill && tile.canBeKilled && placed.hasButtonRoom;
   const Icon =
     state === '' && !hasButton && form !== 'cell' && (placed.hasButtonRoom || !tile.canBeKilled)
@@ -62,6 +64,11 @@ export function TaskTile({ placed, origin, form, canKill }: Props): JSX.Element 
       {tile.generation === 'new' && form === 'tile' && tile.look !== 'failed' && (
         <span data-text={t`new`} className="overview-new" />
       )}
+      {details && (
+        <div className="overview-details">
+          <DetailLines details={details} />
+        </div>
+      )}
       {tile.probes && <Probes probes={tile.probes} hasRoom={placed.hasProbeRoom === true} />}
       <Tooltip content={[description, ...tile.facts, ...(tile.probes ? [probesText(tile.probes)] : [])].join(' · ')}>
         <button
@@ -69,6 +76,7 @@ export function TaskTile({ placed, origin, form, canKill }: Props): JSX.Element 
           aria-label={description}
           aria-pressed={highlight === 'selected'}
           className="overview-tile-text"
+          style={details && { paddingBottom: `calc(${details.length} * var(--status-line))` }}
         >
           <b>{lines.join('\n')}</b>
           {state && <span>{state}</span>}

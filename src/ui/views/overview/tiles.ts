@@ -28,6 +28,12 @@ export type TileLook =
   | 'comes'
   | 'goes';
 
+/** A line that a drawing adds to a tile or a card. */
+export interface Detail {
+  icon?: 'image' | 'key' | 'volume' | 'lock' | 'ban' | 'signature';
+  text: string;
+}
+
 export interface Tile {
   ref: ObjectRef;
   /** `web.3`, without its stack's prefix. */
@@ -57,6 +63,7 @@ export interface Tile {
   generation?: 'old' | 'new';
   /** Its latest health checks, while it runs or if they have ended it. */
   probes?: ContainerView['probes'];
+  details?: Detail[];
 }
 
 type State = Pick<Tile, 'look' | 'states'>;
@@ -225,13 +232,14 @@ export function containerTile(
 }
 
 function containerState(container: ContainerView, { power, daemon }: MachineView): State {
-  const { state, exitCode } = container;
+  const { state, exitCode, takenPort } = container;
   if (state === 'exited' || state === 'dead' || state === 'removing') {
     // SIGTERM and SIGKILL are how `docker stop` ends a container.
     const look = [0, 137, 143].includes(exitCode) ? 'ended' : 'failed';
     return { look, states: [t`Exited (${exitCode})`, t`Exited`] };
   }
   if (!power || (state === 'restarting' && daemon === 'stopped')) return { look: 'failed', states: [t`Stopped`] };
+  if (takenPort) return { look: 'failed', states: [t`Port ${takenPort} taken`, t`Port taken`, t`Created`] };
   if (state === 'created') return { look: 'starting', states: [t`Created`] };
   if (state === 'restarting') return { look: 'starting', states: [t`Restarting`] };
   return (

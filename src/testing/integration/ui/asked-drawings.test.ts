@@ -1,0 +1,100 @@
+/** The drawings that a lesson asks for follow the engine's state, and are absent otherwise. */
+import { expect, test } from 'vitest';
+import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import type { AskedDrawings } from '../../../course/format/page-parts.ts';
+import { overlaps } from '../../../ui/state/geometry.ts';
+import { layoutOverview, REGISTRY } from '../../../ui/views/overview/layout.ts';
+import { overviewModel } from '../../../ui/views/overview/model.ts';
+import type { Detail } from '../../../ui/views/overview/tiles.ts';
+import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
+
+const CREATE = 'node1: docker service create -d --name web';
+const texts = ({ details = [] }: { details?: Detail[] }) => details.map(({ text }) => text);
+
+/** Returns a function that plays moves, lets the cluster settle and draws it. */
+async function cluster() {
+  const reader = await CaptionReader.of(scenarioNamed('1+2')!);
+  return async (asked: AskedDrawings, ...moves: string[]) => {
+    await reader.play(...moves);
+    await reader.player.pass(30);
+    const snapshot = reader.player.world.snapshot();
+    return overviewModel(snapshot, snapshot, new Map(), [...reader.player.world.events()], asked);
+  };
+}
+
+test('a built image reaches the other nodes only through the registry', async () => {
+  const draw = await cluster();
+  const build = [
+    'node1: echo FROM nginx > Dockerfile',
+    'node1: echo RUN touch /a >> Dockerfile',
+    'node1: docker build -t student/site:v1 .',
+  ];
+  const built = await draw({ registry: '' }, ...build, `${CREATE} --mode global student/site:v1`);
+  expect(built.registry).toEqual([]);
+  expect(built.nodes.map(texts)).toEqual([['student/site:v1'], [], []]);
+  expect(built.nodes.map(({ transfer }) => transfer)).toEqual(['', '× pull failed', '× pull failed']);
+  const pushed = await draw(
+    { registry: '' },
+    'node1: docker login -u student -p x',
+    'node1: docker push student/site:v1',
+  );
+  expect(pushed.registry).toEqual([expect.stringMatching(/^student\/site:v1@\w{4}…$/)]);
+  expect(pushed.nodes.map(texts)).toEqual(Array(3).fill(pushed.registry));
+  expect(pushed.nodes.map(({ transfer }) => transfer)).toEqual(['↓ pushed', '↑ pulled', '↑ pulled']);
+});
+
+test('a task shows its own values, volume and secret, and covers nothing', async () => {
+  const draw = await cluster();
+  const model = await draw(
+    { template: '', mount: '', grant: '', store: '', registry: '' },
+    'node1: printf x | docker secret create pass -',
+    'node1: docker service create -d --name plain --replicas 3 nginx',
+    `${CREATE} --constraint node.hostname==node2 --secret pass -e A=1 -e 'B={{.Node.Hostname}}' --mount 'src=v{{.Task.Slot}},dst=/v' nginx`,
+  );
+  expect(model.nodes[1]!.tiles.map(texts)).toEqual([
+    [],
+    ['{{.Node.Hostname}} → node2', 'v{{.Task.Slot}} → v1', 'v1', 'pass'],
+  ]);
+  expect(model.nodes.map(texts)).toEqual([['Raft log: pass'], [], []]);
+  const measure = (text: string, size: number) => text.length * size * 0.56;
+  const layout = layoutOverview(model, { width: 800, height: 400, touch: false, clients: 'left', measure })!;
+  const [plain, web] = layout.cards.get('node2')!.tiles.map(({ box }) => box);
+  expect(overlaps(plain!, web!)).toBe(false);
+  expect(web!.w).toBeGreaterThan(plain!.w);
+  expect(layout.rows[0]!.end + REGISTRY.arrow + REGISTRY.bar).toBeLessThanOrEqual(layout.height);
+  expect((await draw({})).nodes.flatMap((node) => [node, ...node.tiles].flatMap(texts))).toEqual([]);
+});
+
+test('the loop names the difference and the last action', async () => {
+  const draw = await cluster();
+  const loop = async (move: string) => (await draw({ loop: '' }, move)).loop!.map(({ text }) => text).join(', ');
+  expect(await loop(`${CREATE} nginx`)).toBe('1 × web, 1 × web, no difference, created web.1');
+  expect(await loop('node1: docker service scale -d web=0')).toBe('0 × web, 0 × web, no difference, removed web.1');
+  expect(await loop(`${CREATE}2 nginx:nosuchtag`)).toMatch(/1 too few, \d+× created web2\.1$/);
+});
+
+test('a replaced task and missed heartbeats stay only while they are asked for', async () => {
+  const draw = await cluster();
+  await draw({}, `${CREATE} --replicas 3 nginx`);
+  const asked = { replaced: '', 'node-heartbeat': '' };
+  const kept = (await draw(asked, 'node2: docker kill $(docker ps -q)', '!power-off node3')).nodes;
+  expect(kept[1]!.tiles[0]).toMatchObject({ look: 'failed', generation: 'old' });
+  expect(kept[2]!.session?.missed).toEqual({ count: 3, limit: 3 });
+  const plain = (await draw({})).nodes;
+  expect([plain[1]!.tiles[0]!.look, plain[2]!.session?.missed]).toEqual(['running', undefined]);
+  expect((await draw(asked, '!power-on node3')).nodes[2]!.session?.missed).toBeUndefined();
+});
+
+test('a removed node is refused, and a rotation changes the issuer', async () => {
+  const draw = await cluster();
+  const before = (await draw({ trust: '' }, 'node1: docker node rm -f node3')).nodes.map(texts);
+  const issuer = before[0]![0];
+  expect(before).toEqual([[issuer, 'mutual TLS', 'CA key'], [issuer, 'mutual TLS'], ['refused']]);
+  expect((await draw({ trust: '' }, 'node1: docker swarm ca --rotate -d')).nodes.flatMap(texts)).not.toContain(issuer);
+});
+
+test('a container that could not get its port says so', async () => {
+  const run = 'node1: docker run -d -p 8080:80 nginx || true';
+  const { nodes } = await (await cluster())({}, run, run);
+  expect(nodes[0]!.tiles.map(({ states }) => states[0])).toEqual(['Running', 'Port 8080 taken']);
+});
