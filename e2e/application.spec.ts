@@ -2,6 +2,7 @@
 import { expect, type Locator } from '@playwright/test';
 import { scenarioNamed } from '../src/content/scenarios/scenarios.ts';
 import { expectCleanLayout, laptopSizes, phoneSize } from './support/layout-checks.ts';
+import { LessonColumn } from './support/lesson-column.ts';
 import { deployRealStacks } from './support/real-stacks.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 
@@ -260,4 +261,35 @@ test('lists the failing services, and brings the chosen one into sight @long', a
   await items.last().click();
   await expect(swarm.selected).toContainText('synonyms-database');
   await expect(box).toBeInViewport({ ratio: 0.9 });
+});
+
+test('a lesson draws a typed request and its backends in place of the hint, and lists all services @long', async ({
+  swarm,
+}) => {
+  await swarm.page.setViewportSize({ width: 1366, height: 650 });
+  const lesson = new LessonColumn(swarm);
+  await lesson.openOwn(
+    [
+      '---\ntitle: Shop\nview: application\nstart: microservices\n---',
+      '```setup\nclients 0\nwait 10\nnode1: curl -s localhost/api/customers\n```',
+      '## Path',
+      '```step\ndraw: [requests, backends demo_customers]\n```',
+      'Look at the path.',
+      '## List',
+      '```step\nview: overview\npanels: [terminal]\nrows: 9\ndraw: [slot]\n```',
+      '```run\n!container-crash {{host:demo_viz}} demo_viz 137\nwait 20\n```',
+      'Look at the services.',
+    ].join('\n\n'),
+  );
+  await expect(button(swarm, /^Step \d/)).toHaveCount(3);
+  await expect(view(swarm).getByRole('region', { name: /^Load balancer for demo_customers/ })).toBeVisible();
+  await expect(button(swarm, 'Follow a request')).toBeHidden();
+  await expect(explanation(swarm)).toBeEmpty();
+  await button(swarm, 'Step 3').click();
+  await expect(explanation(swarm)).toContainText('customers_db');
+
+  await lesson.next.click();
+  const rows = view(swarm).getByRole('region', { name: 'Services' }).getByRole('listitem');
+  await lesson.advanceUntil(() => rows.getByText('1 failed earlier').isVisible());
+  await expect(rows.last()).toBeInViewport({ ratio: 1 });
 });

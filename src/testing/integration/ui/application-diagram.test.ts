@@ -51,6 +51,18 @@ describe('arrows', () => {
     expect(linksOf(diagram(world))).toHaveLength(2);
   });
 
+  test('go idle once the task that used them is replaced, and its successor calls another service', async () => {
+    const { world, ask } = await threeServices();
+    await ask('api');
+    await world.all('node1', 'docker service update --network-add back web');
+    expect(said(world, 'web', 'api')).toMatch(/^ok/);
+    await ask('db');
+    expect(said(world, 'web', 'api')).toMatch(/^idle/);
+    await ask('api');
+    expect(said(world, 'web', 'api')).toMatch(/^ok/);
+    expect(said(world, 'web', 'db')).toMatch(/^ok/);
+  });
+
   test.each([
     ['db', 'db', 'web cannot reach db. The name db was not found, because the two share no network.'],
     [

@@ -12,7 +12,7 @@ import type { Emphasis } from './link-arrows.tsx';
 import { NoServices } from './no-services.tsx';
 import { useTestMarks } from './test-marks.ts';
 import { useCollapsing } from './use-collapsing.ts';
-import { useWalk } from './use-walk.ts';
+import { useTrail, useWalk } from './use-walk.ts';
 import { ZoomButtons } from './zoom-buttons.tsx';
 
 /** Counts and statuses need no faster updates; the moving dots do not go through React. */
@@ -25,6 +25,7 @@ export default function ApplicationView(): JSX.Element | null {
   const filter = useFilter((state) => state.text);
   const diagram = useMemo(() => snapshot && diagramOf(snapshot, filter), [snapshot, filter]);
   const walk = useWalk();
+  const trail = useTrail();
   const [picked, setPicked] = useState<string | null>(null);
   useEffect(() => useFollowing.subscribe(({ following }) => following && setPicked(null)), []);
   const testMarks = useTestMarks();
@@ -35,6 +36,7 @@ export default function ApplicationView(): JSX.Element | null {
   const hop = walk?.hops[walk.step];
   const emphasis: Emphasis = {
     walk,
+    trail,
     testMarks,
     active: linksOf(diagram).find((link) => (hop ? carries(link, hop.connection) : link.id === picked)),
     onPick({ id }: Link) {

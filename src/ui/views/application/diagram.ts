@@ -7,7 +7,7 @@ import type { InferredCall } from '../../../protocol/inferred-call.ts';
 import type { FlowGoal } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { matchingServices, termsOf } from '../../state/filter.ts';
-import { byStatus, isOfReplacedTasks, isSuperseded, type LinkStatus, statusOf } from './link-status.ts';
+import { byStatus, isLeftBehind, isOfReplacedTasks, isSuperseded, type LinkStatus, statusOf } from './link-status.ts';
 import { type NetworkInfo, networksOf, takesVotes, type WorkloadInfo, workloadsOf } from './workloads.ts';
 
 export type Box = { readonly id: string } & (
@@ -82,7 +82,9 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
       (isSuperseded(connection, connections, snapshot.now) || isOfReplacedTasks(connection, snapshot))
     )
       return 'idle';
-    return judged === 'ok' && (from?.running === 0 || to?.running === 0) ? 'idle' : judged;
+    return judged === 'ok' && (from?.running === 0 || to?.running === 0 || isLeftBehind(connection, snapshot))
+      ? 'idle'
+      : judged;
   };
   for (const workload of shown)
     for (const { published: port, protocol } of workload.ports) {

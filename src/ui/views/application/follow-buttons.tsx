@@ -19,7 +19,7 @@ export function FollowButtons({ entrances }: { entrances: readonly Entrance[] })
   });
   const label = main ? t`Other requests` : t`Follow a request`;
   return (
-    <div className="flex flex-none gap-1.5">
+    <div data-control="send" className="flex flex-none gap-1.5">
       {main && (
         <Button variant="primary" icon={main.takesVotes ? Vote : Route} onClick={() => void followRequest(main)}>
           {main.takesVotes ? t({ message: 'Cast a vote', context: 'button' }) : t`Follow a request`}

@@ -115,6 +115,10 @@ export function showStep(step: number, isAuto: boolean): void {
   if (following?.phase === 'walking') show({ ...following, step, isAuto });
 }
 
+export function walkFrom(flow: number, step: number, isVote: boolean): void {
+  show({ phase: 'walking', flow, isVote, step, isAuto: false });
+}
+
 export function stopFollowing(): void {
   show(null);
 }

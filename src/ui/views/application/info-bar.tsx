@@ -5,8 +5,10 @@ import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { JSX, ReactNode } from 'react';
 import { Button, CloseButton } from '../../components/button.tsx';
 import { useCapability } from '../../state/capabilities.ts';
+import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { ClientRateMenu } from '../canvas/controls/client-rate-menu.tsx';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
+import { AskedBackends } from './asked-backends.tsx';
 import { type Diagram, isInferred, type Link, linksOf, worstPort } from './diagram.ts';
 import { explainHop } from './explain-hop.ts';
 import { type Explanation, explainLink } from './explain-link.ts';
@@ -39,20 +41,25 @@ export function InfoBar({ diagram, emphasis, collapsing, children }: Props): JSX
   const entrances = hasTraffic ? entrancesOf(diagram.shown) : [];
   const problems = problemsOf(diagram);
   const isHint = !walk && !active && !isPending && problems.length === 0;
+  // A lesson's text takes the hint's place. The bar keeps its height, so that a failing arrow moves nothing.
+  const isSilent = useHiddenParts(({ hidden }) => hidden.includes('send')) && isHint;
   return (
-    <div className="flex min-h-11 flex-none items-center gap-x-3 gap-y-1 border-t border-line px-4 py-0.5 @max-2xl:flex-wrap @max-2xl:py-2">
+    <div
+      className={`flex min-h-11 flex-none items-center gap-x-3 gap-y-1 border-t px-4 py-0.5 @max-2xl:flex-wrap @max-2xl:py-2 ${isSilent ? 'border-transparent' : 'border-line'}`}
+    >
+      {isSilent && <AskedBackends />}
       <div className={walk ? 'contents @max-5xl:hidden' : 'contents'}>
         <FollowButtons entrances={entrances} />
         <FailureTestButton />
       </div>
       <div
         role="status"
-        className={`min-w-0 flex-1 text-lens leading-[19px] @max-2xl:order-first @max-2xl:min-h-[57px] @max-2xl:basis-full ${isHint ? HIDDEN_IF_SMALL : ''}`}
+        className={`min-w-0 flex-1 text-lens leading-[19px] @max-2xl:order-first @max-2xl:min-h-[57px] @max-2xl:basis-full ${isSilent ? 'sr-only' : isHint ? HIDDEN_IF_SMALL : ''}`}
       >
         {walk ? (
           <Step walk={walk} link={active} />
         ) : (
-          <Situation diagram={diagram} picked={active} hasTraffic={hasTraffic} />
+          !isSilent && <Situation diagram={diagram} picked={active} hasTraffic={hasTraffic} />
         )}
       </div>
       <div className="ml-auto flex max-w-full flex-none flex-wrap items-center justify-end gap-1">

@@ -7,7 +7,7 @@ import { networkColour } from '../../look/network-colour.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { carries, type Group, isInferred, type Link, worstPort } from './diagram.ts';
 import { explainLink } from './explain-link.ts';
-import { showStep } from './follow-request.ts';
+import { walkFrom } from './follow-request.ts';
 import { portsText } from './graph.ts';
 import { LABEL_HEIGHT } from './layout/metrics.ts';
 import type { PlacedArrow, PlacedGroup, Point, Rect } from './layout/types.ts';
@@ -20,6 +20,8 @@ import type { Walk } from './use-walk.ts';
 
 export interface Emphasis {
   readonly walk: Walk | null;
+  /** A path that is numbered, but not explained, while there is no walk. */
+  readonly trail: Walk | null;
   /** The link that is being explained: the present step of the walk, or the one that the user picked. */
   readonly active: Link | undefined;
   readonly testMarks: ReadonlyMap<string, TestMark>;
@@ -43,7 +45,8 @@ const ROUTE_NOTE_WIDTH = 140;
 
 export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis: Emphasis }): JSX.Element {
   const { group, placed, emphasis } = props;
-  const { walk, active, testMarks } = emphasis;
+  const { active, testMarks } = emphasis;
+  const walk = emphasis.walk ?? emphasis.trail;
   const arrows = placed.arrows.map((arrow) => {
     const link = group.links.get(arrow.id)!;
     const steps = walk?.hops.flatMap(({ connection }, step) => (carries(link, connection) ? step : [])) ?? [];
@@ -65,7 +68,8 @@ export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis:
             const isMarked = status !== 'off' && [link.from, link.to].every((end) => end && testMarks.has(end.name));
             const resting = isMarked ? 'var(--danger)' : stroke.colour;
             const colour = isFollowed && !isProblem(status) ? 'var(--accent)' : resting;
-            const isFaint = status === 'off' || (walk !== null && steps.length === 0);
+            const standsOut = !emphasis.walk && (link === active || isProblem(status));
+            const isFaint = status === 'off' || (walk !== null && steps.length === 0 && !standsOut);
             const hasHead = status !== 'unused';
             return (
               <g key={id} data-arrow={status} opacity={isFaint ? 0.35 : 1}>
@@ -183,7 +187,7 @@ function StepNumber({ at, steps, walk }: { at: Point; steps: readonly number[]; 
       type="button"
       aria-label={t`Step ${number}`}
       aria-current={step === walk.step ? 'step' : undefined}
-      onClick={() => showStep(step, false)}
+      onClick={() => walkFrom(walk.flow, step, walk.isVote)}
       className={`absolute z-1 scroll-my-20 rounded-full border-2 text-small leading-none font-bold ${step <= walk.step ? reached : 'border-line2 bg-stage'}`}
       style={rectStyle({
         x: at.x - LABEL_HEIGHT / 2,

@@ -1,7 +1,7 @@
 /** Judges a connection by its latest outcomes. */
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
+import type { ContainerView, Snapshot } from '../../../protocol/snapshot.ts';
 import { taskWithId } from '../../state/rows.ts';
 
 /**
@@ -15,6 +15,8 @@ export type LinkStatus = (typeof linkStatuses)[number];
 const RECENT_SUCCESS: Micros = 3_000_000;
 const RECENT_FAILURE: Micros = 6_000_000;
 const ABANDONED_AFTER: Micros = 15_000_000;
+/** With `start-first`, an old task still serves for a moment beside its successor. */
+const OVERLAP: Micros = 5_000_000;
 /** Longer than the restart delays and blocking reads of the example applications. */
 const IDLE_AFTER: Micros = 90_000_000;
 
@@ -46,13 +48,30 @@ export function isSuperseded(
 /** Returns true if the last failure was that of a container which has been replaced, and its successors have had time to fail. */
 export function isOfReplacedTasks({ from, lastFailure, lastSuccessAt }: ConnectionView, snapshot: Snapshot): boolean {
   if (from?.kind !== 'service' || !lastFailure || (lastSuccessAt ?? 0) > lastFailure.at) return false;
-  const starts = snapshot.machines.flatMap(({ power, containers }) =>
-    containers.flatMap(({ state, taskId, startedAt }) =>
-      power && state === 'running' && taskWithId(snapshot, taskId)?.serviceId === from.id ? (startedAt ?? 0) : [],
-    ),
-  );
+  const starts = startsOf(containersOf(from.id, snapshot));
   return starts.length > 0 && starts.every((at) => at > lastFailure.at && snapshot.now - at >= ABANDONED_AFTER);
 }
+
+/** Returns true if the caller's tasks have all been replaced since it was used, and their successors have called elsewhere. */
+export function isLeftBehind({ from, lastSuccessAt }: ConnectionView, snapshot: Snapshot): boolean {
+  if (from?.kind !== 'service' || lastSuccessAt === null) return false;
+  const hasMovedOn = snapshot.network?.connections.some(
+    (one) => one.from?.id === from.id && (one.lastSuccessAt ?? 0) > lastSuccessAt,
+  );
+  if (!hasMovedOn) return false;
+  const containers = containersOf(from.id, snapshot);
+  const starts = startsOf(containers);
+  const isOld = containers.some(({ finishedAt }) => (finishedAt ?? 0) >= lastSuccessAt);
+  return isOld && starts.every((at) => at > lastSuccessAt - OVERLAP);
+}
+
+const containersOf = (service: string, snapshot: Snapshot): ContainerView[] =>
+  snapshot.machines.flatMap(({ power, containers }) =>
+    power ? containers.filter(({ taskId }) => taskWithId(snapshot, taskId)?.serviceId === service) : [],
+  );
+
+const startsOf = (containers: readonly ContainerView[]): Micros[] =>
+  containers.flatMap(({ state, startedAt }) => (state === 'running' ? (startedAt ?? 0) : []));
 
 export const isProblem = (status: LinkStatus): boolean => status === 'failing' || status === 'flaky';
 

@@ -2,6 +2,7 @@
 import { useEffect } from 'react';
 import type { RequestHop } from '../../../protocol/connection-view.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { useDrawings } from '../../state/drawings.ts';
 import { showStep, useFollowing } from './follow-request.ts';
 
 export interface Walk {
@@ -26,4 +27,11 @@ export function useWalk(): Walk | null {
   }, [next]);
   if (!walking || !hops?.length) return null;
   return { flow: walking.flow, hops, step: Math.min(walking.step, hops.length - 1), isVote: walking.isVote };
+}
+
+/** Returns the whole path of the user's latest request, if the drawing of requests is asked for. */
+export function useTrail(): Walk | null {
+  const isAsked = useDrawings(({ requests }) => requests !== undefined);
+  const trace = useCluster(({ snapshot }) => (isAsked ? snapshot?.network?.traces.at(-1) : undefined));
+  return trace?.hops.length ? { ...trace, step: trace.hops.length - 1, isVote: false } : null;
 }

@@ -40,6 +40,15 @@ test('a single area is kept only while its arrows are easy to follow', () => {
   expect(styleOf(group('app', boxes, ['clients>web', ...calls, 'z>web']), LAPTOP)).toBe('marks');
 });
 
+test('inner ports give way before a long path is folded into a tangle', () => {
+  const boxes = [clients, ...['gate', 'web', 'x', 'y', 'z', 'x-db', 'y-db', 'z-db'].map((id) => member(id, 'a'))];
+  const calls = ['x', 'y', 'z'].flatMap((id) => [`gate>${id}`, `web>${id}`, `${id}>${id}-db`]);
+  const shop = group('app', boxes, ['clients>gate', 'gate>web', 'x>y', 'x>z', ...calls]);
+  const { arrows } = layOut([shop], { width: 900, height: 400 }, false).groups[0]!;
+  expect(arrows.filter(({ points }) => points.at(-1)!.x <= points[0]!.x)).toEqual([]);
+  expect(arrows.filter(({ label }) => label).map(({ id }) => id)).toEqual(['clients>gate']);
+});
+
 test('a large diagram has no areas', () => {
   expect(styleOf(votingApp('app'), LAPTOP, true)).toBe('marks');
 });

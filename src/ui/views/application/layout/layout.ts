@@ -2,6 +2,7 @@
  * Lays out the Application view: a pure function of the graph and the container's size. Networks are areas where those fit with
  * whole names, and marks on the boxes of a dependency graph otherwise. If neither fits, the one that overflows less scrolls.
  */
+import { cached } from '../../../../lib/cached.ts';
 import { layOutAreas, showsWholeNames } from './area-layout.ts';
 import { layOutGraph } from './graph-layout.ts';
 import { overflowOf } from './overflow.ts';
@@ -29,8 +30,23 @@ export function layOut(groups: readonly GraphGroup[], size: Size, isLarge: boole
   if (areas.width > size.width || !every(showsWholeNames)) return layOutGraph(groups, size);
   if (overflowOf(areas, size) === 0 && every(isClear)) return areas;
   const graph = layOutGraph(groups, size);
-  return overflowOf(areas, size) < overflowOf(graph, size) ? areas : graph;
+  if (overflowOf(areas, size) >= overflowOf(graph, size)) return graph;
+  // Arrows that can be followed are worth more than their ports, or than a single area.
+  if (!every((_, placed) => placed.areas.length === 1 && isTangled(placed.arrows))) return areas;
+  const bare = layOutGraph(groups.map(withoutInnerLabels), size);
+  return overflowOf(bare, size) === 0 ? bare : areas;
 }
+
+const bareGroups = new WeakMap<GraphGroup, GraphGroup>();
+
+/** Only the arrows from outside keep their labels. */
+const withoutInnerLabels = (group: GraphGroup): GraphGroup =>
+  cached(bareGroups, group, ({ boxes, arrows }) => ({
+    ...group,
+    arrows: arrows.map((arrow) =>
+      boxes.some(({ id, role }) => id === arrow.from && role === 'caller') ? arrow : { ...arrow, labelWidth: 0 },
+    ),
+  }));
 
 /**
  * Returns true if each network is one area and each arrow has its label. A single area says little, so it is not worth arrows

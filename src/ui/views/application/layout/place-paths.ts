@@ -40,7 +40,7 @@ export function placePaths(ranked: RankedPaths, density: Density, available: num
       return direction > 0 ? pair : pair.reverse();
     });
     const spots = stations
-      .filter(({ column }) => !boxColumns.has(column))
+      .filter(({ column }) => labelWidth > 0 && !boxColumns.has(column))
       .map((at) => around(at, labelWidth, LABEL_HEIGHT));
     const label = spots.findLast((spot) => !labels.some((other) => overlaps(spot, other))) ?? null;
     if (label) labels.push(label);

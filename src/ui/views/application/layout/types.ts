@@ -19,6 +19,7 @@ export interface GraphArrow {
   readonly id: string;
   readonly from: string;
   readonly to: string;
+  /** 0: a graph leaves the label out. */
   readonly labelWidth: number;
 }
 

@@ -15,10 +15,10 @@ import { markStyle } from '../hue-mark.ts';
 import { shortImage } from '../tiles.ts';
 import { ROW_CHARACTERS } from './sidebar-width.ts';
 import { type SlotPlace, SlotStrip } from './slot-strip.tsx';
-import { useServiceStatus } from './use-service-status.ts';
+import { useFailuresNote, useServiceStatus } from './use-service-status.ts';
 
-/** A `detailed` row always names the image and the ports, and takes the height that they need. */
-export type RowForm = 'card' | 'row' | 'detailed';
+/** A `detailed` row always names the image and the ports, and takes the height that they need. A `line` has no image. */
+export type RowForm = 'card' | 'row' | 'line' | 'detailed';
 
 interface Props {
   service: ServiceView;
@@ -49,14 +49,15 @@ export const ServiceRow = memo(function ServiceRow({ service, label, form, isFai
   const status = useServiceStatus(service);
   const { count, longNote } = status;
   const summary = `${name}: ${status.summary}`;
+  const failures = useFailuresNote(service);
   // An incident hides why tasks are missing.
-  const note = useCluster((state) => state.withheld !== null) ? '' : status.note;
+  const note = useCluster((state) => state.withheld !== null) ? '' : status.note || failures;
   const { select, setHover, openMenu } = useCluster.getState();
   const size = isCompact ? 'small' : 'medium';
   const variant = isCompact ? 'quiet' : 'default';
   const isLong = desired >= LONG_COUNT;
   const cardCountSize = isLong ? 'text-small' : 'text-large';
-  const noteColour = isFailing ? 'text-danger' : 'text-t2';
+  const noteColour = isFailing || note === failures ? 'text-danger' : 'text-t2';
   return (
     <li
       aria-label={summary}
@@ -68,7 +69,7 @@ export const ServiceRow = memo(function ServiceRow({ service, label, form, isFai
       }}
       className={`relative flex ${isSelected ? 'bg-raise' : ''} ${
         isCompact
-          ? 'box-content min-h-7.5 items-center gap-0.5 pl-1.5 phone:min-h-13 phone:pr-1'
+          ? 'box-content items-center gap-0.5 pl-1.5 phone:min-h-13 phone:pr-1'
           : 'flex-none flex-col gap-1 rounded-card border border-node-edge px-2 pt-1 pb-2 phone:flex-row phone:items-center phone:gap-3 phone:py-1'
       } ${isCompact || isSelected ? '' : 'bg-node'} ${isCompact && slots === 'below' ? 'flex-wrap pb-1' : ''}`}
     >
@@ -78,17 +79,11 @@ export const ServiceRow = memo(function ServiceRow({ service, label, form, isFai
           data-ref={ref}
           aria-pressed={isSelected}
           onClick={() => select(ref)}
-          className={`flex min-w-0 grow items-center gap-1.5 rounded-control text-left phone:min-h-11 ${isCompact ? 'min-h-7.5 basis-0' : 'min-h-6'}`}
+          className={`flex min-w-0 grow items-center gap-1.5 rounded-control text-left phone:min-h-11 ${isCompact ? 'basis-0' : ''} ${isCompact && form !== 'line' ? 'min-h-7.5' : 'min-h-6'}`}
         >
           <Swatch hueIndex={service.hueIndex} />
           {isCompact ? (
-            <RowLabel
-              service={service}
-              label={label}
-              note={note}
-              isFailing={isFailing}
-              isDetailed={form === 'detailed'}
-            />
+            <RowLabel service={service} label={label} note={note} isFailing={isFailing} form={form} />
           ) : (
             <CardLabel name={label} image={image} />
           )}
@@ -162,13 +157,13 @@ function BreakableName({ name }: { name: string }): JSX.Element {
   );
 }
 
-interface RowLabelProps extends Pick<Props, 'service' | 'label' | 'isFailing'> {
+interface RowLabelProps extends Pick<Props, 'service' | 'label' | 'form' | 'isFailing'> {
   note: string;
-  isDetailed: boolean;
 }
 
 /** A long name takes the line of the image, and of a note unless the service is failing. */
-function RowLabel({ service: { image, ports }, label, note, isFailing, isDetailed }: RowLabelProps): JSX.Element {
+function RowLabel({ service: { image, ports }, label, note, isFailing, form }: RowLabelProps): JSX.Element {
+  const isDetailed = form === 'detailed';
   const isShort = label.length <= ROW_CHARACTERS;
   const published = ports
     .filter((one) => one.published > 0)
@@ -184,7 +179,7 @@ function RowLabel({ service: { image, ports }, label, note, isFailing, isDetaile
           <span>{shortImage(image)}</span> {port && <span>{t`Port ${port}`}</span>}
         </span>
       ) : (
-        isShort && !note && <span>{imageLabel(image, ROW_CHARACTERS + 1)}</span>
+        isShort && !note && form !== 'line' && <span>{imageLabel(image, ROW_CHARACTERS + 1)}</span>
       )}{' '}
       {note && (isShort || isFailing || isDetailed) && <span className={isFailing ? 'text-danger' : ''}>{note}</span>}
     </span>

@@ -13,6 +13,7 @@ import { useIsPhone } from '../../../state/breakpoints.ts';
 import { useCapability } from '../../../state/capabilities.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useFiltered } from '../../../state/filter.ts';
+import { useHiddenParts } from '../../../state/hidden-parts.ts';
 import { FilterControl } from '../../canvas/controls/filter-control.tsx';
 import { MAX_CARDS } from './service-groups.ts';
 import { ServiceList } from './service-list.tsx';
@@ -25,6 +26,8 @@ const noServices: readonly ServiceView[] = [];
 /** The height of a service with numbered slots, and of all else in the sidebar. */
 const NUMBERED_HEIGHT = { card: 102, row: 56 } as const;
 const AROUND_LIST = { low: 100, usual: 130, withoutButtons: 36 } as const;
+const ROW_HEIGHT = 31;
+const ADD_BUTTONS_HEIGHT = 26;
 const GROUP_HEADING = 18;
 const MOST_NUMBERED = 4;
 
@@ -51,7 +54,15 @@ export const ServicesPanel = memo(function ServicesPanel({
   const count = services.length;
   const isCompact = form !== 'card' || count > 1;
   const around = useCanFault() ? AROUND_LIST[isLow ? 'low' : 'usual'] : AROUND_LIST.withoutButtons;
-  const room = height - around - GROUP_HEADING * new Set(services.map(({ stack }) => stack)).size;
+  const isInStep = useHiddenParts(({ hidden }) => hidden.length > 0);
+  const hidesAdd = useHiddenParts(({ hidden }) => hidden.includes('add'));
+  const room =
+    height -
+    around +
+    (hidesAdd ? ADD_BUTTONS_HEIGHT : 0) -
+    GROUP_HEADING * new Set(services.map(({ stack }) => stack)).size;
+  // A step's text points at services, so the images give way before the list scrolls.
+  const isTight = isInStep && form === 'row' && height > 0 && count * ROW_HEIGHT > room;
   const isNumbered =
     !useIsPhone() &&
     form !== 'detailed' &&
@@ -70,9 +81,9 @@ export const ServicesPanel = memo(function ServicesPanel({
       {services.length === 0 ? (
         <NoServices />
       ) : (
-        <ServiceList services={services} form={form} slots={isNumbered ? 'below' : 'edge'} />
+        <ServiceList services={services} form={isTight ? 'line' : form} slots={isNumbered ? 'below' : 'edge'} />
       )}
-      {hasAddButtons && (
+      {hasAddButtons && !hidesAdd && (
         <div className={`flex flex-none ${isCompact ? 'gap-1' : 'flex-col gap-1.5'} ${isLow ? 'mt-auto' : ''}`}>
           <AddButtons
             icon={Plus}

@@ -1,10 +1,21 @@
 /** Follows the status of services, and renders again only when it changes. */
+import { t } from '@lingui/core/macro';
 import { useShallow } from 'zustand/react/shallow';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
+import { useDrawings } from '../../../state/drawings.ts';
 import { type ServiceStatus, statusIn } from '../../../state/service-status.ts';
 
 const none: ServiceStatus = { count: 0, note: '', summary: '', isFailing: false };
 
 export const useServiceStatus = (service: ServiceView): ServiceStatus =>
   useCluster(useShallow(({ snapshot }) => (snapshot ? statusIn(snapshot, service) : none)));
+
+/** A replacement looks like the task that failed, so a step that asks for slots also gets a count of the failures on record. */
+export function useFailuresNote({ id }: ServiceView): string {
+  const isAsked = useDrawings(({ slot }) => slot !== undefined);
+  const count = useCluster(({ snapshot }) =>
+    isAsked ? snapshot?.tasks.filter(({ serviceId, state }) => serviceId === id && state === 'failed').length : 0,
+  );
+  return count ? t`${count} failed earlier` : '';
+}

@@ -1,0 +1,21 @@
+/** The list of backends that a lesson's step asks for. It shows the tasks behind one of the diagram's boxes. */
+import type { JSX } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useDrawings } from '../../state/drawings.ts';
+import { BackendStrip } from '../canvas/backends/backend-strip.tsx';
+import { findList } from '../canvas/backends/subject.ts';
+import { useElementSize } from '../canvas/element-size.ts';
+
+export function AskedBackends(): JSX.Element {
+  const [element, { width }] = useElementSize<HTMLDivElement>();
+  const subject = useDrawings(({ backends }) => backends);
+  const list = useCluster(
+    useShallow(({ snapshot }) => (snapshot && subject !== undefined ? findList(snapshot, subject) : null)),
+  );
+  return (
+    <div ref={element} hidden={!list} className="-my-0.5 min-w-0 flex-1 @max-2xl:basis-full">
+      {list && width > 0 && <BackendStrip id={list} width={width} stem={width / 3} />}
+    </div>
+  );
+}
