@@ -57,7 +57,8 @@ export class ServiceRows {
     };
   }
 
-  private hueOf({ id, spec: { name } }: Service): number {
+  private hueOf({ id, spec }: Service): number {
+    const { name } = spec.annotations;
     const colour = COLOUR_IN_NAME.exec(name)?.[1] as keyof typeof NAMED_HUES | undefined;
     // Blue and green take turns, so each keeps its hue when it is created again.
     const key = colour ? name : id;

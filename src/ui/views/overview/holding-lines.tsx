@@ -67,6 +67,7 @@ function Volume({ volume, form, state }: VolumeProps): JSX.Element {
     <LabelledMark
       label={label}
       data-drawing="volume"
+      data-layer="tasks"
       data-fill={fill}
       data-for={volume.createdFor}
       data-size={form}
