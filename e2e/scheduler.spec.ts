@@ -2,6 +2,7 @@
 import AxeBuilder from '@axe-core/playwright';
 import { expect } from '@playwright/test';
 import { expectCleanLayout, laptopSizes, phoneSize } from './support/layout-checks.ts';
+import { LessonColumn } from './support/lesson-column.ts';
 import { lowStages, resizeStage } from './support/low-stages.ts';
 import { deployRealStacks } from './support/real-stacks.ts';
 import { test } from './support/swarm-page.ts';
@@ -130,4 +131,46 @@ test('a low view writes the stack of a long name once @long', async ({ swarm }) 
       await expectCleanLayout(page.locator('#stage'), `${service} at ${name}`, { mayScroll });
     }
   }
+});
+
+const CHOOSING_LESSON = `---
+title: Two services
+view: scheduler
+cluster: { managers: 1, workers: 1 }
+---
+
+~~~setup
+node1: docker service create -d --name big --replicas 3 --reserve-memory 15G nginx
+node1: docker service create --name web nginx
+~~~
+
+## History
+
+~~~step
+draw: [slot web]
+~~~
+
+One task.
+
+## Reservations
+
+~~~step
+spotlight: [big]
+panels: [terminal, reservations]
+~~~
+
+Two of three fit.
+`.replaceAll('~', '`');
+
+test("a lesson's step chooses the service, and keeps its history in sight @long", async ({ swarm }) => {
+  const lesson = new LessonColumn(swarm);
+  await lesson.openOwn(CHOOSING_LESSON);
+  await swarm.advance(90);
+  const decision = swarm.stage.getByRole('region', { name: 'Scheduling decision' });
+  await expect(swarm.stage.getByRole('region', { name: 'Task history of web' })).toContainText(/1:20.*Created/);
+  await expect(decision).toBeHidden();
+  await lesson.next.click();
+  await expect(decision).toContainText('insufficient resources');
+  await expect(swarm.stage.getByRole('row', { name: /^Pending big\.\d/ })).toBeVisible();
+  await expect(swarm.stage.getByTitle(/^big\.\d: 15 GiB$/)).toHaveCount(3);
 });

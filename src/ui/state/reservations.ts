@@ -18,7 +18,7 @@ export interface Reservation {
   capacity: number;
 }
 
-const HOLDING: readonly TaskStateName[] = ['assigned', 'accepted', 'preparing', 'ready', 'starting', 'running'];
+export const HOLDING: readonly TaskStateName[] = ['assigned', 'accepted', 'preparing', 'ready', 'starting', 'running'];
 const NEARLY_FULL = 0.9;
 
 const sums = new WeakMap<readonly TaskView[], Map<string, ResourcesView>>();

@@ -25,7 +25,8 @@ const PHONE_TIMELINE = 210;
 /** The scrubber with the timeline's lanes below it, when they are open. */
 export function TimeBar({ phone = false }: { phone?: boolean }) {
   const timelineOpen = useDock((state) => state.timelineOpen);
-  const isWorking = useDock(shownLayout) === 'work';
+  // A lesson's step sizes the terminal itself, and so leaves room for the strip that it asks for.
+  const isWorking = useDock((state) => shownLayout(state) === 'work' && state.stepRows === null);
   const windowHeight = useWindowHeight();
   return (
     <section aria-label={t`Time`} data-tour="time" className="flex-none border-t border-line bg-chrome">

@@ -12,6 +12,9 @@ export function invitation(
   isFiltered: boolean,
   canSend: boolean,
 ): RouteText {
+  // Without the buttons that send to a port, its absence is beside the point.
+  if (!published && !canSend && !isFiltered && snapshot.services.some(({ networks }) => networks?.length))
+    return { lead: t`No request has been sent yet.`, explanation: '' };
   if (!published) return withoutPort(snapshot, isFiltered);
   const { port, name, mode } = published;
   const open = openPorts(snapshot.network);

@@ -10,12 +10,13 @@ export const addressOf = (endpoint: string): string => endpoint.replace(/:\d+$/,
 export const portOf = (endpoint: string): string => /:(\d+)$/.exec(endpoint)?.[1] ?? '';
 
 /** Falls back to the short id once the container and its task are forgotten. */
-export function containerName({ network, tasks }: Snapshot, container: string): string {
+export function containerName({ network, tasks, machines }: Snapshot, container: string): string {
   const endpoint = network?.endpoints.find((one) => one.container === container);
   if (endpoint) return withoutIds(endpoint.name);
   const task = tasks.find(({ containerId }) => containerId === container);
-  if (!task) return container.slice(0, 12);
-  return nameOf(task);
+  if (task) return nameOf(task);
+  const stopped = machines.flatMap(({ containers }) => containers).find(({ id }) => id === container);
+  return stopped ? withoutIds(stopped.name) : container.slice(0, 12);
 }
 
 export function targetName({ target }: Pick<FlowView, 'target'>): string {

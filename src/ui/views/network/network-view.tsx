@@ -20,6 +20,7 @@ import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { isComparisonFrame } from '../../state/is-comparison-frame.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { send } from '../../state/worker-client.ts';
+import { useAskedService } from '../canvas/asked-service.ts';
 import { isCompactView } from '../canvas/compact-view.ts';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import { useElementSize } from '../canvas/element-size.ts';
@@ -64,7 +65,13 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const [showsNetworks, setShowsNetworks] = useState(false);
   const [root, viewSize] = useElementSize<HTMLElement>();
   const [body, size] = useElementSize<HTMLDivElement>();
-  const wanted = shownFlow(snapshot.network, selection, picked);
+  const askedId = useAskedService();
+  const wanted = shownFlow(
+    snapshot.network,
+    selection,
+    picked,
+    (one) => hasLesson && routeOf(snapshot, one).service?.id === askedId,
+  );
   const sample = useSample(snapshot, depth !== 'route');
   const failure = useUnreadFailure(snapshot, wanted !== null);
   const isChosen = depth !== 'route' || selection?.startsWith('flow:');
@@ -73,7 +80,9 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const route = flow && routeOf(snapshot, flow);
   const { machines, services } = filterSnapshot(snapshot, filter);
   const ports = publishedPorts(snapshot, services);
-  const port = ports.find((one) => one.port === chosenPort) ?? ports[0];
+  const port =
+    ports.find((one) => one.port === chosenPort) ?? ports.find((one) => one.service?.id === askedId) ?? ports[0];
+  const service = services.find(({ id }) => id === askedId) ?? services[0];
 
   const asked = useAskedPanels((state) => state.panels);
   useEffect(() => {
@@ -128,7 +137,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
       >
         {depth === 'route' && size.width > 0 && (
           <RouteDiagram
-            model={routeModel(snapshot, machines, route, port ?? { service: services[0] })}
+            model={routeModel(snapshot, machines, route, port ?? { service })}
             {...{ route, size, canSend }}
             pathRoom={hasLesson && traced ? viewSize.height - AROUND_PATH : undefined}
           />

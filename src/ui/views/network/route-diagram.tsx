@@ -17,6 +17,7 @@ import { useNetworkColour } from './network-colour.ts';
 import type { Route } from './route.ts';
 import { layoutRoute, lostPathOf, type NodeLayout, overlayParts, pathOf, type RouteLayout } from './route-layout.ts';
 import type { RouteModel } from './route-model.ts';
+import { DnsRecords, PathNotes } from './route-notes.tsx';
 import { sendRequest } from './send-request.ts';
 
 const MAX_HEIGHT = 330;
@@ -67,7 +68,9 @@ export function RouteDiagram({ model, route, size, canSend, pathRoom }: Props): 
           <InSight key={`end ${route.flow.id} ${path.length}`} y={Math.max(...path.map(({ y }) => y))} />
         )}
         <Backends layout={layout} model={model} route={route} />
-        <Client model={model} route={route} layout={layout} />
+        <DnsRecords layout={layout} model={model} />
+        {route && <PathNotes layout={layout} route={route} />}
+        {(route || model.port !== null || !model.network) && <Client model={model} route={route} layout={layout} />}
         <Captions layout={layout} model={model} />
         {layout.nodes.map((node) => (
           <NodeContents
@@ -140,6 +143,9 @@ function Lines(props: {
       .join('');
   const { whole, gaps } = overlayParts(layout);
   const overlay = whole.map(line).join('');
+  const isOver = layout.nodes.some(({ tasks }) =>
+    tasks.some(({ task }) => task.isGone && task.ref === route?.task?.ref),
+  );
   const isFailing = route?.drop || route?.status === 'failed';
   return (
     <svg aria-hidden="true" width={width} height={layout.height} fill="none" className="pointer-events-none absolute">
@@ -167,6 +173,7 @@ function Lines(props: {
           d={line(path)}
           stroke={isFailing ? 'var(--danger)' : 'var(--t1)'}
           strokeWidth="4"
+          strokeDasharray={isOver && !isFailing ? '3 7' : undefined}
           strokeLinejoin="round"
         />
       )}
@@ -366,7 +373,7 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
           :{port}
         </button>
       )}
-      {port === null && isEntry && route?.via === 'vip' && (
+      {port === null && (route ? isEntry && route.via === 'vip' : model.list?.machine === node) && (
         <p
           style={place(layout.port)}
           className="grid place-items-center rounded-control bg-inverse text-center text-caption font-bold text-on-inverse"
@@ -386,10 +393,12 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
         const note = task.isGone ? t`not running` : task.isOld ? t`old container` : progress;
         const own = model.calls.filter((call) => task.ref === `task:${call.task}`);
         const spare = box.w - 10 - task.name.length * NAME_CHARACTER_WIDTH;
-        const calls = latestCalls(own, callMarksWidth(latestCalls(own)) <= spare ? 2 : 1);
+        const calls = latestCalls(own, [3, 2].find((most) => callMarksWidth(latestCalls(own, most)) <= spare) ?? 1);
         const nameWidth = box.w - callMarksWidth(calls);
         const lines = nameLines(task.name, Math.floor((nameWidth - 8) / NAME_CHARACTER_WIDTH), box.h >= 32);
         const hasNote = box.h >= 26 + 14 * lines.length && box.w >= (task.isOld ? 86 : 76);
+        // A client of a published port never meets the tasks' addresses.
+        const hasAddress = port === null && box.h >= 42 + 14 * lines.length && box.w >= 90;
         return (
           <button
             key={task.ref}
@@ -406,6 +415,7 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
               {lines.join('\n')}
               <CallMarks calls={calls} />
             </b>
+            {hasAddress && <code className="text-caption/3.5">{task.address}</code>}
             {note && (
               <span className={hasNote ? 'flex items-center gap-0.5 text-caption whitespace-nowrap' : 'sr-only'}>
                 {hasAnswered && !isLost && <Check size={13} strokeWidth={3} aria-hidden="true" />}

@@ -43,6 +43,8 @@ const COLUMN_BELOW = 440;
 const COMPACT_BELOW = 720;
 const MIN_NODE_WIDTH = 84;
 const MAX_COLUMN_NODES = 12;
+/** Leaves room for the numbers of three requests beside a short name. */
+const TASK_WIDTH = 150;
 const PORT_WIDTH = 68;
 const MARGIN = 16;
 const CHARACTER_WIDTH = 8;
@@ -131,7 +133,7 @@ function layoutRow(model: RouteModel, route: Route | null, width: number, room: 
     const middle = box.x + box.w / 2;
     const tasks = keepTasks(node, route, columns * rows);
     const used = Math.max(1, Math.min(columns, node.tasks.length));
-    const w = Math.min(Math.max(120, longestName * CHARACTER_WIDTH + 36), (inner + 12) / columns - 12);
+    const w = Math.min(Math.max(TASK_WIDTH, longestName * CHARACTER_WIDTH + 36), (inner + 12) / columns - 12);
     const first = Math.max(box.x + 12, middle - (used * (w + 12) - 12) / 2);
     const cell = (at: number): Box => ({
       x: first + (at % columns) * (w + 12),
@@ -220,7 +222,12 @@ function layoutColumn(model: RouteModel, route: Route | null, width: number, lim
     };
   });
   const hidden = model.nodes.length - shown.length;
-  const list = { x: 10, y: y + (hidden > 0 ? 28 : 0), w: width - 20, h: model.list ? stripHeight(width - 20) : 0 };
+  const list = {
+    x: 10,
+    y: y + (hidden > 0 ? 28 : 0),
+    w: width - 20,
+    h: model.list || model.records.length > 0 ? stripHeight(width - 20) : 0,
+  };
   return {
     height: list.y + list.h,
     list,

@@ -4,9 +4,10 @@ import type { EndpointView } from '../../../protocol/network-view.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
 import { type Call, callsOf } from '../canvas/backends/calls.ts';
-import { findList, type ListId, subjectOf } from '../canvas/backends/subject.ts';
+import { findList, isUnbalanced, type ListId, subjectOf } from '../canvas/backends/subject.ts';
 import { isOffOverlay, nodeProblems } from '../canvas/node-problems.ts';
 import { type Shorten, shortener, withoutIds } from '../canvas/task-names.ts';
+import { directCalls, formerRoute, reachedAddress } from './direct-calls.ts';
 import { containerName } from './names.ts';
 import { openPorts } from './published-ports.ts';
 import type { Route } from './route.ts';
@@ -16,6 +17,8 @@ export interface DiagramTask {
   /** A long name has no stack prefix. */
   name: string;
   fullName: string;
+  /** Its address on the picture's network. */
+  address?: string;
   /** Its container no longer runs; it is shown because the request was sent to it. */
   isGone: boolean;
   /** Its container runs, but the managers have marked its node Down or removed it. */
@@ -49,6 +52,8 @@ export interface RouteModel {
   network: { name: string; isMesh: boolean } | null;
   /** The list of backends that the request has met. */
   list: ListId | null;
+  /** The addresses that are registered under the service's name, if it has no virtual IP. */
+  records: string[];
   calls: Call[];
 }
 
@@ -59,9 +64,11 @@ export function routeModel(
   route: Route | null,
   fallback: { service: ServiceView | undefined; port?: number },
 ): RouteModel {
-  const service = route ? route.service : fallback.service;
+  const reached = route && (formerRoute(snapshot, route) ?? route);
+  const service = reached ? reached.service : fallback.service;
   const usesPort = route?.via === 'mesh' || route?.via === 'host-port' || route?.via === 'port';
   const port = route ? (usesPort && route.flow.target.port) || null : (fallback.port ?? null);
+  const network = networkOf(snapshot, route, service, port);
   const open = openPorts(snapshot.network);
   const candidates = new Map<string, EndpointView[]>();
   const shorten = shortener(snapshot.services);
@@ -95,14 +102,13 @@ export function routeModel(
         port: port === null ? null : isOpen ? 'open' : 'closed',
         // The picture has room for a dozen nodes, so the tasks of the others are never named and sorted.
         get tasks() {
-          tasks ??= tasksOn(snapshot, machine, candidates.get(machine.name) ?? [], route, shorten);
+          tasks ??= tasksOn(snapshot, machine, candidates.get(machine.name) ?? [], reached, shorten, network?.name);
           return tasks;
         },
       };
     });
   const origin = route?.flow.origin;
   const client = origin?.kind === 'container' ? shorten(containerName(snapshot, origin.container)) : null;
-  const network = networkOf(snapshot, route, service, port);
   const captions = [client, client && route?.flow.target.host, network?.name, service && shorten(service.name)];
   const longestCaption = Math.max(...captions.map((name) => name?.length ?? 0));
   const overlay = snapshot.network?.overlays.find(
@@ -112,8 +118,14 @@ export function routeModel(
     service && overlay && route?.via !== 'direct'
       ? findList(snapshot, subjectOf({ ...overlay, name: service.name }))
       : null;
-  return { nodes, service, client, longestCaption, port, network, list, calls: callsOf(snapshot) };
+  const registered = service && network && isUnbalanced(snapshot, service.id) ? [...candidates.values()].flat() : [];
+  const records = registered.flatMap((one) => (one.binding === 'enabled' && addressOn(one, network?.name)) || []);
+  const calls = service && route?.via === 'direct' ? directCalls(snapshot, service.name) : callsOf(snapshot);
+  return { nodes, service, client, longestCaption, port, network, list, records, calls };
 }
+
+const addressOn = ({ interfaces }: EndpointView, network?: string): string | undefined =>
+  interfaces.find(({ networkName }) => networkName === network)?.address;
 
 const refOf = ({ task, container }: EndpointView): ObjectRef => (task ? `task:${task}` : `container:${container}`);
 const compareNames = new Intl.Collator('en', { numeric: true }).compare;
@@ -126,6 +138,7 @@ function tasksOn(
   endpoints: readonly EndpointView[],
   route: Route | null,
   shorten: Shorten,
+  network?: string,
 ): DiagramTask[] {
   const names = (fullName: string): Pick<DiagramTask, 'name' | 'fullName'> => ({ name: shorten(fullName), fullName });
   const isOld = ({ task }: EndpointView): boolean =>
@@ -134,6 +147,7 @@ function tasksOn(
     (endpoint): DiagramTask => ({
       ref: refOf(endpoint),
       ...names(withoutIds(endpoint.name)),
+      address: addressOn(endpoint, network),
       isGone: false,
       isOld: isOld(endpoint),
       isStarting: endpoint.task !== null && endpoint.binding === 'none',
@@ -141,7 +155,13 @@ function tasksOn(
   );
   for (const chosen of [route?.task, route?.retry?.lost.task])
     if (chosen?.machine === machine.name && !tasks.some(({ ref }) => ref === chosen.ref))
-      tasks.push({ ref: chosen.ref, ...names(chosen.name), isGone: true, isOld: false });
+      tasks.push({
+        ref: chosen.ref,
+        ...names(chosen.name),
+        address: chosen === route?.task ? reachedAddress(route) : undefined,
+        isGone: true,
+        isOld: false,
+      });
   return tasks.sort((a, b) => compareNames(a.name, b.name));
 }
 
@@ -155,6 +175,7 @@ function networkOf(
   const isMesh =
     route?.via === 'mesh' || service?.ports.some((one) => one.published === port && one.mode === 'ingress');
   if (isMesh) return { name: overlays.find(({ ingress }) => ingress)?.name ?? 'ingress', isMesh: true };
-  const name = route?.attempt.find(({ network }) => network !== undefined)?.network;
+  const own = overlays.find((one) => port === null && service?.networks?.some(({ id }) => id === one.network));
+  const name = route ? route.attempt.find(({ network }) => network !== undefined)?.network : own?.name;
   return name !== undefined && overlays.some((overlay) => overlay.name === name) ? { name, isMesh: false } : null;
 }

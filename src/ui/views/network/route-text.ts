@@ -10,6 +10,10 @@ import { machineNamed } from '../../state/rows.ts';
 import { closedPortText, unknownNameText } from './absent-target.ts';
 import { addressOf, containerName, nodeName, portOf, targetName } from './names.ts';
 import { connectionError, type Route } from './route.ts';
+import { hasEnded } from './shown-request.ts';
+
+/** The hops of a long conversation are not all recorded, so a higher count could be too low. */
+const MOST_MESSAGES = 4;
 
 export interface RouteText {
   /** The outcome in a few words. */
@@ -30,12 +34,38 @@ export function routeText(snapshot: Snapshot, route: Route): RouteText {
       : { lead: t`The request is on its way.`, explanation: '' };
   const server = task?.name ?? flow.target.host;
   const node = task?.machine;
+  const container = route.delivery?.container;
+  const isGone = container && !snapshot.network?.endpoints.some((one) => one.container === container);
+  if (isGone && messagesOf(flow) > 1 && hasEnded(flow) && !flow.serverError)
+    return {
+      lead: t`The connection to ${server} has ended.`,
+      explanation: retryText(route) ?? pathText(snapshot, route),
+    };
   const error = String(flow.serverError ?? '');
   const answered = node ? t`${server} on ${node} answered.` : t`${server} answered.`;
   return {
     lead: error ? t`${server} answered with the error ${error}.` : answered,
     explanation: retryText(route) ?? pathText(snapshot, route),
   };
+}
+
+const messagesOf = ({ hops, target }: FlowView): number =>
+  target.protocol === 'tcp'
+    ? hops.filter(({ way, room, result }) => way === 'out' && room === 'app' && result !== 'dropped').length
+    : 0;
+
+/** Labels both ends of a path: a connection that carries several messages, or else the caller's address before and behind a published port. */
+export function endNotes({ flow, via, attempt, delivery }: Route): { client: string; task: string } | null {
+  const messages = messagesOf(flow);
+  const count = messages > MOST_MESSAGES ? `${MOST_MESSAGES}+` : messages;
+  if (messages > 1)
+    return {
+      client: hasEnded(flow) ? t`connection closed` : t`connection open`,
+      task: t`${count} messages, one connection`,
+    };
+  if (!delivery || (via !== 'mesh' && via !== 'host-port')) return null;
+  const from = (address: string): string => address && t`from ${address}`;
+  return { client: from(addressOf(attempt[0]!.after.src)), task: from(addressOf(delivery.after.src)) };
 }
 
 function lostText({ retry, entry }: Route): string {

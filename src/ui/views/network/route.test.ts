@@ -5,7 +5,7 @@ import { changeText, hopExplanation, hopTableText, hopTitle, inspectCommands } f
 import { routeOf } from './route.ts';
 import { layoutRoute, pathOf } from './route-layout.ts';
 import { routeModel } from './route-model.ts';
-import { routeText } from './route-text.ts';
+import { endNotes, routeText } from './route-text.ts';
 
 const shell: FlowOrigin = { kind: 'host', machine: 'node1' };
 
@@ -197,4 +197,33 @@ it('the hops of a retried request name the task of their own attempt, and the cl
   expect(hopExplanation(snapshot, flow, drop).join(' ')).toBe(
     `The packet is lost between node2 and node4. node4 is powered off. node2 forwarded it to ${lost}, but it did not arrive.`,
   );
+});
+
+describe('the addresses in the picture', () => {
+  it("shows that the mesh replaces the caller's address, and that host mode keeps it", () => {
+    const world = cluster();
+    const client = 'from 192.168.99.101';
+    expect(endNotes(ask(world, shell, 'node2', 8080).route)).toEqual({
+      client,
+      task: expect.stringContaining('from 10.0.0.'),
+    });
+    expect(endNotes(ask(world, shell, 'node2', 9000).route)).toEqual({ client, task: client });
+  });
+
+  it('numbers the calls to an address from DNS, and keeps its task in sight once that is replaced', () => {
+    const world = cluster().service('peers', { networks: ['back'], mode: 'dnsrr', replicas: 2 });
+    const call = (host: string) => {
+      const { snapshot, route } = ask(world, world.within('job'), host, 80);
+      return routeModel(snapshot, snapshot.machines, route, { service: undefined });
+    };
+    expect(call('api').records).toEqual([]);
+    const saved = call('peers').records[0]!;
+    expect(call(saved).calls.map(({ number }) => number)).toEqual([1, 2]);
+    world.update('peers', (spec) => Object.assign(spec.TaskTemplate as object, { ForceUpdate: 1 }));
+    world.run(40);
+    const { nodes, records } = call(saved);
+    expect(records).toHaveLength(2);
+    expect(records).not.toContain(saved);
+    expect(nodes.flatMap(({ tasks }) => tasks).filter(({ isGone }) => isGone)).toMatchObject([{ address: saved }]);
+  });
 });

@@ -26,3 +26,9 @@ it('keeps a picked request until the user sends another', () => {
 it('shows the selected request', () => {
   expect(shownFlow(network(flow(1), flow(2)), 'flow:1', null)?.id).toBe(1);
 });
+
+it('shows the call that a lesson asks for only while it belongs to the newest request', () => {
+  const isAsked = ({ id }: FlowView) => id === 2;
+  expect(shownFlow(network(flow(1), flow(2, 1)), null, null, isAsked)?.id).toBe(2);
+  expect(shownFlow(network(flow(1), flow(2, 1), flow(3)), null, null, isAsked)?.id).toBe(3);
+});

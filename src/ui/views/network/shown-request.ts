@@ -76,17 +76,22 @@ useCluster.subscribe((state, before) => {
 
 export const flowRef = (flow: Pick<FlowView, 'id'>): ObjectRef => `flow:${flow.id}`;
 
-/** Returns the traced request to show, or null if the view should show the sample of the background traffic. */
+/**
+ * Returns the traced request to show, or null if the view should show the sample of the background traffic. The newest gives way to a
+ * call that its server made, if that `isAsked`.
+ */
 export function shownFlow(
   network: NetworkView | undefined,
   selection: ObjectRef | null,
   picked: PickedRequest | null,
+  isAsked: (flow: FlowView) => boolean = () => false,
 ): FlowView | null {
   const flows = newestFirst(network?.flows ?? []);
   const selected = flows.find((flow) => flowRef(flow) === selection);
   if (selected) return selected;
   const newest = flows[0] ?? null;
-  if (picked?.newest !== (newest?.id ?? null)) return newest;
+  if (picked?.newest !== (newest?.id ?? null))
+    return flows.find((flow) => flow.within === newest?.id && isAsked(flow)) ?? newest;
   if (picked.id === 'sample') return network?.sample ? null : newest;
   return flows.find(({ id }) => id === picked.id) ?? newest;
 }

@@ -87,7 +87,7 @@ export function PlacementPanel({ service, nodes, isCompact, className }: Props):
       <div
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the table.
         tabIndex={0}
-        className="relative min-h-0 flex-1 overflow-y-auto px-4 pb-2 in-data-compact:grid in-data-compact:grid-cols-[2fr_3fr] in-data-compact:content-start in-data-compact:items-start in-data-compact:gap-x-2 in-data-compact:pb-0"
+        className={`relative min-h-0 flex-1 overflow-y-auto px-4 ${isCompact ? 'grid grid-cols-[2fr_3fr] content-start items-start gap-x-2' : 'pb-2'}`}
       >
         <Stages placement={placement} service={name} isPending={isPending} isCompact={isCompact} />
         <NodeTable placement={placement} service={name} nodes={nodes} look={look} isCompact={isCompact} />

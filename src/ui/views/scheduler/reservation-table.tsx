@@ -1,12 +1,26 @@
 /** Each node's reservations against its capacity, which is what the scheduler's resource filter compares. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
+import type { TaskView } from '../../../protocol/snapshot.ts';
+import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { isNearlyFull, type Reservation, reservationsOf, reservedName, shareText } from '../../state/reservations.ts';
+import {
+  amountText,
+  HOLDING,
+  isNearlyFull,
+  type Reservation,
+  reservationsOf,
+  reservedName,
+  shareText,
+} from '../../state/reservations.ts';
+import { serviceWithId, taskName } from '../../state/rows.ts';
+import { objectProps } from '../canvas/objects/object-props.ts';
 import { NodeName } from './node-table.tsx';
 
 /** A larger cluster shows its fullest nodes. */
 const MOST_ROWS = 50;
+const MOST_PENDING = 3;
+const CELL = 'border-t border-line px-2 py-0.5 in-data-compact:px-1';
 
 const fullest = (reservations: readonly Reservation[]): number =>
   Math.max(...reservations.map(({ reserved, capacity }) => reserved / capacity));
@@ -16,8 +30,13 @@ export function ReservationTable({ nodes }: { nodes: ReadonlySet<string> }): JSX
   const tasks = useCluster(({ snapshot }) => snapshot?.tasks) ?? [];
   const rows = machines
     .filter(({ name }) => nodes.has(name))
-    .map((machine) => ({ name: machine.name, reservations: reservationsOf(machine, tasks) }))
+    .map((machine) => ({ name: machine.name, id: machine.nodeId, reservations: reservationsOf(machine, tasks) }))
     .filter(({ reservations }) => reservations.length > 0);
+  const reserving = tasks.filter(({ reservations }) => reservations);
+  const heldBy = (id: string | null): TaskView[] =>
+    reserving.filter(({ nodeId, state }) => nodeId === id && HOLDING.includes(state));
+  const pending = reserving.filter(({ state, desiredState }) => state === 'pending' && desiredState === 'running');
+  const hasCpus = reserving.some(({ reservations }) => reservations?.nanoCpus);
   const count = rows.length - MOST_ROWS;
   if (count > 0) rows.sort((a, b) => fullest(b.reservations) - fullest(a.reservations));
   return (
@@ -26,19 +45,38 @@ export function ReservationTable({ nodes }: { nodes: ReadonlySet<string> }): JSX
         <thead className="text-caption text-t2">
           <tr className="h-6 *:px-2 *:font-normal in-data-compact:*:px-1">
             <th scope="col">{t`Node`}</th>
-            <th scope="col">{reservedName('cpu')}</th>
-            <th scope="col">{reservedName('memory')}</th>
+            <th scope="col" className={hasCpus ? 'w-2/5' : undefined}>
+              {reservedName('cpu')}
+            </th>
+            <th scope="col" className={hasCpus ? 'w-2/5' : 'w-[55%]'}>
+              {reservedName('memory')}
+            </th>
           </tr>
         </thead>
         <tbody>
-          {rows.slice(0, MOST_ROWS).map(({ name, reservations }) => (
+          {rows.slice(0, MOST_ROWS).map(({ name, id, reservations }) => (
             <tr key={name}>
               <NodeName name={name} />
               {reservations.map((reservation) => (
-                <ShareCell key={reservation.resource} reservation={reservation} />
+                <ShareCell key={reservation.resource} reservation={reservation} tasks={heldBy(id)} />
               ))}
             </tr>
           ))}
+          {pending.length > 0 && (
+            <tr>
+              <th scope="row" className={`${CELL} text-danger`}>
+                {t`Pending`}
+                {pending.length > MOST_PENDING && ` (${pending.length})`}
+              </th>
+              {rows[0]?.reservations.map((scale) => (
+                <td key={scale.resource} className={`${CELL} space-y-0.5`}>
+                  {pending.slice(0, MOST_PENDING).map((task) => (
+                    <Share key={task.id} task={task} of={scale} />
+                  ))}
+                </td>
+              ))}
+            </tr>
+          )}
         </tbody>
       </table>
       <p className="border-t border-line px-2 pt-1 text-caption text-t2">
@@ -49,15 +87,35 @@ export function ReservationTable({ nodes }: { nodes: ReadonlySet<string> }): JSX
   );
 }
 
-function ShareCell({ reservation }: { reservation: Reservation }): JSX.Element {
-  const share = Math.min(1, reservation.reserved / reservation.capacity);
-  const isFull = isNearlyFull(reservation);
+function ShareCell({ reservation, tasks }: { reservation: Reservation; tasks: readonly TaskView[] }): JSX.Element {
   return (
-    <td className={`w-[40%] border-t border-line px-2 py-0.5 in-data-compact:px-1 ${isFull ? 'font-bold' : ''}`}>
+    <td className={`${CELL} ${isNearlyFull(reservation) ? 'font-bold' : ''}`}>
       {shareText(reservation)}
-      <div className="h-1 rounded-full bg-line">
-        <div className={`h-full rounded-full ${isFull ? 'bg-t1' : 'bg-t3'}`} style={{ width: `${100 * share}%` }} />
+      <div className="flex min-h-1 overflow-hidden rounded-control bg-line">
+        {tasks.map((task) => (
+          <Share key={task.id} task={task} of={reservation} />
+        ))}
       </div>
     </td>
+  );
+}
+
+/** One task's reservation, on the scale of a node's capacity. */
+function Share({ task, of }: { task: TaskView; of: Reservation }): JSX.Element | null {
+  const hueIndex = useCluster(({ snapshot }) => serviceWithId(snapshot, task.serviceId)?.hueIndex ?? NO_SERVICE);
+  const theme = useCluster((state) => state.theme);
+  const { fill, edge, ink } = serviceIdentity(hueIndex, theme);
+  const amount = task.reservations?.[of.resource === 'cpu' ? 'nanoCpus' : 'memoryBytes'];
+  if (!amount) return null;
+  const paint = task.state === 'pending' ? { outlineStyle: 'dashed' as const } : { background: fill, color: ink };
+  return (
+    <div
+      {...objectProps(`task:${task.id}`)}
+      title={`${taskName(task)}: ${amountText(of.resource, amount)}`}
+      className="@container h-6 rounded-control text-center text-caption/6 font-semibold outline -outline-offset-1 in-data-compact:h-3.5 in-data-compact:leading-3.5"
+      style={{ width: `${100 * Math.min(1, amount / of.capacity)}%`, outlineColor: edge, ...paint }}
+    >
+      <p className="truncate @max-[56px]:hidden">{taskName(task)}</p>
+    </div>
   );
 }

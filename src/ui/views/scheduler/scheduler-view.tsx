@@ -8,9 +8,11 @@ import { TabList } from '../../components/tabs.tsx';
 import { useAskedPanels } from '../../state/asked-panels.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { useDrawings } from '../../state/drawings.ts';
 import { useFiltered } from '../../state/filter.ts';
 import { reservedByNode } from '../../state/reservations.ts';
 import { splitRef, taskWithId } from '../../state/rows.ts';
+import { useAskedService } from '../canvas/asked-service.ts';
 import { isCompactView } from '../canvas/compact-view.ts';
 import { CommandButton } from '../canvas/controls/command-button.tsx';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
@@ -42,7 +44,8 @@ export default function SchedulerView(): JSX.Element {
   const [chosen, setChosen] = useChosenService();
   const service = services.find(({ id }) => id === chosen) ?? services[0];
   const isWide = width >= TWO_COLUMNS;
-  const isCompact = isWide && service !== undefined && isCompactView(size);
+  const isHistoryAlone = useDrawings(({ slot, ranking }) => slot !== undefined && ranking === undefined);
+  const isCompact = isWide && !isHistoryAlone && service !== undefined && isCompactView(size);
   const headerWidth = isCompact ? width * COMPACT_SHARE : width;
   const belief = t`This view shows what the managers believe. A task listed as Running may already have stopped.`;
   return (
@@ -78,17 +81,19 @@ export default function SchedulerView(): JSX.Element {
           {isCompact && <p className="w-full text-caption/3.5 text-t2">{belief}</p>}
         </div>
       )}
-      {service && !isCompact && (
+      {service && !isCompact && !isHistoryAlone && (
         <p className="flex-none border-b border-line px-4 py-0.5 text-caption text-t2">{belief}</p>
       )}
       {service ? (
         <div key={service.id} className={isCompact ? 'contents' : isWide ? 'flex min-h-0 flex-1' : undefined}>
-          <PlacementPanel
-            service={service}
-            nodes={nodes}
-            isCompact={isCompact}
-            className={isCompact ? 'row-start-2' : isWide ? 'w-[54%] flex-none' : ''}
-          />
+          {!isHistoryAlone && (
+            <PlacementPanel
+              service={service}
+              nodes={nodes}
+              isCompact={isCompact}
+              className={isCompact ? 'row-start-2' : isWide ? 'w-[54%] flex-none' : ''}
+            />
+          )}
           <History service={service} nodes={nodes} isFiltered={!allNodes} isWide={isWide} isCompact={isCompact} />
         </div>
       ) : (
@@ -118,7 +123,7 @@ export default function SchedulerView(): JSX.Element {
 
 /**
  * The view opens on a service that the scheduler cannot place, or else on one that is failing. Selecting a service or one of its
- * tasks, anywhere on the page, also chooses that service here.
+ * tasks, anywhere on the page, also chooses that service here, and so does a lesson's step that names it.
  */
 function useChosenService(): [string | null, (id: string) => void] {
   const selected = useCluster(({ selection, snapshot }) => {
@@ -127,7 +132,11 @@ function useChosenService(): [string | null, (id: string) => void] {
     return kind === 'service' ? id : kind === 'task' ? (taskWithId(snapshot, id)?.serviceId ?? null) : null;
   });
   const [failing = null] = useFailingServices();
-  const [chosen, setChosen] = useState(() => selected ?? unplacedService() ?? failing);
+  const asked = useAskedService();
+  const [chosen, setChosen] = useState(() => selected ?? asked ?? unplacedService() ?? failing);
+  useEffect(() => {
+    if (asked) setChosen(asked);
+  }, [asked]);
   useEffect(() => {
     if (selected) setChosen(selected);
   }, [selected]);

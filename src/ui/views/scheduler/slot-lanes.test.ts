@@ -133,3 +133,8 @@ it('builds lanes only for the first slots of a large service', () => {
   const { lanes } = slotLanes({ tasks }, web, life('t9', 9, 10), 0, firstSlots(tasks, web, null, 2)?.slots);
   expect(lanes.map(({ label }) => label)).toEqual(['web.1', 'web.2']);
 });
+
+it('draws no task over one that outlives a failed replacement', () => {
+  const events = [...life('a', 1, 0), ...life('b', 1, 10), state(16, 'b', 'failed'), ...life('c', 1, 20)];
+  expect(lanesOf(events).lanes[0]?.bars.map(({ overlapsPrevious }) => overlapsPrevious)).toEqual([false, true, true]);
+});

@@ -32,7 +32,7 @@ export interface Bar {
   end: { state: TaskStateName; at: Micros } | null;
   /** Why the orchestrator created it. */
   why: string;
-  /** It overlaps its predecessor in time, so it is drawn in the lower half of the row. */
+  /** It overlaps an earlier task in time, so it is drawn in the lower half of the row. */
   overlapsPrevious: boolean;
 }
 
@@ -225,9 +225,12 @@ function barOf(history: History, end: Bar['end'], isNew: boolean, before: readon
     const to = steps[index + 1]?.at ?? end?.at ?? null;
     if (!ended.includes(state) && (to === null || to > at)) add(state, at, to);
   });
-  const last = before.at(-1);
-  const overlapsPrevious =
-    last !== undefined && !last.overlapsPrevious && (last.end === null || last.end.at > createdAt);
+  const freeAt = (isLower: boolean): Micros =>
+    Math.max(
+      createdAt,
+      ...before.filter((bar) => bar.overlapsPrevious === isLower).map((bar) => bar.end?.at ?? Infinity),
+    );
+  const overlapsPrevious = freeAt(true) < freeAt(false);
   return { task, machine, isNew, stretches, end, why, overlapsPrevious };
 }
 

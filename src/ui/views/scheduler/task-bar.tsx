@@ -2,9 +2,11 @@
 import { t } from '@lingui/core/macro';
 import { Check, type LucideIcon, Square, X } from 'lucide-react';
 import type { CSSProperties, JSX } from 'react';
-import { taskStateText } from '../../../diagnosis/words/docker-terms.ts';
+import { shortImageName, taskStateText } from '../../../diagnosis/words/docker-terms.ts';
 import type { TaskStateName } from '../../../protocol/snapshot.ts';
 import type { Identity } from '../../look/identity.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { taskWithId } from '../../state/rows.ts';
 import { objectProps, useEmphasis } from '../canvas/objects/object-props.ts';
 import type { Bar, Lane, Phase, Stretch } from './slot-lanes.ts';
 import { textWidth } from './time-chart.tsx';
@@ -38,7 +40,7 @@ function phaseStyle(phase: Phase, isCurrentSpec: boolean, { fill, edge, ink }: I
 function endIcon(state: TaskStateName): { Icon: LucideIcon; className: string } {
   if (state === 'complete') return { Icon: Check, className: 'text-t1' };
   if (state === 'shutdown' || state === 'remove') return { Icon: Square, className: 'fill-t1 p-0.5 text-t1' };
-  return { Icon: X, className: 'rounded-full bg-danger text-on-inverse' };
+  return { Icon: X, className: 'z-2! rounded-full bg-danger text-on-inverse' };
 }
 
 function EndMark({ state, className = '' }: { state: TaskStateName; className?: string }): JSX.Element {
@@ -46,12 +48,17 @@ function EndMark({ state, className = '' }: { state: TaskStateName; className?: 
   return <Icon size={14} strokeWidth={3} aria-hidden="true" className={`${colors} ${className}`} />;
 }
 
-/** Joins neighbouring stretches of one phase, which keep the later state. */
+/** Joins neighbouring stretches of one phase, which keep the later state unless it was only a short end. */
 function mergePhases(stretches: readonly Stretch[]): Stretch[] {
   const merged: Stretch[] = [];
   for (const stretch of stretches) {
     const previous = merged.at(-1)?.phase === stretch.phase ? merged.pop() : undefined;
-    merged.push({ ...stretch, from: previous?.from ?? stretch.from });
+    const isShortEnd = previous && stretch.to !== null && stretch.to - stretch.from < stretch.from - previous.from;
+    merged.push({
+      ...stretch,
+      state: isShortEnd ? previous.state : stretch.state,
+      from: previous?.from ?? stretch.from,
+    });
   }
   return merged;
 }
@@ -63,6 +70,8 @@ export function TaskBar(props: { bar: Bar; lane: Lane; window: TimeWindow; look:
   const left = x(bar.stretches[0]?.from ?? bar.end?.at ?? now);
   const isShared = lane.bars.some(({ overlapsPrevious }) => overlapsPrevious);
   const position = !isShared ? 'inset-y-[18%]' : bar.overlapsPrevious ? 'top-1/2 bottom-px' : 'top-px bottom-1/2';
+  const image = useCluster(({ snapshot }) => taskWithId(snapshot, bar.task)?.image);
+  const names = [image && `${bar.machine}, ${shortImageName(image)}`, bar.machine];
   const summary = barSummary(bar);
   return (
     <div
@@ -75,14 +84,16 @@ export function TaskBar(props: { bar: Bar; lane: Lane; window: TimeWindow; look:
         .filter(({ to }) => to === null || to > window.from)
         .map(({ phase, state, from, to }) => {
           const width = Math.max(2, x(to ?? now) - x(from));
-          const text = phase === 'running' ? (bar.machine ?? '') : state === 'pending' ? 'Pending' : '';
+          const texts =
+            phase === 'running' ? names : state === 'pending' || state === 'starting' ? [taskStateText(state)] : [];
+          const text = texts.find((one) => one && textWidth(one) + 16 < width);
           return (
             <div
               key={`${state} ${from}`}
               className="absolute inset-y-0 flex items-center text-caption/3 whitespace-nowrap"
               style={{ left: x(from) - left, width, ...phaseStyle(phase, bar.isNew, look) }}
             >
-              {text && textWidth(text) + 16 < width && <span className="pl-2">{text}</span>}
+              {text && <span className="pl-2">{text}</span>}
             </div>
           );
         })}

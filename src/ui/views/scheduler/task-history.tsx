@@ -5,7 +5,10 @@ import { type JSX, useMemo } from 'react';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { serviceIdentity } from '../../look/identity.ts';
 import { namesOf } from '../../narration/event-subjects.ts';
+import { timeText } from '../../narration/time-text.ts';
 import { eventsShown, useCluster } from '../../state/cluster-store.ts';
+import { useDrawings } from '../../state/drawings.ts';
+import { taskName } from '../../state/rows.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import { useShortNames } from '../canvas/task-names.ts';
 import { firstSlots, type Lane, slotLanes } from './slot-lanes.ts';
@@ -36,10 +39,14 @@ export function TaskHistory({ service, nodes, width, height, isCompact }: Props)
   const shorten = useShortNames();
   const nameWidth = Math.max(76, textWidth(`${shorten(name)}.00`) + 28);
   const labelWidth = Math.min(width * (isCompact ? 0.45 : 0.4), nameWidth + (isCompact ? 36 : 0));
-  const window = useTimeWindow(width - labelWidth - RIGHT_MARGIN);
   const theme = useCluster((state) => state.theme);
   const look = serviceIdentity(service.hueIndex, theme);
   const tasks = useCluster((state) => state.snapshot?.tasks);
+  // The tasks that a lesson's step discusses must not scroll away while it is read.
+  const isKept = useDrawings(({ slot }) => slot !== undefined);
+  const own = isKept ? (tasks ?? []).filter(({ serviceId }) => serviceId === service.id) : [];
+  own.sort((a, b) => b.createdAt - a.createdAt);
+  const window = useTimeWindow(width - labelWidth - RIGHT_MARGIN, own[0]?.createdAt);
   const version = useCluster((state) => `${state.branch} ${state.time.newest} ${state.events.dropped}`);
   const from = Math.floor(window.from / 1e6) * 1e6;
   const first = useMemo(() => firstSlots(tasks ?? [], service, nodes, MAX_LANES), [tasks, service, nodes]);
@@ -49,12 +56,13 @@ export function TaskHistory({ service, nodes, width, height, isCompact }: Props)
     const { isUncommitted } = namesOf(state.snapshot, state.events.list);
     return slotLanes({ tasks: tasks ?? [] }, service, eventsShown(state), from, first?.slots, isUncommitted);
   }, [tasks, service, from, version, first]);
+  const failed = own.find(({ err, since }) => err && since >= from);
   const matching = lanes.filter(({ bars }) => !nodes || bars.some(({ machine }) => !machine || nodes.has(machine)));
   const shown = matching.slice(0, MAX_LANES);
   const hidden = (first?.total ?? matching.length) - shown.length;
   const rowHeight = Math.max(
     isCompact ? ONE_LINE_ROW : TWO_LINE_ROW,
-    Math.min(56, Math.floor((height - FRAME_HEIGHT) / Math.max(1, shown.length))),
+    Math.min(isKept ? 96 : 56, Math.floor((height - FRAME_HEIGHT) / Math.max(1, shown.length))),
   );
   return (
     <>
@@ -76,19 +84,25 @@ export function TaskHistory({ service, nodes, width, height, isCompact }: Props)
           </p>
         )}
       </TimeChart>
+      {failed && (
+        <p className="flex-none px-4 font-mono text-small text-danger">
+          {timeText(failed.since, 0)} {shorten(taskName(failed))}: {failed.err}
+        </p>
+      )}
       <BarLegend look={look} />
     </>
   );
 }
 
-/** The label selects the slot's newest task, and describes the row for screen readers. */
+/** The label selects the slot's current task, and describes the row for screen readers. */
 function LaneLabel(props: { lane: Lane; text: string; width: number; isOneLine: boolean }): JSX.Element {
   const { lane, text, width, isOneLine } = props;
-  const node = lane.bars.at(-1)?.machine;
+  const current = lane.bars.findLast(({ end }) => !end) ?? lane.bars.at(-1);
+  const node = current?.machine;
   return (
     <button
       type="button"
-      {...objectProps(`task:${lane.bars.at(-1)?.task}`)}
+      {...objectProps(`task:${current?.task}`)}
       aria-label={`${lane.label}: ${lane.bars.map(barSummary).join('; ')}`}
       className={`flex-none pr-1 pl-4 text-left text-small/3.5 wrap-anywhere hover:bg-raise in-data-compact:-mt-px phone:min-h-11 ${lane.isChanging ? 'font-bold text-accent' : 'font-semibold'}`}
       style={{ width }}

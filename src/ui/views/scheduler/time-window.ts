@@ -16,11 +16,11 @@ export interface TimeWindow {
 const SHORTEST: Micros = 12e6;
 const USUAL: Micros = 60e6;
 
-/** The window ends now. It widens at high speed, so that bars do not rush past. */
-export function useTimeWindow(width: number): TimeWindow {
+/** The window ends now. It widens at high speed, so that bars do not rush past, and to keep `kept` in sight with what led up to it. */
+export function useTimeWindow(width: number, kept: Micros = Infinity): TimeWindow {
   const [now, setNow] = useState(virtualNow);
   useEffect(() => onTick(() => setNow(virtualNow())), []);
   const speed = useCluster((state) => Math.max(1, state.time.speed));
-  const from = Math.max(0, now - USUAL * speed ** 0.7);
+  const from = Math.max(0, Math.min(now - USUAL * speed ** 0.7, kept - USUAL / 2));
   return { from, now, x: scaleLinear([from, Math.max(now, SHORTEST)], [0, width]).clamp(true) };
 }

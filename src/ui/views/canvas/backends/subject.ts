@@ -9,10 +9,15 @@ export type ListId = Pick<BalancerView, 'name' | 'service' | 'machine' | 'networ
 export const subjectOf = ({ name, machine, network }: Omit<ListId, 'service'>): string =>
   `${name} ${machine} ${network}`;
 
+/** With DNS round robin, tasks are registered although no node balances them. */
+export const isUnbalanced = ({ network }: Snapshot, service: string): boolean =>
+  network?.endpoints.some((one) => one.service === service && one.binding === 'enabled') === true &&
+  !network.balancers.some((one) => one.service === service);
+
 /** The latest typed request decides whatever the subject leaves open. Returns null if nothing matches. */
 export function findList(snapshot: Snapshot, subject: string): ListId | null {
   if (!snapshot.network) return null;
-  const { balancers, overlays, endpoints } = snapshot.network;
+  const { balancers, overlays } = snapshot.network;
   const [name, machine, network] = subject.trim().split(/\s+/);
   const isThere = (row: Pick<ListId, 'machine' | 'network'>): boolean =>
     (!machine || row.machine === machine) && (!network || row.network === network);
@@ -23,10 +28,7 @@ export function findList(snapshot: Snapshot, subject: string): ListId | null {
   if (found) return { name: found.name, service: found.service, machine: found.machine, network: found.network };
 
   const service = snapshot.services.find((one) => !name || one.name === name);
-  if (!service) return null;
-  // With DNS round robin, tasks are registered although no node balances them.
-  const isRegistered = endpoints.some((one) => one.service === service.id && one.binding === 'enabled');
-  if (isRegistered && !balancers.some((one) => one.service === service.id)) return null;
+  if (!service || isUnbalanced(snapshot, service.id)) return null;
   const isPublished = service.ports.some(({ mode }) => mode === 'ingress');
   const overlay = overlays.find(
     (one) => isThere(one) && (one.ingress ? isPublished : service.networks?.some(({ id }) => id === one.network)),

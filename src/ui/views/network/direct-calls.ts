@@ -1,0 +1,35 @@
+/** Requests to a task's own address, of which no load balancer keeps a tally. */
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { splitRef } from '../../state/rows.ts';
+import { type Call, hasFailed } from '../canvas/backends/calls.ts';
+import { addressOf } from './names.ts';
+import { type Route, routeOf } from './route.ts';
+
+/** Oldest first. */
+const directRoutes = (snapshot: Snapshot): Route[] =>
+  (snapshot.network?.flows ?? [])
+    .toSorted((a, b) => a.id - b.id)
+    .map((flow) => routeOf(snapshot, flow))
+    .filter(({ via, task }) => via === 'direct' && task);
+
+export const directCalls = (snapshot: Snapshot, service: string): Call[] =>
+  directRoutes(snapshot)
+    .filter((route) => route.service?.name === service)
+    .map(({ flow, task }, index) => ({
+      flow: flow.id,
+      at: flow.openedAt,
+      number: index + 1,
+      balancer: '',
+      service,
+      task: splitRef(task!.ref).id,
+      hasFailed: hasFailed(flow),
+      isNested: flow.within !== null,
+    }));
+
+export const reachedAddress = ({ delivery }: Route): string | undefined => delivery && addressOf(delivery.after.dst);
+
+/** For a request whose address led to no task, returns the last one that found a task there. */
+export const formerRoute = (snapshot: Snapshot, { via, task, flow }: Route): Route | undefined =>
+  via === 'direct' && !task
+    ? directRoutes(snapshot).findLast((one) => one.flow.id < flow.id && reachedAddress(one) === flow.target.host)
+    : undefined;
