@@ -39,7 +39,7 @@ export const DRAWING_LAYERS = {
   backends: ['network', 'tasks'],
   probe: ['tasks'],
   gossip: ['network', 'tasks'],
-  requests: ['network'],
+  requests: ['network', 'tasks'],
   volume: ['tasks'],
   secret: ['managers', 'tasks'],
   certificate: ['managers'],

@@ -34,7 +34,7 @@ export function Desktop() {
             className="flex min-h-0 flex-1"
             style={viewHeightLimit}
             data-layout={layout}
-            data-compact={hasCompactCaption(layout, windowHeight) || undefined}
+            data-low-caption={hasCompactCaption(layout, windowHeight) || undefined}
           >
             <ViewOrComparison />
           </main>

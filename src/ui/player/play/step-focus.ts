@@ -1,7 +1,6 @@
 /** Keeps out of the learner's way what the current step does not need: layers, controls and the recaps of earlier steps. */
 
 import { movesOf } from '../../../course/format/lesson.ts';
-import { withRoles } from '../../../course/format/move.ts';
 import { LAYERS, type PagePart } from '../../../course/format/page-parts.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import { namedParts } from '../../../course/steps/named-parts.ts';
@@ -35,12 +34,17 @@ function partsToHide(): PagePart[] {
   return hidden.filter((part) => !revealed.includes(part));
 }
 
+/** A word with a placeholder, such as `{{leader}}`, stands for any word. */
+function isInstance(typed: string, foreseen: string): boolean {
+  const [words, expected] = [typed.trim().split(/\s+/), foreseen.split(/\s+/)];
+  return words.length === expected.length && expected.every((word, at) => word.includes('{{') || word === words[at]);
+}
+
 function noteCommand(_host: string, command: string): void {
   const state = useLesson.getState();
-  const [step, { start }] = [stepOf(state), visitOf(state)];
+  const step = stepOf(state);
   if (!step || state.busy) return;
-  const foreseen = movesOf(step).map((move) => (start ? withRoles(move, start) : move));
-  if (foreseen.some((move) => move.kind === 'command' && move.command === command.trim())) return;
+  if (movesOf(step).some((move) => move.kind === 'command' && isInstance(command, move.command))) return;
   hasExplored = true;
   useDock.setState({ holdsRows: false });
   hideParts();

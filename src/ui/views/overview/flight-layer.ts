@@ -156,6 +156,7 @@ export class FlightLayer {
     const trail = hasTrail ? document.createElementNS('http://www.w3.org/2000/svg', 'path') : null;
     if (trail) {
       trail.setAttribute('class', flight.failed ? 'overview-trail failed' : 'overview-trail');
+      trail.classList.toggle('typed', source.kind === 'typed');
       this.#trails.append(trail);
     }
     const drawing: Drawing = {
