@@ -56,9 +56,12 @@ function Counters(): JSX.Element {
       snapshot?.network?.loads.some(({ ambient, running, targets }) => ambient && running && targets.length === 0) ??
       false,
   );
+  const isSending = useCluster(({ snapshot }) => snapshot?.network?.loads.some(({ running }) => running) ?? false);
   if (!hasPorts && !isUnlisted && answered + failed === 0)
     return <p className="text-small text-t2">{t`No service has a port`}</p>;
   if (hasPorts && hasNoTarget) return <p className="text-small text-t2">{t`Nothing to call`}</p>;
+  // Typed requests are not counted here, so zeros would contradict them.
+  if (answered + failed + waiting === 0 && !isSending) return <p className="text-small text-t2">{t`No steady traffic`}</p>;
   const hasBoth = waiting > 0 && failed > 0;
   return (
     <p
