@@ -100,3 +100,14 @@ test('on a phone, the scroll cue is clear of the tabs of the Raft view @long', a
   const [own, cue] = [await tab.boundingBox(), await page.locator('[data-scroll-cue] svg').boundingBox()];
   expect(cue!.x).toBeGreaterThanOrEqual(own!.x + own!.width);
 });
+
+test("the spotlight goes around a follower's ring and the label of its timer", async ({ swarm }) => {
+  const lesson = new LessonColumn(swarm);
+  await lesson.open('leader-dies');
+  await lesson.button('node2').focus();
+  const outline = swarm.page.locator('[data-spotlight="machine:node2"] g[stroke] rect');
+  await expect(outline).toHaveCount(2);
+  const timer = (await swarm.page.locator('[data-ref="machine:node2"] [data-election-timer]').boundingBox())!;
+  const around = (await outline.last().boundingBox())!;
+  expect(around.y + around.height).toBeGreaterThan(timer.y + timer.height);
+});

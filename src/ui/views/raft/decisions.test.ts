@@ -11,3 +11,11 @@ it('does not let the later messages of a round hide an overwritten entry', () =>
     '1 entry overwritten',
   ]);
 });
+
+it('stops saying that an entry is missing once it has arrived', () => {
+  const decision = { code: 'log-mismatch', previous: { index: 45, term: 2 }, own: { index: 0, term: 0 } };
+  const arrivals = [{ from: 'node1', type: 'append', at: 9, term: 2, termBefore: 2, decision }];
+  const said = (commitIndex) => decisionsOf({ name: 'node4', raft: { term: 2, arrivals, commitIndex } }, null, 10);
+  expect(said(0)).toHaveLength(1);
+  expect(said(45)).toEqual([]);
+});

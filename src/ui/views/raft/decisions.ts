@@ -15,16 +15,18 @@ function rankOf({ decision, term, termBefore }: RaftArrival): number {
     : 1;
 }
 
-/** While time runs, entries are accepted all the time, and a health check takes a moment. */
-const isRemarkable = ({ type, decision: { code } }: RaftArrival): boolean =>
-  (type.endsWith('vote-request') && code !== 'checks-candidate') || code === 'log-mismatch' || code === 'newer-term';
+/** While time runs, entries are accepted all the time, a health check takes a moment, and a gap is soon filled. */
+const isRemarkable = ({ type, decision }: RaftArrival, commitIndex: number): boolean =>
+  (type.endsWith('vote-request') && decision.code !== 'checks-candidate') ||
+  (decision.code === 'log-mismatch' && decision.previous.index > commitIndex) ||
+  decision.code === 'newer-term';
 
 /** Returns what a manager has decided in the latest move or, while time runs, lately. The newest comes last. */
 export function decisionsOf({ name, raft }: Manager, hold: RaftHold | null, now: Micros): DecisionText[] {
   const recent = (raft?.arrivals ?? []).filter((arrival) =>
     hold
       ? arrival.at >= hold.movedAt
-      : arrival.at > now - SHOWN_FOR && arrival.term === raft?.term && isRemarkable(arrival),
+      : arrival.at > now - SHOWN_FOR && arrival.term === raft?.term && isRemarkable(arrival, raft.commitIndex),
   );
   const highest = Math.max(...recent.map(rankOf));
   const notable = recent.filter((arrival) => rankOf(arrival) === highest);

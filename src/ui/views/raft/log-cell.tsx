@@ -8,6 +8,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import type { LogColumn } from './log-columns.ts';
 import { collapsedText, entryName, rangeText, stateText } from './log-entries.ts';
 import type { EntrySize } from './log-layout.ts';
+import type { QuorumChange } from './managers.ts';
 
 const BOX = 'flex h-full flex-col justify-center rounded-control text-center';
 const NAME: Record<EntrySize, string> = {
@@ -16,10 +17,16 @@ const NAME: Record<EntrySize, string> = {
   large: 'line-clamp-2 text-[1.25em]',
 };
 
-export function LogCell({ log, column, size }: { log: RaftLogView; column: LogColumn; size: EntrySize }): JSX.Element {
+interface Props {
+  log: RaftLogView;
+  size: EntrySize;
+  changes: readonly QuorumChange[];
+}
+
+export function LogCell({ log, column, size, changes }: Props & { column: LogColumn }): JSX.Element {
   if (log.lastIndex < column.from) return <span className="sr-only">{t`No entry`}</span>;
   const entry = column.kind === 'entry' && entryAt(log, column.to);
-  if (entry) return <Entry log={log} entry={entry} size={size} />;
+  if (entry) return <Entry log={log} entry={entry} size={size} changes={changes} />;
   const text = collapsedText(log, column);
   return (
     <div title={`${rangeText(column)}: ${text}`} className={`${BOX} bg-raise text-t2`}>
@@ -29,12 +36,13 @@ export function LogCell({ log, column, size }: { log: RaftLogView; column: LogCo
   );
 }
 
-function Entry({ log, entry, size }: { log: RaftLogView; entry: LogEntry; size: EntrySize }): JSX.Element {
+function Entry({ log, entry, size, changes }: Props & { entry: LogEntry }): JSX.Element {
   const theme = useCluster((state) => state.theme);
   const { term, index } = entry;
   const { fill, edge, ink } = termIdentity(term, theme);
   const isCommitted = index <= log.commitIndex;
   const [name, state] = [entryName(entry), stateText(log, index)];
+  const quorum = size !== 'low' && changes.find((change) => change.index === index && change.term === term)?.quorum;
   // The tint keeps the terms apart while nothing is committed.
   const colors = isCommitted
     ? { background: fill, color: ink }
@@ -46,7 +54,8 @@ function Entry({ log, entry, size }: { log: RaftLogView; entry: LogEntry; size: 
       className={`${BOX} ${isCommitted ? 'border' : 'border-2 border-dashed'}`}
       style={{ borderColor: edge, ...colors }}
     >
-      <b className={`flex-none text-ellipsis font-semibold leading-[1.08] ${NAME[size]}`}>{name}</b>
+      <b className={`flex-none text-ellipsis font-semibold leading-[1.08] ${NAME[quorum ? 'low' : size]}`}>{name}</b>
+      {quorum && <span className="whitespace-nowrap bg-stage text-t1">{t`quorum ${quorum}`}</span>}
       <span className="whitespace-nowrap">{t`Term ${term}`}</span>
       <span className="sr-only">{state}</span>
     </div>

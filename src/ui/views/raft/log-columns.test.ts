@@ -46,6 +46,12 @@ it.each([
   expect(headings(logs)).toBe(expected);
 });
 
+it.each(['web created', 'web 2 → 3', '− node3'])('keeps "%s" in sight among the entries that follow', (note) => {
+  const one = log('2 2 2 2 2', 14);
+  one.entries[0].note = note;
+  expect(headings([one])).toBe('(1 to 9) 10 (11 to 12) 13 14');
+});
+
 it('exceeds the preferred count only for entries in question', () => {
   expect(headings([log('2 2 2 2', 13)], { most: 4, preferred: 2 })).toBe('(1 to 11) 12 13');
   expect(headings([log('2 2 2 2', 10)], { most: 4, preferred: 2 })).toBe('(1 to 10) 11 12 13');

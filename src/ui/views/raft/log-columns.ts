@@ -17,6 +17,9 @@ export interface ColumnCounts {
   preferred: number;
 }
 
+/** Matches the note of an entry that adds or removes a manager, or creates or scales a service. */
+const COMMAND = /^[+−] | created$| → /;
+
 export const highestCommit = (logs: readonly RaftLogView[]): number =>
   Math.max(0, ...logs.map(({ commitIndex }) => commitIndex));
 
@@ -60,7 +63,10 @@ function chooseIndexes(logs: readonly RaftLogView[], { most, preferred }: Column
   const count = Math.min(most, Math.max(preferred, inQuestion.length));
   // Beside an entry that was written by hand, the swarm's earlier entries would only distract.
   const spare = labelled.length > 0 ? known.filter((index) => index > Math.min(...inQuestion)) : known;
-  return unique([...inQuestion, ...spare.toReversed()]).slice(0, count);
+  // The entries of tasks and nodes that follow from a command would soon push it out of sight.
+  const isCommand = (index: number): boolean =>
+    isListed(index) && versionsAt(logs, index).some(({ note }) => COMMAND.test(note));
+  return unique([...inQuestion, ...spare.filter(isCommand).slice(-1), ...spare.toReversed()]).slice(0, count);
 }
 
 const unique = (indexes: readonly number[]): number[] => [...new Set(indexes)];

@@ -11,7 +11,7 @@ export function stateText({ commitIndex, lastApplied }: RaftLogView, index: numb
   return index > lastApplied ? t`Committed` : t`Applied`;
 }
 
-export const rangeText = ({ from, to }: LogColumn): string =>
+export const rangeText = ({ from, to }: Pick<LogColumn, 'from' | 'to'>): string =>
   from === to ? String(to) : t({ message: `${from} to ${to}`, context: 'range of log indexes' });
 
 /** Describes a log that reaches into this column, but shows no entry there. */

@@ -1,18 +1,28 @@
 /** The replicated log: every manager's entries in question, and the leader's record of each follower (Raft paper, 5.3). */
 import { t } from '@lingui/core/macro';
+import { Lock } from 'lucide-react';
 import type { JSX } from 'react';
 import { versionsAt } from '../../../lib/raft-logs.ts';
 import type { Micros } from '../../../protocol/events.ts';
-import type { RaftLogView, RaftView } from '../../../protocol/snapshot.ts';
+import type { RaftView } from '../../../protocol/snapshot.ts';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
 import { useSettings } from '../../state/settings.ts';
 import { useElementSize } from '../canvas/element-size.ts';
 import { roleLabel } from './labels.ts';
+import { BAR_HEIGHT, LogBars } from './log-bars.tsx';
 import { LogCell } from './log-cell.tsx';
 import { highestCommit, type LogColumn } from './log-columns.ts';
 import { conflictText, copiesText, rangeText } from './log-entries.ts';
 import { type LogLayout, logLayout } from './log-layout.ts';
-import { isRunning, type Manager, newestWithRole, SILENCE } from './managers.ts';
+import {
+  comparableLog,
+  isRunning,
+  type Manager,
+  newestWithRole,
+  type QuorumChange,
+  quorumChanges,
+  SILENCE,
+} from './managers.ts';
 
 interface Props {
   managers: readonly Manager[];
@@ -25,20 +35,21 @@ const FONT_SIZE = { normal: 12, presentation: 14 };
 const ROW = 'col-span-full grid grid-cols-subgrid grid-rows-1';
 const COMMIT_BAR = 'mr-px border-r-3 border-t1';
 
-/** The indexes and terms of another swarm cannot be compared with those of this one. */
-const comparableLog = ({ log, isMember }: Manager): RaftLogView | null => (isMember && log?.lastIndex ? log : null);
-
 export function LogTable({ managers, now, width }: Props): JSX.Element {
   const [region, { height }] = useElementSize<HTMLElement>();
   const fontSize = useSettings(({ presentationMode }) => FONT_SIZE[presentationMode ? 'presentation' : 'normal']);
   const logs = managers.flatMap((manager) => comparableLog(manager) ?? []);
   const names = managers.map(({ name }) => name);
-  const layout = logLayout(logs, names, { width: (width - 2 * PADDING) / fontSize, height: height / fontSize });
+  const hasBars = logs.some(({ firstIndex }) => firstIndex > 1);
+  const room = height - (hasBars ? logs.length * BAR_HEIGHT : 0);
+  const layout = logLayout(logs, names, { width: (width - 2 * PADDING) / fontSize, height: room / fontSize });
   const { columns, isNarrow, style } = layout;
   const commit = highestCommit(logs);
   const leader = newestWithRole(managers, 'leader');
   // A leader counts copies only for the entries of its own term.
   const counted = leader?.raft.entries.find(({ index, term }) => index > commit && term === leader.raft.term);
+  // While messages are held, the entries in question must stand out.
+  const changes = leader && leader.raft.heldAt === undefined ? quorumChanges(leader.raft) : [];
   const conflict = columns.map(({ to }) => versionsAt(logs, to)).find((versions) => versions.length > 1);
   return (
     <ScrollRegion ref={region} name={t`Replicated log`} className="relative flex min-h-0 flex-1 flex-col overflow-auto">
@@ -61,20 +72,32 @@ export function LogTable({ managers, now, width }: Props): JSX.Element {
           {managers.map((manager) => (
             <tr key={manager.name} className={ROW}>
               <RowHeader manager={manager} leader={leader?.raft ?? null} now={now} isNarrow={isNarrow} />
-              <Cells manager={manager} layout={layout} commit={commit} />
+              <Cells manager={manager} layout={layout} commit={commit} changes={changes} />
             </tr>
           ))}
         </tbody>
         <Footer columns={columns} commit={commit} copies={leader && copiesText(leader, counted?.index ?? commit + 1)} />
       </table>
+      {hasBars && <LogBars managers={managers} />}
     </ScrollRegion>
   );
 }
 
-function Cells({ manager, layout, commit }: { manager: Manager; layout: LogLayout; commit: number }): JSX.Element {
+function Cells(props: { manager: Manager; layout: LogLayout; commit: number; changes: QuorumChange[] }): JSX.Element {
+  const { manager, layout, commit, changes } = props;
   const { columns, entrySize } = layout;
   const log = comparableLog(manager);
   const lastIndex = manager.log?.lastIndex;
+  if (manager.status === 'locked')
+    return (
+      <td
+        colSpan={columns.length || 1}
+        className="col-[2/-1] m-px flex items-center justify-center gap-2 rounded-control bg-inverse px-1 font-semibold text-on-inverse"
+      >
+        <Lock size={18} aria-hidden="true" className="flex-none" />
+        {t`Unreadable without the unlock key`}
+      </td>
+    );
   if (!log)
     return (
       <td colSpan={columns.length || 1} className="col-[2/-1] self-center px-1 text-t2">
@@ -89,7 +112,7 @@ function Cells({ manager, layout, commit }: { manager: Manager; layout: LogLayou
           data-log-index={column.kind === 'entry' ? column.to : undefined}
           className={`${entrySize === 'large' ? 'p-[3px]' : 'p-px'} ${column.to === commit ? COMMIT_BAR : ''}`}
         >
-          <LogCell log={log} column={column} size={entrySize} />
+          <LogCell log={log} column={column} size={entrySize} changes={changes} />
         </td>
       ))}
     </>
@@ -122,9 +145,8 @@ function RowHeader(props: { manager: Manager; leader: RaftView | null; now: Micr
 
 function statusText(manager: Manager): string {
   const { restored, firstIndex } = manager.raft ?? {};
-  const index = restored?.index;
-  const startsAtSnapshot = manager.status === 'follower' && index !== undefined && firstIndex === index + 1;
-  return startsAtSnapshot ? t`Snapshot up to ${index}` : roleLabel(manager);
+  const startsAtSnapshot = manager.status === 'follower' && restored && firstIndex === restored.index + 1;
+  return startsAtSnapshot ? t`Got a snapshot` : roleLabel(manager);
 }
 
 function Progress({ match, next }: { match: number; next: number }): JSX.Element {

@@ -1,7 +1,7 @@
 /** Reads the managers and the state of their election from a snapshot. */
 
 import { isMemberOf } from '../../../diagnosis/facts/working-quorum.ts';
-import { logOf } from '../../../lib/raft-logs.ts';
+import { type LogEntry, logOf } from '../../../lib/raft-logs.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { dropsRaft } from '../../../protocol/reachability.ts';
 import type { LinkView, MachineView, RaftLogView, RaftRole, RaftView, Snapshot } from '../../../protocol/snapshot.ts';
@@ -15,6 +15,8 @@ export interface Manager {
   connected: boolean;
   /** Its firewall drops the managers' port. */
   isBlocked?: true;
+  /** The keys on its disk need the unlock key. */
+  hasLockedKeys?: true;
   /** False for a manager that was removed from the Raft group, or that belongs to another swarm. */
   isMember: boolean;
   raft: RaftView | null;
@@ -43,6 +45,7 @@ export function managersOf({ machines, quorum }: Pick<Snapshot, 'machines' | 'qu
       status: statusOf(machine),
       connected: machine.cable,
       ...(dropsRaft(machine) && { isBlocked: true as const }),
+      ...(machine.hasLockedKeys && { hasLockedKeys: true as const }),
       isMember: isMemberOf(quorum, machine),
       raft: machine.raft,
       log: logOf(machine),
@@ -64,6 +67,10 @@ function statusOf({ power, daemon, swarm, role, troubles, raft }: MachineView): 
 export const isRunning = ({ status }: Manager): boolean =>
   status === 'leader' || status === 'candidate' || status === 'follower';
 
+/** The indexes and terms of another swarm cannot be compared with those of this one. */
+export const comparableLog = ({ log, isMember }: Manager): RaftLogView | null =>
+  isMember && log?.lastIndex ? log : null;
+
 /** Returns the member with this role in the highest term. A partition can leave a stale one in a lower term. */
 export function newestWithRole(managers: readonly Manager[], role: RaftRole): (Manager & { raft: RaftView }) | null {
   let newest: (Manager & { raft: RaftView }) | null = null;
@@ -75,6 +82,21 @@ export function newestWithRole(managers: readonly Manager[], role: RaftRole): (M
 }
 
 export const quorumOf = (members: number): number => Math.floor(members / 2) + 1;
+
+export type QuorumChange = LogEntry & { quorum: number };
+
+/** Returns the applied entries that add or remove a manager, newest first, each with the quorum that it led to. */
+export function quorumChanges({ entries, lastApplied, members }: RaftView): QuorumChange[] {
+  const changes: QuorumChange[] = [];
+  let size = members.length;
+  for (const entry of entries.filter(({ index, note }) => index <= lastApplied && /^[+−] /.test(note)).reverse()) {
+    // A repeated change may have had no effect, so the sizes before it are unknown.
+    if (changes.some(({ note }) => note === entry.note)) break;
+    changes.push({ ...entry, quorum: quorumOf(size) });
+    size += entry.note.startsWith('+') ? -1 : 1;
+  }
+  return changes;
+}
 
 /** A host can be a member twice, so each of `others` takes one name away. */
 export const without = (names: readonly string[], others: readonly string[]): readonly string[] =>

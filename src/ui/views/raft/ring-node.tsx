@@ -1,6 +1,6 @@
 /** One manager on the ring: its name, role and term inside its election timer, and its power button. */
 import { plural, t } from '@lingui/core/macro';
-import { Crown, Unplug } from 'lucide-react';
+import { Crown, Lock, Unplug } from 'lucide-react';
 import { type JSX, useEffect, useRef } from 'react';
 import { onTick } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
@@ -47,6 +47,7 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
       <button
         type="button"
         {...objectProps(`machine:${name}`)}
+        data-round=""
         aria-label={term === undefined ? `${name}, ${role}` : t`${name}, ${role}, term ${term}`}
         className={`absolute flex flex-col items-center justify-center rounded-full outline-offset-2 outline-t1 transition-colors duration-200 ${colors} ${emphasis === 'selected' ? 'outline-2' : emphasis === 'hovered' ? 'outline-1' : ''}`}
         style={{ left: center.x - radius, top: center.y - radius, width: 2 * radius, height: 2 * radius }}
@@ -56,10 +57,20 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
         <span className={`font-semibold ${isLarge ? 'text-body' : 'text-caption/3.5'}`}>{role}</span>
         {term !== undefined && <span className={isLarge ? 'text-body' : 'text-caption/3.5'}>{t`Term ${term}`}</span>}
         {hasTimer && <ElectionTimer manager={manager} radius={radius} />}
-        {stance && <span className={`${BADGE} border-line2! text-t1!`}>{stance}</span>}
-        {!isMember && connected && isRunning(manager) && <span className={BADGE}>{t`Not a member`}</span>}
+        {stance && (
+          <span data-round="" className={`${BADGE} border-line2! text-t1!`}>
+            {stance}
+          </span>
+        )}
+        {manager.hasLockedKeys && isMember && connected && !stance && (
+          <span data-round="" className={`${BADGE} border-line2! text-t1!`}>
+            <Lock size={12} aria-hidden="true" />
+            {t`Autolock`}
+          </span>
+        )}
+        {!isMember && connected && isRunning(manager) && <span data-round="" className={BADGE}>{t`Not a member`}</span>}
         {!connected && (
-          <span className={BADGE}>
+          <span data-round="" className={BADGE}>
             <Unplug size={12} aria-hidden="true" />
             {t`Disconnected`}
           </span>
@@ -70,13 +81,13 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
   );
 }
 
-/** While messages are held, says what decides a manager's next vote, or how many votes it has. */
+/** Says how many votes a candidate has or, while messages are held, what decides a follower's next vote. */
 function stanceText({ name, status, raft }: Manager): string | null {
-  if (raft?.heldAt === undefined) return null;
+  if (!raft) return null;
   const { leaderMachine: leader, votedFor: candidate } = raft;
   const votes = raft.votesGranted.length;
   if (status === 'candidate') return raft.preCandidate ? null : plural(votes, { one: '# vote', other: '# votes' });
-  if (status !== 'follower') return null;
+  if (status !== 'follower' || raft.heldAt === undefined) return null;
   if (leader) return raft.heldAt < raft.electionTimeoutBase ? t`heard ${leader}` : null;
   return candidate && candidate !== name ? t`vote: ${candidate}` : null;
 }
@@ -110,6 +121,7 @@ function ElectionTimer({ manager, radius }: { manager: Manager; radius: number }
       <span
         ref={text}
         data-election-timer=""
+        data-round=""
         className={`absolute -bottom-2 left-1/2 -translate-x-1/2 rounded-full border border-line2 bg-stage px-1 font-semibold whitespace-nowrap text-t1 ${radius >= LARGE_RADIUS ? 'min-w-15 text-lens' : 'min-w-12 text-caption'}`}
       />
     </>

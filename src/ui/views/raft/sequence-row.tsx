@@ -14,6 +14,23 @@ const lifelineStyles: Record<Lifeline, string> = {
   down: 'border-l border-dashed border-danger/60',
 };
 
+const FAULT = 'border-danger bg-danger-soft font-semibold text-danger';
+const DISK = 'border-inverse bg-inverse font-semibold text-on-inverse';
+const noteColors: Partial<Record<Note['type'], string>> = {
+  leader: 'border-accent bg-accent font-semibold text-on-inverse',
+  candidate: 'border-accent bg-accent-soft font-semibold text-accent',
+  silence: 'border-dashed border-accent bg-stage font-semibold text-accent',
+  killed: FAULT,
+  stopped: FAULT,
+  paused: FAULT,
+  locked: FAULT,
+  snapshot: DISK,
+  'new-key': DISK,
+  unlocked: DISK,
+  restored: DISK,
+  forced: DISK,
+};
+
 /** A row that covers more time than this shows its end, too. */
 const LONG_ROW = 900_000;
 
@@ -76,14 +93,7 @@ function Centered({ x, children }: { x: number; children: ReactNode }): JSX.Elem
 }
 
 function NoteBadge({ row: { node, note }, x }: { row: NoteRow; x: number }): JSX.Element {
-  const colors =
-    note.type === 'leader'
-      ? 'border-accent bg-accent font-semibold text-on-inverse'
-      : note.type === 'candidate'
-        ? 'border-accent bg-accent-soft font-semibold text-accent'
-        : note.type === 'killed' || note.type === 'stopped' || note.type === 'paused'
-          ? 'border-danger bg-danger-soft font-semibold text-danger'
-          : 'border-line2 bg-stage text-t2';
+  const colors = noteColors[note.type] ?? 'border-line2 bg-stage text-t2';
   return (
     <Centered x={x}>
       <span className={`my-[3px] rounded-control border px-2 text-small ${colors}`}>
@@ -114,8 +124,22 @@ function noteText(note: Note): string {
     }
     case 'snapshot': {
       const index = note.last;
-      return t`Snapshot up to ${index}`;
+      return t`Own snapshot up to ${index}`;
     }
+    case 'silence': {
+      const { seconds } = note;
+      return t`Timeout after ${seconds} s of silence`;
+    }
+    case 'new-key':
+      return t`New unlock key`;
+    case 'locked':
+      return t`Locked`;
+    case 'unlocked':
+      return t`Unlocked with the key`;
+    case 'restored':
+      return t`Log restored from a backup`;
+    case 'forced':
+      return t`Forced a new cluster`;
     case 'killed':
       return t`Powered off`;
     case 'stopped':
@@ -154,13 +178,12 @@ function Arrows(props: { row: MessageRow; xOf: (name: string) => number }): JSX.
   const peers = [...row.peers.keys()].map(xOf);
   const [left, right] = [Math.min(own, ...peers), Math.max(own, ...peers)];
   const labelX = own - left > right - own ? (left + own) / 2 : (own + right) / 2;
-  const color = row.ok === false ? 'text-danger' : row.type.includes('vote') ? 'text-accent' : 'text-t2';
+  const isRare = row.type.includes('vote') || row.type === 'snapshot';
+  const color = row.ok === false ? 'text-danger' : isRare ? 'text-accent' : 'text-t2';
   return (
     <div className={color}>
       <Centered x={labelX}>
-        <span className={`bg-stage px-1 text-small/4 ${row.type.includes('vote') ? 'font-semibold' : ''}`}>
-          {arrowText(row)}
-        </span>
+        <span className={`bg-stage px-1 text-small/4 ${isRare ? 'font-semibold' : ''}`}>{arrowText(row)}</span>
       </Centered>
       <span className="sr-only">
         {arrows

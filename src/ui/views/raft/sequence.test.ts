@@ -49,6 +49,39 @@ describe('the sequence chart', () => {
     expect(rows.filter((row) => row.includes('vote-reply'))).toHaveLength(1);
   });
 
+  it.each([
+    [{ silentFor: 14 }, ['b silence', 'b candidate']],
+    [{ silentFor: 30, lastLeader: 'b' }, ['b candidate']],
+    [{ silentFor: 0.2 }, ['b candidate']],
+    [{ silentFor: 14, isForced: true }, ['b candidate']],
+    [{ silentFor: 14, isHandover: true }, ['b candidate']],
+  ])('shows the silence before an election only if that began it: %j', (data, expected) => {
+    expect(lines({ events: [testEvent('raft.election.started', data, { machine: 'b' })] })).toEqual(expected);
+  });
+
+  it('gives each round of pre-votes a row', () => {
+    const messages = [1e6, 15e6].flatMap((at) => ['a', 'b'].map((to) => message('pre-vote-request', 'c', to, at)));
+    expect(lines({ messages })).toEqual(Array(2).fill('c pre-vote-request a,delivered b,delivered'));
+  });
+
+  it('notes what happens to a disk, and keeps the lifeline until the manager starts', () => {
+    const events = [
+      testEvent('raft.leader', { votes: [] }),
+      testEvent('manager.unlock-key', { locks: true }),
+      testEvent('manager.unlock-key', { locks: false }),
+      testEvent('daemon.stopped'),
+      testEvent('disk.swarm-restored', { part: 'identity' }),
+      testEvent('disk.swarm-restored', { part: 'raft' }),
+      testEvent('swarm.locked'),
+      testEvent('swarm.unlock'),
+      testEvent('swarm.force-new-cluster'),
+    ].map((event) => ({ ...event, machine: 'a' }));
+    const rows = sequenceRows({ managers: ['a'], events, messages: [], now: 1, collapse: true });
+    expect(rows.map(({ note, lifelines }) => `${note.type} ${lifelines.get('a')}`).join(', ')).toBe(
+      'leader leader, new-key leader, stopped down, restored down, locked down, unlocked down, forced down',
+    );
+  });
+
   it('collapses heartbeats until one is lost', () => {
     expect(lines({ messages: heartbeats })).toEqual(['a heartbeat b,delivered c,delivered', 'a heartbeat c,lost']);
   });

@@ -7,6 +7,7 @@ import { voteRefusalText } from '../../../diagnosis/words/reasons.ts';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import { type RaftMessageType, raftMessageType } from '../../../protocol/raft-messages.ts';
 import type { MessageView } from '../../../protocol/snapshot.ts';
+import { SILENCE } from './managers.ts';
 import { isReply } from './message-log.ts';
 
 export type Delivery = 'delivered' | 'lost' | 'in-flight';
@@ -18,6 +19,8 @@ export type Note =
   | { type: 'candidate' | 'follower'; term: number }
   | { type: 'leader'; term: number; votes: number; members: number }
   | { type: 'killed' | 'stopped' | 'started' | 'paused' | 'resumed' }
+  | { type: 'new-key' | 'locked' | 'unlocked' | 'restored' | 'forced' }
+  | { type: 'silence'; seconds: number }
   | { type: 'committed'; first: number; last: number }
   | { type: 'snapshot'; last: number };
 
@@ -79,6 +82,8 @@ export function sequenceRows(input: SequenceInput): Row[] {
     const { at } = item;
     if ('change' in item) {
       const { node, change } = item;
+      // A candidate's silence spans several timeouts.
+      if (change.type === 'silence' && lifelines.get(node) === 'candidate') continue;
       const key = `${change.type} ${node}`;
       const earlier = open.get(key);
       if (change.type === 'committed' || change.type === 'snapshot') {
@@ -88,7 +93,7 @@ export function sequenceRows(input: SequenceInput): Row[] {
           add(key, { ...earlier, at, until: at, note: { ...earlier.note, last: change.last } });
           continue;
         }
-      } else {
+      } else if (change.type !== 'new-key') {
         if (change.type === 'stopped' && lifelines.get(node) === 'down') continue;
         lifelines = new Map(lifelines).set(node, lifelineAfter(change, lifelines.get(node)));
         open.clear();
@@ -137,15 +142,17 @@ const isRepair = ({ type, ok, delivery }: Message): boolean =>
 
 function canJoin(row: MessageRow, peer: string, { at, type, delivery }: Message, collapse: boolean): boolean {
   const before = row.peers.get(peer);
-  if (!collapse) return before === undefined && !isReply(type) && at - row.at <= BROADCAST;
+  // Each round of pre-votes stands for a timeout, and has no change of role that would begin a new row.
+  if (!collapse || type === 'pre-vote-request')
+    return before === undefined && !isReply(type) && at - row.at <= BROADCAST;
   // A link that starts or stops losing messages gets a new row.
   return before === undefined || (before === 'lost') === (delivery === 'lost');
 }
 
 function lifelineAfter({ type }: Note, before: Lifeline = 'follower'): Lifeline {
   if (type === 'candidate' || type === 'leader') return type;
-  if (type === 'paused' || type === 'resumed') return before;
-  return type === 'killed' || type === 'stopped' ? 'down' : 'follower';
+  if (type === 'follower' || type === 'started') return 'follower';
+  return type === 'killed' || type === 'stopped' ? 'down' : before;
 }
 
 /** Merges both sources in order of time. A vote that is in both is taken from the message log. */
@@ -165,12 +172,24 @@ function itemsOf({ managers, events, messages, now }: SequenceInput): Item[] {
   const campaigns = new Map<string, number>();
   const traced: Item[] = [];
   for (const event of events) {
+    traced.push(...silenceBefore(event));
     const item = tracedItem(event, campaigns);
     if (item && ('change' in item || !loggedVotes.has(keyOf(item)))) traced.push(item);
   }
   const isShown = (item: Item): boolean =>
     'change' in item ? managers.includes(item.node) : managers.includes(item.from) && managers.includes(item.to);
   return [...traced, ...logged].filter(isShown).sort((a, b) => a.at - b.at);
+}
+
+/** A manager can also time out while it hears others, such as a candidate that it refuses. */
+function silenceBefore(event: TraceEvent): Item[] {
+  // The silence around a former leader began before its timer did.
+  if (event.kind !== 'raft.election.started' || event.data.lastLeader === event.machine) return [];
+  const { silentFor, isForced, isHandover } = event.data;
+  const change: Note = { type: 'silence', seconds: Math.round(silentFor) };
+  return silentFor * 1e6 > SILENCE && !isForced && !isHandover
+    ? [{ at: event.at, node: event.machine ?? '', change }]
+    : [];
 }
 
 /** `campaigns` tracks the term of each manager's latest election, which the event of a lost request does not carry. */
@@ -203,6 +222,16 @@ function tracedItem(event: TraceEvent, campaigns: Map<string, number>): Item | n
       return note({ type: 'paused' });
     case 'daemon.resumed':
       return note({ type: 'resumed' });
+    case 'manager.unlock-key':
+      return event.data.locks ? note({ type: 'new-key' }) : null;
+    case 'swarm.locked':
+      return note({ type: 'locked' });
+    case 'swarm.unlock':
+      return note({ type: 'unlocked' });
+    case 'disk.swarm-restored':
+      return event.data.part === 'raft' ? note({ type: 'restored' }) : null;
+    case 'swarm.force-new-cluster':
+      return note({ type: 'forced' });
     case 'raft.vote.asked': {
       const { candidate, term } = event.data;
       return { at, type: 'vote-request', from: candidate, to: node, term, delivery: 'delivered' };

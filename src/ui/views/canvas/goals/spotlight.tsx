@@ -5,14 +5,16 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import type { Box } from '../../../state/geometry.ts';
 import { namedObject } from '../../../state/named-object.ts';
 import { useSpotlight } from '../../../state/spotlight.ts';
-import { objectElements, useObjectBoxes } from '../objects/object-boxes.ts';
+import { measureIn, objectElements, useObjectBoxes } from '../objects/object-boxes.ts';
 
 export default function Spotlight(): JSX.Element | null {
   const names = useSpotlight((state) => state.names);
   const pointed = useSpotlight((state) => state.pointed);
   const boxes = useObjectBoxes();
+  // A badge on a manager's rim comes and goes without moving any box.
+  useCluster(({ view, snapshot }) => view === 'raft' && snapshot);
   const mask = useId();
-  // The boxes change whenever objects come or go, so the snapshot needs no subscription.
+  // In the other views, it is enough that the boxes change whenever objects come or go.
   const { snapshot, theme } = useCluster.getState();
   const lit = new Map<ObjectRef, Box>();
   for (const name of pointed === null ? names : [pointed]) {
@@ -30,7 +32,7 @@ export default function Spotlight(): JSX.Element | null {
     if (first) objectElements().get(first)?.element.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [first]);
   if (lit.size === 0) return null;
-  const outlines = [...lit].map(([ref, { x, y, w, h }]) => <rect key={ref} x={x} y={y} width={w} height={h} rx={8} />);
+  const outlines = [...lit].map(([ref, box]) => <Outline key={ref} object={ref} box={box} />);
   return (
     <svg
       aria-hidden="true"
@@ -48,5 +50,24 @@ export default function Spotlight(): JSX.Element | null {
         </g>
       </g>
     </svg>
+  );
+}
+
+/** The outline goes around the labels on an object's rim: a node's ports, and whatever is marked with `data-round`. */
+function Outline({ object, box }: { object: ObjectRef; box: Box }): JSX.Element {
+  const stage = document.getElementById('stage');
+  const boxesOf = (selector: string): Box[] =>
+    stage ? [...stage.querySelectorAll(selector)].map(measureIn(stage)) : [];
+  const own = `[data-round][data-ref="${CSS.escape(object)}"]`;
+  const round = boxesOf(`${own}, ${own} [data-round]`);
+  const ports = boxesOf(`[data-ports="${CSS.escape(object.replace(/^machine:/, ''))}"]`);
+  return (
+    <>
+      {round.length > 0
+        ? round.map(({ x, y, w, h }) => (
+            <rect key={`${x} ${y}`} x={x - 2} y={y - 2} width={w + 4} height={h + 4} rx={h / 2 + 2} />
+          ))
+        : [box, ...ports].map(({ x, y, w, h }) => <rect key={`${x} ${y}`} x={x} y={y} width={w} height={h} rx={8} />)}
+    </>
   );
 }
