@@ -61,7 +61,8 @@ function Counters(): JSX.Element {
     return <p className="text-small text-t2">{t`No service has a port`}</p>;
   if (hasPorts && hasNoTarget) return <p className="text-small text-t2">{t`Nothing to call`}</p>;
   // Typed requests are not counted here, so zeros would contradict them.
-  if (answered + failed + waiting === 0 && !isSending) return <p className="text-small text-t2">{t`No steady traffic`}</p>;
+  if (answered + failed + waiting === 0 && !isSending)
+    return <p className="text-small text-t2">{t`No steady traffic`}</p>;
   const hasBoth = waiting > 0 && failed > 0;
   return (
     <p
