@@ -25,7 +25,9 @@ test('is offered at every size @long', async ({ swarm }) => {
 test('reveals the picture layer by layer, and moves no node', async ({ swarm }) => {
   const lesson = new LessonColumn(swarm);
   const layer = (name: string): Locator => swarm.stage.locator(`[data-layer=${name}]:visible`).first();
-  const controls = swarm.page.locator('[data-control]:not([data-control=views], [data-control=cluster]):visible');
+  const controls = swarm.page.locator(
+    '[data-control]:not([data-control=views], [data-control=cluster], [data-caption]):visible',
+  );
   const node = swarm.stage.locator('[data-ref="machine:node5"]').first();
   await lesson.open('ten-minutes');
   await expect(swarm.stage.locator('[data-layer]:visible')).toHaveCount(0);

@@ -44,6 +44,24 @@ test('the caption stays away from an explanation, and tells only news in a chall
   await expect(page.getByRole('button', { name: 'Kill the leader' })).toBeVisible();
 });
 
+test('the tab that a step opens closes with the lesson', async ({ swarm, page }) => {
+  const column = new LessonColumn(swarm);
+  await column.openOwn(lesson(block('step', 'view: network\npanels: [hops]')));
+  const tab = page.getByRole('tab', { name: 'Hop table' });
+  await expect(tab).toHaveAttribute('aria-selected', 'true');
+  await column.button('Leave the lesson').click();
+  await expect(tab).toHaveAttribute('aria-selected', 'false');
+});
+
+test('a learner who has chosen Step by step keeps its controls in a lesson', async ({ swarm, page }) => {
+  await swarm.openRunning();
+  const toggle = page.getByRole('button', { name: 'Step by step' });
+  await toggle.click();
+  await page.getByRole('button', { name: /intro/ }).first().click();
+  await expect(new LessonColumn(swarm).step).toBeVisible();
+  await expect(toggle).toBeVisible();
+});
+
 test('the editor of a YAML file keeps the snippets of earlier steps beside it', async ({ swarm, page }) => {
   const [column, terminal] = [new LessonColumn(swarm), new TerminalPane(page, 'node1')];
   await column.openOwn(lesson(block('yaml', 'interval: 2s'), CHALLENGE, block('yaml', 'later: true')));

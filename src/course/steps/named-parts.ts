@@ -35,7 +35,8 @@ const NAMES: Readonly<Record<PagePart, readonly RegExp[]>> = {
   problems: [/problem (list|count)|problemliste/i, /\*\*(Why|Warum)\?/],
   'kill-leader': [/\*\*(Kill the leader|Leader aus)\b/],
   send: [
-    /\*\*(Send a request|Examples|Other requests|Cast a vote|Follow|Anfrage (senden|verfolgen)|Beispiele|Andere Anfragen|Abstimmen)/,
+    /\*\*(Examples|Follow|Beispiele|Abstimmen|Cast a vote)|Send a request|Other requests|Anfrage (senden|verfolgen)|Andere Anfragen/,
+    /(click|klicke)[^.]*\bport/i,
     /load generator|lastgenerator|start load|last starten/i,
   ],
   cluster: [],

@@ -35,6 +35,7 @@ describe('a step shows', () => {
     ['Press **Why?** beside the text.', 'caption'],
     ['Press **Kill the leader**.', 'kill-leader'],
     ['Start the load generator.', 'send'],
+    ['Click the port of node3.', 'send'],
     ['Press the + of web.', 'scale'],
     ['Find the line of **backend**.', 'network'],
     ['Find the boxes of **web**.', 'tasks'],

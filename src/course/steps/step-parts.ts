@@ -146,6 +146,7 @@ function checkControls(check: Check): PagePart[] {
     ...when(isEvent(check, /^(container\.exited|machine|raft|input\.fault)/), 'faults'),
     ...when('service' in check && hasAny(check, 'desired', 'running'), 'scale'),
     ...when(hasAny(check, 'failedRequests', 'answerers'), 'clients', 'send'),
+    ...when(isEvent(check, /^(packet|dns)/), 'send'),
     ...when('leader' in check || isEvent(check, /^raft/), 'kill-leader'),
   ];
 }

@@ -48,9 +48,11 @@ export function Phone() {
         <ViewOrComparison />
       </main>
       <Sheet shown={shown} isReading={isReading} isAlone={isAlone} isAboveTerminal={needsTerminal} />
-      {/* An open question needs this room for its answers. */}
-      <div data-control="cluster" className="flex-none group-has-data-asking/page:hidden">
-        <TimeBar phone />
+      {/* An open question needs the time bar's room for its answers. */}
+      <div data-control="cluster" className="flex-none">
+        <div className="group-has-data-asking/page:hidden">
+          <TimeBar phone />
+        </div>
         <div
           hidden={!needsTerminal}
           className={tab === 'browser' ? 'h-[50dvh]' : terminalOpen ? 'h-[40dvh]' : 'h-12'}

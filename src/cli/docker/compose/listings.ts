@@ -5,6 +5,7 @@
 
 import type { ContainerInspect, ContainerSummary } from '../../../lib/engine-api.ts';
 import { jsonString } from '../../../lib/go-template/go-json.ts';
+import { groupBy } from '../../../lib/group-by.ts';
 import { familiarString, parseImageReference, withDefaultTag } from '../../../lib/image-reference.ts';
 import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import { truncateId } from '../../table/display-width.ts';
@@ -145,12 +146,6 @@ export async function ls(context: CommandContext): Promise<number> {
   }
   const json = rows.map(([Name, Status, ConfigFiles]) => ({ Name, Status, ConfigFiles }));
   return printRows(context, ['NAME', 'STATUS', 'CONFIG FILES'], rows, json);
-}
-
-function groupBy<T>(items: readonly T[], keyOf: (item: T) => string): Map<string, T[]> {
-  const groups = new Map<string, T[]>();
-  for (const item of items) groups.set(keyOf(item), [...(groups.get(keyOf(item)) ?? []), item]);
-  return groups;
 }
 
 /** `exited(1), running(2)` */

@@ -6,7 +6,7 @@ import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { Button } from '../../components/button.tsx';
 import { useHomework } from '../../player/assigned/homework-store.ts';
-import { hasStudent, linkedLessonOf } from '../../player/assigned-ui/linked-lesson.ts';
+import { hasStudent, linkedLessonOf } from '../../player/assigned/practice.ts';
 import { openLessonOrAssignment } from '../../player/assignments/received-assignment.ts';
 import { lineField } from '../../player/controls/editor-fields.tsx';
 import { Failure, FileInput } from '../../player/controls/file-controls.tsx';

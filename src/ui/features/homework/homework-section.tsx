@@ -5,10 +5,10 @@ import { Trash2 } from 'lucide-react';
 import { type JSX, useId, useState } from 'react';
 import { Button } from '../../components/button.tsx';
 import { standingOf } from '../../player/assigned/homework-items.ts';
-import { type Homework, removeHomework, useHomework } from '../../player/assigned/homework-store.ts';
+import { type Homework, idsOf, removeHomework, useHomework } from '../../player/assigned/homework-store.ts';
 import { showHomework } from '../../player/assigned/open-assignment.ts';
+import { hasStudent, linkedLessonOf } from '../../player/assigned/practice.ts';
 import { originText, pointsText } from '../../player/assigned-ui/homework-texts.ts';
-import { hasStudent, linkedLessonOf } from '../../player/assigned-ui/linked-lesson.ts';
 import { singlePress } from '../../player/controls/single-press.ts';
 import { deleteFilesOf } from '../../player/store/stored-files.ts';
 import { useUserLessons } from '../../player/store/user-lessons.ts';
@@ -41,7 +41,7 @@ function Row({ homework }: { homework: Homework }): JSX.Element {
   const facts = [name, t`Finished: ${done} of ${total}`, pointsText(grade), originText(homework)];
   const deleteWork = (): void => {
     removeHomework(assignment.id);
-    const students = [homework, ...others].map(({ id }) => id);
+    const students = [homework, ...others].flatMap(idsOf);
     deleteFilesOf(students);
     void deleteClustersOf(students);
   };

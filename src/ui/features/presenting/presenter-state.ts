@@ -87,8 +87,6 @@ export function startPresenting(): void {
     onOtherAction(onSpeakerActs),
     usePresenter.subscribe(hideParts),
     useSettings.subscribe(hideParts),
-    // The lesson player, once loaded, resets the parts at every change of view.
-    useHiddenParts.subscribe(hideParts),
     // A lesson needs the room of the slide, and the clicker's keys.
     useGuide.subscribe(({ lesson }, before) => lesson !== null && lesson !== before.lesson && stopPresenting()),
     useLastCommand.subscribe(({ last }) => {

@@ -4,8 +4,8 @@ import type { JSX } from 'react';
 import { Button } from '../../components/button.tsx';
 import { useHomework } from '../assigned/homework-store.ts';
 import { showHomework } from '../assigned/open-assignment.ts';
+import { homeworkOfLesson } from '../assigned/practice.ts';
 import { useLesson } from '../store/lesson-store.ts';
-import { homeworkOfLesson } from './linked-lesson.ts';
 
 export function LinkedLessonNote(): JSX.Element | null {
   const id = useLesson((state) => state.lesson?.id);

@@ -6,7 +6,7 @@
 import { create } from 'zustand';
 import { type Assignment, nameKey } from '../../../course/grading/assignment.ts';
 import type { Result } from '../../../course/grading/result.ts';
-import { deleteClustersOf, setAbsentStudents } from '../../state/cluster-owner.ts';
+import { setAbsentStudents } from '../../state/cluster-owner.ts';
 import { askForPersistentStorage } from '../../state/persistent-storage.ts';
 import {
   onChangeInOtherTab,
@@ -54,7 +54,7 @@ function newStudent(name = ''): StudentWork {
   return { id, name, formerNames: [], items: {}, reached: {} };
 }
 
-const idsOf = ({ id, formerIds = [] }: StudentWork): string[] => [...formerIds, id];
+export const idsOf = ({ id, formerIds = [] }: StudentWork): string[] => [...formerIds, id];
 
 function studentsOf({
   id,
@@ -164,10 +164,8 @@ export function switchStudent(assignmentId: string, name = ''): void {
   });
 }
 
-/** Deletes an assignment with the work and the practice runs of all its students. */
+/** Deletes an assignment with the work of all its students. */
 export function removeHomework(assignmentId: string): void {
-  const removed = known(assignmentId);
-  if (removed) void deleteClustersOf(studentsOf(removed).flatMap(({ formerIds = [] }) => formerIds));
   removeStored(assignmentId);
   useHomework.setState(({ homework }) => ({
     homework: homework.filter(({ assignment }) => assignment.id !== assignmentId),

@@ -24,6 +24,7 @@ import {
   recordUnsolved,
   resumeChallenge,
 } from '../assigned/graded-challenge.ts';
+import { practisingStudent } from '../assigned/practice.ts';
 import {
   type AssignedItem,
   notStarted,
@@ -64,7 +65,7 @@ function startJob(): () => boolean {
 
 /** Loads the lesson's cluster and starts a step, after playing the solutions of those before it. */
 export function beginLesson(lesson: Lesson, firstStep = 0, assigned: AssignedItem | null = null): Promise<void> {
-  openFiles({ lesson: lesson.id, student: assigned?.student ?? null }, firstStep, 'new');
+  openFiles({ lesson: lesson.id, student: assigned?.student ?? practisingStudent(lesson.id) }, firstStep, 'new');
   return keepingFiles(() => setUpLesson(lesson, firstStep, assigned));
 }
 
@@ -183,7 +184,7 @@ export function resumeLesson(
   stopWatching();
   const { length } = lesson.steps;
   const index = saved === length ? length : Math.max(0, Math.min(Math.trunc(saved), length - 1));
-  openFiles({ lesson: lesson.id, student: assigned?.student ?? null }, index, 'restored');
+  openFiles({ lesson: lesson.id, student: assigned?.student ?? practisingStudent(lesson.id) }, index, 'restored');
   set({ ...notStarted, lesson, assigned, stepIndex: index, reached: index });
   // The cluster may have been saved while it was waiting for them.
   void returnFiles();
@@ -395,5 +396,5 @@ onNewSession(() => {
     return;
   }
   hideFault();
-  useClusterOwner.setState({ student: get().assigned?.student ?? null });
+  useClusterOwner.setState({ student: get().assigned?.student ?? practisingStudent(get().lesson?.id) });
 });

@@ -10,7 +10,7 @@ import { useDock } from '../../state/dock.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useSettings } from '../../state/settings.ts';
-import { dismissRecaps } from '../../state/stories.ts';
+import { dismissRecaps, useStories } from '../../state/stories.ts';
 import { onCommandRun } from '../../state/worker-client.ts';
 import { stepOf, useLesson, visitOf } from '../store/lesson-store.ts';
 import { viewOf } from './step-settings.ts';
@@ -31,6 +31,8 @@ function partsToHide(): PagePart[] {
   const revealed: PagePart[] = hasExplored ? [...LAYERS, 'start'] : [];
   // A link or a shortcut has opened another view, and the tabs lead back.
   if (view !== viewOf(lesson, stepIndex)) revealed.push('views');
+  // Time pauses at each caption until its Next is pressed.
+  if (useStories.getState().stepByStep) revealed.push('caption', 'story');
   return hidden.filter((part) => !revealed.includes(part));
 }
 
@@ -58,6 +60,11 @@ function hideParts(): void {
   useGuide.setState({ stepBeganAt: speaksFreely ? null : (visitOf(state, state.reached).start?.now ?? 0) });
 }
 
+/** Outside a lesson, a scene may hide parts of its own. */
+function refresh(): void {
+  if (useLesson.getState().lesson) hideParts();
+}
+
 function dismissEarlierRecaps(): void {
   const state = useLesson.getState();
   const { start } = visitOf(state, state.reached);
@@ -75,10 +82,11 @@ export function startStepFocus(): void {
     useGuide.setState({ stepBeganAfter: visitOf(state, state.reached).start?.eventCount ?? 0 });
   });
   useCluster.subscribe((state, before) => {
-    if (state.view !== before.view) hideParts();
+    if (state.view !== before.view) refresh();
     // A dismissal holds for one branch, and restarting a step begins another.
     if (state.branch !== before.branch) dismissEarlierRecaps();
   });
-  useSettings.subscribe(hideParts);
+  useSettings.subscribe(refresh);
+  useStories.subscribe(refresh);
   onCommandRun(noteCommand);
 }

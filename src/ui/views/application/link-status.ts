@@ -1,4 +1,5 @@
 /** Judges a connection by its latest outcomes. */
+import { groupBy } from '../../../lib/group-by.ts';
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { ContainerView, Snapshot } from '../../../protocol/snapshot.ts';
@@ -65,10 +66,17 @@ export function isLeftBehind({ from, lastSuccessAt }: ConnectionView, snapshot: 
   return isOld && starts.every((at) => at > lastSuccessAt - OVERLAP);
 }
 
-const containersOf = (service: string, snapshot: Snapshot): ContainerView[] =>
-  snapshot.machines.flatMap(({ power, containers }) =>
-    power ? containers.filter(({ taskId }) => taskWithId(snapshot, taskId)?.serviceId === service) : [],
-  );
+const containersByService = new WeakMap<Snapshot, Map<string | null | undefined, ContainerView[]>>();
+
+function containersOf(service: string, snapshot: Snapshot): ContainerView[] {
+  let groups = containersByService.get(snapshot);
+  if (!groups) {
+    const all = snapshot.machines.flatMap(({ power, containers }) => (power ? containers : []));
+    groups = groupBy(all, ({ taskId }) => taskWithId(snapshot, taskId)?.serviceId);
+    containersByService.set(snapshot, groups);
+  }
+  return groups.get(service) ?? [];
+}
 
 const startsOf = (containers: readonly ContainerView[]): Micros[] =>
   containers.flatMap(({ state, startedAt }) => (state === 'running' ? (startedAt ?? 0) : []));

@@ -1,4 +1,5 @@
 /** Shortens and wraps names without losing the part that tells one from another. */
+import { groupBy } from '../../../lib/group-by.ts';
 
 interface Named {
   id: string;
@@ -35,12 +36,6 @@ export function shortNames(objects: readonly Named[]): Map<string, string> {
   for (const namesakes of groupBy(objects, ({ id }) => short.get(id)!).values())
     if (namesakes.length > 1) for (const { id, name } of namesakes) short.set(id, name);
   return short;
-}
-
-function groupBy(objects: readonly Named[], keyOf: (object: Named) => string): Map<string, Named[]> {
-  const groups = new Map<string, Named[]>();
-  for (const object of objects) if (!groups.get(keyOf(object))?.push(object)) groups.set(keyOf(object), [object]);
-  return groups;
 }
 
 /** Breaks a name into lines that `fits` accepts: between words, and inside a word only if it is too long for a line. */

@@ -90,6 +90,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
     const isMiddle = asked.includes('packet') || asked.includes('networks');
     useNetworkView.getState().setDepth(asked.includes('hops') ? 'hops' : isMiddle ? 'steps' : 'route');
     setShowsNetworks(asked.includes('networks'));
+    return () => useNetworkView.getState().setDepth('route');
   }, [asked]);
 
   // At the deeper levels, time slows while a request that the user sent passes its hops.

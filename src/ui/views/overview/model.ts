@@ -139,7 +139,8 @@ export function overviewModel(
     events.slice(firstEventAt(events, now - RECENT), firstEventAt(events, now + 1)),
     eventCount,
   );
-  const past = (): readonly TraceEvent[] => eventsUpTo(events, eventCount);
+  let earlier: readonly TraceEvent[] | undefined;
+  const past = (): readonly TraceEvent[] => (earlier ??= eventsUpTo(events, eventCount));
   const zones = asked.zone === undefined ? [] : zonesOf(snapshot, asked.zone);
   const zoneOf = ({ name, isManager }: NodeModel): number => {
     const at = zones.findIndex(({ hosts }) => hosts.includes(name));

@@ -37,6 +37,10 @@ export function ReservationTable({ nodes }: { nodes: ReadonlySet<string> }): JSX
     reserving.filter(({ nodeId, state }) => nodeId === id && HOLDING.includes(state));
   const pending = reserving.filter(({ state, desiredState }) => state === 'pending' && desiredState === 'running');
   const hasCpus = reserving.some(({ reservations }) => reservations?.nanoCpus);
+  // On the scale of a larger node, a pending task could seem to fit into a smaller one.
+  const smallest = rows[0]?.reservations.map((first, at) =>
+    rows.map(({ reservations }) => reservations[at] ?? first).reduce((a, b) => (b.capacity < a.capacity ? b : a)),
+  );
   const count = rows.length - MOST_ROWS;
   if (count > 0) rows.sort((a, b) => fullest(b.reservations) - fullest(a.reservations));
   return (
@@ -68,7 +72,7 @@ export function ReservationTable({ nodes }: { nodes: ReadonlySet<string> }): JSX
                 {t`Pending`}
                 {pending.length > MOST_PENDING && ` (${pending.length})`}
               </th>
-              {rows[0]?.reservations.map((scale) => (
+              {smallest?.map((scale) => (
                 <td key={scale.resource} className={`${CELL} space-y-0.5`}>
                   {pending.slice(0, MOST_PENDING).map((task) => (
                     <Share key={task.id} task={task} of={scale} />

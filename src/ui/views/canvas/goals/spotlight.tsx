@@ -3,6 +3,7 @@ import { type JSX, useEffect, useId } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import type { Box } from '../../../state/geometry.ts';
+import { useHiddenParts } from '../../../state/hidden-parts.ts';
 import { namedObject } from '../../../state/named-object.ts';
 import { useSpotlight } from '../../../state/spotlight.ts';
 import { measureIn, objectElements, useObjectBoxes } from '../objects/object-boxes.ts';
@@ -60,7 +61,8 @@ function Outline({ object, box }: { object: ObjectRef; box: Box }): JSX.Element 
     stage ? [...stage.querySelectorAll(selector)].map(measureIn(stage)) : [];
   const own = `[data-round][data-ref="${CSS.escape(object)}"]`;
   const round = boxesOf(`${own}, ${own} [data-round]`);
-  const ports = boxesOf(`[data-ports="${CSS.escape(object.replace(/^machine:/, ''))}"]`);
+  const hasPorts = useHiddenParts(({ hidden }) => !hidden.includes('network'));
+  const ports = !hasPorts ? [] : boxesOf(`[data-ports="${CSS.escape(object.replace(/^machine:/, ''))}"]`);
   return (
     <>
       {round.length > 0

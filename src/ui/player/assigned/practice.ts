@@ -1,0 +1,33 @@
+/** Connects a plain lesson that came from an address with its homework, and so with the student who practises it. */
+import type { Lesson } from '../../../course/format/lesson.ts';
+import type { Assignment } from '../../../course/grading/assignment.ts';
+import { isLessonFile } from '../../../course/grading/assignment-file.ts';
+import { copyAmong, useUserLessons } from '../store/user-lessons.ts';
+import { readableItems } from './homework-items.ts';
+import { type Homework, idsOf, useHomework } from './homework-store.ts';
+
+/** Returns the one of the user's lessons that came with this homework. */
+export function linkedLessonOf({ assignment, origin }: Homework, own: readonly Lesson[]): Lesson | undefined {
+  const lesson = origin === null || origin === 'link' ? undefined : plainLessonOf(assignment);
+  return lesson && copyAmong(own, lesson);
+}
+
+/** Returns the homework that came with the user's lesson of this id. */
+export function homeworkOfLesson(id: string | undefined, all: readonly Homework[]): Homework | undefined {
+  const own = useUserLessons.getState().lessons.find((lesson) => lesson.id === id);
+  return own && all.find((homework) => linkedLessonOf(homework, [own]));
+}
+
+/** A test is not plain, because taking it for practice would show its answers. */
+export function plainLessonOf(assignment: Assignment): Lesson | undefined {
+  const lesson = isLessonFile(assignment) ? readableItems(assignment)[0]?.lesson : undefined;
+  return lesson?.pass === undefined ? lesson : undefined;
+}
+
+/** Returns the first id of the student at work, which outlasts the entry of their name. Null for any other lesson. */
+export function practisingStudent(lessonId: string | undefined): string | null {
+  const homework = homeworkOfLesson(lessonId, useHomework.getState().homework);
+  return homework ? idsOf(homework)[0]! : null;
+}
+
+export const hasStudent = ({ name, others }: Homework): boolean => name !== '' || others.length > 0;
