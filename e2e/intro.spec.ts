@@ -47,7 +47,7 @@ test('reveals the picture layer by layer, and moves no node', async ({ swarm }) 
   await expect(layer('managers')).toBeVisible();
   await expect(layer('network')).toBeHidden();
   await swarm.advance(10);
-  await expect(swarm.caption, 'the recap of the crash is stale').toContainText('A swarm of 5 nodes');
+  await expect(swarm.caption, 'the recap of the crash is stale').toHaveText('');
 
   await test.step('a command of the learner’s own shows every layer', async () => {
     await swarm.page.keyboard.type('docker network ls');
