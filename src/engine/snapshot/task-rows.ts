@@ -41,6 +41,8 @@ export class TaskRows {
   private removed: string[] = [];
   /** The rows whose views may be out of date. */
   private readonly stale = new Set<TaskRow>();
+  /** Each slot's newest task during one build. A failing job's slot can hold thousands, which all ask for it. */
+  private readonly newest = new Map<TaskRow[], Map<string, Task>>();
   private hasChanged = false;
 
   /** Records the latest event about each task. */
@@ -83,6 +85,7 @@ export class TaskRows {
     this.followNodes(store, nodes);
     for (const row of this.stale) this.refresh(row, store);
     this.stale.clear();
+    this.newest.clear();
     if (!this.hasChanged) return this.views;
     this.hasChanged = false;
     const views: TaskView[] = [];
@@ -185,9 +188,16 @@ export class TaskRows {
     // All tasks of a global job have slot 0.
     const isByNode =
       task.jobIteration !== null && store.get('service', task.serviceId)?.spec.mode.kind === 'global-job';
-    let newest = task;
-    for (const { task: other } of this.tasksOf(task).slots.get(slotKey(task))!)
-      if (other.meta.createdAt >= newest.meta.createdAt && (!isByNode || other.nodeId === task.nodeId)) newest = other;
+    const slot = this.tasksOf(task).slots.get(slotKey(task))!;
+    let byNode = this.newest.get(slot);
+    if (!byNode) {
+      this.newest.set(slot, (byNode = new Map()));
+      for (const { task: other } of slot) {
+        const node = isByNode ? other.nodeId : '';
+        if (other.meta.createdAt >= (byNode.get(node) ?? other).meta.createdAt) byNode.set(node, other);
+      }
+    }
+    const newest = byNode.get(isByNode ? task.nodeId : '') ?? task;
     return newest === task ? null : newest.id;
   }
 

@@ -6,6 +6,11 @@ const ROUTINE = /^(gossip|packet|net|store|endpoint|keys|network\.keys|agent\.ta
 
 type Test<Kind extends EventKind> = (event: EventOf<Kind>) => boolean;
 
+interface TaskEnd {
+  task: string;
+  event: TraceEvent;
+}
+
 export class FullTrace {
   /** Oldest first, without gaps. */
   readonly events: TraceEvent[] = [];
@@ -15,6 +20,7 @@ export class FullTrace {
   lastChangeAt: Micros = 0;
   private readonly byKind = new Map<string, { events: TraceEvent[]; isRoutine: boolean }>();
   private readonly byTask = new Map<string, TraceEvent[]>();
+  private readonly endsBySlot = new Map<string, TaskEnd[]>();
 
   /** Returns true unless the event is routine. */
   note(event: TraceEvent): boolean {
@@ -27,7 +33,22 @@ export class FullTrace {
     if (event.kind === 'input.fault' || event.kind === 'input.request') this.lastInputAt = event.at;
     const task = idIn(event, 'task');
     if (task && !this.byTask.get(task)?.push(event)) this.byTask.set(task, [event]);
+    const hasFailed = event.kind === 'task.state' && ['failed', 'rejected'].includes(event.data.state);
+    if (task && (hasFailed || event.kind === 'container.exited')) {
+      const slot = this.slotOf(task);
+      if (!this.endsBySlot.get(slot)?.push({ task, event })) this.endsBySlot.set(slot, [{ task, event }]);
+    }
     return true;
+  }
+
+  /** Returns the exits and the reported failures in a task's slot. */
+  endsBeside(task: string): readonly TaskEnd[] {
+    return this.endsBySlot.get(this.slotOf(task)) ?? [];
+  }
+
+  private slotOf(task: string): string {
+    const created = this.ofTask(task, 'task.created');
+    return created ? `${idIn(created, 'service')} ${created.data.slot || idIn(created, 'node')}` : '';
   }
 
   get(id: EventId): TraceEvent | undefined {

@@ -73,16 +73,12 @@ function exitClaims({ taskId, node, exitCode, reason }: ExitFigures, { truth, tr
 
 /** Counts the tasks of a slot whose containers have exited since a time, or that were reported as failed. */
 function endsOfSlot({ subject, since }: Finding, taskId: string, { trace }: Observation): string[] {
-  const slotOf = (id: string): string => {
-    const created = trace.ofTask(id, 'task.created');
-    return `${created && idIn(created, 'service')} ${created && (created.data.slot || idIn(created, 'node'))}`;
-  };
-  const ends = [
-    ...trace.since(since, 'container.exited', ({ data }) => data.serviceId === subject.id),
-    ...trace.since(since, 'task.state', ({ data }) => data.state === 'failed' || data.state === 'rejected'),
-  ];
-  const slot = slotOf(taskId);
-  return [...new Set(ends.map((event) => idIn(event, 'task') ?? '').filter((id) => slotOf(id) === slot))];
+  const ends = trace
+    .endsBeside(taskId)
+    .filter(
+      ({ event }) => event.at >= since && (event.kind !== 'container.exited' || event.data.serviceId === subject.id),
+    );
+  return [...new Set(ends.map(({ task }) => task))];
 }
 
 /** Returns true if the last of these tasks ran for minutes, and all the others only for seconds. */

@@ -135,7 +135,9 @@ function isTrueOfAppend(decision: RaftDecision, message: AppendRequest, { before
   const previous = { index: message.prevIndex, term: message.prevTerm };
   const hasPrevious = termIn(before, previous.index) === previous.term;
   const onlyIn = (one: RaftState, other: RaftState): number =>
-    one.log.entries.filter(({ index, term }) => index > previous.index && termIn(other, index) !== term).length;
+    one.log.entries
+      .slice(Math.max(0, previous.index - one.log.offset))
+      .filter(({ index, term }) => termIn(other, index) !== term).length;
   switch (decision.code) {
     case 'already-committed':
       return decision.commit === before.log.commit && previous.index < decision.commit && onlyIn(after, before) === 0;
