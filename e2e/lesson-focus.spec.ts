@@ -29,6 +29,20 @@ test('the terminal grows to the output, unless the step has named its rows', asy
   await terminal.expectText(/seq 6\n1\n.*6\n.*\$$/s);
 });
 
+test('the prompt is in sight when the terminal returns with fewer rows', async ({ swarm, page }) => {
+  const [column, terminal] = [new LessonColumn(swarm), new TerminalPane(page, 'node1')];
+  const [long, short] = [block('step', 'rows: 9'), block('step', 'rows: 6')];
+  await column.openOwn(lesson(long + block('do', 'node1: seq 30'), block('step', 'panels: []'), short + LIST));
+  await column.region.locator('[data-move]').click();
+  await terminal.expectText(/30\n.*\$$/);
+  for (const title of ['Step 1', 'Step 2']) {
+    await column.next.press('Enter');
+    await expect(column.step).toHaveText(title);
+    await swarm.painted();
+  }
+  await expect.poll(() => terminal.lines()).toEqual(['26', '27', '28', '29', '30', terminal.prompt]);
+});
+
 test('the caption stays away from an explanation, and tells only news in a challenge', async ({ swarm, page }) => {
   const column = new LessonColumn(swarm);
   await column.openOwn(lesson(block('run', '!power-off node5'), CHALLENGE));

@@ -109,8 +109,11 @@ test('on a phone, the intro covers nothing that it asks for @long', async ({ swa
   for (const controls of [[], [], [answer, move], []]) await next(...controls);
 
   await test.step('Read on stands below the text, and a label is explained while it is shown', async () => {
+    await page.setViewportSize({ ...phoneSize, height: 500 });
+    await expect(lesson.button('Read on')).toBeVisible();
     const text = await boxOf(lesson.region.locator('[data-step-text]'));
     expect.soft((await boxOf(lesson.button('Read on'))).y).toBeGreaterThanOrEqual(text.y + text.height - 1);
+    await page.setViewportSize(phoneSize);
     await answer.click();
     await expect(move).toBeVisible();
     await expect.soft(lesson.region).not.toContainText('managers see');

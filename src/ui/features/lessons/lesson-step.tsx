@@ -14,6 +14,7 @@ import { awaitsAnswer, useLesson, visitOf, workOf } from '../../player/store/les
 import { InlineText } from '../../player/text/lesson-text.tsx';
 import { PHONE } from '../../state/breakpoints.ts';
 import { showTab, useDock } from '../../state/dock.ts';
+import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { DiagnosisFooter } from './incident-diagnosis.tsx';
 import { KeptFilesNotice } from './kept-files-notice.tsx';
@@ -33,6 +34,8 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
   const isAsking = useLesson(awaitsAnswer);
   const isDiagnosis = useLesson(isDiagnosing);
   const isAssigned = useLesson((state) => state.assigned !== null);
+  const isReview = useLesson((state) => state.stepIndex < state.reached);
+  const hasCluster = useHiddenParts(({ hidden }) => !hidden.includes('cluster'));
   const [wasAsking] = useState(isAsking);
   // Keyboard and screen reader users continue at the title of the new step, unless they have entered it during the setup.
   useEffect(() => {
@@ -55,6 +58,9 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
         </h3>
         {isAssigned ? <AssignedRules /> : <StepWorth step={step} />}
         {isBeginning && <p role="status" className="text-t2">{t`Setting up the cluster for this lesson…`}</p>}
+        {isReview && hasCluster && (
+          <p className="text-small text-t2">{t`The picture shows the cluster as it is now, not as it was in this step.`}</p>
+        )}
         {render(blocks.slice(0, questionEnd))}
         {wasAsking && rest.length > 0 ? <Revealed className="space-y-2.5">{rest}</Revealed> : rest}
         {(step.url !== undefined || step.panels?.includes('browser')) && <OpenBrowser />}

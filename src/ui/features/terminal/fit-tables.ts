@@ -21,6 +21,7 @@ export function fitTables(terminal: Terminal, element: HTMLElement, host: string
   const addon = new FitAddon();
   terminal.loadAddon(addon);
   const table = new TableWidth();
+  let isInSight = true;
   const refit = (): void => {
     const inner = terminal.element?.parentElement;
     if (element.offsetParent === null || !inner) return;
@@ -33,9 +34,15 @@ export function fitTables(terminal: Terminal, element: HTMLElement, host: string
     if (isWider) inner.style.width = `${Math.ceil((element.offsetWidth * table.columns) / visible.cols)}px`;
     // A scrollbar may have taken a row.
     const { rows } = addon.proposeDimensions() ?? visible;
-    terminal.resize(isWider ? table.columns : visible.cols, rows);
+    terminal.resize(isWider ? table.columns : visible.cols, isInSight ? rows : terminal.rows);
     element.scrollLeft = scrollLeft;
   };
+  // Until xterm has noticed that it is in sight again, it scrolls by its old height, which would hide the last rows.
+  const sight = new IntersectionObserver((entries) => {
+    isInSight = entries.at(-1)!.isIntersecting;
+    refit();
+  });
+  sight.observe(element);
   const narrow = (): void => {
     if (table.columns === 0) return;
     table.reset();
@@ -46,6 +53,7 @@ export function fitTables(terminal: Terminal, element: HTMLElement, host: string
     const visibleColumns = (terminal.cols * element.clientWidth) / element.scrollWidth;
     if (terminal.buffer.active.cursorX + data.length >= visibleColumns - 2) narrow();
   });
+  const stopNarrowing = onCommandRun((on) => on === host && narrow());
   return {
     fit: refit,
     write: (data) => {
@@ -53,6 +61,9 @@ export function fitTables(terminal: Terminal, element: HTMLElement, host: string
       if (table.columns > terminal.cols) refit();
       terminal.write(data);
     },
-    stop: onCommandRun((on) => on === host && narrow()),
+    stop: () => {
+      sight.disconnect();
+      stopNarrowing();
+    },
   };
 }

@@ -292,9 +292,6 @@ async function playOpening(): Promise<boolean> {
     if (!(await playMoves(step.run.map(moveOf), 'running'))) return false;
     // On a phone, a command has put the terminal in front of a text that has not been read yet.
     useDock.setState({ sheet: 'lesson' });
-    // The page may only exist now.
-    const { browserRequest } = get();
-    if (step.url && browserRequest) set({ browserRequest: { ...browserRequest } });
   }
   if (step.time === 'paused') holdTime();
   return true;
@@ -315,6 +312,9 @@ async function playMoves(moves: readonly Move[], busy: 'running' | 'showing'): P
   } finally {
     if (isWanted()) set({ busy: null });
   }
+  // The actions may have created the step's page, or changed it.
+  const { browserRequest } = get();
+  if (isWanted() && stepOf(get())?.url && browserRequest) set({ browserRequest: { ...browserRequest } });
   return isWanted();
 }
 
