@@ -124,7 +124,7 @@ test('a Markdown file with a mistake is fixed in the editor, and keeps its sourc
   const editor = page.getByRole('region', { name: 'Lesson editor' });
   await editor.getByRole('button', { name: 'Go to line 10' }).click();
   await page.keyboard.type('node1: ');
-  await expect(editor.getByRole('status')).toHaveText('1 step, no mistakes.');
+  await expect(editor.getByRole('status')).toHaveText('1 step, no syntax errors.');
   await editor.getByRole('button', { name: 'Preview' }).click();
   await expect(lessonOf(page)).toContainText('A list');
   await expect(next(page)).toBeEnabled();

@@ -58,6 +58,23 @@ test('the caption stays away from an explanation, and tells only news in a chall
   await expect(page.getByRole('button', { name: 'Kill the leader' })).toBeVisible();
 });
 
+test('a mistyped image brings back the caption, and a restart drops what was typed behind it', async ({
+  swarm,
+  page,
+}) => {
+  const [column, terminal] = [new LessonColumn(swarm), new TerminalPane(page, 'node1')];
+  await column.open('create-and-scale');
+  await terminal.enter('docker service create --name web traefik/whoam');
+  await column.advanceUntil(() => page.locator('[data-caption]').isVisible());
+  await expect(swarm.caption).toContainText('image');
+  await terminal.type('touch late\n');
+  await column.button('Restart the step').first().click();
+  await expect(page.locator('[data-caption]')).toBeHidden();
+  await terminal.waitForPrompt();
+  await terminal.enter('ls late');
+  await terminal.expectText('No such file');
+});
+
 test('the tab that a step opens closes with the lesson', async ({ swarm, page }) => {
   const column = new LessonColumn(swarm);
   await column.openOwn(lesson(block('step', 'view: network\npanels: [hops]')));
@@ -120,5 +137,8 @@ test.describe('on a phone', () => {
     await page.getByRole('button', { name: 'Hide the terminal' }).tap();
     await page.getByRole('button', { name: 'Type a command' }).tap();
     await expect(terminal.input).toBeFocused();
+    await terminal.enter('sleep 9999');
+    await page.getByRole('button', { name: 'Ctrl+C' }).tap();
+    await terminal.waitForPrompt();
   });
 });

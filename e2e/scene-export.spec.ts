@@ -127,3 +127,11 @@ test("a cancelled or failed export returns to its stop, and none discards the sp
   await expect(dialog).toContainText('would discard your changes');
   for (const name of ['Pictures', 'Clip']) await expect(button(page, name)).toBeDisabled();
 });
+
+test('Escape returns the focus to the button that opened the export', async ({ swarm, page }) => {
+  await swarm.openRunning('./?scene=scale-up');
+  const button = page.getByRole('button', { name: 'Export this scene' });
+  await button.click();
+  await page.getByRole('button', { name: 'Pictures' }).press('Escape');
+  await expect(button).toBeFocused();
+});

@@ -67,6 +67,13 @@ test('a step keeps the drawings that it asks for', () => {
   expect(sample('saved-v2/drawings.lesson.md').steps[0].draw).toEqual({ backends: 'web node2', requests: '' });
 });
 
+test('a lesson keeps its rows, tabs and hidden parts', () => {
+  expect(sample('saved-v2/focus.lesson.md')).toMatchObject({
+    hide: ['cluster'],
+    steps: [{}, { rows: 7, panels: ['terminal', 'packet'], show: ['caption', 'send'] }],
+  });
+});
+
 test('a puzzle keeps its picture and its feedback, and can be solved', async () => {
   const lesson = sample('saved-v2/puzzle.lesson.md');
   expect(lesson.steps[0]).toMatchObject({

@@ -37,10 +37,11 @@ export function Phone() {
   const sheet = useSheet(terminalOpen);
   const shown = isAlone ? 'lesson' : sheet;
   const stepRows = useDock((state) => (state.tab === 'terminal' ? state.stepRows : null));
-  const isReading = useGuide((state) => state.lesson !== null) && shown === 'lesson';
+  const hasLesson = useGuide((state) => state.lesson !== null);
+  const isReading = hasLesson && shown === 'lesson';
   // While a lesson's text is open, the picture gets the room of the caption and of a terminal that the step does not need.
   const needsTerminal = useDock((state) => !state.terminalFolded) || !isReading;
-  const needsCaption = useStories((state) => state.stepByStep) || !isReading;
+  const needsCaption = useStories((state) => state.stepByStep) || !(isReading || (hasLesson && terminalOpen));
   return (
     <div data-reading={needsCaption ? undefined : ''} className="group/page flex h-dvh flex-col overflow-hidden">
       <PhoneTopBar />

@@ -63,7 +63,8 @@ export function SourceEditor({ lesson, source }: { lesson: Lesson; source: strin
       <footer className="flex flex-none flex-wrap items-center gap-2 px-5 py-2.5 phone:px-3.5">
         <p role="status" className={`basis-full text-small wrap-anywhere ${problem ? 'text-danger' : 'text-t2'}`}>
           {problem ??
-            (!hasReport && plural(stepCount, { one: '# step, no mistakes.', other: '# steps, no mistakes.' }))}{' '}
+            (!hasReport &&
+              plural(stepCount, { one: '# step, no syntax errors.', other: '# steps, no syntax errors.' }))}{' '}
           {isLost && t`This browser cannot store the lesson. Save it as a file.`}
         </p>
         {hasReport && <PlaytestReport title={lesson.title} file={source} onGoTo={goToMistake} />}

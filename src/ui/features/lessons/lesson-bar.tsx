@@ -28,6 +28,7 @@ export default function LessonBar(): JSX.Element {
   const isEditing = useGuide((state) => state.editingLesson);
   const title = useLesson(titleOf);
   const goal = useLesson(openGoal);
+  const isFoul = useLesson(({ watched }) => Boolean(watched.foul));
   const isCurrent = useLesson((state) => state.stepIndex === state.reached);
   const obstacle = useObstacle((state) => (isCurrent ? state.obstacle : null));
   const moves = useLesson(({ watched }) => (step?.puzzle && isCurrent && !watched.foul ? watched.moves : undefined));
@@ -42,7 +43,12 @@ export default function LessonBar(): JSX.Element {
         <span className="min-w-0">
           <span className="block font-[650]">{isEditing ? t`Lesson editor` : title}</span>
           {obstacle && <ObstacleTitle isCertain={obstacle.isCertain} />}
-          {goal && !obstacle && <span className="block text-small text-t2">{plainText(readInline(goal))}</span>}
+          {goal && !obstacle && (
+            <span className="block text-small text-t2">
+              {!isFoul && <b>{t`Goal`}: </b>}
+              {plainText(readInline(goal))}
+            </span>
+          )}
         </span>
         {moves !== undefined && <b className="ml-auto flex-none text-small">{t`Moves: ${moves}`}</b>}
       </button>

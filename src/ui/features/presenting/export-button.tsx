@@ -1,7 +1,8 @@
 /** Offers the export of the scene that is shown. The export's code loads with its dialog. */
 import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
-import { type JSX, Suspense } from 'react';
+import { type JSX, Suspense, useRef } from 'react';
+import { flushSync } from 'react-dom';
 import { create } from 'zustand';
 import { Button } from '../../components/button.tsx';
 import { lazyWithRetry } from '../../components/lazy.tsx';
@@ -14,12 +15,23 @@ const ExportDialog = lazyWithRetry(() => import('./export/export-dialog.tsx'), c
 export function ExportButton(): JSX.Element {
   const hasScene = useGuide(({ stage }) => stage === 'scene');
   const isOpen = useIsOpen();
+  const button = useRef<HTMLButtonElement>(null);
+  // The focus would otherwise go to the page's last control, which ends the talk.
+  const leave = (): void => {
+    flushSync(close);
+    button.current?.focus();
+  };
   return (
     <>
       {hasScene && (
-        <Button icon={Download} aria-label={t`Export this scene`} onClick={() => useIsOpen.setState(true)} />
+        <Button
+          ref={button}
+          icon={Download}
+          aria-label={t`Export this scene`}
+          onClick={() => useIsOpen.setState(true)}
+        />
       )}
-      <Suspense fallback={null}>{isOpen && <ExportDialog onClose={close} />}</Suspense>
+      <Suspense fallback={null}>{isOpen && <ExportDialog onClose={leave} />}</Suspense>
     </>
   );
 }

@@ -13,7 +13,7 @@ import { showTab, showTerminal, useDock } from '../../state/dock.ts';
 import { firstPaint } from '../../state/first-paint.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useMedia } from '../../state/hooks.ts';
-import { ensureSession, requestTerminalFocus } from '../../state/terminal-sessions.ts';
+import { ensureSession, requestTerminalFocus, sendInput } from '../../state/terminal-sessions.ts';
 import { DockTabs } from './dock-tabs.tsx';
 import { useEditorOf } from './editor/open-editors.ts';
 import { SuggestedCommands } from './suggested-commands.tsx';
@@ -84,6 +84,12 @@ export function TerminalPanel({ folded = false, onFold, layoutButton, children }
           />
         )}
         {layoutButton}
+        {/* A phone's keyboard has no Ctrl key. */}
+        {host && !folded && !isCovered && (
+          <Button variant="quiet" size="small" className="desktop:hidden" onClick={() => sendInput(host, '\x03')}>
+            {t`Ctrl+C`}
+          </Button>
+        )}
         {onFold && (
           <Button
             variant="quiet"

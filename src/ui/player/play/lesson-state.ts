@@ -16,7 +16,8 @@ import { storeUntil } from '../../state/first-paint.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useOpening } from '../../state/opening.ts';
 import { holdForSetup } from '../../state/setup-hold.ts';
-import { call, loadScenario, revealWithheld } from '../../state/worker-client.ts';
+import { terminalHistories } from '../../state/terminal-sessions.ts';
+import { call, loadScenario, revealWithheld, send } from '../../state/worker-client.ts';
 import {
   challengeAt,
   openPreparedCluster,
@@ -345,6 +346,8 @@ async function rewindStep(): Promise<void> {
   const beganAfter = visitOf(get()).start?.eventCount ?? 0;
   stopWatchingGoals();
   set({ busy: 'running' });
+  // A line that was typed behind a waiting command would run in the restarted step.
+  for (const [host] of terminalHistories()) send({ type: 'terminal-interrupt', host });
   // Several events can share one virtual time, so the target is an event and not a time.
   if (shownEventCount() > beganAfter) {
     await call({ call: 'look', target: { before: beganAfter + 1 }, startsOver: true });

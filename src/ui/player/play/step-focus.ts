@@ -5,6 +5,7 @@ import { LAYERS, type PagePart } from '../../../course/format/page-parts.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import { namedParts } from '../../../course/steps/named-parts.ts';
 import { hiddenParts } from '../../../course/steps/step-parts.ts';
+import type { Finding } from '../../../protocol/finding.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useDock } from '../../state/dock.ts';
 import { useGuide } from '../../state/guide.ts';
@@ -17,6 +18,9 @@ import { viewOf } from './step-settings.ts';
 
 /** The learner has typed a command of their own in this lesson, and its effect can be in any layer, or a node that is off. */
 let hasExplored = false;
+
+/** In this step, the learner has typed a command of their own, or one that has led to trouble which the text does not explain. */
+let detour: 'none' | 'harmless' | 'trouble' = 'none';
 
 function partsToHide(): PagePart[] {
   const { lesson, stepIndex } = useLesson.getState();
@@ -33,6 +37,7 @@ function partsToHide(): PagePart[] {
   if (view !== viewOf(lesson, stepIndex)) revealed.push('views');
   // Time pauses at each caption until its Next is pressed.
   if (useStories.getState().stepByStep) revealed.push('caption', 'story');
+  if (detour === 'trouble') revealed.push('caption');
   return hidden.filter((part) => !revealed.includes(part));
 }
 
@@ -48,8 +53,13 @@ function noteCommand(_host: string, command: string): void {
   if (!step || state.busy) return;
   if (movesOf(step).some((move) => move.kind === 'command' && isInstance(command, move.command))) return;
   hasExplored = true;
+  if (detour === 'none') detour = 'harmless';
   useDock.setState({ holdsRows: false });
   hideParts();
+}
+
+function isNewTrouble({ code, severity, since }: Finding): boolean {
+  return (severity === 'problem' || code === 'command-waiting') && since >= (useGuide.getState().stepBeganAt ?? 0);
 }
 
 function hideParts(): void {
@@ -76,6 +86,7 @@ export function startStepFocus(): void {
   useLesson.subscribe((state, before) => {
     if (state.lesson !== before.lesson || state.busy === 'beginning') hasExplored = false;
     const isNewVisit = visitOf(state, state.reached).start !== visitOf(before, before.reached).start;
+    if (isNewVisit) detour = 'none';
     if (isNewVisit || state.lesson !== before.lesson || state.stepIndex !== before.stepIndex) hideParts();
     if (!isNewVisit) return;
     dismissEarlierRecaps();
@@ -83,6 +94,10 @@ export function startStepFocus(): void {
   });
   useCluster.subscribe((state, before) => {
     if (state.view !== before.view) refresh();
+    if (detour === 'harmless' && state.snapshot?.findings?.some(isNewTrouble)) {
+      detour = 'trouble';
+      refresh();
+    }
     // A dismissal holds for one branch, and restarting a step begins another.
     if (state.branch !== before.branch) dismissEarlierRecaps();
   });
