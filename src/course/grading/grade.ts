@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
 import { blocksOf, type Lesson, type Step } from '../format/lesson.ts';
 import { isIncident, STEPS } from '../incidents/incident.ts';
+import { outline } from '../outline.ts';
 import type { Assignment } from './assignment.ts';
 import { type Challenge, challengeOf, gradedSteps } from './challenge.ts';
 import type { ItemResult, Result } from './result.ts';
@@ -128,9 +129,12 @@ function itemGrade(item: GradedItem, result: Pick<Result, 'items'>, challenges: 
   };
 }
 
+/** The course's lessons ask first, and explain in the feedback or the next step. */
+const isOfCourse = (id: string): boolean => outline.some(({ lessons }) => lessons.includes(id));
+
 /** Returns true if the step's question comes before the experiment or the text that explains it. A test asks only what has been taught. */
-const isPrediction = ({ pass }: Lesson, step: Step): boolean =>
-  pass === undefined && (step.goals !== undefined || blocksOf(step).at(-1)?.kind !== 'question');
+const isPrediction = ({ id, pass }: Lesson, step: Step): boolean =>
+  pass === undefined && (isOfCourse(id) || step.goals !== undefined || blocksOf(step).at(-1)?.kind !== 'question');
 
 function questionGrades({ lesson, predictions }: GradedItem, { work, guesses = [] }: ItemResult): QuestionGrade[] {
   if (isIncident(lesson)) {

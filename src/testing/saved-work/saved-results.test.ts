@@ -89,3 +89,9 @@ test.each([
   const grade = statedGrade(items, { items: Object.fromEntries(results) });
   expect(grade.items.map(({ points, total }) => `${points}/${total}`)).toEqual(expected);
 });
+
+test('with `predictions: unscored`, no question of a lesson of the course earns points', () => {
+  const items = [{ id: 'ten-minutes', source: courseFiles('en').get('ten-minutes') }];
+  const scheme = schemeOf({ id: 'new', title: 'New', predictions: 'unscored', items }, noCourse);
+  expect(statedGrade(scheme.items, { items: {} }).total).toBe(3);
+});
