@@ -1,7 +1,7 @@
 /**
  * What only the `docker` client knows about a command: that it failed, that it still waits, or what it left out of a stack file.
  * A report is a recorded input, so a replay has it too. It emits no event and draws no random number, and only the diagnosis
- * reads it, except that stand-ins call the services in `dependsOn`.
+ * and the picture read it, except that stand-ins call the services in `dependsOn`.
  */
 import type { EventId, Micros } from './events.ts';
 
@@ -11,7 +11,7 @@ export type CommandReport =
   /** `key` pairs it with its `resumed`. */
   | { is: 'waiting'; key: number; command: string; wait: CommandWait }
   | { is: 'resumed'; key: number }
-  | { is: 'deployed'; services: readonly DeployedService[] }
+  | { is: 'deployed'; services: readonly DeployedService[]; file?: DeployedFile }
   | { is: 'built'; images: readonly string[] };
 
 export interface CommandError {
@@ -39,6 +39,14 @@ export interface DeployedService extends Omissions {
   name: string;
 }
 
+/** A stack's file, as of a deployment that succeeded. */
+export interface DeployedFile {
+  stack: string;
+  paths: readonly string[];
+  /** `name` has no prefix. `replicas` is absent if the file gives none. `before` is the number that the deployment found. */
+  services: readonly { name: string; replicas?: number; before?: number }[];
+}
+
 /** Takes the reports of the commands that talk to one daemon. */
 export interface CommandReporter {
   /** `line` is the whole command line, by which a loop is recognised. */
@@ -62,6 +70,8 @@ export interface CommandsView {
   waiting: readonly (Reported & { key: number; command: string; wait: CommandWait })[];
   /** Only services with omissions. */
   deployed: readonly (Reported & DeployedService)[];
+  /** The file that was deployed last. */
+  file?: DeployedFile;
   /** `tasks` are some of those that ran another image of this name when it was built. */
   rebuilt: readonly (Reported & { serviceId: string; image: string; tasks: readonly string[] })[];
 }

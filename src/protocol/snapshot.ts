@@ -172,6 +172,10 @@ export interface ContainerView {
   isRerun?: true;
   /** It has never started, because another container had this port of the host. */
   takenPort?: number;
+  /** In bytes. Absent if it has none. */
+  memoryLimit?: number;
+  /** The kernel has killed it for lack of memory. */
+  isOutOfMemory?: true;
   /** The result of its health check. Absent if it has none. */
   health?: 'starting' | 'healthy' | 'unhealthy';
   /** Its latest health checks, oldest first. Absent if it has no health check. */
@@ -309,6 +313,8 @@ export interface SwarmNetworkView {
   subnet: string;
   ingress: boolean;
   internal: boolean;
+  /** Absent if it is not, and on a watched swarm. */
+  encrypted?: true;
   /** The stack that created it. */
   stack: string | null;
 }

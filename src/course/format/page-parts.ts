@@ -53,6 +53,9 @@ export const DRAWING_LAYERS = {
   grant: ['tasks'],
   store: ['managers'],
   trust: ['managers'],
+  token: ['managers'],
+  limit: ['tasks'],
+  file: ['tasks'],
 } as const;
 export type Drawing = keyof typeof DRAWING_LAYERS;
 export const DRAWINGS = Object.keys(DRAWING_LAYERS) as Drawing[];

@@ -38,6 +38,7 @@ export function networkViews(store: Store): SwarmNetworkView[] {
       subnet: allocated?.configs[0]?.subnet ?? '',
       ingress: spec.ingress,
       internal: spec.internal,
+      ...((spec.driverOptions.encrypted ?? 'false') !== 'false' && { encrypted: true as const }),
       stack: spec.annotations.labels['com.docker.stack.namespace'] ?? null,
     }));
 }

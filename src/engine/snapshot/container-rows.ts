@@ -41,6 +41,8 @@ function containerView(container: Container, isStandIn: boolean): ContainerView 
     finishedAt,
     ...(container.isRerun && { isRerun: true }),
     ...(takenPort && { takenPort }),
+    ...(config.memoryBytes > 0 && { memoryLimit: config.memoryBytes }),
+    ...(container.oomKilled && exitCode === 137 && { isOutOfMemory: true }),
     ...healthOf(container),
     ...(stopping && { stopping }),
     ...composeOf(config.labels),
@@ -68,6 +70,7 @@ function describes(view: ContainerView, container: Container, isStandIn: boolean
     Boolean(view.standIn) === isStandIn &&
     (!isStandIn || view.standInPorts?.length === container.listening.length) &&
     view.takenPort === takenPortOf(container) &&
+    (view.memoryLimit ?? 0) === container.config.memoryBytes &&
     view.health === health &&
     view.probes?.join() === probes?.join() &&
     view.failedCheck?.output === failedCheck?.output &&

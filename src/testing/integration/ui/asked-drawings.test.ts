@@ -98,3 +98,27 @@ test('a container that could not get its port says so', async () => {
   const { nodes } = await (await cluster())({}, run, run);
   expect(nodes[0]!.tiles.map(({ states }) => states[0])).toEqual(['Running', 'Port 8080 taken']);
 });
+
+test('a node keeps the token that admitted it through a promotion and a rotation', async () => {
+  const draw = await cluster();
+  const moves = ['node1: docker node promote node2', 'node1: docker swarm join-token --rotate manager'];
+  expect(texts((await draw({ token: '' }, ...moves)).nodes[1]!)).toEqual(['Came with:', 'worker token']);
+  const { nodes } = await draw({ token: '' }, 'node1: docker swarm join-token --rotate worker');
+  expect(texts(nodes[1]!)).toContain('(since replaced)');
+});
+
+test('only a task that outgrew its memory limit is over it', async () => {
+  const draw = await cluster();
+  const { nodes } = await draw(
+    { limit: '' },
+    `${CREATE} --limit-memory 1G nginx`,
+    'node1: docker service create -d --restart-condition none --limit-memory 64M -e MYSQL_ROOT_PASSWORD=x mysql:8.4',
+  );
+  expect(nodes.flatMap(({ tiles }) => tiles.flatMap(texts)).sort()).toEqual(['limit 1 GiB', 'over 64 MiB limit']);
+});
+
+test('a network is marked as encrypted before any node has it', async () => {
+  const draw = await cluster();
+  const { networks } = await draw({}, 'node1: docker network create -d overlay --opt encrypted safe');
+  expect(networks.filter(({ isEncrypted }) => isEncrypted)).toMatchObject([{ name: 'safe' }]);
+});

@@ -5,7 +5,7 @@ import type { Box } from '../../state/geometry.ts';
 import { wordsOf, wrapName } from '../canvas/short-names.ts';
 import { type Density, sharesWires } from './density.ts';
 import type { Measure } from './geometry.ts';
-import { type Holdings, VOLUMES_NAMED } from './holdings.ts';
+import { type Holdings, namesRole, VOLUMES_NAMED } from './holdings.ts';
 import type { NodeModel } from './model.ts';
 import type { Tile } from './tiles.ts';
 
@@ -142,7 +142,8 @@ function planHeader(node: NodeModel, inner: number, density: Density, measure: M
   const volumes = planVolumes(node.holdings, inner, density, measure);
   const { files, certificate } = node.holdings;
   const volumeLines = volumes.isLarge ? 2 : volumes.states.length > VOLUMES_NAMED ? 1 : volumes.states.length;
-  const heldLines = volumeLines + files.length + node.details.length + Number(certificate !== null);
+  const heldLines =
+    volumeLines + files.length + node.details.length + (namesRole(certificate) ? 2 : Number(certificate !== null));
   return {
     title,
     volumes,

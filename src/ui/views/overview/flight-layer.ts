@@ -34,6 +34,7 @@ interface Drawing {
 }
 
 const LABEL_HEIGHT = 22;
+const RIGHT_MARGIN = 8;
 const KEY_WIDTH = 18;
 const STEP_RADIUS = 9;
 
@@ -99,6 +100,7 @@ export class FlightLayer {
     else if (!time.playing) this.#flights.advance(passed / 1000, snapshot.now);
     if (before.time.playing && !time.playing) this.#flights.dropOvertaken(snapshot.now);
     if (snapshot !== before.snapshot) this.#flights.take(snapshot, time.playing ? Math.max(1, time.rate) : 1);
+    this.#flights.dropFulfilled(snapshot, time.speed);
     // While time plays, the next tick draws. A frame of its own would cost as much again.
     if (!time.playing || !before.time.playing) this.#draw();
   }
@@ -226,7 +228,7 @@ export class FlightLayer {
     // On the network lines, a label keeps clear of their names.
     const leftEdge = (y: number): number => (hasNameColumn && y < (rows[0]?.bottom ?? 0) ? left - 10 : 0);
     const inside = ({ x, y }: Point): Point => ({
-      x: Math.max(leftEdge(y) + width / 2, Math.min(this.#layout.width - width / 2, x)),
+      x: Math.max(leftEdge(y) + width / 2, Math.min(this.#layout.width - RIGHT_MARGIN - width / 2, x)),
       y: width > 0 ? Math.min(this.#layout.height - LABEL_HEIGHT / 2, y + drawing.offset) : y,
     });
     const glides = this.#isPlaying && !isThere && !isStillUnderWay(flight, virtualNow());
@@ -234,7 +236,7 @@ export class FlightLayer {
     if (width > 0) {
       let box = { x: centre.x - width / 2, y: centre.y - LABEL_HEIGHT / 2, w: width, h: LABEL_HEIGHT };
       // A gliding label passes under the names; one that stands still steps aside.
-      if (!glides) box = asideFrom(box, this.#names, this.#layout.width);
+      if (!glides) box = asideFrom(box, this.#names, this.#layout.width - RIGHT_MARGIN);
       centre = { x: box.x + width / 2, y: centre.y };
       // Of two labels that would cover each other, the younger one shrinks to a mark.
       if (labels.some((other) => overlaps(other, box))) [text, width, centre] = [isThere && failed ? '✕' : '', 0, at];

@@ -132,6 +132,14 @@ describe('a message that a follower relays', () => {
     expect(list).toMatchObject([{ source: { from: 'node2', to: 'node1' } }]);
   });
 
+  it('ends once time has jumped past the start of its task, but not because time plays fast', () => {
+    const flights = flightsOf([leg('dispatcher.assignments', 'node2', 'node1', { newTasks })]);
+    flights.dropFulfilled({ ...cluster, now: now + 4e6 }, 10);
+    expect(flights.list).toHaveLength(1);
+    flights.dropFulfilled({ ...cluster, now: now + 4e6 }, 1);
+    expect(flights.list).toEqual([]);
+  });
+
   it('does not arrive if its first leg is lost', () => {
     const dropped = { at: now, reason: 'cut' };
     const { list } = flightsOf([

@@ -8,6 +8,7 @@ import type { Micros } from '../../../protocol/events.ts';
 import type { CallFailure } from '../../../protocol/network-call.ts';
 import type { RequestView } from '../../../protocol/network-view.ts';
 import type { MessageView, Snapshot } from '../../../protocol/snapshot.ts';
+import { taskWithId } from '../../state/rows.ts';
 import { lengthOf } from './geometry.ts';
 import type { Layout } from './layout.ts';
 import { isOnSession, type MessageKind, type MessageLook, messageLook } from './message-looks.ts';
@@ -117,6 +118,15 @@ export class Flights {
   /** Drops the messages that fast time has left far behind, so that a paused picture shows the present. */
   dropOvertaken(now: Micros): void {
     this.list = this.list.filter(({ source }) => 'origin' in source || now - source.arrives < OLDEST_MS * 1000);
+  }
+
+  /** Ends the assignments whose tasks run, and which would have arrived at the user's `speed` had time not jumped or skipped. */
+  dropFulfilled(snapshot: Snapshot, speed: number): void {
+    this.list = this.list.filter(({ kind, source, after, travelMs }) => {
+      if (kind !== 'assignment' || after || 'origin' in source) return true;
+      const isDue = snapshot.now - source.arrives > travelMs * 1000 * Math.max(1, speed);
+      return !isDue || !source.newTasks?.some((id) => taskWithId(snapshot, id)?.state === 'running');
+    });
   }
 
   /** Lets `elapsedMs` pass on screen; `now` is the virtual time. */

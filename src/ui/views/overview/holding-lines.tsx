@@ -5,7 +5,7 @@ import type { JSX } from 'react';
 import { serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { VolumePlan } from './card-layout.ts';
-import { type HeldFiles, type HeldVolume, type Holdings, VOLUMES_NAMED } from './holdings.ts';
+import { type HeldFiles, type HeldVolume, type Holdings, namesRole, VOLUMES_NAMED } from './holdings.ts';
 import { LabelledMark } from './labelled-mark.tsx';
 import type { Detail } from './tiles.ts';
 
@@ -149,7 +149,10 @@ function Certificate({ state }: { state: NonNullable<Holdings['certificate']> })
   const seal = (one: typeof state): JSX.Element => (
     <span data-seal={one} className="overview-line overview-seal">
       {one === 'old' ? <Badge className="overview-icon" /> : <BadgeCheck className="overview-icon" />}
-      <span className="truncate">{texts[one]}</span>
+      <span className="truncate">
+        {namesRole(one) && <b className="block truncate">{t`Certificate`}</b>}
+        {texts[one]}
+      </span>
     </span>
   );
   return (

@@ -33,6 +33,9 @@ export interface Holdings {
   certificate: 'old' | 'new' | 'manager' | 'worker' | null;
 }
 
+/** Such a certificate needs a heading, or it would read as the node's role. */
+export const namesRole = (state: Holdings['certificate']): boolean => state === 'manager' || state === 'worker';
+
 /** Of more volumes than this, only the icons are shown. */
 export const VOLUMES_NAMED = 2;
 
@@ -69,7 +72,7 @@ function heldVolume(
   const owner = services.find(({ mounts }) => mounts?.some(({ source }) => source === name));
   return {
     name,
-    fill: isEmpty ? 'none' : hasData(volume) && !isNew ? 'full' : 'some',
+    fill: isEmpty || contents.unit === 'table' ? 'none' : hasData(volume) && !isNew ? 'full' : 'some',
     isShared: shared === true,
     states: remark ? [`${remark}, ${amount}`, isEmpty ? amount : remark, amount] : [amount],
     isParted: isLeft || isNew,
@@ -83,7 +86,7 @@ function heldVolume(
 function contentsText({ unit, count }: VolumeContents): string {
   if (count === 0) return t`initialised`;
   if (unit === 'row') return plural(count, { one: '# row', other: '# rows' });
-  if (unit === 'table') return plural(count, { one: '# table', other: '# tables' });
+  if (unit === 'table') return t`0 rows`;
   if (unit === 'key') return plural(count, { one: '# key', other: '# keys' });
   return plural(count, { one: '# file', other: '# files' });
 }

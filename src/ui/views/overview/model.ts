@@ -17,7 +17,7 @@ import { shortNames, withoutSharedPrefix } from '../canvas/short-names.ts';
 import { GHOST_MICROS, hasEnded, isVisible, isWantedDown, replacementHost } from '../canvas/task-states.ts';
 import { cutsOf, type OddLink } from '../canvas/tools/cuts.ts';
 import { type Zone, zonesOf } from '../canvas/zones.ts';
-import { cardDetails, tileDetails } from './details.ts';
+import { cardDetails, tileDetails, tokenDetails } from './details.ts';
 import { type Holdings, holdingsOf } from './holdings.ts';
 import { type Loop, loopOf } from './loop.ts';
 import { isAlive, type NodeStatus, type Note, nodeStatus } from './node-status.ts';
@@ -60,6 +60,7 @@ export interface NetworkModel {
   name: string;
   /** Without its stack's prefix. */
   label: string;
+  isEncrypted?: true;
   /** Selects its colour. */
   position: number | 'ingress';
 }
@@ -147,8 +148,8 @@ export function overviewModel(
     return at < 0 && !isManager ? zones.length : at;
   };
   const leader = dispatcherOf(snapshot);
-  // Passing badges would draw the eye from the loop.
-  const passing = asked.loop === undefined ? recent : [];
+  // Passing badges would draw the eye from the loop, and suggest that the scheduler heeds limits.
+  const passing = asked.loop === undefined && asked.limit === undefined ? recent : [];
   const ranks =
     asked.ranking === undefined ? ranksOf(snapshot, passing, looks, false) : ranksOf(snapshot, past(), looks, true);
   const tiles = tilesByMachine(snapshot, shown, looks, asked);
@@ -173,7 +174,10 @@ export function overviewModel(
         session,
         rank: ranks.get(name) ?? null,
         holdings: holdingsOf(machine, snapshot, recent, asked.certificate !== undefined),
-        details: cardDetails(asked, machine, snapshot),
+        details: [
+          ...cardDetails(asked, machine, snapshot),
+          ...(asked.token === undefined ? [] : tokenDetails(machine, past())),
+        ],
         transfer: asked.registry === undefined ? '' : transferOf(machine, snapshot, past()),
         power,
         isReachable: isAlive(machine) && machine.cable,
@@ -214,7 +218,7 @@ function tilesByMachine(
     endpoints.get(container)?.interfaces.flatMap(({ kind, network }) => (kind === 'overlay' ? [network] : [])) ?? [];
   const tiles = new Map<string | null, Tile[]>();
   const add = (machine: string | null, tile: Tile, task?: TaskView): void => {
-    const host = tile.canBeKilled ? machineNamed(snapshot, machine) : undefined;
+    const host = machineNamed(snapshot, machine);
     const details = host ? tileDetails(asked, host, tile, task) : [];
     if (details.length > 0) tile.details = details;
     if (!tiles.get(machine)?.push(tile)) tiles.set(machine, [tile]);
@@ -355,7 +359,15 @@ function networksOf({ networks = [], network }: Snapshot): NetworkModel[] {
   const stacks = new Map(networks.map(({ id, stack }) => [id, stack]));
   const drawn = all.filter(({ ingress, isOverlay }) => ingress || isOverlay);
   const labels = shortNames(drawn.map(({ id, name }) => ({ id, name, stack: stacks.get(id) ?? null })));
-  const named = (id: string, name: string) => ({ id, name, label: labels.get(id) ?? name });
+  const isEncrypted = (id: string): boolean =>
+    networks.some((one) => one.id === id && one.encrypted) ||
+    (network?.overlays ?? []).some((one) => one.network === id && one.encrypted);
+  const named = (id: string, name: string): Omit<NetworkModel, 'position'> => ({
+    id,
+    name,
+    label: labels.get(id) ?? name,
+    ...(isEncrypted(id) && { isEncrypted: true }),
+  });
   return [
     ...all
       .filter(({ ingress }) => !ingress)

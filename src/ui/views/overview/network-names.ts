@@ -1,4 +1,5 @@
 /** Finds a place on each network's line for its name. */
+import { t } from '@lingui/core/macro';
 import type { Box } from '../../state/geometry.ts';
 import type { Measure } from './geometry.ts';
 import type { Layout, Row } from './layout.ts';
@@ -9,6 +10,8 @@ type Span = readonly [start: number, end: number];
 
 const NAME_PADDING = 4;
 const CLEARANCE = 6;
+/** The padlock with its margins, in font sizes. */
+const LOCK_WIDTH = 1.5;
 
 /**
  * Returns the box of each name in a row, by network id. A name keeps clear of the ports and of the names on nearby
@@ -30,9 +33,10 @@ export function nameBoxes(layout: Layout, row: Row, measure: Measure): Map<strin
   // No request passes to the right of a short row.
   const underCards: Span = [left, Math.max(left, ...cards.map(({ box }) => box.x + box.w))];
   const names: { id: string; y: number; span: Span }[] = [];
-  for (const { id, label, position } of model.networks) {
+  for (const { id, label, position, isEncrypted } of model.networks) {
     const y = row.lines.get(id) ?? 0;
-    const width = measure(label, density.label, 700) + 2 * NAME_PADDING;
+    const mark = isEncrypted ? LOCK_WIDTH * density.label + measure(t`encrypted`, density.label, 700) : 0;
+    const width = measure(label, density.label, 700) + mark + 2 * NAME_PADDING;
     const neighbours = names.filter((name) => y - name.y < density.label + 3).map(({ span }) => span);
     const touchesPorts = row.bottom - y < density.label + (density.isPinned ? 3 : 7);
     const texts = [...neighbours, ...(position === 'ingress' || touchesPorts ? ports : [])];

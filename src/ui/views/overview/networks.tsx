@@ -1,5 +1,6 @@
 /** The data plane: each overlay network as a named line with a wire to each member, the published ports, and the clients' line. */
 import { t } from '@lingui/core/macro';
+import { Lock } from 'lucide-react';
 import { type JSX, useContext } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { networkColour } from '../../look/network-colour.ts';
@@ -72,7 +73,7 @@ export function NetworkNames({ layout, row, measure }: { layout: Layout; row: Ro
   const spots = layout.hasNameColumn ? null : nameBoxes(layout, row, measure);
   return (
     <>
-      {layout.model.networks.map(({ id, name, label, position }) => {
+      {layout.model.networks.map(({ id, name, label, position, isEncrypted }) => {
         const side = spots ? { left: spots.get(id)?.x } : { right: layout.width - layout.left + 14 };
         const style = { ...side, top: row.lines.get(id), color: networkColour(position, theme) };
         const isIngress = position === 'ingress';
@@ -93,6 +94,16 @@ export function NetworkNames({ layout, row, measure }: { layout: Layout; row: Ro
                 </Term>
               ) : (
                 label
+              )}
+              {isEncrypted && (
+                <span className={spots ? undefined : 'absolute left-full ml-5 rounded-control bg-stage pr-1'}>
+                  <Lock
+                    aria-hidden="true"
+                    className="mx-[0.25em] inline size-[1em] align-[-0.12em]"
+                    strokeWidth={2.5}
+                  />
+                  {t`encrypted`}
+                </span>
               )}
               {isIngress && !spots && (
                 <span className="absolute top-full right-1 text-caption font-normal">

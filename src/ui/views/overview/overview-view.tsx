@@ -4,6 +4,7 @@ import { Plus } from 'lucide-react';
 import { type JSX, type ReactNode, Suspense, useCallback, useMemo } from 'react';
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { useIsPhone } from '../../state/breakpoints.ts';
+import { useDrawings } from '../../state/drawings.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { stripHeight } from '../canvas/backends/strip-size.ts';
@@ -15,6 +16,7 @@ import { type Layout, layoutOverview } from './layout.ts';
 import { useMeasure } from './measure.ts';
 import { extended, ShownList, useWantedList, withRoomBelow } from './open-backends.ts';
 import { ClientsBox } from './sidebar/clients-box.tsx';
+import { FILE_WIDTH, FileSheet } from './sidebar/file-sheet.tsx';
 import { AddButtons, ServicesBar, ServicesPanel } from './sidebar/services-panel.tsx';
 import { sidebarWidth, useHasLongNames } from './sidebar/sidebar-width.ts';
 import { useOverviewModel } from './use-model.ts';
@@ -46,6 +48,7 @@ export function Overview(): JSX.Element {
   const hidesFilter = useHiddenParts(({ hidden }) => hidden.includes('filter'));
   const hidesScale = useHiddenParts(({ hidden }) => hidden.includes('scale'));
   const hasLongNames = useHasLongNames();
+  const showsFile = useDrawings(({ file }) => file !== undefined);
   const isLow = height < LOW_BELOW;
   const isStacked = width < STACKED_BELOW;
   // Nobody scrolls during a talk, so the services join the bar.
@@ -57,7 +60,8 @@ export function Overview(): JSX.Element {
   // In a step that scales a service, a picture that grows must not push the buttons away.
   const keepsService = isStacked && hasLesson && !hidesScale;
   const kept = barHeight + (keepsService ? serviceHeight : 0);
-  const sidebar = isStacked ? 0 : sidebarWidth(width, isLow, hasLongNames);
+  const fileWidth = showsFile ? FILE_WIDTH : 0;
+  const sidebar = isStacked ? 0 : fileWidth + sidebarWidth(width, isLow, hasLongNames);
   const layoutAbove = useCallback(
     (reserved: number) => {
       if (model === null || model === 'too large' || width === 0) return null;
@@ -112,10 +116,15 @@ export function Overview(): JSX.Element {
       style={isStacked ? { scrollPaddingBottom: Math.max(kept, CLIENTS_HEIGHT) + 6 } : undefined}
       className={`relative h-full overflow-x-hidden bg-stage ${isStacked ? 'overflow-y-auto' : 'flex overflow-y-hidden'} ${keepsService ? 'flex flex-col' : ''}`}
     >
+      {!isStacked && showsFile && (
+        <div className="flex-none overflow-y-auto py-2 pl-3" style={{ width: fileWidth }}>
+          <FileSheet />
+        </div>
+      )}
       {!isStacked && (
         <div
           className={`flex flex-none flex-col justify-between ${isLow ? 'gap-1 pb-0.5 pl-2' : 'gap-2 py-1.5 pl-5'}`}
-          style={{ width: sidebar }}
+          style={{ width: sidebar - fileWidth }}
         >
           <ServicesPanel hasAddButtons isLow={isLow} height={height} />
           <ClientsBox form={isLow ? 'low' : 'box'} />
@@ -149,6 +158,11 @@ export function Overview(): JSX.Element {
             {!hasServiceBar && (
               <div className={`flex flex-col px-1 ${hasLesson ? 'py-0.5' : 'py-3'}`}>
                 <ServicesPanel hasAddButtons={false} isLow={hasLesson && !isPhone} hasHeader={!hidesFilter} />
+              </div>
+            )}
+            {showsFile && (
+              <div className="p-1">
+                <FileSheet />
               </div>
             )}
           </BelowPicture>

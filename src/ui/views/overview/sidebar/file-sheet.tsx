@@ -1,0 +1,48 @@
+/** The stack file that was deployed last, as a sheet beside the live services. */
+import { t } from '@lingui/core/macro';
+import { EqualNot, FileText } from 'lucide-react';
+import type { JSX } from 'react';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { shortImage } from '../tiles.ts';
+import { fileEntries } from './file-entries.ts';
+
+export const FILE_WIDTH = 172;
+
+export function FileSheet(): JSX.Element {
+  const file = useCluster(({ snapshot }) => snapshot?.commands?.file);
+  const services = useCluster(({ snapshot }) => snapshot?.services);
+  const entries = file && services ? fileEntries(file, services) : [];
+  if (!file || entries.length === 0)
+    return (
+      <p className="rounded-card border border-dashed border-node-edge p-2 text-small text-t2">{t`No deployed file`}</p>
+    );
+  const names = file.paths.map((path) => (path === '-' ? 'stdin' : path.split('/').at(-1)));
+  return (
+    <div
+      data-drawing="file"
+      className="grid gap-2 rounded-tr-[20px] border border-node-edge bg-raise p-2 text-small wrap-anywhere"
+    >
+      <p>
+        <b className="flex items-center gap-1 text-lens">
+          <FileText aria-hidden="true" size={18} className="flex-none" />
+          {names.join(', ')}
+        </b>
+        <span className="text-t2">{t`as last deployed`}</span>
+      </p>
+      {entries.map(({ name, image, replicas, drift, applied }) => (
+        <div key={name} className="grid">
+          <code className="font-bold">{name}:</code>
+          {image && <code className="pl-2 text-caption">{`image: ${shortImage(image)}`}</code>}
+          {replicas !== undefined && <code className="pl-2 font-bold">{`replicas: ${replicas}`}</code>}
+          {drift && (
+            <b className="mt-1 flex items-center gap-1 rounded-control bg-danger-soft p-1 text-danger ring">
+              <EqualNot aria-hidden="true" size={14} className="flex-none" />
+              {drift}
+            </b>
+          )}
+          {applied && <b className="mt-1 rounded-control bg-stage p-1 text-accent ring">{applied}</b>}
+        </div>
+      ))}
+    </div>
+  );
+}
