@@ -150,7 +150,7 @@ function Certificate({ state }: { state: NonNullable<Holdings['certificate']> })
     <span data-seal={one} className="overview-line overview-seal">
       {one === 'old' ? <Badge className="overview-icon" /> : <BadgeCheck className="overview-icon" />}
       <span className="truncate">
-        {namesRole(one) && <b className="block truncate">{t`Certificate`}</b>}
+        {namesRole(one) && <b className="block truncate">{t`Certificate`}:</b>}
         {texts[one]}
       </span>
     </span>

@@ -67,14 +67,17 @@ function heldVolume(
   const isLeft = partings.some(({ from, also }) => from === host || also?.includes(host));
   const hasData = (one: VolumeView): boolean => one.name === name && (one.contents?.count ?? 0) > 0;
   const isEmpty = !contents || (!hasData(volume) && (isNew || machines.some(({ volumes }) => volumes?.some(hasData))));
-  const amount = isEmpty ? t`empty` : contentsText(contents);
+  const hasRows = (one: VolumeView): boolean => one.name === name && one.contents?.unit === 'row';
+  // Bare tables count as data only while no other node has rows in them.
+  const lacksRows = contents?.unit === 'table' && machines.some(({ volumes }) => volumes?.some(hasRows));
+  const amount = isEmpty ? t`empty` : contentsText(lacksRows ? { unit: 'row', count: 0 } : contents);
   const remark = shared ? t`shared` : isLeft ? t`left behind` : isNew ? t`new` : '';
   const owner = services.find(({ mounts }) => mounts?.some(({ source }) => source === name));
   return {
     name,
-    fill: isEmpty || contents.unit === 'table' ? 'none' : hasData(volume) && !isNew ? 'full' : 'some',
+    fill: isEmpty || lacksRows ? 'none' : hasData(volume) && !isNew ? 'full' : 'some',
     isShared: shared === true,
-    states: remark ? [`${remark}, ${amount}`, isEmpty ? amount : remark, amount] : [amount],
+    states: remark ? [`${remark}, ${amount}`, isEmpty || lacksRows ? amount : remark, amount] : [amount],
     isParted: isLeft || isNew,
     hueIndex: owner?.hueIndex ?? NO_SERVICE,
     createdFor: tasks.findLast(
@@ -84,9 +87,9 @@ function heldVolume(
 }
 
 function contentsText({ unit, count }: VolumeContents): string {
-  if (count === 0) return t`initialised`;
   if (unit === 'row') return plural(count, { one: '# row', other: '# rows' });
-  if (unit === 'table') return t`0 rows`;
+  if (count === 0) return t`initialised`;
+  if (unit === 'table') return plural(count, { one: '# table', other: '# tables' });
   if (unit === 'key') return plural(count, { one: '# key', other: '# keys' });
   return plural(count, { one: '# file', other: '# files' });
 }

@@ -54,6 +54,18 @@ describe('the model of the Overview', () => {
     expect(names({ ...later, services: [{ ...steady.services[0]!, left: 1 }] })).toContain('web.9');
   });
 
+  it('draws bare tables as empty only beside a volume that has rows', () => {
+    const holding = (unit: 'row' | 'table') => ({
+      volumes: [
+        { name: 'data', anonymous: false, createdAt: 0, empty: false, containers: [], contents: { unit, count: 1 } },
+      ],
+    });
+    const alone = withMachine(steady, 'node4', holding('table'));
+    expect(nodeOf(alone, 'node4').holdings.volumes).toMatchObject([{ fill: 'full', states: ['1 table'] }]);
+    const beside = withMachine(alone, 'node5', holding('row'));
+    expect(nodeOf(beside, 'node4').holdings.volumes).toMatchObject([{ fill: 'none', states: ['0 rows'] }]);
+  });
+
   it('stays equal from one heartbeat to the next', () => {
     const raft = { ...steady.machines[0]!.raft!, electionTimerStarted: steady.now + 1000 };
     expect(modelOf({ ...withMachine(steady, 'node1', { raft }), now: steady.now + 2000 })).toEqual(modelOf(steady));

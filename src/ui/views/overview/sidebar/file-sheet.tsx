@@ -33,7 +33,11 @@ export function FileSheet(): JSX.Element {
         <div key={name} className="grid">
           <code className="font-bold">{name}:</code>
           {image && <code className="pl-2 text-caption">{`image: ${shortImage(image)}`}</code>}
-          {replicas !== undefined && <code className="pl-2 font-bold">{`replicas: ${replicas}`}</code>}
+          {replicas !== undefined && (
+            <code className="pl-2 text-caption">
+              deploy:<b className="block pl-2 text-small">{`replicas: ${replicas}`}</b>
+            </code>
+          )}
           {drift && (
             <b className="mt-1 flex items-center gap-1 rounded-control bg-danger-soft p-1 text-danger ring">
               <EqualNot aria-hidden="true" size={14} className="flex-none" />
