@@ -51,6 +51,15 @@ describe('arrows', () => {
     expect(linksOf(diagram(world))).toHaveLength(2);
   });
 
+  test('vanish once their ends share no network, until a request fails', async () => {
+    const { world, ask } = await threeServices();
+    await ask('api');
+    await world.all('node1', 'docker service update --network-add back --network-rm front api');
+    expect(said(world, 'web', 'api')).toBe('no arrow');
+    await ask('api');
+    expect(said(world, 'web', 'api')).toMatch(/^failing/);
+  });
+
   test('go idle once the task that used them is replaced, and its successor calls another service', async () => {
     const { world, ask } = await threeServices();
     await ask('api');

@@ -116,6 +116,7 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
     const owner = snapshot.network?.balancers.find(({ virtualIp }) => virtualIp === connection.target.host)?.service;
     const to = targetOf(connection, from, all) ?? find(all, { kind: 'service', id: owner ?? '' }) ?? null;
     const status = statusBetween(from, to, connection);
+    if (to && isParted(connection, from, to, networks)) continue;
     if (to !== from && (to || status !== 'idle'))
       builder.link(from, to, { target: connection.target, connection, status });
   }
@@ -124,6 +125,17 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
       if (!all.some((workload) => workload.networks.includes(id)))
         builder.groupOf(stack).boxes.set(id, { id, kind: 'vacancy', network: id });
   return { groups: [...builder.groups.values()], networks, shown, isFiltered };
+}
+
+/** Returns true if the latest request succeeded over a swarm network, and its ends no longer share any. */
+function isParted(
+  { network, lastSuccessAt, lastFailure }: ConnectionView,
+  from: WorkloadInfo,
+  to: WorkloadInfo,
+  networks: Diagram['networks'],
+): boolean {
+  if ((lastFailure?.at ?? -1) >= (lastSuccessAt ?? 0) || shareNetwork(from, to)) return false;
+  return [...networks.values()].some(({ name, subnet }) => name === network && subnet !== '');
 }
 
 const isMadeFor = ({ from, host, port }: InferredCall, { from: caller, target }: ConnectionView): boolean =>

@@ -4,6 +4,8 @@ import type { Point } from './layout/types.ts';
 const CORNER_RADIUS = 10;
 const HEAD_LENGTH = 9;
 const HEAD_WIDTH = 5;
+/** A badge on a shorter segment could cover the arrowhead or a box. */
+const BADGE_ROOM = 28;
 
 const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
 
@@ -46,9 +48,11 @@ export function distancesAlong(points: readonly Point[]): number[] {
   });
 }
 
-/** The middle of the longest segment. */
+/** The middle of the longest segment, or the point halfway across a tight curve. */
 export function middleOf(points: readonly Point[]): Point {
   const segments = points.slice(1).map((point, index) => [points[index]!, point] as const);
   const [a, b] = segments.sort((one, other) => distance(...other) - distance(...one))[0]!;
-  return towards(a, b, distance(a, b) / 2 - 3);
+  if (points.length === 2 || distance(a, b) >= BADGE_ROOM) return towards(a, b, distance(a, b) / 2 - 3);
+  const x = (points[0]!.x + points.at(-1)!.x) / 2;
+  return points.slice(1, -1).sort((one, other) => Math.abs(one.x - x) - Math.abs(other.x - x))[0]!;
 }

@@ -31,7 +31,7 @@ import { invitation } from './invitation.ts';
 import { NetworksTable } from './networks-table.tsx';
 import { type PublishedPort, publishedPorts } from './published-ports.ts';
 import { ExamplesMenu, RequestPicker, SendControls } from './request-controls.tsx';
-import { type Route, routeOf } from './route.ts';
+import { isOutdated, type Route, routeOf } from './route.ts';
 import { RouteDiagram } from './route-diagram.tsx';
 import { routeModel } from './route-model.ts';
 import { RouteSteps } from './route-steps.tsx';
@@ -83,6 +83,13 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const port =
     ports.find((one) => one.port === chosenPort) ?? ports.find((one) => one.service?.id === askedId) ?? ports[0];
   const service = services.find(({ id }) => id === askedId) ?? services[0];
+  // Unless the user asks for it, an old path would suggest that requests still go to a task that has ended.
+  const isOver =
+    route !== null && traced !== null && !isChosen && picked?.id !== route.flow.id && isOutdated(snapshot, route);
+  const drawn = isOver ? null : route;
+  const subject = isOver
+    ? { service: route.service, port: route.via === 'mesh' ? route.flow.target.port : undefined }
+    : (port ?? { service });
 
   const asked = useAskedPanels((state) => state.panels);
   useEffect(() => {
@@ -119,7 +126,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
         {canSend && <ExamplesMenu isIconOnly={isNarrow} />}
         {canSend && port && <SendControls machines={machines} ports={ports} port={port} />}
       </div>
-      <Summary {...{ snapshot, route, port, canSend, isCompact }} isTraced={traced !== null}>
+      <Summary {...{ snapshot, route, port, canSend, isCompact, isOver }} isTraced={traced !== null}>
         {depth === 'steps' && route && !isTall && (
           <Button size="small" icon={Network} onClick={() => setShowsNetworks(!showsNetworks)}>
             {showsNetworks ? t`Show this request` : t`Show all networks`}
@@ -138,8 +145,9 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
       >
         {depth === 'route' && size.width > 0 && (
           <RouteDiagram
-            model={routeModel(snapshot, machines, route, port ?? { service })}
-            {...{ route, size, canSend }}
+            model={routeModel(snapshot, machines, drawn, subject)}
+            route={drawn}
+            {...{ size, canSend }}
             pathRoom={hasLesson && traced ? viewSize.height - AROUND_PATH : undefined}
           />
         )}
@@ -209,11 +217,12 @@ interface SummaryProps {
   port: PublishedPort | undefined;
   canSend: boolean;
   isTraced: boolean;
+  isOver: boolean;
   isCompact: boolean;
   children: ReactNode;
 }
 
-function Summary({ snapshot, route, port, canSend, isTraced, isCompact, children }: SummaryProps) {
+function Summary({ snapshot, route, port, canSend, isTraced, isOver, isCompact, children }: SummaryProps) {
   const { isWaiting, error } = useSender();
   const isPaused = useCluster((state) => !state.time.playing);
   const isFiltered = useFilter((state) => state.text.trim() !== '');
@@ -223,6 +232,11 @@ function Summary({ snapshot, route, port, canSend, isTraced, isCompact, children
   let text: RouteText;
   if (error !== '') text = { lead: t`The request could not be sent.`, explanation: error };
   else if (isWaiting && route?.status !== 'pending') text = { lead: t`The request is on its way.`, explanation: '' };
+  else if (isOver)
+    text = {
+      lead: t`The task that answered has since ended.`,
+      explanation: t`The service now has these tasks.`,
+    };
   else text = route ? routeText(snapshot, route) : invitation(snapshot, port, isFiltered, canSend);
   if (isPending && isPaused) text = { ...text, explanation: `${text.explanation} ${t`Time is paused.`}`.trim() };
   return (

@@ -1,6 +1,6 @@
 /** Draws the headers of a packet at one hop: the VXLAN header, while there is one, around the packet's own addresses. */
 import { t } from '@lingui/core/macro';
-import { Lock } from 'lucide-react';
+import { Eye, Lock } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Hop } from '../../../protocol/network-view.ts';
 import { decapsulates } from './hop-text.ts';
@@ -8,10 +8,19 @@ import { decapsulates } from './hop-text.ts';
 export function PacketHeaders({ hop }: { hop: Hop }): JSX.Element {
   const outer = decapsulates(hop) ? undefined : hop.encapsulation;
   const protocol = hop.after.protocol.toUpperCase();
+  const Icon = outer?.encrypted ? Lock : Eye;
   const inner = (
     <div className="rounded-control border border-line2 bg-stage px-2 py-0.5 in-data-compact:px-1 in-data-compact:py-0">
       <p className="font-semibold">{outer ? t`Inner packet (${protocol})` : t`Packet (${protocol})`}</p>
       <Addresses src={hop.after.src} dst={hop.after.dst} before={hop.before} />
+      {outer && (
+        <p
+          className={`-mx-1 flex items-center gap-1 rounded-control px-1 font-semibold in-data-compact:hidden ${outer.encrypted ? 'bg-inverse text-on-inverse' : 'bg-danger-soft text-danger'}`}
+        >
+          <Icon size={12} aria-hidden="true" className="flex-none" />
+          {outer.encrypted ? t`Encrypted on the wire` : t`Readable on the wire`}
+        </p>
+      )}
     </div>
   );
   if (!outer) return <div className="text-caption">{inner}</div>;
@@ -20,12 +29,7 @@ export function PacketHeaders({ hop }: { hop: Hop }): JSX.Element {
   return (
     <div className="rounded-control border border-t1 bg-raise px-1.5 pt-0.5 pb-1.5 text-caption in-data-compact:px-1 in-data-compact:pt-0 in-data-compact:pb-0.5 in-data-compact:leading-3.5">
       <p className="font-semibold">{t`UDP ${port}, VNI ${vni}, MTU ${mtu}`}</p>
-      {encrypted && (
-        <p className="flex items-center gap-1 font-semibold">
-          <Lock size={12} aria-hidden="true" className="flex-none" />
-          {t`IPsec ESP, SPI ${spi}`}
-        </p>
-      )}
+      {encrypted && <p className="font-semibold">{t`IPsec ESP, SPI ${spi}`}</p>}
       <div className="pb-1 in-data-compact:pb-0">
         <Addresses src={outer.outerSrc} dst={outer.outerDst} />
       </div>

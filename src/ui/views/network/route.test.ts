@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { FlowOrigin } from '../../../protocol/network-view.ts';
 import { NetworkWorld, outside } from '../../../testing/fixtures/network-world.ts';
 import { changeText, hopExplanation, hopTableText, hopTitle, inspectCommands } from './hop-text.ts';
-import { routeOf } from './route.ts';
+import { isOutdated, routeOf } from './route.ts';
 import { layoutRoute, pathOf } from './route-layout.ts';
 import { routeModel } from './route-model.ts';
 import { endNotes, routeText } from './route-text.ts';
@@ -226,4 +226,15 @@ describe('the addresses in the picture', () => {
     expect(records).not.toContain(saved);
     expect(nodes.flatMap(({ tasks }) => tasks).filter(({ isGone }) => isGone)).toMatchObject([{ address: saved }]);
   });
+});
+
+it('a route is outdated once its task has been replaced', () => {
+  const world = cluster();
+  const { snapshot, route } = ask(world, outside, 'node1', 8080);
+  expect(isOutdated(snapshot, route)).toBe(false);
+  for (const replicas of [0, 1]) {
+    world.scale('web', replicas);
+    world.run(20);
+  }
+  expect(isOutdated(world.cluster.snapshot(), route)).toBe(true);
 });

@@ -198,3 +198,12 @@ function segmentOf(hop: Hop, entry: string | null): Segment {
   if (hop.room === 'task' || hop.room === 'app') return 'task';
   return hop.machine === entry ? 'entry' : 'overlay';
 }
+
+/** Returns true if the task that answered has ended since, and the load balancer that chose it has only others now. */
+export function isOutdated({ network }: Snapshot, { status, balancing, task, service }: Route): boolean {
+  if (!network || status !== 'answered' || !balancing || !task) return false;
+  const listed = network.balancers.flatMap((one) =>
+    one.machine === balancing.machine && one.service === service?.id ? one.destinations : [],
+  );
+  return listed.length > 0 && ![...listed, ...network.endpoints].some((one) => `task:${one.task}` === task.ref);
+}

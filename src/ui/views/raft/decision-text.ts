@@ -6,6 +6,8 @@ import { timerText } from './labels.ts';
 
 export interface DecisionText {
   isRefusal: boolean;
+  /** A count is still short of a majority. */
+  isWaiting?: true;
   /** A few words for the picture. */
   short: string;
   sentence: string;
@@ -13,6 +15,7 @@ export interface DecisionText {
 
 const yes = (short: string, sentence: string): DecisionText => ({ isRefusal: false, short, sentence });
 const no = (short: string, sentence: string): DecisionText => ({ isRefusal: true, short, sentence });
+const notYet = (short: string, sentence: string): DecisionText => ({ ...yes(short, sentence), isWaiting: true });
 
 /** `node` is the receiver. */
 export function decisionText(node: string, { decision, from, type, term, termBefore }: RaftArrival): DecisionText {
@@ -75,7 +78,7 @@ export function decisionText(node: string, { decision, from, type, term, termBef
       if (count >= needed) return yes(t`${votes}: a majority`, t`${node} has ${votes}, a majority.`);
       if (refusals >= needed)
         return no(t`refused by a majority`, t`A majority has refused ${node}, so it is a follower again.`);
-      return yes(t`${votes}, needs ${needed}`, t`${node} has ${votes} and needs ${needed}.`);
+      return notYet(t`${votes}, needs ${needed}`, t`${node} has ${votes} and needs ${needed}.`);
     }
     case 'role-ended':
       return yes(t`no longer needed`, t`${node} no longer needs the reply of ${from}.`);
@@ -143,8 +146,8 @@ function replicationText(node: string, from: string, term: number, decision: Abo
           t`${index} is not of my term`,
           t`${node} does not count the copies of entry ${index}, which is of an earlier term.`,
         );
-      return yes(
-        t`${index}: ${copies} of ${needed} copies`,
+      return notYet(
+        t`${index}: ${plural(copies, { one: '# copy', other: '# copies' })}, needs ${needed}`,
         t`${node} knows of ${copies} of the ${needed} copies that entry ${index} needs.`,
       );
     }

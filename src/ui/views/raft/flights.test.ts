@@ -27,6 +27,22 @@ describe('messages on the ring', () => {
     expect(drawn(flights, 450, 0)).toEqual([['vote-reply', 0.5, false]]);
   });
 
+  it('show no mismatch that has been repaired', () => {
+    const flights = new Flights();
+    flights.update(
+      [false, true].map((ok, id) => ({ ...reply, kind: 'raft.append-reply', id, ok })),
+      0,
+      true,
+    );
+    expect([...flights.active.values()]).toMatchObject([{ message: { ok: true } }]);
+  });
+
+  it('do not reach a host that runs no Raft', () => {
+    const flights = new Flights();
+    flights.update([request], 0, true);
+    expect([...flights.positions(1e6, 900, (name) => name === 'b').values()]).toEqual([{ share: 0.7, isLost: true }]);
+  });
+
   it('stop short of the receiver when they are lost', () => {
     const flights = new Flights();
     flights.update([{ ...request, dropped: { at: 300, reason: '' } }], 0, true);

@@ -41,8 +41,10 @@ export class Flights {
       seen.add(message.id);
       const key = `${message.from} ${message.to} ${type}`;
       const current = this.active.get(key);
+      // The slowed refusal would otherwise travel beside logs that already match.
+      const isRepaired = type === 'append-reply' && message.ok && current?.message.ok === false;
       if (current?.message.id === message.id) current.message = message;
-      else if (!this.#seen.has(message.id) && (!current || !isPlaying)) {
+      else if (!this.#seen.has(message.id) && (!current || !isPlaying || isRepaired)) {
         const startsAt = isPlaying ? this.#startOf(message, type, clock) : Number.NEGATIVE_INFINITY;
         this.active.set(key, { message, type, startsAt });
       }
@@ -63,11 +65,11 @@ export class Flights {
     return request ? Math.max(clock, request.startsAt + durationOf(request.type)) : clock;
   }
 
-  /** Returns the flights to draw, and forgets those that have ended. */
-  positions(now: Micros, clock: number): Map<Flight, FlightPosition> {
+  /** Returns the flights to draw, and forgets those that have ended. A host that `isDeaf` runs no Raft. */
+  positions(now: Micros, clock: number, isDeaf: (host: string) => boolean = () => false): Map<Flight, FlightPosition> {
     const positions = new Map<Flight, FlightPosition>();
     for (const [key, flight] of this.active) {
-      const { departs, arrives, dropped, id } = flight.message;
+      const { departs, arrives, dropped, id, to } = flight.message;
       const slowed = (clock - flight.startsAt) / durationOf(flight.type);
       const actual = arrives > departs ? (now - departs) / (arrives - departs) : 1;
       const isDropped = dropped !== undefined && now >= dropped.at;
@@ -75,8 +77,8 @@ export class Flights {
       if (share >= 1 && !(isDropped && this.#seen.has(id))) this.active.delete(key);
       else if (share >= 0)
         positions.set(flight, {
-          share: dropped ? Math.min(share, LOST_AT) : share,
-          isLost: isDropped && share >= LOST_AT,
+          share: dropped || isDeaf(to) ? Math.min(share, LOST_AT) : share,
+          isLost: (isDropped || isDeaf(to)) && share >= LOST_AT,
         });
     }
     return positions;

@@ -24,6 +24,7 @@ import { RaftStatus } from './raft-status.tsx';
 import { Ring } from './ring.tsx';
 import { detailsWidthBeside, leastRingHeight } from './ring-room.ts';
 import { SequenceChart } from './sequence-chart.tsx';
+import { refusedDemotion } from './status-text.ts';
 
 /** In a taller region, the chart and the log are both shown. */
 const BOTH_PANELS = 620;
@@ -149,7 +150,15 @@ function RingPanel(props: {
   );
 }
 
+/** A refusal takes the legend's place, so that the ring keeps its size. */
 function Legend(): JSX.Element {
+  const refusal = useCluster(({ snapshot }) => snapshot && refusedDemotion(snapshot));
+  if (refusal)
+    return (
+      <p className="mx-2 flex-none self-center rounded-control bg-danger px-2 text-center text-body/5 font-semibold text-on-inverse">
+        {refusal}
+      </p>
+    );
   const item = 'flex items-center gap-1.5';
   return (
     <ul

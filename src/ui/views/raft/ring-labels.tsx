@@ -1,6 +1,6 @@
 /** The labels on the ring: the held messages on their links, and beside each manager its latest decision. */
 import { plural, t } from '@lingui/core/macro';
-import { ArrowRight, Check, Heart, X } from 'lucide-react';
+import { ArrowRight, Check, Heart, Hourglass, X } from 'lucide-react';
 import { type CSSProperties, type JSX, useEffect, useLayoutEffect, useRef } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
 import type { RaftHold } from '../../../protocol/raft-messages.ts';
@@ -89,7 +89,7 @@ function Decision(props: {
   radius: number;
 }): JSX.Element {
   const { name, decision, box, center, radius } = props;
-  const Icon = decision.isRefusal ? X : Check;
+  const Icon = decision.isRefusal ? X : decision.isWaiting ? Hourglass : Check;
   const base = { x: Math.max(box.x + 12, Math.min(center.x, box.x + box.w - 12)), y: box.y + box.h / 2 };
   const tail = [
     pointOnLink(center, base, radius + 6, 0),

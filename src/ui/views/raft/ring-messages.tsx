@@ -4,6 +4,7 @@ import { type JSX, useEffect, useRef } from 'react';
 import { useCluster } from '../../state/cluster-store.ts';
 import { type Box, overlaps, type Point } from '../../state/geometry.ts';
 import { useMedia } from '../../state/hooks.ts';
+import { machineNamed } from '../../state/rows.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 import { type Flight, type FlightPosition, Flights, isHeartbeat } from './flights.ts';
 import { messageColors, messageLabel } from './labels.ts';
@@ -68,9 +69,10 @@ function animate(layer: HTMLElement, ring: Props, reducedMotion: boolean): () =>
   let frame = 0;
 
   const draw = (wall: number): void => {
-    const { playing } = useCluster.getState().time;
+    const { snapshot, time } = useCluster.getState();
+    const { playing } = time;
     if (playing && lastFrameAt !== null) clock += wall - lastFrameAt;
-    const positions = flights.positions(virtualNow(), clock);
+    const positions = flights.positions(virtualNow(), clock, (host) => !machineNamed(snapshot, host)?.raft);
     for (const [flight, { root }] of sprites) {
       if (positions.has(flight) || isOpenAt(root)) continue;
       root.remove();

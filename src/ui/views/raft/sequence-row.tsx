@@ -94,9 +94,11 @@ function Centered({ x, children }: { x: number; children: ReactNode }): JSX.Elem
 
 function NoteBadge({ row: { node, note }, x }: { row: NoteRow; x: number }): JSX.Element {
   const colors = noteColors[note.type] ?? 'border-line2 bg-stage text-t2';
+  // On one line, this note would span two lifelines.
+  const width = note.type === 'candidate' && note.isForced ? 'max-w-36' : '';
   return (
     <Centered x={x}>
-      <span className={`my-[3px] rounded-control border px-2 text-small ${colors}`}>
+      <span className={`my-[3px] rounded-control border px-2 text-small ${colors} ${width}`}>
         <span className="sr-only">{node}: </span>
         {noteText(note)}
       </span>
@@ -108,7 +110,7 @@ function noteText(note: Note): string {
   switch (note.type) {
     case 'candidate': {
       const { term } = note;
-      return t`Candidate, term ${term}`;
+      return note.isForced ? t`Timed out by hand: candidate, term ${term}` : t`Candidate, term ${term}`;
     }
     case 'leader': {
       const { votes, members } = note;

@@ -59,6 +59,27 @@ describe('the sequence chart', () => {
     expect(lines({ events: [testEvent('raft.election.started', data, { machine: 'b' })] })).toEqual(expected);
   });
 
+  it('marks a timeout that the user has caused', () => {
+    const events = [testEvent('raft.election.started', { term: 3, isForced: true }, { machine: 'b' })];
+    expect(sequenceRows({ managers: ['b'], events, messages: [], now: 99e6, collapse: true })).toMatchObject([
+      { note: { isForced: true } },
+    ]);
+  });
+
+  it('loses the messages that arrive while a manager is stopped', () => {
+    const events = [
+      testEvent('daemon.stopped', {}, { at: 1, machine: 'b' }),
+      testEvent('manager.started', {}, { at: 2100, machine: 'b' }),
+    ];
+    const messages = [1000, 2000].map((at) => message('heartbeat', 'a', 'b', at));
+    expect(lines({ events, messages })).toEqual([
+      'b stopped',
+      'a heartbeat b,lost',
+      'a heartbeat b,delivered',
+      'b started',
+    ]);
+  });
+
   it('gives each round of pre-votes a row', () => {
     const messages = [1e6, 15e6].flatMap((at) => ['a', 'b'].map((to) => message('pre-vote-request', 'c', to, at)));
     expect(lines({ messages })).toEqual(Array(2).fill('c pre-vote-request a,delivered b,delivered'));

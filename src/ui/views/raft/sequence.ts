@@ -16,7 +16,7 @@ export type Delivery = 'delivered' | 'lost' | 'in-flight';
 export type Lifeline = 'follower' | 'candidate' | 'leader' | 'down';
 
 export type Note =
-  | { type: 'candidate' | 'follower'; term: number }
+  | { type: 'candidate' | 'follower'; term: number; isForced?: boolean }
   | { type: 'leader'; term: number; votes: number; members: number }
   | { type: 'killed' | 'stopped' | 'started' | 'paused' | 'resumed' }
   | { type: 'new-key' | 'locked' | 'unlocked' | 'restored' | 'forced' }
@@ -53,6 +53,7 @@ interface Message extends Pick<MessageView, 'from' | 'to' | 'term' | 'ok' | 'not
   at: Micros;
   type: RaftMessageType;
   delivery: Delivery;
+  arrives?: Micros;
 }
 
 type Item = Message | { at: Micros; node: string; change: Note };
@@ -78,6 +79,13 @@ export function sequenceRows(input: SequenceInput): Row[] {
     rows.push(row);
     open.set(key, row);
   };
+  const starts = input.events.filter(({ kind }) => kind === 'manager.started');
+  // The network delivers to a host even if no manager listens there.
+  const isUnheard = ({ to, at, arrives, delivery }: Message): boolean =>
+    delivery === 'delivered' &&
+    arrives !== undefined &&
+    lifelines.get(to) === 'down' &&
+    !starts.some((start) => start.machine === to && start.at >= at && start.at <= arrives);
   for (const item of itemsOf(input)) {
     const { at } = item;
     if ('change' in item) {
@@ -101,6 +109,7 @@ export function sequenceRows(input: SequenceInput): Row[] {
       add(key, { key: `${key} ${at}`, at, until: at, node, lifelines, note: change });
       continue;
     }
+    if (isUnheard(item)) item.delivery = 'lost';
     const { type, term, ok, delivery } = item;
     if (input.collapse && type === 'heartbeat-reply') continue;
     const [node, peer] = isReply(type) ? [item.to, item.from] : [item.from, item.to];
@@ -165,7 +174,17 @@ function itemsOf({ managers, events, messages, now }: SequenceInput): Item[] {
       dropped && dropped.at <= now ? 'lost' : dropped || isPending || arrives > now ? 'in-flight' : 'delivered';
     // Only the trace has the reason for a denied vote as a code.
     if (type === 'vote-reply' && !ok && delivery === 'delivered') continue;
-    logged.push({ at: departs, type, from, to, term, ok, note: type === 'append' ? note : undefined, delivery });
+    logged.push({
+      at: departs,
+      arrives,
+      type,
+      from,
+      to,
+      term,
+      ok,
+      note: type === 'append' ? note : undefined,
+      delivery,
+    });
   }
   const keyOf = ({ type, from, to, term }: Message): string => `${type} ${from} ${to} ${term}`;
   const loggedVotes = new Set(logged.filter(({ type }) => type.startsWith('vote')).map(keyOf));
@@ -199,7 +218,7 @@ function tracedItem(event: TraceEvent, campaigns: Map<string, number>): Item | n
   switch (event.kind) {
     case 'raft.election.started':
       campaigns.set(node, event.data.term);
-      return note({ type: 'candidate', term: event.data.term });
+      return note({ type: 'candidate', term: event.data.term, isForced: event.data.isForced });
     case 'raft.leader': {
       const { term, votes, members } = event.data;
       return note({ type: 'leader', term, votes: votes.length, members });

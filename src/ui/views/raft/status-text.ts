@@ -1,11 +1,13 @@
 /** Says who leads or is a candidate, and how far it is from a majority. */
 import { plural, t } from '@lingui/core/macro';
+import { refusalOf } from '../../../diagnosis/findings/command-refused/refusals.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import {
   contactTally,
   isRunning,
   type Manager,
+  managersOf,
   newestWithRole,
   quorumOf,
   type Tally,
@@ -51,4 +53,19 @@ export function raftStatus(
   const [count, total, quorum] = [yes.length, members.length, quorumOf(members.length)];
   const tally = { yes, no: without(members, yes), members, quorum };
   return { title: t`No leader`, detail: t`${count} of ${total} running, quorum is ${quorum}`, tally, isHealthy: false };
+}
+
+/** Gives the count behind the latest command's refusal to demote a manager, for as long as that count holds. */
+export function refusedDemotion(snapshot: Snapshot): string | null {
+  const failed = snapshot.commands?.failed;
+  if (!failed || refusalOf(failed.command, failed)?.reason !== 'costs-quorum') return null;
+  const managers = managersOf(snapshot);
+  const leader = newestWithRole(managers, 'leader');
+  if (!leader) return null;
+  const tally = contactTally(leader, managers, snapshot.links ?? [], snapshot.now);
+  const [count, total] = [tally.yes.length - 1, tally.members.length - 1];
+  const quorum = quorumOf(total);
+  // While the leader has a quorum, only the demotion of a manager in contact can cost it.
+  if (tally.yes.length < tally.quorum || count >= quorum) return null;
+  return t`Demotion refused: ${count} of ${total} would be in contact, ${quorum} needed`;
 }

@@ -11,6 +11,7 @@ import { useDrawings } from '../../state/drawings.ts';
 import { taskName } from '../../state/rows.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import { useShortNames } from '../canvas/task-names.ts';
+import { EarlyCalls } from './early-calls.tsx';
 import { firstSlots, type Lane, slotLanes } from './slot-lanes.ts';
 import { BarLegend, barSummary, TaskBar } from './task-bar.tsx';
 import { TimeChart, textWidth } from './time-chart.tsx';
@@ -77,6 +78,7 @@ export function TaskHistory({ service, nodes, width, height, isCompact }: Props)
             </div>
           </div>
         ))}
+        {isKept && <EarlyCalls service={service.id} window={window} labelWidth={labelWidth} />}
         {shown.length === 0 && <p className="relative bg-stage px-4 py-2 text-t2">{t`No tasks to show.`}</p>}
         {hidden > 0 && (
           <p className="relative bg-stage px-4 py-2 text-small text-t2">

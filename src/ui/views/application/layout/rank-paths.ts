@@ -1,5 +1,6 @@
 /** Asks dagre for the columns and the heights of connected boxes. The result does not depend on the container's size. */
 import { Graph, layout } from '@dagrejs/dagre';
+import { groupBy } from '../../../../lib/group-by.ts';
 import { LABEL_HEIGHT, metricsOf } from './metrics.ts';
 import type { Density, GraphArrow, GraphBox, Point } from './types.ts';
 
@@ -66,6 +67,13 @@ function rankAligned(
   const stationAt = ({ x, y }: Point): Station => ({ column: xs.indexOf(x), y: Math.round(y) - top });
   const stations = new Map(boxes.map(({ id }, index) => [id, stationAt(centres[index]!)]));
   const routed = arrows.map((arrow, index) => ({ ...arrow, stations: bends[index]!.map(stationAt) }));
+  // dagre can cross arrows that fan out from one box to the next column, so they swap their places into the order of their targets.
+  const short = routed.filter((arrow) => arrow.stations.length === 1);
+  for (const fan of groupBy(short, (arrow) => `${arrow.from} ${arrow.stations[0]!.column}`).values()) {
+    const places = fan.flatMap((arrow) => arrow.stations).sort((a, b) => a.y - b.y);
+    fan.sort((a, b) => stations.get(a.to)!.y - stations.get(b.to)!.y);
+    for (const [index, arrow] of fan.entries()) arrow.stations = [places[index]!];
+  }
   const columnWidths = xs.map((_, column) => {
     const members = boxes.filter(({ id }) => stations.get(id)!.column === column);
     const passing = routed.filter((arrow) => arrow.stations.some((station) => station.column === column));

@@ -2,20 +2,22 @@
 import { plural, t } from '@lingui/core/macro';
 import { Hourglass, Minus, Plus, X } from 'lucide-react';
 import type { CSSProperties, JSX } from 'react';
-import { NO_SERVICE, serviceIdentity } from '../../../look/identity.ts';
+import { serviceIdentity } from '../../../look/identity.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { serviceWithId } from '../../../state/rows.ts';
 import { useShortNames } from '../task-names.ts';
 import { type Backend, isListed } from './backends.ts';
 import type { Call } from './calls.ts';
+import { useServiceHue } from './service-hue.ts';
 import './backends.css';
 
 const MOST_DOTS = 4;
 
-/** Keeps the order, and as many rows as fit into `room`. Those at the pointer and those with news are the last to go. */
+/** Keeps the order, and as many rows as fit into `room`. Removed ones go first; those at the pointer or with news go last. */
 export function fitting(rows: readonly Backend[], room: number, sizeOf: (row: Backend) => number = () => 1): Backend[] {
   const rank = ({ state, isLast, isNext, gossip, calls }: Backend): number =>
-    [isLast, isNext, state !== 'serving', calls, gossip, true].findIndex(Boolean);
+    state === 'removed'
+      ? Number.MAX_SAFE_INTEGER
+      : [isLast, isNext, state !== 'serving', calls, gossip, true].findIndex(Boolean);
   let left = room;
   const kept = new Set(
     rows
@@ -42,7 +44,7 @@ interface Props {
 
 export function BackendList({ rows, service, form, more: count = 0 }: Props): JSX.Element {
   const shorten = useShortNames();
-  const hueIndex = useCluster(({ snapshot }) => serviceWithId(snapshot, service ?? null)?.hueIndex ?? NO_SERVICE);
+  const hueIndex = useServiceHue(service);
   const { fill, edge, ink } = serviceIdentity(
     hueIndex,
     useCluster((state) => state.theme),

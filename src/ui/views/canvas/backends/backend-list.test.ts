@@ -1,0 +1,7 @@
+import { expect, it } from 'vitest';
+import { fitting } from './backend-list.tsx';
+
+it('leaves out a removed backend before a live one', () => {
+  const rows = (['removed', 'serving', 'dead'] as const).map((state) => ({ task: state, name: state, state }));
+  expect(fitting(rows, 2)).toEqual(rows.slice(1));
+});

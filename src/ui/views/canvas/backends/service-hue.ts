@@ -1,0 +1,17 @@
+/** Keeps a service's colour while no manager lists the service, because its backends still answer. */
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { NO_SERVICE } from '../../../look/identity.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { serviceWithId } from '../../../state/rows.ts';
+
+let lastListing: Snapshot | null = useCluster.getState().snapshot;
+
+useCluster.subscribe(({ snapshot }) => {
+  if (snapshot?.services.length) lastListing = snapshot;
+});
+
+export function useServiceHue(id: string | null = null): number {
+  return useCluster(
+    ({ snapshot }) => (serviceWithId(snapshot, id) ?? serviceWithId(lastListing, id))?.hueIndex ?? NO_SERVICE,
+  );
+}

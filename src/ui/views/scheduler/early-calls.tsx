@@ -1,0 +1,24 @@
+/** Rows under the task history: the times at which the service called another one that did not listen yet. */
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import { useCluster } from '../../state/cluster-store.ts';
+import type { TimeWindow } from './time-window.ts';
+
+export function EarlyCalls(props: { service: string; window: TimeWindow; labelWidth: number }): JSX.Element[] {
+  const { service, window, labelWidth } = props;
+  const connections = useCluster(({ snapshot }) => snapshot?.network?.connections) ?? [];
+  return connections.flatMap(({ key, from, target: { host }, failures = [] }) => {
+    const early = failures.find(({ at, refusal }) => at >= window.from && refusal?.is === 'starting');
+    if (from?.id !== service || !early) return [];
+    const left = window.x(early.since);
+    return (
+      <div key={key} className="flex items-center border-t border-line py-2 text-small font-semibold">
+        <span className="flex-none pr-1 pl-4 wrap-anywhere" style={{ width: labelWidth }}>{t`Calls to ${host}`}</span>
+        <div className="relative min-w-0 text-danger" style={{ marginLeft: left }}>
+          <div className="h-3 min-w-1 rounded-sm bg-danger" style={{ width: window.x(early.at) - left }} />
+          <p className="truncate bg-stage">{t`Failed: ${host} was still starting`}</p>
+        </div>
+      </div>
+    );
+  });
+}
