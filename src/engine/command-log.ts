@@ -30,7 +30,8 @@ export function withReport(
       const added = report.services
         .filter(({ dependsOn, variables, addresses }) => dependsOn.length + variables.length + addresses.length > 0)
         .map((service) => ({ ...service, ...reported }));
-      return replaced(log, 'deployed', ({ name }) => names.has(name), added);
+      const { file } = report;
+      return replaced(file ? { ...log, file } : log, 'deployed', ({ name }) => names.has(name), added);
     }
     case 'built': {
       const images = report.images.flatMap((image) => nameOf(image) ?? []);

@@ -3,7 +3,13 @@
  * which errors are the user's concern: it expects many, such as the 404 before a pull.
  */
 import type { ApiClient, ApiRequest, ApiResponse } from '../../protocol/api.ts';
-import type { CommandError, CommandReporter, CommandWait, DeployedService } from '../../protocol/command-report.ts';
+import type {
+  CommandError,
+  CommandReporter,
+  CommandWait,
+  DeployedFile,
+  DeployedService,
+} from '../../protocol/command-report.ts';
 
 /** The requests that a manager passes on to the leader. */
 const FOR_LEADER = /^\/(services|nodes|tasks|secrets|configs)\b|^\/swarm(\/update|\/unlockkey)?$/;
@@ -75,8 +81,8 @@ export class CommandReports {
     this.#variables = variables;
   }
 
-  deployed(services: readonly DeployedService[]): void {
-    this.#reporter?.report({ is: 'deployed', services });
+  deployed(services: readonly DeployedService[], file: DeployedFile | null): void {
+    this.#reporter?.report({ is: 'deployed', services, ...(file && { file }) });
   }
 
   ended(words: readonly string[], exit: number): void {

@@ -261,6 +261,15 @@ const commandReport = v.variant('is', [
   v.object({ is: v.literal('resumed'), key: count() }),
   v.object({
     is: v.literal('deployed'),
+    file: v.optional(
+      v.object({
+        stack: v.string(),
+        paths: texts,
+        services: v.array(
+          v.object({ name: v.string(), replicas: v.optional(v.number()), before: v.optional(v.number()) }),
+        ),
+      }),
+    ),
     services: v.array(
       v.object({
         id: v.string(),

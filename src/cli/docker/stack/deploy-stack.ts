@@ -169,7 +169,13 @@ async function deployServices(
       deployed.push({ id: id.value, name: scoped(stack, name), ...omissions.get(name)! });
     }
   } finally {
-    context.reports.deployed(deployed);
+    const services = [...specs].map(([name, { Mode }]) => {
+      const replicas = Mode?.Replicated?.Replicas;
+      const before = existing.get(scoped(stack, name))?.Spec.Mode?.Replicated?.Replicas;
+      return { name, ...(typeof replicas === 'number' && { replicas }), ...(typeof before === 'number' && { before }) };
+    });
+    const paths = context.flags.get(deployFlags.composeFiles);
+    context.reports.deployed(deployed, deployed.length === specs.size ? { stack, paths, services } : null);
   }
   return parsed(deployed.map(({ id }) => id));
 }

@@ -5,6 +5,7 @@ import type { AskedDrawings } from '../../../course/format/page-parts.ts';
 import { overlaps } from '../../../ui/state/geometry.ts';
 import { layoutOverview, REGISTRY } from '../../../ui/views/overview/layout.ts';
 import { overviewModel } from '../../../ui/views/overview/model.ts';
+import { fileEntries } from '../../../ui/views/overview/sidebar/file-entries.ts';
 import type { Detail } from '../../../ui/views/overview/tiles.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 
@@ -121,4 +122,21 @@ test('a network is marked as encrypted before any node has it', async () => {
   const draw = await cluster();
   const { networks } = await draw({}, 'node1: docker network create -d overlay --opt encrypted safe');
   expect(networks.filter(({ isEncrypted }) => isEncrypted)).toMatchObject([{ name: 'safe' }]);
+});
+
+test('a stack file shows a change by hand, and the deployment that overrides it', async () => {
+  const reader = await CaptionReader.of(scenarioNamed('1+2')!);
+  const after = async (command: string) => {
+    await reader.play(`node1: ${command}`);
+    await reader.player.pass(5);
+    const { commands, services } = reader.player.world.snapshot();
+    return fileEntries(commands!.file!, services);
+  };
+  const deploy = "echo 'services: {web: {image: nginx, deploy: {replicas: 3} } }' | docker stack deploy -c - site";
+  const web = { name: 'web', image: 'nginx', replicas: 3 };
+  expect(await after(deploy)).toEqual([web]);
+  expect(await after('docker service scale -d site_web=5')).toEqual([{ ...web, drift: '5 in the swarm' }]);
+  expect(await after(deploy)).toEqual([{ ...web, applied: 'File applied: 5 → 3' }]);
+  expect(await after(deploy.replace('web', 'api'))).toContainEqual({ name: 'web', drift: 'only in the swarm' });
+  expect(await after('docker stack rm site')).toEqual([]);
 });
