@@ -29,6 +29,8 @@ export type CommandWait = { for: 'answer' } | { for: 'logs' | 'tasks'; service: 
 /** The parts of a service's definition that work with `docker compose`, and that `docker stack deploy` has left out. */
 export interface Omissions {
   dependsOn: readonly string[];
+  /** The keys that the command has warned of. Absent: none. */
+  ignored?: readonly string[];
   /** Variables that are set in `.env`, but not in the shell. */
   variables: readonly string[];
   addresses: readonly { address: string; port: number }[];

@@ -4,6 +4,7 @@ import { resolvePath } from '../../shell/os/paths.ts';
 import { parsePortSpec } from '../opts/port.ts';
 import { isSpecificAddress } from './port-addresses.ts';
 import { parseDotEnv } from './project/dot-env.ts';
+import { deprecatedProperties, unsupportedProperties } from './property-notes.ts';
 import type { StackSource } from './source-files.ts';
 import type { StackFile } from './stack-file.ts';
 import { type Lookup, substitute } from './substitute.ts';
@@ -13,12 +14,16 @@ import { isMapping, type Value } from './value.ts';
 export function omissionsOf(source: StackSource, { services }: StackFile): Map<string, Omissions> {
   const { lookup } = source.context;
   const dotEnv = dotEnvOf(source);
+  const configs = source.files.map(({ config }) => config);
+  const warned = [...unsupportedProperties(configs), ...deprecatedProperties(configs).keys()];
   return new Map(
     [...services].map(([name, { depends_on }]) => {
       const definitions = source.files.map(({ config }) => field(field(config, 'services'), name));
       const ports = definitions.flatMap((definition) => textsIn(field(definition, 'ports'), false));
       const variables = unreadVariables([...definitions, ...objectsUsedBy(definitions, source)], lookup, dotEnv);
-      return [name, { dependsOn: depends_on ?? [], variables, addresses: addressesOf(ports, lookup) }];
+      const ignored = warned.filter((key) => definitions.some((definition) => field(definition, key) !== undefined));
+      const addresses = addressesOf(ports, lookup);
+      return [name, { dependsOn: depends_on ?? [], variables, addresses, ...(ignored.length > 0 && { ignored }) }];
     }),
   );
 }

@@ -275,6 +275,7 @@ const commandReport = v.variant('is', [
         id: v.string(),
         name: v.string(),
         dependsOn: texts,
+        ignored: v.optional(texts),
         variables: texts,
         addresses: v.array(v.object({ address: v.string(), port: count() })),
       }),

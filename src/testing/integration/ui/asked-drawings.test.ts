@@ -5,7 +5,7 @@ import type { AskedDrawings } from '../../../course/format/page-parts.ts';
 import { overlaps } from '../../../ui/state/geometry.ts';
 import { layoutOverview, REGISTRY } from '../../../ui/views/overview/layout.ts';
 import { overviewModel } from '../../../ui/views/overview/model.ts';
-import { fileEntries } from '../../../ui/views/overview/sidebar/file-entries.ts';
+import { fileEntries, ignoredKeys } from '../../../ui/views/overview/sidebar/file-entries.ts';
 import type { Detail } from '../../../ui/views/overview/tiles.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 
@@ -139,4 +139,12 @@ test('a stack file shows a change by hand, and the deployment that overrides it'
   expect(await after(deploy)).toEqual([{ ...web, applied: 'File applied: 5 → 3' }]);
   expect(await after(deploy.replace('web', 'api'))).toContainEqual({ name: 'web', drift: 'only in the swarm' });
   expect(await after('docker stack rm site')).toEqual([]);
+});
+
+test('a stack file shows the keys that each service has lost', async () => {
+  const reader = await CaptionReader.of(scenarioNamed('1+2')!);
+  const file = 'services: {db: {image: redis}, web: {image: nginx, restart: always, depends_on: [db]} }';
+  await reader.play(`node1: echo '${file}' | docker stack deploy -c - site`);
+  const { commands } = reader.player.world.snapshot();
+  expect(['db', 'web'].map((name) => ignoredKeys(commands!, name))).toEqual([[], ['restart', 'depends_on']]);
 });

@@ -1,6 +1,6 @@
 /** Compares a deployed stack file with the services that the swarm has now. */
 import { t } from '@lingui/core/macro';
-import type { DeployedFile } from '../../../../protocol/command-report.ts';
+import type { CommandsView, DeployedFile } from '../../../../protocol/command-report.ts';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { withoutStack } from '../../canvas/short-names.ts';
 
@@ -31,4 +31,10 @@ export function fileEntries(file: DeployedFile, services: readonly ServiceView[]
   });
   const unlisted = [...live.keys()].filter((name) => !entries.some((entry) => entry.name === name));
   return [...entries, ...unlisted.map((name) => ({ name, drift: t`only in the swarm` }))];
+}
+
+/** Returns the keys of a service's definition that its deployment has left out. */
+export function ignoredKeys({ file, deployed }: CommandsView, name: string): string[] {
+  const { ignored = [], dependsOn = [] } = deployed.find((one) => one.name === `${file?.stack}_${name}`) ?? {};
+  return [...ignored, ...(dependsOn.length > 0 ? ['depends_on'] : [])];
 }

@@ -4,7 +4,7 @@ import { EqualNot, FileText } from 'lucide-react';
 import type { JSX } from 'react';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { shortImage } from '../tiles.ts';
-import { fileEntries } from './file-entries.ts';
+import { fileEntries, ignoredKeys } from './file-entries.ts';
 
 export const FILE_WIDTH = 172;
 
@@ -38,6 +38,7 @@ export function FileSheet(): JSX.Element {
               deploy:<b className="block pl-2 text-small">{`replicas: ${replicas}`}</b>
             </code>
           )}
+          <IgnoredKeys service={name} />
           {drift && (
             <b className="mt-1 flex items-center gap-1 rounded-control bg-danger-soft p-1 text-danger ring">
               <EqualNot aria-hidden="true" size={14} className="flex-none" />
@@ -48,5 +49,21 @@ export function FileSheet(): JSX.Element {
         </div>
       ))}
     </div>
+  );
+}
+
+function IgnoredKeys({ service }: { service: string }): JSX.Element | null {
+  const commands = useCluster(({ snapshot }) => snapshot?.commands);
+  const keys = commands ? ignoredKeys(commands, service) : [];
+  if (keys.length === 0) return null;
+  return (
+    <p className="mt-1 grid rounded-control bg-danger-soft px-2 py-1 text-danger">
+      <b>{t`Ignored by Swarm`}</b>
+      {keys.map((key) => (
+        <s key={key} className="font-mono text-caption">
+          {key}
+        </s>
+      ))}
+    </p>
   );
 }
