@@ -66,7 +66,7 @@ test('a mistyped image brings back the caption, and a restart drops what was typ
   await column.open('create-and-scale');
   await terminal.enter('docker service create --name web traefik/whoam');
   await column.advanceUntil(() => page.locator('[data-caption]').isVisible());
-  await expect(swarm.caption).toContainText('image');
+  await expect(swarm.caption).toContainText('did you mean traefik/whoami?');
   await terminal.type('touch late\n');
   await column.button('Restart the step').first().click();
   await expect(page.locator('[data-caption]')).toBeHidden();

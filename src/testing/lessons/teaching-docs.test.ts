@@ -83,13 +83,17 @@ describe('docs/writing-lessons.md', () => {
 });
 
 describe('docs/presenting.md', () => {
-  const [scene, talk] = [...presenting.matchAll(/^(`{4,})markdown\n([\s\S]*?)^\1$/gm)].map(([, , example]) =>
+  const [scene, layered, talk] = [...presenting.matchAll(/^(`{4,})markdown\n([\s\S]*?)^\1$/gm)].map(([, , example]) =>
     readTalk(example!, 'example', (id) => shippedScenes().find((one) => one.id === id)),
   );
 
   test('has a scene whose answer is true', async () => {
     const [played] = await playScene(scene!.stops.find((stop) => stop.kind === 'scene')!.scene);
     expect(played!.after.tasks.map(({ state }) => state).sort()).toEqual(['failed', 'running', 'running']);
+  });
+
+  test('has a scene with layers that can be played', async () => {
+    expect(await playScene(layered!.stops.find((stop) => stop.kind === 'scene')!.scene)).toHaveLength(3);
   });
 
   test('has a talk that can be read', () => {
