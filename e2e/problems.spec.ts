@@ -158,7 +158,16 @@ test('an incident hides the count, the list and Why until its cause is named @lo
 
 test('a test hides the remedies, in the list and in Why @long', async ({ swarm }) => {
   const { inspector } = swarm;
-  await new LessonColumn(swarm).open('test-shipping');
+  const column = new LessonColumn(swarm);
+  await column.open('test-shipping');
+  // The cluster appears with the challenge.
+  for (let question = 1; question <= 5; question++) {
+    await expect(column.region).toContainText(`Step ${question} of`);
+    await column.answer((await column.button('Submit answer').isVisible()) ? [0, 1] : [0]);
+    await column.next.press('Enter');
+  }
+  await expect(column.goals).toBeVisible();
+  await column.advanceUntil(async () => (await column.region.locator('[data-busy]').count()) === 0);
   await createUnplaceable(swarm, 'cache');
   await countOf(swarm).click();
   await button(entryOf(listOf(swarm), /^cache\.1 stays Pending/), 'Why?').click();

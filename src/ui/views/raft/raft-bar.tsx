@@ -23,8 +23,8 @@ export function RaftBar({ count }: { count: number }): JSX.Element | null {
     <div className="flex flex-none flex-wrap items-center justify-end gap-1 px-3 pt-0.5">
       {isFree && <ClusterMenu count={count} isHeld={isHeld} />}
       {isFree && (
-        <Button variant="quiet" icon={Puzzle} onClick={() => openDialog('puzzles')}>
-          <span className="phone:sr-only">{t`Puzzles`}</span>
+        <Button variant="quiet" icon={Puzzle} aria-label={t`Puzzles`} onClick={() => openDialog('puzzles')}>
+          <span className="phone:hidden">{t`Puzzles`}</span>
         </Button>
       )}
       <Button
