@@ -60,7 +60,7 @@ test('the microservices example is whole, and writes its prefix once @long', asy
 });
 
 test('14 services with long names keep every node in sight, with the failing ones first @long', async ({ swarm }) => {
-  await swarm.open();
+  await swarm.open('./?paused');
   await deployRealStacks(swarm);
   for (const size of [WATCH, WORK]) await expectWhole(swarm, size);
   await expect(services(swarm).getByRole('heading', { level: 3 })).toHaveText([
