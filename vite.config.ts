@@ -5,34 +5,17 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import tailwindcss from '@tailwindcss/vite';
 import react from '@vitejs/plugin-react';
-import { rolldown } from 'rolldown';
 import { normalizePath, type Plugin } from 'vite';
 import { defineConfig } from 'vitest/config';
 import { inLanguage } from './src/content/locales/plugin.ts';
 import { supportedV8Flags } from './src/testing/v8-flags.ts';
 import { englishMacros } from './src/tooling/english-macros.mjs';
 import { translations } from './src/tooling/site/build-page.mjs';
+import { firstPicture, firstSnapshot, inlineSafe } from './src/tooling/site/first-picture.mjs';
 import { linkPreview, PREVIEW_FILE } from './src/tooling/site/link-preview.mjs';
 import { createNotices, NOTICES_FILE, STYLE_PACKAGES } from './src/tooling/site/notices.mjs';
 
 const underTest = process.env.VITEST !== undefined;
-
-/**
- * `boot.ts`, which starts the worker, gets its own script tag before the page's, so it does not wait for the page to load.
- * When the page imports it, it gets the instance that has already run.
- */
-const bootFirst: Plugin = {
-  name: 'boot-first',
-  transformIndexHtml: {
-    order: 'post',
-    handler(html, { bundle }) {
-      const boot = Object.values(bundle ?? {}).find((file) => file.type === 'chunk' && file.name === 'boot');
-      if (!boot) return html;
-      const script = `<script type="module" crossorigin src="./${boot.fileName}"></script>`;
-      return html.replace('<script type="module"', `${script}\n    <script type="module"`);
-    },
-  },
-};
 
 const hashOf = (text: string): string => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
 
@@ -100,25 +83,6 @@ const offline: Plugin = {
 /** `SWARMSCOPE_LANGUAGE=de`: the page in German, in a folder of its own below the English one. */
 const language = translations.find((name) => name === process.env.SWARMSCOPE_LANGUAGE);
 const translate = (): Plugin[] => [language ? inLanguage(language, import.meta.dirname) : englishMacros];
-
-/** Embeds the default scenario's first snapshot in the page, computed by this build's engine. */
-const firstWorld: Plugin = {
-  name: 'first-world',
-  apply: 'build',
-  transform: {
-    filter: { id: /src\/ui\/app\/first-snapshot\.ts$/ },
-    async handler() {
-      const bundle = await rolldown({ input: 'src/worker/first-world.ts', plugins: translate(), logLevel: 'warn' });
-      const { output } = await bundle.generate({ format: 'esm', codeSplitting: false });
-      await bundle.close();
-      const { makeFirstWorld } = (await import(
-        `data:text/javascript;base64,${Buffer.from(output[0].code).toString('base64')}`
-      )) as typeof import('./src/worker/first-world.ts');
-      // JSON parses faster than an object literal.
-      return `export const firstSnapshot = JSON.parse(${JSON.stringify(JSON.stringify(await makeFirstWorld()))});`;
-    },
-  },
-};
 
 interface ModuleGraph {
   getModuleInfo(id: string): { importedIds: string[] } | null;
@@ -207,9 +171,7 @@ const inlineAssets: Plugin = {
         if (file === page) continue;
         const isScript = file.type === 'chunk';
         const text = isScript ? file.code : String(file.source);
-        // Inline code must not contain text that would close its element.
-        const safe = isScript ? text.replaceAll('</script', '<\\/script').replaceAll('<!--', '<\\!--') : text;
-        const inside = isScript ? `<script type="module">${safe}</script>` : `<style>${safe}</style>`;
+        const inside = isScript ? `<script type="module">${inlineSafe(text)}</script>` : `<style>${text}</style>`;
         const tag = new RegExp(`<(script|link)[^>]*(src|href)="\\./${name.replaceAll('.', '\\.')}"[^>]*>(</script>)?`);
         if (tag.test(html)) html = html.replace(tag, () => (isScript ? '' : inside));
         if (isScript) html = html.replace('</body>', () => `${inside}</body>`);
@@ -228,7 +190,7 @@ const single = {
   define: { 'import.meta.env.SWARMSCOPE_SINGLE': 'true' },
   plugins: [
     ...translate(),
-    firstWorld,
+    firstSnapshot(translate),
     ariaLocales,
     inlineWorker,
     react(),
@@ -256,11 +218,11 @@ const folder = {
     ? translate()
     : [
         ...translate(),
-        firstWorld,
+        firstSnapshot(translate),
         ariaLocales,
         react(),
         tailwindcss(),
-        bootFirst,
+        firstPicture(translate, minify),
         linkPreview(process.env.SWARMSCOPE_SITE),
         notices.collect,
         noticesFile,

@@ -95,7 +95,7 @@ test('a chunk that fails to load is retried or reported, and the rest of the pag
   const { page } = swarm;
   let failures = 0;
   await page.route(/\/side-panel-[^/]*\.js$/, (route) => (failures++ < 2 ? route.abort() : route.continue()));
-  await page.route(/\/tools-menu-[^/]*\.js$/, (route) => route.abort());
+  await page.route(/\/view-overlays-[^/]*\.js$/, (route) => route.abort());
   let lost = 0;
   await page.route(/\/(commands|pointer|xterm-view|autosave)-[^/]*\.js$/, (route) =>
     lost++ < 4 ? route.abort() : route.continue(),
@@ -109,7 +109,7 @@ test('a chunk that fails to load is retried or reported, and the rest of the pag
 
 test('parts that cannot be loaded share one notice, which returns with the next failure @long', async ({ swarm }) => {
   const { page } = swarm;
-  await page.route(/\/(tools-menu|raft-view|side-panel|chooser-dialog)-[^/]*\.js$/, (route) => route.abort());
+  await page.route(/\/(view-overlays|raft-view|side-panel|chooser-dialog)-[^/]*\.js$/, (route) => route.abort());
   await swarm.open();
   const notices = page.getByRole('alert').filter({ hasText: 'could not be loaded' });
   await expect(notices).toHaveCount(1);

@@ -1,9 +1,11 @@
 /**
- * The worker's entry point. Starting a worker needs the page's main thread, so the page does it while that is still
- * idle. The engine loads only with the first message, and leaves the line to the page's own code until then.
+ * The worker's entry point. It loads the engine, and keeps the messages that arrive meanwhile.
  * Other chunks must never import this file, because WebKit would run it again.
  */
 import type { NoEngineMessage } from '../protocol/worker-messages.ts';
+
+const engine = import('./worker-session.ts');
+engine.catch(reportNoEngine);
 
 let session: typeof import('./worker-session.ts') | null = null;
 /** The messages that wait for code, or for an earlier one that does. Null while nothing waits. */
@@ -14,13 +16,15 @@ self.onmessage = (event) => {
   const handling = session ? session.receive(event) : begin(event);
   if (!handling) return;
   waiting = [];
-  catchUp(handling, waiting).catch((error: unknown) =>
-    self.postMessage({ type: 'no-engine', reason: String(error) } satisfies NoEngineMessage),
-  );
+  catchUp(handling, waiting).catch(reportNoEngine);
 };
 
+function reportNoEngine(error: unknown): void {
+  self.postMessage({ type: 'no-engine', reason: String(error) } satisfies NoEngineMessage);
+}
+
 async function begin(event: MessageEvent): Promise<void> {
-  session = await import('./worker-session.ts');
+  session = await engine;
   await session.receive(event);
 }
 

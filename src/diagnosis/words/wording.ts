@@ -1,6 +1,7 @@
 /** The parts that captions are made of. */
 import { plural } from '@lingui/core/macro';
 import { i18n } from '#i18n';
+import { numberText } from '../../lib/number-text.ts';
 import type { ObjectRef } from '../../protocol/events.ts';
 
 export interface CaptionText {
@@ -31,7 +32,7 @@ export function listOf(items: readonly string[], sizes: readonly number[] = []):
 }
 
 /** `15 s` or `0.5 s`, unbreakable. */
-export const duration = (seconds: number): string => `${seconds.toLocaleString(i18n.locale)}\u00a0s`;
+export const duration = (seconds: number): string => `${numberText(seconds, i18n.locale)}\u00a0s`;
 
 const MEMORY_UNITS = ['MiB', 'GiB', 'TiB', 'PiB', 'EiB'];
 

@@ -9,12 +9,12 @@ export const targets = {
   virtualSecondsPerSecond: 1000,
   /** 10,000 tasks on 1,000 machines, scheduler and store together. */
   placementMilliseconds: 100,
-  /** From navigation until a typed command and `Kill the leader` have worked, as a multiple of the latest release's time. */
+  /** From navigation until the first picture, as a multiple of the latest release's time. */
+  firstPictureRatio: 0.25,
+  /** The same until `Kill the leader` has taken effect. */
   usableTimeRatio: 0.6,
   /** Any cost of the page, as a multiple of the latest release's. */
   releaseRatio: 1.1,
-  /** Compressed bytes until then. */
-  usableKilobytes: 600,
   /** Work of the page's main thread on the first screen. */
   firstScreenMillisecondsPerSecond: 100,
   /** For the first screen with traffic, and for five managers with messages in flight. */

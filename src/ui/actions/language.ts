@@ -5,10 +5,8 @@
 import { useHasMissingPart } from '../components/lazy.tsx';
 import { isScormPackage } from '../state/is-scorm-package.ts';
 import { servedSession } from '../state/server-connection.ts';
-import { readSetting, writeSetting } from '../state/settings.ts';
+import { LANGUAGE_SETTING, readSetting, writeSetting } from '../state/settings.ts';
 import { embeddedIn } from './requested-view.ts';
-
-const SETTING = 'swarmscope.language';
 
 /** The page stays blank while it asks for the chosen language, so it starts in English after this long. */
 const REDIRECT_TIMEOUT_MS = 4000;
@@ -40,19 +38,19 @@ export function languageToOffer(): string | null {
   const preferred = navigator.languages
     .map((tag) => tag.split('-')[0]!)
     .find((language) => language === 'en' || translations.includes(language));
-  return preferred && readSetting(SETTING) === null && mayLeadTo(preferred) ? preferred : null;
+  return preferred && readSetting(LANGUAGE_SETTING) === null && mayLeadTo(preferred) ? preferred : null;
 }
 
 export async function chooseLanguage(language: string): Promise<void> {
   const isOther = language !== pageLanguage();
   if (isOther && !(await canLoad(language))) return useHasMissingPart.setState(true);
-  writeSetting(SETTING, language);
+  writeSetting(LANGUAGE_SETTING, language);
   if (isOther) location.assign(addressIn(language));
 }
 
 /** Opens this address in the chosen language, or else calls `stay`. Reload and Back stay, because they restore the tab's work. */
 export async function followChosenLanguage(stay: () => void): Promise<void> {
-  const chosen = readSetting(SETTING);
+  const chosen = readSetting(LANGUAGE_SETTING);
   const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   const isDue = chosen !== null && navigation?.type === 'navigate' && mayLeadTo(chosen);
   if (isDue && (await canLoad(chosen, AbortSignal.timeout(REDIRECT_TIMEOUT_MS)))) location.replace(addressIn(chosen));

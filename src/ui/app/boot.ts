@@ -1,10 +1,9 @@
 /**
  * The first script, small enough to run at once. It starts the worker, or connects to the server that the page came
- * from, and buffers the messages that arrive meanwhile. It contains the default scenario's first snapshot, so for that
- * scenario the engine loads after the page's own code.
+ * from, and buffers the messages that arrive meanwhile.
  */
 import { t } from '@lingui/core/macro';
-import type { FirstWorld } from '../../protocol/first-world.ts';
+import { defaultScenario, scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { NoEngineMessage, PageMessage, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { clustersToRestore } from '../features/sharing/autosave/clusters-to-restore.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
@@ -12,14 +11,13 @@ import { requestedScenario } from '../state/requested-scenario.ts';
 import { lessonInUrl, sessionInUrl } from '../state/requested-session.ts';
 import { connectServed, servedSession } from '../state/server-connection.ts';
 import type { WorkerConnection } from '../state/worker-client.ts';
-import { firstSnapshot } from './first-snapshot.ts';
 
 /** The state that the page starts from. */
 interface Booted {
-  /** Connects to the simulation. If there is a recorded first snapshot, this call starts loading the engine. */
+  /** Connects to the simulation. The default scenario starts only now, from the moment that its recorded snapshot shows. */
   connect(): WorkerConnection;
-  /** The snapshot to draw before connecting; null if the page must wait for the worker. */
-  first: FirstWorld | null;
+  /** The cluster is the default scenario, at its start. */
+  isDefault: boolean;
   /** The messages that the worker has sent so far. */
   early: WorkerMessage[];
   /** Registers a listener for a worker that fails to start. */
@@ -43,7 +41,14 @@ function boot(): Booted {
   const beside = isComparisonFrame() ? window.parent.swarmscopeBeside : undefined;
   if (beside) {
     const link = listening(beside.port as unknown as WorkerConnection);
-    return { connect: () => link, first: null, early, onBroken: () => {}, scenarioFailure: '', isRestoring: false };
+    return {
+      connect: () => link,
+      isDefault: false,
+      early,
+      onBroken: () => {},
+      scenarioFailure: '',
+      isRestoring: false,
+    };
   }
   const served = servedSession();
   const { start, failure } = served === null ? requestedScenario(location.search) : { start: null, failure: '' };
@@ -66,12 +71,12 @@ function boot(): Booted {
     return link;
   };
   // A lesson brings its own scenario.
-  const isDefault = from === null && lessonInUrl(location.search) === null;
-  const first = isDefault && firstSnapshot && isSame(start, firstSnapshot.world.start) ? firstSnapshot : null;
-  if (!first) open();
+  const isDefault =
+    from === null && lessonInUrl(location.search) === null && isSame(start, scenarioNamed(defaultScenario));
+  if (!isDefault) open();
   return {
-    connect: first ? open : () => link,
-    first,
+    connect: isDefault ? open : () => link,
+    isDefault,
     early,
     onBroken(listener) {
       tell = listener;

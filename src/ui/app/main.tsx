@@ -1,8 +1,8 @@
 /** The page's entry point. It connects to the worker that `boot.ts` has started. */
 
-import './early-fonts.ts';
 import { I18nProvider } from '@lingui/react';
 import { StrictMode, Suspense } from 'react';
+import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { i18n } from '#i18n';
 import { followChosenLanguage } from '../actions/language.ts';
@@ -11,6 +11,7 @@ import { hasCapability } from '../state/capabilities.ts';
 import { openDialog } from '../state/dialog.ts';
 import { useDock } from '../state/dock.ts';
 import { firstPaint } from '../state/first-paint.ts';
+import { loadFonts } from '../state/fonts.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
 import { useOpening } from '../state/opening.ts';
 import { App } from './app.tsx';
@@ -29,6 +30,8 @@ import { forgetPreviews, startPreviews } from '../state/preview-state.ts';
 import { forgetTerminals, startTerminals } from '../state/terminal-sessions.ts';
 import { startPresentationMode, startTheme } from '../state/theme.ts';
 import { connectWorker, showFirstSnapshot } from '../state/worker-client.ts';
+import { readFirstSnapshot } from './first-picture/first-snapshot.ts';
+import { takeOver } from './first-picture/takeover.ts';
 import { createSwarmscope, type Swarmscope } from './scripting.ts';
 
 declare global {
@@ -40,7 +43,8 @@ declare global {
 const ComparisonFrame = lazyWithRetry(() => import('./comparison-frame.tsx'));
 
 function begin(): void {
-  const { connect, first, early, onBroken, scenarioFailure, isRestoring } = booted;
+  const { connect, isDefault, early, onBroken, scenarioFailure, isRestoring } = booted;
+  void loadFonts();
   startTheme();
   startPresentationMode();
   startTerminals();
@@ -63,12 +67,18 @@ function begin(): void {
   if (!isComparisonFrame()) startSharing();
   if (!isRestoring) beginLessonFromUrl();
   if (!isComparisonFrame()) applyRequestedView(location.search);
+  const first = isDefault && readFirstSnapshot();
   if (first) showFirstSnapshot(first);
   connectWorker(connect(), early);
   // The worker may have failed already, and a cluster that is shown clears the report.
   onBroken((message) => useCluster.getState().crashed(message, ''));
   if (!isComparisonFrame()) startPace();
   window.swarmscope = createSwarmscope();
+  // The worker cannot start, and the first picture cannot be painted, until this task has ended.
+  setTimeout(() => takeOver(() => flushSync(render)) || render());
+}
+
+function render(): void {
   createRoot(document.getElementById('root') as HTMLElement).render(
     <StrictMode>
       <I18nProvider i18n={i18n}>

@@ -15,13 +15,13 @@ import { useGoalFlags } from '../state/goal-flags.ts';
 import { useGuide } from '../state/guide.ts';
 import { prefetchTime } from '../state/prefetch-time.ts';
 import { ScrollCue } from '../views/canvas/scroll-cue.tsx';
+import CutStrip from '../views/canvas/tools/cut-strip.tsx';
 import { Overview } from '../views/overview/overview-view.tsx';
 import { ApplicationView, NetworkView, ProblemList, RaftView, SceneBand, SchedulerView, Slide } from './lazy-parts.ts';
 import { Unavailable } from './unavailable.tsx';
 
 const WatchedCaption = lazyWithRetry(() => import('../features/caption/watched-caption.tsx'));
 const SideBySide = lazyWithRetry(() => import('../features/comparison/side-by-side.tsx'));
-const CutStrip = lazyWithRetry(() => import('../views/canvas/tools/cut-strip.tsx'));
 const ViewOverlays = lazyAfter(firstPaint, () => import('../views/canvas/tools/view-overlays.tsx'));
 const GoalFlags = lazyWithRetry(() => import('../views/canvas/goals/goal-flags.tsx'));
 
@@ -99,7 +99,7 @@ function CaptionAndView({ isWall }: { isWall: boolean }) {
           <WatchedCaption hasControls={!isWall} count={count} />
         </Suspense>
       )}
-      <Suspense fallback={null}>{hasCuts && <CutStrip />}</Suspense>
+      {hasCuts && <CutStrip />}
       <div className="flex min-h-0 flex-1 flex-col desktop:flex-row-reverse">
         <Suspense fallback={null}>{isListOpen && <ProblemList />}</Suspense>
         <div className="min-h-0 min-w-0 flex-1 overflow-x-hidden overflow-y-auto [scrollbar-width:none]">

@@ -43,7 +43,7 @@ export function lazyWithRetry<Props extends object>(
 }
 
 /**
- * A part that downloads from its first render on, and shows nothing until it has arrived and `isDue` has resolved. It
+ * A part that downloads once it has been rendered and `isDue` has resolved, and shows nothing until then. It
  * does not suspend, so its arrival renders nothing else again.
  */
 export function lazyAfter<Props extends object>(
@@ -55,8 +55,9 @@ export function lazyAfter<Props extends object>(
   return function LatePart(props) {
     if (!isRequested) {
       isRequested = true;
-      const loading = retrying(load).catch(() => ({ default: LoadFailure }));
-      void isDue.then(() => loading).then((part) => useLoaded.setState({ default: part.default }));
+      void isDue
+        .then(() => retrying(load).catch(() => ({ default: LoadFailure })))
+        .then((part) => useLoaded.setState({ default: part.default }));
     }
     const Part = useLoaded().default;
     return Part && <Part {...props} />;

@@ -40,6 +40,9 @@ export const firstPaint: Promise<void> = (async () => {
   for (let count = 0; count < 2; count++) await nextFrame();
 })();
 
+/** Resolves once the engine has taken over from a recorded snapshot. */
+export const engineRuns: Promise<void> = firstPaint.then(() => storeUntil(() => !useCluster.getState().isRecorded));
+
 /** Returns true after the first paint. */
 export function useAfterFirstPaint(): boolean {
   const [painted, setPainted] = useState(false);

@@ -1,7 +1,4 @@
-/**
- * Loads the two web fonts once the page's code has arrived. Nothing waits for them to paint: where they come after the
- * first render, it uses the system's fonts.
- */
+/** Loads the two web fonts. Where they come after the first render, it uses the system's fonts. */
 
 import { fontMono, fontUi } from '../look/palette.ts';
 

@@ -1,6 +1,5 @@
 /** Says when code that nothing needs yet can load without delaying the first prompt or the first command. */
-import { useCluster } from './cluster-store.ts';
-import { firstPaint, storeUntil } from './first-paint.ts';
+import { engineRuns } from './first-paint.ts';
 import { onTerminalOutput } from './worker-client.ts';
 
 const QUIET_MS = 1000;
@@ -8,8 +7,7 @@ const LONGEST_WAIT_MS = 5000;
 
 /** Resolves once the engine runs and the terminals have been quiet for a moment. */
 export const prefetchTime: Promise<void> = (async () => {
-  await firstPaint;
-  await storeUntil(() => !useCluster.getState().isRecorded);
+  await engineRuns;
   let stopListening = (): void => {};
   await new Promise((resolve) => {
     setTimeout(resolve, LONGEST_WAIT_MS);

@@ -5,7 +5,7 @@ import type { Measurement, Section } from '../measurement.ts';
 import { references, targets } from '../reference-figures.ts';
 import { buildEarlierPage, RELEASE } from './earlier-page.ts';
 import { type Line, type Packet, type SlowServer, serveSlowly } from './slow-server.ts';
-import { type Visit, visit } from './visit.ts';
+import { type Moments, type Visit, visit } from './visit.ts';
 
 const LINE: Line = { bitsPerSecond: 10_000_000, roundTripMs: 20 };
 const SLOWDOWN = 4;
@@ -41,25 +41,23 @@ async function loading(chrome: Browser, today: SlowServer, earlier: SlowServer |
     now.push(await visit(chrome, today, SLOWDOWN));
     if (earlier) before.push(await visit(chrome, earlier, SLOWDOWN));
   }
-  const ratios = before.map(({ usable }, run) => now[run]!.usable / usable);
+  const compared = (what: string, moment: keyof Moments, aim?: number): Measurement[] => {
+    const times = (visits: Visit[]): number[] => visits.map((one) => one[moment]);
+    const ratios = before.map((one, run) => now[run]![moment] / one[moment]);
+    return [
+      row(what, 'ms', times(now)),
+      row(`  in ${RELEASE}`, 'ms', times(before)),
+      row(`  relative to ${RELEASE}`, 'times', ratios, aim === undefined ? {} : { aim }),
+    ];
+  };
+  const sent = now.map(({ sentBy, killed }) => sentBy(killed));
   return [
-    ...loadingRows('', now, targets.usableKilobytes),
-    ...loadingRows(`${RELEASE}: `, before),
-    row(`time until usable, relative to ${RELEASE}`, 'times', ratios, { aim: targets.usableTimeRatio }),
-  ];
-}
-
-function loadingRows(prefix: string, visits: readonly Visit[], aim?: number): Measurement[] {
-  const times = (moment: 'picture' | 'prompt' | 'usable'): number[] => visits.map((one) => one[moment]);
-  const sent = visits.map(({ sentBy, usable }) => sentBy(usable));
-  return [
-    row(`${prefix}first picture`, 'ms', times('picture')),
-    row(`${prefix}prompt`, 'ms', times('prompt')),
-    row(`${prefix}usable: a typed command and Kill the leader have worked`, 'ms', times('usable')),
-    row(`${prefix}downloaded by then, compressed`, 'KB', sent.map(kilobytes), {
-      ...(aim !== undefined && { aim }),
-      beside: aim === undefined ? '' : `${largest(sent[0]!)}; ${references.bytes}`,
+    ...compared('first picture', 'picture', targets.firstPictureRatio),
+    ...compared('Kill the leader has taken effect', 'killed', targets.usableTimeRatio),
+    row('  downloaded by then, compressed', 'KB', sent.map(kilobytes), {
+      beside: `${largest(sent[0]!)}; ${references.bytes}`,
     }),
+    ...compared('prompt', 'prompt'),
   ];
 }
 

@@ -1,14 +1,14 @@
 /// <reference lib="dom" />
-/** One visit with an empty cache: the user types a command as soon as there is a prompt, and then kills the leader. */
+/** One visit with an empty cache: the user presses Kill the leader as soon as it is in sight. */
 import type { Browser } from '@playwright/test';
 import { VIEWPORT } from '../browser.ts';
 import type { Packet, SlowServer } from './slow-server.ts';
 
 /** Milliseconds since navigation. */
-interface Moments {
+export interface Moments {
   picture: number;
+  killed: number;
   prompt: number;
-  usable: number;
 }
 
 export interface Visit extends Moments {
@@ -58,16 +58,16 @@ function actAsUser(limitMs: number): void {
   const shows = (selector: string, text: RegExp): Promise<number> =>
     until(String(text), () => text.test(document.querySelector(selector)?.textContent ?? ''));
   const act = async (): Promise<Moments> => {
-    await until('its scripting interface', () => window.swarmscope);
-    const picture = window.swarmscope.ready.then(() => performance.now());
-    const prompt = await shows('.xterm-rows', /~\$/);
-    const keyboard = document.querySelector<HTMLElement>('.xterm textarea')!;
-    keyboard.focus();
-    keyboard.dispatchEvent(new InputEvent('input', { inputType: 'insertText', data: 'docker node ls\r' }));
-    await shows('.xterm-rows', /node5\s+Ready/);
+    const prompt = shows('.xterm-rows', /~\$/);
+    const timing = () => performance.getEntriesByName('first-contentful-paint')[0];
+    await shows('#stage', /node5/);
+    const wasPainted = timing() !== undefined;
+    await until('anything', timing);
+    // The browser's own time counts only if its first paint already had the cluster.
+    const picture = wasPainted ? performance.now() : timing()!.startTime;
     [...document.querySelectorAll('button')].find((button) => button.textContent === 'Kill the leader')!.click();
-    const usable = await shows('main', /Powered off/);
-    return { picture: await picture, prompt, usable };
+    const killed = await shows('#stage', /Powered off/);
+    return { picture, killed, prompt: await prompt };
   };
   window.benchVisit = act();
 }

@@ -13,6 +13,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { openDialog } from '../../state/dialog.ts';
 import { firstPaint } from '../../state/first-paint.ts';
 import { useMedia } from '../../state/hooks.ts';
+import ToolsMenu from '../../views/canvas/tools/tools-menu.tsx';
 import { IntroOffer } from './intro-offer.tsx';
 import { MoreMenu } from './more-menu.tsx';
 import { ViewTabs } from './view-tabs.tsx';
@@ -20,7 +21,6 @@ import { ViewTabs } from './view-tabs.tsx';
 const SimulateButton = lazyWithRetry(() => import('./simulate-button.tsx'));
 const CopyNotes = lazyAfter(firstPaint, () => import('./copy-notes.tsx'));
 const AssumptionsButton = lazyAfter(firstPaint, () => import('./assumptions-button.tsx'));
-const ToolsMenu = lazyAfter(firstPaint, () => import('../../views/canvas/tools/tools-menu.tsx'));
 
 export function TopBar() {
   const hasScenarios = useCapability('scenarios');

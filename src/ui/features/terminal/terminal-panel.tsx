@@ -10,7 +10,7 @@ import { lazyAfter, lazyWithRetry } from '../../components/lazy.tsx';
 import { WIDE } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { showTab, showTerminal, useDock } from '../../state/dock.ts';
-import { firstPaint } from '../../state/first-paint.ts';
+import { engineRuns, firstPaint } from '../../state/first-paint.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { ensureSession, requestTerminalFocus, sendInput } from '../../state/terminal-sessions.ts';
@@ -23,10 +23,10 @@ const browserWindow = () => import('./browser/browser-window.tsx');
 const BrowserWindow = lazyWithRetry(browserWindow);
 const editorPane = () => import('./editor/editor-pane.tsx');
 const EditorPane = lazyWithRetry(editorPane);
-const PreviewOfLine = lazyAfter(firstPaint, async () => ({
+const PreviewOfLine = lazyAfter(engineRuns, async () => ({
   default: (await import('./preview-of-line.tsx')).PreviewOfLine,
 }));
-const TerminalBody = lazyAfter(firstPaint, loadTerminal);
+const TerminalBody = lazyAfter(engineRuns, loadTerminal);
 
 /** Loads the terminal's code. */
 export async function loadTerminal(): Promise<typeof import('./terminal-body.tsx')> {

@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { Pause, Play, SkipBack, StepBack, StepForward } from 'lucide-react';
-import { useEffect, useRef } from 'react';
+import { useLayoutEffect, useRef } from 'react';
 import { lookAt, stepToNextEvent, togglePlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { decimalsFor, timeText } from '../../narration/time-text.ts';
@@ -70,7 +70,7 @@ interface ClockProps {
 export function Clock({ className = '', leastDigits = 7, mostDecimals = 3 }: ClockProps) {
   const hasVirtualTime = useCapability('virtualTime');
   const ref = useRef<HTMLTimeElement>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     let shown = '';
     const tick = () => {
       const { playing, rate } = useCluster.getState().time;

@@ -144,7 +144,7 @@ export function Overview(): JSX.Element {
         )}
         {!isStacked && <ScrollCue />}
       </div>
-      {isStacked && (
+      {isStacked && width > 0 && (
         <>
           <ScrollCue inset={kept + (layout && layout.height > free ? listInset : 0)} />
           <BelowPicture kept={keepsService ? kept : null}>

@@ -1,0 +1,41 @@
+/** Draws the recorded snapshot with the page's own components, and keeps it until React takes over. */
+import { unpackEvents } from '../../../protocol/first-world.ts';
+import { isPhoneNow } from '../../state/breakpoints.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { loadFonts } from '../../state/fonts.ts';
+import { Desktop } from '../desktop.tsx';
+import { Phone } from '../phone.tsx';
+import { keepInput, keepingPlace } from './early-input.ts';
+import { readFirstSnapshot } from './first-snapshot.ts';
+import { drawStill } from './still-dom.ts';
+import { onTakeover } from './takeover.ts';
+
+const FONT_WAIT_MS = 200;
+
+const { world, events } = readFirstSnapshot()!;
+useCluster.getState().setTheme(document.documentElement.dataset.theme === 'light' ? 'light' : 'dark');
+useCluster.getState().showRecorded(world.snapshot, world.time, world.start, unpackEvents(events));
+if (new URLSearchParams(location.search).has('paused')) useCluster.getState().requestTime({ playing: false });
+
+const still = new AbortController();
+
+function draw(): void {
+  if (still.signal.aborted) return;
+  keepingPlace(() => drawStill(isPhoneNow() ? <Phone /> : <Desktop />, document.getElementById('root')!));
+}
+
+// The fonts are usually waiting behind this task. Asking for them sooner makes the browser load its fallback fonts.
+setTimeout(async () => {
+  const withoutFonts = setTimeout(draw, FONT_WAIT_MS);
+  await loadFonts();
+  clearTimeout(withoutFonts);
+  draw();
+});
+addEventListener('resize', draw, { signal: still.signal });
+const repeatInput = keepInput(still.signal);
+
+onTakeover((render) => {
+  still.abort();
+  keepingPlace(render);
+  void repeatInput();
+});

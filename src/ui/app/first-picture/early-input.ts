@@ -1,0 +1,98 @@
+/** Keeps what the user does to the still picture, and repeats it on the page that replaces it. */
+
+const TARGETS = 'button, [tabindex], [data-ref], #terminal';
+const SCROLLERS = '[data-overview], [data-overview] > *';
+
+const nameOf = (element: Element): string =>
+  element.tagName + (element.id || element.getAttribute('aria-label') || element.textContent);
+
+const targetOf = (target: EventTarget | null): Element | null =>
+  target instanceof Element ? target.closest(TARGETS) : null;
+
+/** Finds the control that has replaced `element`. */
+function successorOf(element: Element | null): HTMLElement | undefined {
+  if (!element) return undefined;
+  return [...document.querySelectorAll<HTMLElement>(TARGETS)].find((other) => nameOf(other) === nameOf(element));
+}
+
+/** Runs `replace`, which creates all elements anew, and keeps the focus and the scroll positions. */
+export function keepingPlace(replace: () => void): void {
+  const focused = targetOf(document.activeElement);
+  const scrolled = [...document.querySelectorAll(SCROLLERS)].map(({ scrollTop }) => scrollTop);
+  replace();
+  for (const [index, scroller] of document.querySelectorAll(SCROLLERS).entries())
+    if (scrolled[index]) scroller.scrollTop = scrolled[index];
+  successorOf(focused)?.focus({ preventScroll: true });
+}
+
+function repeatClick(target: HTMLElement | undefined, type: string, event: MouseEvent): void {
+  if (target?.id === 'terminal') return void document.dispatchEvent(new Event('swarmscope:focus-terminal'));
+  if (event.detail > 0 && target?.matches('button')) target.dispatchEvent(new PointerEvent('pointerdown', event));
+  target?.focus({ preventScroll: true });
+  target?.dispatchEvent(new MouseEvent(type, event));
+}
+
+/** A browser reports no click if the element was replaced while it was held down. */
+function completePress(pressed: Element | null): void {
+  const complete = (event: MouseEvent): void => {
+    if (!pressed || pressed.isConnected) return;
+    const successor = successorOf(pressed);
+    if (successor === targetOf(event.target)) repeatClick(successor, 'click', event);
+  };
+  addEventListener('mouseup', complete, { once: true });
+}
+
+/** Listens until `signal` aborts. Returns the function that repeats everything in order. */
+export function keepInput(signal: AbortSignal): () => Promise<void> {
+  const kept: { target: Element | null; repeat(successor: HTMLElement | undefined): void }[] = [];
+  const listen = <Type extends keyof WindowEventMap>(type: Type, keep: (event: WindowEventMap[Type]) => void): void =>
+    addEventListener(type, keep, { signal });
+  const blur = (): void => (document.activeElement as HTMLElement | null)?.blur();
+  const keepKey = (key: KeyboardEventInit): void =>
+    void kept.push({
+      target: targetOf(document.activeElement),
+      repeat(successor) {
+        successor?.focus({ preventScroll: true });
+        document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', key));
+      },
+    });
+
+  listen('mousedown', ({ button, target }) => button === 0 && completePress(targetOf(target)));
+  for (const type of ['click', 'contextmenu'] as const)
+    listen(type, (event) => {
+      const target = targetOf(event.target);
+      if (!target || (type === 'contextmenu' && !target.closest('[data-ref]'))) return;
+      event.preventDefault();
+      kept.push({ target, repeat: (successor) => repeatClick(successor, type, event) });
+      document.documentElement.setAttribute('data-input-kept', '');
+      // The next keys are meant for whatever the click opens, and must not press the button again.
+      blur();
+    });
+  listen('keydown', (event) => {
+    keepKey(event);
+    const isText = event.key.length === 1 && event.key !== ' ' && !event.ctrlKey && !event.metaKey;
+    if (!isText) return;
+    event.preventDefault();
+    blur();
+  });
+  // The lines stay at the prompt, since nobody has seen them there yet.
+  listen('paste', ({ clipboardData }) => {
+    const text =
+      clipboardData
+        ?.getData('text')
+        .trim()
+        .replace(/\s*\\?\r?\n\s*/g, ' ') ?? '';
+    for (const key of text) keepKey({ key, bubbles: true, cancelable: true });
+  });
+
+  return async () => {
+    document.documentElement.removeAttribute('data-input-kept');
+    // A click can change its button's name, so all are looked up first.
+    const successors = kept.map(({ target }) => successorOf(target));
+    for (const [index, { repeat }] of kept.entries()) {
+      repeat(successors[index]);
+      // React renders in a microtask. No new input can come between those.
+      await Promise.resolve();
+    }
+  };
+}
