@@ -10,3 +10,16 @@ it('computes a result once, and forgets it after many other texts', () => {
   expect(parse('a')).not.toBe(first);
   expect(parse('a')).toEqual(first);
 });
+
+it('forgets a result after a few long texts, or at a lower limit', () => {
+  const parse = memoized((text) => ({ text }));
+  const first = parse('a');
+  for (const letter of 'bcd') parse(letter.repeat(300_000));
+  expect(parse('a')).not.toBe(first);
+
+  const latest = memoized((text) => ({ text }), 1);
+  const only = latest('a');
+  expect(latest('a')).toBe(only);
+  latest('b');
+  expect(latest('a')).not.toBe(only);
+});

@@ -55,9 +55,11 @@ export function overlaps(a: Subnet, b: Subnet): boolean {
 export function isWithin(address: string, block: string): boolean {
   if (block === '') return false;
   const { base, end } = rangeOf(block);
-  const value = addressNumber(address);
+  const value = numberOf(address);
   return value >= base && value < end;
 }
+
+const numberOf = memoized(addressNumber);
 
 const rangeOf = memoized((block) => {
   const { base, bits } = parseSubnet(block);

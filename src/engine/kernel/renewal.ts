@@ -6,12 +6,13 @@
 const MIN_CHANGES = 1024;
 
 export class Renewal {
-  private changes = 0;
+  /** The first copy comes at once. V8 would otherwise compile the field as a constant, and later discard that code. */
+  private changesLeft = 0;
 
   /** Counts one change of the table. The interval grows with its size, so copying costs constant time per change. */
   isDue({ size }: { readonly size: number }): boolean {
-    if (++this.changes < MIN_CHANGES + 4 * size) return false;
-    this.changes = 0;
+    if (--this.changesLeft > 0) return false;
+    this.changesLeft = MIN_CHANGES + 4 * size;
     return true;
   }
 }

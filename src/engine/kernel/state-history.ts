@@ -93,7 +93,15 @@ export class StateHistory {
     const linkedFrom = linked.length;
     version.visited = serial;
     version.bytes = OPEN;
-    this.pushParts(value);
+    pushParts(parts, value);
+    for (let at = from; at < parts.length; at++) {
+      const part = parts[at];
+      if (typeof part === 'function' || typeof part === 'symbol')
+        throw new Error(`a ${typeof part} in the state of a world`);
+      if (typeof part !== 'object' || part === null || this.shared.has(part)) continue;
+      parts[at] = this.visit(part);
+      linked.push(at);
+    }
     if (version.born !== serial && !(version.blueprint && holds(version.blueprint, parts, from)))
       this.renew(version, value);
     const blueprint = version.blueprint!;
@@ -113,28 +121,6 @@ export class StateHistory {
     version.blueprint = { kind: kindOf(value), parts: NONE, links: NONE, isAliased: false };
   }
 
-  private pushParts(value: object): void {
-    if (isList(value)) for (let i = 0; i < value.length; i++) this.push(value[i]);
-    else if (value instanceof Set) for (const item of value) this.push(item);
-    else if (value instanceof Map)
-      value.forEach((item, key) => {
-        this.push(key);
-        this.push(item);
-      });
-    else
-      for (const key in value) {
-        this.parts.push(key);
-        this.push((value as Record<string, unknown>)[key]);
-      }
-  }
-
-  private push(value: unknown): void {
-    if (typeof value === 'function' || typeof value === 'symbol')
-      throw new Error(`a ${typeof value} in the state of a world`);
-    if (typeof value !== 'object' || value === null || this.shared.has(value)) this.parts.push(value);
-    else this.linked.push(this.parts.push(this.visit(value)) - 1);
-  }
-
   private fill(blueprint: Blueprint, value: object, from: number, linkedFrom: number): void {
     const { parts } = this;
     const linked = this.linked.length > linkedFrom ? this.linked.slice(linkedFrom) : NONE;
@@ -149,6 +135,14 @@ export class StateHistory {
     blueprint.parts = fields;
     if (linked !== NONE) blueprint.links = linked.map((at) => parts[at - 1] as string);
   }
+}
+
+function pushParts(parts: unknown[], value: object): void {
+  // For `value[i]`, V8 would convert every array to its most general layout, and then recompile all code that uses them.
+  if (isList(value)) for (let i = 0; i < value.length; i++) parts.push(value.at(i));
+  else if (value instanceof Set) for (const item of value) parts.push(item);
+  else if (value instanceof Map) value.forEach((item, key) => void parts.push(key, item));
+  else for (const key in value) parts.push(key, (value as Record<string, unknown>)[key]);
 }
 
 function isList(value: object): value is unknown[] {

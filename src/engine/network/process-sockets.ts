@@ -59,6 +59,7 @@ function socketsOf(
 ): ReturnType<ProcessNetwork['sockets']> {
   const { machine } = node;
   const container = holder.id;
+  const self = { kind: 'container', machine, container } as const;
   return {
     respond: (connection, response) => fabric.respond(connection, response),
     push: (connection, body) => fabric.push(connection, body),
@@ -70,7 +71,7 @@ function socketsOf(
     },
     connect: (token, target, request, options: ConnectOptions = {}) =>
       fabric.open({
-        origin: { kind: 'container', machine, container },
+        origin: self,
         target,
         payload: request,
         timeout: options.timeout ?? DEFAULT_TIMEOUT,
@@ -94,6 +95,7 @@ function socketsOf(
  * only while it handles a traced request, and health checks are never traced.
  */
 function isTyped(container: Container, token: string): boolean {
+  if (container.taskId !== null && container.processes.every((process) => process.token === null)) return false;
   const asker = askerOf(container, token);
   if (!asker) return false;
   return asker.token === null ? container.taskId === null : !asker.token.startsWith('probe/');

@@ -8,6 +8,7 @@
  * `internet.ts`.
  */
 
+import { memoized } from '../../lib/memoized.ts';
 import { numericHost } from '../../lib/numeric-host.ts';
 import { isIpv4 } from '../../lib/subnets.ts';
 import type { Hardware } from '../hardware/hardware.ts';
@@ -22,6 +23,12 @@ import type { ServiceRecords } from './service-records.ts';
 /** Resolves names outside the cluster: machine names and public names. */
 export type OutsideNames = (name: string) => string | null;
 
+const parseQuery = memoized((asked) => {
+  const name = asked.replace(/\.$/, '');
+  const key = name.toLowerCase();
+  return { asked, name, key, isAddress: isIpv4(name), numeric: numericHost(name), reverse: addressOfPointer(name) };
+});
+
 /** Resolves a name for a container (`sandbox`) or for the host. With `hosts`, the hosts file is checked first. */
 export function resolveName(
   node: NodeNetwork,
@@ -29,12 +36,13 @@ export function resolveName(
   asked: string,
   options: { hosts: boolean; outside: OutsideNames; rng: Random },
 ): ResolveResult {
-  const name = asked.replace(/\.$/, '');
-  if (isIpv4(name)) return found(asked, [name], 'hosts', null);
-  const fromFile = options.hosts ? (numericHost(name) ?? hostsFile(node, sandbox, name)) : null;
+  const query = parseQuery(asked);
+  const { name } = query;
+  if (query.isAddress) return found(asked, [name], 'hosts', null);
+  const fromFile = options.hosts ? (query.numeric ?? hostsFile(node, sandbox, query.key)) : null;
   if (fromFile) return found(asked, [fromFile].flat(), 'hosts', null);
   if (sandbox && !sandbox.host) {
-    const answer = onNetworks(node, sandbox, asked, name, options.rng);
+    const answer = onNetworks(node, sandbox, query, options.rng);
     if (answer) return answer;
     // Queries from internal networks are not forwarded, and the server reports that as its own failure.
     const isInternal = sandbox.interfaces.every(
@@ -53,8 +61,7 @@ export function addressOfHost(hardware: Hardware, from: string, name: string): s
   return machine?.address ?? publicAddress(key);
 }
 
-function hostsFile(node: NodeNetwork, sandbox: Sandbox | null, name: string): string | string[] | null {
-  const key = name.toLowerCase();
+function hostsFile(node: NodeNetwork, sandbox: Sandbox | null, key: string): string | string[] | null {
   if (key === 'localhost') return '127.0.0.1';
   const extra = sandbox?.extraHosts?.filter((entry) => entry.name.toLowerCase() === key && isIpv4(entry.address));
   if (extra?.length) return extra.map(({ address }) => address);
@@ -83,12 +90,10 @@ function zonesOf(node: NodeNetwork, sandbox: Sandbox): Zone[] {
 function onNetworks(
   node: NodeNetwork,
   sandbox: Sandbox,
-  asked: string,
-  name: string,
+  { asked, key, reverse }: ReturnType<typeof parseQuery>,
   rng: Random,
 ): ResolveResult | null {
   const zones = zonesOf(node, sandbox);
-  const reverse = addressOfPointer(name);
   if (reverse !== null) {
     for (const zone of zones) {
       const pointer = zone.records.pointers.get(reverse);
@@ -96,7 +101,6 @@ function onNetworks(
     }
     return null;
   }
-  const key = name.toLowerCase();
   for (const zone of zones) {
     const addresses = zone.records.names.get(key);
     if (addresses) return found(asked, shuffled(addresses, rng), 'network', zone.name);

@@ -15,6 +15,7 @@ import type {
 } from '../../protocol/network-view.ts';
 import { networkKeys } from '../../protocol/snapshot.ts';
 import type { Fabric } from './flows/fabric.ts';
+import { latestRequests } from './flows/recent-requests.ts';
 import type { NodeNetwork, Revisions } from './node-network.ts';
 import type { Destination } from './node-state.ts';
 
@@ -64,7 +65,8 @@ export class NetworkViewBuilder {
     if (isCounted) next.loads = loads;
     if (fabric.state.sample) next.sample = fabric.state.sample;
     // A request is noted only if its connection is logged, which makes the view a new one below.
-    if (fabric.state.requests.count > 0) next.requests = fabric.state.requests.list;
+    const { requests } = fabric.state;
+    if (requests.list.at(-1) !== next.requests?.at(-1)) next.requests = latestRequests(requests);
     this.flowsAt = fabric.moves;
     const { connections, traces } = fabric;
     const isLogged = this.connectionsAt !== connections.revision || this.tracesAt !== traces.revision;

@@ -1,5 +1,5 @@
 /**
- * The context that a program gets for one step. Every step creates one, so it is a class, and whatever costs more than
+ * The context that a program gets for a step. Most steps create one, so it is a class, and whatever costs more than
  * a closure is computed on demand. Its functions do not depend on `this`, so programs may destructure them.
  */
 
@@ -50,6 +50,7 @@ export class ProcessContext implements ProgramContext {
   private readonly container: Container;
   private readonly process: ProcessState;
   private readonly services: ProcessServices;
+  private ownSockets: Sockets | null = null;
 
   constructor(container: Container, process: ProcessState, services: ProcessServices) {
     this.container = container;
@@ -123,7 +124,7 @@ export class ProcessContext implements ProgramContext {
   readonly signalMain: ProgramContext['signalMain'] = (signal) => this.services.signal(this.container, signal);
 
   get sockets(): Sockets {
-    return socketsOf(this.container, this.process, this.services);
+    return (this.ownSockets ??= socketsOf(this.container, this.process, this.services));
   }
 
   get config(): ProgramContext['config'] {
@@ -173,6 +174,7 @@ export class ProcessContext implements ProgramContext {
 
 /** Tokens carry the run and the process number, so that a response reaches the process that made the request. */
 function socketsOf(container: Container, process: ProcessState, { wires: network, host }: ProcessServices): Sockets {
+  const sockets = network.sockets(container);
   const own = (token: string): string => `${container.run}.${process.number}/${token}`;
   return {
     listen: (port, protocol = 'tcp') => {
@@ -189,20 +191,19 @@ function socketsOf(container: Container, process: ProcessState, { wires: network
     unlisten: (port, protocol = 'tcp') => {
       container.listening = container.listening.filter((one) => one.port !== port || one.protocol !== protocol);
     },
-    respond: (connection, response) => network.sockets(container).respond(connection, response),
-    push: (connection, body) => network.sockets(container).push(connection, body),
+    respond: sockets.respond,
+    push: sockets.push,
     hangUp: (connection) => {
       process.connections = process.connections.filter((one) => one !== connection);
-      network.sockets(container).hangUp(connection);
+      sockets.hangUp(connection);
     },
     connect: (token, target, request, options) => {
-      const connection = network.sockets(container).connect(own(token), target, markCheck(process, request), options);
+      const connection = sockets.connect(own(token), target, markCheck(process, request), options);
       if (options?.hold || process.token !== null) process.connections.push(connection);
       return connection;
     },
-    send: (connection, token, request) =>
-      network.sockets(container).send(connection, own(token), markCheck(process, request)),
-    resolve: (token, name, dnsOnly) => network.sockets(container).resolve(own(token), name, dnsOnly),
+    send: (connection, token, request) => sockets.send(connection, own(token), markCheck(process, request)),
+    resolve: (token, name, dnsOnly) => sockets.resolve(own(token), name, dnsOnly),
   };
 }
 

@@ -23,6 +23,8 @@ export class Processes {
   private readonly network: ProcessNetwork;
   private readonly host: ProcessesHost;
   private readonly services: ProcessServices;
+  /** Only a process that has had a request keeps its context, so that idle containers cost no memory. */
+  private readonly contexts = new WeakMap<ProcessState, ProgramContext>();
 
   constructor(kernel: Kernel, machine: string, network: ProcessNetwork, host: ProcessesHost) {
     this.kernel = kernel;
@@ -115,6 +117,7 @@ export class Processes {
     // A server that has stopped listening has closed its idle connections too.
     if (!listener && incoming.request.keepAlive) return this.network.sockets(container).hangUp(incoming.connection);
     const process = container.processes.find(({ number }) => number === listener?.process);
+    if (process && !this.contexts.has(process)) this.contexts.set(process, this.context(container, process));
     this.run(container, process, (program, context, state) => program.request?.(context, state, incoming));
   }
 
@@ -212,7 +215,7 @@ export class Processes {
   }
 
   private context(container: Container, process: ProcessState): ProgramContext {
-    return new ProcessContext(container, process, this.services);
+    return this.contexts.get(process) ?? new ProcessContext(container, process, this.services);
   }
 }
 

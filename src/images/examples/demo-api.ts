@@ -6,8 +6,9 @@
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppResponse, httpGet, type IncomingRequest, textRequest } from '../../engine/runtime/sockets.ts';
 import { parseResp } from '../../lib/clients/redis-cli.ts';
+import { memoized } from '../../lib/memoized.ts';
 import { type Call, callingServer, nodeError, type Replies, type Reply, type Step } from '../servers/calling-server.ts';
-import { imageParts, json, jsonObject, pathOf, variable } from '../servers/http-server.ts';
+import { imageParts, json, jsonObject, pathOf, perConfig, variable } from '../servers/http-server.ts';
 import { submittedFields } from './web-page.ts';
 
 export const API_PORT = 8080;
@@ -37,10 +38,12 @@ export function getFrom(context: ProgramContext, collection: Collection, path = 
   return { name: collection, host, port, request: httpGet(host, path) };
 }
 
-/** Returns the JSON object of a successful reply, or what went wrong. */
+const parseBody = memoized((text) => ({ body: jsonObject(text) }));
+
+/** Returns the JSON object of a successful reply, or what went wrong. Equal replies share the object. */
 export function readReply(context: ProgramContext, collection: Collection, reply: Reply): Item | string {
   if ('failure' in reply) return nodeError(addressOf(context, collection), reply.failure);
-  const body = jsonObject(reply.body);
+  const { body } = parseBody(reply.body);
   if (body && reply.status < 300) return body;
   return typeof body?.error === 'string' ? body.error : `unexpected response from ${collection} (${reply.status})`;
 }
@@ -55,26 +58,43 @@ function restService(
   validate: (fields: Fields, context: ProgramContext, replies: Replies) => Validation,
 ): Program {
   const routes = new RegExp(`^(?:/api)?(?:/${collection})?(?:/(\\d+))?/?$`);
-  const listAll = textRequest(`LRANGE ${collection} 0 -1`);
+  const routeOf = memoized((path) => routes.exec(path) ?? false);
+  const redisCall = (context: ProgramContext, command: string): Call => ({
+    name: 'redis',
+    host: variable(context, 'REDIS_HOST') ?? `${collection}_db`,
+    port: 6379,
+    request: textRequest(command),
+  });
+  const instanceOf = perConfig((context) => {
+    const origin = { version: versionOf(context), container: context.hostname };
+    return {
+      health: json(200, { status: 'ok', ...origin }),
+      listAll: redisCall(context, `LRANGE ${collection} 0 -1`),
+      listing: memoized((stored) => withItems(stored, (items) => json(200, { ...origin, [collection]: items })), 1),
+    };
+  });
+  const withItems = (reply: string, respond: (items: Item[]) => AppResponse): AppResponse => {
+    const stored = parseResp(reply);
+    if (stored.kind !== 'list') return refusal(500, `Redis: ${'text' in stored ? stored.text : 'no reply'}`);
+    const items = [...samples, ...stored.items.map((item) => jsonObject('text' in item ? item.text : ''))];
+    return respond(items.map((item, index) => ({ id: index + 1, ...item })));
+  };
   const handle = (context: ProgramContext, incoming: IncomingRequest, replies: Replies): Step => {
     const { request } = incoming;
+    const { health, listAll, listing } = instanceOf(context);
     const path = pathOf(incoming);
-    if (path === '/health')
-      return json(200, { status: 'ok', version: versionOf(context), container: context.hostname });
-    const route = routes.exec(path);
-    const id = route?.[1];
+    if (path === '/health') return health;
+    const route = routeOf(path);
+    const id = route ? route[1] : undefined;
     const isPost = request.method === 'POST' && id === undefined;
     if (!route || !(isPost || request.method === 'GET' || request.method === 'HEAD'))
       return refusal(404, `Cannot ${request.method} ${path}`);
 
     const added = isPost ? validate(submittedFields(request), context, replies) : null;
     if (added && !('item' in added)) return added;
-    const redis: Call = {
-      name: 'redis',
-      host: variable(context, 'REDIS_HOST') ?? `${collection}_db`,
-      port: 6379,
-      request: added ? textRequest(`RPUSH ${collection} ${JSON.stringify(JSON.stringify(added.item))}`) : listAll,
-    };
+    const redis = added
+      ? redisCall(context, `RPUSH ${collection} ${JSON.stringify(JSON.stringify(added.item))}`)
+      : listAll;
     if (!replies.redis) return { calls: [redis] };
     if ('failure' in replies.redis) {
       const problem = `Redis: ${nodeError(redis, replies.redis.failure)}`;
@@ -82,20 +102,17 @@ function restService(
       return refusal(503, problem);
     }
 
-    const stored = parseResp(replies.redis.body);
-    if (added && stored.kind === 'integer') {
-      const created = { id: samples.length + Number(stored.text), ...added.item };
+    const length = added && parseResp(replies.redis.body);
+    if (added && length?.kind === 'integer') {
+      const created = { id: samples.length + Number(length.text), ...added.item };
       context.log('stdout', `Created ${JSON.stringify(created)}`);
       return json(201, created);
     }
-    if (stored.kind !== 'list') return refusal(500, `Redis: ${'text' in stored ? stored.text : 'no reply'}`);
-    const items = [...samples, ...stored.items.map((item) => jsonObject('text' in item ? item.text : ''))].map(
-      (item, index) => ({ id: index + 1, ...item }),
-    );
-    if (id === undefined)
-      return json(200, { version: versionOf(context), container: context.hostname, [collection]: items });
-    const found = items[Number(id) - 1];
-    return found ? json(200, found) : refusal(404, `${collection.slice(0, -1)} ${id} does not exist`);
+    if (id === undefined) return listing(replies.redis.body);
+    return withItems(replies.redis.body, (items) => {
+      const found = items[Number(id) - 1];
+      return found ? json(200, found) : refusal(404, `${collection.slice(0, -1)} ${id} does not exist`);
+    });
   };
   return callingServer({
     name: `demo-${collection}`,

@@ -1,11 +1,18 @@
 /** The gateway of `embair/swarm-demo`: an nginx that sends API paths to their services and the rest to the web app. */
 
 import type { Program } from '../../engine/runtime/program.ts';
+import { memoized } from '../../lib/memoized.ts';
 import { callingServer } from '../servers/calling-server.ts';
 import { html, page, pathOf, served } from '../servers/http-server.ts';
 import { API_PORT, COLLECTIONS } from './demo-api.ts';
 
 const SERVER = 'nginx/1.27.4';
+
+const upstreamOf = memoized((path) => {
+  const first = /^(?:\/api(?=\/))?[^/]*\/([^/]*)/.exec(path)?.[1];
+  const service = COLLECTIONS.find((name) => name === first);
+  return service ? { host: service, port: API_PORT } : { host: 'webapp', port: 80 };
+});
 
 export const demoGateway: Program = callingServer({
   name: 'demo-gateway',
@@ -15,10 +22,7 @@ export const demoGateway: Program = callingServer({
     context.sockets.listen(80);
   },
   handle(context, incoming, { upstream }) {
-    const first = /^(?:\/api(?=\/))?[^/]*\/([^/]*)/.exec(pathOf(incoming))?.[1];
-    const service = COLLECTIONS.find((name) => name === first);
-    const host = service ?? 'webapp';
-    const port = service ? API_PORT : 80;
+    const { host, port } = upstreamOf(pathOf(incoming));
     if (!upstream) return { calls: [{ name: 'upstream', host, port, request: incoming.request }] };
     if (!('failure' in upstream)) return served(context, SERVER, upstream);
     context.log('stderr', `[error] upstream ${host}:${port}: ${upstream.failure}`);

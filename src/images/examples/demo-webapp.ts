@@ -7,7 +7,7 @@ import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { httpResponse, type IncomingRequest } from '../../engine/runtime/sockets.ts';
 import { escapeHtml } from '../../lib/escape-html.ts';
 import { callingServer, type Replies, type Step } from '../servers/calling-server.ts';
-import { html, page, pathOf } from '../servers/http-server.ts';
+import { html, page, pathOf, perConfig } from '../servers/http-server.ts';
 import { COLLECTIONS, type Collection, getFrom, readReply } from './demo-api.ts';
 import { errorLine, submittedFields } from './web-page.ts';
 
@@ -35,69 +35,74 @@ function handle(context: ProgramContext, incoming: IncomingRequest, replies: Rep
     if (typeof created !== 'string') return httpResponse(303, '', { Location: '/' });
     errors.push(errorLine(`Not saved: ${created}`));
   }
-  if (!replies.customers) return { calls: COLLECTIONS.map((name) => getFrom(context, name)) };
-  const [customers, products, invoices] = COLLECTIONS.map((name) => listOf(context, name, replies)) as [
-    List,
-    List,
-    List,
-  ];
-  const content = [
-    ...errors,
-    ...form([
-      select('customer', 'Customer', customers.rows),
-      select('product', 'Product', products.rows),
-      '<label>Quantity <input name="quantity" value="1" size="2"></label>',
-      '<button type="submit" name="create" value="invoice">Create invoice</button>',
-    ]),
-    '<main>',
-    section('Invoices', { ...invoices, rows: [...invoices.rows].reverse() }),
-    section('Customers', customers),
-    section('Products', products),
-    '</main>',
-    ...form([
-      '<label>Name <input name="name"></label>',
-      '<label>Address <input name="address"></label>',
-      '<button type="submit" name="create" value="customer">Add customer</button>',
-    ]),
-  ];
-  return html(errors.length > 0 ? 422 : 200, page('Shop', content));
+  if (!replies.customers) return fetchLists(context);
+  const customers = listOf(context, 'customers', replies);
+  const products = listOf(context, 'products', replies);
+  const invoices = listOf(context, 'invoices', replies);
+  const content = `<form method="POST" action="/">
+<label>Customer <select name="customer">${customers.options}</select></label>
+<label>Product <select name="product">${products.options}</select></label>
+<label>Quantity <input name="quantity" value="1" size="2"></label>
+<button type="submit" name="create" value="invoice">Create invoice</button>
+</form>
+<main>
+${invoices.section}
+${customers.section}
+${products.section}
+</main>
+<form method="POST" action="/">
+<label>Name <input name="name"></label>
+<label>Address <input name="address"></label>
+<button type="submit" name="create" value="customer">Add customer</button>
+</form>`;
+  return html(errors.length > 0 ? 422 : 200, page('Shop', [...errors, content]));
 }
 
+const fetchLists = perConfig((context): Step => ({ calls: COLLECTIONS.map((name) => getFrom(context, name)) }));
+
+/** The HTML of a service's items, for a menu and as a section of the page. */
 interface List {
-  rows: readonly Row[];
-  /** HTML that names the responding version and container. */
-  origin: string;
-  problem: string | null;
+  readonly collection: Collection;
+  readonly options: string;
+  readonly section: string;
 }
+
+const TITLES: Record<Collection, string> = { customers: 'Customers', products: 'Products', invoices: 'Invoices' };
+
+/** By the body of the reply that they show. */
+const lists = new WeakMap<Row, List>();
 
 function listOf(context: ProgramContext, collection: Collection, replies: Replies): List {
   const body = readReply(context, collection, replies[collection]!);
-  if (typeof body === 'string') return { rows: [], origin: '', problem: body };
-  const rows = body[collection];
-  const origin = ` ${text(body.version)} <small>from ${text(body.container)}</small>`;
-  return { rows: Array.isArray(rows) ? rows.map((row) => ({ ...row })) : [], origin, problem: null };
+  if (typeof body === 'string')
+    return { collection, options: '', section: section(TITLES[collection], errorLine(`Not available: ${body}`)) };
+  let list = lists.get(body);
+  if (list?.collection !== collection) lists.set(body, (list = renderList(collection, body)));
+  return list;
+}
+
+function renderList(collection: Collection, body: Row): List {
+  const items = body[collection];
+  const rows: Row[] = Array.isArray(items) ? items.map((row) => ({ ...row })) : [];
+  const heading = `${TITLES[collection]} ${text(body.version)} <small>from ${text(body.container)}</small>`;
+  return {
+    collection,
+    options: rows.map((row) => `<option value="${text(row.id)}">${text(row.name)}</option>`).join(''),
+    section: section(heading, table(collection === 'invoices' ? rows.toReversed() : rows)),
+  };
 }
 
 function text(value: unknown): string {
   return escapeHtml(typeof value === 'object' || value === undefined ? '' : String(value));
 }
 
-function select(name: string, label: string, rows: readonly Row[]): string {
-  const options = rows.map((row) => `<option value="${text(row.id)}">${text(row.name)}</option>`);
-  return `<label>${label} <select name="${name}">${options.join('')}</select></label>`;
+function section(heading: string, content: string): string {
+  return `<section><h2>${heading}</h2>\n${content}\n</section>`;
 }
 
-function form(controls: readonly string[]): string[] {
-  return ['<form method="POST" action="/">', ...controls, '</form>'];
-}
-
-function section(title: string, { rows, origin, problem }: List): string {
+function table(rows: readonly Row[]): string {
+  if (rows.length === 0) return '<p>None yet.</p>';
   const cells = (row: Row): string[] =>
     Object.entries(row).map(([name, cell]) => `<td>${name === 'quantity' ? '× ' : ''}${text(cell)}</td>`);
-  const table = ['<table>', ...rows.map((row) => `<tr>${cells(row).join('')}</tr>`), '</table>'];
-  return [
-    `<section><h2>${title}${origin}</h2>`,
-    ...(problem !== null ? [errorLine(`Not available: ${problem}`)] : rows.length > 0 ? table : ['<p>None yet.</p>']),
-    '</section>',
-  ].join('\n');
+  return ['<table>', ...rows.map((row) => `<tr>${cells(row).join('')}</tr>`), '</table>'].join('\n');
 }

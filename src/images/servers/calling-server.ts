@@ -52,9 +52,9 @@ export function callingServer({ name, timeoutSeconds, start, handle }: Server): 
     const { incoming } = exchange;
     const step = handle(context, incoming, exchange.replies, exchange.notes);
     if (!('calls' in step)) {
-      state.exchanges.delete(incoming.connection);
       // A new table is cheaper than an old one that keeps changing; see `Renewal`.
-      if (state.exchanges.size === 0) state.exchanges = new Map();
+      if (state.exchanges.size === 1 && state.exchanges.has(incoming.connection)) state.exchanges = new Map();
+      else state.exchanges.delete(incoming.connection);
       sendResponse(context, incoming, step);
       return;
     }

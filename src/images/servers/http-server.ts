@@ -76,13 +76,10 @@ const WITHOUT_KEEP_ALIVE = /^(gunicorn|Werkzeug)/;
 
 /** Prepends the headers that every server sends. */
 export function served(context: ProgramContext, server: string, response: AppResponse): AppResponse {
-  const headers = {
-    Server: server,
-    Date: httpDate(context.now),
-    ...(WITHOUT_KEEP_ALIVE.test(server) && { Connection: 'close' }),
-    ...response.headers,
-    'Content-Length': String(response.body.length),
-  };
+  const headers: Record<string, string> = { Server: server, Date: httpDate(context.now) };
+  if (WITHOUT_KEEP_ALIVE.test(server)) headers.Connection = 'close';
+  Object.assign(headers, response.headers);
+  headers['Content-Length'] = String(response.body.length);
   return { ...response, headers };
 }
 
@@ -118,6 +115,19 @@ export function cookieOf({ request }: IncomingRequest, name: string): string | n
 /** A variable of the container's environment. */
 export function variable({ config }: ProgramContext, name: string): string | undefined {
   return config.env.find((entry) => entry[name.length] === '=' && entry.startsWith(name))?.slice(name.length + 1);
+}
+
+/** Wraps a function of a process's image, host name and environment, so that it runs once and not for every request. */
+export function perConfig<Result extends object>(
+  compute: (context: ProgramContext) => Result,
+): (context: ProgramContext) => Result {
+  const results = new WeakMap<ProgramContext['config'], Result>();
+  return (context) => {
+    const { config } = context;
+    let result = results.get(config);
+    if (!result) results.set(config, (result = compute(context)));
+    return result;
+  };
 }
 
 /**
@@ -162,5 +172,6 @@ function perSecond(format: string): (now: Micros) => string {
 
 export function page(title: string, body: readonly string[]): string {
   const head = `<head><title>${escapeHtml(title)}</title></head>`;
-  return ['<!DOCTYPE html>', '<html>', head, '<body>', ...body, '</body>', '</html>', ''].join('\n');
+  const lines = body.reduce((text, line) => `${text}${line}\n`, '');
+  return `<!DOCTYPE html>\n<html>\n${head}\n<body>\n${lines}</body>\n</html>\n`;
 }

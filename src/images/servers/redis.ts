@@ -10,6 +10,7 @@ import { seconds } from '../../engine/kernel/time.ts';
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type FlowFailureReason, type FlowTarget, textResponse } from '../../engine/runtime/sockets.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
+import { memoized } from '../../lib/memoized.ts';
 import { foreignData, noteOptions, readData, writeData } from './data-file.ts';
 import { imageVersion } from './http-server.ts';
 import { REDIS_FILE } from './stored-data.ts';
@@ -69,11 +70,11 @@ export const redis: Program<RedisState> = {
     return state;
   },
   request(context, state, { connection, request }) {
-    const [, login, line = ''] = /^(?:AUTH ([^\n]*)\n)?(.*)$/s.exec(request.body) ?? [];
-    const answer = refusal(state, login) ?? run(context, state, wordsOf(line), connection);
+    const query = parseQuery(request.body);
+    const answer = refusal(state, query.login) ?? run(context, state, query, connection);
     if (answer !== null) context.sockets.respond(connection, textResponse(answer));
     serveBlocked(context, state);
-    if (state.settings.appendonly === 'yes' && WRITE.test(line)) save(context, state);
+    if (state.settings.appendonly === 'yes' && query.isWrite) save(context, state);
   },
   hungUp(_context, state, connection) {
     state.blocked = state.blocked.filter((one) => one.connection !== connection);
@@ -94,6 +95,27 @@ export const redis: Program<RedisState> = {
 };
 
 const WRITE = /^\s*(set|incr|decr|del|flush|[lr]push|b?[lr]pop)/i;
+
+interface Query {
+  readonly login: string | undefined;
+  readonly words: readonly string[];
+  /** The first word as it was sent, and in capitals. */
+  readonly name: string;
+  readonly command: string;
+  readonly args: readonly string[];
+  /** The first of the `args`, and the others. */
+  readonly key: string;
+  readonly rest: readonly string[];
+  readonly isWrite: boolean;
+}
+
+const parseQuery = memoized((body): Query => {
+  const [, login, line = ''] = /^(?:AUTH ([^\n]*)\n)?(.*)$/s.exec(body) ?? [];
+  const words = wordsOf(line);
+  const [name = '', ...args] = words;
+  const [key = '', ...rest] = args;
+  return { login, words, name, command: name.toUpperCase(), args, key, rest, isWrite: WRITE.test(line) };
+});
 
 function isInGroup({ settings }: RedisState): boolean {
   return GROUP_SETTINGS.some((name) => (settings[name] ?? 'no') !== 'no');
@@ -139,7 +161,8 @@ const NIL = '$-1\r\n';
 const WRONG_TYPE = '-WRONGTYPE Operation against a key holding the wrong kind of value\r\n';
 const integer = (value: number): string => `:${value}\r\n`;
 const bulk = (text: string): string => `$${text.length}\r\n${text}\r\n`;
-const array = (items: readonly string[]): string => `*${items.length}\r\n${items.map(bulk).join('')}`;
+const array = (items: readonly string[]): string =>
+  items.reduce((text, item) => text + bulk(item), `*${items.length}\r\n`);
 const notSimulated = (what: string): string => `swarmscope: the Redis command "${what}" is not simulated.\r\n`;
 
 /** The other commands of Redis 7, by family. Any name beyond these is unknown to the real server too. */
@@ -161,10 +184,8 @@ function info(context: ProgramContext, state: RedisState, [asked = 'all']: reado
 }
 
 /** Runs a command. Returns null if it blocks. */
-function run(context: ProgramContext, state: RedisState, words: readonly string[], connection: number): string | null {
-  const [name = '', ...args] = words;
-  const command = name.toUpperCase();
-  const [key = ''] = args;
+function run(context: ProgramContext, state: RedisState, query: Query, connection: number): string | null {
+  const { words, name, command, args, key } = query;
   const { values } = state;
   if (args.length < (LEAST_ARGUMENTS[command] ?? 0))
     return `-ERR wrong number of arguments for '${name.toLowerCase()}' command\r\n`;
@@ -237,7 +258,7 @@ function run(context: ProgramContext, state: RedisState, words: readonly string[
     case 'ROLE':
       return isInGroup(state) ? notSimulated(name) : `*3\r\n${bulk('master')}${integer(0)}${array([])}`;
     default:
-      return listCommand(context, state, command, name, args, connection);
+      return listCommand(context, state, query, connection);
   }
 }
 
@@ -261,15 +282,8 @@ const LEAST_ARGUMENTS: Readonly<Record<string, number>> = {
   LRANGE: 3,
 };
 
-function listCommand(
-  context: ProgramContext,
-  state: RedisState,
-  command: string,
-  name: string,
-  args: readonly string[],
-  connection: number,
-): string | null {
-  const [key = '', ...rest] = args;
+function listCommand(context: ProgramContext, state: RedisState, query: Query, connection: number): string | null {
+  const { name, command, args, key, rest } = query;
   const value = state.values[key];
   if (typeof value === 'string' && command in LEAST_ARGUMENTS) return WRONG_TYPE;
   const items = Array.isArray(value) ? value : [];
@@ -300,9 +314,8 @@ function listCommand(
     case 'LLEN':
       return integer(items.length);
     case 'LRANGE': {
-      const [from = 0, to = -1] = rest.map(Number);
       const place = (index: number): number => (index < 0 ? items.length + index : index);
-      return array(items.slice(Math.max(0, place(from)), place(to) + 1));
+      return array(items.slice(Math.max(0, place(Number(rest[0] ?? 0))), place(Number(rest[1] ?? -1)) + 1));
     }
     default:
       if (OTHER_COMMANDS.test(command)) return notSimulated(command);
@@ -321,7 +334,7 @@ function pop(state: RedisState, key: string, side: 'left' | 'right'): string | n
 }
 
 function serveBlocked(context: ProgramContext, state: RedisState): void {
-  for (const waiting of [...state.blocked]) {
+  for (const waiting of state.blocked) {
     const popped = pop(state, waiting.key, waiting.side);
     if (popped === null) continue;
     state.blocked = state.blocked.filter((one) => one !== waiting);

@@ -2,6 +2,7 @@
  * Counts requests by source and target. The log only observes: it emits no event, schedules nothing and draws no random
  * number, so it cannot affect the simulation.
  */
+import { memoized } from '../../../lib/memoized.ts';
 import type {
   ConnectionFailure,
   ConnectionView,
@@ -33,10 +34,20 @@ export function hopEndOf(machine: string, { service, container, name }: Sandbox)
   return { workload, container: name, machine };
 }
 
+/** By the source's id and the target's host. A key that is joined anew would be copied and hashed for every request. */
+const lastKeys = memoized(
+  () => memoized(() => ({ port: -1, protocol: '', key: '' }), MAX_CONNECTIONS),
+  MAX_CONNECTIONS,
+);
+
 /** Clients share one row per port, whichever node they dial. */
 export function flowEnds(from: HopEnd | null, { host, port, protocol }: FlowGoal): FlowEnds {
-  const key = from ? `${from.workload.id}>${host}:${port}/${protocol}` : `>${port}/${protocol}`;
-  return { key, from, to: null };
+  const last = from ? lastKeys(from.workload.id)(host) : lastKeys('')('');
+  if (last.port !== port || last.protocol !== protocol) {
+    const key = from ? `${from.workload.id}>${host}:${port}/${protocol}` : `>${port}/${protocol}`;
+    Object.assign(last, { port, protocol, key });
+  }
+  return { key: last.key, from, to: null };
 }
 
 /** A row of the state. It is edited in place, because that happens for every request; snapshots get copies. */

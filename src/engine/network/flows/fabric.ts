@@ -11,12 +11,14 @@
  * timeout.
  */
 
+import { memoized } from '../../../lib/memoized.ts';
 import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
-import type { Micros } from '../../../protocol/events.ts';
+import type { EventId, Micros } from '../../../protocol/events.ts';
 import type { DropDetail, HopRule } from '../../../protocol/hop-rules.ts';
 import type { DropReason, FlowView, LoadView, PacketStage } from '../../../protocol/network-view.ts';
 import { faultOfDrop } from '../../hardware/fault-origins.ts';
 import type { Envelope, Hardware } from '../../hardware/hardware.ts';
+import { extended } from '../../kernel/extended.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { Random } from '../../kernel/random.ts';
 import { Renewal } from '../../kernel/renewal.ts';
@@ -66,7 +68,7 @@ const MINUTE: Micros = 60_000_000;
 
 /** The parts of the cluster that the packet engine depends on. */
 export interface FabricHost {
-  node(machine: string): NodeNetwork;
+  readonly node: (machine: string) => NodeNetwork;
   machines(): readonly { readonly name: string; readonly address: string }[];
   /** Delivers a message to a container's processes. */
   notify(machine: string, container: string, message: ProcessMessage): void;
@@ -102,6 +104,9 @@ export class Fabric implements FabricApi, RoutingContext {
   private readonly renewal = new Renewal();
   /** Caches machines by name and by address. `forgetMachines` clears it. */
   private readonly directory = new Map<string, { name: string; address: string }>();
+  /** A packet passes many stages on one machine in a row. A machine keeps its network for good. */
+  private lastNode: NodeNetwork | null = null;
+  private stream: Random | null = null;
 
   constructor(kernel: Kernel, hardware: Hardware, state: FabricState, host: FabricHost) {
     this.kernel = kernel;
@@ -148,6 +153,10 @@ export class Fabric implements FabricApi, RoutingContext {
     const { state, kernel } = this;
     const { origin, target, payload, timeout, reply } = request;
     const id = state.nextFlow++;
+    // Until it is optimised, V8 builds a literal that contains others far more slowly.
+    const legs: Flow['legs'] = [];
+    const hops: Flow['hops'] = [];
+    const tracing = { hop: null, question: null, lastAnswer: null };
     const flow: Flow = {
       id,
       origin,
@@ -163,7 +172,7 @@ export class Fabric implements FabricApi, RoutingContext {
       askedAt: kernel.now,
       openedAt: kernel.now,
       connectedAfter: null,
-      answered: null,
+      answeredBy: null,
       serverError: null,
       timeout,
       timer: kernel.schedule(timeout, 'flow.timeout', 'world', id),
@@ -171,17 +180,17 @@ export class Fabric implements FabricApi, RoutingContext {
       local: null,
       choice: null,
       firstAddressOnly: request.firstAddressOnly ?? false,
-      legs: [],
+      legs,
       ipvs: null,
       backend: null,
       server: null,
       destinations: null,
-      hops: [],
+      hops,
       steps: 0,
       dropped: null,
       event: kernel.cause,
       ends: this.log.endsOf(request),
-      tracing: { hop: null, question: null, lastAnswer: null },
+      tracing,
     };
     if (this.renewal.isDue(state.flows)) {
       state.flows = new Map(state.flows);
@@ -380,7 +389,7 @@ export class Fabric implements FabricApi, RoutingContext {
 
   /** Advances a packet by one leg of the connection's established route. */
   private follow(flow: Flow, transit: Transit): StepResult {
-    const expired = refreshEntry(flow, this.now, (machine) => this.node(machine));
+    const expired = refreshEntry(flow, this.now, this.host.node);
     if (expired) return this.discardIdle(flow, transit, expired);
     if (this.hasLostDestination(flow, transit)) {
       // An earlier drop names the fault, which explains more than the reset does.
@@ -447,13 +456,14 @@ export class Fabric implements FabricApi, RoutingContext {
     transit.path = null;
     flow.connectedAfter = this.now - flow.openedAt;
     const { src, srcPort, dstPort } = path.packet;
+    const peer = { address: src, port: srcPort };
     if (sandbox)
       flow.server = {
         machine: path.machine,
         container: sandbox.container,
         task: sandbox.task,
         port: dstPort,
-        peer: { address: src, port: srcPort },
+        peer,
       };
     if (sandbox && flow.ends) {
       flow.ends.to = hopEndOf(path.machine, sandbox);
@@ -487,24 +497,24 @@ export class Fabric implements FabricApi, RoutingContext {
     const { protocol } = flow.target;
     flow.state = 'serving';
     const incoming = { connection: flow.id, request: transit.content.payload, port, protocol, peer, hold: flow.hold };
-    this.kernel.because(transit.cause, () => this.notifyServer(flow, { kind: 'request', incoming }));
+    this.notifyServer(flow, { kind: 'request', incoming }, transit.cause);
   }
 
-  private notifyServer(flow: Flow, message: ProcessMessage): void {
+  private notifyServer(flow: Flow, message: ProcessMessage, cause = this.kernel.cause): void {
     const { server } = flow;
     if (!server) return;
-    this.withTracing(flow, () => this.host.notify(server.machine, server.container, message));
+    this.withTracing(flow, cause, () => this.host.notify(server.machine, server.container, message));
   }
 
-  /** Runs `work`. Flows that it opens are traced if this one is. */
-  private withTracing(flow: Flow, work: () => void): void {
+  /** Runs `work` because of an event. Flows that it opens are traced if this one is. */
+  private withTracing(flow: Flow, cause: EventId, work: () => void): void {
     const { tracing, handling } = this;
     const { current } = this.traces;
     this.traces.current = flow.tracing.hop?.trace ?? null;
     this.tracing = flow.traced;
     this.handling = flow.traced ? flow.id : null;
     try {
-      work();
+      this.kernel.because(cause, work);
     } finally {
       this.tracing = tracing;
       this.handling = handling;
@@ -517,12 +527,12 @@ export class Fabric implements FabricApi, RoutingContext {
       if (content.kind === 'answer') this.answered(flow, content.response);
       else if (content.kind === 'refusal') this.failed(flow, content.reason);
       else if (content.kind === 'push')
-        this.notifyClient(flow, (handler, { machine, token, container = '' }) =>
+        this.notifyClient(flow, cause, (handler, { machine, token, container = '' }) =>
           handler.chunk?.(machine, token, content.body, container),
         );
       else if (content.kind === 'close') {
         this.forget(flow, closingOutcome(flow, 'closed by the server'));
-        this.notifyClient(flow, (handler, { machine, token, container = '' }) =>
+        this.notifyClient(flow, cause, (handler, { machine, token, container = '' }) =>
           handler.closed?.(machine, token, container),
         );
       }
@@ -530,12 +540,16 @@ export class Fabric implements FabricApi, RoutingContext {
     return 'end';
   }
 
-  private notifyClient(flow: Flow, notify: (handler: ReplyHandler, reply: NonNullable<Flow['reply']>) => void): void {
+  private notifyClient(
+    flow: Flow,
+    cause: EventId,
+    notify: (handler: ReplyHandler, reply: NonNullable<Flow['reply']>) => void,
+  ): void {
     const { reply } = flow;
     if (!reply) return;
     const handler = this.handlers.get(reply.kind);
     if (!handler) throw new Error(`network: no handler for replies of kind ${reply.kind}`);
-    this.withTracing(flow, () => notify(handler, reply));
+    this.withTracing(flow, cause, () => notify(handler, reply));
   }
 
   private answered(flow: Flow, response: AppResponse): void {
@@ -558,9 +572,8 @@ export class Fabric implements FabricApi, RoutingContext {
       took,
       connectedAfter: flow.connectedAfter,
       event: flow.event,
-      ...(flow.choice?.tried.length && { tried: flow.choice.tried }),
     };
-    flow.answered = server ? `answered by ${server.container.slice(0, 12)}` : 'answered';
+    flow.answeredBy = server?.container ?? '';
     if (response.status >= 500) {
       flow.serverError = response.status;
       this.blameBackend(flow);
@@ -568,8 +581,8 @@ export class Fabric implements FabricApi, RoutingContext {
     if (flow.hold && server) {
       this.kernel.cancel(flow.timer);
       flow.state = 'held';
-    } else this.forget(flow, flow.answered);
-    this.finish(flow, result);
+    } else this.forget(flow, 'answered');
+    this.finish(flow, flow.choice?.tried.length ? extended(result, { tried: flow.choice.tried }) : result);
   }
 
   private blameBackend(flow: Flow): void {
@@ -620,10 +633,8 @@ export class Fabric implements FabricApi, RoutingContext {
   private finish(flow: Flow, result: FlowResult): void {
     if (flow.load !== null) this.loadGenerators.ended(flow.load, result, this.responderOf(flow));
     if (flow.ends) this.log.logOutcome(flow, flow.ends, result, this.kernel.now);
-    this.kernel.because(flow.event, () =>
-      this.notifyClient(flow, (handler, { machine, token, container = '' }) =>
-        handler.done(machine, token, result, container),
-      ),
+    this.notifyClient(flow, flow.event, (handler, { machine, token, container = '' }) =>
+      handler.done(machine, token, result, container),
     );
   }
 
@@ -635,7 +646,7 @@ export class Fabric implements FabricApi, RoutingContext {
     const serving = desired > 0 && destinations ? destinations.reduce((sum, { weight }) => sum + weight, 0) : desired;
     return {
       service,
-      image: container.config.image.split('@', 1)[0]!,
+      image: withoutDigest(container.config.image),
       shortage: serving < desired ? { serving, desired } : null,
     };
   }
@@ -660,8 +671,9 @@ export class Fabric implements FabricApi, RoutingContext {
     this.kernel.cancel(flow.timer);
     if (!this.state.flows.delete(flow.id) || !flow.recorded) return;
     const { recent } = this.state;
-    flow.state = outcome.startsWith('answered') ? 'done' : 'failed';
-    const view = viewOf(flow, outcome);
+    const isAnswered = outcome === 'answered';
+    flow.state = isAnswered ? 'done' : 'failed';
+    const view = viewOf(flow, isAnswered && flow.answeredBy ? `answered by ${flow.answeredBy.slice(0, 12)}` : outcome);
     if (flow.id === this.inspected?.id) {
       this.inspected.view = view;
       this.hops.moves++;
@@ -682,11 +694,12 @@ export class Fabric implements FabricApi, RoutingContext {
   }
 
   get rng(): Random {
-    return this.kernel.random('packets');
+    return (this.stream ??= this.kernel.random('packets'));
   }
 
   node(machine: string): NodeNetwork {
-    return this.host.node(machine);
+    if (this.lastNode?.machine !== machine) this.lastNode = this.host.node(machine);
+    return this.lastNode;
   }
 
   /** Must be called when a machine is added, because `machineNamed` caches the list. */
@@ -787,11 +800,13 @@ const LISTENS_WITHIN: Micros = MINUTE / 4;
 /** The timeout for programs that do not set one. */
 export const DEFAULT_TIMEOUT: Micros = MINUTE;
 
+const withoutDigest = memoized((image) => image.split('@', 1)[0]!);
+
 const titleOf = ({ protocol, method, path }: AppRequest): string => (protocol === 'http' ? `${method} ${path}` : '');
 
 /** Closing a connection is no failure unless a request is pending on it. */
-const closingOutcome = ({ state, answered }: Flow, interrupted: string): string =>
-  state === 'held' && answered ? answered : interrupted;
+const closingOutcome = ({ state, answeredBy }: Flow, interrupted: string): string =>
+  state === 'held' && answeredBy !== null ? 'answered' : interrupted;
 
 function viewOf({ id, origin, target, within, openedAt, state, hops, serverError }: Flow, outcome: string): FlowView {
   return { id, origin, target, within, openedAt, state, hops, outcome, ...(serverError && { serverError }) };

@@ -136,8 +136,8 @@ export interface Flow {
   readonly openedAt: Micros;
   /** How long the handshake took. Null until it is complete. */
   connectedAfter: Micros | null;
-  /** Says who has answered last. Null before the first answer. */
-  answered: string | null;
+  /** The container that has answered last; empty for any other server. Null before the first answer. */
+  answeredBy: string | null;
   /** The last status of 500 or more on this connection. */
   serverError: number | null;
   readonly timeout: Micros;

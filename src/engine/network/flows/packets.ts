@@ -40,10 +40,11 @@ export function startTransit(
 /** Returns the initial path to `address`, which is empty until the name is resolved. */
 export function pathFrom(flow: Flow, stage: 'resolve' | 'leave', address: string): Path {
   const { protocol, port } = flow.target;
+  const packet = { protocol, src: '', srcPort: 0, dst: address, dstPort: port };
   return {
     stage,
     machine: originMachine(flow) ?? '',
-    packet: { protocol, src: '', srcPort: 0, dst: address, dstPort: port },
+    packet,
     network: null,
     service: null,
     mesh: false,

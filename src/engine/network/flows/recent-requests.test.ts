@@ -26,6 +26,18 @@ describe('the recent requests', () => {
     expect(new Set(requests.map(({ server }) => server?.container))).toEqual(new Set(Object.keys(answered)));
   });
 
+  it('move on, and leave an earlier snapshot as it was', () => {
+    const world = clusterWithClients('node2');
+    world.run(3);
+    const earlier = requestsOf(world);
+    const ids = earlier.map(({ id }) => id);
+    expect(requestsOf(world)).toBe(earlier);
+    world.run(30);
+    expect(requestsOf(world).map(({ id }) => id - 300)).toEqual(ids);
+    expect(earlier.map(({ id }) => id)).toEqual(ids);
+    expect(world.cluster.fabric.state.requests.list.length).toBeLessThan(100);
+  });
+
   it('show that a request never entered a node without power', () => {
     const world = clusterWithClients('node3');
     world.cluster.fault({ kind: 'power-off', machine: 'node3' });

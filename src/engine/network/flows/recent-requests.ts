@@ -4,16 +4,20 @@
  */
 import type { RequestView } from '../../../protocol/network-view.ts';
 import { SLOW_ANSWER } from '../../../protocol/request-history.ts';
+import { extended } from '../../kernel/extended.ts';
 import type { FlowResult } from '../../runtime/sockets.ts';
 import type { Flow } from './flow-state.ts';
 
 /** The limit applies per kind, so that a busy load generator cannot push out a typed request. */
 export const MAX_RECENT_REQUESTS = 6;
 
+const KINDS: readonly RequestView['kind'][] = ['typed', 'load', 'internal'];
+const THIN_AT = 16 * MAX_RECENT_REQUESTS;
+
 export interface RecentRequests {
   count: number;
-  /** Oldest first. The list is replaced, never edited, so a snapshot can share it. */
-  list: readonly RequestView[];
+  /** Oldest first. It is thinned out only now and then, so read it with `latestRequests`. */
+  list: RequestView[];
 }
 
 /** Adds a finished request. `way` holds the details that the flow itself does not know. */
@@ -42,16 +46,14 @@ export function noteRequest(
     lostTowards: stoppedAt === '' || stoppedAt === way.entry ? null : stoppedAt,
     status: result.ok ? result.response.status : 0,
     failure: result.ok ? null : result.reason,
-    ...(result.ok && result.took >= SLOW_ANSWER && { slowAfter: result.took }),
   };
-  const { list } = recent;
-  const isFull = list.reduce((sum, other) => sum + Number(other.kind === kind), 0) >= MAX_RECENT_REQUESTS;
-  const kept = isFull
-    ? list.toSpliced(
-        list.findIndex((other) => other.kind === kind),
-        1,
-      )
-    : [...list];
-  kept.push(request);
-  recent.list = kept;
+  if (recent.list.length >= THIN_AT) recent.list = latestRequests(recent);
+  recent.list.push(result.ok && result.took >= SLOW_ANSWER ? extended(request, { slowAfter: result.took }) : request);
+}
+
+/** Returns a new list with the last requests of each kind, oldest first. */
+export function latestRequests({ list }: RecentRequests): RequestView[] {
+  return KINDS.flatMap((kind) => list.filter((one) => one.kind === kind).slice(-MAX_RECENT_REQUESTS)).sort(
+    (a, b) => a.id - b.id,
+  );
 }

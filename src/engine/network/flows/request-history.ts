@@ -25,7 +25,9 @@ export function addRequests(history: RequestHistoryState, added: RequestGroup): 
   for (let index = last; index >= 0 && intervalOf(groups[index]!, interval) === current; index--) {
     const group = groups[index]!;
     if (!areAlike(group, added)) continue;
-    groups[index] = { ...group, count: group.count + added.count };
+    // A spread of a spread gets a new hidden class every time.
+    const { load, outcome, service, image, shortage, count, first } = group;
+    groups[index] = { load, outcome, service, image, shortage, count: count + added.count, first };
     return;
   }
   groups.splice(last + 1, 0, added);

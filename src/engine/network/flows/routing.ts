@@ -97,32 +97,54 @@ export interface HopInfo
 const ARP_TIME: Micros = 3_000_000;
 
 export function routeStep(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
-  return STAGES[path.stage](context, flow, transit, path);
+  return handlerOf(path.stage)(context, flow, transit, path);
 }
 
 type StageHandler = (context: RoutingContext, flow: Flow, transit: Transit, path: Path) => StepResult;
 
-const STAGES: Readonly<Record<Stage, StageHandler>> = {
-  resolve,
-  leave,
-  gateway,
-  'send-plain': sendPlain,
-  internet,
-  eth0,
-  nat,
-  'published-bridge': publishedBridge,
-  'ingress-sandbox': ingressSandbox,
-  balancer,
-  mark,
-  ipvs,
-  snat,
-  bridge,
-  encapsulate,
-  'send-tunnel': sendTunnel,
-  decapsulate,
-  task,
-  app,
-};
+/** A table would cost a hash lookup for every stage of every packet. */
+function handlerOf(stage: Stage): StageHandler {
+  switch (stage) {
+    case 'resolve':
+      return resolve;
+    case 'leave':
+      return leave;
+    case 'gateway':
+      return gateway;
+    case 'send-plain':
+      return sendPlain;
+    case 'internet':
+      return internet;
+    case 'eth0':
+      return eth0;
+    case 'nat':
+      return nat;
+    case 'published-bridge':
+      return publishedBridge;
+    case 'ingress-sandbox':
+      return ingressSandbox;
+    case 'balancer':
+      return balancer;
+    case 'mark':
+      return mark;
+    case 'ipvs':
+      return ipvs;
+    case 'snat':
+      return snat;
+    case 'bridge':
+      return bridge;
+    case 'encapsulate':
+      return encapsulate;
+    case 'send-tunnel':
+      return sendTunnel;
+    case 'decapsulate':
+      return decapsulate;
+    case 'task':
+      return task;
+    case 'app':
+      return app;
+  }
+}
 
 function next(path: Path, stage: Stage): StepResult {
   path.stage = stage;
@@ -160,16 +182,15 @@ function resolve(context: RoutingContext, flow: Flow, transit: Transit, path: Pa
 }
 
 function lookUp(context: RoutingContext, flow: Flow, host: string): ResolveResult {
-  const machine = (name: string): string | null => context.machineNamed(name)?.address ?? null;
   if (flow.origin.kind === 'outside') {
-    const address = isIpv4(host) ? host : machine(host);
+    const address = isIpv4(host) ? host : context.machineNamed(host)?.address;
     return address
       ? { ok: true, name: host, addresses: [address], source: 'outside', network: null, pointer: null }
       : { ok: false, name: host, reason: 'name not found' };
   }
   const node = context.node(flow.origin.machine);
   const sandbox = flow.origin.kind === 'container' ? node.sandboxOf(flow.origin.container) : null;
-  const outside = (name: string): string | null => machine(name) ?? publicAddress(name);
+  const outside = (name: string): string | null => context.machineNamed(name)?.address ?? publicAddress(name);
   return resolveName(node, sandbox ?? null, host, { hosts: true, outside, rng: context.rng });
 }
 
@@ -189,12 +210,8 @@ function leave(context: RoutingContext, flow: Flow, transit: Transit, path: Path
   const sandbox = flow.origin.kind === 'container' ? node.sandboxOf(flow.origin.container) : undefined;
   if (flow.origin.kind === 'host' || sandbox?.host) return leaveHost(context, flow, transit, path, node);
   if (!sandbox) return context.fail(flow, transit, 0, 'network unreachable');
-  const start = (src: string): void => {
-    setSource(path, src, path.packet.srcPort || node.nextPort());
-    flow.local = { address: src, port: path.packet.srcPort };
-  };
   if (dst.startsWith('127.') || sandbox.interfaces.some(({ address }) => address === dst)) {
-    start(dst);
+    bind(flow, path, node, dst);
     path.container = sandbox.container;
     if (flow.recorded)
       context.hop(flow, transit, path, {
@@ -206,7 +223,7 @@ function leave(context: RoutingContext, flow: Flow, transit: Transit, path: Path
   }
   const route = sandbox.interfaces.find(({ subnet }) => isWithin(dst, subnet));
   if (route && route.kind !== 'gateway' && (route.kind === 'overlay' || !node.isOwnAddress(dst))) {
-    start(route.address);
+    bind(flow, path, node, route.address);
     path.network = route.network;
     if (flow.recorded)
       context.hop(flow, transit, path, {
@@ -236,7 +253,7 @@ function leave(context: RoutingContext, flow: Flow, transit: Transit, path: Path
     });
     return context.fail(flow, transit, 0, 'network unreachable');
   }
-  start(way.address);
+  bind(flow, path, node, way.address);
   if (flow.recorded)
     context.hop(flow, transit, path, {
       room: 'client',
@@ -245,6 +262,11 @@ function leave(context: RoutingContext, flow: Flow, transit: Transit, path: Path
       container: sandbox.container,
     });
   return next(path, 'gateway');
+}
+
+function bind(flow: Flow, path: Path, node: NodeNetwork, address: string): void {
+  setSource(path, address, path.packet.srcPort || node.nextPort());
+  flow.local = { address, port: path.packet.srcPort };
 }
 
 function namesOf(sandbox: Sandbox): string {
@@ -257,9 +279,7 @@ function namesOf(sandbox: Sandbox): string {
 function leaveHost(context: RoutingContext, flow: Flow, transit: Transit, path: Path, node: NodeNetwork): StepResult {
   const { dst } = path.packet;
   const isLocal = node.isOwnAddress(dst);
-  const src = isLocal ? dst : node.address;
-  setSource(path, src, path.packet.srcPort || node.nextPort());
-  flow.local = { address: src, port: path.packet.srcPort };
+  bind(flow, path, node, isLocal ? dst : node.address);
   if (flow.recorded)
     context.hop(flow, transit, path, {
       room: 'client',
@@ -377,12 +397,9 @@ function sendPlain(context: RoutingContext, flow: Flow, transit: Transit, path: 
     protocol: protocol === 'udp' ? 'udp' : 'tcp',
     encapsulation: null,
   };
-  context.hop(flow, transit, path, {
-    room: 'wire',
-    rule: { code: 'wire', from, to: to.name },
-    back: { code: 'wire', from: to.name, to: from },
-    wire,
-  });
+  const rule: HopRule = { code: 'wire', from, to: to.name };
+  const back: HopRule = { code: 'wire', from: to.name, to: from };
+  context.hop(flow, transit, path, { room: 'wire', rule, back, wire });
   path.machine = to.name;
   path.stage = 'eth0';
   return context.transmit(flow, transit, wire);
@@ -583,10 +600,10 @@ function balancer(context: RoutingContext, flow: Flow, transit: Transit, path: P
 }
 
 function mark(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
+  if (!flow.recorded) return next(path, 'ipvs');
   const service = serviceOf(context, path);
   if (!service) return noBackend(context, flow, transit, path);
   const { dst, dstPort, protocol } = path.packet;
-  if (!flow.recorded) return next(path, 'ipvs');
   const what = path.mesh ? `PREROUTING: ${protocol} dpt:${dstPort}` : `INPUT: destination ${dst}`;
   context.hop(flow, transit, path, {
     room: 'mark',
@@ -696,12 +713,11 @@ function bridge(context: RoutingContext, flow: Flow, transit: Transit, path: Pat
     });
     return context.fail(flow, transit, ARP_TIME, 'host unreachable');
   }
-  return next(path, 'encapsulate');
+  // Without a pause, the peer is still known.
+  return next(path, flow.recorded ? 'encapsulate' : 'send-tunnel');
 }
 
 function encapsulate(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
-  // Without a pause since the bridge, the peer is still known.
-  if (!flow.recorded) return next(path, 'send-tunnel');
   const node = context.node(path.machine);
   const overlay = node.state.present.get(path.network ?? '')!;
   const peer = node.tunnelTo(overlay.id, path.packet.dst);
@@ -740,16 +756,11 @@ function sendTunnel(context: RoutingContext, flow: Flow, transit: Transit, path:
   if (!overlay || peer === null || !to)
     return context.drop(flow, transit, path, 'vxlan', { code: 'peer-gone' }, 'no such address');
   const encapsulation = encapsulationOf(node, overlay, peer);
-  const { port, encrypted } = encapsulation;
+  const { port, vni, encrypted } = encapsulation;
   const wire: Wire = { from: path.machine, to: to.name, port, protocol: 'udp', encapsulation };
-  context.hop(flow, transit, path, {
-    room: 'wire',
-    rule: { code: 'tunnel', from: path.machine, to: to.name, port, vni: overlay.vni, encrypted: encrypted !== null },
-    back: { code: 'tunnel', from: to.name, to: path.machine, port, vni: overlay.vni, encrypted: encrypted !== null },
-    network: overlay.name,
-    encapsulation,
-    wire,
-  });
+  const rule: HopRule = { code: 'tunnel', from: wire.from, to: wire.to, port, vni, encrypted: encrypted !== null };
+  const back: HopRule = { code: 'tunnel', from: wire.to, to: wire.from, port, vni, encrypted: encrypted !== null };
+  context.hop(flow, transit, path, { room: 'wire', rule, back, network: overlay.name, encapsulation, wire });
   path.machine = to.name;
   path.stage = 'decapsulate';
   return context.transmit(flow, transit, wire);
@@ -767,7 +778,13 @@ function decapsulate(context: RoutingContext, flow: Flow, transit: Transit, path
       network: overlay.name,
     });
   const { dst } = path.packet;
-  if (node.at(overlay.id, dst) || path.packet.protocol === 'icmp') return next(path, 'bridge');
+  const sandbox = node.at(overlay.id, dst);
+  // Without a pause, the bridge would find the same container.
+  if (sandbox && !flow.recorded) {
+    path.container = sandbox.container;
+    return next(path, 'task');
+  }
+  if (sandbox || path.packet.protocol === 'icmp') return next(path, 'bridge');
   return context.drop(flow, transit, path, 'bridge', { code: 'address-gone', address: dst }, 'no such address');
 }
 

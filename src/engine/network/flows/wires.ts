@@ -102,7 +102,7 @@ export class Wires {
   /** Handles a packet that has crossed a link between machines. */
   receive(envelope: Envelope): void {
     const transit = this.transitOf(envelope);
-    if (transit) this.crossed(transit.id);
+    if (transit) this.crossed(transit);
   }
 
   /**
@@ -114,14 +114,13 @@ export class Wires {
     return transit?.message === id ? transit : undefined;
   }
 
-  private crossed(id: number): void {
-    const transit = this.state.transits.get(id);
-    if (!transit || !this.isDecrypted(transit)) return;
+  private crossed(transit: Transit): void {
+    if (!this.isDecrypted(transit)) return;
     if (!transit.path) {
       transit.attempts = 0;
       transit.at += transit.way === 'out' ? 1 : -1;
     }
-    this.host.advance(id);
+    this.host.advance(transit.id);
   }
 
   /** Returns false and drops an encrypted packet if the receiver lacks its key, because it missed key rotations. */
@@ -159,7 +158,7 @@ export class Wires {
       });
     else if (wire.from === '' && transit.way === 'out' && !machine.listening)
       this.refuseWithoutDaemon(flow, transit, machine.name);
-    else this.crossed(id);
+    else this.crossed(transit);
   }
 
   /** Handles a packet for a machine whose daemon is down and which therefore has no NAT or VXLAN rules. */
@@ -260,9 +259,13 @@ function legOf({ legs }: Flow, { path, at }: Transit): Leg | undefined {
 /** Returns the wire for replies. Replies pass closed ports, but a tunnel uses its own port in both directions. */
 function reversed({ from, to, encapsulation, protocol }: Wire): Wire {
   const back = encapsulation && {
-    ...encapsulation,
+    vni: encapsulation.vni,
+    network: encapsulation.network,
     outerSrc: encapsulation.outerDst,
     outerDst: encapsulation.outerSrc,
+    port: encapsulation.port,
+    mtu: encapsulation.mtu,
+    encrypted: encapsulation.encrypted,
   };
   return { from: to, to: from, port: encapsulation?.port ?? 0, protocol, encapsulation: back };
 }
