@@ -31,7 +31,10 @@ const contentSecurityPolicy: Plugin = {
         hashOf(match[1]!),
       );
       const rules = [
-        "default-src 'none'",
+        // Prefetching has no rule of its own.
+        "default-src 'self'",
+        "object-src 'none'",
+        "media-src 'none'",
         `script-src 'self' ${inline.join(' ')}`,
         // xterm and CodeMirror inject their own styles.
         "style-src 'self' 'unsafe-inline'",

@@ -94,3 +94,42 @@ test('a link or an autosave never shows the default cluster first', async ({ swa
   await openHtml(page, './?paused');
   await expect(page.locator('#root')).toBeEmpty();
 });
+
+test('the focus stays where Tab has left it, and a change of view loses no later click @long', async ({ swarm }) => {
+  const { page } = swarm;
+  const release = await swarm.holdBack(PAGE_CODE);
+  await openHtml(page);
+  await swarm.view('Raft').click();
+  await page.getByRole('button', { name: 'Kill node3' }).click();
+  await page.getByRole('button', { name: 'Learn' }).press('Tab');
+  release();
+  await swarm.terminal('node1').expectText('docker-machine kill node3');
+  await expect(swarm.view('Raft')).toHaveAttribute('aria-selected', 'true');
+  await expect(page.getByRole('button', { name: 'Teach' })).toBeFocused();
+});
+
+for (const [part, code] of [
+  ['the page', PAGE_CODE],
+  ['the terminal', /\/xterm-view-[^/]*\.js$/],
+] as const)
+  test(`lines that are pasted before ${part} has loaded stay separate commands @long`, async ({ swarm, context }) => {
+    const { page } = swarm;
+    await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+    const release = await swarm.holdBack(code);
+    await (code === PAGE_CODE ? openHtml(page) : swarm.open());
+    await page.evaluate(() => navigator.clipboard.writeText('# a comment\necho $((6 * 7)) pasted'));
+    await page.keyboard.press('ControlOrMeta+v');
+    await page.keyboard.press('Enter');
+    release();
+    await swarm.terminal('node1').expectText('42 pasted');
+  });
+
+test('a still picture whose page cannot be loaded gives way to a notice @long', async ({ swarm }) => {
+  const { page } = swarm;
+  await page.route(PAGE_CODE, (route) => route.abort(), { times: 1 });
+  await openHtml(page);
+  await expect(page.getByRole('alert')).toContainText('could not be loaded');
+  await page.getByRole('link', { name: 'Reload the page' }).click();
+  await swarm.terminal('node1').expectText('docker@node1');
+  swarm.errors.splice(0);
+});

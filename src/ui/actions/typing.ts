@@ -65,6 +65,9 @@ export function listenToTyping(signal: AbortSignal): void {
     'paste',
     (event) => {
       const text = event.clipboardData?.getData('text');
+      // The terminal is still loading, so no element would take the text.
+      if (text && isHandingOver && !isReplacingCluster())
+        return sendTyped(shownTerminal(), text.replace(/\r?\n/g, '\r'));
       if (!text || !isReplacingCluster() || !isIn(event, '.xterm')) return;
       event.preventDefault();
       event.stopPropagation();

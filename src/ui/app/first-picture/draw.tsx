@@ -1,4 +1,5 @@
 /** Draws the recorded snapshot with the page's own components, and keeps it until React takes over. */
+import { t } from '@lingui/core/macro';
 import { unpackEvents } from '../../../protocol/first-world.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -17,11 +18,12 @@ useCluster.getState().setTheme(document.documentElement.dataset.theme === 'light
 useCluster.getState().showRecorded(world.snapshot, world.time, world.start, unpackEvents(events));
 if (new URLSearchParams(location.search).has('paused')) useCluster.getState().requestTime({ playing: false });
 
+const root = document.getElementById('root')!;
 const still = new AbortController();
 
 function draw(): void {
   if (still.signal.aborted) return;
-  keepingPlace(() => drawStill(isPhoneNow() ? <Phone /> : <Desktop />, document.getElementById('root')!));
+  keepingPlace(() => drawStill(isPhoneNow() ? <Phone /> : <Desktop />, root));
 }
 
 // The fonts are usually waiting behind this task. Asking for them sooner makes the browser load its fallback fonts.
@@ -33,6 +35,18 @@ setTimeout(async () => {
 });
 addEventListener('resize', draw, { signal: still.signal });
 const repeatInput = keepInput(still.signal);
+
+// Without the page's code, the picture would only look alive.
+document.querySelector('body > script[src]')!.addEventListener('error', () => {
+  still.abort();
+  drawStill(
+    <p role="alert" className="p-6">
+      {t`A part of the page could not be loaded.`}{' '}
+      <a href={location.href} className="text-accent underline">{t`Reload the page`}</a>
+    </p>,
+    root,
+  );
+});
 
 onTakeover((render) => {
   still.abort();

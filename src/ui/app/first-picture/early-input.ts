@@ -42,9 +42,14 @@ function completePress(pressed: Element | null): void {
   addEventListener('mouseup', complete, { once: true });
 }
 
+interface Input {
+  target: Element | null;
+  repeat(successor: HTMLElement | undefined): void;
+}
+
 /** Listens until `signal` aborts. Returns the function that repeats everything in order. */
 export function keepInput(signal: AbortSignal): () => Promise<void> {
-  const kept: { target: Element | null; repeat(successor: HTMLElement | undefined): void }[] = [];
+  const kept: Input[] = [];
   const listen = <Type extends keyof WindowEventMap>(type: Type, keep: (event: WindowEventMap[Type]) => void): void =>
     addEventListener(type, keep, { signal });
   const blur = (): void => (document.activeElement as HTMLElement | null)?.blur();
@@ -53,10 +58,13 @@ export function keepInput(signal: AbortSignal): () => Promise<void> {
       target: targetOf(document.activeElement),
       repeat(successor) {
         successor?.focus({ preventScroll: true });
-        document.activeElement?.dispatchEvent(new KeyboardEvent('keydown', key));
+        document.activeElement?.dispatchEvent(
+          new KeyboardEvent('keydown', { ...key, bubbles: true, cancelable: true }),
+        );
       },
     });
 
+  signal.addEventListener('abort', () => document.documentElement.removeAttribute('data-input-kept'));
   listen('mousedown', ({ button, target }) => button === 0 && completePress(targetOf(target)));
   for (const type of ['click', 'contextmenu'] as const)
     listen(type, (event) => {
@@ -69,30 +77,31 @@ export function keepInput(signal: AbortSignal): () => Promise<void> {
       blur();
     });
   listen('keydown', (event) => {
-    keepKey(event);
-    const isText = event.key.length === 1 && event.key !== ' ' && !event.ctrlKey && !event.metaKey;
-    if (!isText) return;
-    event.preventDefault();
-    blur();
+    const { key, code, ctrlKey, metaKey, altKey, shiftKey } = event;
+    const isAltGraph = event.getModifierState('AltGraph');
+    // Ctrl+K opens the page's search. The other keys with Ctrl are the browser's.
+    const isBrowsers = (ctrlKey || metaKey) && !isAltGraph && key !== 'k';
+    if (key.length === 1 && key !== ' ' && !isBrowsers) {
+      event.preventDefault();
+      blur();
+    }
+    keepKey({ key, code, shiftKey, ...(!isAltGraph && { ctrlKey, metaKey, altKey }) });
   });
-  // The lines stay at the prompt, since nobody has seen them there yet.
   listen('paste', ({ clipboardData }) => {
-    const text =
-      clipboardData
-        ?.getData('text')
-        .trim()
-        .replace(/\s*\\?\r?\n\s*/g, ' ') ?? '';
-    for (const key of text) keepKey({ key, bubbles: true, cancelable: true });
+    const text = clipboardData?.getData('text').replaceAll('\r', '') ?? '';
+    blur();
+    for (const key of text) keepKey({ key: key === '\n' ? 'Enter' : key });
   });
 
   return async () => {
-    document.documentElement.removeAttribute('data-input-kept');
-    // A click can change its button's name, so all are looked up first.
-    const successors = kept.map(({ target }) => successorOf(target));
-    for (const [index, { repeat }] of kept.entries()) {
-      repeat(successors[index]);
+    const focused = targetOf(document.activeElement);
+    // Another view comes last, because every click was aimed at the Overview.
+    const isTab = ({ target }: Input): number => Number(target?.role === 'tab');
+    for (const { target, repeat } of kept.sort((a, b) => isTab(a) - isTab(b))) {
+      repeat(successorOf(target));
       // React renders in a microtask. No new input can come between those.
       await Promise.resolve();
     }
+    successorOf(focused)?.focus({ preventScroll: true });
   };
 }
