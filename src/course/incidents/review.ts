@@ -2,6 +2,9 @@
  * Reviews a learner's fix. Each kind of incident says what is left of its cause, and which changes are fixes or
  * workarounds. A change that no rule knows is called unneeded only if a known fix has removed the cause, because it may
  * otherwise be the very thing that helped.
+ *
+ * The changes are the settings of services, nodes and hosts that differ afterwards, plus restarts, kills and forced
+ * updates.
  */
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../protocol/events.ts';

@@ -1,6 +1,10 @@
 /**
  * The checks that a joining node makes with its own clock, in Go's words. Times are a machine's wall time.
  * `swarmkit: ca/certificates.go NewRootCA, GetRemoteSignedCertificate, ValidateCertChain`
+ *
+ * On Docker 28.5, `openssl x509 -dates` shows a root as valid from 5 minutes before it was made, for 20 years, and a
+ * node's certificate from an hour before it was issued, for 90 days. The errors of `docker swarm join` follow
+ * SwarmKit's source and were not recorded.
  */
 import type { Micros } from '../../protocol/events.ts';
 import { rfc1123, rfc3339 } from '../dockerd/convert/time.ts';

@@ -1,6 +1,19 @@
 /**
  * Watches the terminals for the text of a `printed` check. The text must be an answer of the cluster, so the output of a
  * command line counts only if the line asks something, and neither writes text of its own nor rewrites the answer.
+ *
+ * `printed` ignores what stands at the prompt, and the output of a command line that:
+ * - contains the text, except after `| grep`;
+ * - has an `echo` or `printf` with arguments that is not piped into `docker`, unless it is one of the step's own
+ *   commands;
+ * - uses `sed`, `awk`, `tr` or `jq` to insert or convert text. Picking lines and fields, deleting, and changing blanks
+ *   are allowed, and so is a filter exactly as the step's own commands have it;
+ * - pipes into a program other than a filter that picks (such as `grep`, `head`, `cut` or `sort`), one that asks the
+ *   cluster, or one that the step's own commands use;
+ * - has a `--format` template whose own words are part of the text;
+ * - shows a here document, or uses a file, function or alias that got the student's own text earlier in the step;
+ * - names neither a program that asks the cluster (such as `docker`, `curl` or `ssh`) nor one that the step's own
+ *   commands use. A step without commands accepts any program.
  */
 import { t } from '@lingui/core/macro';
 import type { Verdict } from '../../../protocol/verdict.ts';

@@ -1,4 +1,11 @@
-/** Tests the logs of a node that publishes nothing. The times were measured on Docker 28.5: see docs/real-docker.md. */
+/**
+ * Tests the logs of a node that publishes nothing. The times were measured on Docker 28.5.
+ *
+ * `docker service logs` prints the lines of the other nodes, and then waits for a node that has lost power. It fails 20
+ * s after the first request or after the node is marked Down, whichever comes first.
+ * On the real swarm, requests at 1 s and 9 s ended at 22 s and 29 s, and those after a Down at 13 s ended at 33 s. With
+ * `-f` there was no error within 60 s.
+ */
 
 import { expect, test } from 'vitest';
 import { createCluster } from '../../../images/clusters.ts';

@@ -1,6 +1,9 @@
 /**
  * Records terminal output as an asciicast (version 2: a header line, then `[seconds, "o", text]`). Timestamps are virtual time; players shorten
  * long waits to `idle_time_limit`.
+ *
+ * When the recording is shared, a line with a replaced private value appears at once, without the keystrokes and
+ * corrections that led to it.
  */
 
 import { onNewSession } from '../../../state/cluster-store.ts';
