@@ -77,7 +77,9 @@ function neverEdited({ state }: Kernel, machines: readonly Machine[]): object[] 
     for (const table of Object.values(store.state.tables)) groups.push((table as Map<string, object>).values());
     groups.push(raftNode.raft.state.log.entries);
   }
-  groups.push(new Set(machines.flatMap(({ network }) => network.db.sharedRecords())), state.trace.ring.events);
+  const records = new Set<object>();
+  for (const { network } of machines) network.db.addSharedRecords(records);
+  groups.push(records, state.trace.ring.events);
   const list: object[] = [];
   for (const group of groups) for (const part of group) list.push(part);
   return list;

@@ -367,7 +367,8 @@ export class Hardware {
 
   /** The link from one machine to another as it is now. */
   link(from: string, to: string): LinkQuality {
-    return this.state.links.get(from)?.get(to) ?? DEFAULT_LINK;
+    const { links } = this.state;
+    return links.size === 0 ? DEFAULT_LINK : (links.get(from)?.get(to) ?? DEFAULT_LINK);
   }
 
   /** Changes one direction of a link. */
@@ -446,9 +447,9 @@ export class Hardware {
   }
 
   /** True if no fault affects a message to a port of a running daemon, or a reply to the same port of the sender. */
-  isHealthyPath(from: string, to: string, port: number, protocol: 'tcp' | 'udp'): boolean {
-    const sender = this.machine(from);
-    const receiver = this.machine(to);
+  isHealthyPath(sender: MachineHardware, receiver: MachineHardware, port: number, protocol: 'tcp' | 'udp'): boolean {
+    const from = sender.name;
+    const to = receiver.name;
     return (
       receiver.listening &&
       sender.clock.rate === 1 &&

@@ -93,13 +93,22 @@ export class StateHistory {
     const linkedFrom = linked.length;
     version.visited = serial;
     version.bytes = OPEN;
-    this.pushParts(value);
-    if (version.born !== serial && !(version.blueprint && holds(version.blueprint, parts, from)))
+    // A list of numbers refers to nothing. On the stack, its members would be boxed one by one.
+    const numbers = isNumbers(value) ? value : null;
+    if (!numbers) this.pushParts(value);
+    if (
+      version.born !== serial &&
+      !(version.blueprint && holds(version.blueprint, numbers ?? parts, numbers ? 0 : from))
+    )
       this.renew(version, value);
     const blueprint = version.blueprint!;
-    if (version.born === serial) this.fill(blueprint, value, from, linkedFrom);
+    if (version.born === serial) {
+      if (numbers) blueprint.parts = numbers.slice();
+      else this.fill(blueprint, value, from, linkedFrom);
+    }
     const fields = blueprint.kind === 'object' ? (parts.length - from) / 2 : parts.length - from;
-    const bytes = BLUEPRINT_BYTES + fields * FIELD_BYTES;
+    const bytes =
+      BLUEPRINT_BYTES + (ArrayBuffer.isView(value) ? value.byteLength : (numbers?.length ?? fields) * FIELD_BYTES);
     addBytes(this.tally, version.born, bytes);
     this.total += bytes;
     version.bytes = this.total - total;
@@ -139,7 +148,7 @@ export class StateHistory {
     const { parts } = this;
     const linked = this.linked.length > linkedFrom ? this.linked.slice(linkedFrom) : NONE;
     if (blueprint.kind !== 'object') {
-      blueprint.parts = ArrayBuffer.isView(value) ? (value as unknown as unknown[]).slice() : parts.slice(from);
+      blueprint.parts = parts.slice(from);
       if (linked !== NONE) blueprint.links = linked.map((at) => at - from);
       return;
     }
@@ -153,6 +162,10 @@ export class StateHistory {
 
 function isList(value: object): value is unknown[] {
   return Array.isArray(value) || ArrayBuffer.isView(value);
+}
+
+function isNumbers(value: object): value is number[] {
+  return Array.isArray(value) ? value.findIndex((item) => typeof item !== 'number') < 0 : ArrayBuffer.isView(value);
 }
 
 function kindOf(value: object): Blueprint['kind'] {

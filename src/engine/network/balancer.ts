@@ -6,6 +6,8 @@
  * Each node has its own pointers, so an even spread across the cluster is not guaranteed.
  */
 
+import { cached } from '../../lib/cached.ts';
+import { keep, keepList } from '../../lib/keep-rows.ts';
 import { nextInTurn } from '../../protocol/round-robin.ts';
 import type { ContainerConfig } from '../runtime/container.ts';
 import type { EndpointRecord } from './gossip/messages.ts';
@@ -35,12 +37,27 @@ export function balance(
   if (!record || record.serviceId === '' || record.virtualIp === '') return;
   const service = serviceFor(state, network, record);
   change(service, record, (destinations) => {
-    const weight = record.serviceDisabled ? 0 : 1;
-    const { name, endpointIp: address, container, task, ingressPorts: ports } = record;
-    const at = destinations.findIndex((destination) => destination.endpoint === endpoint);
-    if (at >= 0) return destinations.with(at, { ...destinations[at]!, weight, address });
-    return destinations.toSpliced(0, 0, { endpoint, name, address, weight, container, task, ports });
+    const fresh = destinationOf(endpoint, record);
+    const at = positionIn(destinations, endpoint, old);
+    if (at < 0) return destinations.toSpliced(0, 0, fresh);
+    return destinations.with(at, keep(fresh, { ...destinations[at]!, weight: fresh.weight, address: fresh.address }));
   });
+}
+
+/** Nodes learn records in different orders, so their lists differ, but they share the destinations in them. */
+const sharedDestinations = new WeakMap<EndpointRecord, Destination>();
+
+function destinationOf(endpoint: string, record: EndpointRecord): Destination {
+  return cached(sharedDestinations, record, () => {
+    const { name, endpointIp: address, container, task, ingressPorts: ports } = record;
+    return { endpoint, name, address, weight: record.serviceDisabled ? 0 : 1, container, task, ports };
+  });
+}
+
+/** A search by identity is much faster, but misses the copies in a restored simulation. */
+function positionIn(destinations: Destinations, endpoint: string, old: EndpointRecord | null): number {
+  const at = old ? destinations.indexOf(destinationOf(endpoint, old)) : -1;
+  return at >= 0 ? at : destinations.findIndex((destination) => destination.endpoint === endpoint);
 }
 
 type Destinations = VirtualService['destinations'];
@@ -107,7 +124,7 @@ function removeDestination(state: NodeNetworkState, network: string, old: Endpoi
   const services = state.balancers.get(network);
   const service = services?.get(id);
   if (!services || !service) return;
-  const at = service.destinations.findIndex((destination) => destination.endpoint === endpoint);
+  const at = positionIn(service.destinations, endpoint, old);
   if (at < 0) return;
   if (service.last === endpoint) service.last = service.destinations[at - 1]?.endpoint ?? null;
   const gone = service.destinations[at]!;
@@ -115,9 +132,10 @@ function removeDestination(state: NodeNetworkState, network: string, old: Endpoi
   service.connections?.delete(endpoint);
   service.failures?.delete(endpoint);
   // A port that no destination uses may belong to another service by now.
-  service.ports = service.ports.filter(
+  const used = service.ports.filter(
     (port) => !includes(gone.ports, port) || service.destinations.some(({ ports }) => includes(ports, port)),
   );
+  service.ports = keepList(service.ports, used);
   if (service.destinations.length === 0) services.delete(id);
   if (services.size === 0) state.balancers.delete(network);
 }

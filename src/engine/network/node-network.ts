@@ -8,8 +8,10 @@
  * endpoint that it has not learned.
  */
 
+import { cached } from '../../lib/cached.ts';
 import { subnetsOverlap, withoutPrefix } from '../../lib/subnets.ts';
-import type { EventId } from '../../protocol/events.ts';
+import type { EventPayloads } from '../../protocol/event-payloads.ts';
+import type { EventId, ObjectRef } from '../../protocol/events.ts';
 import type { Firewall } from '../../protocol/firewall.ts';
 import { VXLAN_PORT } from '../../protocol/swarm-ports.ts';
 import type { Envelope, Hardware } from '../hardware/hardware.ts';
@@ -64,12 +66,21 @@ export interface Revisions {
   pointers: number;
 }
 
+/** Every node reports a record when it learns of it. Their events fill the trace, so they share what is equal. */
+interface EventParts {
+  readonly networkRef: ObjectRef;
+  readonly taskRef: ObjectRef | null;
+  readonly payloads: EventPayloads['gossip.endpoint'][];
+}
+const eventParts = new WeakMap<EndpointRecord, EventParts>();
+
 export class NodeNetwork implements TaskNetwork, ContainerNetwork {
   readonly state: NodeNetworkState;
   readonly machine: string;
   readonly db: NetworkDb;
   readonly bridges: LocalBridges;
   readonly hostPorts: HostPorts;
+  private readonly ref: ObjectRef;
   private readonly kernel: Kernel;
   private readonly hardware: Hardware;
   private readonly host: NodeNetworkHost;
@@ -82,6 +93,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     this.kernel = kernel;
     this.hardware = hardware;
     this.machine = machine;
+    this.ref = `machine:${machine}`;
     this.state = state;
     this.host = host;
     this.bridges = new LocalBridges(state, host);
@@ -140,7 +152,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
       primaryOf(keys, 'networking:gossip')?.lamportTime ?? 0,
     );
     if (isSameKeys(keys, before)) return;
-    this.kernel.emit('network.keys', this.machine, [`machine:${this.machine}`], {
+    this.kernel.emit('network.keys', this.machine, [this.ref], {
       gossip: primaryOf(keys, 'networking:gossip')?.lamportTime ?? 0,
       ipsec: primaryOf(keys, 'networking:ipsec')?.lamportTime ?? 0,
       added: keys.filter((key) => !hasKey(before, key)).map(({ lamportTime }) => lamportTime),
@@ -348,7 +360,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
   }
 
   private emitEndpointEvent(kind: 'endpoint.enabled' | 'endpoint.disabled', sandbox: Sandbox): EventId {
-    const refs: `${string}:${string}`[] = [`container:${sandbox.container}`, `machine:${this.machine}`];
+    const refs: `${string}:${string}`[] = [`container:${sandbox.container}`, this.ref];
     if (sandbox.task) refs.push(`task:${sandbox.task}`);
     if (sandbox.service) refs.push(`service:${sandbox.service.id}`);
     return this.kernel.emit(kind, this.machine, refs, {
@@ -619,17 +631,35 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     now: EndpointRecord | null,
   ): EventId {
     const what = !now ? 'gone' : now.serviceDisabled ? 'disabled' : before ? 'changed' : 'new';
-    const objects: `${string}:${string}`[] = [`machine:${this.machine}`, `network:${network}`];
-    if (record.task) objects.push(`task:${record.task}`);
-    return this.kernel.emit('gossip.endpoint', this.machine, objects, {
-      what,
-      own: node === this.db.name,
-      owner: this.db.member(node)?.machine,
-      name: record.name,
-      service: record.serviceName,
-      address: record.endpointIp,
-      network: this.state.present.get(network)?.name ?? '',
-    });
+    const own = node === this.db.name;
+    const owner = this.db.member(node)?.machine;
+    const name = this.state.present.get(network)?.name ?? '';
+    const { networkRef, taskRef, payloads } = cached(
+      eventParts,
+      record,
+      (): EventParts => ({
+        networkRef: `network:${network}`,
+        taskRef: record.task ? `task:${record.task}` : null,
+        payloads: [],
+      }),
+    );
+    let data = payloads.find(
+      (one) => one.what === what && one.own === own && one.owner === owner && one.network === name,
+    );
+    if (!data) {
+      data = {
+        what,
+        own,
+        owner,
+        name: record.name,
+        service: record.serviceName,
+        address: record.endpointIp,
+        network: name,
+      };
+      payloads.push(data);
+    }
+    const objects = taskRef ? [this.ref, networkRef, taskRef] : [this.ref, networkRef];
+    return this.kernel.emit('gossip.endpoint', this.machine, objects, data);
   }
 
   private forgetDerived(network: string, table?: TableEntry['table']): void {
@@ -638,7 +668,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
   }
 
   private refs(network: string): `${string}:${string}`[] {
-    return [`network:${network}`, `machine:${this.machine}`];
+    return [`network:${network}`, this.ref];
   }
 }
 

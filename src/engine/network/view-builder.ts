@@ -4,7 +4,7 @@
  */
 import { cached } from '../../lib/cached.ts';
 import { deepEqual } from '../../lib/deep-equal.ts';
-import { keepRows } from '../../lib/keep-rows.ts';
+import { keep, keepList, keepRows } from '../../lib/keep-rows.ts';
 import type {
   BalancerView,
   EndpointView,
@@ -16,7 +16,7 @@ import type {
 import { networkKeys } from '../../protocol/snapshot.ts';
 import type { Fabric } from './flows/fabric.ts';
 import type { NodeNetwork, Revisions } from './node-network.ts';
-import type { Destination } from './node-state.ts';
+import type { Destination, VirtualService } from './node-state.ts';
 
 /** One node's cached rows and their revisions. */
 interface CachedRows {
@@ -93,12 +93,8 @@ export class NetworkViewBuilder {
       known.overlays = keepRows(known.overlays, overlaysOf(node), networkKeys.overlays);
       known.endpoints = keepRows(known.endpoints, endpointsOf(node), networkKeys.endpoints);
     }
-    if (known.revisions.balancers !== revisions.balancers) {
-      known.balancers = keepRows(known.balancers, balancersOf(node), networkKeys.balancers);
-    }
-    if (known.revisions.pointers !== revisions.pointers || known.revisions.balancers !== revisions.balancers) {
-      known.pointers = keepRows(known.pointers, pointersOf(node), networkKeys.pointers);
-    }
+    if (known.revisions.pointers !== revisions.pointers || known.revisions.balancers !== revisions.balancers)
+      refreshBalancers(node, known);
     for (const table of TABLES) if (known[table] !== before[table]) changed.add(table);
     known.revisions = { ...revisions };
   }
@@ -166,20 +162,39 @@ function endpointsOf({ machine, state }: NodeNetwork): EndpointView[] {
   }));
 }
 
-function balancersOf({ machine, state }: NodeNetwork): BalancerView[] {
-  return [...state.balancers.values()].flatMap((services) =>
-    [...services.values()].map(({ mark, network, service, name, virtualIp, ports, destinations }) => ({
-      key: `${machine}/${mark}`,
-      machine,
-      mark,
-      network,
-      service,
-      name,
-      virtualIp,
-      ports,
-      destinations: cached(listViews, destinations, destinationViews),
-    })),
-  );
+/** An update changes one of a node's many virtual services, so the rows of the others are not built again. */
+function refreshBalancers({ machine, state }: NodeNetwork, known: CachedRows): void {
+  const balancers: BalancerView[] = [];
+  const pointers: PointerView[] = [];
+  for (const services of state.balancers.values())
+    for (const service of services.values()) {
+      let at = balancers.length;
+      if (known.balancers[at]?.mark !== service.mark)
+        at = known.balancers.findIndex(({ mark }) => mark === service.mark);
+      const balancer = balancerOf(machine, service, known.balancers[at]);
+      balancers.push(balancer);
+      pointers.push(pointerOf(balancer.key, service, known.pointers[at]));
+    }
+  known.balancers = keepList(known.balancers, balancers);
+  known.pointers = keepList(known.pointers, pointers);
+}
+
+function balancerOf(machine: string, virtual: VirtualService, known: BalancerView | undefined): BalancerView {
+  const { mark, network, service, name, virtualIp, ports } = virtual;
+  const destinations = cached(listViews, virtual.destinations, destinationViews);
+  // A list belongs to one service, whose other fields never change.
+  if (known?.destinations === destinations && known.ports === ports) return known;
+  return keep(known, {
+    key: known?.key ?? `${machine}/${mark}`,
+    machine,
+    mark,
+    network,
+    service,
+    name,
+    virtualIp,
+    ports,
+    destinations,
+  });
 }
 
 type DestinationViews = BalancerView['destinations'];
@@ -199,17 +214,15 @@ function destinationView({ endpoint, name, address, weight, task }: Destination)
 /** A pointer's row is sent to the page with every request, so a longer list gets no tallies. */
 const MOST_TALLIES = 100;
 
-function pointersOf({ machine, state }: NodeNetwork): PointerView[] {
-  return [...state.balancers.values()].flatMap((services) =>
-    [...services.values()].map(({ mark, last, connections, failures, destinations }) => {
-      const total = connections ? [...connections.values()].reduce((sum, count) => sum + count, 0) : 0;
-      const pointer = { balancer: `${machine}/${mark}`, last, connections: total };
-      if (!connections || destinations.length > MOST_TALLIES) return pointer;
-      const tally = (counts: Map<string, number>): number[] =>
-        destinations.map(({ endpoint }) => counts.get(endpoint) ?? 0);
-      return { ...pointer, sent: tally(connections), ...(failures && { failed: tally(failures) }) };
-    }),
-  );
+function pointerOf(balancer: string, service: VirtualService, known: PointerView | undefined): PointerView {
+  const { last, connections, failures, destinations } = service;
+  if (!connections && known?.connections === 0 && known.last === last && !known.sent) return known;
+  const total = connections ? [...connections.values()].reduce((sum, count) => sum + count, 0) : 0;
+  const pointer = { balancer, last, connections: total };
+  if (!connections || destinations.length > MOST_TALLIES) return keep(known, pointer);
+  const tally = (counts: Map<string, number>): number[] =>
+    destinations.map(({ endpoint }) => counts.get(endpoint) ?? 0);
+  return keep(known, { ...pointer, sent: tally(connections), ...(failures && { failed: tally(failures) }) });
 }
 
 /** Returns true if no load has sent, finished or changed anything, so that the page is not sent the same rows again. */

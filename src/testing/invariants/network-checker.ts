@@ -115,7 +115,7 @@ interface ExpectedEndpoints {
 }
 
 function isFlooded({ network }: Machine): boolean {
-  for (const { relayed } of network.state.db.tables.values()) if (relayed.byKey.size > FLOOD.rows) return true;
+  for (const { relayed } of network.state.db.tables.values()) if (relayed.size > FLOOD.rows) return true;
   return false;
 }
 

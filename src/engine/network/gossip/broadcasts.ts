@@ -5,99 +5,80 @@
  * With a thousand nodes, every node queues thousands of items for a minute, so choosing the next ones must not scan the
  * queue.
  */
+import type { EventId } from '../../../protocol/events.ts';
+import { append, emptyList, type Keyed, type KeyedList, positionOf, removeAt } from './keyed-list.ts';
 import { GOSSIP, type GossipItem } from './messages.ts';
 
-/** A queued item and its remaining transmissions. */
-interface Broadcast<T> {
-  item: GossipItem<T>;
-  /** A newer item with the same key replaces this one. */
-  key: string;
-  /** Remaining transmissions. 0 if it is finished or was replaced. */
-  left: number;
-  /** Sequence number of its insertion. */
-  order: number;
+/** Plain data. An item's number is its cause, and its byte is the number of transmissions that it has left. */
+export interface BroadcastQueue<T extends Keyed> extends KeyedList<T> {
+  /** For `n` transmissions left: at `2n` how many such items there are, and at `2n + 1` a position that none precedes. */
+  readonly levels: number[];
 }
 
-/** Plain data. */
-export interface BroadcastQueue<T> {
-  /** In insertion order. */
-  byKey: Map<string, Broadcast<T>>;
-  /**
-   * The same items indexed by `left`, each list in insertion order and possibly holding finished items. Null while the
-   * whole queue fits in one packet.
-   */
-  byLeft: Broadcast<T>[][] | null;
-  lastOrder: number;
+export function emptyQueue<T extends Keyed>(): BroadcastQueue<T> {
+  const { items, numbers, bytes, index, size } = emptyList<T>();
+  return { size, items, numbers, bytes, index, levels: [] };
 }
 
-export function emptyQueue<T>(): BroadcastQueue<T> {
-  return { byKey: new Map(), byLeft: null, lastOrder: 0 };
-}
-
-/** Queues an item, replacing any item with the same key. */
-export function queueBroadcast<T>(queue: BroadcastQueue<T>, item: GossipItem<T>, key: string, nodes: number): void {
+/** Queues an item, replacing any item with the same id. */
+export function queueBroadcast<T extends Keyed>(
+  queue: BroadcastQueue<T>,
+  what: T,
+  cause: EventId,
+  nodes: number,
+): void {
+  const { levels } = queue;
   const left = GOSSIP.retransmitMultiplier * Math.ceil(Math.log10(nodes + 1));
-  const { byKey } = queue;
-  const older = byKey.get(key);
-  if (older) {
-    older.left = 0;
-    // Deleting first moves the key to the end of the map.
-    byKey.delete(key);
+  const older = positionOf(queue, what);
+  if (older >= 0) {
+    levels[2 * queue.bytes[older]!]!--;
+    removeAt(queue, older);
   }
-  const broadcast = { item, key, left, order: ++queue.lastOrder };
-  byKey.set(key, broadcast);
-  if (queue.byLeft) insert(queue.byLeft, broadcast);
+  while (levels.length <= 2 * left) levels.push(0, 0);
+  const end = queue.items.length;
+  const at = append(queue, what, cause, left);
+  const haveMoved = at < end;
+  if (haveMoved) for (let first = 1; first < levels.length; first += 2) levels[first] = 0;
+  enterLevel(levels, left, at);
 }
 
 /** Returns up to `most` of the least sent items, and drops those that have reached their limit. */
-export function takeBroadcasts<T>(queue: BroadcastQueue<T>, most: number): GossipItem<T>[] {
-  const { byKey } = queue;
-  const taken: GossipItem<T>[] = [];
-  if (byKey.size === 0) return taken;
-  if (byKey.size > most) {
-    for (const broadcast of takeLeastSent(queue, most)) {
-      taken.push(broadcast.item);
-      if (--broadcast.left > 0) insert(queue.byLeft!, broadcast);
-      else byKey.delete(broadcast.key);
-    }
-    return taken;
-  }
-  queue.byLeft = null;
-  for (const broadcast of byKey.values()) {
-    taken.push(broadcast.item);
-    if (--broadcast.left <= 0) byKey.delete(broadcast.key);
+export function takeBroadcasts<T extends Keyed>(queue: BroadcastQueue<T>, most: number): GossipItem<T>[] {
+  if (queue.size === 0) return [];
+  const { items, numbers, bytes, levels } = queue;
+  const positions = queue.size > most ? leastSent(queue, most) : allPositions(queue);
+  const taken = new Array<GossipItem<T>>(positions.length);
+  for (let i = 0; i < positions.length; i++) {
+    const at = positions[i]!;
+    taken[i] = { what: items[at]!, cause: numbers[at]! };
+    const left = bytes[at]!--;
+    levels[2 * left]!--;
+    if (left > 1) enterLevel(levels, left - 1, at);
+    else removeAt(queue, at);
   }
   return taken;
 }
 
-/** Removes and returns the oldest items among those with the most transmissions left. */
-function takeLeastSent<T>(queue: BroadcastQueue<T>, most: number): Broadcast<T>[] {
-  queue.byLeft ??= listed(queue.byKey.values());
-  const chosen: Broadcast<T>[] = [];
-  for (let left = queue.byLeft.length - 1; left > 0 && chosen.length < most; left--) {
-    const list = queue.byLeft[left]!;
-    let looked = 0;
-    while (looked < list.length && chosen.length < most) {
-      const broadcast = list[looked++]!;
-      if (broadcast.left > 0) chosen.push(broadcast);
-    }
-    list.splice(0, looked);
+/** Returns the positions of the oldest items among those with the most transmissions left. They must then be sent. */
+function leastSent({ bytes, levels }: BroadcastQueue<Keyed>, most: number): number[] {
+  const positions = new Array<number>(most);
+  let found = 0;
+  for (let left = levels.length / 2 - 1; found < most; left--) {
+    const enough = Math.min(most, found + levels[2 * left]!);
+    let at = levels[2 * left + 1]!;
+    for (; found < enough; at++) if (bytes[at] === left) positions[found++] = at;
+    levels[2 * left + 1] = at;
   }
-  return chosen;
+  return positions;
 }
 
-function listed<T>(broadcasts: Iterable<Broadcast<T>>): Broadcast<T>[][] {
-  const byLeft: Broadcast<T>[][] = [];
-  for (const broadcast of broadcasts) insert(byLeft, broadcast);
-  return byLeft;
+/** The search runs backwards, because the gaps are mostly at the front. */
+function allPositions({ items, size }: KeyedList<Keyed>): number[] {
+  const positions = new Array<number>(size);
+  for (let at = items.length - 1, missing = size; missing > 0; at--) if (items[at] !== null) positions[--missing] = at;
+  return positions;
 }
 
-/** The position is nearly always the end of the list. */
-function insert<T>(byLeft: Broadcast<T>[][], broadcast: Broadcast<T>): void {
-  while (byLeft.length <= broadcast.left) byLeft.push([]);
-  const list = byLeft[broadcast.left]!;
-  let at = list.length;
-  while (at > 0 && list[at - 1]!.order > broadcast.order) at--;
-  if (at === list.length) list.push(broadcast);
-  else list.splice(at, 0, broadcast);
+function enterLevel(levels: number[], left: number, at: number): void {
+  if (levels[2 * left]!++ === 0 || at < levels[2 * left + 1]!) levels[2 * left + 1] = at;
 }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { GOSSIP_PORT } from '../../../protocol/swarm-ports.ts';
 import { endpoint, GossipCluster } from '../../../testing/fixtures/network/gossip-cluster.ts';
+import type { Envelope } from '../../hardware/hardware.ts';
 import { shareMembership } from './converge.ts';
 
 const SIZE = 40;
@@ -78,6 +79,19 @@ describe('nodes that share a roster', () => {
     cluster.hardware.plug('node7', true);
     cluster.run(60);
     expect(opinions(cluster)).toEqual(['alive']);
+    expect(cluster.sees('node30')).toBe('web.1');
+  });
+
+  it('learn a row again from gossip after they have discarded it', () => {
+    const cluster = converged();
+    cluster.at('node7').putEndpoint('n', 'web.1', endpoint('web.1', '10.0.1.3'));
+    cluster.run(3);
+    const node = cluster.at('node30');
+    const entries = node.rows('n').map((what) => ({ what, cause: 0 }));
+    node.leaveNetwork('n');
+    node.join('n');
+    expect(cluster.sees('node30')).toBe('');
+    node.receive({ kind: 'gossip.table', payload: { network: 'n', entries } } as Envelope);
     expect(cluster.sees('node30')).toBe('web.1');
   });
 

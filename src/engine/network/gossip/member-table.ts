@@ -5,7 +5,8 @@
 import type { Member, MemberTable, Roster } from './messages.ts';
 
 /** Builds a roster from the records of alive members. */
-export function rosterOf(members: readonly Member[]): Roster {
+export function rosterOf(records: readonly Member[]): Roster {
+  const members = records.map((member, position) => ({ ...member, position }));
   const networkSizes = new Map<string, number>();
   for (const { networks } of members)
     for (const { network, left } of networks)
@@ -23,7 +24,7 @@ export function emptyMemberTable(): MemberTable {
 }
 
 export function memberNamed({ roster, changes }: MemberTable, name: string): Member | undefined {
-  const changed = changes.get(name);
+  const changed = changes.size > 0 ? changes.get(name) : undefined;
   return changed === undefined ? roster?.byName.get(name) : (changed ?? undefined);
 }
 

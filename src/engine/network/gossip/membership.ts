@@ -9,6 +9,7 @@
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import type { Random } from '../../kernel/random.ts';
 import { type BroadcastQueue, emptyQueue, queueBroadcast, takeBroadcasts } from './broadcasts.ts';
+import { hashOf, type Keyed } from './keyed-list.ts';
 import {
   allMembers,
   changedMembers,
@@ -51,7 +52,7 @@ function firstRecord(alive: AliveMessage): Member {
   let record = firstRecords.get(alive);
   if (!record) {
     const { name, machine, address, incarnation } = alive;
-    record = { name, machine, address, incarnation, state: 'alive', alive, networks: [] };
+    record = { name, machine, address, incarnation, state: 'alive', position: -1, alive, networks: [] };
     firstRecords.set(alive, record);
   }
   return record;
@@ -75,7 +76,7 @@ export interface MembershipState {
   members: MemberTable;
   /** Records of the members that are not alive. */
   doubts: Map<string, FailureRecord>;
-  queue: BroadcastQueue<ClusterUpdate>;
+  queue: BroadcastQueue<Keyed & { readonly update: ClusterUpdate }>;
   /** The probe order of the current round, and the position in it. With a roster, the order is the roster's. */
   round: string[];
   roundAt: number;
@@ -100,6 +101,8 @@ export function initialMembership(): MembershipState {
 
 export class Membership {
   readonly state: MembershipState;
+  /** This node's position in the roster, or -1. */
+  readonly position: number;
   private readonly host: MembershipHost;
   /** Cached peer lists, built on demand and invalidated when a member joins, leaves or changes networks. */
   private peerList: Member[] | null = null;
@@ -117,6 +120,7 @@ export class Membership {
 
   constructor(state: MembershipState, host: MembershipHost) {
     this.state = state;
+    this.position = state.members.roster?.byName.get(state.name)?.position ?? -1;
     this.host = host;
   }
 
@@ -153,6 +157,8 @@ export class Membership {
     if (network === undefined) return this.size() - 1;
     const { members } = this.state;
     if (!members.roster) return this.peersOf(network).length;
+    const { length } = members.roster.members;
+    if (members.changes.size === 0 && members.roster.networkSizes.get(network) === length) return length - 1;
     let count = this.peerCounts.get(network);
     if (count === undefined) {
       const isIn = (member: Member): boolean => isPresent(member) && isInNetwork(member, network) === true;
@@ -171,11 +177,12 @@ export class Membership {
     const positions = this.positions();
     const peers = this.peerCount(network);
     if (peers <= 2 * count || peers * SPARSEST_DRAW < positions) return null;
+    const areAllIn = network === undefined || peers === this.peerCount();
     const chosen: Member[] = [];
     while (chosen.length < count) {
       const peer = this.peerAt(rng.int(positions));
-      if (!peer || peer.name === except || chosen.includes(peer)) continue;
-      if (network === undefined || isInNetwork(peer, network)) chosen.push(peer);
+      if (!peer || (except !== undefined && peer.name === except) || chosen.includes(peer)) continue;
+      if (areAllIn || isInNetwork(peer, network)) chosen.push(peer);
     }
     return chosen;
   }
@@ -184,6 +191,7 @@ export class Membership {
   private positions(): number {
     const { members } = this.state;
     const roster = members.roster!;
+    if (members.changes.size === 0) return roster.members.length;
     this.newcomers ??= [...members.changes.keys()].filter((name) => !roster.byName.has(name));
     return roster.members.length + this.newcomers.length;
   }
@@ -192,6 +200,7 @@ export class Membership {
   private peerAt(position: number): Member | null {
     const { roster, changes } = this.state.members;
     const original = roster!.members[position];
+    if (changes.size === 0) return position === this.position ? null : original!;
     const changed = changes.get(original?.name ?? this.newcomers![position - roster!.members.length]!);
     const member = changed === undefined ? original : changed;
     return member && member.name !== this.state.name && isPresent(member) ? member : null;
@@ -346,7 +355,7 @@ export class Membership {
 
   /** Returns the broadcasts for the next packet. */
   takeBroadcasts(most: number): GossipItem<ClusterUpdate>[] {
-    return takeBroadcasts(this.state.queue, most);
+    return takeBroadcasts(this.state.queue, most).map(({ what, cause }) => ({ what: what.update, cause }));
   }
 
   /** Forgets members that failed or left before the given time. */
@@ -506,8 +515,8 @@ export class Membership {
   }
 
   private queue(update: ClusterUpdate, cause: EventId): void {
-    const key = update.type === 'network' ? `${update.name}/${update.network}` : update.name;
-    queueBroadcast(this.state.queue, { what: update, cause }, key, this.size());
+    const id = update.type === 'network' ? `${update.name}/${update.network}` : update.name;
+    queueBroadcast(this.state.queue, { id, hash: hashOf(id), update }, cause, this.size());
     this.host.queued();
   }
 }

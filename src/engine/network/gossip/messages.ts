@@ -4,6 +4,7 @@
  * Payloads are immutable and shared between machines.
  */
 import type { EventId, Micros } from '../../../protocol/events.ts';
+import type { Keyed, KeyedList } from './keyed-list.ts';
 
 /** `endpoint_table`: one endpoint of a service's task, or of a container with a name. Key: endpoint id. */
 export interface EndpointRecord {
@@ -36,7 +37,7 @@ export interface PeerRecord {
 }
 
 /** A row of the table with this name. */
-export interface EntryOf<Table extends string, Value> {
+export interface EntryOf<Table extends string, Value> extends Keyed {
   readonly table: Table;
   readonly key: string;
   /** Table and key in one: `endpoint_table/KEY`. */
@@ -93,6 +94,8 @@ export interface Member {
   readonly address: string;
   readonly incarnation: number;
   readonly state: 'alive' | 'suspect' | 'failed' | 'left';
+  /** Its position in the roster, or -1. */
+  readonly position: number;
   /** Its latest alive message. */
   readonly alive: AliveMessage;
   /** Its latest join or leave message for each network, with the Lamport time. */
@@ -130,8 +133,11 @@ export interface TableContents {
   readonly network: string;
   readonly digest: number;
   readonly shared: SharedRows | null;
-  /** By id, the rows that replace or add to the shared ones. Null marks a dropped shared row. */
-  readonly entries: ReadonlyMap<string, TableEntry | null>;
+  /**
+   * The rows that replace or add to the shared ones. A tombstone's number is the time at which it may be reaped. A byte
+   * other than 0 marks a dropped shared row.
+   */
+  readonly entries: KeyedList<TableEntry>;
 }
 
 /** Payloads by kind of message. */

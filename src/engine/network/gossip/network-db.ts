@@ -14,14 +14,17 @@
  * Simplified: memberlist and NetworkDB share one set of node events.
  */
 
+import { cached } from '../../../lib/cached.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import { GOSSIP_PORT } from '../../../protocol/swarm-ports.ts';
 import { channel } from '../../hardware/channel.ts';
 import { faultBetween } from '../../hardware/fault-origins.ts';
-import type { Envelope, Hardware } from '../../hardware/hardware.ts';
+import type { Envelope, Hardware, MachineHardware } from '../../hardware/hardware.ts';
 import { hexId } from '../../kernel/ids.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { emptyQueue } from './broadcasts.ts';
+import { addHolder, CommonKnowledge, type Holders, isHolder } from './common-knowledge.ts';
+import { hashOf } from './keyed-list.ts';
 import { allMembers, changedMembers } from './member-table.ts';
 import { initialMembership, isInNetwork, isPresent, Membership, type MembershipState } from './membership.ts';
 import {
@@ -46,10 +49,13 @@ import {
   entryOf,
   isNewer,
   isQuiet,
+  isUnchanged,
   type NetworkTable,
   putEntry,
   queueEntry,
+  reapEntries,
   takeRows,
+  versionOf,
   withdrawEntry,
 } from './tables.ts';
 
@@ -133,6 +139,9 @@ export function initialNetworkDb(): NetworkDbState {
   };
 }
 
+/** One for each simulation. */
+const commonKnowledge = new WeakMap<Kernel, CommonKnowledge<NetworkDb>>();
+
 export class NetworkDb {
   readonly state: NetworkDbState;
   private readonly kernel: Kernel;
@@ -140,6 +149,8 @@ export class NetworkDb {
   private readonly machine: string;
   private readonly owner: string;
   private readonly host: NetworkDbHost;
+  private readonly common: CommonKnowledge<NetworkDb>;
+  private readonly ownHardware: MachineHardware;
   private membership: Membership;
 
   constructor(kernel: Kernel, hardware: Hardware, machine: string, state: NetworkDbState, host: NetworkDbHost) {
@@ -149,7 +160,10 @@ export class NetworkDb {
     this.owner = `${machine}/gossip`;
     this.state = state;
     this.host = host;
+    this.common = cached(commonKnowledge, kernel, () => new CommonKnowledge());
+    this.ownHardware = hardware.machine(machine);
     this.membership = this.makeMembership();
+    this.makeKnown();
   }
 
   private makeMembership(): Membership {
@@ -191,12 +205,15 @@ export class NetworkDb {
     return allMembers(this.state.membership.members);
   }
 
-  /** The immutable objects that hold this node's member records and shared rows, for checkpoints to share. */
-  sharedRecords(): readonly object[] {
+  /** Adds this node's member records and rows, which are immutable, for checkpoints to share. */
+  addSharedRecords(records: Set<object>): void {
     const { members } = this.state.membership;
-    const records: object[] = members.roster ? [members.roster, ...changedMembers(members)] : changedMembers(members);
-    for (const { shared } of this.state.tables.values()) if (shared) records.push(shared);
-    return records;
+    if (members.roster) records.add(members.roster);
+    for (const member of changedMembers(members)) records.add(member);
+    for (const { shared, entries } of this.state.tables.values()) {
+      if (shared) records.add(shared);
+      for (const row of entries.items) if (row) records.add(row);
+    }
   }
 
   /** Returns the members that are not alive, without those whose machine is alive under a new name. */
@@ -222,7 +239,7 @@ export class NetworkDb {
     if (this.isRunning) return;
     const rng = this.kernel.random('gossip');
     this.state.phase = rng.int(GOSSIP.gossipInterval);
-    this.membership.begin(hexId(rng, 12), this.machine, this.hardware.machine(this.machine).address);
+    this.membership.begin(hexId(rng, 12), this.machine, this.ownHardware.address);
     this.bootstrap();
     this.schedule(rng.int(GOSSIP.probeInterval), 'gossip.probe', {});
     this.schedule(GOSSIP.syncInterval + rng.int(GOSSIP.probeInterval), 'gossip.sync', {});
@@ -239,12 +256,14 @@ export class NetworkDb {
       roundAt,
     };
     this.membership = this.makeMembership();
+    this.makeKnown();
     this.host.memberChanged?.();
   }
 
   /** Replaces a network's table with a shared one that includes this node's rows, and drops the queued rows. */
   adoptRows(network: string, shared: SharedRows, clock: number): void {
     this.state.tables.set(network, emptyTable(network, shared));
+    this.common.forgetHolders();
     this.state.tableClock = Math.max(this.state.tableClock, clock);
   }
 
@@ -260,6 +279,7 @@ export class NetworkDb {
   /** Discards all state, which lives only in memory, when the daemon stops. */
   halt(): void {
     this.kernel.endIncarnation(this.owner);
+    if (this.roster) this.common.keys[this.membership.position] = null;
     Object.assign(this.state, initialNetworkDb());
     this.membership = this.makeMembership();
   }
@@ -269,6 +289,7 @@ export class NetworkDb {
     this.state.keyring = keyring;
     this.state.primaryKey = primary;
     this.state.unreadable.clear();
+    this.makeKnown();
   }
 
   // ---- networks and rows of this node
@@ -291,6 +312,7 @@ export class NetworkDb {
     const table = this.state.tables.get(network);
     if (!table) return;
     this.state.tables.delete(network);
+    this.common.forgetHolders();
     this.keepTombstones(table);
     this.membership.announceNetwork(network, ++this.state.networkClock, true);
   }
@@ -325,10 +347,12 @@ export class NetworkDb {
   }
 
   private newRow<Table extends string, Value>(table: Table, key: string, value: Value): EntryOf<Table, Value> {
+    const id = `${table}/${key}`;
     return {
       table,
       key,
-      id: `${table}/${key}`,
+      id,
+      hash: hashOf(id),
       node: this.name,
       ltime: ++this.state.tableClock,
       deleted: false,
@@ -360,7 +384,7 @@ export class NetworkDb {
   sharedPeer(network: string, address: string): PeerRecord | undefined {
     const table = this.state.tables.get(network);
     const row = table?.shared?.peers.get(address);
-    return row && !table!.entries.has(row.id) && this.isVisible(network, row) ? row.value : undefined;
+    return row && isUnchanged(table!, row) && this.isVisible(network, row) ? row.value : undefined;
   }
 
   /** Returns the present members of a network, excluding this node. */
@@ -376,12 +400,13 @@ export class NetworkDb {
 
   /** Stores a row if it is newer, and notifies the node of visible changes. Returns true if it was newer. */
   private applyEntry(table: NetworkTable, entry: TableEntry): boolean {
-    if (!isNewer(table, entry)) return false;
+    const known = versionOf(table, entry);
+    if (known && known.ltime >= entry.ltime) return false;
     const owner = this.member(entry.node);
     if (owner && (owner.state === 'left' || isInNetwork(owner, table.network) === false)) return false;
-    const known = entryOf(table, entry.id);
     const seen = known && this.isVisible(table.network, known) ? known : null;
-    putEntry(table, entry, this.kernel.now);
+    putEntry(table, entry, this.kernel.now, known);
+    if (this.roster) addHolder(this.common.holdersOf(entry), this.membership.position);
     this.state.tableClock = Math.max(this.state.tableClock, entry.ltime);
     if (entry.deleted) this.reapLater();
     const visible = this.isVisible(table.network, entry);
@@ -417,7 +442,10 @@ export class NetworkDb {
   private ownerChanged(table: NetworkTable, member: Member, was: boolean): void {
     for (const entry of allEntries(table, member.name)) {
       if (entry.deleted) continue;
-      if (member.state === 'left') dropEntry(table, entry.id);
+      if (member.state === 'left') {
+        dropEntry(table, entry);
+        this.common.forgetHolders();
+      }
       if (isInNetwork(member, table.network) === false) continue;
       if (was) this.host.rowChanged(table.network, entry, false, entry);
       else if (isPresent(member)) this.host.rowChanged(table.network, entry, true, null);
@@ -436,7 +464,7 @@ export class NetworkDb {
   }
 
   private bootstrap(): void {
-    const own = this.hardware.machine(this.machine).address;
+    const own = this.ownHardware.address;
     for (const address of this.host.bootstrap()) {
       const other = address === own ? undefined : this.hardware.machineAt(address, this.machine);
       if (other) this.pushPull(other.name, true);
@@ -481,17 +509,19 @@ export class NetworkDb {
       this.state.membership.queue = emptyQueue();
     }
     for (const peer of this.pickPeers(GOSSIP.gossipNodes)) {
+      if (this.hasNoBroadcasts) break;
       const updates = this.membership.takeBroadcasts(GOSSIP.updatesPerPacket);
-      if (updates.length > 0 && !this.healthyPeer(peer, 'udp')?.knowsUpdates(updates))
+      if (!this.healthyPeer(peer, 'udp')?.knowsUpdates(updates))
         this.send(peer.machine, 'gossip.updates', { updates }, 'udp');
     }
-    let busy = this.state.membership.queue.byKey.size > 0;
+    let busy = this.state.membership.queue.size > 0;
     for (const table of this.state.tables.values()) {
       if (isQuiet(table)) continue;
       const chosen = this.pickPeers(GOSSIP.gossipNodes, table.network);
       const entries = takeRows(table);
+      const holders = this.roster ? entries.map(({ what }) => this.common.holdersOf(what)) : [];
       for (const peer of chosen)
-        if (!this.healthyPeer(peer, 'udp')?.knowsRows(table.network, entries))
+        if (!this.isNeedless(peer, table.network, entries, holders))
           this.send(peer.machine, 'gossip.table', { network: table.network, from: this.name, entries }, 'udp');
       busy ||= !isQuiet(table);
     }
@@ -575,7 +605,7 @@ export class NetworkDb {
   private rejoin(): void {
     this.schedule(GOSSIP.rejoinInterval, 'gossip.rejoin', {});
     const addresses = new Set(this.host.bootstrap());
-    const own = this.hardware.machine(this.machine).address;
+    const own = this.ownHardware.address;
     if ([...addresses].every((address) => address === own)) return;
     for (const address of addresses) if (this.membership.hasPeerAt(address)) return;
     this.bootstrap();
@@ -589,15 +619,12 @@ export class NetworkDb {
 
   private reap(): void {
     this.state.reaping = false;
+    this.common.forgetHolders();
     for (const [network, table] of [...this.state.departed]) {
-      for (const [key, at] of [...table.reapAt]) if (at <= this.kernel.now) dropEntry(table, key);
-      if (table.entries.size === 0) this.state.departed.delete(network);
-      else this.reapLater();
+      if (reapEntries(table, this.kernel.now)) this.reapLater();
+      else this.state.departed.delete(network);
     }
-    for (const table of this.state.tables.values()) {
-      for (const [key, at] of [...table.reapAt]) if (at <= this.kernel.now) dropEntry(table, key);
-      if (table.reapAt.size > 0) this.reapLater();
-    }
+    for (const table of this.state.tables.values()) if (reapEntries(table, this.kernel.now)) this.reapLater();
   }
 
   // ---- messages
@@ -688,7 +715,7 @@ export class NetworkDb {
     if (!table) return;
     // Most rows are already known, because each is sent several times to many nodes.
     for (const { what, cause } of entries)
-      if (isNewer(table, what)) this.kernel.because(cause, () => this.applyAndRelay(table, what));
+      if (!this.holds(what) && isNewer(table, what)) this.kernel.because(cause, () => this.applyAndRelay(table, what));
   }
 
   private applyAndRelay(table: NetworkTable, entry: TableEntry): void {
@@ -794,7 +821,7 @@ export class NetworkDb {
       this.hasNoBroadcasts &&
       primaryKey === other.state.primaryKey &&
       this.canDecrypt(primaryKey) &&
-      this.hardware.isHealthyPath(this.machine, other.machine, GOSSIP_PORT, 'udp') &&
+      this.hardware.isHealthyPath(this.ownHardware, other.ownHardware, GOSSIP_PORT, 'udp') &&
       !this.kernel.isFrozen(this.machine)
     );
   }
@@ -815,24 +842,60 @@ export class NetworkDb {
    * Returns a member's NetworkDB if a message to it and the reply are certain to arrive at once and be understood.
    * Returns null otherwise, and always without a roster.
    */
-  private healthyPeer({ machine, name }: Member, protocol: 'tcp' | 'udp'): NetworkDb | null {
-    if (!this.roster || !this.hardware.isHealthyPath(this.machine, machine, GOSSIP_PORT, protocol)) return null;
+  private healthyPeer({ machine, name, position }: Member, protocol: 'tcp' | 'udp'): NetworkDb | null {
+    const own = this.membership.position;
+    if (own < 0) return null;
+    const { nodes, machines, keys } = this.common;
+    const hasSameKey = position >= 0 && keys[own] !== null && keys[own] === keys[position];
+    const theirs = hasSameKey ? machines[position]! : this.hardware.machine(machine);
+    if (!this.hardware.isHealthyPath(this.ownHardware, theirs, GOSSIP_PORT, protocol)) return null;
+    if (hasSameKey) return nodes[position]!;
     const peer = this.host.peer(machine);
     const understands = peer.canDecrypt(this.state.primaryKey) && this.canDecrypt(peer.state.primaryKey);
     return understands && peer.name === name ? peer : null;
   }
 
+  private makeKnown(): void {
+    const { position } = this.membership;
+    if (position < 0) return;
+    const { primaryKey } = this.state;
+    this.common.nodes[position] = this;
+    this.common.machines[position] = this.ownHardware;
+    this.common.keys[position] = this.canDecrypt(primaryKey) ? primaryKey : null;
+  }
+
   private get hasNoBroadcasts(): boolean {
-    return this.state.membership.queue.byKey.size === 0;
+    return this.state.membership.queue.size === 0;
   }
 
   private knowsUpdates(updates: GossipMessages['gossip.updates']['updates']): boolean {
     return updates.every(({ what }) => this.membership.isOld(what));
   }
 
-  private knowsRows(network: string, rows: GossipMessages['gossip.table']['entries']): boolean {
-    const table = this.state.tables.get(network);
-    return !table || rows.every(({ what }) => !isNewer(table, what));
+  /** True if a packet of rows would reach a member and tell it nothing. `holders` are those of each row. */
+  private isNeedless(
+    member: Member,
+    network: string,
+    rows: GossipMessages['gossip.table']['entries'],
+    holders: readonly Holders[],
+  ): boolean {
+    const peer = this.healthyPeer(member, 'udp');
+    if (!peer) return false;
+    const { position } = member;
+    for (let i = 0; i < rows.length; i++) {
+      if (position >= 0 && isHolder(holders[i]!, position)) continue;
+      const table = peer.state.tables.get(network);
+      if (!table) return true;
+      if (isNewer(table, rows[i]!.what)) return false;
+      if (position >= 0) addHolder(holders[i]!, position);
+    }
+    return true;
+  }
+
+  /** True if this node is known to have the row, without a look at its table. */
+  private holds(row: TableEntry): boolean {
+    const { position } = this.membership;
+    return position >= 0 && isHolder(this.common.holdersOf(row), position);
   }
 
   private hasTablesOf(other: NetworkDb, networks: readonly string[]): boolean {

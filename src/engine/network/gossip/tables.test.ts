@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { endpoint } from '../../../testing/fixtures/network/gossip-cluster.ts';
+import { hashOf } from './keyed-list.ts';
 import { emptyTable, isNewer, putEntry, withdrawEntry } from './tables.ts';
 
 const row = (ltime: number) =>
@@ -7,6 +8,7 @@ const row = (ltime: number) =>
     table: 'endpoint_table',
     key: 'e1',
     id: 'endpoint_table/e1',
+    hash: hashOf('endpoint_table/e1'),
     node: 'n1',
     ltime,
     deleted: false,

@@ -8,6 +8,7 @@
 import { withoutPrefix } from '../../../lib/subnets.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import { type BroadcastQueue, emptyQueue, queueBroadcast, takeBroadcasts } from './broadcasts.ts';
+import { append, copyOf, emptyList, hashOf, type Keyed, positionOf, removeAt, setAt } from './keyed-list.ts';
 import {
   GOSSIP,
   type GossipItem,
@@ -17,10 +18,10 @@ import {
   type TableEntry,
 } from './messages.ts';
 
+/** The byte of a shared row that this node no longer has. */
+const DROPPED = 1;
+
 export interface NetworkTable extends TableContents {
-  entries: Map<string, TableEntry | null>;
-  /** When each tombstone may be reaped. */
-  reapAt: Map<string, Micros>;
   /** Sum over all rows: equal for equal tables. */
   digest: number;
   /** A copy of the rows, cached for syncs. Null after a change. */
@@ -34,8 +35,7 @@ export function emptyTable(network: string, shared: SharedRows | null = null): N
   return {
     network,
     shared,
-    entries: new Map(),
-    reapAt: new Map(),
+    entries: emptyList(),
     digest: shared?.digest ?? 0,
     contents: null,
     own: emptyQueue(),
@@ -55,54 +55,59 @@ export function sharedRowsOf(rows: readonly TableEntry[]): SharedRows {
   return { byId: new Map(rows.map((row) => [row.id, row])), byOwner, peers, digest };
 }
 
-export function entryOf({ shared, entries }: TableContents, id: string): TableEntry | undefined {
-  const changed = entries.get(id);
-  return changed === undefined ? shared?.byId.get(id) : (changed ?? undefined);
+export function entryOf(table: TableContents, id: string): TableEntry | undefined {
+  return versionOf(table, { id, hash: hashOf(id) });
 }
 
-/** Returns the rows that are not the shared table's own, in the order in which they were learned. */
-export function changedEntries({ entries }: TableContents): TableEntry[] {
-  const rows: TableEntry[] = [];
-  for (const row of entries.values()) if (row) rows.push(row);
-  return rows;
+/** Returns the table's version of a row. */
+export function versionOf({ shared, entries }: TableContents, row: Keyed): TableEntry | undefined {
+  const at = positionOf(entries, row);
+  if (at < 0) return shared?.byId.get(row.id);
+  return entries.bytes[at] === DROPPED ? undefined : entries.items[at]!;
+}
+
+/** True if a shared row has been neither replaced nor dropped. */
+export function isUnchanged({ entries }: TableContents, row: TableEntry): boolean {
+  return positionOf(entries, row) < 0;
+}
+
+/** Returns the rows that are not the shared table's own, or those of one owner, in the order in which they were learned. */
+export function changedEntries({ entries: { items, bytes } }: TableContents, owner?: string): TableEntry[] {
+  return items.filter(
+    (row, at): row is TableEntry =>
+      row !== null && bytes[at] !== DROPPED && (owner === undefined || row.node === owner),
+  );
 }
 
 /** Returns all rows, or those of one owner. Unchanged shared rows come first. */
-export function allEntries({ shared, entries }: TableContents, owner?: string): TableEntry[] {
+export function allEntries(table: TableContents, owner?: string): TableEntry[] {
   const rows: TableEntry[] = [];
-  const originals = owner === undefined ? shared?.byId.values() : shared?.byOwner.get(owner);
-  for (const row of originals ?? []) if (!entries.has(row.id)) rows.push(row);
-  for (const row of entries.values()) if (row && (owner === undefined || row.node === owner)) rows.push(row);
-  return rows;
+  const originals = owner === undefined ? table.shared?.byId.values() : table.shared?.byOwner.get(owner);
+  for (const row of originals ?? []) if (isUnchanged(table, row)) rows.push(row);
+  return rows.concat(changedEntries(table, owner));
 }
 
 /** Returns the rows of `theirs` that may tell `ours` something new. */
 export function entriesToMerge(theirs: TableContents, ours: TableContents): TableEntry[] {
   if (theirs.shared !== ours.shared) return allEntries(theirs);
   const rows = changedEntries(theirs);
-  if (!ours.shared) return rows;
-  for (const [id, known] of ours.entries)
-    if (known === null && !theirs.entries.has(id)) rows.push(ours.shared.byId.get(id)!);
+  const { items, bytes } = ours.entries;
+  for (let at = 0; at < items.length; at++)
+    if (bytes[at] === DROPPED && isUnchanged(theirs, items[at]!)) rows.push(items[at]!);
   return rows;
 }
 
 /** Whether a row is newer than what the table has. */
-export function isNewer(table: NetworkTable, { id, ltime }: TableEntry): boolean {
-  const known = entryOf(table, id);
-  return known === undefined || known.ltime < ltime;
+export function isNewer(table: NetworkTable, row: TableEntry): boolean {
+  const known = versionOf(table, row);
+  return known === undefined || known.ltime < row.ltime;
 }
 
-/** Stores a row if it is newer. Returns the previous row (null if there was none), or undefined if the row is stale. */
-export function putEntry(table: NetworkTable, entry: TableEntry, now: Micros): TableEntry | null | undefined {
-  const key = entry.id;
-  const known = entryOf(table, key);
-  if (known && known.ltime >= entry.ltime) return undefined;
-  table.entries.set(key, entry);
+/** Stores a row in place of the version that the table has, if any. */
+export function putEntry(table: NetworkTable, entry: TableEntry, now: Micros, known = versionOf(table, entry)): void {
+  store(table, entry, entry.deleted ? now + GOSSIP.reapEntry : 0, 0);
   table.digest = (table.digest - (known ? fingerprint(known) : 0) + fingerprint(entry)) >>> 0;
   table.contents = null;
-  if (entry.deleted) table.reapAt.set(key, now + GOSSIP.reapEntry);
-  else table.reapAt.delete(key);
-  return known ?? null;
 }
 
 /**
@@ -110,37 +115,45 @@ export function putEntry(table: NetworkTable, entry: TableEntry, now: Micros): T
  * node that missed the leave relays it. `networkdb.go deleteNodeNetworkEntries`
  */
 export function withdrawEntry(table: NetworkTable, entry: TableEntry, now: Micros): void {
-  const gone: TableEntry = { ...entry, deleted: true };
-  table.entries.set(entry.id, gone);
-  table.digest = (table.digest - fingerprint(entry) + fingerprint(gone)) >>> 0;
-  table.contents = null;
-  table.reapAt.set(entry.id, now + GOSSIP.reapEntry);
+  putEntry(table, { ...entry, deleted: true }, now);
 }
 
-/** Removes a row without leaving a tombstone. */
-export function dropEntry(table: NetworkTable, key: string): void {
-  const known = entryOf(table, key);
-  if (!known) return;
-  if (table.shared?.byId.has(key)) table.entries.set(key, null);
-  else table.entries.delete(key);
-  table.reapAt.delete(key);
+/** Removes one of the table's rows without leaving a tombstone. */
+export function dropEntry(table: NetworkTable, known: TableEntry): void {
+  const original = table.shared?.byId.get(known.id);
+  if (original) store(table, original, 0, DROPPED);
+  else removeAt(table.entries, positionOf(table.entries, known));
   table.digest = (table.digest - fingerprint(known)) >>> 0;
   table.contents = null;
 }
 
+/** Drops the tombstones that are due. Returns true if others remain. */
+export function reapEntries(table: NetworkTable, now: Micros): boolean {
+  const { items, numbers } = table.entries;
+  for (const row of items.filter((row, at) => row?.deleted && numbers[at]! <= now)) dropEntry(table, row!);
+  return table.entries.items.some((row) => row?.deleted);
+}
+
+function store({ entries }: NetworkTable, row: TableEntry, reapAt: Micros, byte: number): void {
+  const at = positionOf(entries, row);
+  if (at < 0) append(entries, row, reapAt, byte);
+  else setAt(entries, at, row, reapAt, byte);
+}
+
 export function contentsOf(table: NetworkTable): TableContents {
   const { network, digest, shared, entries } = table;
-  table.contents ??= { network, digest, shared, entries: new Map(entries) };
+  table.contents ??= { network, digest, shared, entries: copyOf(entries) };
   return table.contents;
 }
 
 /** Queues a row for the peers of the network. */
 export function queueEntry(table: NetworkTable, entry: TableEntry, cause: EventId, own: boolean, peers: number): void {
-  queueBroadcast(own ? table.own : table.relayed, { what: entry, cause }, entry.id, peers + 1);
+  queueBroadcast(own ? table.own : table.relayed, entry, cause, peers + 1);
 }
 
 /** Returns the rows for the next packet: this node's own changes first, then relayed ones. */
 export function takeRows(table: NetworkTable): GossipItem<TableEntry>[] {
+  if (table.own.size === 0) return takeBroadcasts(table.relayed, GOSSIP.rowsPerPacket);
   const own = takeBroadcasts(table.own, GOSSIP.rowsPerPacket);
   if (own.length < GOSSIP.rowsPerPacket)
     for (const told of takeBroadcasts(table.relayed, GOSSIP.rowsPerPacket - own.length)) own.push(told);
@@ -148,7 +161,7 @@ export function takeRows(table: NetworkTable): GossipItem<TableEntry>[] {
 }
 
 export function isQuiet(table: NetworkTable): boolean {
-  return table.own.byKey.size === 0 && table.relayed.byKey.size === 0;
+  return table.own.size === 0 && table.relayed.size === 0;
 }
 
 function fingerprint(entry: TableEntry): number {

@@ -18,7 +18,7 @@ function create(changes: Partial<Start>): Cluster {
 }
 
 /** Fields that hold a time, a counter, or a number that depends on the order of events. */
-const VARYING = /^(at|since|timestamp|version|slot|pid|\w+At)$/;
+const VARYING = /^(at|since|timestamp|version|slot|position|pid|\w+At)$/;
 
 /** Serialises state without the ids, times and addresses that differ between two runs. */
 function normalised(state: unknown): string {
