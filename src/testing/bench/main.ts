@@ -4,6 +4,7 @@
  */
 import { cpus } from 'node:os';
 import { browser } from './browser.ts';
+import { busyClusters } from './busy-clusters.ts';
 import { calibration } from './calibration.ts';
 import { checkpoints } from './checkpoints.ts';
 import { commandsSection } from './commands.ts';
@@ -48,6 +49,7 @@ const sections: readonly Section[] = [
   tabMemory,
   largeClusters,
   mixedClusters,
+  busyClusters,
   ...drawing,
   watching,
 ];

@@ -1,4 +1,4 @@
-/** Builds the page of an earlier commit from the git history, with its own packages, for comparison within one run. */
+/** Builds the page or the library of an earlier commit from the git history, with its own packages, for comparison within one run. */
 import { execFileSync, execSync } from 'node:child_process';
 import { existsSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,7 +9,25 @@ export const RELEASE = 'a6967708';
 
 /** Returns the folder of the built page, which is kept for later runs, or null if the history lacks the commit. */
 export function buildEarlierPage(root: string, commit: string): string | null {
-  const folder = join(root, 'node_modules', '.cache', 'swarmscope', `page-${commit}`);
+  return buildEarlier(root, commit, 'page', (folder) => [
+    join('node_modules', 'vite', 'bin', 'vite.js'),
+    'build',
+    '--logLevel',
+    'error',
+    '--emptyOutDir',
+    '--outDir',
+    folder,
+  ]);
+}
+
+/** Does the same for any product. `builder` gives the arguments with which Node.js builds it in a checkout. */
+export function buildEarlier(
+  root: string,
+  commit: string,
+  product: string,
+  builder: (folder: string) => string[],
+): string | null {
+  const folder = join(root, 'node_modules', '.cache', 'swarmscope', `${product}-${commit}`);
   if (existsSync(folder)) return folder;
   // Tailwind and the message macros skip sources below `node_modules`.
   const sources = mkdtempSync(join(tmpdir(), 'swarmscope-'));
@@ -25,8 +43,7 @@ export function buildEarlierPage(root: string, commit: string): string | null {
     run(sources, 'tar', '-xf', archive);
     execSync('npm ci --include=dev --ignore-scripts --prefer-offline --no-audit', { cwd: sources });
     const unfinished = `${folder}-unfinished`;
-    const vite = join(sources, 'node_modules', 'vite', 'bin', 'vite.js');
-    run(sources, process.execPath, vite, 'build', '--logLevel', 'error', '--emptyOutDir', '--outDir', unfinished);
+    run(sources, process.execPath, ...builder(unfinished));
     renameSync(unfinished, folder);
     return folder;
   } finally {
