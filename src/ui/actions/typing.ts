@@ -21,6 +21,9 @@ const CHANGING_BUTTONS = '[data-control="faults"], [data-control="scale"]';
 const CONTINUING_KEYS: Readonly<Record<string, string>> = { ' ': ' ', Enter: '\r', Backspace: '\x7f' };
 const INTERRUPT = '\x03';
 
+/** Marks a paste as a terminal does, so that its lines wait for Enter. */
+const bracketed = (text: string): string => `\x1b[200~${text.replaceAll('\x1b', '')}\x1b[201~`;
+
 /** A command has begun, and the terminal, which may still be loading, has not taken the focus yet. */
 let isHandingOver = false;
 /** The focus is where a click on such a button has left it. */
@@ -66,8 +69,7 @@ export function listenToTyping(signal: AbortSignal): void {
     (event) => {
       const text = event.clipboardData?.getData('text');
       // The terminal is still loading, so no element would take the text.
-      if (text && isHandingOver && !isReplacingCluster())
-        return sendTyped(shownTerminal(), text.replace(/\r?\n/g, '\r'));
+      if (text && isHandingOver && !isReplacingCluster()) return sendTyped(shownTerminal(), bracketed(text));
       if (!text || !isReplacingCluster() || !isIn(event, '.xterm')) return;
       event.preventDefault();
       event.stopPropagation();

@@ -88,9 +88,11 @@ export function keepInput(signal: AbortSignal): () => Promise<void> {
     keepKey({ key, code, shiftKey, ...(!isAltGraph && { ctrlKey, metaKey, altKey }) });
   });
   listen('paste', ({ clipboardData }) => {
-    const text = clipboardData?.getData('text').replaceAll('\r', '') ?? '';
+    // An event's data cannot be read later.
+    const text = clipboardData?.getData('text');
+    const paste = Object.assign(new Event('paste'), { clipboardData: { getData: () => text } });
     blur();
-    for (const key of text) keepKey({ key: key === '\n' ? 'Enter' : key });
+    kept.push({ target: null, repeat: () => dispatchEvent(paste) });
   });
 
   return async () => {
