@@ -248,6 +248,7 @@ export class NetworkDb {
 
   /** Replaces the member list with a shared one that includes this node, and drops the queued announcements. */
   adoptRoster(roster: Roster): void {
+    this.common.forgetHolders();
     const roundAt = this.kernel.random('gossip').int(roster.members.length);
     this.state.membership = {
       ...initialMembership(),
