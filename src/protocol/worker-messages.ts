@@ -296,7 +296,15 @@ export type PageMessage =
   /** Cancels the replay of an autosave. */
   | { type: 'open-stop' }
   /** The page has drawn everything up to this sequence number, so the worker may send the next delta. */
-  | { type: 'drawn'; sequence: number };
+  | { type: 'drawn'; sequence: number; pace?: SnapshotPace };
+
+/** The longest that a delta without events may be held back while time plays, in both wall time and virtual time. */
+export interface SnapshotPace {
+  /** For changes such as heartbeats and steady traffic. */
+  routineMs: number;
+  /** For a delta that brings only the time. */
+  clockMs: number;
+}
 
 /** Page to worker, with a port that then receives the other side of the comparison. */
 export interface ComparisonMessage {

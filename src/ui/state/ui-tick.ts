@@ -1,38 +1,52 @@
 /**
- * A shared tick for the controls that follow the virtual clock. Ten updates a second are enough for digits and marks.
- * They all run in one frame, if possible in the one that draws a snapshot, so the page is laid out once for all of it.
+ * A shared tick for the controls that follow the virtual clock. It comes with the snapshots, so that the page is laid out once
+ * for all of it, and in between only if a control asks for it. It stops while time is paused and nothing changes.
  */
+import type { Micros } from '../../protocol/events.ts';
 import { useCluster } from './cluster-store.ts';
 
-/** A snapshot brings the next tick forward, but not to less than `least` after the last. */
-const TICK_MS = { least: 60, most: 120 } as const;
+/** About ten updates a second are enough for digits and marks. Without snapshots, the tick still comes after `most`. */
+export const TICK_MS = { least: 60, usual: 120, most: 500 } as const;
+/** Throttled and lazy parts render some time after the change that they show, so the tick outlasts it. */
+const SETTLE_MS = 1000;
 
 const callbacks = new Set<() => void>();
 let timer: ReturnType<typeof setTimeout> | undefined;
-let frame = 0;
-/** Infinite while no tick is waited for. */
-let earliest = Number.POSITIVE_INFINITY;
+let dueAt = Number.POSITIVE_INFINITY;
+let tickedAt = 0;
+let changedAt = 0;
 
-function wait(): void {
-  earliest = performance.now() + TICK_MS.least;
-  timer = setTimeout(requestTick, TICK_MS.most);
-}
-
-function stopWaiting(): void {
-  earliest = Number.POSITIVE_INFINITY;
+/** Asks for one tick, at the latest after this time. */
+export function tickWithin(ms: number = TICK_MS.usual): void {
+  const at = performance.now() + ms;
+  if (at >= dueAt || callbacks.size === 0) return;
+  dueAt = at;
   clearTimeout(timer);
+  timer = setTimeout(tick, ms);
 }
 
-function requestTick(): void {
-  stopWaiting();
-  frame = requestAnimationFrame(() => {
-    wait();
-    tickNow();
-  });
+/** Asks for a tick when this much virtual time has been played, or a little later if that lets it come with a snapshot. */
+export function tickAfter(span: Micros): void {
+  const { playing, rate } = useCluster.getState().time;
+  if (playing) tickWithin(Math.min(TICK_MS.most, span / 1000 / rate + TICK_MS.usual));
+}
+
+/** Runs ahead of its frame, because an animation that starts or ends within a frame costs a second one. */
+function tick(): void {
+  clearTimeout(timer);
+  if (document.hidden) return document.addEventListener('visibilitychange', tick, { once: true });
+  dueAt = Number.POSITIVE_INFINITY;
+  tickedAt = performance.now();
+  tickNow();
+  if (useCluster.getState().time.playing) tickWithin(TICK_MS.most);
+  else if (tickedAt - changedAt < SETTLE_MS) tickWithin();
 }
 
 useCluster.subscribe(({ snapshot }, before) => {
-  if (snapshot !== before.snapshot && performance.now() >= earliest) requestTick();
+  changedAt = performance.now();
+  const isDue = callbacks.size > 0 && snapshot !== before.snapshot && changedAt - tickedAt >= TICK_MS.least;
+  if (isDue) queueMicrotask(tick);
+  else tickWithin(TICK_MS.least);
 });
 
 /** Runs the callbacks now instead of at the next tick. */
@@ -42,12 +56,8 @@ export function tickNow(): void {
 
 /** Calls the callback on every tick. Returns a function that unsubscribes. */
 export function onTick(callback: () => void): () => void {
-  if (callbacks.size === 0) wait();
   callbacks.add(callback);
-  return () => {
-    callbacks.delete(callback);
-    if (callbacks.size > 0) return;
-    stopWaiting();
-    cancelAnimationFrame(frame);
-  };
+  changedAt = performance.now();
+  tickWithin();
+  return () => void callbacks.delete(callback);
 }

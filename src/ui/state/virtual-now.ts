@@ -1,19 +1,19 @@
 /**
  * Extrapolates virtual time between two snapshots, for drawing at display rate: the last known time plus the wall time
- * since then at the current rate. It never runs more than 200 ms of wall time ahead of the last snapshot, so a slow
+ * since then at the current rate. It never runs more than 200 ms of wall time past a snapshot that is due, so a slow
  * worker shows as slow time, and never runs backwards at a constant rate. After a pause or a slowdown the exact time
  * applies.
  */
 import type { Micros } from '../../protocol/events.ts';
 import type { TimeState } from '../../protocol/worker-messages.ts';
 
-/** How far, in wall milliseconds, drawing may run ahead of the last snapshot. */
+/** How far, in wall milliseconds, drawing may run past a snapshot that is due. */
 const HORIZON_MS = 200;
 
 /** The pure calculation, exported for tests. */
-export function extrapolate(time: TimeState, elapsedMs: number, shown: Micros): Micros {
+export function extrapolate(time: TimeState, elapsedMs: number, shown: Micros, gap: Micros = 0): Micros {
   if (!time.playing) return time.now;
-  const ahead = Math.min(Math.max(elapsedMs, 0), HORIZON_MS) * 1000 * time.rate;
+  const ahead = Math.min(Math.max(elapsedMs, 0) * 1000 * time.rate, gap + HORIZON_MS * 1000 * time.rate);
   return Math.max(shown, time.now + ahead);
 }
 
@@ -32,10 +32,16 @@ export const timeAtStart: TimeState = {
 let last: TimeState = { ...timeAtStart, playing: false };
 let receivedAt = 0;
 let shown: Micros = 0;
+let expectedGap: Micros = 0;
+
+/** Notes that the worker may let this much virtual time pass between two snapshots. */
+export function expectGap(gap: Micros): void {
+  expectedGap = gap;
+}
 
 /** Virtual time now, in microseconds. */
 export function virtualNow(): Micros {
-  shown = extrapolate(last, performance.now() - receivedAt, shown);
+  shown = extrapolate(last, performance.now() - receivedAt, shown, expectedGap);
   return shown;
 }
 

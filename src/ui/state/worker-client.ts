@@ -23,6 +23,8 @@ import { useFailureTest } from './failure-test.ts';
 import { useOpening } from './opening.ts';
 import { useRequestHistory } from './request-history.ts';
 import { isHeldForSetup } from './setup-hold.ts';
+import { snapshotPace } from './snapshot-pace.ts';
+import { expectGap } from './virtual-now.ts';
 
 /** The part of a worker that the client uses. The server connection and test fakes implement it too. */
 export interface WorkerConnection {
@@ -292,6 +294,13 @@ const HIDDEN_PAGE_MS = 250;
 /** A page can also be hidden while it waits for a frame. */
 const LATE_FRAME_MS = 1000;
 
+function sendDrawn(): void {
+  const pace = snapshotPace();
+  expectGap((pace?.clockMs ?? 0) * 1000);
+  send({ type: 'drawn', sequence: drawnSequence, ...(pace && { pace }) });
+  if (document.hidden) document.addEventListener('visibilitychange', sendDrawn, { once: true });
+}
+
 function confirmDrawn(sequence: number): void {
   drawnSequence = sequence;
   if (confirming) return;
@@ -304,7 +313,7 @@ function confirmDrawn(sequence: number): void {
     }
     confirming = false;
     lastConfirmed = performance.now();
-    send({ type: 'drawn', sequence: drawnSequence });
+    sendDrawn();
   };
   if (document.hidden) return void setTimeout(confirm, HIDDEN_PAGE_MS);
   const frame = requestAnimationFrame(() => {

@@ -3,11 +3,11 @@
  * A slow page gets fewer snapshots and never holds up another page.
  */
 import { NO_COMMANDS } from '../../protocol/command-report.ts';
-import type { EventId, TraceEvent } from '../../protocol/events.ts';
+import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import { NO_OUTAGES } from '../../protocol/outage-span.ts';
 import { NO_REQUESTS } from '../../protocol/request-history.ts';
 import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
-import type { TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
+import type { SnapshotPace, TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
 import type { Branch } from '../../sandbox/history/time-travel.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import type { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
@@ -29,6 +29,7 @@ export class PageView {
   network: PageNetwork | null = null;
   /** The sequence number of the last snapshot that the page has drawn. */
   drawn = 0;
+  pace: SnapshotPace | undefined;
   /** True if the page has not received the latest playback state. */
   timeChanged = false;
   /** The number of the page's latest playback request. */
@@ -97,8 +98,9 @@ export class PageView {
     if (this.drawn < this.#sequence || !this.#published) return false;
     // A command's report comes without an event, and a refusal may take no time.
     if (this.#isNews || world.commands !== (this.#published.commands ?? NO_COMMANDS)) return true;
+    if (isPlaying && this.#isWithin('routineMs', wall, world.now)) return false;
     const isSame = world.executed === this.#publishedAt.executed;
-    return !(isSame && (this.#canWait(wall, isPlaying) || world.now === this.#published.now));
+    return !(isSame && (this.#canWait(wall, world.now, isPlaying) || world.now === this.#published.now));
   }
 
   /** Sends a delta, unless only the time has changed and the last one is recent. */
@@ -107,7 +109,9 @@ export class PageView {
     const delta = diffSnapshots(this.#published!, next);
     this.#publishedAt.executed = executed;
     this.#passed = [];
-    if (!this.#isNews && this.#canWait(wall, time.playing) && isOnlyLater(delta)) return;
+    // A page that sets a pace ends the drawing of a message by itself.
+    const { removedMessages: _, ...rest } = delta;
+    if (!this.#isNews && this.#canWait(wall, next.now, time.playing) && isOnlyLater(this.pace ? rest : delta)) return;
     this.#publishedAt.wall = wall;
     this.#published = next;
     const events = this.#events;
@@ -121,7 +125,12 @@ export class PageView {
     return this.#events.length > 0 || this.timeChanged;
   }
 
-  #canWait(wall: number, isPlaying: boolean): boolean {
-    return isPlaying && wall - this.#publishedAt.wall < CLOCK_MS;
+  #canWait(wall: number, now: Micros, isPlaying: boolean): boolean {
+    return isPlaying && (wall - this.#publishedAt.wall < CLOCK_MS || this.#isWithin('clockMs', wall, now));
+  }
+
+  /** Virtual time counts too, so that fast time and jumps are not held back. */
+  #isWithin(limit: keyof SnapshotPace, wall: number, now: Micros): boolean {
+    return Math.max(wall - this.#publishedAt.wall, (now - this.#published!.now) / 1000) < (this.pace?.[limit] ?? 0);
   }
 }

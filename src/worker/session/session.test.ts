@@ -5,7 +5,7 @@ import { applyDelta } from '../../protocol/apply-delta.ts';
 import type { NetworkView } from '../../protocol/network-view.ts';
 import { type NetworkTable, networkKeys, type Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
-import type { PageCall, PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
+import type { PageCall, PageCallResult, SnapshotPace, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { createMessageTurn } from '../../sandbox/simulation/message-turn.ts';
 import { Replayer, type SessionText } from '../../sandbox/simulation/recording.ts';
 import { Screen } from '../../shell/text/screen.ts';
@@ -43,6 +43,7 @@ class Page {
   snapshot: Snapshot | null = null;
   draws = true;
   world: Cluster | null = null;
+  pace: SnapshotPace | undefined;
   #wall = 0;
   #timers: { at: number; callback: () => void }[] = [];
   #turn = createMessageTurn();
@@ -74,7 +75,7 @@ class Page {
     if (message.type === 'world') this.snapshot = message.snapshot;
     if (message.type === 'delta') {
       this.snapshot = applyDelta(this.snapshot!, message.delta);
-      if (this.draws) this.session.receive({ type: 'drawn', sequence: message.sequence });
+      if (this.draws) this.session.receive({ type: 'drawn', sequence: message.sequence, pace: this.pace });
     }
   }
 
@@ -357,6 +358,30 @@ describe('deltas', () => {
     page.session.receive({ type: 'drawn', sequence: page.of('delta').at(-1)!.sequence });
     await page.wall(100);
     expect(page.snapshot!.now).toBeGreaterThan(page.world!.now - 100_000);
+  });
+
+  test("keep the page's pace without losing a message", async () => {
+    const [eager, calm] = [await Page.open(), await Page.open()];
+    calm.pace = { routineMs: 2000, clockMs: 2000 };
+    for (const page of [eager, calm]) {
+      await page.wall(5500);
+      page.time({ playing: false });
+      await page.wall(50);
+    }
+    const messages = (page: Page) =>
+      new Set(page.of('delta').flatMap(({ delta }) => delta.messages?.map(({ id }) => id) ?? []));
+    expect(calm.of('delta').length).toBeLessThan(eager.of('delta').length / 5);
+    expect(messages(calm).size).toBeGreaterThan(0);
+    expect(messages(calm)).toEqual(messages(eager));
+    expect(calm.snapshot!.now).toBe(calm.world!.now);
+  });
+
+  test('are not held back by the pace while time runs fast', async () => {
+    const page = await Page.open();
+    page.pace = { routineMs: 2000, clockMs: 2000 };
+    page.time({ speed: 20 });
+    await page.wall(1000);
+    expect(page.snapshot!.now).toBeGreaterThan(page.world!.now - 2e6);
   });
 
   test('omit unchanged rows', async () => {

@@ -176,6 +176,8 @@ export class Session {
         page.post({ type: 'failed', id: message.id, message: t`the simulation has stopped` });
       return;
     }
+    // A page that asks for something may be waiting for the next snapshot.
+    page.pace = undefined;
     try {
       if (message.type === 'call') void this.#answer(page, message.id, message.call);
       else this.#handle(page, message);
@@ -206,7 +208,7 @@ export class Session {
       this.#setTime(message);
     } else if (message.type === 'view') this.#context.autosave.current?.setView(message.view);
     else if (message.type === 'failure-test-stop') this.#failureTest.stop();
-    else if (message.type === 'drawn') page.drawn = message.sequence;
+    else if (message.type === 'drawn') [page.drawn, page.pace] = [message.sequence, message.pace];
     else if (message.type === 'channel-close') page.network?.closeChannel(message.channel);
     else if (message.type === 'editor-close') this.#playback?.loaded.editors.close(message.editor, message.exit);
     else {

@@ -14,7 +14,7 @@ import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { unzoomedPoint } from '../../state/element-scale.ts';
 import type { Point } from '../../state/geometry.ts';
 import { serviceWithId, splitRef, taskWithId } from '../../state/rows.ts';
-import { onTick } from '../../state/ui-tick.ts';
+import { onTick, tickWithin } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 import { spanFor } from '../../views/canvas/time-axis.ts';
 import { drawLanes, eventAtPoint, forgetWidths, type LanesView } from './draw-lanes.ts';
@@ -249,6 +249,8 @@ function runLanes(
   };
   document.fonts.addEventListener('loadingdone', fontsCame);
   const draw = () => {
+    // The range also changes while time is paused.
+    tickWithin();
     if (size.width === 0) return;
     const state = useCluster.getState();
     const now = virtualNow();

@@ -2,17 +2,18 @@
 import { t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, type Ref, useEffect, useImperativeHandle, useRef } from 'react';
 import { lookAt } from '../../actions/time-control.ts';
-import { useCluster } from '../../state/cluster-store.ts';
+import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { useDrawings } from '../../state/drawings.ts';
 import { useWindowHeight } from '../../state/hooks.ts';
 import { useRequestHistory } from '../../state/request-history.ts';
-import { onTick } from '../../state/ui-tick.ts';
+import { onTick, TICK_MS } from '../../state/ui-tick.ts';
+import { animateFromNow } from '../../views/canvas/animate-from-now.ts';
 import { drawRequests, STRIP_SIZES, type Strip } from './draw-requests.ts';
 import { barAt, barText, isTroubled, type RequestBar, requestBars, updatedService } from './request-bars.ts';
 import { axisKey, endOf, shownOf } from './track-axis.ts';
 
 /** While time plays, the strip is drawn this rarely. In between it is squeezed, down to this scale, to stay on the axis. */
-const REDRAW = { afterMs: 500, belowScale: 0.9 } as const;
+const REDRAW = { afterMs: 400, withoutNewsMs: 700, belowScale: 0.9 } as const;
 
 export interface RequestStripHandle {
   /** Goes to the request under the pointer. Returns false if there is none. */
@@ -37,29 +38,36 @@ export default function RequestStrip({ ref, width, isLarge }: Props): JSX.Elemen
   useEffect(() => {
     const element = canvas.current!;
     const ctx = sizedContext(element, width, size);
-    let drawn = { inputs: [] as unknown[], end: 0, wallMs: 0 };
+    let drawn = { inputs: [] as unknown[], end: 0, wallMs: 0, rate: 0 };
+    let squeezing: Animation | null = null;
     const draw = (): void => {
       const [state, history] = [useCluster.getState(), useRequestHistory.getState()];
       const { snapshot } = state;
       if (!snapshot) return;
       const { services, network } = snapshot;
-      const inputs = [history, services, network?.loads, axisKey(state)];
+      const rate = state.time.playing && !isPast(state) && !state.isRecorded ? state.time.rate : 0;
+      const inputs = [history, services, network?.loads, axisKey(state), rate];
       if (inputs.every((input, index) => input === drawn.inputs[index])) return;
       const [end, wallMs] = [endOf(state), performance.now()];
       const scale = drawn.end / end;
-      const canWait =
-        state.time.playing && wallMs - drawn.wallMs < REDRAW.afterMs && scale > REDRAW.belowScale && scale <= 1;
-      element.style.transform = `scaleX(${canWait ? scale.toFixed(3) : 1})`;
-      if (canWait) return;
-      drawn = { inputs, end, wallMs };
+      const waitMs = history === drawn.inputs[0] ? REDRAW.withoutNewsMs : REDRAW.afterMs;
+      const canWait = state.time.playing && wallMs - drawn.wallMs < waitMs && scale > REDRAW.belowScale && scale <= 1;
+      if (canWait && rate === drawn.rate) return;
+      drawn = { inputs, end, wallMs, rate };
       const updated = services.find(({ name }) => name === subject) ?? updatedService(history, services);
       bars.current = requestBars(history, end, width, updated?.id);
       const strip = { bars: bars.current, width, size, snapshot, updated, theme };
       drawRequests(ctx, strip);
       describe(element, strip);
+      squeezing?.cancel();
+      squeezing = rate > 0 ? squeeze(element, end / 1000 / rate) : null;
     };
     draw();
-    return onTick(draw);
+    const stop = onTick(draw);
+    return () => {
+      stop();
+      squeezing?.cancel();
+    };
   }, [width, size, subject, theme, windowHeight]);
 
   const barUnder = (clientX: number): RequestBar | undefined => {
@@ -90,6 +98,16 @@ export default function RequestStrip({ ref, width, isLarge }: Props): JSX.Elemen
       }}
     />
   );
+}
+
+/** Keeps the drawing on an axis that doubles its length in `doublingMs`. The browser does that off the main thread. */
+function squeeze(canvas: HTMLCanvasElement, doublingMs: number): Animation {
+  const steps = 10;
+  const transform = Array.from(
+    { length: steps + 1 },
+    (_, step) => `scaleX(${doublingMs / (doublingMs + step * TICK_MS.usual)})`,
+  );
+  return animateFromNow(canvas, { transform }, { duration: steps * TICK_MS.usual, easing: `steps(${steps})` });
 }
 
 function sizedContext(canvas: HTMLCanvasElement, width: number, size: Strip['size']): CanvasRenderingContext2D {

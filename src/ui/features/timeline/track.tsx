@@ -8,14 +8,14 @@ import { lookAt, scrubTo } from '../../actions/time-control.ts';
 import { lazyAfter, lazyWithRetry } from '../../components/lazy.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { useCapability } from '../../state/capabilities.ts';
-import { outagesShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
+import { isPast, outagesShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { useRequestHistory } from '../../state/request-history.ts';
-import { onTick } from '../../state/ui-tick.ts';
+import { onTick, tickAfter } from '../../state/ui-tick.ts';
 import { useElementSize } from '../../views/canvas/element-size.ts';
 import { type Milestone, milestonesOf, placeMilestones } from './milestones.ts';
 import type { RequestStripHandle } from './request-strip.tsx';
-import { axisKey, endOf, shownOf } from './track-axis.ts';
+import { axisKey, endOf, reportedEndOf, shownOf } from './track-axis.ts';
 
 const OutageMarks = lazyWithRetry(() => import('./outage-marks.tsx'));
 const RequestStrip = lazyAfter(Promise.resolve(), () => import('./request-strip.tsx'));
@@ -23,6 +23,8 @@ const RequestStrip = lazyAfter(Promise.resolve(), () => import('./request-strip.
 const SECOND: Micros = 1_000_000;
 /** A pointer that moves less than this many pixels has clicked, not dragged. */
 const CLICK_SLACK = 4;
+/** A mark is moved when it is this far from its place. */
+const STEP_PIXELS = 2;
 
 const positionOf = (at: Micros, end: Micros): string => `${100 * Math.min(1, at / end)}%`;
 
@@ -44,9 +46,13 @@ export function Track({ hasLargeStrip, onDragging }: Props) {
   const [slider, { width }] = useElementSize<HTMLDivElement>();
   const milestones = useThrottled(subscribeToEvents, readMilestones, 500);
   const outages = useCluster(outagesShown);
-  // Labels are placed again whenever the session has grown by 3 %; in between only their CSS position follows.
-  useCluster((state) => Math.round(Math.log(endOf(state)) * 32));
-  const end = endOf(useCluster.getState());
+  // Outages are placed again whenever the session has grown by 3 %, and labels when their sides change. In between only their CSS position follows.
+  useCluster((state) => {
+    const length = reportedEndOf(state);
+    if (outages.length > 0) return Math.round(Math.log(length) * 32);
+    return String(placeMilestones(milestones, length, width).map(({ id, side }) => [id, side]));
+  });
+  const end = reportedEndOf(useCluster.getState());
   const placed = placeMilestones(milestones, end, width);
   useEffect(() => (slider.current ? followTime(slider.current, width) : undefined), [slider, width]);
 
@@ -133,12 +139,18 @@ function followTime(slider: HTMLElement, width: number): () => void {
   let written = '';
   const write = () => {
     const state = useCluster.getState();
-    const [shown, end] = [shownOf(state), endOf(state)];
+    const end = endOf(state);
+    const shown = Math.min(end, shownOf(state));
+    const marks = [...slider.parentElement!.querySelectorAll<HTMLElement>('[data-at], [data-transient]')];
+    // The playhead moves only in the past. At the newest moment, the latest mark drifts fastest.
+    const moments = marks.map(({ dataset }) => Number(dataset.at ?? 0));
+    const fastest = isPast(state) ? 1 : Math.max(...moments) / end;
+    tickAfter((STEP_PIXELS * end) / (width * fastest));
     const key = `${axisKey(state)} ${Math.floor(shown / SECOND)}`;
     if (key === written) return;
     written = key;
     // A custom property on the slider would restyle everything inside it.
-    for (const mark of slider.parentElement!.querySelectorAll<HTMLElement>('[data-at], [data-transient]')) {
+    for (const mark of marks) {
       const { at = shown, until, event } = mark.dataset;
       if (event) mark.style.transform = shiftOf(Number(at), end, width);
       else mark.style.left = positionOf(Number(at), end);

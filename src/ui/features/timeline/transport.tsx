@@ -8,7 +8,7 @@ import { Button } from '../../components/button.tsx';
 import { decimalsFor, timeText } from '../../narration/time-text.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster, wantedTime } from '../../state/cluster-store.ts';
-import { onTick } from '../../state/ui-tick.ts';
+import { onTick, tickAfter } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 
 export function PlayButton() {
@@ -74,7 +74,9 @@ export function Clock({ className = '', leastDigits = 7, mostDecimals = 3 }: Clo
     let shown = '';
     const tick = () => {
       const { playing, rate } = useCluster.getState().time;
-      const text = timeText(virtualNow(), playing && rate >= 1 ? 0 : Math.min(mostDecimals, decimalsFor(rate)));
+      const now = virtualNow();
+      tickAfter(1e6 - (now % 1e6));
+      const text = timeText(now, playing && rate >= 1 ? 0 : Math.min(mostDecimals, decimalsFor(rate)));
       if (text === shown || !ref.current) return;
       ref.current.textContent = text;
       if (text.length !== shown.length) ref.current.style.width = `${Math.max(leastDigits, text.length)}ch`;

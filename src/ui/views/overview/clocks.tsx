@@ -1,11 +1,11 @@
-/** The parts of a card that follow the virtual clock. They update their own elements ten times a second, without a render. */
+/** The parts of a card that follow the virtual clock. They update their own elements on every tick, without a render. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useLayoutEffect, useRef } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
-import { onTick } from '../../state/ui-tick.ts';
+import { onTick, tickAfter } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 import { type Countdown, countdownText } from './node-status.ts';
 
@@ -62,6 +62,7 @@ export function CountdownText({ node, countdown }: { node: string; countdown: Co
     let shown = -1;
     const draw = (): void => {
       const left = timerOf(node, countdown)?.left ?? 0;
+      if (left > 0) tickAfter(left % 1e6);
       const seconds = Math.ceil(left / 1e6);
       if (seconds !== shown && element.current) element.current.textContent = countdownText(countdown, left);
       shown = seconds;

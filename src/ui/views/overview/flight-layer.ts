@@ -1,5 +1,5 @@
 /**
- * Draws the flights outside React. Each is one small element. Most glide by a browser animation and are only checked ten times a second;
+ * Draws the flights outside React. Each is one small element. Most glide by a browser animation and ask for a tick when their look changes;
  * only a message in slow motion, which follows the virtual clock, is moved frame by frame. With reduced motion nothing flies: a message
  * stands in the middle of its arc, and a request shows its route with numbered steps.
  */
@@ -7,8 +7,10 @@
 import { serviceIdentity } from '../../look/identity.ts';
 import { type ClusterState, useCluster } from '../../state/cluster-store.ts';
 import { type Box, overlaps, type Point } from '../../state/geometry.ts';
-import { onTick } from '../../state/ui-tick.ts';
+import { allowFewerSnapshots } from '../../state/snapshot-pace.ts';
+import { onTick, TICK_MS, tickWithin } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
+import { animateFromNow } from '../canvas/animate-from-now.ts';
 import { Awaited } from './awaited.ts';
 import type { PlacedTile } from './card-layout.ts';
 import { sharesWires } from './density.ts';
@@ -37,6 +39,9 @@ const LABEL_HEIGHT = 22;
 const RIGHT_MARGIN = 8;
 const KEY_WIDTH = 18;
 const STEP_RADIUS = 9;
+/** Chromium runs several frames on the main thread when an animation ends. So a glide outlasts its way by this time, and a tick ends it. */
+const GLIDE_HOLD_MS = 1000;
+const OUT_OF_SIGHT: Point = { x: 0, y: -100 };
 
 export class FlightLayer {
   readonly #markers: HTMLElement;
@@ -63,7 +68,11 @@ export class FlightLayer {
     this.#reducedMotion = reducedMotion;
     this.#flights = new Flights(layout);
     this.#awaited = new Awaited(markers.parentElement!);
-    this.#stops = [useCluster.subscribe((state, before) => this.#follow(state, before)), onTick(this.#tick)];
+    this.#stops = [
+      useCluster.subscribe((state, before) => this.#follow(state, before)),
+      onTick(this.#tick),
+      allowFewerSnapshots(),
+    ];
     const { snapshot } = useCluster.getState();
     if (snapshot) this.#flights.take(snapshot, 1);
     this.#tick();
@@ -123,8 +132,9 @@ export class FlightLayer {
     const { list } = this.#flights;
     const waits = ({ after, progress }: Flight): boolean => after !== null && progress === 0 && list.includes(after);
     this.#awaited.update(list);
-    for (const [flight, { marker, trail, extras }] of this.#drawings) {
+    for (const [flight, { marker, trail, extras, animation }] of this.#drawings) {
       if (list.includes(flight) && !waits(flight)) continue;
+      animation?.cancel();
       for (const element of [marker, trail, ...extras]) element?.remove();
       this.#drawings.delete(flight);
     }
@@ -141,6 +151,10 @@ export class FlightLayer {
     cancelAnimationFrame(this.#frame);
     const needsFrames = this.#isPlaying && list.some((flight) => isStillUnderWay(flight, virtualNow()));
     if (needsFrames) this.#frame = requestAnimationFrame(this.#tick);
+    if (needsFrames || !this.#isPlaying) return;
+    // Two labels may run into each other at any time.
+    const needsEveryTick = this.#reducedMotion || list.filter(({ label, failed }) => label || failed).length > 1;
+    tickWithin(needsEveryTick ? TICK_MS.usual : Math.min(...list.map(steadyMs)) + TICK_MS.least);
   }
 
   #create(flight: Flight): Drawing {
@@ -277,6 +291,16 @@ export class FlightLayer {
   }
 }
 
+/** Returns how long a flight needs no tick. A plain dot needs none, because its glide also takes it out of sight. */
+function steadyMs(flight: Flight): number {
+  const { label, after, source, route, length, progress, end, travelMs, restMs } = flight;
+  if (after || (label && 'from' in source)) return TICK_MS.least;
+  if (hasArrived(flight)) return restMs;
+  if (restMs === 0) return Number.POSITIVE_INFINITY;
+  const labelEnd = route.labelledFor / length;
+  return ((progress < labelEnd ? Math.min(labelEnd, end) : end) - progress) * travelMs;
+}
+
 const namesOnLines = (layout: Layout, measure: Measure): Box[] =>
   layout.hasNameColumn ? [] : layout.rows.flatMap((row) => [...nameBoxes(layout, row, measure).values()]);
 
@@ -286,17 +310,21 @@ const besideTile = ({ x, y }: Point, tile: Box): Point => ({ x: x === tile.x ? x
 /** Hands the rest of a flight's way to the browser, which animates it off the main thread. */
 function glide(
   marker: HTMLElement,
-  { route, length, progress, end, travelMs }: Flight,
+  { route, length, progress, end, travelMs, restMs }: Flight,
   inside: (point: Point) => Point,
 ): Animation | null {
   const [from, to] = [progress * length, end * length];
   if (to <= from) return null;
   const corners = route.line.map((_, index) => lengthOf(route.line.slice(0, index + 1)));
+  const movingMs = (end - progress) * travelMs;
+  const duration = movingMs + GLIDE_HOLD_MS;
   const keyframes = [from, ...corners.filter((distance) => distance > from && distance < to), to].map((distance) => ({
-    offset: (distance - from) / (to - from),
+    offset: ((distance - from) / (to - from)) * (movingMs / duration),
     transform: translation(inside(pointAlong(route.line, distance))),
   }));
-  return marker.animate(keyframes, { duration: (end - progress) * travelMs, fill: 'forwards' });
+  const goal = keyframes.at(-1)!;
+  const held = { ...goal, transform: restMs > 0 ? goal.transform : translation(OUT_OF_SIGHT) };
+  return animateFromNow(marker, [...keyframes, held, { ...held, offset: 1 }], { duration });
 }
 
 function cover(element: HTMLElement, { x, y, w, h }: Box): HTMLElement {

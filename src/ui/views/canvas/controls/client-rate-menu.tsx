@@ -1,6 +1,7 @@
 /** Chooses how many requests the clients send to the published ports. A watched swarm has no clients. */
 import { t } from '@lingui/core/macro';
-import type { JSX } from 'react';
+import { type JSX, useMemo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { duration } from '../../../../diagnosis/words/wording.ts';
 import { CLIENT_TIMEOUT_MS } from '../../../../protocol/network-call.ts';
 import type { LoadView } from '../../../../protocol/network-view.ts';
@@ -25,10 +26,8 @@ async function chooseRate(perSecond: number): Promise<void> {
 
 /** Returns the timeouts in use, as text. Saved sessions and experiments bring their own. */
 export function useClientTimeout(): string {
-  return useCluster(({ snapshot }) => {
-    const seconds = new Set(runningLoads(snapshot).map(({ timeout }) => timeout / 1e6));
-    return [...seconds].map((one) => duration(one)).join(', ') || duration(CLIENT_TIMEOUT_MS / 1000);
-  });
+  const seconds = useCluster(useShallow(({ snapshot }) => runningLoads(snapshot).map(({ timeout }) => timeout / 1e6)));
+  return useMemo(() => [...new Set(seconds)].map(duration).join(', ') || duration(CLIENT_TIMEOUT_MS / 1000), [seconds]);
 }
 
 export function ClientRateMenu(): JSX.Element | null {

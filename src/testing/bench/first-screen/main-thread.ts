@@ -1,0 +1,67 @@
+/** Measures the main thread's CPU time on the first screen. It times no frames, because that would make the thread produce all of them. */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Browser } from '@playwright/test';
+import type { Measurement } from '../measurement.ts';
+import { openTab, type Tab } from './background-tab.ts';
+import { RELEASE } from './earlier-page.ts';
+
+const AIMS = { ratio: 0.7, idle: 5 } as const;
+const TURNS = 5;
+const RECORDING_MS = 4000;
+const PAUSED_MS = 2000;
+const SETTLE_MS = 1500;
+
+export async function mainThread(
+  chrome: Browser,
+  todayAddress: string,
+  earlierAddress: string | null,
+): Promise<Measurement[]> {
+  const today = await warmedUp(chrome, todayAddress);
+  const earlier = earlierAddress === null ? null : await warmedUp(chrome, earlierAddress);
+  const now: number[] = [];
+  const before: number[] = [];
+  for (let turn = 0; turn < TURNS; turn++) {
+    now.push(await playing(today));
+    if (earlier) before.push(await playing(earlier));
+  }
+  await earlier?.close();
+  await sleep(SETTLE_MS);
+  // One of these may contain the garbage collection that V8 starts when a page falls idle.
+  const paused = [await work(today, PAUSED_MS), await work(today, PAUSED_MS), await work(today, PAUSED_MS)];
+  await today.hide();
+  const hidden = await playing(today, SETTLE_MS, 2 * RECORDING_MS);
+  await today.close();
+  const ratios = before.map((value, turn) => now[turn]! / value);
+  return [
+    row('playing', now),
+    row(`playing, ${RELEASE}`, before),
+    { ...row(`playing, relative to ${RELEASE}`, ratios), unit: 'times', aim: AIMS.ratio },
+    { ...row('paused', paused), aim: AIMS.idle },
+    { ...row('playing in a hidden tab', [hidden]), aim: AIMS.idle },
+  ];
+}
+
+function row(what: string, values: number[]): Measurement {
+  return { what: `main thread, ${what}`, unit: 'ms/s', values, better: 'less' };
+}
+
+async function warmedUp(chrome: Browser, address: string): Promise<Tab> {
+  const tab = await openTab(chrome, address);
+  await playing(tab);
+  return tab;
+}
+
+/** Pauses afterwards, so that both pages are measured over the same stretch of virtual time. */
+async function playing(tab: Tab, settleMs = 300, recordingMs = RECORDING_MS): Promise<number> {
+  await tab.evaluate('swarmscope.time.play()');
+  await sleep(settleMs);
+  const value = await work(tab, recordingMs);
+  await tab.evaluate('swarmscope.time.pause()');
+  return value;
+}
+
+async function work(tab: Tab, recordingMs: number): Promise<number> {
+  const before = { busy: await tab.busy(), wall: performance.now() };
+  await sleep(recordingMs);
+  return (1e6 * ((await tab.busy()) - before.busy)) / (performance.now() - before.wall);
+}
