@@ -123,20 +123,6 @@ export async function frames(chrome: Browser, address: string, what: string, spe
   return measurements;
 }
 
-/** Measures the main thread's work without timing frames, which makes that thread produce every one of them. */
-export async function workAlone(chrome: Browser, address: string, what: string): Promise<Measurement> {
-  const page = await openPage(chrome, address);
-  const busy = await taskTime(page, 'timeTicks');
-  const values: number[] = [];
-  for (let run = 0; run <= RECORDINGS; run++) {
-    const before = { busy: await busy(), wall: performance.now() };
-    await page.waitForTimeout(RECORDING_SECONDS * 1000);
-    if (run > 0) values.push((1e6 * ((await busy()) - before.busy)) / (performance.now() - before.wall));
-  }
-  await page.close();
-  return { what: `${what}: main thread, while no frames are timed`, unit: 'ms/s', values, better: 'less' };
-}
-
 /** Adds the targets for frame rate and main thread time. */
 export async function aimed(
   measuring: Promise<Measurement[]>,

@@ -15,8 +15,6 @@ export const targets = {
   usableTimeRatio: 0.6,
   /** Any cost of the page, as a multiple of the latest release's. */
   releaseRatio: 1.1,
-  /** Work of the page's main thread on the first screen. */
-  firstScreenMillisecondsPerSecond: 100,
   /** For the first screen with traffic, and for five managers with messages in flight. */
   framesPerSecond: 58,
   /** Work of the page's main thread for five managers with messages in flight. */

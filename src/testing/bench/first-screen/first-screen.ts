@@ -1,9 +1,10 @@
 /** Measures how soon the page is usable and how much it works at rest, in turns with the page of an earlier commit. */
 import type { Browser } from '@playwright/test';
-import { aimed, frames, projectRoot, withBuiltPage, workAlone } from '../browser.ts';
+import { projectRoot, withBuiltPage } from '../browser.ts';
 import type { Measurement, Section } from '../measurement.ts';
 import { references, targets } from '../reference-figures.ts';
 import { buildEarlierPage, RELEASE } from './earlier-page.ts';
+import { mainThread } from './main-thread.ts';
 import { type Line, type Packet, type SlowServer, serveSlowly } from './slow-server.ts';
 import { type Moments, type Visit, visit } from './visit.ts';
 
@@ -20,7 +21,10 @@ export const firstScreen: Section = {
       const today = await serveSlowly(outDir, LINE);
       const earlier = earlierDir === null ? null : await serveSlowly(earlierDir, LINE);
       try {
-        return [...(await loading(chrome, today, earlier)), ...(await playing(chrome, today, earlier))];
+        return [
+          ...(await loading(chrome, today, earlier)),
+          ...(await mainThread(chrome, today.address, earlier?.address ?? null)),
+        ];
       } finally {
         today.close();
         earlier?.close();
@@ -59,19 +63,6 @@ async function loading(chrome: Browser, today: SlowServer, earlier: SlowServer |
     }),
     ...compared('prompt', 'prompt'),
   ];
-}
-
-async function playing(chrome: Browser, today: SlowServer, earlier: SlowServer | null): Promise<Measurement[]> {
-  const now = await aimed(
-    frames(chrome, today.address, 'with client traffic'),
-    targets.firstScreenMillisecondsPerSecond,
-  );
-  const alone = await workAlone(chrome, today.address, 'with client traffic');
-  if (!earlier) return [...now, alone];
-  const before = (await frames(chrome, earlier.address, RELEASE)).at(-1)!;
-  const ratios = before.values.map((value, run) => now.at(-1)!.values[run]! / value);
-  const relative = row(`main thread, relative to ${RELEASE}`, 'times', ratios);
-  return [...now, before, relative, alone, await workAlone(chrome, earlier.address, RELEASE)];
 }
 
 function kilobytes(packets: readonly Packet[]): number {
