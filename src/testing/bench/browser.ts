@@ -112,7 +112,7 @@ export async function openPage(chrome: Browser, address: string): Promise<Page> 
 }
 
 /** Plays a scenario and measures its frames. */
-export async function frames(chrome: Browser, address: string, what: string, speed = 1): Promise<Measurement[]> {
+async function frames(chrome: Browser, address: string, what: string, speed = 1): Promise<Measurement[]> {
   const page = await openPage(chrome, address);
   await page.evaluate(async (rate) => {
     await window.swarmscope.time.speed(rate);
@@ -124,7 +124,7 @@ export async function frames(chrome: Browser, address: string, what: string, spe
 }
 
 /** Adds the targets for frame rate and main thread time. */
-export async function aimed(
+async function aimed(
   measuring: Promise<Measurement[]>,
   mainThread: number = targets.mainThreadMillisecondsPerSecond,
 ): Promise<Measurement[]> {

@@ -100,6 +100,9 @@ const recordedModel = (translate) => ({
   },
 });
 
+/** As a script's first line, this makes Chromium compile all of it in one pass, and a file even in the background. */
+const COMPILE_HINT = '//# allFunctionsCalledOnLoad\n';
+
 /** A worker starts only when the main thread is idle, and would ask for these much later. */
 const WORKER_CHUNKS = [/\/engine-[\w-]{8}\.js$/, /\/commands-[\w-]{8}\.js$/];
 
@@ -133,6 +136,14 @@ export function firstPicture(translate, minify) {
   return {
     name: 'first-picture',
     apply: 'build',
+    generateBundle: {
+      // Vite would put a line of its own above a banner.
+      order: 'post',
+      handler(_, bundle) {
+        for (const file of Object.values(bundle))
+          if (file.type === 'chunk' && file.name === 'index') file.code = COMPILE_HINT + file.code;
+      },
+    },
     transformIndexHtml: {
       order: 'post',
       async handler(html, { bundle = {} }) {
@@ -147,23 +158,24 @@ export function firstPicture(translate, minify) {
           script('draw.tsx', {}),
         ]);
         const pageCode = /<script type="module".*<\/script>|<link rel="modulepreload".*>/g;
-        const head = [
-          ...[/atkinson/, /jetbrains/].map(
-            (font) => `<link rel="preload" as="font" crossorigin href="${address(font)}">`,
-          ),
-          // It starts the worker at once. When the page imports it, it gets the instance that has already run.
-          `<script type="module" async crossorigin src="${address(/\/boot-/)}"></script>`,
-        ];
+        // The browser's search for downloads stalls at the content security policy, so these come before it.
+        const preloads = Object.entries({ style: [/\/index-.*\.css$/], font: [/atkinson/, /jetbrains/] }).flatMap(
+          ([kind, files]) =>
+            files.map((file) => `<link rel="preload" as="${kind}" crossorigin href="${address(file)}">`),
+        );
+        // It starts the worker at once. When the page imports it, it gets the instance that has already run.
+        const boot = `<script type="module" async crossorigin src="${address(/\/boot-/)}"></script>`;
         const body = [
           // This script waits for the styles, so that they do not share the line with the downloads that follow.
           `<script>${inlineSafe(isDue)}</script>`,
           ...(html.match(pageCode) ?? []),
           ...WORKER_CHUNKS.map((chunk) => `<link rel="prefetch" href="${address(chunk)}">`),
-          `<script>if(hasFirstPicture){${inlineSafe(draw)}}</script>`,
+          `<script>${COMPILE_HINT}if(hasFirstPicture){${inlineSafe(draw)}}</script>`,
         ];
         return html
           .replace(pageCode, '')
-          .replace('</head>', `${head.join('\n')}\n</head>`)
+          .replace('<head>', `<head>\n${preloads.join('\n')}`)
+          .replace('</head>', `${boot}\n</head>`)
           .replace('</body>', () => `\n${body.join('\n')}\n</body>`);
       },
     },

@@ -10,7 +10,7 @@ import { startPace } from '../actions/time-control.ts';
 import { hasCapability } from '../state/capabilities.ts';
 import { openDialog } from '../state/dialog.ts';
 import { useDock } from '../state/dock.ts';
-import { firstPaint } from '../state/first-paint.ts';
+import { finishFirst, firstPaint } from '../state/first-paint.ts';
 import { loadFonts } from '../state/fonts.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
 import { useOpening } from '../state/opening.ts';
@@ -30,6 +30,7 @@ import { forgetPreviews, startPreviews } from '../state/preview-state.ts';
 import { forgetTerminals, startTerminals } from '../state/terminal-sessions.ts';
 import { startPresentationMode, startTheme } from '../state/theme.ts';
 import { connectWorker, showFirstSnapshot } from '../state/worker-client.ts';
+import { painted } from '../views/canvas/painted.ts';
 import { readFirstSnapshot } from './first-picture/first-snapshot.ts';
 import { takeOver } from './first-picture/takeover.ts';
 import { createSwarmscope, type Swarmscope } from './scripting.ts';
@@ -75,7 +76,13 @@ function begin(): void {
   if (!isComparisonFrame()) startPace();
   window.swarmscope = createSwarmscope();
   // The worker cannot start, and the first picture cannot be painted, until this task has ended.
-  setTimeout(() => takeOver(() => flushSync(render)) || render());
+  setTimeout(() => takeOver(replaceStill) || render());
+}
+
+/** The outcome of an early click is drawn before the rest of the page loads. */
+function replaceStill(repeated: Promise<void> | null): void {
+  flushSync(render);
+  if (repeated) finishFirst(repeated.then(painted));
 }
 
 function render(): void {

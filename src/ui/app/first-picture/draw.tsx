@@ -49,7 +49,8 @@ document.querySelector('body > script[src]')!.addEventListener('error', () => {
 });
 
 onTakeover((render) => {
+  const hasClicks = root.querySelector('[data-input-kept]') !== null;
+  const repeated = Promise.resolve().then(repeatInput);
   still.abort();
-  keepingPlace(render);
-  void repeatInput();
+  keepingPlace(() => render(hasClicks ? repeated : null));
 });

@@ -28,7 +28,7 @@ export function keepingPlace(replace: () => void): void {
 function repeatClick(target: HTMLElement | undefined, type: string, event: MouseEvent): void {
   if (target?.id === 'terminal') return void document.dispatchEvent(new Event('swarmscope:focus-terminal'));
   if (event.detail > 0 && target?.matches('button')) target.dispatchEvent(new PointerEvent('pointerdown', event));
-  target?.focus({ preventScroll: true });
+  target?.focus({ preventScroll: true, focusVisible: false });
   target?.dispatchEvent(new MouseEvent(type, event));
 }
 
@@ -64,7 +64,6 @@ export function keepInput(signal: AbortSignal): () => Promise<void> {
       },
     });
 
-  signal.addEventListener('abort', () => document.documentElement.removeAttribute('data-input-kept'));
   listen('mousedown', ({ button, target }) => button === 0 && completePress(targetOf(target)));
   for (const type of ['click', 'contextmenu'] as const)
     listen(type, (event) => {
@@ -72,7 +71,7 @@ export function keepInput(signal: AbortSignal): () => Promise<void> {
       if (!target || (type === 'contextmenu' && !target.closest('[data-ref]'))) return;
       event.preventDefault();
       kept.push({ target, repeat: (successor) => repeatClick(successor, type, event) });
-      document.documentElement.setAttribute('data-input-kept', '');
+      if (target.id !== 'terminal') target.toggleAttribute('data-input-kept', true);
       // The next keys are meant for whatever the click opens, and must not press the button again.
       blur();
     });

@@ -2,13 +2,16 @@
 
 const TAKEOVER = 'swarmscope:takeover';
 
+/** `repeated` resolves when the early clicks have been repeated. It is null if there were none. */
+type Render = (repeated: Promise<void> | null) => void;
+
 /** Lets the first picture run `render`, which must replace it at once. Returns false if there is no such picture. */
-export const takeOver = (render: () => void): boolean =>
+export const takeOver = (render: Render): boolean =>
   !dispatchEvent(new CustomEvent(TAKEOVER, { detail: render, cancelable: true }));
 
-export function onTakeover(listener: (render: () => void) => void): void {
+export function onTakeover(listener: (render: Render) => void): void {
   addEventListener(TAKEOVER, (event) => {
     event.preventDefault();
-    listener((event as CustomEvent<() => void>).detail);
+    listener((event as CustomEvent<Render>).detail);
   });
 }
