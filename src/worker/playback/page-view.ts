@@ -30,6 +30,7 @@ export class PageView {
   /** The sequence number of the last snapshot that the page has drawn. */
   drawn = 0;
   pace: SnapshotPace | undefined;
+  #isHurried = false;
   /** True if the page has not received the latest playback state. */
   timeChanged = false;
   /** The number of the page's latest playback request. */
@@ -93,12 +94,21 @@ export class PageView {
     this.#requests = [...groups];
   }
 
+  /** Suspends the pace until the next delta, for which a page that has asked for something may be waiting. */
+  hurry(): void {
+    this.#isHurried = true;
+  }
+
+  isHeldByPace(wall: number, now: Micros): boolean {
+    return this.#published !== null && this.#isWithin('routineMs', wall, now);
+  }
+
   /** Returns true if the page is ready for another snapshot and something may have changed. */
   wantsSnapshot(world: World, wall: number, isPlaying: boolean): boolean {
     if (this.drawn < this.#sequence || !this.#published) return false;
     // A command's report comes without an event, and a refusal may take no time.
     if (this.#isNews || world.commands !== (this.#published.commands ?? NO_COMMANDS)) return true;
-    if (isPlaying && this.#isWithin('routineMs', wall, world.now)) return false;
+    if (isPlaying && this.isHeldByPace(wall, world.now)) return false;
     const isSame = world.executed === this.#publishedAt.executed;
     return !(isSame && (this.#canWait(wall, world.now, isPlaying) || world.now === this.#published.now));
   }
@@ -117,6 +127,7 @@ export class PageView {
     const events = this.#events;
     this.#events = [];
     this.timeChanged = false;
+    this.#isHurried = false;
     this.#sequence++;
     this.post({ type: 'delta', sequence: this.#sequence, delta, events, time, timeRequest: this.timeRequest });
   }
@@ -131,6 +142,7 @@ export class PageView {
 
   /** Virtual time counts too, so that fast time and jumps are not held back. */
   #isWithin(limit: keyof SnapshotPace, wall: number, now: Micros): boolean {
+    if (this.#isHurried) return false;
     return Math.max(wall - this.#publishedAt.wall, (now - this.#published!.now) / 1000) < (this.pace?.[limit] ?? 0);
   }
 }

@@ -522,13 +522,16 @@ export class Playback {
     const world = this.loaded.travel.shown;
     const wall = platform.wallNow();
     const waiting = [...pages].filter((page) => page.wantsSnapshot(world, wall, pacer.playing));
+    // The engine keeps too few messages to bridge a page's pace.
+    if (waiting.length > 0 || [...pages].some((page) => page.isHeldByPace(wall, world.now))) {
+      const passed = world.takePassedMessages();
+      for (const page of pages) page.notePassed(passed);
+    }
     if (waiting.length === 0) {
       if (platform.logViolation && wall - this.#checkedAt >= UNWATCHED_CHECK_MS) this.#checked(world.snapshot());
       return;
     }
     const snapshot = this.#checked(this.#explained(this.#snapshotOf(world)));
-    const passed = world.takePassedMessages();
-    for (const page of pages) page.notePassed(passed);
     for (const page of waiting) page.showHistory(this.loaded.travel.branch);
     for (const page of waiting) page.publish(snapshot, world.executed, wall, this.#timeState);
     this.#throttle.note(wall, platform.wallNow());

@@ -364,6 +364,7 @@ describe('deltas', () => {
     const [eager, calm] = [await Page.open(), await Page.open()];
     calm.pace = { routineMs: 2000, clockMs: 2000 };
     for (const page of [eager, calm]) {
+      await page.call({ call: 'load', start: { ...start, profile: 'paper', managers: 3, workers: 0 } });
       await page.wall(5500);
       page.time({ playing: false });
       await page.wall(50);
@@ -374,6 +375,18 @@ describe('deltas', () => {
     expect(messages(calm).size).toBeGreaterThan(0);
     expect(messages(calm)).toEqual(messages(eager));
     expect(calm.snapshot!.now).toBe(calm.world!.now);
+  });
+
+  test('are not held back from a page that has made a call, even if it confirms an earlier one late', async () => {
+    const page = await Page.open();
+    await page.wall(3000);
+    page.draws = false;
+    await page.wall(300);
+    const { now } = await page.call({ call: 'moment' });
+    const { sequence } = page.of('delta').at(-1)!;
+    page.session.receive({ type: 'drawn', sequence, pace: { routineMs: 2000, clockMs: 2000 } });
+    await page.wall(150);
+    expect(page.snapshot!.now).toBeGreaterThanOrEqual(now);
   });
 
   test('are not held back by the pace while time runs fast', async () => {

@@ -176,10 +176,9 @@ export class Session {
         page.post({ type: 'failed', id: message.id, message: t`the simulation has stopped` });
       return;
     }
-    // A page that asks for something may be waiting for the next snapshot.
-    page.pace = undefined;
+    if (message.type !== 'drawn') page.hurry();
     try {
-      if (message.type === 'call') void this.#answer(page, message.id, message.call);
+      if (message.type === 'call') void this.#answer(page, message.id, message.call).then(() => page.hurry());
       else this.#handle(page, message);
     } catch (error) {
       this.crash(error);
