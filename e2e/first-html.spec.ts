@@ -133,3 +133,15 @@ test('a still picture whose page cannot be loaded gives way to a notice @long', 
   await swarm.terminal('node1').expectText('docker@node1');
   swarm.errors.splice(0);
 });
+
+test('a command that is edited blindly reaches the terminal, also after a click on a menu @long', async ({ swarm }) => {
+  const { page } = swarm;
+  const release = await swarm.holdBack(PAGE_CODE);
+  await openHtml(page);
+  await page.getByRole('button', { name: 'More', exact: true }).click();
+  await page.keyboard.type('docker nod ls');
+  for (const key of ['ArrowLeft', 'ArrowLeft', 'ArrowLeft', 'e', 'Enter']) await page.keyboard.press(key);
+  release();
+  await swarm.terminal('node1').expectText('Reachable');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+});

@@ -19,6 +19,15 @@ const KEEPS_KEYS = `:is(${TEXT_FIELDS}):not(dialog [readonly]), [data-editor]`;
 const CHANGING_BUTTONS = '[data-control="faults"], [data-control="scale"]';
 /** These continue a command, but do not begin one. */
 const CONTINUING_KEYS: Readonly<Record<string, string>> = { ' ': ' ', Enter: '\r', Backspace: '\x7f' };
+const EDITING_KEYS: Readonly<Record<string, string>> = {
+  ArrowUp: '\x1b[A',
+  ArrowDown: '\x1b[B',
+  ArrowRight: '\x1b[C',
+  ArrowLeft: '\x1b[D',
+  Home: '\x1b[H',
+  End: '\x1b[F',
+  Delete: '\x1b[3~',
+};
 const INTERRUPT = '\x03';
 
 /** Marks a paste as a terminal does, so that its lines wait for Enter. */
@@ -177,7 +186,8 @@ const beginsText = (key: string): boolean => key.length === 1 && key !== ' ';
 
 function textOf(key: string): string | undefined {
   if (beginsText(key)) return key;
-  return isHandingOver || (hasClickedChange && key === 'Enter') ? CONTINUING_KEYS[key] : undefined;
+  if (isHandingOver) return CONTINUING_KEYS[key] ?? EDITING_KEYS[key];
+  return hasClickedChange && key === 'Enter' ? CONTINUING_KEYS[key] : undefined;
 }
 
 function closeOverlay(): void {

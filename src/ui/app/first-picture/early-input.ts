@@ -49,10 +49,15 @@ interface Input {
 
 /** Listens until `signal` aborts. Returns the function that repeats everything in order. */
 export function keepInput(signal: AbortSignal): () => Promise<void> {
-  const kept: Input[] = [];
+  let kept: Input[] = [];
   const listen = <Type extends keyof WindowEventMap>(type: Type, keep: (event: WindowEventMap[Type]) => void): void =>
     addEventListener(type, keep, { signal });
   const blur = (): void => (document.activeElement as HTMLElement | null)?.blur();
+  const beginText = (): void => {
+    blur();
+    // Typing closes a menu. One that the user has never seen must not get the keys.
+    kept = kept.filter(({ target }) => !target?.matches('[aria-haspopup][aria-expanded]'));
+  };
   const keepKey = (key: KeyboardEventInit): void =>
     void kept.push({
       target: targetOf(document.activeElement),
@@ -82,7 +87,7 @@ export function keepInput(signal: AbortSignal): () => Promise<void> {
     const isBrowsers = (ctrlKey || metaKey) && !isAltGraph && key !== 'k';
     if (key.length === 1 && key !== ' ' && !isBrowsers) {
       event.preventDefault();
-      blur();
+      beginText();
     }
     keepKey({ key, code, shiftKey, ...(!isAltGraph && { ctrlKey, metaKey, altKey }) });
   });
@@ -90,7 +95,7 @@ export function keepInput(signal: AbortSignal): () => Promise<void> {
     // An event's data cannot be read later.
     const text = clipboardData?.getData('text');
     const paste = Object.assign(new Event('paste'), { clipboardData: { getData: () => text } });
-    blur();
+    beginText();
     kept.push({ target: null, repeat: () => dispatchEvent(paste) });
   });
 

@@ -59,6 +59,7 @@ export function TerminalPanel({ folded = false, onFold, layoutButton, children }
   const hasLesson = useGuide((state) => state.lesson !== null);
   const editor = useEditorOf(host);
   const sessionNumber = useCluster((state) => state.sessionNumber);
+  const isRecorded = useCluster((state) => state.isRecorded);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new cluster needs a new session.
   useEffect(() => {
     let isCurrent = true;
@@ -111,6 +112,7 @@ export function TerminalPanel({ folded = false, onFold, layoutButton, children }
           data-theme="dark"
           className={`absolute inset-y-0 left-0 bg-stage text-t1 ${isBeside ? 'w-1/2' : 'w-full'} ${isCovered ? 'invisible' : ''}`}
         >
+          {isRecorded && <p className="px-4 font-mono text-small text-t2">{t`Loading the simulator`}</p>}
           {host && <TerminalBody host={host} />}
           <PreviewOfLine host={host} />
           {editor?.host === host && tab !== 'editor' && <EditorNotice program={editor.program} />}

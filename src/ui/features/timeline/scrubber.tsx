@@ -46,7 +46,8 @@ export function TimeBar({ phone = false }: { phone?: boolean }) {
 
 /** While time is paused, `slowed` and `skipping` tell what playing would do. */
 function paceNote({ isRecorded, time: { playing, slowed, skipping } }: ClusterState, isBrief: boolean): string | null {
-  if (isRecorded) return isBrief ? t`Loading` : t`Loading the simulator`;
+  // A wider window says so in its terminal, where the words move nothing.
+  if (isRecorded) return isBrief ? t`Loading` : null;
   if (slowed) return isBrief ? t`Slowed` : t`Slow motion: ${slowed}`;
   if (!skipping) return null;
   if (playing) return isBrief ? t`Skipping` : t`Skipping a wait`;
