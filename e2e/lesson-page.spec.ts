@@ -38,6 +38,16 @@ test('a typed command switches a step from Watch to Work, unless the learner cho
   await expect(page.getByRole('main')).toHaveAttribute('data-layout', 'watch');
 });
 
+test('the terminal grows for a command that ran before it had loaded @long', async ({ swarm }) => {
+  const release = await swarm.holdBack(/\/xterm-view-[^/]*\.js$/);
+  await openStep(swarm, WATCH);
+  await swarm.page.keyboard.type('docker service ps web\n');
+  await swarm.run('node2', 'true');
+  await swarm.advance(1);
+  release();
+  await swarm.terminal('node1').expectText(/^ID +NAME[\s\S]*web\.6/m);
+});
+
 test('a command that fails gets no tick @long', async ({ swarm }) => {
   const lesson = await openStep(swarm, block('do', 'node1: docker service create -d --name db redis'));
   const command = lesson.region.locator('[data-move]');

@@ -6,17 +6,21 @@
 import { t } from '@lingui/core/macro';
 import { noteTypedCommand, useDock } from './dock.ts';
 import { useGuide } from './guide.ts';
-import { onTerminalOutput, send } from './worker-client.ts';
+import { onCommandRun, onTerminalOutput, send } from './worker-client.ts';
 
 /** Receives a host's output; in practice an xterm. */
 export interface TerminalSink {
   write(data: string): void;
+  /** Called within the replay, where a command began that no sink has seen. */
+  markCommand?(): void;
 }
 
 interface Session {
   sink: TerminalSink | null;
   /** The most recent output, which is replayed into a new xterm. */
   history: string;
+  /** The position of that command in the history. */
+  unseenCommand?: number | undefined;
   columns: number;
   rows: number;
 }
@@ -34,6 +38,10 @@ export function startTerminals(): void {
     const session = ensureSession(host);
     session.sink?.write(data);
     session.history = withinCap(session.history + data);
+  });
+  onCommandRun((host) => {
+    const session = sessions.get(host);
+    if (session && !session.sink) session.unseenCommand = session.history.length;
   });
   document.addEventListener('swarmscope:focus-terminal', () => {
     focusWanted = true;
@@ -90,7 +98,13 @@ export function ensureSession(host: string): Session {
 export function attachSink(host: string, sink: TerminalSink): () => void {
   const session = ensureSession(host);
   session.sink = sink;
-  if (session.history) sink.write(session.history);
+  const { history, unseenCommand } = session;
+  session.unseenCommand = undefined;
+  if (history) sink.write(history.slice(0, unseenCommand));
+  if (unseenCommand !== undefined) {
+    sink.markCommand?.();
+    sink.write(history.slice(unseenCommand));
+  }
   return () => {
     if (session.sink === sink) session.sink = null;
   };

@@ -6,8 +6,7 @@ import { onCommandRun } from '../../state/worker-client.ts';
 /** The rows for a program that takes the whole screen, such as `watch`. */
 const FULL_SCREEN = 24;
 
-/** Returns a function that stops it. */
-export function reportOutputRows(terminal: Terminal, host: string): () => void {
+export function reportOutputRows(terminal: Terminal, host: string): { markCommand(): void; stop(): void } {
   let command: IMarker | undefined;
   const forget = (): void => {
     command?.dispose();
@@ -22,13 +21,15 @@ export function reportOutputRows(terminal: Terminal, host: string): () => void {
     command = terminal.registerMarker(terminal.buffer.active.cursorX === 0 ? -1 : 0);
   };
   // xterm parses its input later, so the mark waits in the same queue.
-  const stopMarking = onCommandRun((on) => (on === host ? terminal.write('', mark) : forget()));
+  const markCommand = (): void => terminal.write('', mark);
+  const stopMarking = onCommandRun((on) => (on === host ? markCommand() : forget()));
   // Typing in a new step must not bring back the rows of the last one.
   const stopForgetting = useDock.subscribe(({ stepRows, holdsRows }, before) => {
     if ((stepRows ?? 0) < (before.stepRows ?? Infinity) || holdsRows !== before.holdsRows) forget();
   });
-  return () => {
+  const stop = (): void => {
     stopMarking();
     stopForgetting();
   };
+  return { markCommand, stop };
 }

@@ -66,10 +66,10 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
   element.addEventListener('click', () => terminal.focus());
   takeDroppedFiles(element, host);
   const stopFollowing = followOutput(terminal, element, host);
-  const stopReporting = reportOutputRows(terminal, host);
+  const { markCommand, stop: stopReporting } = reportOutputRows(terminal, host);
   const tables = fitTables(terminal, element, host);
   tables.fit();
-  const detach = attachSink(host, tables);
+  const detach = attachSink(host, { write: tables.write, markCommand });
   return {
     element,
     fit: tables.fit,
