@@ -80,8 +80,9 @@ test('the search puts a definition first @long', async ({ page }) => {
 
 test('on a phone, a table gives its room to the column with the sentences @long', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('./docs/sharing.html');
+  await page.goto('./docs/terminal.html');
   const [text, , last] = await page
+    .getByRole('row', { name: /^The swarm/ })
     .locator('td')
     .evaluateAll((cells) => cells.map((cell) => cell.getBoundingClientRect().width));
   expect(text).toBeGreaterThan(1.5 * last!);

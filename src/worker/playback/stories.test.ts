@@ -249,6 +249,9 @@ describe('the leader is killed', () => {
     await played.kill('node1');
     await advanced.kill('node1');
     await advanced.call({ call: 'advance', seconds: 120 });
+    // For their timeout of 10 s, the recap also mentions the requests that are still waiting.
+    expect((await played.recap()).outcome).toHaveProperty('hasWaitingRequests');
+    await played.call({ call: 'advance', seconds: 10 });
     const [one, other] = [await played.recap(), await advanced.recap()];
     expect(other.outcome).toEqual(one.outcome);
     expect(Math.abs(other.requests!.total - one.requests!.total)).toBeLessThanOrEqual(2);
