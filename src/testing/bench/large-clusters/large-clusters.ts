@@ -1,4 +1,14 @@
-/** Measures every target for large simulated clusters, in two sections with a time budget each. docs/performance.md describes the method. */
+/**
+ * Measures every target for large simulated clusters, in two sections with a time budget each. A figure is the median of up
+ * to three runs, and a step that exceeds its time limit counts as missed.
+ *
+ * - The first picture lasts from navigation, with an empty cache, to `swarmscope.ready`.
+ * - Playing under load is recorded from the moment ten workers lose power, and covers detection and rescheduling.
+ * - Fault to screen ends with `painted()`, which includes three frames of waiting.
+ * - Placing uses only the scheduler and the store, as SwarmKit's own benchmark does.
+ * - A tab's memory is the resident size of its renderer, with the worker, after a garbage collection. It needs `ps`.
+ * - In the comparison of sizes, the clusters of earlier runs stay in memory, which may inflate the short resting phase.
+ */
 import { serveBuiltPage } from '../browser.ts';
 import type { Section } from '../measurement.ts';
 import { placementRows, scalingRows } from './engine-rows.ts';
