@@ -57,6 +57,7 @@ for (const { name, query, theme, play } of pictures.filter(({ name }) => isWante
   const page = await open(query, theme, { width: 1366, height: 650 });
   await page.evaluate(play);
   await page.evaluate(() => window.swarmscope.painted());
+  await page.waitForFunction(() => !document.getAnimations().some((one) => one instanceof CSSTransition));
   save(`${name}.png`, await page.screenshot({ animations: 'allow' }));
   await page.close();
 }
