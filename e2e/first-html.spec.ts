@@ -49,12 +49,29 @@ for (const [width, height, colorScheme, address, tag] of [
     await openHtml(page, address);
     await expect(page.locator('[data-node]')).toHaveCount(5);
     const still = await looks(page);
+    const buttons = await page.getByRole('button').allInnerTexts();
+    const lateParts = page.waitForResponse(/\/story-parts-/);
     release();
     await page.waitForFunction(() => window.swarmscope?.ready.then(() => true));
-    await page.locator('[data-control="story"][aria-pressed]').waitFor({ state: 'attached' });
+    await page.evaluate((code) => import(code).then(() => new Promise(requestAnimationFrame)), (await lateParts).url());
     const live = await looks(page);
     expect(still.filter((look) => !live.includes(look))).toEqual([]);
+    expect(await page.getByRole('button').allInnerTexts()).toEqual(buttons);
   });
+
+test('the time bar of a phone says that the engine is loading, and keeps its layout @long', async ({ swarm }) => {
+  const { page } = swarm;
+  await page.setViewportSize({ width: 390, height: 844 });
+  const release = await swarm.holdBack(WORKER);
+  await openHtml(page, './?paused');
+  const loading = page.getByText('Loading', { exact: true });
+  await expect(loading).toBeVisible();
+  const track = () => page.evaluate(() => document.querySelector('[role=slider]')!.getBoundingClientRect().toJSON());
+  const before = await track();
+  release();
+  await expect(loading).toHaveCount(0);
+  expect(await track()).toEqual(before);
+});
 
 test('clicks and keys on the still picture are carried out once, in order', async ({ swarm }) => {
   const { page } = swarm;
@@ -67,6 +84,16 @@ test('clicks and keys on the still picture are carried out once, in order', asyn
   await expect(swarm.card('node5')).toContainText('Powered off');
   await swarm.terminal('node1').expectText('42 keys');
   await expect(page.getByRole('listitem', { name: /^web: . of 7 running/ })).toBeVisible();
+});
+
+test('a click on the still time bar stops at the start of the scenario @long', async ({ swarm }) => {
+  const { page } = swarm;
+  const release = await swarm.holdBack(PAGE_CODE);
+  await openHtml(page);
+  await page.getByRole('slider', { name: 'Playhead' }).click();
+  release();
+  await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
+  await expect(swarm.clock).toHaveText(/^0:04\./);
 });
 
 test('a press that lasts through the takeover is a click', async ({ swarm }) => {
@@ -86,13 +113,13 @@ test('a link or an autosave never shows the default cluster first', async ({ swa
   await swarm.holdBack(PAGE_CODE);
   for (const address of ['./#s=abc', './?start=5+5', './?lesson=routing-mesh', './?view=raft', './?embed']) {
     await openHtml(page, address);
-    await expect(page.locator('#root')).toBeEmpty();
+    await expect(page.locator('#root')).toHaveText('Loading…');
   }
   await openHtml(page);
   expect(await page.locator('[data-node]').count()).toBe(5);
   await page.evaluate(() => localStorage.setItem('swarmscope.kept', 'one'));
   await openHtml(page, './?paused');
-  await expect(page.locator('#root')).toBeEmpty();
+  await expect(page.locator('#root')).toHaveText('Loading…');
 });
 
 test('the focus stays where Tab has left it, and a change of view loses no later click @long', async ({ swarm }) => {
@@ -124,15 +151,16 @@ for (const [part, code] of [
     await swarm.terminal('node1').expectText('42 pasted');
   });
 
-test('a still picture whose page cannot be loaded gives way to a notice @long', async ({ swarm }) => {
-  const { page } = swarm;
-  await page.route(PAGE_CODE, (route) => route.abort(), { times: 1 });
-  await openHtml(page);
-  await expect(page.getByRole('alert')).toContainText('could not be loaded');
-  await page.getByRole('link', { name: 'Reload the page' }).click();
-  await swarm.terminal('node1').expectText('docker@node1');
-  swarm.errors.splice(0);
-});
+for (const address of ['./', './?view=raft#top'])
+  test(`${address} says so when the code of the page cannot be loaded @long`, async ({ swarm }) => {
+    const { page } = swarm;
+    await page.route(PAGE_CODE, (route) => route.abort(), { times: 1 });
+    await openHtml(page, address);
+    await expect(page.getByRole('alert')).toContainText('could not be loaded');
+    await page.getByText('Reload the page').click();
+    await swarm.terminal('node1').expectText('docker@node1');
+    swarm.errors.splice(0);
+  });
 
 test('a command that is edited blindly reaches the terminal, also after a click on a menu @long', async ({ swarm }) => {
   const { page } = swarm;

@@ -153,8 +153,8 @@ export function firstPicture(translate, minify) {
           if (!file || other) throw new Error(`the build must have exactly one file like ${name}`);
           return `./${file}`;
         };
-        const [isDue, draw] = await Promise.all([
-          script('is-due.ts', { name: 'hasFirstPicture' }),
+        const [notices, draw] = await Promise.all([
+          script('notices.ts', { name: 'hasFirstPicture' }),
           script('draw.tsx', {}),
         ]);
         const pageCode = /<script type="module".*<\/script>|<link rel="modulepreload".*>/g;
@@ -167,7 +167,7 @@ export function firstPicture(translate, minify) {
         const boot = `<script type="module" async crossorigin src="${address(/\/boot-/)}"></script>`;
         const body = [
           // This script waits for the styles, so that they do not share the line with the downloads that follow.
-          `<script>${inlineSafe(isDue)}</script>`,
+          `<script>${inlineSafe(notices)}</script>`,
           ...(html.match(pageCode) ?? []),
           ...WORKER_CHUNKS.map((chunk) => `<link rel="prefetch" href="${address(chunk)}">`),
           `<script>${COMPILE_HINT}if(hasFirstPicture){${inlineSafe(draw)}}</script>`,

@@ -8,7 +8,7 @@ import { servedSession } from '../state/server-connection.ts';
 import { LANGUAGE_SETTING, readSetting, writeSetting } from '../state/settings.ts';
 import { embeddedIn } from './requested-view.ts';
 
-/** The page stays blank while it asks for the chosen language, so it starts in English after this long. */
+/** The page shows no cluster while it asks for the chosen language, so it starts in English after this long. */
 const REDIRECT_TIMEOUT_MS = 4000;
 
 /** Only the names of the catalogues reach the page. */

@@ -1,5 +1,4 @@
 /** Draws the recorded snapshot with the page's own components, and keeps it until React takes over. */
-import { t } from '@lingui/core/macro';
 import { unpackEvents } from '../../../protocol/first-world.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -36,17 +35,8 @@ setTimeout(async () => {
 addEventListener('resize', draw, { signal: still.signal });
 const repeatInput = keepInput(still.signal);
 
-// Without the page's code, the picture would only look alive.
-document.querySelector('body > script[src]')!.addEventListener('error', () => {
-  still.abort();
-  drawStill(
-    <p role="alert" className="p-6">
-      {t`A part of the page could not be loaded.`}{' '}
-      <a href={location.href} className="text-accent underline">{t`Reload the page`}</a>
-    </p>,
-    root,
-  );
-});
+// A notice replaces the picture then, and must not be drawn over.
+document.querySelector('body > script[src]')!.addEventListener('error', () => still.abort());
 
 onTakeover((render) => {
   const hasClicks = root.querySelector('[data-input-kept]') !== null;

@@ -28,6 +28,9 @@ export function keepingPlace(replace: () => void): void {
 function repeatClick(target: HTMLElement | undefined, type: string, event: MouseEvent): void {
   if (target?.id === 'terminal') return void document.dispatchEvent(new Event('swarmscope:focus-terminal'));
   if (event.detail > 0 && target?.matches('button')) target.dispatchEvent(new PointerEvent('pointerdown', event));
+  if (target?.role === 'slider')
+    for (const phase of ['pointerdown', 'pointerup', 'lostpointercapture'])
+      target.dispatchEvent(new PointerEvent(phase, event));
   target?.focus({ preventScroll: true, focusVisible: false });
   target?.dispatchEvent(new MouseEvent(type, event));
 }

@@ -1,4 +1,4 @@
-/** Decides whether this visit begins with the default scenario's Overview. In doubt, the page stays blank until its code runs. */
+/** Decides whether this visit begins with the default scenario's Overview. In doubt, no cluster is shown until the page's code runs. */
 import { defaultScenario } from '../../../content/scenarios/scenarios.ts';
 import { clustersToRestore } from '../../features/sharing/autosave/clusters-to-restore.ts';
 import { isScormPackage } from '../../state/is-scorm-package.ts';

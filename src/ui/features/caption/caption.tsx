@@ -3,17 +3,19 @@
  * the state of the cluster. Its height depends only on its width and the layout, so the picture below never jumps.
  */
 import { t } from '@lingui/core/macro';
-import { SlidersHorizontal } from 'lucide-react';
+import { Footprints, SlidersHorizontal } from 'lucide-react';
 import { type ReactNode, Suspense, useEffect, useState } from 'react';
 import { retrying } from '../../../lib/retry.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { openWhy } from '../../actions/open-why.ts';
 import { killLeader, useCanFault } from '../../actions/quick-actions.ts';
+import { setStepByStep } from '../../actions/step-by-step.ts';
 import { Button } from '../../components/button.tsx';
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { Popover } from '../../components/popover.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { firstPaint } from '../../state/first-paint.ts';
+import { useStories } from '../../state/stories.ts';
 import { FittedText } from './fitted-text.tsx';
 import { type StoryParts, useCaption, useIsGuided } from './use-caption.ts';
 
@@ -57,7 +59,7 @@ function StoryCaption({ count }: { count: ReactNode }) {
         </div>
         <div className="col-start-2 row-start-2 flex items-center justify-end gap-1 @max-[640px]:col-start-1 @max-[640px]:row-start-3 @max-[640px]:justify-start @max-[640px]:gap-0">
           {text.why && <WhyButton subject={text.why} />}
-          {parts && isSimulated && <parts.StepByStepToggle className="compact:hidden @max-[720px]:hidden" />}
+          {isSimulated && <StepByStepToggle />}
           <OptionsButton />
         </div>
       </div>
@@ -82,6 +84,24 @@ function KillLeaderButton({ isPrimary }: { isPrimary: boolean }) {
       onClick={() => leader && killLeader()}
     >
       {t`Kill the leader`}
+    </Button>
+  );
+}
+
+function StepByStepToggle(): ReactNode {
+  const stepByStep = useStories((state) => state.stepByStep);
+  return (
+    <Button
+      variant="quiet"
+      size="small"
+      icon={Footprints}
+      data-control="story"
+      aria-pressed={stepByStep}
+      tooltip={t`Pause at each step of a story until you press Next`}
+      className="compact:hidden @max-[720px]:hidden"
+      onClick={() => setStepByStep(!stepByStep)}
+    >
+      {t`Step by step`}
     </Button>
   );
 }

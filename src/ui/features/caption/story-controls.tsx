@@ -1,11 +1,11 @@
 /** The controls of a story: Next in step-by-step mode, and Replay and Dismiss for its recap. */
 
 import { t } from '@lingui/core/macro';
-import { Footprints, RotateCcw, StepForward, X } from 'lucide-react';
+import { RotateCcw, StepForward, X } from 'lucide-react';
 import { useEffect } from 'react';
 import type { StoryView } from '../../../protocol/story.ts';
 import { click, onClicker } from '../../actions/clicker.ts';
-import { playNextCaption, setStepByStep, showPreviousCaption, stepStoryBack } from '../../actions/step-by-step.ts';
+import { playNextCaption, showPreviousCaption, stepStoryBack } from '../../actions/step-by-step.ts';
 import { lookAt, setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { isPast, useCluster, wantedTime } from '../../state/cluster-store.ts';
@@ -74,24 +74,6 @@ function NextButton() {
       onClick={() => click('next')}
     >
       {t`Next`}
-    </Button>
-  );
-}
-
-export function StepByStepToggle({ className }: { className: string }) {
-  const stepByStep = useStories((state) => state.stepByStep);
-  return (
-    <Button
-      variant="quiet"
-      size="small"
-      icon={Footprints}
-      data-control="story"
-      aria-pressed={stepByStep}
-      tooltip={t`Pause at each step of a story until you press Next`}
-      className={className}
-      onClick={() => setStepByStep(!stepByStep)}
-    >
-      {t`Step by step`}
     </Button>
   );
 }

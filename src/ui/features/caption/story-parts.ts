@@ -1,4 +1,4 @@
 /** Everything that the caption needs only once there is a story or a finding. It is loaded after the first paint. */
 export { describeChoice } from './caption-text.ts';
 export { StepBar } from './step-bar.tsx';
-export { StepByStepToggle, StoryButtons } from './story-controls.tsx';
+export { StoryButtons } from './story-controls.tsx';

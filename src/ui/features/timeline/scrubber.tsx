@@ -45,9 +45,7 @@ export function TimeBar({ phone = false }: { phone?: boolean }) {
 }
 
 /** While time is paused, `slowed` and `skipping` tell what playing would do. */
-function paceNote({ isRecorded, time: { playing, slowed, skipping } }: ClusterState, isBrief: boolean): string | null {
-  // A wider window says so in its terminal, where the words move nothing.
-  if (isRecorded) return isBrief ? t`Loading` : null;
+function paceNote({ time: { playing, slowed, skipping } }: ClusterState, isBrief: boolean): string | null {
   if (slowed) return isBrief ? t`Slowed` : t`Slow motion: ${slowed}`;
   if (!skipping) return null;
   if (playing) return isBrief ? t`Skipping` : t`Skipping a wait`;
@@ -75,7 +73,7 @@ export function Scrubber({ phone = false, mayGrow = !phone, children }: Scrubber
   return (
     <div className={`flex items-center ${phone ? 'h-12 px-1' : 'h-9 gap-1 pr-2 pl-4'} ${hasLargeStrip ? 'mt-6' : ''}`}>
       {hasVirtualTime && <PlayButton />}
-      <Clock mostDecimals={phone ? 2 : 3} className={phone ? 'ml-1.5 text-small!' : 'ml-1'} />
+      <Clock saysLoading={phone} mostDecimals={phone ? 2 : 3} className={phone ? 'ml-1.5 text-small!' : 'ml-1'} />
       {hasVirtualTime ? !(phone && showsPast) && <SpeedMenu note={note} /> : <LiveNote showsPast={showsPast} />}
       <Breakpoints phone={phone} />
       <Track hasLargeStrip={hasLargeStrip} onDragging={setDragging} />

@@ -64,11 +64,14 @@ interface ClockProps {
   /** The least width, in characters. */
   leastDigits?: number;
   mostDecimals?: number;
+  /** Until the engine runs, a word stands in for the time. A wider window says so in its terminal. */
+  saysLoading?: boolean;
 }
 
 /** The virtual clock. It is updated on every beat, outside React, and shows fractions only while paused or in slow motion. */
-export function Clock({ className = '', leastDigits = 7, mostDecimals = 3 }: ClockProps) {
+export function Clock({ className = '', leastDigits = 7, mostDecimals = 3, saysLoading = false }: ClockProps) {
   const hasVirtualTime = useCapability('virtualTime');
+  const isLoading = useCluster(({ isRecorded }) => isRecorded && saysLoading);
   const ref = useRef<HTMLTimeElement>(null);
   useLayoutEffect(() => {
     let shown = '';
@@ -76,7 +79,8 @@ export function Clock({ className = '', leastDigits = 7, mostDecimals = 3 }: Clo
       const { playing, rate } = useCluster.getState().time;
       const now = virtualNow();
       tickAfter(1e6 - (now % 1e6));
-      const text = timeText(now, playing && rate >= 1 ? 0 : Math.min(mostDecimals, decimalsFor(rate)));
+      const decimals = playing && rate >= 1 ? 0 : Math.min(mostDecimals, decimalsFor(rate));
+      const text = isLoading ? t`Loading` : timeText(now, decimals);
       if (text === shown || !ref.current) return;
       ref.current.textContent = text;
       if (text.length !== shown.length) ref.current.style.width = `${Math.max(leastDigits, text.length)}ch`;
@@ -84,7 +88,7 @@ export function Clock({ className = '', leastDigits = 7, mostDecimals = 3 }: Clo
     };
     tick();
     return onTick(tick);
-  }, [leastDigits, mostDecimals]);
+  }, [leastDigits, mostDecimals, isLoading]);
   return (
     <time
       ref={ref}
