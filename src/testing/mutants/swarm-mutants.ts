@@ -448,7 +448,7 @@ export const swarmMutants: readonly Mutant[] = [
   {
     name: 'a node keeps the gossip entries of a network that it left',
     source: 'moby #38575, #37535',
-    file: 'src/engine/network/gossip/network-db.ts',
+    file: 'src/engine/network/gossip/row-life-cycle.ts',
     find: 'withdrawEntry(',
     replace: 'continue; withdrawEntry(',
     invariants: ['N4', 'N6'],
