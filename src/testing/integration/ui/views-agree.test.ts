@@ -145,6 +145,18 @@ test('the inspector and the Services column quote the count of docker service ls
   expect(serviceSummary(snapshot, 'web').status).toMatch(/^[45] of 6 running, Docker counts 7$/);
 });
 
+test('the inspector says why docker service ls counts more, for as long as the node is Down', async () => {
+  const off: Step = { kind: 'power-off', machine: 'node4' };
+  const web = async (steps: Step[], seconds: number) => serviceSummary(await play(steps, seconds), 'web');
+  expect(await web([off], 30)).toMatchObject({
+    status: '6 of 6 running',
+    remark: '`docker service ls` shows 7 running, because it still counts tasks on nodes that are Down.',
+    isFailing: false,
+  });
+  expect((await web([off], 2)).remark).toBeUndefined();
+  expect((await web([off, 30, { kind: 'power-on', machine: 'node4' }], 30)).remark).toBeUndefined();
+});
+
 test('a global job’s task on another node replaces none', async () => {
   const job = 'docker service create -d --name job --mode global-job alpine sleep 60';
   const { tasks } = await play([['node1', job], 10, { kind: 'power-off', machine: 'node4' }], 30);

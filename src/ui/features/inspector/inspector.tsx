@@ -10,6 +10,7 @@ import { ActionButtons } from '../../actions/action-buttons.tsx';
 import { lookAt } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { TabList } from '../../components/tabs.tsx';
+import { WithCode } from '../../components/with-code.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useFailureTest } from '../../state/failure-test.ts';
@@ -61,7 +62,7 @@ function ObjectInspector({ selection }: { selection: ObjectRef }) {
 
 /** The close button is on the left: on the right, a second click would hit "Kill the leader", which moves there. */
 function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspected }) {
-  const { type, title, status, isFailing } = summaryOf(snapshot, inspected, useCluster.getState().events.list);
+  const { type, title, status, remark, isFailing } = summaryOf(snapshot, inspected, useCluster.getState().events.list);
   const isOverLog = useSidePanel((state) => state.eventsOpen);
   const isOverTest = useFailureTest((state) => state.isOpen);
   const back = isOverLog ? t`Back to the event log` : isOverTest ? t`Back to the failure test` : null;
@@ -78,6 +79,7 @@ function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspe
           {title}
         </h2>
         {status && <p className={`text-body wrap-anywhere ${isFailing ? 'text-danger' : 'text-t2'}`}>{status}</p>}
+        <p className="text-small text-t2">{remark && <WithCode text={remark} />}</p>
       </div>
       <Button
         variant="quiet"

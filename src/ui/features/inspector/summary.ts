@@ -22,6 +22,7 @@ import { missingTasks, statusIn } from '../../state/service-status.ts';
 
 interface Status {
   status: string;
+  remark?: string;
   isFailing: boolean;
 }
 
@@ -212,9 +213,14 @@ export function taskStatus(task: TaskView, host: MachineView | undefined, assign
 }
 
 function serviceStatus(snapshot: Snapshot, service: ServiceView): Status {
-  const { summary, isFailing } = statusIn(snapshot, service);
+  const { count, summary, isFailing } = statusIn(snapshot, service);
   const isShort = service.completed === undefined && missingTasks(service, taskCounts(snapshot, service)) > 0;
-  return { status: summary, isFailing: isFailing || isShort };
+  const listed = snapshot.tasks.filter(({ serviceId, state }) => serviceId === service.id && state === 'running');
+  const hasLost = listed.some(({ nodeId }) => nodeWithId(snapshot, nodeId)?.state === 'down');
+  const isOvercounted = hasLost && listed.length > count && service.completed === undefined;
+  const total = listed.length;
+  const remark = t`\`docker service ls\` shows ${total} running, because it still counts tasks on nodes that are Down.`;
+  return { status: summary, isFailing: isFailing || isShort, ...(isOvercounted && { remark }) };
 }
 
 const staleStatus = ({ cause }: StaleView): Status =>
