@@ -164,7 +164,7 @@ export function firstPicture(translate, minify) {
             files.map((file) => `<link rel="preload" as="${kind}" crossorigin href="${address(file)}">`),
         );
         // It starts the worker at once. When the page imports it, it gets the instance that has already run.
-        const boot = `<script type="module" async crossorigin src="${address(/\/boot-/)}"></script>`;
+        const boot = `<script type="module" async crossorigin src="${address(/\/boot-.*\.js$/)}"></script>`;
         const body = [
           // This script waits for the styles, so that they do not share the line with the downloads that follow.
           `<script>${inlineSafe(notices)}</script>`,
