@@ -10,6 +10,7 @@ engine.catch(reportNoEngine);
 let session: typeof import('./worker-session.ts') | null = null;
 /** The messages that wait for code, or for an earlier one that does. Null while nothing waits. */
 let waiting: MessageEvent[] | null = null;
+let hasFailed = false;
 
 self.onmessage = (event) => {
   if (waiting) return void waiting.push(event);
@@ -20,6 +21,8 @@ self.onmessage = (event) => {
 };
 
 function reportNoEngine(error: unknown): void {
+  if (hasFailed) return;
+  hasFailed = true;
   self.postMessage({ type: 'no-engine', reason: String(error) } satisfies NoEngineMessage);
 }
 
