@@ -11,6 +11,8 @@ interface Replay {
 
 /** A replay that ends within this wall time reports no progress. Grading has a display of its own, so it waits longer. */
 const QUIET_MS: Readonly<Record<Replay['from'], number>> = { session: 400, kept: 400, recording: 5000 };
+/** The page paints each report, which takes time from the replay on a machine with few cores. */
+const REPORT_EVERY_MS = 200;
 
 export class ReplayMonitor {
   readonly #platform: Pick<SessionPlatform, 'wallNow'>;
@@ -25,11 +27,13 @@ export class ReplayMonitor {
 
   async watch<Result>(from: Replay['from'], work: (onProgress: OnProgress) => Promise<Result>): Promise<Result> {
     const replay: Replay = { from, isCancelled: false };
-    const showAt = this.#platform.wallNow() + QUIET_MS[from];
+    let showAt = this.#platform.wallNow() + QUIET_MS[from];
     try {
       return await work((progress) => {
         if (replay.isCancelled) throw new ReplayCancelled(reasonOf(replay));
-        if (this.#platform.wallNow() < showAt) return;
+        const now = this.#platform.wallNow();
+        if (now < showAt) return;
+        showAt = now + REPORT_EVERY_MS;
         if (!this.#long.includes(replay)) this.#long.push(replay);
         if (replay === this.#long.at(-1)) this.#post({ type: 'opening', world: { from, ...progress } });
       });
