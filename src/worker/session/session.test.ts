@@ -510,6 +510,16 @@ describe('a terminal without power', () => {
     expect(page.terminal('node3')).toEqual(['moved', 'docker@node3:~$ docker swarm leave -f']);
   });
 
+  test('keeps the lines that were typed apart', async () => {
+    const page = await Page.open();
+    await power(page, false);
+    for (const key of '\recho one\r\recho two\r') type(page, key);
+    page.session.receive({ type: 'terminal-move', host: 'node3', from: 'node2', note: 'moved' });
+    for (const keys of ['echo three', '\r', 'echo four\rpwd']) type(page, keys);
+    await page.wall(50);
+    expect(page.terminal('node3').at(-1)).toBe('docker@node3:~$ echo one; echo two; echo three; echo four; pwd');
+  });
+
   test('loses the command that ran, but no note', async () => {
     const page = await Page.open();
     page.session.receive({ type: 'terminal-input', host: 'node2', data: 'echo runs; sleep 30; echo never\r' });

@@ -60,6 +60,8 @@ export class HostTerminal {
   #isDestructive = false;
   /** The unfinished line. Without power, typing adds to it until another terminal or a new shell takes it over. */
   #draft = '';
+  /** Without power, text that follows Enter joins the line as another command. */
+  #lastTyped: 'text' | 'enter' | null = null;
   /** Gets the keys that were already on their way when the page moved to another host. */
   #successor: HostTerminal | null = null;
   /** The commands that the page has typed, until they start. */
@@ -97,6 +99,7 @@ export class HostTerminal {
     }
     this.#session?.close();
     this.#session = null;
+    this.#lastTyped = this.#draft === '' ? null : 'text';
     if (this.#awaited !== undefined) this.#write(endMark(this.#awaited, 'power-off'));
     this.#awaited = undefined;
     this.#refuse(this.#typed.splice(0));
@@ -106,11 +109,22 @@ export class HostTerminal {
   /** Keys and pastes. */
   input(data: string): void {
     if (this.#session) this.#session.input(data);
-    else if (this.#successor) this.#successor.#insert(data);
+    else if (this.#successor) this.#successor.#insert(this.#onOneLine(data));
     else {
       if (this.#draft === '' || data.includes('\r')) this.#reportPowerOff();
-      this.#draft += printable(data);
+      this.#draft += this.#onOneLine(data);
     }
+  }
+
+  #onOneLine(data: string): string {
+    let text = '';
+    for (const [index, line] of data.split('\r').map(printable).entries()) {
+      if (index > 0) this.#lastTyped &&= 'enter';
+      if (line === '') continue;
+      text += this.#lastTyped === 'enter' ? `; ${line}` : line;
+      this.#lastTyped = 'text';
+    }
+    return text;
   }
 
   /** Puts the unfinished line at the prompt of `successor`. It is not run there, because it was meant for this host. */
