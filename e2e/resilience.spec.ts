@@ -86,6 +86,10 @@ test('if the worker cannot be started, the page says so @long', async ({ swarm }
   await page.goto('./');
   await expect(page.getByRole('dialog', { name: 'The simulation has stopped' })).toBeVisible();
   await expect(page.getByRole('dialog')).toContainText("The simulator's worker could not be started.");
+  await expect(page.getByRole('dialog')).not.toContainText(/a bug|Restart the scenario/);
+  await page.unrouteAll();
+  await page.getByRole('dialog').getByRole('button', { name: 'Reload the page' }).click();
+  await swarm.terminal('node1').expectText('docker@node1');
   swarm.errors.splice(0);
 });
 

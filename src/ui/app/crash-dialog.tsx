@@ -1,4 +1,4 @@
-/** Reports an internal error of the simulation, and offers the session that reproduces it. */
+/** Reports that the simulation has stopped. For an internal error, it offers the session that reproduces it. */
 
 import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
@@ -13,7 +13,8 @@ import { type Crash, useCluster } from '../state/cluster-store.ts';
 import { loadScenario } from '../state/worker-client.ts';
 
 export default function CrashDialog({ crash }: { crash: Crash }) {
-  const start = useCluster((state) => state.start);
+  // A recorded picture has no engine behind it that could restart.
+  const start = useCluster((state) => (state.isRecorded ? null : state.start));
   const [reason, setReason] = useState('');
   const download = async (): Promise<void> => {
     const session: unknown = await masked(JSON.parse(crash.session), 'recording');
@@ -22,7 +23,9 @@ export default function CrashDialog({ crash }: { crash: Crash }) {
   return (
     <Dialog title={t`The simulation has stopped`} width="w-[720px]">
       <p className="text-t2">
-        {t`This is a bug in Swarmscope, not something you did wrong. The saved session reproduces it exactly.`}
+        {crash.session
+          ? t`This is a bug in Swarmscope, not something you did wrong. The saved session reproduces it exactly.`
+          : t`If a download or the connection has failed, reloading the page can help.`}
       </p>
       <dl className="my-3 grid grid-cols-[auto_1fr] gap-x-4 gap-y-1">
         <dt className="text-t3">{t`Seed`}</dt>
@@ -46,6 +49,9 @@ export default function CrashDialog({ crash }: { crash: Crash }) {
           >
             {t`Download the session`}
           </Button>
+        )}
+        {!crash.session && (
+          <Button size="large" variant="primary" onClick={() => location.reload()}>{t`Reload the page`}</Button>
         )}
         {start && (
           <Button
