@@ -2,6 +2,7 @@
 
 import { useCluster } from '../state/cluster-store.ts';
 import { useDialog } from '../state/dialog.ts';
+import { useAwaitsLinkedCluster } from '../state/linked-cluster.ts';
 import { isLoadingCluster, isReplacingCluster } from '../state/worker-client.ts';
 import { isDialogOpen } from './dialog-typing.ts';
 
@@ -13,7 +14,7 @@ let wasReplacing = false;
 
 const isLoadingDialog = (): boolean => useDialog.getState().dialog !== null && !isDialogOpen();
 
-const isLoading = (): boolean => isLoadingCluster() || isLoadingDialog();
+const isLoading = (): boolean => isLoadingCluster() || isLoadingDialog() || useAwaitsLinkedCluster.getState();
 
 export const isHoldingText = (): boolean => held !== '';
 

@@ -7,6 +7,7 @@ import { closeDialog, openDialog, useDialog } from '../state/dialog.ts';
 import { useDock } from '../state/dock.ts';
 import { firstPaint } from '../state/first-paint.ts';
 import { useGuide } from '../state/guide.ts';
+import { useAwaitsLinkedCluster } from '../state/linked-cluster.ts';
 import { useOpening } from '../state/opening.ts';
 import {
   assignmentInUrl,
@@ -16,6 +17,7 @@ import {
   sessionInUrl,
   urlWithSession,
 } from '../state/requested-session.ts';
+import { servedSession } from '../state/server-connection.ts';
 import { changeSettings } from '../state/settings.ts';
 import { viewNamed } from '../state/views.ts';
 import { call, onSession } from '../state/worker-client.ts';
@@ -96,6 +98,9 @@ export function beginLessonFromUrl(): void {
     useDock.setState({ sheet: 'lesson', sheetUp: true });
     changeSettings({ presentationMode: false });
   } else if (wanted.has('scene') || wanted.has('talk')) useGuide.setState({ presenting: true });
+  // An embedded page shows no lessons, and a served one has a cluster of its own.
+  const bringsCluster = lesson ? embeddedIn(location.search) === null : useGuide.getState().presenting;
+  useAwaitsLinkedCluster.setState(bringsCluster && servedSession() === null);
 }
 
 /** Replays a session. Returns true if it is shown; otherwise a dialog or a notice explains why not. */

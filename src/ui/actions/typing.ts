@@ -5,6 +5,7 @@ import { awaitsOverlay } from '../components/early-keys.ts';
 import { showTerminal } from '../state/dock.ts';
 import { useGuide } from '../state/guide.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
+import { useAwaitsLinkedCluster } from '../state/linked-cluster.ts';
 import { showsReplay } from '../state/opening.ts';
 import { printNote, requestTerminalFocus, sendTyped } from '../state/terminal-sessions.ts';
 import { isReplacingCluster } from '../state/worker-client.ts';
@@ -77,6 +78,7 @@ export function listenToTyping(signal: AbortSignal): void {
     'paste',
     (event) => {
       const text = event.clipboardData?.getData('text');
+      if (text && isHandingOver && useAwaitsLinkedCluster.getState()) return holdText(bracketed(text), deliverHeld);
       // The terminal is still loading, so no element would take the text.
       if (text && isHandingOver && !isReplacingCluster()) return sendTyped(shownTerminal(), bracketed(text));
       if (!text || !isReplacingCluster() || !isIn(event, '.xterm')) return;

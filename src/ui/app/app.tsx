@@ -14,6 +14,7 @@ import { useDialog } from '../state/dialog.ts';
 import { firstPaint } from '../state/first-paint.ts';
 import { useGuide } from '../state/guide.ts';
 import { isScormPackage } from '../state/is-scorm-package.ts';
+import { useAwaitsLinkedCluster } from '../state/linked-cluster.ts';
 import { useOpening } from '../state/opening.ts';
 import { servedSession } from '../state/server-connection.ts';
 import { useSettings } from '../state/settings.ts';
@@ -99,6 +100,7 @@ function Overlays() {
   const hasRescuedText = useEditors((state) => state.rescued.length > 0);
   const isImported = useCluster((state) => state.start?.imported !== undefined);
   const watchingRun = useGuide((state) => state.watchingRun);
+  const awaitsScene = useAwaitsLinkedCluster() && presenting;
   const hasTour = useTour((state) => state.stop !== null);
   return (
     <>
@@ -113,7 +115,8 @@ function Overlays() {
         {hasRestoreNotice && <RestoreNotice />}
         {isScormPackage() && <PlatformLink />}
       </div>
-      {presenting && isSimulated && <Presenter />}
+      {awaitsScene && <DialogLoading />}
+      <Suspense fallback={null}>{presenting && isSimulated && <Presenter />}</Suspense>
       {watchingRun && <WatchedRunBar />}
       {hasTour && <Tour />}
       {crash && <CrashDialog crash={crash} />}

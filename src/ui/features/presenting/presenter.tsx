@@ -1,7 +1,7 @@
 /** The presenter's overlays: the bar with the current stop, the blank screen, the spotlight and the window with the speaker notes. */
 import { t } from '@lingui/core/macro';
 import { ChevronLeft, ChevronRight, Hand } from 'lucide-react';
-import { type JSX, useEffect, useState } from 'react';
+import { type JSX, useEffect, useLayoutEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { click } from '../../actions/clicker.ts';
 import { embeddedIn } from '../../actions/requested-view.ts';
@@ -9,6 +9,7 @@ import { Alert } from '../../components/alert.tsx';
 import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
+import { stopAwaitingLinkedCluster } from '../../state/linked-cluster.ts';
 import { useSettings } from '../../state/settings.ts';
 import { destinations } from './destinations.ts';
 import { ExportButton } from './export-button.tsx';
@@ -29,6 +30,10 @@ export default function Presenter(): JSX.Element {
   useEffect(() => {
     if (hasCluster) presentLinked();
   }, [hasCluster]);
+  const isReady = state.on && state.status !== 'loading';
+  useLayoutEffect(() => {
+    if (isReady) stopAwaitingLinkedCluster();
+  }, [isReady]);
   const [notes, setNotes] = useState<Window | null>(null);
   const [isBlocked, setBlocked] = useState(false);
   useEffect(() => () => notes?.close(), [notes]);

@@ -14,6 +14,7 @@ import { closeDialog } from '../../state/dialog.ts';
 import { useDock } from '../../state/dock.ts';
 import { storeUntil } from '../../state/first-paint.ts';
 import { useGuide } from '../../state/guide.ts';
+import { stopAwaitingLinkedCluster } from '../../state/linked-cluster.ts';
 import { useOpening } from '../../state/opening.ts';
 import { holdForSetup } from '../../state/setup-hold.ts';
 import { terminalHistories } from '../../state/terminal-sessions.ts';
@@ -389,7 +390,11 @@ async function playSolution(): Promise<void> {
 
 startStepFocus();
 
-useLesson.subscribe(() => holdForSetup(get().busy === 'beginning'));
+useLesson.subscribe(() => {
+  const { lesson, busy } = get();
+  holdForSetup(busy === 'beginning');
+  if (lesson && busy !== 'beginning') stopAwaitingLinkedCluster();
+});
 
 // A lesson ends when another cluster is loaded. Its own cluster must not show an incident's fault for a single frame.
 onNewSession(() => {

@@ -1,0 +1,41 @@
+/** The cluster of a linked lesson or scene is known only once their code has arrived. No other is shown meanwhile. */
+import { expect } from '@playwright/test';
+import { test } from './support/swarm-page.ts';
+
+const LESSON_CODE = /\/lesson-column-[^/]*\.js$/;
+
+test('a lesson link shows no other cluster first, and keeps early typing for its own', async ({ swarm, page }) => {
+  const release = await swarm.holdBack(LESSON_CODE);
+  await swarm.openRunning('./?lesson=init-and-join');
+  await expect(swarm.card('node1')).toBeHidden();
+  await page.keyboard.type('docker swarm init\n');
+  release();
+  await expect(swarm.card('node1')).toBeVisible();
+  await expect(swarm.card('node1')).toContainText('Leader');
+  await expect(page.locator('[data-ref^="service:"]')).toHaveCount(0);
+});
+
+for (const address of ['./?scene=leader-dies', './?embed&scene=leader-dies'])
+  test(`${address} shows no other cluster first @long`, async ({ swarm, page }) => {
+    const release = await swarm.holdBack(/\/presenter-[^/]*\.js$/);
+    await swarm.openRunning(address);
+    await expect(swarm.card('node1')).toBeHidden();
+    await expect(page.getByText('Loading…')).toBeVisible();
+    release();
+    await expect(page.locator('#stage')).toBeVisible();
+    await expect(page.getByText('Loading…')).toBeHidden();
+  });
+
+for (const query of ['lesson=nonsense', 'scene=nonsense', 'talk=nonsense', 'scene', 'embed&lesson=init-and-join'])
+  test(`?${query} brings no cluster, so the default one is shown @long`, async ({ swarm }) => {
+    await swarm.openRunning(`./?${query}`);
+    await expect(swarm.card('node5')).toBeVisible();
+  });
+
+test('the default cluster is shown if the code of a lesson does not arrive @long', async ({ swarm, page }) => {
+  await page.route(LESSON_CODE, (route) => route.abort());
+  await swarm.openRunning('./?lesson=init-and-join');
+  await expect(page.getByText('A part of the page could not be loaded.')).toBeVisible();
+  await expect(swarm.card('node5')).toBeVisible();
+  swarm.errors.splice(0);
+});
