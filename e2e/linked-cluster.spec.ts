@@ -8,6 +8,8 @@ test('a lesson link shows no other cluster first, and keeps early typing for its
   const release = await swarm.holdBack(LESSON_CODE);
   await swarm.openRunning('./?lesson=init-and-join');
   await expect(swarm.card('node1')).toBeHidden();
+  await page.keyboard.type('wrong');
+  await page.keyboard.press('Control+c');
   await page.keyboard.type('docker swarm init\n');
   release();
   await expect(swarm.card('node1')).toBeVisible();

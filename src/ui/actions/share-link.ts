@@ -41,7 +41,7 @@ export function startSharing(): void {
     if (source && 'link' in source) history.replaceState(null, '', location.href.replace(/#.*$/s, ''));
     else if (!cancelled && isLinkPending()) markLinkPending(false);
     if (marks) importBookmarks(marks);
-    if (outcome) handleRestoreOutcome(outcome);
+    if (outcome) handleRestoreOutcome(outcome, keepsCluster);
     if (cancelled) return;
     if (failure === null && !outcome) closeFailureReport();
     const linked = outcome && useCluster.getState().sessionNumber <= 1 ? linkedView() : undefined;
@@ -78,10 +78,10 @@ function openLinkedAssignment(): void {
 }
 
 /** Resumes the autosaved cluster, or falls back to what the URL asks for. */
-function handleRestoreOutcome(outcome: AutosaveOutcome): void {
+function handleRestoreOutcome(outcome: AutosaveOutcome, keepsCluster = false): void {
   useOpening.setState({ autosaveNotice: outcome });
   if (outcome.is === 'here') importBookmarks(outcome.view.marks ?? []);
-  if (outcome.is === 'here' || useCluster.getState().sessionNumber > 1) return;
+  if (outcome.is === 'here' || keepsCluster || useCluster.getState().sessionNumber > 1) return;
   // The cancelled autosave began with the session in the URL, which would take nearly as long.
   const session = outcome.is === 'stopped' ? null : sessionInUrl(location.hash);
   if (session !== null) void openSession({ link: session });

@@ -78,9 +78,8 @@ export function listenToTyping(signal: AbortSignal): void {
     'paste',
     (event) => {
       const text = event.clipboardData?.getData('text');
-      if (text && isHandingOver && useAwaitsLinkedCluster.getState()) return holdText(bracketed(text), deliverHeld);
       // The terminal is still loading, so no element would take the text.
-      if (text && isHandingOver && !isReplacingCluster()) return sendTyped(shownTerminal(), bracketed(text));
+      if (text && isHandingOver && !isReplacingCluster()) return sendOrHold(bracketed(text));
       if (!text || !isReplacingCluster() || !isIn(event, '.xterm')) return;
       event.preventDefault();
       event.stopPropagation();
@@ -181,7 +180,12 @@ function handOver(text: string | undefined): void {
   requestTerminalFocus();
   // A menu holds the focus until it has closed.
   setTimeout(() => isHandingOver && requestTerminalFocus());
-  if (text !== undefined) sendTyped(shownTerminal(), text);
+  if (text !== undefined) sendOrHold(text);
+}
+
+function sendOrHold(text: string): void {
+  if (useAwaitsLinkedCluster.getState()) holdText(text, deliverHeld);
+  else sendTyped(shownTerminal(), text);
 }
 
 const beginsText = (key: string): boolean => key.length === 1 && key !== ' ';
