@@ -37,12 +37,14 @@ test('the shop rolls from v1 to v2', async () => {
 
 test('the tasks on all nodes share an exported folder', async () => {
   const [server, manager] = blocks('storage', 'sh');
-  const swarm = await createSwarm({ start: '1+2' });
+  const swarm = await createSwarm();
   await run(swarm, 'node3', server);
   await run(swarm, 'node1', manager);
   await run(swarm, 'node3', 'echo shared > /srv/share/note');
-  const readNote = 'docker exec $(docker ps -qf name=web) cat /usr/share/nginx/html/note';
-  for (const host of ['node1', 'node2']) expect(await run(swarm, host, readNote)).toBe('shared\n');
+  const readNote = 'docker exec $(docker ps -qf name=site) cat /usr/share/nginx/html/note';
+  const hosts = (await run(swarm, 'node1', 'docker service ps --format {{.Node}} site')).trim().split('\n');
+  expect(new Set(hosts).size).toBe(3);
+  for (const host of hosts) expect(await run(swarm, host, readNote)).toBe('shared\n');
 });
 
 test("the firewall keeps the node in the swarm and closes its published port, and the namespaces show a task's port", async () => {
