@@ -124,7 +124,7 @@ test('a link opens again after it was cancelled, and after a reload during its r
   await notice(page).getByRole('button', { name: 'Try again' }).click();
   await progress(page).getByRole('button', { name: 'Cancel' }).click();
   await expect(notice(page).getByRole('button', { name: 'Try again' })).toBeVisible();
-  expect(new URL(page.url()).hash).toBe('');
+  await expect.poll(() => new URL(page.url()).hash).toBe('');
   await page.goto(address);
   await expect(progress(page)).toBeVisible();
   await page.reload();
