@@ -129,7 +129,7 @@ test('the URL sets the number of managers and workers @long', async ({ swarm }) 
 });
 
 test('an unknown scenario is reported beside those that exist @long', async ({ swarm }) => {
-  await swarm.openRunning('./?start=nowhere');
+  await swarm.open('./?start=nowhere');
   const dialog = swarm.page.getByRole('dialog', { name: 'New cluster' });
   await expect(dialog.getByRole('alert')).toHaveText('There is no scenario named "nowhere".');
   await dialog.getByRole('button', { name: 'Close' }).click();
