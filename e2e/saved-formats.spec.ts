@@ -1,11 +1,12 @@
 /** Work saved by earlier releases opens in the page as a user opens it: links, embeds, session, lesson and progress files, and browser storage. */
 import { readFileSync } from 'node:fs';
-import { expect } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import {
   expectedFacts,
   isSlow,
   observedFacts,
   progressSamples,
+  type SavedSample,
   savedSamples,
 } from '../src/testing/saved-work/saved-samples.ts';
 import { test } from './support/swarm-page.ts';
@@ -57,6 +58,13 @@ function branchEnds(page) {
   });
 }
 
+async function expectOpenLesson(page: Page, facts: SavedSample['facts']): Promise<void> {
+  const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
+  await expect(lesson.getByRole('heading', { level: 2 })).toHaveText(facts.lessonTitle!);
+  await expect(lesson.getByRole('heading', { level: 3 })).toHaveText(facts.stepTitle!);
+  for (const phrase of facts.lessonSays ?? []) await expect(lesson).toContainText(phrase);
+}
+
 const openers = {
   link: (swarm, { text }) => swarm.openRunning(`./${text}`),
   async embed(swarm, { text }) {
@@ -74,10 +82,7 @@ const openers = {
     await page.getByRole('button', { name: 'Learn' }).click();
     await page.getByLabel('Open a lesson that came as a file').setInputFiles(path);
     await page.getByRole('button', { name: new RegExp(`^${facts.lessonTitle}`) }).click();
-    const lesson = page.getByRole('region', { name: 'Lesson', exact: true });
-    await expect(lesson.getByRole('heading', { level: 2 })).toHaveText(facts.lessonTitle);
-    await expect(lesson.getByRole('heading', { level: 3 })).toHaveText(facts.stepTitle);
-    for (const phrase of facts.lessonSays ?? []) await expect(lesson).toContainText(phrase);
+    await expectOpenLesson(page, facts);
     // A lesson's clock runs, so go back to where it began.
     await expect.poll(async () => (await swarm.snapshot()).now / 1e6).toBeGreaterThanOrEqual(facts.seconds);
     await page.evaluate(async (seconds) => {
@@ -89,12 +94,15 @@ const openers = {
     const { page } = swarm;
     await restoreStorage(page, JSON.parse(text));
     await swarm.openRunning();
+    if (facts.lessonTitle) await expectOpenLesson(page, facts);
     await page.getByRole('button', { name: 'Learn' }).click();
     await expect(page.getByRole('region', { name: 'Your progress' })).toBeVisible();
     if (facts.ownLessonIsListed)
       await expect(page.getByRole('dialog')).toContainText(facts.ownLessonTitle ?? 'Less, and then a loss');
     await page.keyboard.press('Escape');
-    expect(await page.evaluate(() => JSON.parse(localStorage['swarmscope.lessons']))).toMatchObject(facts.progress);
+    expect(await page.evaluate(() => JSON.parse(localStorage['swarmscope.lessons'] ?? '{}'))).toMatchObject(
+      facts.progress,
+    );
   },
 };
 

@@ -1,14 +1,14 @@
 /**
  * Samples of saved work, each with the facts that a user saw when it was saved. They must open in every release. The
- * numbered ones were saved in the page: `saved-v1` by commit 3d917559, `saved-v2` by 81a9ddcf, and `saved-a6967708` by
- * that commit.
+ * numbered ones were saved in the page: `saved-v1` by commit 3d917559, `saved-v2` by 81a9ddcf, and the others by the
+ * commit in their folder's name.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { RunResult } from '../../protocol/worker-messages.ts';
 
-const FOLDERS = ['saved-v1', 'saved-v2', 'saved-a6967708'];
+const FOLDERS = ['saved-v1', 'saved-v2', 'saved-a6967708', 'saved-2dd8a4c0'];
 
 /** The state of the cluster as a user sees it. */
 export interface ClusterFacts {
@@ -20,6 +20,15 @@ export interface ClusterFacts {
   commands: Record<string, string[]>;
   /** Contents by path, in the shell of the sample's host. `HOST:PATH` names a file on another host. */
   files: Record<string, string>;
+  /** Absent from the samples of earlier releases. */
+  raft?: RaftFacts | undefined;
+}
+
+interface RaftFacts {
+  /** The role, term and votes of each running manager. */
+  managers: string[];
+  /** The messages that wait for the user, oldest first. Null unless Raft is stepped by hand. */
+  held: string[] | null;
 }
 
 interface SavedItem {
@@ -39,6 +48,7 @@ export interface SavedSample extends SavedItem {
     branches?: number;
     /** For each branch: its origin and end, its leader, its running tasks and its bookmarks. */
     branchEnds?: string[];
+    /** The lesson that is open, if any, and its step. */
     lessonTitle?: string;
     stepTitle?: string;
     /** Phrases in the lesson's first step. */
@@ -77,9 +87,22 @@ const comparable = (line: string): string =>
   line.replace(/(less than a|about an?|\d+) (second|minute|hour|day)s? ago/gi, 'AGO').replace(/ +/g, ' ');
 
 export function expectedFacts({ facts }: SavedSample): ClusterFacts {
-  const { seconds, leader, machines, tasks, files } = facts;
+  const { seconds, leader, machines, tasks, files, raft } = facts;
   const commands = Object.entries(facts.commands).map(([command, lines]) => [command, lines.map(comparable)]);
-  return { seconds, leader, machines, tasks, files, commands: Object.fromEntries(commands) };
+  return { seconds, leader, machines, tasks, files, raft, commands: Object.fromEntries(commands) };
+}
+
+function raftFacts({ machines, messages, raftHold }: Snapshot): RaftFacts {
+  const managers = machines.flatMap(({ name, raft }) => {
+    if (!raft) return [];
+    const vote = machines.find((other) => other.raft?.raftId === raft.votedFor)?.name ?? raft.votedFor ?? 'nobody';
+    const granted = raft.role === 'candidate' ? `, has the votes of ${raft.votesGranted.join(' ')}` : '';
+    return `${name} ${raft.role} in term ${raft.term}, voted for ${vote}${granted}`;
+  });
+  const held = messages
+    .filter(({ isPending }) => isPending)
+    .map(({ kind, from, to, term }) => `${kind} from ${from} to ${to} in term ${term}`);
+  return { managers, held: raftHold ? held : null };
 }
 
 /** Collects the same facts from an opened sample. `snapshot` must be taken first, because commands take virtual time. */
@@ -95,6 +118,7 @@ export async function observedFacts(
     tasks: snapshot.tasks.map((task) => `${task.id} ${task.serviceName} ${task.desiredState} ${task.state}`).sort(),
     commands: {},
     files: {},
+    raft: facts.raft && raftFacts(snapshot),
   };
   for (const command of Object.keys(facts.commands))
     observed.commands[command] = (await run(ask.host, command)).screen.split('\n').map(comparable);
