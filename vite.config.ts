@@ -11,9 +11,9 @@ import { inLanguage } from './src/content/locales/plugin.ts';
 import { supportedV8Flags } from './src/testing/v8-flags.ts';
 import { englishMacros } from './src/tooling/english-macros.mjs';
 import { translations } from './src/tooling/site/build-page.mjs';
-import { firstPicture, firstSnapshot, inlineSafe } from './src/tooling/site/first-picture.mjs';
 import { linkPreview, PREVIEW_FILE } from './src/tooling/site/link-preview.mjs';
 import { createNotices, NOTICES_FILE, STYLE_PACKAGES } from './src/tooling/site/notices.mjs';
+import { firstSnapshot, inlineSafe, pageLoading } from './src/tooling/site/page-loading.mjs';
 
 const underTest = process.env.VITEST !== undefined;
 
@@ -225,7 +225,7 @@ const folder = {
         ariaLocales,
         react(),
         tailwindcss(),
-        firstPicture(translate, minify),
+        pageLoading(translate, minify),
         linkPreview(process.env.SWARMSCOPE_SITE),
         notices.collect,
         noticesFile,

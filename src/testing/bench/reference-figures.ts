@@ -9,10 +9,6 @@ export const targets = {
   virtualSecondsPerSecond: 1000,
   /** 10,000 tasks on 1,000 machines, scheduler and store together. */
   placementMilliseconds: 100,
-  /** From navigation until the first picture, as a multiple of the latest release's time. */
-  firstPictureRatio: 0.25,
-  /** The same until `Kill the leader` has taken effect. */
-  usableTimeRatio: 0.6,
   /** Any cost of the page, as a multiple of the latest release's. */
   releaseRatio: 1.1,
   /** For the first screen with traffic, and for five managers with messages in flight. */

@@ -5,8 +5,10 @@
 import { useHasMissingPart } from '../components/lazy.tsx';
 import { isScormPackage } from '../state/is-scorm-package.ts';
 import { servedSession } from '../state/server-connection.ts';
-import { LANGUAGE_SETTING, readSetting, writeSetting } from '../state/settings.ts';
+import { readSetting, writeSetting } from '../state/settings.ts';
 import { embeddedIn } from './requested-view.ts';
+
+const LANGUAGE_SETTING = 'swarmscope.language';
 
 /** The page shows no cluster while it asks for the chosen language, so it starts in English after this long. */
 const REDIRECT_TIMEOUT_MS = 4000;

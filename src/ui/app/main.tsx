@@ -2,7 +2,6 @@
 
 import { I18nProvider } from '@lingui/react';
 import { StrictMode, Suspense } from 'react';
-import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { i18n } from '#i18n';
 import { followChosenLanguage } from '../actions/language.ts';
@@ -10,7 +9,7 @@ import { startPace } from '../actions/time-control.ts';
 import { hasCapability } from '../state/capabilities.ts';
 import { openDialog } from '../state/dialog.ts';
 import { useDock } from '../state/dock.ts';
-import { finishFirst, firstPaint } from '../state/first-paint.ts';
+import { firstPaint } from '../state/first-paint.ts';
 import { loadFonts } from '../state/fonts.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
 import { useOpening } from '../state/opening.ts';
@@ -30,9 +29,7 @@ import { forgetPreviews, startPreviews } from '../state/preview-state.ts';
 import { forgetTerminals, startTerminals } from '../state/terminal-sessions.ts';
 import { startPresentationMode, startTheme } from '../state/theme.ts';
 import { connectWorker, showFirstSnapshot } from '../state/worker-client.ts';
-import { painted } from '../views/canvas/painted.ts';
-import { readFirstSnapshot } from './first-picture/first-snapshot.ts';
-import { takeOver } from './first-picture/takeover.ts';
+import { readFirstSnapshot } from './first-snapshot.ts';
 import { createSwarmscope, type Swarmscope } from './scripting.ts';
 
 declare global {
@@ -75,14 +72,8 @@ function begin(): void {
   onBroken((message) => useCluster.getState().crashed(message, ''));
   if (!isComparisonFrame()) startPace();
   window.swarmscope = createSwarmscope();
-  // The worker cannot start, and the first picture cannot be painted, until this task has ended.
-  setTimeout(() => takeOver(replaceStill) || render());
-}
-
-/** The outcome of an early click is drawn before the rest of the page loads. */
-function replaceStill(repeated: Promise<void> | null): void {
-  flushSync(render);
-  if (repeated) finishFirst(repeated.then(painted));
+  // The worker cannot start until this task has ended.
+  setTimeout(render);
 }
 
 function render(): void {

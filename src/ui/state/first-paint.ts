@@ -32,21 +32,12 @@ export function storeUntil(condition: () => boolean): Promise<void> {
   });
 }
 
-let urgent: Promise<unknown> | undefined;
-const LONGEST_DELAY_MS = 1500;
-
-/** Lets `work` go ahead of everything that waits for the first paint. */
-export function finishFirst(work: Promise<unknown>): void {
-  urgent = Promise.race([Promise.allSettled([work]), new Promise((resolve) => setTimeout(resolve, LONGEST_DELAY_MS))]);
-}
-
 /** Resolves after the first frame that shows a cluster. */
 export const firstPaint: Promise<void> = (async () => {
   await storeUntil(() => useCluster.getState().snapshot !== null);
   await viewMounted;
   // The cluster is painted in the next frame, which is on screen when the one after it begins.
   for (let count = 0; count < 2; count++) await nextFrame();
-  await urgent;
 })();
 
 /** Resolves once the engine has taken over from a recorded snapshot. */

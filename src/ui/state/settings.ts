@@ -14,7 +14,6 @@ interface Settings {
   readerMode: boolean;
 }
 
-export const LANGUAGE_SETTING = 'swarmscope.language';
 const KEYS_SETTING = 'swarmscope.single-keys';
 const PRESENTATION_SETTING = 'swarmscope.projector';
 const LEVEL_SETTING = 'swarmscope.narrator-level';

@@ -56,8 +56,8 @@ async function loading(chrome: Browser, today: SlowServer, earlier: SlowServer |
   };
   const sent = now.map(({ sentBy, killed }) => sentBy(killed));
   return [
-    ...compared('first picture', 'picture', targets.firstPictureRatio),
-    ...compared('Kill the leader has taken effect', 'killed', targets.usableTimeRatio),
+    ...compared('first picture', 'picture'),
+    ...compared('Kill the leader has taken effect', 'killed', targets.releaseRatio),
     row('  downloaded by then, compressed', 'KB', sent.map(kilobytes), {
       beside: `${largest(sent[0]!)}; ${references.bytes}`,
     }),

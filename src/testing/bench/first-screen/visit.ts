@@ -59,12 +59,10 @@ function actAsUser(limitMs: number): void {
     until(String(text), () => text.test(document.querySelector(selector)?.textContent ?? ''));
   const act = async (): Promise<Moments> => {
     const prompt = shows('.xterm-rows', /~\$/);
-    const timing = () => performance.getEntriesByName('first-contentful-paint')[0];
     await shows('#stage', /node5/);
-    const wasPainted = timing() !== undefined;
-    await until('anything', timing);
-    // The browser's own time counts only if its first paint already had the cluster.
-    const picture = wasPainted ? performance.now() : timing()!.startTime;
+    // The cluster is on screen when the next frame begins.
+    await new Promise(requestAnimationFrame);
+    const picture = performance.now();
     [...document.querySelectorAll('button')].find((button) => button.textContent === 'Kill the leader')!.click();
     const killed = await shows('#stage', /Powered off/);
     return { picture, killed, prompt: await prompt };

@@ -75,8 +75,7 @@ export function Track({ hasLargeStrip, onDragging }: Props) {
         className="cursor-pointer touch-none select-none"
         onPointerDown={(event) => {
           if (event.button !== 0) return;
-          // A click that is repeated from the first picture has no pointer left to capture.
-          if (event.isTrusted) event.currentTarget.setPointerCapture(event.pointerId);
+          event.currentTarget.setPointerCapture(event.pointerId);
           drag.current = { from: event.clientX, target: event.target, hasMoved: false };
           onDragging(true);
         }}

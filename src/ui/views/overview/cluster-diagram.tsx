@@ -43,7 +43,6 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
   const flights = useRef<FlightLayer | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: later layouts go to the running layer, below.
   useLayoutEffect(() => {
-    if (import.meta.env.SWARMSCOPE_STILL) return;
     const layer = new FlightLayer(markers.current!, trails.current!, layout, measure, reducedMotion);
     flights.current = layer;
     return () => layer.dispose();

@@ -1,11 +1,10 @@
-/** Runs on every visit. Says that the page is loading if it gets no first picture, and reports code that does not arrive. */
+/** The build inlines this script. It words the HTML's loading frame in the page's language, and reports code that does not arrive. */
 import { t } from '@lingui/core/macro';
-import hasFirstPicture from './is-due.ts';
 
 function showNotice(role: 'status' | 'alert', ...content: (string | Node)[]): void {
-  const notice = Object.assign(document.createElement('p'), { role, className: 'p-6 text-t2' });
+  const notice = Object.assign(document.createElement('p'), { role });
   notice.append(...content);
-  document.getElementById('root')!.replaceChildren(notice);
+  document.getElementById('loading-notice')!.replaceChildren(notice);
 }
 
 function reportMissingCode({ target }: Event): void {
@@ -18,8 +17,6 @@ function reportMissingCode({ target }: Event): void {
   showNotice('alert', t`A part of the page could not be loaded.`, ' ', reload);
 }
 
-if (!hasFirstPicture) showNotice('status', t`Loading…`);
+showNotice('status', t`Loading…`);
 // The page's script element comes after this one, and its error does not bubble.
 addEventListener('error', reportMissingCode, { capture: true });
-
-export default hasFirstPicture;
