@@ -15,7 +15,8 @@ export default defineConfig({
   snapshotPathTemplate: '{testDir}/screenshots/{arg}{ext}',
   expect: {
     timeout: 20_000,
-    toHaveScreenshot: { maxDiffPixelRatio: 0.005 },
+    // Playwright's default threshold takes pale lines and fills for the background.
+    toHaveScreenshot: { maxDiffPixels: 20, threshold: 0.05 },
   },
   retries: 0,
   forbidOnly: true,

@@ -37,6 +37,24 @@ test.describe('on a laptop', () => {
     await expectScreenshot(swarm, 'recap');
   });
 
+  test('the comparison rejects a first screen that lacks a part', async ({ swarm }, { config }) => {
+    test.skip(['all', 'changed'].includes(config.updateSnapshots), 'compares nothing while the images are updated');
+    await open(swarm, '');
+    await advanceTo(swarm, 40);
+    for (const [part, selector] of [
+      ['the caption', '[data-caption] [role=status]'],
+      ['the Raft arcs', '[data-raft-link]'],
+      ['the Kill buttons', '#stage button[aria-label^="Kill node"]'],
+      ['one Raft arc', '[data-raft-link]:first-child'],
+      ['one Kill button', '#stage button[aria-label="Kill node5"]'],
+    ]) {
+      await expectScreenshot(swarm, 'first-screen');
+      const style = await swarm.page.addStyleTag({ content: `${selector} { visibility: hidden !important; }` });
+      await expect.soft(swarm.page, `without ${part}`).not.toHaveScreenshot('first-screen.png');
+      await style.evaluate((element: Element) => element.remove());
+    }
+  });
+
   test('the voting app in every view', async ({ swarm }) => {
     await open(swarm, 'start=voting-app');
     // The Raft view records messages from the moment when it has loaded.
