@@ -120,6 +120,7 @@ function Command({ command, host }: { command: string; host: string | undefined 
       <button
         type="button"
         onClick={run}
+        translate="no"
         className="min-h-6 max-w-full rounded-control border border-line2 bg-stage px-2 py-0.5 text-left font-mono text-caption hover:bg-raise phone:min-h-11"
       >
         {command}

@@ -2,6 +2,7 @@
  * The choice of language. Each language is a build in its own folder, with English at the top. An address of the English
  * page names no language, so it follows the user's choice; that of a translation always opens the translation.
  */
+import { i18n } from '#i18n';
 import { useHasMissingPart } from '../components/lazy.tsx';
 import { isScormPackage } from '../state/is-scorm-package.ts';
 import { servedSession } from '../state/server-connection.ts';
@@ -18,7 +19,8 @@ const translations = Object.keys(import.meta.glob('../../content/locales/*.po'))
   path.slice(path.lastIndexOf('/') + 1, -'.po'.length),
 );
 
-const pageLanguage = (): string => document.documentElement.lang;
+/** The `lang` attribute would not do, because the browser's translator changes it. */
+const pageLanguage = (): string => i18n.locale;
 
 export const languageName = (language: string): string =>
   new Intl.DisplayNames(language, { type: 'language' }).of(language) ?? language;

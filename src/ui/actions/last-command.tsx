@@ -55,7 +55,10 @@ export function CommandLine({ host, command }: LastCommand): JSX.Element {
   return (
     <>
       <span className="sr-only">{t`Last command:`} </span>
-      <span className="text-t2">{host} $</span> <b>{command}</b>
+      <span translate="no" className="text-t2">
+        {host} $
+      </span>{' '}
+      <b translate="no">{command}</b>
     </>
   );
 }

@@ -1,16 +1,19 @@
 /** The page: chooses one of its four layouts, and shows the dialogs above it. */
 
-import { Suspense, useEffect } from 'react';
+import { t } from '@lingui/core/macro';
+import { type JSX, Suspense, useEffect } from 'react';
 import { keepFocus } from '../actions/keep-focus.ts';
 import { listenToKeys } from '../actions/keyboard.ts';
 import { embeddedIn } from '../actions/requested-view.ts';
+import { Dialog } from '../components/dialog.tsx';
+import { ErrorBoundary, type Failure, PanelFailure } from '../components/error-boundary.tsx';
 import { lazyWithRetry, useArrivedParts } from '../components/lazy.tsx';
 import { OpeningProgress } from '../features/sharing/opening-progress.tsx';
 import { useEditors } from '../features/terminal/editor/open-editors.ts';
 import { useIsPhone } from '../state/breakpoints.ts';
 import { useCapability } from '../state/capabilities.ts';
 import { useCluster } from '../state/cluster-store.ts';
-import { useDialog } from '../state/dialog.ts';
+import { closeDialog, useDialog } from '../state/dialog.ts';
 import { firstPaint } from '../state/first-paint.ts';
 import { useGuide } from '../state/guide.ts';
 import { isScormPackage } from '../state/is-scorm-package.ts';
@@ -83,7 +86,9 @@ export function App() {
         )}
       </Suspense>
       <Suspense fallback={null}>
-        <Overlays />
+        <ErrorBoundary>
+          <Overlays />
+        </ErrorBoundary>
       </Suspense>
     </div>
   );
@@ -104,8 +109,18 @@ function Overlays() {
   const hasTour = useTour((state) => state.stop !== null);
   return (
     <>
-      {hasMenu && <ActionMenu />}
-      <Suspense fallback={<DialogLoading />}>{OpenDialog && <OpenDialog />}</Suspense>
+      {hasMenu && (
+        <ErrorBoundary>
+          <ActionMenu />
+        </ErrorBoundary>
+      )}
+      <Suspense fallback={<DialogLoading />}>
+        {OpenDialog && (
+          <ErrorBoundary resetKey={OpenDialog} fallback={DialogFailure}>
+            <OpenDialog />
+          </ErrorBoundary>
+        )}
+      </Suspense>
       <OpeningProgress />
       <div className="pointer-events-none fixed right-3 bottom-3 z-20 flex max-w-[min(420px,calc(100vw-24px))] flex-col items-end gap-2">
         <DownloadNotice />
@@ -116,10 +131,32 @@ function Overlays() {
         {isScormPackage() && <PlatformLink />}
       </div>
       {awaitsScene && <DialogLoading />}
-      <Suspense fallback={null}>{presenting && isSimulated && <Presenter />}</Suspense>
-      {watchingRun && <WatchedRunBar />}
-      {hasTour && <Tour />}
+      <Suspense fallback={null}>
+        {presenting && isSimulated && (
+          <ErrorBoundary>
+            <Presenter />
+          </ErrorBoundary>
+        )}
+      </Suspense>
+      {watchingRun && (
+        <ErrorBoundary>
+          <WatchedRunBar />
+        </ErrorBoundary>
+      )}
+      {hasTour && (
+        <ErrorBoundary>
+          <Tour />
+        </ErrorBoundary>
+      )}
       {crash && <CrashDialog crash={crash} />}
     </>
+  );
+}
+
+function DialogFailure(failure: Failure): JSX.Element {
+  return (
+    <Dialog title={t`Error`} onClose={closeDialog}>
+      <PanelFailure {...failure} />
+    </Dialog>
   );
 }

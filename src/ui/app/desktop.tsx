@@ -2,6 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { type CSSProperties, Suspense } from 'react';
+import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { Splitter } from '../components/splitter.tsx';
 import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
@@ -26,7 +27,9 @@ export function Desktop() {
   const layout = useDock(shownLayout);
   return (
     <div className="flex h-dvh flex-col overflow-hidden">
-      <TopBar />
+      <ErrorBoundary>
+        <TopBar />
+      </ErrorBoundary>
       <div className="relative flex min-h-0 flex-1">
         <GuideColumn />
         <div data-control="cluster" className="flex min-w-0 flex-1 flex-col">
@@ -36,7 +39,9 @@ export function Desktop() {
             data-layout={layout}
             data-low-caption={hasCompactCaption(layout, windowHeight) || undefined}
           >
-            <ViewOrComparison />
+            <ErrorBoundary>
+              <ViewOrComparison />
+            </ErrorBoundary>
           </main>
           <Dock />
         </div>
@@ -57,14 +62,27 @@ function GuideColumn() {
       aria-label={t`Guide`}
       className={`flex flex-none flex-col bg-chrome ${isAlone ? 'absolute inset-0 z-10 px-[max(0px,50%-320px)] pt-4 pb-[max(1rem,100dvh-640px)]' : 'w-[clamp(300px,27vw,440px)] border-r border-line'}`}
     >
-      <Suspense fallback={null}>{isComparing && <ComparePanel />}</Suspense>
-      <Suspense fallback={<ColumnLoading />}>{hasLesson && <LessonPanel />}</Suspense>
+      <Suspense fallback={null}>
+        {isComparing && (
+          <ErrorBoundary>
+            <ComparePanel />
+          </ErrorBoundary>
+        )}
+      </Suspense>
+      <Suspense fallback={<ColumnLoading />}>
+        {hasLesson && (
+          <ErrorBoundary>
+            <LessonPanel />
+          </ErrorBoundary>
+        )}
+      </Suspense>
     </aside>
   );
 }
 
 function InspectorColumn() {
   const isInspecting = useCluster((state) => state.isInspecting);
+  const selection = useCluster((state) => state.selection);
   const eventsOpen = useSidePanel((state) => state.eventsOpen);
   const isTesting = useFailureTest((state) => state.isOpen);
   const hasLesson = useGuide((state) => state.lesson !== null);
@@ -89,7 +107,9 @@ function InspectorColumn() {
         className="left-0"
       />
       <Suspense fallback={null}>
-        <SidePanel />
+        <ErrorBoundary resetKey={selection}>
+          <SidePanel />
+        </ErrorBoundary>
       </Suspense>
     </aside>
   );

@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { Button } from '../components/button.tsx';
+import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { Splitter } from '../components/splitter.tsx';
 import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
 import { TimeBar } from '../features/timeline/scrubber.tsx';
@@ -21,25 +22,29 @@ export function Dock(): JSX.Element {
   const { min, max, work } = dividerRange(windowHeight);
   return (
     <div className="flex-none">
-      <TimeBar />
+      <ErrorBoundary>
+        <TimeBar />
+      </ErrorBoundary>
       <div style={{ height }}>
-        <TerminalPanel
-          folded={folded}
-          onFold={fold}
-          layoutButton={<LayoutButton layout={folded || (stepRows && height < work) ? 'watch' : layout} />}
-        >
-          {!folded && (
-            <Splitter
-              name={t`Height of the terminal`}
-              orientation="horizontal"
-              value={height}
-              min={min}
-              max={max}
-              onChange={(value) => chooseLayout(value === null ? layout : value < work ? 'watch' : 'work', value)}
-              className="top-0"
-            />
-          )}
-        </TerminalPanel>
+        <ErrorBoundary>
+          <TerminalPanel
+            folded={folded}
+            onFold={fold}
+            layoutButton={<LayoutButton layout={folded || (stepRows && height < work) ? 'watch' : layout} />}
+          >
+            {!folded && (
+              <Splitter
+                name={t`Height of the terminal`}
+                orientation="horizontal"
+                value={height}
+                min={min}
+                max={max}
+                onChange={(value) => chooseLayout(value === null ? layout : value < work ? 'watch' : 'work', value)}
+                className="top-0"
+              />
+            )}
+          </TerminalPanel>
+        </ErrorBoundary>
       </div>
     </div>
   );

@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import { ExternalLink } from 'lucide-react';
 import { Suspense, useEffect } from 'react';
 import type { EmbeddedPart } from '../actions/requested-view.ts';
+import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { lazyWithRetry } from '../components/lazy.tsx';
 import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
 import { Scrubber } from '../features/timeline/scrubber.tsx';
@@ -45,19 +46,29 @@ export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
             aria-label={t`Inspector`}
             className="flex w-[min(340px,42vw)] flex-none flex-col border-l border-line bg-chrome"
           >
-            <Suspense fallback={null}>{hasPainted && <Inspector />}</Suspense>
+            <Suspense fallback={null}>
+              {hasPainted && (
+                <ErrorBoundary>
+                  <Inspector />
+                </ErrorBoundary>
+              )}
+            </Suspense>
           </aside>
         )}
       </div>
       {has('terminal') && (
         <div className="h-[30%] min-h-0 flex-none">
-          <TerminalPanel />
+          <ErrorBoundary>
+            <TerminalPanel />
+          </ErrorBoundary>
         </div>
       )}
       <footer className="flex flex-none items-center justify-end border-t border-line bg-chrome pr-2">
         {has('time') && (
           <section aria-label={t`Time`} className="min-w-0 flex-1">
-            <Scrubber phone={isNarrow}>{!isNarrow && <StepButtons />}</Scrubber>
+            <ErrorBoundary>
+              <Scrubber phone={isNarrow}>{!isNarrow && <StepButtons />}</Scrubber>
+            </ErrorBoundary>
           </section>
         )}
         <FullPageLink />

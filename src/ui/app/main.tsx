@@ -19,7 +19,7 @@ import { DownloadNotice } from './download-notice.tsx';
 import '../look/page.css';
 import { applyRequestedView } from '../actions/requested-view.ts';
 import { beginLessonFromUrl, startSharing } from '../actions/share-link.ts';
-import { ErrorBoundary } from '../components/error-boundary.tsx';
+import { ErrorBoundary, PageFailure } from '../components/error-boundary.tsx';
 import { lazyWithRetry } from '../components/lazy.tsx';
 import { forgetEditors, startEditors } from '../features/terminal/editor/open-editors.ts';
 import { startFollowingLiveHost } from '../features/terminal/terminal-host.ts';
@@ -31,6 +31,7 @@ import { startPresentationMode, startTheme } from '../state/theme.ts';
 import { connectWorker, showFirstSnapshot } from '../state/worker-client.ts';
 import { readFirstSnapshot } from './first-snapshot.ts';
 import { createSwarmscope, type Swarmscope } from './scripting.ts';
+import { tolerateTranslator } from './translator/tolerate-translator.ts';
 
 declare global {
   interface Window {
@@ -43,6 +44,7 @@ const ComparisonFrame = lazyWithRetry(() => import('./comparison-frame.tsx'));
 function begin(): void {
   const { connect, isDefault, early, onBroken, scenarioFailure, isRestoring } = booted;
   void loadFonts();
+  tolerateTranslator();
   startTheme();
   startPresentationMode();
   startTerminals();
@@ -80,7 +82,7 @@ function render(): void {
   createRoot(document.getElementById('root') as HTMLElement).render(
     <StrictMode>
       <I18nProvider i18n={i18n}>
-        <ErrorBoundary>
+        <ErrorBoundary fallback={PageFailure}>
           {isComparisonFrame() ? (
             <Suspense fallback={null}>
               <ComparisonFrame />

@@ -2,6 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { Suspense, useEffect } from 'react';
+import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { lazyWithRetry } from '../components/lazy.tsx';
 import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
 import { TimeBar } from '../features/timeline/scrubber.tsx';
@@ -44,22 +45,30 @@ export function Phone() {
   const needsCaption = useStories((state) => state.stepByStep) || !(isReading || (hasLesson && terminalOpen));
   return (
     <div data-reading={needsCaption ? undefined : ''} className="group/page flex h-dvh flex-col overflow-hidden">
-      <PhoneTopBar />
+      <ErrorBoundary>
+        <PhoneTopBar />
+      </ErrorBoundary>
       <main data-control="cluster" className="flex min-h-0 flex-1 flex-col">
-        <ViewOrComparison />
+        <ErrorBoundary>
+          <ViewOrComparison />
+        </ErrorBoundary>
       </main>
       <Sheet shown={shown} isReading={isReading} isAlone={isAlone} isAboveTerminal={needsTerminal} />
       {/* An open question needs the time bar's room for its answers. */}
       <div data-control="cluster" className="flex-none">
         <div className="group-has-data-asking/page:hidden">
-          <TimeBar phone />
+          <ErrorBoundary>
+            <TimeBar phone />
+          </ErrorBoundary>
         </div>
         <div
           hidden={!needsTerminal}
           className={tab === 'browser' ? 'h-[50dvh]' : terminalOpen ? 'h-[40dvh]' : 'h-12'}
           style={{ maxHeight: stepRows ? phoneDockHeight(stepRows) : undefined }}
         >
-          <TerminalPanel folded={!terminalOpen} onFold={onFold} />
+          <ErrorBoundary>
+            <TerminalPanel folded={!terminalOpen} onFold={onFold} />
+          </ErrorBoundary>
         </div>
       </div>
     </div>
@@ -96,7 +105,15 @@ function Sheet({ shown, isReading, isAlone, isAboveTerminal }: SheetProps) {
   const isUp = useDock((state) => state.sheetUp);
   const hasLesson = useGuide((state) => state.lesson !== null || state.editingLesson);
   const isEditing = useGuide((state) => state.editingLesson);
-  const lessonBar = <Suspense fallback={null}>{hasLesson && shown !== 'lesson' && <LessonBar />}</Suspense>;
+  const lessonBar = (
+    <Suspense fallback={null}>
+      {hasLesson && shown !== 'lesson' && (
+        <ErrorBoundary>
+          <LessonBar />
+        </ErrorBoundary>
+      )}
+    </Suspense>
+  );
   if (!shown) return <aside aria-label={t`Guide`}>{lessonBar}</aside>;
   // The terminal's bar takes its room from the text, or the picture would lose its lowest ports.
   const share = isAboveTerminal ? 'max-h-[calc(44dvh-3rem)]' : 'max-h-[44dvh]';
@@ -120,7 +137,9 @@ function Sheet({ shown, isReading, isAlone, isAboveTerminal }: SheetProps) {
       {lessonBar}
       <div className={`relative flex min-h-0 flex-1 flex-col ${shown === 'inspector' ? 'overflow-y-auto' : ''}`}>
         <Suspense fallback={<ColumnLoading />}>
-          {shown === 'inspector' ? <SidePanel /> : shown === 'lesson' ? <LessonPanel /> : <ComparePanel />}
+          <ErrorBoundary resetKey={shown}>
+            {shown === 'inspector' ? <SidePanel /> : shown === 'lesson' ? <LessonPanel /> : <ComparePanel />}
+          </ErrorBoundary>
         </Suspense>
       </div>
     </aside>

@@ -7,6 +7,7 @@ import { onClicker } from '../actions/clicker.ts';
 import { CommandLine, resultOf, useLastCommand } from '../actions/last-command.tsx';
 import { playNextCaption, setStepByStep, stepStoryBack } from '../actions/step-by-step.ts';
 import { Button } from '../components/button.tsx';
+import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { Scrubber } from '../features/timeline/scrubber.tsx';
 import { Track } from '../features/timeline/track.tsx';
 import { StepButtons } from '../features/timeline/transport.tsx';
@@ -55,10 +56,15 @@ export function Presentation() {
         />
       </header>
       <main className="flex min-h-0 min-w-0 flex-1" style={{ zoom: stage ? scale : 1 }}>
-        <ViewArea />
+        <ErrorBoundary resetKey={stage}>
+          <ViewArea />
+        </ErrorBoundary>
       </main>
       {isPresenting && !stage && (
-        <div className="h-10 flex-none border-t border-line bg-chrome px-3 font-mono text-small leading-[19px]">
+        <div
+          translate="no"
+          className="h-10 flex-none border-t border-line bg-chrome px-3 font-mono text-small leading-[19px]"
+        >
           <p className="truncate">{last && <CommandLine {...last} />}</p>
           <p className="truncate text-t2">{last && resultOf(last)}</p>
         </div>
@@ -70,9 +76,11 @@ export function Presentation() {
       )}
       {!hidesTime && (
         <section aria-label={t`Time`} className="flex-none border-t border-line bg-chrome">
-          <Scrubber>
-            <StepButtons />
-          </Scrubber>
+          <ErrorBoundary>
+            <Scrubber>
+              <StepButtons />
+            </Scrubber>
+          </ErrorBoundary>
         </section>
       )}
     </div>

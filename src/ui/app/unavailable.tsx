@@ -20,7 +20,7 @@ const texts = {
 export function Unavailable({ why }: { why: keyof typeof texts }): JSX.Element {
   const { reason, alternative } = texts[why];
   return (
-    <div className="grid h-full place-content-center gap-2 px-6 text-center">
+    <div translate="yes" className="grid h-full place-content-center gap-2 px-6 text-center">
       <p className="text-large font-semibold text-balance">{reason}</p>
       <p className="max-w-[52ch] text-t2">{alternative}</p>
     </div>

@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { Suspense, useEffect, useRef } from 'react';
 import { retrying } from '../../lib/retry.ts';
+import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { lazyAfter, lazyWithRetry } from '../components/lazy.tsx';
 import { Caption } from '../features/caption/caption.tsx';
 import { useIsListOpen } from '../features/problems/list-state.ts';
@@ -56,7 +57,7 @@ function CaptionAndView({ isWall }: { isWall: boolean }) {
   const hasVirtualTime = useCapability('virtualTime');
   const isStale = useCluster((state) => Boolean(state.snapshot?.stale));
   const hasFlags = useGoalFlags((state) => state.flags.length > 0);
-  const isOverview = useCluster((state) => state.view === 'cluster');
+  const view = useCluster((state) => state.view);
   // A scene says itself what it does to the links, and its picture needs the room.
   const hasCuts = useCluster((state) => (state.snapshot?.links?.length ?? 0) > 0) && !hasScene;
   const isListOpen = useIsListOpen();
@@ -88,20 +89,28 @@ function CaptionAndView({ isWall }: { isWall: boolean }) {
   const count = <ProblemCount hasControls={!isWall} />;
   return (
     <div className="relative flex min-h-0 min-w-0 flex-1 flex-col bg-stage">
-      {hasScene ? (
-        <Suspense fallback={null}>
-          <SceneBand caption={<Caption count={count} />} />
-        </Suspense>
-      ) : hasVirtualTime ? (
-        <Caption count={count} />
-      ) : (
-        <Suspense fallback={<div className="h-[72px] flex-none" />}>
-          <WatchedCaption hasControls={!isWall} count={count} />
-        </Suspense>
-      )}
+      <ErrorBoundary>
+        {hasScene ? (
+          <Suspense fallback={null}>
+            <SceneBand caption={<Caption count={count} />} />
+          </Suspense>
+        ) : hasVirtualTime ? (
+          <Caption count={count} />
+        ) : (
+          <Suspense fallback={<div className="h-[72px] flex-none" />}>
+            <WatchedCaption hasControls={!isWall} count={count} />
+          </Suspense>
+        )}
+      </ErrorBoundary>
       {hasCuts && <CutStrip />}
       <div className="flex min-h-0 flex-1 flex-col desktop:flex-row-reverse">
-        <Suspense fallback={null}>{isListOpen && <ProblemList />}</Suspense>
+        <Suspense fallback={null}>
+          {isListOpen && (
+            <ErrorBoundary>
+              <ProblemList />
+            </ErrorBoundary>
+          )}
+        </Suspense>
         <div className="min-h-0 min-w-0 flex-1 overflow-x-hidden overflow-y-auto [scrollbar-width:none]">
           <div
             id="stage"
@@ -111,14 +120,17 @@ function CaptionAndView({ isWall }: { isWall: boolean }) {
           >
             <div
               ref={content}
+              translate="no"
               data-stale={isStale || undefined}
               className="h-full data-stale:*:opacity-70 data-stale:grayscale"
             >
               <Suspense fallback={<div aria-busy="true" />}>
-                <CurrentView />
+                <ErrorBoundary resetKey={view}>
+                  <CurrentView />
+                </ErrorBoundary>
               </Suspense>
             </div>
-            <Suspense fallback={null}>{hasFlags && isOverview && <GoalFlags />}</Suspense>
+            <Suspense fallback={null}>{hasFlags && view === 'cluster' && <GoalFlags />}</Suspense>
             <ViewOverlays />
             <canvas ref={over} className="pointer-events-none absolute inset-0 h-full w-full" width={0} />
           </div>

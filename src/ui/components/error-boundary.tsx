@@ -1,29 +1,73 @@
-/** The error boundary of the whole page. The simulation keeps running in its worker and is saved. */
+/** Confines a rendering error to its panel, or else to the page. The simulation keeps running in its worker and is saved. */
 import { t } from '@lingui/core/macro';
-import { Component, type ReactNode } from 'react';
+import { Component, type JSX, type ReactNode } from 'react';
+import { Button } from './button.tsx';
 import { ReloadButton } from './lazy.tsx';
 
-export class ErrorBoundary extends Component<{ children: ReactNode }, { error: Error | null }> {
-  override state: { error: Error | null } = { error: null };
+export interface Failure {
+  error: Error;
+  retry(): void;
+}
 
-  static getDerivedStateFromError(error: Error): { error: Error } {
+interface Props {
+  children: ReactNode;
+  fallback?: (failure: Failure) => ReactNode;
+  /** Names what the panel shows. When it changes, a panel that has failed tries again. */
+  resetKey?: unknown;
+}
+
+interface State {
+  error: Error | null;
+  resetKey?: unknown;
+}
+
+export class ErrorBoundary extends Component<Props, State> {
+  override state: State = { error: null };
+
+  static getDerivedStateFromError(error: Error): State {
     return { error };
+  }
+
+  static getDerivedStateFromProps({ resetKey }: Props, state: State): State | null {
+    return resetKey === state.resetKey ? null : { error: null, resetKey };
   }
 
   override render(): ReactNode {
     const { error } = this.state;
-    if (!error) return this.props.children;
-    return (
-      <main role="alert" className="mx-auto grid h-dvh max-w-[720px] content-center justify-items-start gap-3 p-5">
-        <h1 className="text-heading font-[650]">{t`The page has crashed`}</h1>
-        <p className="text-t2">
-          {t`This is a bug in Swarmscope, not something you did wrong. Your session is saved and continues after a reload.`}
-        </p>
-        <ReloadButton />
-        <pre className="max-h-[40vh] w-full overflow-auto border border-line bg-stage p-3 font-mono text-small whitespace-pre-wrap">
-          {error.stack ?? error.message}
-        </pre>
-      </main>
-    );
+    const { children, fallback: Fallback = PanelFailure } = this.props;
+    return error ? <Fallback error={error} retry={() => this.setState({ error: null })} /> : children;
   }
+}
+
+export function PanelFailure({ error, retry }: Failure): JSX.Element {
+  return (
+    <div
+      role="alert"
+      className="flex min-w-0 flex-wrap content-start items-center gap-x-3 bg-chrome px-4 py-2 text-small text-t1"
+    >
+      {t`This panel has stopped because of a bug in Swarmscope.`}
+      <Button size="small" onClick={retry}>{t`Try again`}</Button>
+      <code translate="no" className="truncate text-t2">
+        {error.message}
+      </code>
+    </div>
+  );
+}
+
+export function PageFailure({ error }: Failure): JSX.Element {
+  return (
+    <main role="alert" className="mx-auto grid h-dvh max-w-[720px] content-center justify-items-start gap-3 p-5">
+      <h1 className="text-heading font-[650]">{t`The page has crashed`}</h1>
+      <p className="text-t2">
+        {t`This is a bug in Swarmscope, not something you did wrong. Your session is saved and continues after a reload.`}
+      </p>
+      <ReloadButton />
+      <pre
+        translate="no"
+        className="max-h-[40vh] w-full overflow-auto border border-line bg-stage p-3 font-mono text-small whitespace-pre-wrap"
+      >
+        {error.stack ?? error.message}
+      </pre>
+    </main>
+  );
 }

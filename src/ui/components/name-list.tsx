@@ -13,7 +13,9 @@ export function NameList({ name, rows }: { name: string; rows: readonly NameRow[
           .map(([label, names]) => (
             <div key={label} className="contents">
               <dt className="whitespace-nowrap text-t2">{label}</dt>
-              <dd className="font-mono wrap-anywhere">{names.join(', ')}</dd>
+              <dd translate="no" className="font-mono wrap-anywhere">
+                {names.join(', ')}
+              </dd>
             </div>
           ))}
       </dl>

@@ -7,6 +7,8 @@ export interface MenuItem {
   /** Needed only where two labels in a section are equal or the label changes while the menu is open. */
   id?: string;
   label: string;
+  /** The label is an object's name, which the browser must not translate. */
+  isName?: boolean;
   /** A second line, such as the command that the item runs. */
   description?: ReactNode;
   icon?: LucideIcon;

@@ -90,14 +90,20 @@ function Row({ id, item, isSelectable }: { id: string; item: Item; isSelectable:
         isSelectable && <span className="w-4 flex-none" />
       )}
       <span className="grid min-w-0 flex-1">
-        <Text slot="label">{label}</Text>
+        <Text slot="label" translate={item.isName ? 'no' : undefined}>
+          {label}
+        </Text>
         {description && (
           <Text slot="description" className="max-w-80 text-caption text-t2">
             {description}
           </Text>
         )}
       </span>
-      {shortcut && <Keyboard className="pl-4 text-caption text-t2">{shortcutName(shortcut)}</Keyboard>}
+      {shortcut && (
+        <Keyboard translate="no" className="pl-4 text-caption text-t2">
+          {shortcutName(shortcut)}
+        </Keyboard>
+      )}
     </MenuItem>
   );
 }

@@ -85,7 +85,11 @@ export function useTooltip(
     <Suspense fallback={null}>
       <TooltipOverlay id={id} anchor={anchor} onClose={hide}>
         {content}
-        {shortcut && <kbd className="ml-2 opacity-80">{shortcutName(shortcut)}</kbd>}
+        {shortcut && (
+          <kbd translate="no" className="ml-2 opacity-80">
+            {shortcutName(shortcut)}
+          </kbd>
+        )}
       </TooltipOverlay>
     </Suspense>
   );

@@ -28,11 +28,15 @@ export function useFittedType(sizes: readonly number[], content: unknown): RefOb
     refit();
     const observer = new ResizeObserver(refit);
     observer.observe(element);
+    // The browser's translator replaces the text later, often with a longer one.
+    const rewrites = new MutationObserver(refit);
+    rewrites.observe(element, { subtree: true, childList: true });
     document.fonts.addEventListener('loadingdone', refit);
     // An image takes its room only once it has loaded.
     element.addEventListener('load', refit, true);
     return () => {
       observer.disconnect();
+      rewrites.disconnect();
       document.fonts.removeEventListener('loadingdone', refit);
       element.removeEventListener('load', refit, true);
     };

@@ -13,7 +13,7 @@ export function WithCode({ text, prose }: WithCodeProps): JSX.Element[] {
 
 /** A flag that is broken after a dash reads as another one. */
 const asCode = (piece: string): JSX.Element => (
-  <code className="rounded-sm bg-t1/8 px-1 font-mono text-[0.88em]">
+  <code translate="no" className="rounded-sm bg-t1/8 px-1 font-mono text-[0.88em]">
     {marked(piece, /(?<=^| )(--?[a-z][\w-]*)/, (flag) => (
       <span className="whitespace-nowrap">{flag}</span>
     ))}

@@ -91,8 +91,8 @@ function SourceFields(): JSX.Element {
       <div className="rounded-card border border-dashed border-line2 p-3">
         <p className="mb-2 text-t2">
           <Trans>
-            Drop a stack file or its folder here. Its <code>.env</code>, configs and override files are used, and
-            whatever is missing is supplied and listed.
+            Drop a stack file or its folder here. Its <code translate="no">.env</code>, configs and override files are
+            used, and whatever is missing is supplied and listed.
           </Trans>
         </p>
         <div className="flex flex-wrap gap-2">
@@ -130,8 +130,8 @@ function SourceFields(): JSX.Element {
       </div>
       <label htmlFor={id} className="mt-1 text-t2">
         <Trans>
-          Or paste a Compose file, the output of <code>docker node ls</code> and <code>docker service ls</code>, or the
-          output of the commands below.
+          Or paste a Compose file, the output of <code translate="no">docker node ls</code> and{' '}
+          <code translate="no">docker service ls</code>, or the output of the commands below.
         </Trans>
       </label>
       <textarea
@@ -144,7 +144,10 @@ function SourceFields(): JSX.Element {
         spellCheck={false}
         className={`${fieldLook} w-full py-2 font-mono text-caption`}
       />
-      <pre className="rounded-control bg-raise p-2 font-mono text-caption whitespace-pre-wrap select-all">
+      <pre
+        translate="no"
+        className="rounded-control bg-raise p-2 font-mono text-caption whitespace-pre-wrap select-all"
+      >
         {COMMANDS.join('\n')}
       </pre>
     </div>
@@ -168,7 +171,11 @@ function SourceSummary({ source: { files, name, host, stacks, skipped = [] } }: 
           <legend className="font-[650]">{t`Choose a stack`}</legend>
           <div className="max-h-28 overflow-y-auto px-1">
             {stacks.map((paths, index) => (
-              <label key={paths.join()} className="flex items-center gap-2 py-1 font-mono text-small phone:min-h-11">
+              <label
+                key={paths.join()}
+                translate="no"
+                className="flex items-center gap-2 py-1 font-mono text-small phone:min-h-11"
+              >
                 <input type="radio" name={group} checked={index === stack} onChange={() => void chooseStack(index)} />
                 {paths.join(' + ')}
               </label>

@@ -74,7 +74,12 @@ export default function PaletteDialog() {
             className="flex min-h-9 cursor-default items-baseline gap-3 px-3 py-[7px] aria-selected:bg-raise aria-selected:shadow-[inset_3px_0_0_var(--t1)]"
           >
             <span className="w-20 flex-none text-caption text-t3">{entry.group}</span>
-            <span className={entry.isCommand ? 'font-mono text-small' : ''}>{entry.text}</span>
+            <span
+              translate={entry.isCommand ? 'no' : undefined}
+              className={entry.isCommand ? 'font-mono text-small' : ''}
+            >
+              {entry.text}
+            </span>
           </div>
         ))}
         {found.length === 0 && <p className="px-3 py-2 text-t2">{t`No results`}</p>}

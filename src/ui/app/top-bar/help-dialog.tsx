@@ -62,6 +62,7 @@ export default function HelpDialog() {
                 const name = keyNames[key] ?? shortcutName(key) ?? key;
                 return (
                   <kbd
+                    translate="no"
                     key={key}
                     aria-label={spokenKeys[name]}
                     className="inline-block h-[22px] min-w-[22px] rounded-[3px] border border-line2 px-[5px] text-center text-caption leading-5"

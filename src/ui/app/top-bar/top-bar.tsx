@@ -28,7 +28,7 @@ export function TopBar() {
   return (
     <header className="grid h-11 flex-none grid-cols-[minmax(0,1fr)_auto_minmax(max-content,1fr)] items-center gap-2 border-b border-line bg-chrome pr-2 pl-5 low:h-9">
       <div className="flex min-w-0 items-center gap-1">
-        <h1 className="mr-2 flex items-center gap-2 text-[17px] font-bold tracking-[-0.01em]">
+        <h1 translate="no" className="mr-2 flex items-center gap-2 text-[17px] font-bold tracking-[-0.01em]">
           <Logo />
           <span className={isTight ? 'sr-only' : ''}>Swarmscope</span>
         </h1>
@@ -48,7 +48,7 @@ export function PhoneTopBar() {
   return (
     <header className="flex-none border-b border-line bg-chrome">
       <div className="flex min-h-11 items-center pr-1 pl-3">
-        <h1>
+        <h1 translate="no">
           <span className="sr-only">Swarmscope</span>
           <Logo size={22} />
         </h1>

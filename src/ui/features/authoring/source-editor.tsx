@@ -36,7 +36,7 @@ export function SourceEditor({ lesson, source }: { lesson: Lesson; source: strin
       </header>
       <div className="min-h-0 flex-1 overflow-y-auto border-y border-line bg-stage focus-within:border-accent">
         <div className="relative min-h-full py-2">
-          <div ref={rows} aria-hidden="true" className={wrapping}>
+          <div ref={rows} translate="no" aria-hidden="true" className={wrapping}>
             {lines.map((text, index) => {
               const number = index + 1;
               const isFaulty = number === faulty;

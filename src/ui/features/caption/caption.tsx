@@ -79,7 +79,7 @@ function KillLeaderButton({ isPrimary }: { isPrimary: boolean }) {
       size="large"
       data-control="faults"
       aria-disabled={!leader}
-      tooltip={leader ? `docker-machine kill ${leader}` : t`There is no leader to kill.`}
+      tooltip={leader ? <span translate="no">docker-machine kill {leader}</span> : t`There is no leader to kill.`}
       className="min-w-[148px] font-semibold aria-disabled:opacity-45 low:min-w-0 low:px-2.5! @max-[720px]:min-w-0 @max-[720px]:px-2.5!"
       onClick={() => leader && killLeader()}
     >

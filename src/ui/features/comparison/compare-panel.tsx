@@ -74,7 +74,9 @@ function Repeated() {
   return (
     <p role="status" className="mt-2 border-l-2 border-danger pl-3 text-small">
       <b className="font-[650]">{t`The command failed on the side “${right}”:`}</b>{' '}
-      <code className="font-mono break-words">{repeated.screen.trim() || `exit ${repeated.exit}`}</code>
+      <code translate="no" className="font-mono break-words">
+        {repeated.screen.trim() || `exit ${repeated.exit}`}
+      </code>
     </p>
   );
 }

@@ -97,7 +97,10 @@ function Details({ problem, report, onShowPlace, onApply }: Props & { problem: P
         />
         <Disclosure summary={t`How to accept it`}>
           <p>{t`To accept a problem, add this to the service:`}</p>
-          <pre className="rounded-control bg-chrome p-1.5 font-mono text-caption whitespace-pre-wrap select-all">
+          <pre
+            translate="no"
+            className="rounded-control bg-chrome p-1.5 font-mono text-caption whitespace-pre-wrap select-all"
+          >
             {`x-swarmscope:\n  accept:\n    ${id}: ${t`your reason`}`}
           </pre>
         </Disclosure>

@@ -33,7 +33,7 @@ export function pointsText({ points, total }: { points: number; total: number })
 export function Phrase({ text }: { text: string | Text }): JSX.Element[] {
   return [...(typeof text === 'string' ? readInline(text) : text).entries()].map(([index, inline]) =>
     inline.kind === 'code' ? (
-      <code key={index} className="rounded-[3px] bg-raise px-0.5 text-[0.88em]">
+      <code translate="no" key={index} className="rounded-[3px] bg-raise px-0.5 text-[0.88em]">
         {inline.text}
       </code>
     ) : (

@@ -189,7 +189,9 @@ function RejectedFiles({ files }: { files: readonly RejectedFile[] }): JSX.Eleme
       <ul>
         {[...files.entries()].map(([index, { file, reason }]) => (
           <li key={index} className="border-b border-line py-1.5">
-            <code className="text-small">{file}</code>
+            <code translate="no" className="text-small">
+              {file}
+            </code>
             <p className="text-t2">{reason}</p>
           </li>
         ))}

@@ -120,7 +120,9 @@ export function RunOutcome({ run: { lesson, grade } }: { run: Run }): JSX.Elemen
         <p className="text-t2">{t`The student typed no command.`}</p>
       ) : (
         <ScrollRegion name={t`Commands`} className="max-h-48 overflow-auto rounded-control bg-raise px-2 py-1">
-          <pre className="text-small whitespace-pre-wrap">{replay.commands.map((line) => `$ ${line}`).join('\n')}</pre>
+          <pre translate="no" className="text-small whitespace-pre-wrap">
+            {replay.commands.map((line) => `$ ${line}`).join('\n')}
+          </pre>
         </ScrollRegion>
       )}
     </div>

@@ -35,7 +35,7 @@ export default function WatchedRunBar(): JSX.Element | null {
           {!isStudents ? (
             t`You have acted here, so this is no longer the student’s run.`
           ) : last ? (
-            <code>{`${last.host} $ ${last.command}`}</code>
+            <code translate="no">{`${last.host} $ ${last.command}`}</code>
           ) : (
             t`No command so far`
           )}

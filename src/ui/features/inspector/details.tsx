@@ -51,6 +51,7 @@ function Rows({ rows }: { rows: readonly DetailRow[] }) {
         <div key={name} className="contents">
           <dt className="text-small leading-5 text-t3 wrap-anywhere">{name}</dt>
           <dd
+            translate={style === 'mono' ? 'no' : undefined}
             className={`flex flex-wrap items-baseline gap-x-3 wrap-anywhere select-text ${style ? styles[style] : ''}`}
           >
             {values.map(({ text, ref }) =>

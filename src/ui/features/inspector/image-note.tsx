@@ -46,7 +46,7 @@ export function ImageNote({ snapshot, inspected }: { snapshot: Snapshot; inspect
             <Code text={EXAMPLE} />
             <p>
               <Trans>
-                Labels work too: <code>--label swarmscope.ports=8080</code>.
+                Labels work too: <code translate="no">--label swarmscope.ports=8080</code>.
               </Trans>{' '}
               <ManualLink page={MANUAL_PAGES.imageBehaviour}>{t`All settings`}</ManualLink>
             </p>
@@ -65,7 +65,10 @@ export function ImageNote({ snapshot, inspected }: { snapshot: Snapshot; inspect
 
 function Code({ text }: { text: string }) {
   return (
-    <pre className="my-1 max-h-40 overflow-y-auto font-mono whitespace-pre-wrap text-t1 wrap-anywhere select-text">
+    <pre
+      translate="no"
+      className="my-1 max-h-40 overflow-y-auto font-mono whitespace-pre-wrap text-t1 wrap-anywhere select-text"
+    >
       {text}
     </pre>
   );

@@ -71,6 +71,7 @@ function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspe
       <div className="min-w-0 flex-1">
         <p className="text-caption text-t3">{type}</p>
         <h2
+          translate="no"
           id="inspector-title"
           tabIndex={-1}
           className={`flex items-center gap-2 font-[650] outline-none wrap-anywhere ${inspected.kind === 'event' ? 'text-large' : 'text-heading'}`}

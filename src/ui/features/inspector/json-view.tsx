@@ -36,7 +36,9 @@ function Response({ host, path }: { host: string; path: string }) {
   return (
     <>
       <div className="flex items-center gap-1">
-        <code className="min-w-0 flex-1 text-caption text-t2 wrap-anywhere">GET {path}</code>
+        <code translate="no" className="min-w-0 flex-1 text-caption text-t2 wrap-anywhere">
+          GET {path}
+        </code>
         <Button variant="quiet" icon={RefreshCw} aria-label={t`Refresh`} onClick={() => setRefreshes(refreshes + 1)} />
         <Button
           variant="quiet"
@@ -52,7 +54,7 @@ function Response({ host, path }: { host: string; path: string }) {
         name={t`JSON response of ${host}`}
         className="overflow-auto rounded-control border border-line bg-stage p-3 text-caption select-text"
       >
-        <pre>{text ?? t`Loading…`}</pre>
+        <pre translate="no">{text ?? t`Loading…`}</pre>
       </ScrollRegion>
     </>
   );

@@ -13,6 +13,7 @@ export function ObjectLink({ to, children }: { to: ObjectRef; children: ReactNod
   };
   return (
     <button
+      translate="no"
       type="button"
       onClick={select}
       onMouseEnter={hover(to)}

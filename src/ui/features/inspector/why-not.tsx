@@ -84,7 +84,7 @@ function Change({ change, fit }: { change: TriedChange; fit: Fit }) {
     <div className="mt-2 rounded-card border border-line bg-stage px-3 py-2">
       <p className="font-semibold">{change.words}</p>
       {change.commands.map((command) => (
-        <p key={command} className="mt-1 pl-3 -indent-3 font-mono text-caption text-t2 select-text">
+        <p key={command} translate="no" className="mt-1 pl-3 -indent-3 font-mono text-caption text-t2 select-text">
           {command}
         </p>
       ))}

@@ -39,7 +39,7 @@ export function GapCommand({
   return (
     <form data-faded="gaps" aria-labelledby={task} onSubmit={submit} className={card}>
       <Task id={task} label={t`Fill in the gaps:`} command={command} />
-      <p className="flex flex-wrap items-center gap-x-[1ch] gap-y-1 font-mono text-small">
+      <p translate="no" className="flex flex-wrap items-center gap-x-[1ch] gap-y-1 font-mono text-small">
         <span className="text-t3">{host}$</span>
         {[...command.words.entries()].map(([index, word]) => {
           if ('text' in word) return <span key={index}>{word.text}</span>;

@@ -13,7 +13,7 @@ export function KeptFilesNotice({ className }: { className: string }): JSX.Eleme
       {count > 0 && (
         <p className="mt-1.5 rounded-control bg-accent-soft px-2.5 py-1.5">
           {plural(count, { one: 'Your earlier file is kept as:', other: 'Your # earlier files are kept as:' })}{' '}
-          <code className="block font-mono whitespace-pre-line">
+          <code translate="no" className="block font-mono whitespace-pre-line">
             {moved.slice(0, MOST_LISTED).join('\n')}
             {count > MOST_LISTED && ' …'}
           </code>

@@ -78,7 +78,7 @@ export function MoveButton({ move: written }: { move: Move }): JSX.Element {
         {host === null ? (
           <span className="text-body font-semibold">{command}</span>
         ) : (
-          <span className="min-w-0 font-mono text-small">
+          <span translate="no" className="min-w-0 font-mono text-small">
             <span className="text-t3">{host}$ </span>
             <Words text={command} />
           </span>

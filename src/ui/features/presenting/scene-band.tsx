@@ -88,7 +88,7 @@ function Fitted({ children }: { children: ReactNode }): JSX.Element {
 
 function Command({ last }: { last: LastCommand }): JSX.Element {
   return (
-    <div className="font-mono text-[max(12px,0.74em)] leading-[1.15]">
+    <div translate="no" className="font-mono text-[max(12px,0.74em)] leading-[1.15]">
       <p className="line-clamp-2">
         <CommandLine {...last} />
       </p>

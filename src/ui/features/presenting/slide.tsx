@@ -72,7 +72,13 @@ function Invitation({ stop, page }: { stop: Stop & { kind: 'lesson' }; page: str
           />
         )}
       </div>
-      <a href={address.href} target="_blank" rel="noreferrer" className="font-mono text-[0.85em] font-bold">
+      <a
+        href={address.href}
+        target="_blank"
+        rel="noreferrer"
+        translate="no"
+        className="font-mono text-[0.85em] font-bold"
+      >
         {address.href.slice(0, -address.search.length)}
         <span className="inline-block max-w-full">{address.search}</span>
       </a>

@@ -17,7 +17,9 @@ export function RescuedFiles() {
           const name = `${host}:${path}`;
           return (
             <li key={name} className="flex items-center gap-2">
-              <span className="min-w-0 flex-1 font-mono text-small break-all">{name}</span>
+              <span translate="no" className="min-w-0 flex-1 font-mono text-small break-all">
+                {name}
+              </span>
               <Button
                 variant="quiet"
                 icon={Download}

@@ -155,9 +155,10 @@ function Frame({ address }: { address: string }) {
       />
       <p className="text-small text-t2">
         <Trans>
-          <code>embed=</code> accepts any of <code>lenses</code> (the view tabs), <code>time</code>,{' '}
-          <code>terminal</code> and <code>inspector</code>, separated by commas, or <code>stage</code> for the picture
-          alone.
+          <code translate="no">embed=</code> accepts any of <code translate="no">lenses</code> (the view tabs),{' '}
+          <code translate="no">time</code>, <code translate="no">terminal</code> and{' '}
+          <code translate="no">inspector</code>, separated by commas, or <code translate="no">stage</code> for the
+          picture alone.
         </Trans>
       </p>
     </details>

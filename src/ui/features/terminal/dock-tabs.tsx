@@ -26,7 +26,12 @@ export function DockTabs({ host, isCovered, hasDocument }: DockTabsProps): JSX.E
   const hasTraffic = useCapability('traffic');
   const isWide = useMedia(WIDE);
   const readerMode = useSettings((state) => state.readerMode);
-  const hostButton = { variant: 'quiet', size: 'small', 'aria-label': t`Terminal host: ${host}` } as const;
+  const hostButton = {
+    variant: 'quiet',
+    size: 'small',
+    translate: 'no',
+    'aria-label': t`Terminal host: ${host}`,
+  } as const;
   return (
     <>
       {!hasShells || isCovered ? (
@@ -106,6 +111,7 @@ function enter(host: string): void {
 function hostSections(current: string): MenuSection[] {
   const items = (useCluster.getState().snapshot?.machines ?? []).map(({ name, power, role, isLeader }) => ({
     label: name,
+    isName: true,
     description: !power
       ? t`Powered off`
       : isLeader

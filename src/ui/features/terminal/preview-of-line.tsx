@@ -46,7 +46,9 @@ function Verdicts({ preview }: { preview: Preview }) {
       <div className="flex items-start gap-3 pt-2 pr-1">
         <div className="min-w-0 flex-1">
           <p className="text-small text-t3">{t`Not run yet. This is what it would do on ${host}:`}</p>
-          <p className="truncate font-mono text-small font-[650]">{preview.command}</p>
+          <p translate="no" className="truncate font-mono text-small font-[650]">
+            {preview.command}
+          </p>
         </div>
         <CloseButton
           aria-label={t`Close the preview`}

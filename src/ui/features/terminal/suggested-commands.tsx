@@ -45,6 +45,7 @@ export function SuggestedCommands({ host, className }: { host: string; className
           key={position}
           type="button"
           onClick={() => run(command)}
+          translate="no"
           className="h-6 flex-none rounded-full border border-line2 px-2.5 font-mono text-caption whitespace-nowrap text-t2 hover:bg-raise hover:text-t1 phone:h-11 phone:rounded-control"
         >
           {command}

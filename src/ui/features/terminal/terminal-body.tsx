@@ -49,7 +49,7 @@ export default function TerminalBody({ host }: { host: string }) {
     for (const view of views.current.values()) void view.then((done) => done.setScreenReaderMode(readerMode));
   }, [readerMode, host, sessionNumber]);
 
-  return <div ref={parent} className="absolute inset-0 overflow-hidden" />;
+  return <div ref={parent} translate="no" className="absolute inset-0 overflow-hidden" />;
 }
 
 function viewOf(

@@ -6,6 +6,7 @@ import { ChevronDown, ChevronUp } from 'lucide-react';
 import { type ReactNode, Suspense, useEffect } from 'react';
 import { flushSync } from 'react-dom';
 import { Button } from '../../components/button.tsx';
+import { ErrorBoundary } from '../../components/error-boundary.tsx';
 import { lazyAfter, lazyWithRetry } from '../../components/lazy.tsx';
 import { WIDE } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -123,13 +124,15 @@ export function TerminalPanel({ folded = false, onFold, layoutButton, children }
             className={`absolute inset-y-0 right-0 ${isBeside ? 'w-1/2 border-l border-line2' : 'w-full'}`}
           >
             <Suspense fallback={null}>
-              {tab === 'browser' ? (
-                <BrowserWindow />
-              ) : editor ? (
-                <EditorPane key={editor.id} document={editor} />
-              ) : (
-                <NoDocument />
-              )}
+              <ErrorBoundary resetKey={tab}>
+                {tab === 'browser' ? (
+                  <BrowserWindow />
+                ) : editor ? (
+                  <EditorPane key={editor.id} document={editor} />
+                ) : (
+                  <NoDocument />
+                )}
+              </ErrorBoundary>
             </Suspense>
           </section>
         )}
@@ -175,8 +178,11 @@ function NoDocument() {
     <p className="grid h-full place-content-center px-6 text-center text-t2">
       <span>
         <Trans>
-          No file is open. Type <code className="text-t1">nano docker-compose.yml</code> in the terminal to edit one
-          here.
+          No file is open. Type{' '}
+          <code translate="no" className="text-t1">
+            nano docker-compose.yml
+          </code>{' '}
+          in the terminal to edit one here.
         </Trans>
       </span>
     </p>

@@ -91,6 +91,7 @@ export function Clock({ className = '', leastDigits = 7, mostDecimals = 3, saysL
   }, [leastDigits, mostDecimals, isLoading]);
   return (
     <time
+      translate="no"
       ref={ref}
       role="timer"
       aria-label={hasVirtualTime ? t`Virtual time` : t`Time of day`}

@@ -80,7 +80,7 @@ function Table({ head, rows }: Extract<Block, { kind: 'table' }>): JSX.Element {
 /** A file or some output. Lines do not wrap, because indentation has meaning in YAML. */
 function Excerpt({ text, file, highlighted }: Extract<Block, { kind: 'code' }>): JSX.Element {
   return (
-    <figure className="overflow-hidden rounded-control border border-line bg-stage font-mono text-small">
+    <figure translate="no" className="overflow-hidden rounded-control border border-line bg-stage font-mono text-small">
       {file && <figcaption className="border-b border-line px-2.5 py-0.5 text-t2">{file}</figcaption>}
       <pre className="overflow-x-auto py-1.5">
         <code className="grid w-max min-w-full">

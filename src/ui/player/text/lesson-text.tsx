@@ -23,7 +23,7 @@ function Span({ inline }: { inline: Inline }): JSX.Element {
       return <>{inline.text}</>;
     case 'code':
       return (
-        <code className="rounded-[3px] bg-raise px-0.5 text-[0.88em]">
+        <code translate="no" className="rounded-[3px] bg-raise px-0.5 text-[0.88em]">
           <Words text={inline.text} />
         </code>
       );
@@ -67,6 +67,7 @@ function Name({ name }: { name: string }): JSX.Element {
   return (
     <button
       type="button"
+      translate="no"
       style={{ color }}
       onPointerEnter={point}
       onFocus={point}

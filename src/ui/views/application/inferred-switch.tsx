@@ -15,7 +15,11 @@ export function InferredSwitch({ link }: { link: Link }): JSX.Element | null {
   const canChange = useCanChange();
   if (!call || !command || !canChange) return null;
   return (
-    <Button size="small" tooltip={command} onClick={() => void perform({ type: 'command', host: null, command })}>
+    <Button
+      size="small"
+      tooltip={<span translate="no">{command}</span>}
+      onClick={() => void perform({ type: 'command', host: null, command })}
+    >
       {call.isOff ? t`Switch on` : t`Switch off`}
     </Button>
   );

@@ -261,7 +261,7 @@ function Summary({ snapshot, route, port, canSend, isTraced, isOver, isCompact, 
         </Button>
       )}
       {!port && !isFiltered && canSend && snapshot.quorum && (
-        <Button variant="primary" tooltip={PUBLISH_COMMAND} onClick={publishService}>
+        <Button variant="primary" tooltip={<span translate="no">{PUBLISH_COMMAND}</span>} onClick={publishService}>
           {t`Publish a service`}
         </Button>
       )}

@@ -53,7 +53,12 @@ export function SendControls({ machines, ports, port: { port } }: SendProps): JS
   ];
   return (
     <>
-      <Button variant="primary" icon={Send} tooltip={`curl ${address}`} onClick={() => void sendRequest(node, port)}>
+      <Button
+        variant="primary"
+        icon={Send}
+        tooltip={<span translate="no">curl {address}</span>}
+        onClick={() => void sendRequest(node, port)}
+      >
         {t`Send a request`}
       </Button>
       <Menu sections={sections} tooltip={t`Send a request to another node or port`}>

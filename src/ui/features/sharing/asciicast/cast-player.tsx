@@ -101,7 +101,7 @@ function Player({ cast }: { cast: Cast }) {
   };
   return (
     <>
-      <div ref={place} className="overflow-x-auto border border-line bg-stage p-2" />
+      <div ref={place} translate="no" className="overflow-x-auto border border-line bg-stage p-2" />
       <div className="mt-3 flex items-center gap-3">
         <Button
           variant="quiet"

@@ -114,7 +114,7 @@ function PublishedLinks() {
       <p className="text-t2">
         <Trans>
           No service has a published port. Publish one with{' '}
-          <code>docker service update --publish-add 8080:80 NAME</code>.
+          <code translate="no">docker service update --publish-add 8080:80 NAME</code>.
         </Trans>
       </p>
     );
@@ -127,7 +127,10 @@ function PublishedLinks() {
           return (
             <li key={offer}>
               <Button onClick={() => useBrowser.getState().go(address)}>
-                <b>{service}</b> <span className="font-mono text-small">{address}</span>
+                <b translate="no">{service}</b>{' '}
+                <span translate="no" className="font-mono text-small">
+                  {address}
+                </span>
               </Button>
             </li>
           );
@@ -149,7 +152,9 @@ function Failure({ page, result }: { page: ShownPage; result: Failed }) {
       <h1 className="mb-2 text-heading font-[650]">{headline}</h1>
       <p className="mb-1">
         {failureDetail(result.reason, result.remote?.address ?? host, port)}{' '}
-        <code className="font-mono text-small text-t2">{code}</code>
+        <code translate="no" className="font-mono text-small text-t2">
+          {code}
+        </code>
       </p>
       {reason && <p className="max-w-prose text-t2">{reason}</p>}
       <p className="mt-3">

@@ -182,7 +182,9 @@ function CountLine({ name, count, share, identity }: LineProps) {
     : { background: 'transparent', borderColor: 'var(--t1)' };
   return (
     <div className="flex items-center gap-2">
-      <span className="w-32 flex-none truncate">{name}</span>
+      <span translate="no" className="w-32 flex-none truncate">
+        {name}
+      </span>
       <span className="min-w-0 flex-1">
         <span className="block h-2.5 border" style={{ ...paint, width: `${Math.max(1, share * 100)}%` }} />
       </span>

@@ -58,7 +58,7 @@ export function PageView({ page }: { page: ShownPage }) {
   const isHtml = /html/.test(headerOf(headers, 'content-type') ?? (body.trimStart().startsWith('<') ? 'html' : ''));
   if (isHtml) return <HtmlPage key={page.number} page={page} html={body} />;
   return (
-    <pre className="font-mono text-small break-words whitespace-pre-wrap">
+    <pre translate="no" className="font-mono text-small break-words whitespace-pre-wrap">
       {body === '' ? t`Empty response (status ${status}).` : body}
     </pre>
   );

@@ -134,7 +134,7 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
       className="fixed inset-0 z-40 flex flex-col bg-stage desktop:not-low:absolute desktop:not-low:z-10"
     >
       <header className="flex h-11 flex-none items-center gap-3 border-b border-line bg-chrome px-3 desktop:h-8">
-        <h2 className="min-w-0 truncate font-mono text-small font-[650]">
+        <h2 translate="no" className="min-w-0 truncate font-mono text-small font-[650]">
           <span className="text-t3">{opened.host}: </span>
           {title}
           {opened.readOnly && <span className="text-t3"> {t`(read-only)`}</span>}
@@ -161,7 +161,7 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
         </div>
       </header>
       <div className="flex min-h-0 flex-1 phone:flex-col">
-        <div ref={parent} className="min-h-0 min-w-0 flex-1 overflow-hidden" />
+        <div ref={parent} translate="no" className="min-h-0 min-w-0 flex-1 overflow-hidden" />
         <LessonSnippets file={name} />
       </div>
       <Problems problems={problems} onChoose={(line) => editor.current?.toLine(line)} />
@@ -200,7 +200,7 @@ function KeyButton(props: { keys: string; name: string; wide?: boolean; onClick(
       }`}
     >
       {name}
-      <span aria-hidden="true" className="hidden font-mono text-t3 desktop:inline">
+      <span aria-hidden="true" translate="no" className="hidden font-mono text-t3 desktop:inline">
         {keys}
       </span>
     </button>

@@ -15,7 +15,7 @@ export function LessonSnippets({ file }: { file: string }): JSX.Element | null {
     >
       <h3 className="font-semibold text-t2">{t`From the lesson`}</h3>
       {snippets.map((text) => (
-        <pre key={text} className="mt-1 border-t border-line pt-1 font-mono">
+        <pre translate="no" key={text} className="mt-1 border-t border-line pt-1 font-mono">
           {text}
         </pre>
       ))}

@@ -87,7 +87,7 @@ export default function AddServiceForm({ onDone }: { onDone: () => void }): JSX.
       >
         {t`Global: one task on every node`}
       </Checkbox>
-      <code className="rounded-control bg-raise px-2 py-1.5 font-mono text-caption break-words">
+      <code translate="no" className="rounded-control bg-raise px-2 py-1.5 font-mono text-caption break-words">
         {[...createCommand(draft).matchAll(/\S+/g)].map(({ 0: word, index }) => (
           <Fragment key={index}>
             <span className="inline-block max-w-full">{word}</span>{' '}
