@@ -84,8 +84,8 @@ class Activity {
     this.lesson = frame.getByRole('region', { name: 'Lesson', exact: true });
   }
 
-  static async enter(page: Page, student: string): Promise<Activity> {
-    await page.goto(platform.player(student));
+  static async enter(page: Page, student: string, how?: 'moodle'): Promise<Activity> {
+    await page.goto(platform.player(student, how));
     return new Activity(page.frame('sco')!);
   }
 
@@ -247,6 +247,44 @@ test('the student is told when the platform does not keep their work @long', asy
     await expect(notice).toBeHidden();
     expect(core(ADA).score).toBe('20,0,100');
   });
+});
+
+test('Moodle gets the grade of work that was finished offline @long', async ({ swarm, page, context }) => {
+  platform = await startPlatform(await download(await openExport(swarm)));
+  const grade = (): Promise<string> =>
+    page.evaluate(() => ['score.raw', 'lesson_status'].map((name) => window.moodleServer[`cmi.core.${name}`]).join());
+  const activity = await Activity.enter(page, ADA, 'moodle');
+  await activity.press('Start');
+  await activity.answer(0);
+  await activity.press('Next');
+  await activity.solve();
+  await activity.press('Next');
+  await context.setOffline(true);
+  await activity.answer(0);
+  const notice = activity.frame.getByRole('complementary', { name: 'Learning platform' });
+  await expect.soft(notice).toContainText('The platform cannot be reached.');
+  expect(await grade()).toBe('80,incomplete');
+  await context.setOffline(false);
+  await expect.poll(grade).toBe('100,completed');
+  await expect(notice).toBeHidden();
+  await activity.press('Finish');
+  await activity.frame.goto('about:blank');
+  expect(await grade()).toBe('100,completed');
+  // Chromium logs each request that finds no connection.
+  expect(swarm.errors.splice(0).filter((error) => !error.includes('ERR_INTERNET_DISCONNECTED'))).toEqual([]);
+});
+
+test('a preview names the items, and opens none @long', async ({ swarm, page }) => {
+  platform = await startPlatform(await download(await openExport(swarm)));
+  platform.records.set(ADA, { 'cmi.core.lesson_mode': 'browse' });
+  const { frame } = await Activity.enter(page, ADA, 'moodle');
+  const preview = frame.getByRole('dialog', { name: `Preview: ${TITLE}` });
+  await expect(preview.getByRole('listitem')).toHaveText(['Scaling']);
+  for (let presses = 0; presses < 3; presses++) await preview.press('Escape');
+  await expect(preview).toBeVisible();
+  await expect(frame.getByRole('dialog').getByRole('button')).toHaveCount(0);
+  await frame.goto('about:blank');
+  expect(await page.evaluate(() => window.moodleServer['cmi.core.lesson_status'])).toBe('browsed');
 });
 
 test('a visit that the platform does not record says so @long', async ({ swarm, page }) => {

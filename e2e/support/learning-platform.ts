@@ -1,4 +1,4 @@
-/** A learning platform on loopback. It serves a SCORM package below a long path, and plays it in a frame with the runtime `scorm-again`. */
+/** A learning platform on loopback. It serves a SCORM package below a long path, and plays it in a frame with `scorm-again` or the model of Moodle. */
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage } from 'node:http';
@@ -14,8 +14,11 @@ export type Tracking = Record<string, string>;
 export interface LearningPlatform {
   /** The address of the package's own page. */
   launchPage: string;
-  /** The address of the page that plays the package for a student. With `popup`, its button opens the package in a window. */
-  player(student: string, how?: 'frame' | 'popup'): string;
+  /**
+   * The address of the page that plays the package for a student. With `popup`, its button opens the package in a window.
+   * With `moodle`, the values go to `window.moodleServer` while the browser is online.
+   */
+  player(student: string, how?: 'frame' | 'popup' | 'moodle'): string;
   /** The values that each student's runtime has committed last. A test may change it between visits. */
   records: Map<string, Tracking>;
   /** While this is true, commits fail. */
@@ -29,6 +32,7 @@ declare global {
   interface Window {
     /** The calls that the package has made, and those after which the runtime had an error. */
     scormLog: { calls: string[]; errors: string[] };
+    moodleServer: Tracking;
   }
 }
 
@@ -36,10 +40,25 @@ const CONTENT = '/pluginfile.php/42/mod_scorm/content/1/';
 /** The elements that a platform hands back at the next visit. */
 const KEPT = /^cmi\.(suspend_data|core\.(lesson_status|lesson_mode|score\.\w+))$/;
 
+const PAGE_START =
+  '<!doctype html><html lang="en"><meta charset="utf-8"><title>Course</title><link rel="icon" href="data:,"><body style="margin:0">';
+
+const frameOf = (launch: string): string =>
+  `<iframe name="sco" title="Activity" src="${launch}" style="display:block;border:0;width:100vw;height:100vh"></iframe>`;
+
+async function moodlePage(data: Tracking, launch: string): Promise<string> {
+  const { default: ts } = await import('typescript');
+  const source = readFileSync('src/testing/classroom/moodle-runtime.ts', 'utf8');
+  return `${PAGE_START}<script type="module">${ts.transpile(source, { target: ts.ScriptTarget.ESNext })}
+  window.moodleServer = ${JSON.stringify(data)};
+  window.API = new MoodleRuntime(moodleServer);
+  API.fate = () => (navigator.onLine ? 'stored' : 'lost');
+</script>${frameOf(launch)}`;
+}
+
 function playerPage(student: string, data: Tracking, launch: string, isPopup: boolean): string {
   const settings = { lmsCommitUrl: `/commit?student=${encodeURIComponent(student)}`, dataCommitFormat: 'flattened' };
-  return `<!doctype html><html lang="en"><meta charset="utf-8"><title>Course</title><link rel="icon" href="data:,">
-<body style="margin:0"><script src="/runtime.js"></script><script>
+  return `${PAGE_START}<script src="/runtime.js"></script><script>
   const runtime = new Scorm12API(${JSON.stringify({ ...settings, logLevel: 5 })});
   runtime.loadFromFlattenedJSON(${JSON.stringify(data)});
   window.scormLog = { calls: [], errors: [] };
@@ -51,11 +70,7 @@ function playerPage(student: string, data: Tracking, launch: string, isPopup: bo
       if (runtime.LMSGetLastError() !== '0') scormLog.errors.push(name + '(' + values + '): ' + runtime.LMSGetLastError());
       return result;
     };
-</script>${
-    isPopup
-      ? `<button onclick="window.open('${launch}')">Enter</button>`
-      : `<iframe name="sco" title="Activity" src="${launch}" style="display:block;border:0;width:100vw;height:100vh"></iframe>`
-  }`;
+</script>${isPopup ? `<button onclick="window.open('${launch}')">Enter</button>` : frameOf(launch)}`;
 }
 
 export async function startPlatform(zip: Uint8Array): Promise<LearningPlatform> {
@@ -81,6 +96,7 @@ export async function startPlatform(zip: Uint8Array): Promise<LearningPlatform> 
         'cmi.core.student_name': student,
         'cmi.student_data.mastery_score': mastery,
       };
+      if (searchParams.get('how') === 'moodle') return ['text/html', await moodlePage(data, launch)];
       return ['text/html', playerPage(student, data, launch, searchParams.get('how') === 'popup')];
     }
     const file = pathname.startsWith(CONTENT) ? files[pathname.slice(CONTENT.length)] : undefined;

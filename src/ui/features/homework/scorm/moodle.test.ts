@@ -29,12 +29,40 @@ function isSaved(session: PlatformSession, report: Report): boolean {
 test.each(['Save again', 'leaving'])('%s delivers what a failed commit has lost', (way) => {
   const { server, moodle, session } = visit(mastery);
   session.report(half);
-  moodle.isOnline = () => false;
+  moodle.fate = () => 'refused';
   expect([isSaved(session, all), isSaved(session, all)]).toEqual([false, false]);
-  moodle.isOnline = () => true;
+  moodle.fate = () => 'stored';
   if (way === 'leaving') session.finish();
   else session.report(all);
   expect(server).toMatchObject({ [WORK]: 'all', [SCORE]: '60', [STATUS]: 'passed', 'cmi.core.exit': '' });
+});
+
+test('the step after the last challenge delivers a grade that was lost unnoticed', () => {
+  const { server, moodle, session } = visit();
+  session.report(half);
+  moodle.fate = () => 'lost';
+  expect(isSaved(session, all)).toBe(true);
+  moodle.fate = () => 'stored';
+  session.report({ ...all, suspendData: 'recap' });
+  moodle.close(() => session.finish(), 'reversed');
+  expect(server).toMatchObject({ [WORK]: 'recap', [SCORE]: '60', [STATUS]: 'completed' });
+});
+
+test('leaving does not spoil a grade that has arrived, even if its requests overtake each other', () => {
+  const { server, moodle, session } = visit(mastery);
+  session.report(all);
+  moodle.close(() => session.finish(), 'reversed');
+  expect(server).toMatchObject({ [SCORE]: '60', [STATUS]: 'passed' });
+});
+
+test.each([
+  [{}, 'browsed'],
+  [{ [STATUS]: 'incomplete' }, 'incomplete'],
+  [{ [STATUS]: 'passed' }, 'passed'],
+])('a preview after %j leaves the attempt %s', (before, status) => {
+  const { server, session } = visit({ ...before, 'cmi.core.lesson_mode': 'browse' });
+  session.finish();
+  expect(server[STATUS]).toBe(status);
 });
 
 test('whichever requests fail, a report that succeeds leaves the server as if none had', () => {
@@ -42,7 +70,7 @@ test('whichever requests fail, a report that succeeds leaves the server as if no
   const property = fc.property(starts, fc.array(fc.boolean(), { maxLength: 16, size: 'max' }), (start, arrivals) => {
     const [flaky, steady] = [visit(start), visit(start)];
     const left = [...arrivals];
-    flaky.moodle.isOnline = () => left.shift() ?? true;
+    flaky.moodle.fate = () => (left.shift() === false ? 'refused' : 'stored');
     for (const report of [begun, begun, half, half, all, all, all]) {
       steady.session.report(report);
       if (isSaved(flaky.session, report)) expect(flaky.server).toEqual(steady.server);
@@ -55,7 +83,7 @@ test('a retry that breaks off leaves a grade from an earlier visit as it is', ()
   const graded = { ...mastery, [WORK]: 'all', [SCORE]: '60', [STATUS]: 'passed' };
   const { server, moodle, session } = visit(graded);
   const arrivals = [false, true];
-  moodle.isOnline = () => arrivals.shift() ?? false;
+  moodle.fate = () => (arrivals.shift() ? 'stored' : 'refused');
   expect([isSaved(session, all), isSaved(session, all)]).toEqual([false, false]);
   expect(server).toMatchObject(graded);
 });

@@ -42,6 +42,13 @@ function ObstacleDialog({ obstacle }: { obstacle: Obstacle }) {
       <Dialog title={title} width="w-[520px]">
         <div className="flex flex-col items-start gap-3">
           {'why' in obstacle && <p>{obstacle.why}</p>}
+          {'items' in obstacle && (
+            <ol className="list-inside list-decimal wrap-anywhere">
+              {obstacle.items.map(({ id, lesson }) => (
+                <li key={id}>{lesson.title}</li>
+              ))}
+            </ol>
+          )}
           {/* The focus starts here, so that a stray Enter does not replace saved work. */}
           <p data-begin-here tabIndex={-1} className="outline-none">
             {advice}
@@ -62,8 +69,8 @@ function ObstacleDialog({ obstacle }: { obstacle: Obstacle }) {
   );
 }
 
-function textsOf({ is }: Obstacle): { title: string; advice: string; action?: string } {
-  switch (is) {
+function textsOf(obstacle: Obstacle): { title: string; advice: string; action?: string } {
+  switch (obstacle.is) {
     case 'no assignment':
       return {
         title: t`The assignment cannot be opened`,
@@ -81,10 +88,17 @@ function textsOf({ is }: Obstacle): { title: string; advice: string; action?: st
         advice: t`Starting over replaces that work and its score. To keep both, close this page and ask your teacher.`,
         action: t`Start over`,
       };
+    case 'preview': {
+      const { title } = obstacle;
+      return {
+        title: t`Preview: ${title}`,
+        advice: t`This assignment is graded, so a preview shows no questions or answers. To work on it, go back to your course and open the activity without the preview.`,
+      };
+    }
     case 'not recorded':
       return {
         title: t`This visit is not recorded`,
-        advice: t`The platform has opened this activity as a preview or for review. Nothing that you do now is saved or changes your score.`,
+        advice: t`The platform has opened this activity for review. Nothing that you do now is saved or changes your score.`,
         action: t`Continue`,
       };
   }

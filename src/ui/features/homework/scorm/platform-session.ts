@@ -28,8 +28,11 @@ export class PlatformSession {
   readonly suspendData: string;
   /** The platform had a final status for this attempt at the start. */
   readonly wasFinished: boolean;
-  /** False if the platform shows the activity for review or as a preview. Nothing is written then. */
+  /** False if the platform shows the activity for review or as a preview. No work is written then. */
   readonly isRecorded: boolean;
+  readonly isPreview: boolean;
+  /** While this is set, every report and the exit send all of this visit's values again. */
+  mayHaveLostCommits = false;
   readonly #platform: Platform;
   readonly #masteryScore: number | null;
   readonly #writer: PlatformWriter;
@@ -51,26 +54,36 @@ export class PlatformSession {
     this.wasFinished = FINAL_STATUSES.includes(status);
     const stored = { [SUSPEND_DATA]: this.suspendData, [STATUS]: status, [SCORE]: platform.get(SCORE) };
     this.#writer = new PlatformWriter(platform, stored);
-    this.isRecorded = !['browse', 'review'].includes(platform.getOptional('cmi.core.lesson_mode'));
+    const mode = platform.getOptional('cmi.core.lesson_mode');
+    this.isPreview = mode === 'browse';
+    this.isRecorded = !this.isPreview && mode !== 'review';
     const mastery = Number.parseFloat(platform.getOptional('cmi.student_data.mastery_score'));
     this.#masteryScore = Number.isNaN(mastery) ? null : mastery;
   }
 
-  /** Commits the report unless the platform has it already. */
-  report(report: Report): void {
-    if (!this.isRecorded || this.#hasEnded) return;
-    if (this.#latest === this.#committed && JSON.stringify(report) === JSON.stringify(this.#committed)) return;
+  /** Commits the report unless the platform has it already. Returns true if it has made a commit. */
+  report(report: Report): boolean {
+    if (!this.isRecorded || this.#hasEnded) return false;
+    const isKnown = this.#latest === this.#committed && JSON.stringify(report) === JSON.stringify(this.#committed);
+    if (isKnown && !this.mayHaveLostCommits) return false;
+    // A final grade never changes, so no later commit would make up for one that was lost unnoticed.
+    if (this.mayHaveLostCommits || this.#committed?.isFinished) this.#writer.assumeLost();
     this.#latest = report;
     this.#setTime();
     this.#writer.commit(this.#valuesOf(report));
     this.#committed = report;
+    return true;
   }
 
   /** Ends the visit. Without a report, the saved work and the score stay as they were. Further calls do nothing. */
   finish(): void {
     if (this.#hasEnded) return;
     this.#hasEnded = true;
+    // Without a status, Moodle would count the preview as a completed attempt.
+    if (this.isPreview && this.#platform.get(STATUS) === 'not attempted') this.#platform.set(STATUS, 'browsed');
     if (!this.isRecorded) return this.#platform.finish();
+    // Only after a sign of loss, because requests that overtake each other would spoil a grade that has arrived.
+    if (this.mayHaveLostCommits) this.#writer.assumeLost();
     const isFinished = this.#latest?.isFinished ?? this.wasFinished;
     try {
       this.#setTime();

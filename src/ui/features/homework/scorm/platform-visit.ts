@@ -8,6 +8,7 @@ import { changeStudent, homeworkOf, restoreHomework, useHomework } from '../../.
 import { openAssignment, showHomework } from '../../../player/assigned/open-assignment.ts';
 import { packagedAssignment } from './packaged-assignment.ts';
 import { findApi, Platform, PlatformError } from './platform-api.ts';
+import { PlatformDelivery } from './platform-delivery.ts';
 import { PlatformSession } from './platform-session.ts';
 import { BadSuspendData, packWork, type SuspendedWork, unpackWork } from './suspend-data.ts';
 
@@ -15,13 +16,14 @@ import { BadSuspendData, packWork, type SuspendedWork, unpackWork } from './susp
 export type Obstacle =
   | { is: 'no assignment'; why: string }
   | { is: 'no platform' | 'bad work'; why: string; proceed(): void }
+  | { is: 'preview'; title: string; items: MarkingScheme['items'] }
   | { is: 'not recorded'; proceed(): void };
 
 interface VisitState {
   obstacle: Obstacle | null;
-  /** False in a preview or a review. */
+  /** False in a review. */
   isRecorded: boolean;
-  /** The platform has refused the latest work. */
+  /** The platform has refused the latest work, or cannot be reached. */
   unsaved: { why: string; retry(): void } | null;
 }
 
@@ -70,6 +72,9 @@ function connect(assignment: Assignment): void {
 /** Saved work that cannot be read stays on the platform until the student chooses to start over. */
 function resume(assignment: Assignment, session: PlatformSession): void {
   const scheme = { ...assignment, items: readableItems(assignment) };
+  // Feedback, points, hints and the cluster itself would all give answers away before the attempt that counts.
+  if (session.isPreview)
+    return stopAt({ is: 'preview', title: assignment.title, items: scheme.items });
   useVisit.setState({ isRecorded: session.isRecorded });
   const open = (work: SuspendedWork): void => {
     const proceed = (): void => startWork(assignment, scheme, session, work);
@@ -100,19 +105,19 @@ function startWork(
   const current = () => homeworkOf(useHomework.getState(), assignment.id);
   restoreHomework(assignment, session.studentName || t`Unnamed student`, saved.items);
   changeStudent(assignment.id, current()!.id, () => ({ reached: saved.reached }));
+  const delivery = new PlatformDelivery(session, (state) => {
+    if (state === 'saved') return useVisit.setState({ unsaved: null });
+    const why = state === 'unreachable' ? t`The platform cannot be reached.` : failureText(state);
+    useVisit.setState({ unsaved: { why, retry: save } });
+  });
   const save = (): void => {
     const homework = current();
     if (!homework) return;
     const { grade, isComplete } = standingOf(homework);
-    try {
-      session.report({ suspendData: packWork(scheme, homework), percent: grade.percent, isFinished: isComplete });
-      useVisit.setState({ unsaved: null });
-    } catch (error) {
-      if (!(error instanceof PlatformError)) throw error;
-      useVisit.setState({ unsaved: { why: failureText(error), retry: save } });
-    }
+    delivery.send({ suspendData: packWork(scheme, homework), percent: grade.percent, isFinished: isComplete });
   };
   save();
+  addEventListener('online', () => delivery.handleOnline());
   useHomework.subscribe((state, before) => state.homework !== before.homework && save());
   showHomework(assignment.id);
 }

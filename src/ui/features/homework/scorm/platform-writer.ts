@@ -1,8 +1,9 @@
 /**
- * Sends values to a platform so that a commit which succeeds has delivered all of them.
+ * Sends values to a platform so that a commit which arrives has delivered all of them.
  *
  * Moodle sends only what has changed since its previous request, even if that request failed, and still answers "true". So a value that
  * a failed commit may have lost is first committed as a slightly different one, which makes the real value a change again.
+ * While the page is hidden or closing, Moodle sends those two requests as beacons, which can overtake each other.
  */
 import type { Platform } from './platform-api.ts';
 
@@ -27,12 +28,19 @@ function interimValue(element: string, value: string): string {
 export class PlatformWriter {
   readonly #platform: Platform;
   #confirmed: Values;
-  /** The elements that have been changed since the last commit that succeeded. */
+  /** The elements that may not have arrived. */
   readonly #unconfirmed = new Set<string>();
+  /** The elements that have been changed during this visit. */
+  readonly #changed = new Set<string>();
 
   constructor(platform: Platform, stored: Values) {
     this.#platform = platform;
     this.#confirmed = stored;
+  }
+
+  /** Treats all commits so far as lost, although the platform has accepted them. */
+  assumeLost(): void {
+    for (const element of this.#changed) this.#unconfirmed.add(element);
   }
 
   /** Sets the values, which the platform's next request will carry. */
@@ -52,6 +60,7 @@ export class PlatformWriter {
     this.stage(values);
     this.#platform.commit();
     this.#confirmed = { ...this.#confirmed, ...values };
+    for (const element of this.#unconfirmed) this.#changed.add(element);
     this.#unconfirmed.clear();
   }
 }
