@@ -10,7 +10,7 @@ testSentences([
       'wait 30',
     ],
     says: /g runs nowhere.*Make node4/,
-    never: /correct one or the other/,
+    finding: { code: 'no-eligible-node', figures: { unavailable: 'node4' } },
   },
   {
     name: 'a node gets the label that a global job asked for',

@@ -5,8 +5,8 @@ testSentences([
     name: 'the only manager leaves workers that run nothing',
     start: '1+2',
     moves: [docker('swarm leave -f'), 'wait 1'],
-    says: /The workers have no manager/,
-    never: /Their containers/,
+    says: /The workers have no manager.*Running containers go on/,
+    finding: { code: 'no-manager' },
   },
   {
     name: 'the only manager is removed',

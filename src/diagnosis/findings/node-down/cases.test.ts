@@ -11,7 +11,7 @@ testSentences([
     name: 'a node that drops all replies reboots',
     moves: ['node4: sudo iptables -P INPUT DROP', 'wait 40', 'node4: sudo reboot', 'wait 40'],
     says: /node4 is marked Down\. Its firewall drops the managers’ replies/,
-    never: /Heartbeats use another port/,
+    never: /heartbeats stopped reaching/,
   },
   {
     name: 'a rule silences a node whose link loses a little',
@@ -61,7 +61,7 @@ testSentences([
     name: 'a manager is reconnected after a long time',
     moves: ['!cable-cut node1', 'wait 300', '!cable-mend node1', 'wait 125'],
     says: /node1 is marked Down\. A fault has been repaired/,
-    never: /it was alone/,
+    finding: { code: 'node-down', figures: { isRepaired: true } },
   },
   {
     name: "the leader's clock makes it refuse a certificate",

@@ -5,8 +5,8 @@ testSentences([
     name: 'the only manager restarts',
     start: '1+2',
     moves: ['!daemon-restart node1'],
-    says: /^node1 is back/,
-    never: /looks for the leader/,
+    says: /^node1 is back\. It still has its Raft log, a manager’s record/,
+    phase: { is: 'returning', isOnlyManager: true },
   },
   {
     name: 'one of two isolated managers is reconnected',

@@ -61,6 +61,7 @@ testSentences([
     name: 'the only manager has removed its own entry',
     moves: [docker('node demote node1 node2 node3', 3), 'wait 10', docker('node rm -f node3', 3), 'wait 20'],
     says: /node3 is the only manager.*Promote another node/,
-    never: /Run docker swarm leave --force on node3/,
+    finding: { code: 'node-removed', figures: { isOnlyManager: true } },
+    never: /docker swarm leave --force/,
   },
 ]);

@@ -4,8 +4,8 @@ testSentences([
   {
     name: 'one end of a cut link is off',
     moves: ['!link-cut node4 node5', '!power-off node5', 'wait 1'],
-    says: /link from node4 to node5 is cut/,
-    never: /both sides keep running/,
+    says: /link from node4 to node5 is cut\. Only that direction is cut/,
+    finding: { code: 'partition', figures: { isOneWay: true } },
   },
   {
     name: 'a manager is cut off from the managers alone',
@@ -39,8 +39,8 @@ testSentences([
   {
     name: 'a link that is cut one way may pass nothing the other way either',
     moves: ['!link-cut node4 node5', '!power-off node5', 'wait 40'],
-    says: /link from node4 to node5 is cut/,
-    never: /Packets still pass/,
+    says: /link from node4 to node5 is cut\. Only that direction is cut, but a connection needs both/,
+    finding: { code: 'partition', figures: { isOneWay: true } },
   },
   {
     name: 'no command is offered on a host that is off',

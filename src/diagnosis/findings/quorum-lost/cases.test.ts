@@ -10,8 +10,8 @@ testSentences([
   {
     name: 'the quorum is lost while the overlay network is blocked',
     moves: ['!port-close node4 4789/udp', '!power-off node2', '!power-off node3', 'wait 40'],
-    says: /no quorum/,
-    never: /keep serving/,
+    says: /no quorum.*Running containers go on/,
+    finding: { code: 'vxlan-blocked' },
   },
   {
     name: 'a manager fails while a rule keeps the other two apart',

@@ -12,7 +12,7 @@ testSentences([
       'wait 6',
     ],
     says: /z\.1\S* on node5 has not exited/,
-    never: /The removed task z/,
+    never: /The removed task/,
   },
   {
     name: 'the task of a removed service is slow to stop beside its namesake',

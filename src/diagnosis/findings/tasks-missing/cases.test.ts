@@ -13,7 +13,7 @@ testSentences([
       'wait 1',
     ],
     says: /web has 4 of 5 tasks running/,
-    never: /Result: No running task/,
+    neverShows: { code: 'requests-failing', figures: { reason: 'no backend' } },
   },
   {
     name: 'a node is Down, and its task is not replaced yet',
@@ -182,7 +182,7 @@ testSentences([
       'wait 30',
     ],
     says: /web has 1 of 6 tasks running\./,
-    never: /No task is running/,
+    finding: { code: 'tasks-missing', figures: { running: 1, paused: 1 } },
   },
   {
     name: 'the next attempt has found the node with the image',

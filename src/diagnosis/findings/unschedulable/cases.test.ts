@@ -136,8 +136,8 @@ testSentences([
       docker('service rollback -d web'),
       'wait 10',
     ],
-    says: /still ha(s|ve) the previous spec/,
-    never: /--update-parallelism/,
+    says: /still ha(s|ve) the previous spec.*the rollback has to go on/,
+    finding: { code: 'unschedulable', figures: { isOutdated: true } },
   },
   {
     name: 'the only node with room is Down',
@@ -279,7 +279,7 @@ testSentences([
       'wait 12',
     ],
     says: /blogstack_db/,
-    never: /docker pull student/,
+    never: /docker pull (?!nginx:nope)/,
   },
   {
     name: 'a pinned service reserves too much',
@@ -313,7 +313,7 @@ testSentences([
       'wait 15',
     ]),
     says: /stay Pending/,
-    never: /of them still have the previous spec/,
+    neverShows: { code: 'unschedulable', figures: { isOutdated: true } },
   },
   {
     name: 'start-first needs a second reservation',
@@ -370,7 +370,7 @@ testSentences([
       'wait 300',
     ],
     says: /paused or stuck, fix that first/,
-    never: /until their turn comes/,
+    finding: { code: 'unschedulable', figures: { isOutdated: true } },
   },
   {
     name: 'a global service would retake the port',

@@ -45,7 +45,7 @@ testSentences([
       'wait 30',
     ],
     says: /is paused\. A new task failed: “No such image/,
-    never: /because the disk/,
+    finding: { code: 'task-rejected', figures: { reason: 'no-image' } },
   },
   {
     name: 'a rollback goes back to another typo',

@@ -76,7 +76,7 @@ testSentences([
     name: 'an update replaces all tasks at once',
     moves: [docker('service update -d --update-parallelism 0 --image httpd web'), 'wait 1'],
     says: /web is being updated/,
-    never: /slot by slot/,
+    phase: { is: 'updating', done: 0, tasks: [1, 2, 3, 4, 5, 6].map((slot) => `web.${slot}`) },
   },
   {
     name: 'a slow update gets stuck',

@@ -117,6 +117,7 @@ testSentences([
       'wait 40',
     ],
     says: /its data on node\d is gone/,
-    never: /manager has to be demoted/,
+    neverShows: { code: 'node-left', figures: { role: 'manager' } },
+    never: /docker node demote/,
   })),
 ]);

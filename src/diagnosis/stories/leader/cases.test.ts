@@ -23,7 +23,8 @@ testSentences([
     start: '1+2',
     moves: [docker('swarm init --force-new-cluster'), 'wait 8'],
     says: /node1 now leads as the only manager/,
-    never: /the other managers|failure again/,
+    phase: { outcome: { is: 'new-cluster' } },
+    never: /the other managers/,
   },
   {
     name: 'a leader behind a firewall gives up on a node',

@@ -62,8 +62,8 @@ testSentences([
   {
     name: 'a host is removed while the managers’ count of tasks is in doubt',
     moves: ['!power-off node4', 'wait 20', 'node1: docker-machine rm -y node5', 'wait 5'],
-    says: /waits before it gives up on node5/,
-    never: /may come back/,
+    says: /waits before it gives up on node5\. Missing heartbeats do not show whether/,
+    phase: { is: 'heartbeats', node: 'node5' },
   },
   {
     name: 'a forced cluster lacks the tasks of the other side',
@@ -126,8 +126,8 @@ testSentences([
   {
     name: 'a failed node is paused',
     moves: ['!power-off node4', 'wait 2', docker('node update --availability pause node4'), 'wait 30'],
-    says: /node4 is paused/,
-    never: /keeps its tasks/,
+    says: /node4 is paused\. Pausing stops no task/,
+    finding: { code: 'node-paused' },
   },
   {
     name: 'a failed node is paused',

@@ -83,7 +83,8 @@ testSentences([
       'wait 40',
     ],
     says: /With 1 of 3 managers in contact/,
-    never: /No manager is running|quorum of 1/,
+    neverShows: { quorum: { reachable: 0 } },
+    never: /quorum of 1/,
   },
   {
     name: 'a manager that never entered Raft is no part of a lost quorum',

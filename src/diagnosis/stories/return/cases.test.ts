@@ -65,7 +65,7 @@ testSentences([
     name: 'a returning manager brings back the quorum',
     moves: ['!power-off node3', '!power-off node2', 'wait 40', '!power-on node2', 'wait 15'],
     says: /node2 has rejoined as a follower\. node1 was elected leader/,
-    never: /marks them all/,
+    phase: { outcome: { election: { leader: 'node1' } } },
   },
   {
     name: 'a node returns within a second',

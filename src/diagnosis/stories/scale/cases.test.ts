@@ -70,15 +70,15 @@ testSentences([
   {
     name: 'a service is scaled to 0 while a disconnected node runs its task',
     moves: ['!cable-cut node4', 'wait 20', docker('service scale -d web=0'), 'wait 5'],
-    says: /^web is scaled to 0 replicas/,
+    says: /^web is scaled to 0 replicas.*wants no tasks/s,
     phase: { outcome: { services: [{ from: 6, to: 0 }] } },
-    never: /runs no tasks/,
+    finding: { code: 'scaled-to-zero' },
   },
   {
     name: 'the tasks of a global service are created with their nodes',
     moves: ['node1: (sleep 0.2; docker service create -d --name agent --mode global nginx) &', 'wait 0.14'],
-    says: /The orchestrator creates 5 tasks of agent/,
-    never: /until they have a node/,
+    says: /The orchestrator creates 5 tasks of agent\. Each task is an order/,
+    phase: { is: 'created' },
   },
   {
     name: 'a service is scaled while its rollback is watched',

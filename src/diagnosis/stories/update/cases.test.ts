@@ -57,7 +57,7 @@ testSentences([
       'wait 55',
     ],
     says: /web was updated/,
-    never: /5 of 6 done\. The next slot.*\n.*was updated/,
+    never: /5 of 6 done\. The updater waits.*\n.*was updated/,
   },
   {
     name: 'a rollback adds replicas',
@@ -149,7 +149,8 @@ testSentences([
       'wait 8',
     ],
     says: /^Updating web.*ended from outside/,
-    never: /counts as a failure/,
+    phase: { is: 'updating', end: 'killed' },
+    neverShows: { code: 'update-paused' },
   },
   {
     name: 'a forced update fills the slots that were not restarted',

@@ -6,6 +6,7 @@ import { scenarioNamed, scenarioOfSize } from '../../../content/scenarios/scenar
 import { wordsOf } from '../../../diagnosis/findings/finding-words.ts';
 import { cutsOf } from '../../../ui/views/canvas/tools/cuts.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
+import { expectNeverSaid, expectNeverShown } from '../../fixtures/ui/never-shown.ts';
 
 const docker = (command) => `node1: docker ${command}`;
 const play = (...moves) => CaptionReader.of(scenarioNamed('first-swarm'), ...moves);
@@ -125,7 +126,8 @@ test.each([
       /^The swarm has no leader\. node1, node2 and node3 are locked/,
       /accepts no changes\. node1, node2 and node3 are locked/,
     ],
-    never: /rejoin|looks for the leader|is starting/,
+    never: /rejoin|is starting/,
+    neverShows: { is: 'returning' },
   },
   {
     name: 'a locked manager that boots beside a worker',
@@ -237,8 +239,7 @@ test.each([
   {
     name: 'a slow health check',
     moves: [docker('service create -d --name site --health-cmd true --health-interval 25s nginx'), 'wait 35'],
-    told: [/waits for a health check/, /^site was deployed/],
-    never: /at once/,
+    told: [/waits for a health check/, /has started\. The next seconds show/, /^site was deployed/],
   },
   {
     name: 'a job that loses a node',
@@ -373,8 +374,8 @@ test.each([
     told: [/^web was updated/],
     never: /not listening/,
   },
-])('$name', async ({ moves, told, never }) => {
-  const { shown, transcript } = await play(...moves);
+])('$name', async ({ moves, told, never, neverShows }) => {
+  const { shown, transcript, subjects, services } = await play(...moves);
   const texts = shown.map(({ text }) => text);
   let from = 0;
   for (const pattern of told) {
@@ -382,7 +383,8 @@ test.each([
     expect(from, `${pattern} in\n${transcript}`).toBeGreaterThanOrEqual(0);
   }
   expect(texts.at(-1), transcript).toMatch(told.at(-1));
-  if (never) expect(transcript).not.toMatch(never);
+  if (never) expectNeverSaid(transcript, never, [...services]);
+  if (neverShows) expectNeverShown(subjects, neverShows);
 });
 
 test('a recap goes as soon as a task that it names has ended', async () => {

@@ -50,7 +50,7 @@ describe('a replicated job', () => {
     });
     leader.fate = () => ({ exit: 'failed', after: seconds(1) });
     leader.run(seconds(120));
-    expect(states(leader).slice(0, 3)).toEqual(['failed shutdown', 'failed shutdown', 'failed shutdown']);
+    expect(states(leader)).toEqual(['failed shutdown', 'failed shutdown', 'failed shutdown']);
   });
 
   test('runs again in a new iteration, removing running tasks and keeping finished ones', () => {
