@@ -73,8 +73,7 @@ function connect(assignment: Assignment): void {
 function resume(assignment: Assignment, session: PlatformSession): void {
   const scheme = { ...assignment, items: readableItems(assignment) };
   // Feedback, points, hints and the cluster itself would all give answers away before the attempt that counts.
-  if (session.isPreview)
-    return stopAt({ is: 'preview', title: assignment.title, items: scheme.items });
+  if (session.isPreview) return stopAt({ is: 'preview', title: assignment.title, items: scheme.items });
   useVisit.setState({ isRecorded: session.isRecorded });
   const open = (work: SuspendedWork): void => {
     const proceed = (): void => startWork(assignment, scheme, session, work);
