@@ -1,7 +1,13 @@
 /** Recognises variables that hold a credential by their name, and files by their path or content. */
 
 export const SECRET_NAME =
-  /pass(w(or)?d|phrase)?\b|pass_|passw|secret|token|credential|(api|private|access)[-_]?key|auth\b|_pwd\b|^pwd_|[-_]key$|dsn$/i;
+  /pass(w(or)?d|phrase)?\b|pass_|passw|secret|token|credential|(api|private|access)[-_]?key|auth\b|_pwd\b|^pwd_|[-_]key$|dsn$|(^|[._-])(pw|pswd?|psk|passcode)$|[.-]pwd$/i;
+
+/** Connection strings without a scheme, such as `user:password@(host)/` and Oracle's. Each matches only the password. */
+export const CONNECTION_PASSWORDS: readonly RegExp[] = [
+  /(?<=(?:^|[\s="'])[\w.%-]{1,80}:)(?!\/\/|oracle:)([^\s"']{1,200}?)(?=@(?:\w*\(|\/|(?!sha\d+:)[\w.-]+(?::\d+\b|\/)))/g,
+  /(?<=(?:^|[\s="']|:thin:|:oci:)\w{1,80}\/)([^\s"'/@]{1,200})(?=@(?:\/\/|\(|(?!sha\d+:)[\w.-]+:\d+[:/]))/g,
+];
 
 const CREDENTIAL_PATHS = [
   /(^|\/)(\.(ssh|aws|azure|gnupg|kube|terraform)|\.?secrets?|\.?credentials)\//i,

@@ -95,3 +95,7 @@ describe('credentials', () => {
     expect(unmask({ Env: [`PASSWORD=${MASK}`] }, { Env: [] })).toBeNull();
   });
 });
+
+it.each(['SOURCE=me:«»@(db:3306)/', 'JAVA_OPTS=-Dmail.pw=«» -Dmail.user=me', '-Dmail.pw=«»'])('masks %s', (form) => {
+  expect(mask([form.replace('«»', 's3same')])).toEqual([form.replace('«»', MASK)]);
+});

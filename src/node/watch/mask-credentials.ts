@@ -3,7 +3,7 @@
  * labels of services and containers, in join tokens, config contents and log lines. An update sends the whole service
  * back, so its masked values are restored from a fresh read.
  */
-import { SECRET_NAME } from '../../lib/credential-names.ts';
+import { CONNECTION_PASSWORDS, SECRET_NAME } from '../../lib/credential-names.ts';
 
 /** Stands for a hidden value. */
 export const MASK = '••••••';
@@ -19,6 +19,12 @@ const LEAST_KNOWN = 4;
 /** `--password=word`. */
 const OPTION = /^(--?[\w-]+=)(.*)$/s;
 
+/** `-Dmail.pw=word`, also among other options. */
+const PROPERTY = /(?<![\w-])(-D([\w.-]+)=)("[^"]*"|'[^']*'|\S+)/g;
+
+const maskAddresses = (text: string): string =>
+  CONNECTION_PASSWORDS.reduce((rest, form) => rest.replace(form, MASK), text.replace(SECRET_IN_ADDRESS, `$1${MASK}$2`));
+
 /** Returns a copy of the JSON with credentials masked. */
 export function mask(value: unknown, key = ''): unknown {
   if (typeof value === 'string') return maskText(value, key);
@@ -30,8 +36,7 @@ export function mask(value: unknown, key = ''): unknown {
 /** Masks a log line: anything that looks like a credential, and the values in `known`. */
 export function maskLine(line: string, known: readonly string[] = []): string {
   const text = known.reduce((rest, value) => rest.replaceAll(value, MASK), line);
-  return text
-    .replace(SECRET_IN_ADDRESS, `$1${MASK}$2`)
+  return maskAddresses(text)
     .replace(TOKEN_IN_TEXT, `$1${MASK}`)
     .replace(NAMED_IN_TEXT, (whole, name: string, between: string, quote: string) =>
       SECRET_NAME.test(name) ? `${name}${between}${quote}${MASK}` : whole,
@@ -108,5 +113,7 @@ function maskText(value: string, key: string): string {
   if (option && SECRET_NAME.test(option[1]!.replace(/=$/, ''))) return `${option[1]}${MASK}`;
   // A label or map entry whose name marks it as secret.
   if (SECRET_NAME.test(key) && !/^(SecretID|SecretName|Secrets|ConfigName)$/.test(key) && value !== '') return MASK;
-  return value.replace(SECRET_IN_ADDRESS, `$1${MASK}$2`);
+  return maskAddresses(value).replace(PROPERTY, (whole, start: string, name: string) =>
+    SECRET_NAME.test(name) ? start + MASK : whole,
+  );
 }

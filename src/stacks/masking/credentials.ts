@@ -1,5 +1,5 @@
 /** Says which parts of a variable, a secret or a text are private. The rest is what the simulated stack needs to run. */
-import { KNOWN_TOKENS, SECRET_NAME } from '../../lib/credential-names.ts';
+import { CONNECTION_PASSWORDS, KNOWN_TOKENS, SECRET_NAME } from '../../lib/credential-names.ts';
 import { readPem } from '../../lib/tls/pem.ts';
 
 /** `TOKEN_URL` and `PASSWORD_FILE` are about a credential, and are none. */
@@ -25,7 +25,9 @@ const ASSIGNED = new RegExp(
   String.raw`(?<![\w.-])([\w.-]{1,80})["']?[ \t]*(?:=|:(?!\d{2,5}\b))[ \t]*(?=${VALUE})`,
   'g',
 );
-const OPTION = new RegExp(String.raw`(?<![\w-])(--[\w.-]{1,80}) +(?=${VALUE})`, 'g');
+const OPTION = new RegExp(String.raw`(?<![\w-])(--?[\w.-]{2,80}) +(?=${VALUE})`, 'g');
+/** A Java system property, whose value ends only with its word. */
+const PROPERTY = /(?<![\w-])-D([\w.-]{1,80})=(?="([^"\n]+)"|'([^'\n]+)'|([^\s"']*[^\s"',;\]]))/g;
 /** A proxy's directive that sets a header, parameter or variable. */
 const DIRECTIVE = new RegExp(
   String.raw`(?:[_-](?:header|param)|\bset(?:env)?)[ \t]+["'$]?([\w-]{1,80})["']?[ \t]+(?!["']?(?:Bearer|Basic)\b)(?=${VALUE})`,
@@ -47,11 +49,12 @@ const FLAGS: readonly RegExp[] = [
   ['curl|etcdctl', String.raw`(?:-[a-zA-Z]*[uU]|--(?:proxy-)?user)[ =]*["']?[^\s:]*:`],
 ].map(([tool, flag]) => new RegExp(String.raw`()\b(?:${tool})(?= )(?:\\\n|[^\n;|]){0,300}? ${flag}(?=${VALUE})`, 'g'));
 
-/** Addresses, their queries, Go's connection strings and Redis's access rules. */
+/** Addresses, their queries, connection strings and Redis's access rules. */
 const FORMS = [
   /:\/\/[^\s:/@]{0,200}:(?!\d+\/)([^\s"@]{1,2000}(?:@[^\s"@:,]{1,200})*)@/g,
   /[?&](?:key|sig|signature|code)=([^\s"'&]+)/gi,
   /\w:([^\s:]{1,200})@tcp\(/g,
+  ...CONNECTION_PASSWORDS,
   />(?<=(?:^[ \t]*user|--user|setuser) .{1,300}[ "']>)([^\s"']+)/gim,
   KNOWN_TOKENS,
 ];
@@ -59,11 +62,13 @@ const FORMS = [
 /** Of a name with dots only the end counts, since `routers.auth.rule` is the rule of a service named `auth`. */
 export function isCredentialName(whole: string): boolean {
   const name = whole
-    .replace(/\.key$/, '_key')
+    .replace(/\.(key|pin|salt)$/i, (_, word: string) => `_${word.toUpperCase()}`)
     .split('.')
     .at(-1)!;
   return (
-    (SECRET_NAME.test(name) || /(^|_)(PIN|SALT|KEY|ERLANG_COOKIE)$|PW$|.PWD$|^[Pp]wd$/.test(name)) && !ABOUT.test(name)
+    (SECRET_NAME.test(name) ||
+      /(^|_)(PIN|SALT|KEY|ERLANG_COOKIE)$|PW$|.PWD$|[Pp]wd$|[a-z]Pw$|(db|root|admin|user|bind)pw$/.test(name)) &&
+    !ABOUT.test(name)
   );
 }
 
@@ -95,7 +100,7 @@ export interface Credential {
 
 /** Finds credentials by their form, or by the words before them. */
 export function credentialsIn(text: string): Credential[] {
-  const named = [ASSIGNED, OPTION, DIRECTIVE, DEFINED, ANNOUNCED, ...FLAGS].flatMap((pattern) =>
+  const named = [PROPERTY, ASSIGNED, OPTION, DIRECTIVE, DEFINED, ANNOUNCED, ...FLAGS].flatMap((pattern) =>
     [...text.matchAll(pattern)]
       .filter(([, name]) => name === '' || isCredentialName(name!))
       .map(([before, , double, single, bare]) => ({
