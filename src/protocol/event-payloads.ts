@@ -82,7 +82,14 @@ export interface RaftPayloads {
    * `inherited` are the events behind the last change in its log, which is committed now if it was not before. The only manager of a
    * swarm also gives `knownUpTo`, the newest event behind any change in its log. A watched swarm gives only `hostname`.
    */
-  'manager.leader.started': { term?: number; inherited?: readonly number[]; knownUpTo?: number; hostname?: string };
+  'manager.leader.started': {
+    term?: number;
+    inherited?: readonly number[];
+    knownUpTo?: number;
+    hostname?: string;
+    /** On a watched swarm: the node id of the leader that was seen before. */
+    predecessor?: string;
+  };
   'manager.leader.stopped': Empty;
   'manager.started': Empty;
   'manager.stopped': Empty;

@@ -210,13 +210,14 @@ export interface FindingFigures {
    * running. `otherLeader` leads the separate swarm in which it works. `isVoting`: only its agent is missed, and its manager takes part in Raft.
    * `isRepaired`: nothing is known against it, and the node, a port or a link has been repaired since it was marked Down.
    */
-  'node-down': NodeFigures & {
-    stillRunning: number;
-    listed: number;
-    otherLeader?: string;
-    isVoting?: true;
-    isRepaired?: true;
-  };
+  'node-down': NodeFigures &
+    WatchedLoss & {
+      stillRunning: number;
+      listed: number;
+      otherLeader?: string;
+      isVoting?: true;
+      isRepaired?: true;
+    };
   'node-left': {
     role: NodeView['role'];
     outage: 'left' | 'state-lost';
@@ -493,6 +494,8 @@ export interface FindingFigures {
     isConstrained?: true;
     isInStack?: true;
     isLost?: true;
+    /** The swarm is watched, so the volumes themselves are unknown. */
+    isPresumed?: true;
     /** The second node had its volume before the task came. */
     hadOwn?: true;
     /** The service has several replicas. */
@@ -581,3 +584,11 @@ export type FindingOf<Code extends FindingCode> = {
 }[Code];
 
 export type Finding = FindingOf<FindingCode>;
+
+/** These are set only for the lost nodes of a watched swarm. */
+export interface WatchedLoss {
+  /** Tasks there were last reported as Running. */
+  mayStillRun?: true;
+  /** The manager that has taken over from one of them. */
+  newLeader?: string;
+}

@@ -287,7 +287,13 @@ export interface ServiceView {
   /** The networks of its spec, by id; never the ingress network. Absent: none. */
   networks?: readonly { readonly id: string; readonly aliases: readonly string[] }[];
   /** Absent: none. `source` is empty for anonymous volumes and tmpfs. */
-  mounts?: readonly { readonly type: string; readonly source: string; readonly target: string }[];
+  mounts?: readonly {
+    readonly type: string;
+    readonly source: string;
+    readonly target: string;
+    /** On a watched swarm: it is a writable named volume, for which the spec names no shared storage. */
+    readonly mayHoldLocalData?: true;
+  }[];
   /** An option of Docker's own among its arguments. */
   strayOption?: string;
   /** The health check's command, if the spec has one. The image may have its own. */

@@ -4,7 +4,7 @@
  */
 import type { SpecChanges } from './event-payloads.ts';
 import type { EventId, Micros } from './events.ts';
-import type { NodeOutage, QuorumFigures } from './finding.ts';
+import type { NodeOutage, QuorumFigures, WatchedLoss } from './finding.ts';
 
 /** One entry of the step bar. */
 export type StoryStep =
@@ -233,6 +233,7 @@ export type StoryOutcome =
       interrupted?: string[];
       /** Nothing is wrong after a loss, except that nodes are missing. */
       hasRecovered?: true;
+      watched?: WatchedLoss;
       /** The background clients still wait for requests that they sent to the lost nodes. */
       hasWaitingRequests?: true;
     }

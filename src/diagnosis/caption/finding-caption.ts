@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { Finding } from '../../protocol/finding.ts';
 import { allowsRecovery, TRAITS } from '../findings/finding-traits.ts';
 import { causeOf, subjectOf, wordsOf } from '../findings/finding-words.ts';
+import { mayStillRunText } from '../words/findings/node-words.ts';
 import { type CaptionText, listOf, say } from '../words/wording.ts';
 import { effectsOf, outageIn } from './caption-choice.ts';
 
@@ -43,7 +44,16 @@ function failingText(effects: readonly Finding[]): string {
   return services && t`Requests to ${services} are failing as a result.`;
 }
 
-function recoveryText({ code, figures }: Finding, findings: readonly Finding[]): string {
+function recoveryText({ code, subject, figures }: Finding, findings: readonly Finding[]): string {
+  if (code === 'node-down' && figures.mayStillRun) {
+    const left = findings.flatMap((one) =>
+      one.code === 'volume-left-behind' && one.figures.from === subject.name ? one.figures.volume : [],
+    );
+    const volumes = listOf([...new Set(left)]);
+    return volumes
+      ? t`The old tasks may still run there, and the data in ${volumes} may have stayed behind.`
+      : mayStillRunText();
+  }
   const hadTasks = code === 'node-down' && figures.listed > 0;
   return hadTasks && findings.every(allowsRecovery)
     ? t`The swarm has recovered: its services run on the other nodes.`

@@ -169,6 +169,14 @@ const readPort = (port: Fields): HostPortView => ({
   protocol: word(port, 'Protocol', ['tcp', 'udp', 'sctp']),
 });
 
+function mayHoldLocalData(mount: Fields): boolean {
+  const driver = inner(inner(mount, 'VolumeOptions'), 'DriverConfig');
+  const isOnDisk =
+    /^(local.*)?$/.test(text(driver, 'Name')) &&
+    /^(none|bind|ext\d|xfs|btrfs|zfs)?$/.test(text(inner(driver, 'Options'), 'type'));
+  return text(mount, 'Type') === 'volume' && text(mount, 'Source') !== '' && !flag(mount, 'ReadOnly') && isOnDisk;
+}
+
 function readAttachments(spec: Fields): Pick<ServiceView, 'networks' | 'mounts'> {
   const template = inner(spec, 'TaskTemplate');
   // Clients older than API 1.25 put the networks beside the task template.
@@ -181,6 +189,7 @@ function readAttachments(spec: Fields): Pick<ServiceView, 'networks' | 'mounts'>
     type: text(mount, 'Type', 'bind'),
     source: text(mount, 'Source'),
     target: text(mount, 'Target'),
+    ...(mayHoldLocalData(mount) && { mayHoldLocalData: true as const }),
   }));
   return { ...(networks.length > 0 && { networks }), ...(mounts.length > 0 && { mounts }) };
 }

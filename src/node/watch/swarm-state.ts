@@ -68,6 +68,8 @@ export class SwarmState {
   #events: TraceEvent[] = [];
   #lastId: EventId = 0;
   #hues = 0;
+  /** The node that was last seen to become the leader. */
+  #leaderId: string | undefined;
   /** The first read emits no events, because it only finds what already exists. */
   #isFirst = true;
   #now: Micros = 0;
@@ -141,6 +143,7 @@ export class SwarmState {
     const next = { row, node: { ...row.node, machine: name }, machine: { name, ...row.machine } };
     this.#nodes.set(row.id, next);
     this.#emitNode(known, next);
+    if (next.node.manager?.leader && !known?.node.manager?.leader) this.#leaderId = row.id;
     if (known?.machine.name !== name) this.#renameTasks(row.id, name);
     if (isLive(known) !== isLive(next)) this.#recountServices();
   }
@@ -457,7 +460,11 @@ export class SwarmState {
       this.#emit('node.role', refs, 0, { hostname, role: node.role, from: was.role, to: node.role });
     const labels = entryChanges(was.labels, node.labels);
     if (labels) this.#emit('node.updated', refs, 0, { hostname, labels });
-    if (!was.manager?.leader && node.manager?.leader) this.#emit('manager.leader.started', refs, 0, { hostname });
+    if (!was.manager?.leader && node.manager?.leader)
+      this.#emit('manager.leader.started', refs, 0, {
+        hostname,
+        ...(this.#leaderId && { predecessor: this.#leaderId }),
+      });
   }
 
   #emitService(old: KnownService | undefined, next: KnownService): void {

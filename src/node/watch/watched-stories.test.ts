@@ -28,8 +28,14 @@ function putNode(name: string, state = 'ready', manager?: { Leader?: boolean; Re
   swarm.putNode(readNode(node)!);
 }
 
-function putService({ replicas = 2, tag = 'v1', env = [] as string[], status = undefined as object | undefined } = {}) {
-  const TaskTemplate = { ContainerSpec: { Image: `shop/web:${tag}`, Env: env } };
+function putService({
+  replicas = 2,
+  tag = 'v1',
+  env = [] as string[],
+  mounts = [] as object[],
+  status = undefined as object | undefined,
+} = {}) {
+  const TaskTemplate = { ContainerSpec: { Image: `shop/web:${tag}`, Env: env, Mounts: mounts } };
   const Spec = { Name: 'web', TaskTemplate, Mode: { Replicated: { Replicas: replicas } } };
   swarm.putService(readService({ ID: 'web', Spec, UpdateStatus: status })!);
 }
@@ -92,12 +98,45 @@ describe('a node that is marked Down', () => {
       'The scheduler places each replacement task on a node. New tasks wait for the restart delay.',
     );
     putTask('c', 2, 'n3', 'running');
-    expect(captionAfter(1)).toBe(
-      'The swarm has recovered from losing n2. The lost tasks run again, as new containers.',
-    );
+    expect(captionAfter(1)).toBe('The swarm carries on without n2. The old tasks may still run there.');
     expect(swarm.snapshot().story?.steps).toEqual(['down', 'rescheduled']);
-    expect(captionAfter(16)).toMatch(/^n2 is marked Down\. The swarm has recovered/);
+    expect(captionAfter(16)).toBe('n2 is marked Down. The old tasks may still run there.');
     expect(captionOf(history.at(2_000_000))).toBe(DOWN);
+  });
+
+  const loseN2 = () => {
+    putNode('n2', 'down', { Reachability: 'unreachable' });
+    putTask('b', 2, 'n2', 'running', 'shutdown');
+    putTask('c', 2, 'n3', 'running');
+  };
+
+  it.each([
+    [{}, true],
+    [{ VolumeOptions: { DriverConfig: { Name: 'local', Options: { type: 'none', o: 'bind', device: '/a' } } } }, true],
+    [{ VolumeOptions: { DriverConfig: { Options: { type: 'nfs4' } } } }, false],
+    [{ VolumeOptions: { DriverConfig: { Name: 'rexray/ebs' } } }, false],
+    [{ ReadOnly: true }, false],
+  ])('may keep a volume with %j: %s', (options, isNamed) => {
+    for (const name of ['n1', 'n2']) putNode(name, 'ready', { Reachability: 'reachable' });
+    putService({ mounts: [{ Type: 'volume', Source: 'orders', Target: '/data', ...options }] });
+    captionAfter(60);
+    loseN2();
+    for (const caption of [captionAfter(1), captionAfter(60)]) {
+      expect(caption?.includes('orders'), caption!).toBe(isNamed);
+      expect(caption).not.toMatch(/recovered|new leader/);
+    }
+  });
+
+  it('has its successor named if it was the leader', () => {
+    for (const name of ['m1', 'n1', 'n2']) putNode(name, 'ready', { Leader: name === 'n2', Reachability: 'reachable' });
+    captionAfter(60);
+    swarm.setStale({ cause: 'stalled', reason: '', lastGoodAt: 0, manager: 'n1' });
+    putNode('n2', 'unknown', { Reachability: 'unreachable' });
+    putNode('n1', 'ready', { Leader: true, Reachability: 'reachable' });
+    swarm.setStale(null);
+    captionAfter(30);
+    loseN2();
+    for (const wait of [1, 600]) expect(captionAfter(wait)).toMatch(/^(?=.*may still run there).*n1 is the new leader/);
   });
 
   it('ends with the reason why a task has no node', () => {

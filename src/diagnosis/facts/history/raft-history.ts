@@ -43,6 +43,8 @@ export class RaftHistory {
   memberRemoved: EventRef | null = null;
   /** The host of that `docker swarm init`, unless it was the first. */
   founder: string | null = null;
+  /** The latest change of leader on a watched swarm, which shows no elections. `predecessor` is a node's id. */
+  succession: (EventRef & { leader: string; predecessor: string }) | null = null;
   /** A new cluster has been forced at some time. */
   wasForced = false;
   /** When a node last became a member of the Raft group, by its id. */
@@ -80,6 +82,11 @@ export class RaftHistory {
           { ...won, ended: null, steppedDownTo: null, hasFailed: false, forced },
           MOST_LEADERSHIPS,
         );
+      }
+      case 'manager.leader.started': {
+        const { hostname: leader, predecessor } = event.data;
+        if (leader && predecessor) this.succession = { ...refOf(event), leader, predecessor };
+        return;
       }
       case 'swarm.init':
         this.founder = this.leaderships.length > 0 ? machine : null;

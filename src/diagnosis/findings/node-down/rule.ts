@@ -3,6 +3,7 @@ import type { TaskView } from '../../../protocol/snapshot.ts';
 import { isAfter, latest } from '../../facts/history/event-ref.ts';
 import { REJOINS_WITHIN } from '../../facts/situation/returned-nodes.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
+import { watchedLoss } from '../../facts/situation/watched-loss.ts';
 import { agentOf, alsoOf, causesOf, failedNodes } from '../absence.ts';
 import { CLUSTER, nodeSubject, type Rule } from '../rule.ts';
 
@@ -45,6 +46,7 @@ export const nodeDown: Rule<'node-down'> = {
           ...agent,
           ...alsoOf(absent, situation),
           stillRunning,
+          ...watchedLoss([id], situation),
           ...(otherLeader && { otherLeader }),
           ...(isVoting && { isVoting }),
           ...(isRepaired && { isRepaired }),

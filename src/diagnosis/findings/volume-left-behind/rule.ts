@@ -8,6 +8,7 @@ import { nameOf } from '../../../protocol/task-slot.ts';
 import { isAfter } from '../../facts/history/event-ref.ts';
 import type { TaskRecord } from '../../facts/history/task-record.ts';
 import { serviceRule } from '../rule.ts';
+import { presumedLeftBehind } from './watched.ts';
 
 export const isLocal = ({ shared, mounts }: VolumeView): boolean =>
   !shared && (mounts === undefined || mounts === 'bind');
@@ -16,9 +17,10 @@ export const isLocal = ({ shared, mounts }: VolumeView): boolean =>
 export const namedVolumesOf = ({ mode, mounts = [] }: ServiceView): string[] =>
   mounts.filter(({ type, source }) => mode === 'replicated' && type === 'volume' && source).map(({ source }) => source);
 
-export const volumeLeftBehind = serviceRule<'volume-left-behind'>('simulator', (service, situation) => {
+export const volumeLeftBehind = serviceRule<'volume-left-behind'>('api', (service, situation) => {
   const names = namedVolumesOf(service);
   if (names.length === 0) return null;
+  if (situation.isWatched) return presumedLeftBehind(service, situation);
   const volumeOn = (node: string | null, name: string): VolumeView | undefined =>
     situation.machineNamed(node ?? '')?.volumes?.find((volume) => volume.name === name);
   const hasData = ({ node }: TaskRecord): boolean => names.some((name) => volumeOn(node, name)?.empty === false);

@@ -6,6 +6,12 @@ import { listOf } from '../../words/wording.ts';
 export const words: Words<'volume-left-behind'> = ({ subject: { name: service }, figures }) => {
   const { task, volume: source, to, also = [], isLost } = figures;
   const from = listOf([...also, figures.from]);
+  if (figures.isPresumed)
+    return {
+      symptom: t`${task} now runs on ${to}, but its data may have stayed on ${from}.`,
+      cause: t`The service names no shared storage for the volume ${source}.`,
+      remedy: t`Inspect the volume on both nodes. If it is local, each has only what was written there.`,
+    };
   const [first = from] = also;
   const reunion = [
     figures.isUpdated && t`If the image has changed, first make sure that it can read the old data.`,

@@ -11,6 +11,7 @@ import type { TaskRecord } from '../../facts/history/task-record.ts';
 import { type AbsentNode, hasDeparted, hasNewEntry } from '../../facts/situation/absent-nodes.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';
+import { watchedLoss } from '../../facts/situation/watched-loss.ts';
 import { silencingClock } from '../../findings/clock-wrong/rule.ts';
 import { allowsRecovery } from '../../findings/finding-traits.ts';
 import { hasBadLink } from '../../findings/link-degraded/rule.ts';
@@ -280,7 +281,11 @@ function replacing(
   const machines = nodes.flatMap(({ machine, outage }) => (machine && !hasDeparted(outage) ? machine : []));
   const rejoined = nodes.filter((node) => hasNewEntry(node, situation.nodeWithId)).map(({ name }) => name);
   const stillRunning = situation.oldContainers(machines);
-  const hasRecovered = stillRunning + tasks.jobTasks === 0 && isSound(situation, found);
+  const watched = watchedLoss(
+    nodes.map(({ id }) => id),
+    situation,
+  );
+  const hasRecovered = stillRunning + tasks.jobTasks === 0 && !watched.mayStillRun && isSound(situation, found);
   return {
     ended: latest([down, tasks.lastStart]) ?? down,
     stuck: obstacle && { at: 'rescheduled', finding: obstacle },
@@ -296,6 +301,7 @@ function replacing(
         left: nodes.every(({ outage }) => outage === 'left'),
       },
       stillRunning,
+      ...(situation.isWatched && { watched }),
       ...(hasRecovered && { hasRecovered }),
       ...(areClientsWaiting(loss, situation) && { hasWaitingRequests: true }),
       ...(rejoined.length > 0 && { rejoined }),

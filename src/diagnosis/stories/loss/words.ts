@@ -1,5 +1,5 @@
 import { t } from '@lingui/core/macro';
-import { stillRunningText } from '../../words/findings/node-words.ts';
+import { mayStillRunText, stillRunningText } from '../../words/findings/node-words.ts';
 import { outageText } from '../../words/findings/outage-text.ts';
 import { type CaptionText, listOf, say } from '../../words/wording.ts';
 import { type Outcome, type Phase, type PhaseWords, startText, taskList } from '../shared-words.ts';
@@ -65,8 +65,10 @@ export function lossRecap(outcome: Outcome<'nodes'>, lost: readonly string[]): C
 }
 
 /** A surprise comes before the good news. */
-function aftermathText({ election, moved, stillRunning, globalTasks, jobTasks }: Outcome<'nodes'>): string {
-  const leader = election?.leader;
+function aftermathText({ election, moved, stillRunning, globalTasks, jobTasks, watched }: Outcome<'nodes'>): string {
+  const leader = election?.leader ?? watched?.newLeader;
+  if (watched?.mayStillRun)
+    return leader ? t`The old tasks may still run there, and ${leader} is the new leader.` : mayStillRunText();
   if (stillRunning > 0) return stillRunningText(stillRunning);
   if (jobTasks) return t`Tasks of jobs are not replaced elsewhere.`;
   if (leader && moved.length === 0) return t`${leader} is the new leader.`;

@@ -20,6 +20,8 @@ export const stillRunningText = (count: number): string =>
     other: '# old containers still run there, out of the managers’ reach.',
   });
 
+export const mayStillRunText = (): string => t`The old tasks may still run there.`;
+
 export const removal = (node: string, role: NodeFigures['role'], isDown: boolean): Remedy => [
   role === 'manager' && run(DEMOTE, { node }),
   run(REMOVE_NODE, { node, when: isDown ? undefined : 'node-down' }),

@@ -248,6 +248,13 @@ describe('a watched swarm', () => {
     expect(summaryOf(snapshot, { kind: 'task', task: snapshot.tasks[0]! }).isFailing).toBe(true);
   });
 
+  test('does not draw the tasks of a node that is Down as ended', () => {
+    const snapshot = withNode(watchedSwarm(), 'node1', { state: 'down' });
+    for (const { tiles } of [cardOf(snapshot, 'node1'), onMap(snapshot, 'node1')])
+      expect(tiles).toMatchObject([{ look: 'unconfirmed' }]);
+    expect(cardOf(snapshot, 'node1').tiles[0]!.states[0]).toBe('May still run');
+  });
+
   test('does not doubt the leader, which is Unknown for a moment after its election', () => {
     const snapshot = withNode(watchedSwarm(), 'node2', { state: 'unknown' });
     expect(cardOf(snapshot, 'node2')).toMatchObject({ tone: 'leader', tiles: [{ look: 'running' }] });

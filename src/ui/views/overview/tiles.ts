@@ -14,7 +14,7 @@ import { taskName } from '../../state/rows.ts';
 import { hasEnded, isWantedDown, type PreviewedTask } from '../canvas/task-states.ts';
 
 /**
- * `ailing` runs but is unhealthy, paused or given up by the managers. `unconfirmed` is on an unreachable node of a watched swarm.
+ * `ailing` runs but is unhealthy, paused or given up by the managers. `unconfirmed` is on an unreachable or Down node of a watched swarm.
  * `comes` and `goes` belong to the preview of a command.
  */
 export type TileLook =
@@ -165,6 +165,11 @@ function taskState(task: TaskView, container: ContainerView | undefined, context
   if ((nodeIsDown || isUntold) && container?.state === 'running')
     return { look: 'ailing', states: [t`Still running`, t`Running`] };
   if (nodeIsDown && container?.state === 'paused') return { look: 'ailing', states: [t`Paused`] };
+  if (nodeIsDown && machine.known === 'node')
+    return {
+      look: 'unconfirmed',
+      states: task.state === 'running' ? [t`May still run`, t`Unconfirmed`] : [t`Unconfirmed`],
+    };
   if (nodeIsDown || cause) return { look: 'failed', states: [...replaced, nodeIsDown ? t`Lost` : t`Not started`] };
   if (nodeIsUnreachable) return { look: 'unconfirmed', states: [t`Unconfirmed`] };
   if (isWantedDown(task)) return { look: 'starting', states: [t`Stopping`] };

@@ -1,0 +1,19 @@
+/** What the Engine API alone tells about nodes that are Down. It cannot tell a dead host from one that is only cut off. */
+import type { WatchedLoss } from '../../../protocol/finding.ts';
+import { SECOND } from '../history/event-ref.ts';
+import type { Situation } from './situation.ts';
+
+/** A lost leader is marked Down well within this time of its successor's election. */
+const DOWN_WITHIN = 120 * SECOND;
+
+export function watchedLoss(nodeIds: readonly string[], situation: Situation): WatchedLoss {
+  if (!situation.isWatched) return {};
+  const { raft, nodes } = situation.history;
+  const { succession } = raft;
+  const down = succession && nodeIds.includes(succession.predecessor) && nodes.nodes.get(succession.predecessor)?.down;
+  const mayStillRun = nodeIds.some((id) => situation.tasks.on(id).some(({ state }) => state === 'running'));
+  return {
+    ...(mayStillRun && { mayStillRun }),
+    ...(down && down.at - succession.at < DOWN_WITHIN && { newLeader: succession.leader }),
+  };
+}

@@ -1,0 +1,26 @@
+/** A manager does not show the volumes of other nodes, so on a watched swarm only the spec and the task's move are known. */
+import type { FindingFigures } from '../../../protocol/finding.ts';
+import type { ServiceView } from '../../../protocol/snapshot.ts';
+import { nameOf } from '../../../protocol/task-slot.ts';
+import type { EventRef } from '../../facts/history/event-ref.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+
+export function presumedLeftBehind(
+  service: ServiceView,
+  situation: Situation,
+): { severity: 'note'; since: EventRef; figures: FindingFigures['volume-left-behind'] } | null {
+  const volume = service.mounts?.find(({ mayHoldLocalData }) => mayHoldLocalData)?.source;
+  if (!volume) return null;
+  const slots = [...(situation.historyOf(service)?.slots.values() ?? [])];
+  for (const slot of slots) {
+    const { id = '', node: to, running } = slot.at(-1) ?? {};
+    const from = slot.find((one) => one.running)?.node;
+    const task = situation.tasks.get(id);
+    if (!from || !to || !running || task?.state !== 'running' || task.desiredState !== 'running') continue;
+    // Another replica on that node uses the volume, unless each has one of its own.
+    const heirs = volume.includes('{{') ? [slot] : slots;
+    if (heirs.some((other) => other.at(-1)?.node === from && !other.at(-1)?.stopped)) continue;
+    return { severity: 'note', since: running, figures: { task: nameOf(task), volume, from, to, isPresumed: true } };
+  }
+  return null;
+}
