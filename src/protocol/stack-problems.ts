@@ -26,6 +26,7 @@ export const SEVERITIES = {
   'one-node': 'risk',
   'no-quorum': 'risk',
   pinned: 'risk',
+  'members-stop-together': 'risk',
   'host-folder': 'risk',
   'no-spare-node': 'risk',
   'runs-once': 'risk',

@@ -1,4 +1,4 @@
-/** The trial that runs the failure test. `survives` is the verdict of the page, and `passes` that of release a6967708. */
+/** The trial that runs the failure test. `survives` is the verdict of release 2dd8a4c0, and `passes` that of release a6967708. */
 import { plural, t } from '@lingui/core/macro';
 import { LABEL_PREFIX } from '../../lib/behaviour/labels.ts';
 import type { Behaviour } from '../../lib/behaviour/settings.ts';
@@ -21,7 +21,7 @@ export async function tryFailures(
   const { world, platform } = sandbox;
   const isLenient = failureTest === 'passes';
   // Without a disk, no time is spent on trying remedies.
-  const order = { world, start: world.start, disk: undefined, platform, isLenient };
+  const order = { world, start: world.start, disk: undefined, platform, isLenient, isGraded: true };
   const { report } = (await runFailureTest({ ...order, onProgress: () => {}, isCancelled: () => false }))!;
   if (!isLenient) await refuseClaims(sandbox);
   if (report.passed) return { holds: true, saw: t`The failure test passes.` };

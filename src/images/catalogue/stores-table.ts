@@ -2,8 +2,38 @@
  * The images that hold state. Patterns for settings match whole lines of `key=value`, as stores-settings.ts writes them.
  * Simplified: a cluster is assumed to have formed, and to keep its data on several members.
  *
- * The folders of Spilo and of Bitnami's ZooKeeper, etcd, RabbitMQ and MinIO were checked against public copies of their
- * Dockerfiles and start scripts. The other facts were not checked against a source.
+ * The folders at which a volume belongs were compared with these files on GitHub. No image was run.
+ * - postgres: docker-library/postgres@6edb0a8, 17/trixie/Dockerfile, 18/trixie/Dockerfile and docker-entrypoint.sh
+ * - timescaledb-ha: timescale/timescaledb-docker-ha@ae77e28, Dockerfile
+ * - bitnami/postgresql: bitnami/containers@0191828, bitnami/postgresql/16/debian-12/Dockerfile
+ * - spilo: zalando/spilo@7cb50bd, postgres-appliance/Dockerfile
+ * - mysql: docker-library/mysql@7f30fdb, 8.4/Dockerfile.oracle
+ * - mariadb: MariaDB/mariadb-docker@1b6429b, 11.4/Dockerfile; linuxserver/docker-mariadb@0c29ee5, Dockerfile
+ * - percona: percona/percona-docker@5c65408, percona-{server,server-mongodb,xtradb-cluster}-8.0/Dockerfile
+ * - mssql: microsoft/mssql-docker, linux/preview/CentOS/Dockerfile, which is only the maker's example
+ * - mongo: docker-library/mongo@2c69a57, 8.0/Dockerfile and docker-entrypoint.sh
+ * - redis: redis/docker-library-redis@e5650da, 7.4/debian/Dockerfile
+ * - valkey: valkey-io/valkey-container@ae6141e, 8.0/debian/Dockerfile
+ * - zookeeper: 31z4/zookeeper-docker@52a8364, 3.9.4/Dockerfile and 3.9.4/docker-entrypoint.sh
+ * - cp-zookeeper: confluentinc/kafka-images@1066d95, zookeeper/include/etc/confluent/docker/zookeeper.properties.template
+ * - cp-kafka, cp-server: confluentinc/kafka-images@f8e3015, {kafka,server}/Dockerfile.ubi9
+ * - rabbitmq: docker-library/rabbitmq@9193c1d, 4.1/ubuntu/Dockerfile
+ * - elasticsearch: elastic/dockerfiles@v8.19.9, elasticsearch/Dockerfile
+ * - opensearch: opensearch-project/opensearch-build@176ece0, docker/release/dockerfiles/opensearch.al2023.dockerfile
+ * - cassandra: docker-library/cassandra@7b9da8f, 5.0/Dockerfile
+ * - scylla: scylladb/scylladb@01920c1, dist/docker/redhat/Dockerfile (version 4.4)
+ * - consul: hashicorp/docker-consul@aedd084, 0.X/Dockerfile
+ * - couchdb: apache/couchdb-docker@4c82ee0, 3.5.1/Dockerfile
+ * - clickhouse: ClickHouse/ClickHouse@0077b8c, docker/server/Dockerfile.alpine
+ * - influxdb: influxdata/influxdata-docker@d457cb9, influxdb/{1.11,2.9}/Dockerfile
+ * - neo4j: neo4j/docker-neo4j@9df98ef, docker-image-src/calver/coredb/Dockerfile-trixie
+ * - prometheus: prometheus/prometheus@0180c95, Dockerfile (version 1)
+ * - gitea: go-gitea/gitea@00d39b6, Dockerfile
+ * - jenkins: jenkinsci/docker@ab3f5e0, debian/Dockerfile
+ * Bitnami's ZooKeeper, etcd, RabbitMQ and MinIO were checked against public copies of their Dockerfiles and start scripts.
+ *
+ * Unverified: the other makers' variants, Bitnami's other images, the patterns for settings, and the defaults of
+ * CockroachDB, NATS and VictoriaMetrics, whose Dockerfiles name no data folder.
  */
 import { POSTGRES_DATA } from './stores-postgres.ts';
 
@@ -21,6 +51,10 @@ export interface StoreImage {
   volume?: string;
   /** The keys that name another folder, strongest first. */
   moves?: readonly string[];
+  /** A transaction log apart from the data. `unless` is a setting with which the default `folder` does not apply. */
+  log?: { moves: readonly string[]; folder?: string; unless?: RegExp };
+  /** Results have been scored without this entry, so a lesson's goal does not know it. */
+  isUngraded?: true;
   /** The paths of its configuration. */
   files?: RegExp;
   /** Without such a setting it is no store. */
@@ -53,6 +87,7 @@ const POSTGRES: StoreImage = {
   folders: [POSTGRES_DATA],
   bitnami: ['/bitnami/postgresql/data'],
   moves: ['data_directory', 'D', 'POSTGRESQL_DATA_DIR', 'PGDATA'],
+  log: { moves: ['POSTGRES_INITDB_WALDIR'] },
   files: /postgres(ql)?\.conf$/,
   noFolder: /POSTGRESQL_VOLUME_DIR=.+|@image=.*(kartoza|supabase)\/.*/,
   copy: /\w+_REPLICATION_MODE=(slave|replica)|(primary_conninfo|REPLICATE_FROM)=.+|@script=.*pg_basebackup.*/,
@@ -101,6 +136,8 @@ const ZOOKEEPER: StoreImage = {
   folders: ['/data'],
   bitnami: ['/bitnami/zookeeper/data'],
   moves: ['datadir', 'ZOO_DATA_DIR', 'ZOOKEEPER_DATA_DIR'],
+  // The image writes its default into zoo.cfg only if it is given no such file.
+  log: { moves: ['datalogdir', 'ZOO_DATA_LOG_DIR'], folder: '/datalog', unless: /datadir=.*|@image=.*bitnami\/.*/ },
   files: /zoo\.cfg$/,
   clusters: majority(/ZOO(KEEPER)?_SERVERS=.+|server\.\d+=.+/),
 };
@@ -132,6 +169,13 @@ const searchEngine = (family: string): StoreImage => ({
 /** The first that matches counts. */
 export const STORE_IMAGES: readonly StoreImage[] = [
   POSTGRES,
+  {
+    ...POSTGRES,
+    image: /timescaledb-ha/,
+    folders: ['/home/postgres/pgdata/data'],
+    volume: '/home/postgres/pgdata',
+    isUngraded: true,
+  },
   {
     ...POSTGRES,
     family: 'repmgr',
@@ -199,7 +243,12 @@ export const STORE_IMAGES: readonly StoreImage[] = [
     clusters: majority(/(initial_cluster|discovery(_srv)?|ETCD_(INITIAL_CLUSTER|DISCOVERY(_SRV)?))=.+/),
   },
   ZOOKEEPER,
-  { ...ZOOKEEPER, image: /cp-zookeeper/, folders: ['/var/lib/zookeeper/data'] },
+  {
+    ...ZOOKEEPER,
+    image: /cp-zookeeper/,
+    folders: ['/var/lib/zookeeper/data'],
+    log: { moves: ['datalogdir', 'ZOOKEEPER_DATA_LOG_DIR'], folder: '/var/lib/zookeeper/log' },
+  },
   KAFKA,
   { ...KAFKA, image: /cp-(enterprise-)?kafka|confluentinc\/cp-server/, folders: ['/var/lib/kafka/data'] },
   {

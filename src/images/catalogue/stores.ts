@@ -22,6 +22,9 @@ export interface Store {
   folder: string | null;
   /** The folder at which one would mount a volume for it. */
   mountAt: string | null;
+  /** Set if its latest writes are in a transaction log that has a folder of its own. */
+  logFolder?: string;
+  isUngraded?: true;
   isExclusive: boolean;
   /** Nothing says that its data is meant to last. */
   isCache: boolean;
@@ -34,6 +37,7 @@ export interface Store {
 type Container = Pick<ContainerInspect, 'Config' | 'Mounts'>;
 type Place = Pick<Store, 'folder' | 'mountAt'>;
 
+const PLAIN_PATH = /^(\/[\w@-][\w.@-]*)+$/;
 const NOWHERE: Place = { folder: null, mountAt: null };
 const DEFINED: Store = {
   family: 'defined',
@@ -51,8 +55,10 @@ export function storeOf(container: Container, readFiles: () => MountedTexts | nu
   const known = knownStore(container, readFiles);
   const { data, exclusive, cluster } = behaviourOf(container.Config.Labels ?? {});
   if ((data ?? exclusive ?? cluster) === undefined) return known;
+  const { logFolder, ...base } = known ?? DEFINED;
   return {
-    ...(known ?? DEFINED),
+    ...base,
+    ...(!data && logFolder && { logFolder }),
     ...(data && (data === 'none' ? NOWHERE : { folder: data, mountAt: data, isCache: false })),
     ...(exclusive !== undefined && { isExclusive: exclusive }),
     ...(cluster && { family: DEFINED.family, cluster: { name: cluster, needs: 'majority' } }),
@@ -90,9 +96,14 @@ function knownStore(container: Container, readFiles: () => MountedTexts | null):
   const isInDoubt = mayMoveData(image, start) || (flagged.length === 0 && (!listed || texts.includes(null)));
   const given = flagged.length > 0 ? flagged : valuesOf(settings, image.moves);
   const cluster = image.clusters?.find(({ when }) => has(when));
+  const place = isInDoubt || has(image.noFolder) ? NOWHERE : placeOf(image, container, settings, given);
+  const usualLog = KNOWN_MAKER.test(repository) && !has(image.log?.unless) ? image.log?.folder : undefined;
+  const logFolder = (valuesOf(settings, image.log?.moves)[0] ?? usualLog ?? '').replace(/\/+$/, '');
   return {
     family: image.family,
-    ...(isInDoubt || has(image.noFolder) ? NOWHERE : placeOf(image, container, settings, given)),
+    ...place,
+    ...(place.folder && PLAIN_PATH.test(logFolder) && !isWithin(logFolder, place.folder) && { logFolder }),
+    ...(image.isUngraded && { isUngraded: true }),
     isExclusive: true,
     isCache: has(image.cache) || (image.lasting !== undefined && !has(image.lasting)),
     isCopy: has(image.copy),
@@ -148,7 +159,7 @@ function placeOf(image: StoreImage, { Config, Mounts }: Container, settings: Sto
   const defaults = isBitnami ? (image.bitnami ?? []) : folders;
   const mounted = defaults.find((one) => mounts.some((mount) => isWithin(one, mount)));
   const base = (given[0] ?? mounted ?? (KNOWN_MAKER.test(fact('@image')) ? defaults[0] : ''))?.replace(/\/+$/, '');
-  if (!base || given.length > 1 || !/^(\/[\w@-][\w.@-]*)+$/.test(base)) return NOWHERE;
+  if (!base || given.length > 1 || !PLAIN_PATH.test(base)) return NOWHERE;
   if (base === POSTGRES_DATA && !mounts.some((mount) => isWithin(mount, base))) {
     // A tag without a version is a recent one, if the file mounts the folder that those use.
     const isRecent = mounts.some((mount) => isWithin(base, mount));

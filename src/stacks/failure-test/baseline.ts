@@ -12,11 +12,11 @@ import { findRoutes, isBroken, type Route, works } from './routes.ts';
 import { homePath, type StackPlaces } from './stack-places.ts';
 import { startPlan } from './start-plan.ts';
 import { readSubjects, type Subject } from './subjects.ts';
+import type { Criteria } from './test-order.ts';
 
-export interface Setting {
+export interface Setting extends Criteria {
   start: Start;
   places: StackPlaces;
-  isLenient: boolean;
   maxOutage: number;
 }
 
@@ -59,11 +59,11 @@ export async function prepare(trial: Trial, setting: Setting): Promise<Baseline>
       earlier.quorum ? t`The swarm has no leader. Restore its quorum first.` : t`There is no swarm to test.`,
     );
   const paths = Object.keys(start.files ?? {}).map(homePath);
-  const written = writeMarkers(trial, !isLenient, (folder) => paths.some((path) => path.startsWith(`${folder}/`)));
+  const written = writeMarkers(trial, setting, (folder) => paths.some((path) => path.startsWith(`${folder}/`)));
   await trial.advance(SECOND);
   const probed = await awaitRoutes(trial, setting);
   const snapshot = world.snapshot();
-  const subjects = readSubjects(trial, places.nameOf, !isLenient);
+  const subjects = readSubjects(trial, places.nameOf, setting);
   const broken = new Set(settled.short.map(({ service }) => service.id));
   const services = subjects.filter(({ id, live }) => !broken.has(id) && live.length > 0);
   if (broken.size === 0 && services.length === 0)
@@ -90,14 +90,15 @@ export async function prepare(trial: Trial, setting: Setting): Promise<Baseline>
 }
 
 /** Without a health check, a task counts as running before its program listens. The trial waits only if that helps. */
-async function awaitRoutes(trial: Trial, { start, isLenient }: Setting): Promise<Route[]> {
+async function awaitRoutes(trial: Trial, setting: Setting): Promise<Route[]> {
+  const { start, isLenient } = setting;
   const files = Object.values(start.files ?? {});
   const copy = trial.freeze();
-  const routes = await findRoutes(copy(), files, isLenient);
+  const routes = await findRoutes(copy(), files, setting);
   if (isLenient || routes.every(works)) return routes;
   const later = copy();
   await later.advance(SLOW_START);
-  const more = await findRoutes(later, files, isLenient);
+  const more = await findRoutes(later, files, setting);
   if (more.filter(works).length <= routes.filter(works).length) return routes;
   await trial.advance(SLOW_START);
   return more;

@@ -3,9 +3,9 @@ import { behaviourOf, MARKER_PREFIX } from '../../lib/behaviour/labels.ts';
 import type { ContainerInspect, MountPoint } from '../../lib/engine-api.ts';
 import { isWithin } from '../../protocol/host-files.ts';
 import type { Trial } from '../../sandbox/copy/trial.ts';
-import { readStore } from './read-store.ts';
 import { type LiveTask, placeOf, standingsOf } from './standing.ts';
-import { inspect, storeIn } from './subjects.ts';
+import { inspect, judgedStore, storeIn } from './subjects.ts';
+import type { Criteria } from './test-order.ts';
 
 export interface Marker {
   serviceId: string;
@@ -24,6 +24,8 @@ export interface Marker {
   isShared: boolean;
   /** The data folder of a known server, if that is in it. */
   folder?: string;
+  /** It holds a known server's transaction log, and not its other data. */
+  isLog?: true;
 }
 
 export interface LostMarker extends Marker {
@@ -49,10 +51,10 @@ const LASTING = /(kafka|kraft|combined)-logs|letsencrypt|acme/;
 const fileOf = ({ serviceId, place }: Marker): string => `${MARKER_PREFIX}${serviceId}-${place}`;
 
 /** `isGiven` tells a host folder that came with the stack's files, which holds configuration or code. */
-export function writeMarkers(trial: Trial, knowsStores: boolean, isGiven: (path: string) => boolean): Marker[] {
+export function writeMarkers(trial: Trial, criteria: Criteria, isGiven: (path: string) => boolean): Marker[] {
   const tasks = [...standingsOf(trial.world.snapshot()).values()].flatMap(({ live }) => live);
   return tasks.flatMap((task) =>
-    markersOf(trial, task, knowsStores, isGiven).map((marker) => {
+    markersOf(trial, task, criteria, isGiven).map((marker) => {
       const file = { path: fileOf(marker), text: '', mode: 0o644 };
       const folder = marker.target.slice(1);
       // A simulated image lacks most folders of the real one.
@@ -72,15 +74,18 @@ export function writeMarkers(trial: Trial, knowsStores: boolean, isGiven: (path:
   );
 }
 
-function markersOf(trial: Trial, task: LiveTask, knowsStores: boolean, isGiven: (path: string) => boolean): Marker[] {
+function markersOf(trial: Trial, task: LiveTask, criteria: Criteria, isGiven: (path: string) => boolean): Marker[] {
+  const knowsStores = !criteria.isLenient;
   const details = inspect(trial, task);
   if (!details || (knowsStores && behaviourOf(details.Config.Labels ?? {}).data === 'none')) return [];
   const { machine: node } = task;
   const volumes = trial.world.snapshot().machines.find(({ name }) => name === node)?.volumes ?? [];
   const sharedPaths = trial.world.start.provisions?.sharedPaths ?? [];
-  const store = knowsStores ? readStore(trial, node, details) : null;
+  const store = judgedStore(trial, task, criteria);
   const [folder, mounts] = [store?.folder, details.Mounts ?? []];
   const home = folder ? mountOf(folder, details) : undefined;
+  const log = criteria.isGraded ? undefined : store?.logFolder;
+  const logHome = log ? mountOf(log, details) : undefined;
   // A mount for data below the data folder suggests that the server was told to use it.
   const mustLast =
     folder &&
@@ -96,10 +101,11 @@ function markersOf(trial: Trial, task: LiveTask, knowsStores: boolean, isGiven: 
     const { Type, Name, Source, Destination: target, RW } = mount;
     const volume = volumes.find(({ name }) => name === Name);
     const isHome = mount === home;
-    const isData = isHome || (knowsStores && LASTING.test(target));
+    const isLog = mount === logHome && !isHome;
+    const isData = isHome || isLog || (knowsStores && LASTING.test(target));
     if (!RW || (Type !== 'bind' && (!volume || volume.mounts === 'tmpfs'))) return [];
     if (!volume && !isData && (SYSTEM_PATH.test(Source) || isGiven(Source))) return [];
-    if (volume?.anonymous && (store ? !(isHome && mustLast) : volume.empty)) return [];
+    if (volume?.anonymous && (store ? !((isHome || isLog) && mustLast) : volume.empty)) return [];
     if (knowsStores && !isData && (DISPOSABLE.test(target) || (!volume && SETTINGS.test(target)))) return [];
     return {
       ...common,
@@ -109,6 +115,7 @@ function markersOf(trial: Trial, task: LiveTask, knowsStores: boolean, isGiven: 
       isExclusive: isHome && store!.isExclusive,
       isShared: volume ? volume.shared === true : sharedPaths.some((path) => isWithin(Source, path)),
       ...(isHome && { folder: folder! }),
+      ...(isLog && { isLog }),
     };
   });
   const isInMemory =
@@ -117,10 +124,21 @@ function markersOf(trial: Trial, task: LiveTask, knowsStores: boolean, isGiven: 
     const target = home?.Destination ?? store?.mountAt ?? folder;
     candidates.push({ ...common, kind: 'container', source: '', target, isExclusive: false, isShared: false, folder });
   }
+  if (mustLast && log && !logHome)
+    candidates.push({
+      ...common,
+      kind: 'container',
+      source: '',
+      target: log,
+      isExclusive: false,
+      isShared: false,
+      isLog: true,
+    });
   const declared = candidates.filter(({ kind }) => kind !== 'anonymous');
   // The image's own volumes hold nothing that the author wants to keep, if they lie outside those that the file names.
   return candidates.filter(
-    (one) => declared.length === 0 || one.folder || declared.some(({ target }) => isWithin(one.target, target)),
+    (one) =>
+      declared.length === 0 || one.folder || one.isLog || declared.some(({ target }) => isWithin(one.target, target)),
   );
 }
 

@@ -36,7 +36,17 @@ export async function runFailureTest(order: TestOrder): Promise<TestResult | nul
 }
 
 async function runAll(order: TestOrder): Promise<TestResult> {
-  const { world, start, disk, platform, isLenient = false, failOn = 'risk', onProgress, isCancelled } = order;
+  const {
+    world,
+    start,
+    disk,
+    platform,
+    isLenient = false,
+    isGraded = isLenient,
+    failOn = 'risk',
+    onProgress,
+    isCancelled,
+  } = order;
   if (world.isLarge) throw new CallError(t`This cluster is too large to be copied for every experiment.`);
   const snapshot = world.snapshot();
   const { services, quorum, nodes, machines, seed, now } = snapshot;
@@ -47,7 +57,13 @@ async function runAll(order: TestOrder): Promise<TestResult> {
   onProgress({ done: 0, total: 2 * nodes.length + 4 * services.length, title: startPlan().title });
   const places = new StackPlaces(start, disk, snapshot);
   const maxOutage = isLenient ? Infinity : (order.maxOutage ?? MAX_OUTAGE);
-  const baseline = await prepare(Trial.of(world, platform, isCancelled), { start, places, isLenient, maxOutage });
+  const baseline = await prepare(Trial.of(world, platform, isCancelled), {
+    start,
+    places,
+    isLenient,
+    isGraded,
+    maxOutage,
+  });
   const plans = plansFor(baseline);
   const outcomes = await runExperiments(plans, baseline, (done, title) =>
     onProgress({ done, total: plans.length, title }),

@@ -23,6 +23,12 @@ const mongo = (node) => ({
   deploy: on(node),
 });
 const own = (block, deploy) => ({ image: 'acme/store:1', volumes: ['data:/data'], 'x-swarmscope': block, deploy });
+const slowNginx = {
+  image: 'nginx:1.27',
+  ports: ['80:80'],
+  deploy: { replicas: 2 },
+  labels: { 'swarmscope.startup': '3s' },
+};
 const idsOf = ({ problems }) => problems.map(({ id }) => id);
 
 describe('finds exactly these problems', () => {
@@ -38,12 +44,12 @@ describe('finds exactly these problems', () => {
         c: mongo('node4'),
         web: { image: 'acme/web:1', ports: ['80:80'], environment: { DB: 'mongodb://a:27017,b:27017' }, deploy: safe },
       }),
-      [],
+      ['members-stop-together'],
     ],
     [
       'a replica set on two nodes',
       file({ a: mongo('node1'), b: mongo('node2'), c: { ...mongo('node2'), volumes: ['/srv/c:/data/db'] } }),
-      ['majority-lost'],
+      ['majority-lost', 'members-stop-together'],
     ],
     [
       'an own store with two tasks on one folder',
@@ -143,7 +149,64 @@ describe('finds exactly these problems', () => {
           ]),
         ),
       ),
-      ['majority-lost'],
+      ['majority-lost', 'members-stop-together'],
+    ],
+    [
+      'postgres:alpine in the old folder',
+      file({ db: { ...postgres, image: 'postgres:alpine' } }, NFS),
+      ['not-running'],
+    ],
+    ['postgres of a guessed version', file({ db: { ...postgres, image: 'postgres:$TAG' } }, NFS), []],
+    [
+      'postgres that is told to use the old folder',
+      file(
+        {
+          db: {
+            ...postgres,
+            image: 'postgres',
+            environment: { POSTGRES_PASSWORD: 'x', PGDATA: '/var/lib/postgresql/data' },
+          },
+        },
+        NFS,
+      ),
+      [],
+    ],
+    [
+      'a transaction log outside the volume',
+      file({ zk: { image: 'confluentinc/cp-zookeeper:7.5.0', volumes: ['data:/var/lib/zookeeper/data'] } }, NFS),
+      ['data-outside-mount'],
+    ],
+    [
+      'a transaction log inside the volume',
+      file(
+        { zk: { image: 'zookeeper:3.9', environment: ['ZOO_DATA_LOG_DIR=/data/log'], volumes: ['data:/data'] } },
+        NFS,
+      ),
+      [],
+    ],
+    [
+      'members that are updated two at a time',
+      file({
+        db: own(
+          { data: '/data', cluster: 'x' },
+          { mode: 'global', placement: { constraints: ['node.role == manager'] }, update_config: { parallelism: 2 } },
+        ),
+      }),
+      ['members-stop-together'],
+    ],
+    [
+      'members of which one accepts their risk',
+      file({
+        a: mongo('node1'),
+        b: { ...mongo('node2'), 'x-swarmscope': { accept: { 'members-stop-together': 'At night' } } },
+        c: mongo('node4'),
+      }),
+      [],
+    ],
+    [
+      'container labels for the docker provider',
+      shared('proxy-blind').replaceAll('providers.swarm', 'providers.docker').replace('replicas: 2', 'mode: global'),
+      [],
     ],
     ['a route without a port label', shared('proxy-stale').replace(/.*server\.port.*\n/, ''), ['dead-route']],
   ])('%s', SLOW, async (_, text, ids) => {
@@ -161,8 +224,9 @@ describe('a diff keeps the comments, and cures', () => {
       /hostname/,
       [],
     ],
-    ['update-loses-requests', `version: "3.2"\n${shared('web-unchecked')}`, /healthcheck/, []],
+    ['update-loses-requests', `version: "3.2"\n${file({ web: slowNginx })}`, /healthcheck/, []],
     ['update-loses-requests', shared('proxy-stale').replaceAll('s.web.r', 's.frontend.r'), /docker\.lbswarm/, []],
+    ['data-outside-mount', shared('zookeeper-without-its-log'), /^\+.*:\/datalog/m, []],
     ['not-restarted', shared('second-crash'), /^-.*max_attempts/m, []],
     ['broken-release', shared('bad-release'), /rollback/, []],
   ])('%s', SLOW, async (id, plain, change, left) => {
@@ -253,15 +317,13 @@ test.each([1, 2, 3, 4, 5])('a proxy that may land on a worker fails with seed %i
 });
 
 test.each([
-  ['proxy_pass http://', 'curl -so /dev/null http://127.0.0.1:5087/'],
-  ['fastcgi_pass ', 'nc -z 127.0.0.1 5087'],
-])('a health check uses the port and protocol of %s', SLOW, async (pass, check) => {
-  const door = { image: 'nginx', ports: ['80:80'], volumes: ['./a.conf:/etc/nginx/conf.d/default.conf'], deploy: safe };
-  const files = {
-    '.env': 'SCHEME=http\n',
-    's.yml': file({ door, app: { image: 'acme/app:1', environment: ['A=$SCHEME'], deploy: { replicas: 2 } } }),
-    'a.conf': `server { listen 80; location / { ${pass}app:5087; } }\n`,
-  };
-  const { swarm } = await openStack(undefined, { files });
-  expect((await swarm.failureTest()).problems[0].fix.changes[0].diff).toContain(check);
+  ['the tools of a stand-in', { ...slowNginx, image: 'acme/app:1' }, /healthcheck/],
+  ['the tools of a slim image', { ...slowNginx, image: 'nginx:1.27-alpine-slim' }, /healthcheck/],
+  ['the port of a defined program', { ...slowNginx, 'x-swarmscope': { ports: [80] } }, /healthcheck/],
+  ['the folder of a floating tag', { ...postgres, image: 'postgres', volumes: [] }, /version/],
+  ['the folder of a guessed tag', { ...postgres, image: 'postgres:$PG_VERSION', volumes: [] }, /version/],
+])('gives advice, and no diff that rests on %s', SLOW, async (_, app, advice) => {
+  const [{ fix, cases }] = (await testStack(file({ app }))).report.problems;
+  expect(fix).toBeNull();
+  expect(cases[0].remedy).toMatch(advice);
 });

@@ -28,6 +28,7 @@ export function titleOf(id: ProblemId): string {
     'one-node': t`The swarm has only one node`,
     'no-quorum': t`The managers lose their quorum`,
     pinned: t`A pinned service waits for its node`,
+    'members-stop-together': t`One deployment stops a cluster's members together`,
     'host-folder': t`A host folder differs between nodes`,
     'no-spare-node': t`No other node has room`,
     'runs-once': t`A service is set never to restart`,
@@ -39,9 +40,12 @@ export function titleOf(id: ProblemId): string {
 /** These belong to the swarm, so any service can accept them for all. */
 const OF_THE_SWARM: readonly ProblemId[] = ['one-node', 'no-quorum'];
 
-const accepts = ({ behaviour, service }: Subject, failure: Failure): boolean =>
+const accepts = ({ behaviour, service, cluster }: Subject, failure: Failure, all: Baseline['subjects']): boolean =>
   behaviour.accept?.[failure.problem] !== undefined &&
-  (service.name === failure.service || OF_THE_SWARM.includes(failure.problem));
+  (service.name === failure.service ||
+    OF_THE_SWARM.includes(failure.problem) ||
+    (failure.problem === 'members-stop-together' &&
+      (cluster?.serviceIds ?? []).some((id) => all.get(id)?.service.name === failure.service)));
 
 export function problemsOf(experiments: readonly Experiment[], { subjects, places }: Baseline): Problem[] {
   const accepting = [...subjects.values()].filter(({ behaviour }) => behaviour.accept);
@@ -49,7 +53,7 @@ export function problemsOf(experiments: readonly Experiment[], { subjects, place
     .flatMap(({ id, failures }) =>
       failures.map((one) => ({ ...one, name: places.nameOf(one.service), experiment: id })),
     )
-    .filter((failure) => !accepting.some((subject) => accepts(subject, failure)));
+    .filter((failure) => !accepting.some((subject) => accepts(subject, failure, subjects)));
   return PROBLEM_IDS.flatMap((id) => {
     const all = open.filter(({ problem }) => problem === id);
     if (all.length === 0) return [];
@@ -75,7 +79,7 @@ export function acceptancesOf(
     PROBLEM_IDS.flatMap((problem) => {
       const reason = subject.behaviour.accept?.[problem];
       if (reason === undefined) return [];
-      const applies = failures.some((failure) => failure.problem === problem && accepts(subject, failure));
+      const applies = failures.some((failure) => failure.problem === problem && accepts(subject, failure, subjects));
       // Nothing is known of a service that no experiment could test.
       if (!applies && !services.includes(subject)) return [];
       const place = places.placeOf(subject.service.name, ['x-swarmscope', 'accept', problem]);

@@ -1,11 +1,13 @@
 /** Finds the requests with which clients reach a cluster's services, by trying them on a copy. */
 import { decodeBase64Text } from '../../lib/base64.ts';
+import type { Service } from '../../lib/engine-api.ts';
 import type { RequestHop } from '../../protocol/connection-view.ts';
 import type { CallResult, LoadOrder } from '../../protocol/network-call.ts';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
 import type { Baseline } from './baseline.ts';
 import { managerOf, type Standing, standingsOf } from './standing.ts';
+import type { Criteria } from './test-order.ts';
 
 export interface Route {
   /** The service that publishes the port. */
@@ -56,15 +58,32 @@ export function isBehindTraefik({ service }: Standing, { routes, subjects }: Bas
   return labels.length > 0 && !usesVip && isReached(service.id, proxied);
 }
 
+type Labels = Readonly<Record<string, string>>;
+
+const rulesIn = (labels: Labels | null | undefined): [string, string][] =>
+  Object.entries(labels ?? {}).filter(([key]) => /^traefik\.(?!tcp|udp).*rule$/.test(key));
+
+export const hasRulesOnlyOnContainers = (spec: Service['Spec']): boolean =>
+  rulesIn(spec.Labels).length === 0 && rulesIn(spec.TaskTemplate.ContainerSpec?.Labels).length > 0;
+
 /** A port without an answer is not enough, because it may speak another protocol than HTTP. */
 export const isBroken = ({ status, isRefused = false, misses }: Route): boolean =>
   isRefused || misses !== undefined || (status ?? 0) >= 500;
 
 /** `files` are the texts that a proxy's configuration may be among. The trial is used up. */
-export async function findRoutes(trial: Trial, files: readonly string[], isLenient: boolean): Promise<Route[]> {
+export async function findRoutes(
+  trial: Trial,
+  files: readonly string[],
+  { isLenient, isGraded }: Criteria,
+): Promise<Route[]> {
   const snapshot = trial.world.snapshot();
   const configs = trial.get<{ Spec: { Data?: string } }[]>(managerOf(snapshot), '/configs') ?? [];
-  const labels = snapshot.services.flatMap(({ labels = {} }) => Object.entries(labels));
+  const asked = new Map(snapshot.services.map(({ id, labels = {} }) => [id, labels]));
+  // A rule on the containers asks for a route too, although Traefik's swarm provider does not read it.
+  if (!isGraded)
+    for (const { ID, Spec } of trial.get<Service[]>(managerOf(snapshot), '/services') ?? [])
+      if (hasRulesOnlyOnContainers(Spec)) asked.set(ID, { ...Spec.TaskTemplate.ContainerSpec?.Labels, ...Spec.Labels });
+  const labels = [...asked.values()].flatMap((own) => Object.entries(own));
   const addresses = addressesIn(labels, [
     ...configs.map(({ Spec }) => decodeBase64Text(Spec.Data ?? '') ?? ''),
     ...files,
@@ -103,7 +122,7 @@ export async function findRoutes(trial: Trial, files: readonly string[], isLenie
     const isRefused = !first.container.standIn && own.every((route) => route.isRefused);
     routes.push(...own.map((route) => ({ ...route, isRefused })));
   }
-  if (!isLenient) routes.push(...deadRoutes(snapshot, throughTraefik, routes));
+  if (!isLenient) routes.push(...deadRoutes(snapshot, asked, throughTraefik, routes));
   const isDeep = (route: Route): number => Number(route.reaches.size > 1);
   return routes.sort((a, b) => isDeep(b) - isDeep(a)).slice(0, isLenient ? MOST_ROUTES : undefined);
 }
@@ -112,10 +131,16 @@ export async function findRoutes(trial: Trial, files: readonly string[], isLenie
 const PLAIN_RULE = /^(Host\(`[\w-][\w.-]*`\)|Path(Prefix)?\(`\/[\w./-]*`\)|Host:[\w-][\w.-]*|&&|\|\||\s)+$/;
 
 /** Returns a route for each running service whose rules Traefik follows on none of its ports. */
-function deadRoutes(snapshot: Snapshot, probes: readonly Route[], routes: readonly Route[]): Route[] {
+function deadRoutes(
+  snapshot: Snapshot,
+  asked: ReadonlyMap<string, Labels>,
+  probes: readonly Route[],
+  routes: readonly Route[],
+): Route[] {
   return [...standingsOf(snapshot).values()].flatMap(({ service, live }) => {
-    const rules = Object.entries(service.labels ?? {}).filter(([key]) => /^traefik\.(?!tcp|udp).*rule$/.test(key));
-    if (live.length === 0 || isTraefik(service) || service.labels?.['traefik.enable'] === 'false') return [];
+    const labels = asked.get(service.id);
+    const rules = rulesIn(labels);
+    if (live.length === 0 || isTraefik(service) || labels?.['traefik.enable'] === 'false') return [];
     if (rules.some(([, rule]) => !PLAIN_RULE.test(rule)) || isReached(service.id, probes)) return [];
     const addresses = rules.map(([, rule]) => addressOf(rule));
     const own = probes.filter((one) => addresses.some(({ host, path }) => host === one.host && path === one.path));

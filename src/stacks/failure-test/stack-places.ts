@@ -1,6 +1,7 @@
 /** Relates the services of a cluster to the stack files that it was imported from. */
 
 import { SourcePositions } from '../../cli/compose/source-positions.ts';
+import { outlineOf } from '../../cli/compose/stack-references.ts';
 import type { FilePlace } from '../../protocol/failure-test.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
@@ -34,6 +35,15 @@ export class StackPlaces {
 
   has(path: readonly string[]): boolean {
     return this.#files.some(({ positions }) => positions.has(path));
+  }
+
+  /** Returns a key of a service as the last file that has it spells it, with its variables. */
+  written(service: string, key: string): unknown {
+    const path = ['services', withoutStack(service, this.#stack), key];
+    const child = (node: unknown, part: string): unknown => (node instanceof Map ? node.get(part) : undefined);
+    return Object.values(this.texts)
+      .map((text) => path.reduce(child, outlineOf(text)))
+      .findLast((value) => value !== undefined);
   }
 
   /** Returns the line of a service's setting in the last file that has it, or else that of its nearest ancestor. */

@@ -7,6 +7,7 @@ import type { NodeView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Trial } from '../../sandbox/copy/trial.ts';
 import { readStore } from './read-store.ts';
 import { type LiveTask, managerOf, type Standing, standingsOf } from './standing.ts';
+import type { Criteria } from './test-order.ts';
 
 /** A service before the experiments. */
 export interface Subject extends Standing {
@@ -38,7 +39,17 @@ export function storeIn(trial: Trial, task: LiveTask): Store | null {
   return details && readStore(trial, task.machine, details);
 }
 
-export function readSubjects(trial: Trial, nameOf: (service: string) => string, knowsStores: boolean): Subject[] {
+/** Returns the task's store if these criteria know it. */
+export function judgedStore(trial: Trial, task: LiveTask, { isLenient, isGraded }: Criteria): Store | null {
+  const store = isLenient ? null : storeIn(trial, task);
+  return isGraded && store?.isUngraded ? null : store;
+}
+
+/** Returns the image without the digest that Docker has added. */
+export const writtenImage = ({ spec, service }: Subject): string =>
+  spec.Labels?.['com.docker.stack.image'] ?? service.image.replace(/@.*/, '');
+
+export function readSubjects(trial: Trial, nameOf: (service: string) => string, criteria: Criteria): Subject[] {
   const snapshot = trial.world.snapshot();
   const subjects = [...standingsOf(snapshot).values()].map((standing): Subject => {
     const { id, name } = standing.service;
@@ -50,8 +61,8 @@ export function readSubjects(trial: Trial, nameOf: (service: string) => string, 
       id,
       name: nameOf(name),
       spec,
-      behaviour: knowsStores ? behaviourOf({ ...spec.Labels, ...labels }) : {},
-      store: first && knowsStores ? storeIn(trial, first) : null,
+      behaviour: criteria.isLenient ? {} : behaviourOf({ ...spec.Labels, ...labels }),
+      store: first ? judgedStore(trial, first, criteria) : null,
       cluster: null,
       room: snapshot.nodes.filter((node) => first && trial.world.judgeNode(first.task.id, node.id)?.length === 0),
     };

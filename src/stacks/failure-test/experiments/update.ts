@@ -141,7 +141,13 @@ function lossyUpdate(subject: Subject, evidence: Evidence): Failure | null {
     ...loss,
     finding,
     cause: cause || t`Requests found no task of ${name} that was listening.`,
-    remedy: t`See that its health check passes only once the program listens, and that its callers follow its tasks.`,
+    remedy:
+      subject.live[0]!.container.health === undefined
+        ? sentences(
+            t`Add a \`healthcheck\` that passes once the program listens, unless the image has one. Try its command in the real image first, whose tools and port this test does not know.`,
+            isPolled && t`Also let Traefik use the service's virtual IP, with its label \`lbswarm\`.`,
+          )
+        : t`See that its health check passes only once the program listens, and that its callers follow its tasks.`,
     setting: finding ? ['image'] : ['deploy', isPolled ? 'labels' : 'update_config'],
   });
 }

@@ -1,6 +1,7 @@
 /** The failures in which data is lost or corrupted. */
 import { t } from '@lingui/core/macro';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
+import type { Store } from '../../../images/catalogue/stores.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Baseline } from '../baseline.ts';
 import type { LostMarker } from '../data-markers.ts';
@@ -8,6 +9,7 @@ import { type Evidence, failure, findingAbout } from '../evidence.ts';
 import type { Subject } from '../subjects.ts';
 import type { Writer } from '../writers.ts';
 import { guessedLabels, guessedSize, guessedStorage, isGuessedPath } from './premises.ts';
+import { versionAdvice } from './store-settings.ts';
 
 const serviceForEach = (): string => t`Give each server a service, a volume and a node of its own.`;
 
@@ -48,9 +50,11 @@ export function lostData(evidence: Evidence): Failure[] {
     if (isRestored || hasWorse) return [];
     const [name, from, to] = [subject.name, marker.node, marker.to];
     const symptom = sentences(
-      from === to || isFleeting(marker)
-        ? t`${name} comes back without its data.`
-        : t`${name} comes back on ${to} without the data that it had on ${from}.`,
+      marker.isLog
+        ? t`${name} comes back without its transaction log, which has its latest writes.`
+        : from === to || isFleeting(marker)
+          ? t`${name} comes back without its data.`
+          : t`${name} comes back on ${to} without the data that it had on ${from}.`,
       cluster && t`Too few members of its cluster keep theirs.`,
     );
     return failure(subject, evidence, {
@@ -85,7 +89,12 @@ function isCertain(marker: LostMarker, baseline: Baseline): boolean {
 const weightOf = (marker: LostMarker, baseline: Baseline): number =>
   marker.folder ? 2 : Number(isCertain(marker, baseline));
 
-const ONE_DATABASE = ['postgres', 'mysql', 'mssql', 'mongodb'];
+const GRADED_DATABASES = ['postgres', 'mysql', 'mssql', 'mongodb'];
+/** These may well collect the data of their own node. */
+const COLLECTORS = ['prometheus', 'victoriametrics', 'defined'];
+
+const isOneDatabase = ({ family, isCache }: Store, { isGraded }: Baseline): boolean =>
+  isGraded ? GRADED_DATABASES.includes(family) : !isCache && !COLLECTORS.includes(family);
 
 /** Tasks that never move lose no data, but callers who expect one database still find several. */
 export function splitDatabases(evidence: Evidence): Failure[] {
@@ -97,7 +106,7 @@ export function splitDatabases(evidence: Evidence): Failure[] {
     );
     // A template gives each task an identity of its own, which is done on purpose.
     const isDeliberate = cluster || store?.isCopy || JSON.stringify(spec.TaskTemplate).includes('{{');
-    if (new Set(folders.map(({ node }) => node)).size < 2 || isDeliberate || !ONE_DATABASE.includes(store!.family))
+    if (new Set(folders.map(({ node }) => node)).size < 2 || isDeliberate || !isOneDatabase(store!, evidence.baseline))
       return [];
     return failure(subject, evidence, {
       is: 'data-lost',
@@ -125,6 +134,13 @@ function whyLost(
   const { name, store, cluster, live, service, spec } = subject;
   const { baseline } = evidence;
   const beside = baseline.markers.find((one) => one.serviceId === subject.id && one.kind === 'named')?.target;
+  const advice = isFleeting(marker) && versionAdvice(subject, baseline);
+  if (advice)
+    return {
+      problem: 'data-outside-mount',
+      cause: t`No named volume holds its data folder, so every new task gets an empty one.`,
+      remedy: advice,
+    };
   if (isFleeting(marker))
     return {
       problem: 'data-outside-mount',

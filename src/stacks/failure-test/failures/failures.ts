@@ -3,6 +3,7 @@ import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Evidence } from '../evidence.ts';
 import { lostData, splitDatabases, twoWriters } from './data.ts';
 import { brokenRoute } from './requests.ts';
+import { jointStops, outdatedMounts } from './store-settings.ts';
 import { failedJobs, longOutages, shortages } from './tasks.ts';
 
 export function failuresOf(evidence: Evidence): Failure[] {
@@ -14,6 +15,9 @@ export function failuresOf(evidence: Evidence): Failure[] {
     ...pairs.map((pair) => twoWriters(pair, evidence)),
     ...lostData(evidence),
     ...(evidence.plan.isBaseline ? [...splitDatabases(evidence), ...failedJobs(evidence)] : []),
+    ...(evidence.plan.isBaseline && !evidence.baseline.isGraded
+      ? [...outdatedMounts(evidence), ...jointStops(evidence)]
+      : []),
   ];
   const keyOf = ({ problem, service }: Failure): string => `${problem} ${service}`;
   return failures.filter((one, index) => failures.findIndex((other) => keyOf(other) === keyOf(one)) === index);

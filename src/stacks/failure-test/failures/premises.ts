@@ -39,6 +39,14 @@ export const hasGuessedConfiguration = (subject: Subject, baseline: Baseline): b
 export const isGuessedPath = (path: string, subject: Subject, baseline: Baseline): boolean =>
   guessesFor(subject, baseline, ['variable']).some(({ value }) => value.startsWith('/') && path.startsWith(value));
 
+/** Returns true if this key of the service uses a variable whose value was made up. */
+export function isGuessed(key: string, subject: Subject, baseline: Baseline): boolean {
+  const written = baseline.places.written(subject.service.name, key) ?? '';
+  const text = JSON.stringify(written, (_, value) => (value instanceof Map ? [...value] : value));
+  const used: readonly string[] = text.match(/(?<=\$\{?)\w+/g) ?? [];
+  return guessesFor(subject, baseline, ['variable']).some(({ name }) => used.includes(name));
+}
+
 export const guessedLabels = (subject: Subject, baseline: Baseline): Premise[] =>
   guessesFor(subject, baseline, ['label'])
     .filter(({ name }) => name.includes('.labels.'))

@@ -6,7 +6,7 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { SECOND } from '../../../sandbox/copy/trial.ts';
 import { type Evidence, explain, failure } from '../evidence.ts';
 import { REQUEST_PATIENCE } from '../observe.ts';
-import { isTraefik, type Route, routeText } from '../routes.ts';
+import { hasRulesOnlyOnContainers, isTraefik, type Route, routeText } from '../routes.ts';
 import { standingsOf } from '../standing.ts';
 import type { Subject } from '../subjects.ts';
 import { guessedLabels, guessedSettings, hasGuessedConfiguration } from './premises.ts';
@@ -63,6 +63,12 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
       : explanation?.remedy || t`Check the settings of ${name}, and read \`docker service logs ${fullName}\`.`,
     setting: route.misses ? ['deploy', 'labels'] : caller || erring ? [] : ['ports'],
     restsOn,
+    ...(route.misses &&
+      route.status === 404 &&
+      hasRulesOnlyOnContainers(subject.spec) && {
+        remedy: t`Move Traefik's labels to \`deploy.labels\`. In swarm mode, it does not read those of containers.`,
+        setting: ['labels'],
+      }),
   });
 }
 

@@ -96,7 +96,22 @@ function shortage({ service, live, wanted }: Standing, evidence: Evidence): Fail
     callers,
     ...explanation,
     ...particulars(problem, subject, evidence),
+    ...(problem === 'not-running' && readOnlyAdvice(subject, explanation, baseline)),
   });
+}
+
+function readOnlyAdvice(
+  { spec, service }: Subject,
+  { cause }: Explanation,
+  { places }: Baseline,
+): Partial<Explanation> {
+  if (!spec.TaskTemplate.ContainerSpec?.ReadOnly || !/read-only file system/i.test(cause)) return {};
+  const isDropped = places.written(service.name, 'tmpfs') !== undefined;
+  return {
+    cause: sentences(cause, isDropped && t`\`docker stack deploy\` ignores the key \`tmpfs\`.`),
+    remedy: t`Mount each folder that it writes to under \`volumes\`, with \`type: tmpfs\` if the files need not last.`,
+    setting: [isDropped ? 'tmpfs' : 'read_only'],
+  };
 }
 
 function problemOf(subject: Subject, finding: Finding | undefined, { plan, baseline, snapshot }: Evidence): ProblemId {

@@ -1,12 +1,13 @@
 /** The changes to a stack file that may cure each problem, the best first. None repeats what the service has already. */
 import { t } from '@lingui/core/macro';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
-import { NOT_HTTP } from '../../../lib/behaviour/settings.ts';
 import type { ProblemId } from '../../../protocol/stack-problems.ts';
 import type { Edit } from '../../edit/edit-stack.ts';
 import type { Baseline } from '../baseline.ts';
+import { hasGuessedConfiguration, isGuessed } from '../failures/premises.ts';
+import { versionAdvice } from '../failures/store-settings.ts';
 import { isBehindTraefik } from '../routes.ts';
-import { PIN, type Subject, startsFirst } from '../subjects.ts';
+import { PIN, type Subject, startsFirst, writtenImage } from '../subjects.ts';
 
 export interface Change {
   words: string;
@@ -97,6 +98,7 @@ const onePerNode = (one: Patient): Option =>
   };
 
 function namedVolume(one: Patient): Option {
+  if (versionAdvice(one, one.baseline)) return false;
   const { markers, places } = one.baseline;
   const fleeting = markers.filter(({ serviceId, kind }) => serviceId === one.id && /anonymous|container/.test(kind));
   const targets = [...new Set(fleeting.map(({ target }) => target))];
@@ -111,12 +113,7 @@ function namedVolume(one: Patient): Option {
   });
   return {
     words: t`Mount a named volume at the data folder.`,
-    price: [
-      t`The new volume starts empty, so back up the data first.`,
-      ...(/^postgres(:\D*)?(@|$)/.test(one.service.image)
-        ? [t`PostgreSQL 18 keeps its data elsewhere, so name a version in the image's tag.`]
-        : []),
-    ],
+    price: [t`The new volume starts empty, so back up the data first.`],
     edits,
   };
 }
@@ -130,20 +127,30 @@ const fixedHostname = (one: Patient): Option =>
     edits: [{ path: at(one, 'hostname'), set: one.name.replace(/[_.]/g, '-') }],
   };
 
-function healthCheck(one: Patient, tool: string): Option {
+/** The modelled web servers whose Dockerfiles install curl. That of nginx does so at least since 1.20. */
+const HAS_CURL = /^(?!.*(slim|fpm|cli|@))(nginx(:(1\.[2-9]\d|[a-z]).*)?|(wordpress|drupal)(:.*)?)$/;
+
+/** A stand-in has every tool and answers on every port that is named, so it would pass a check that the real image fails. */
+function canTryCheck(one: Patient): boolean {
+  const { live, baseline } = one;
+  const { ports, calls, response, status } = one.behaviour;
+  const isModelled = !live[0]!.container.standIn && (ports ?? calls ?? response ?? status) === undefined;
+  const isGiven =
+    !hasGuessedConfiguration(one, baseline) &&
+    !['image', 'ports', 'environment'].some((key) => isGuessed(key, one, baseline));
+  return isModelled && isGiven && HAS_CURL.test(writtenImage(one));
+}
+
+function healthCheck(one: Patient): Option {
   const { service, live, behaviour, baseline } = one;
   const { health } = live[0]!.container;
-  const ports = baseline.routes.flatMap(
+  const [port] = baseline.routes.flatMap(
     ({ port, dialled }) =>
       dialled.get(one.id) ?? service.ports.find(({ published }) => published === port)?.target ?? [],
   );
-  const files = Object.values(baseline.start.files ?? {});
-  const isHttp = (port: number): boolean =>
-    !NOT_HTTP.has(port) && !files.some((text) => new RegExp(`(cgi|uwsgi)_pass\\s+\\S+:${port}\\b`).test(text));
-  const port = ports.find(isHttp) ?? ports[0];
-  if (port === undefined) return false;
-  const test = isHttp(port) ? `${tool} http://127.0.0.1:${port}/` : `nc -z 127.0.0.1 ${port}`;
-  const program = test.split(' ')[0]!;
+  if (port === undefined || !canTryCheck(one)) return false;
+  // Any status will do, because nothing says that the real site has a page at the root.
+  const test = `curl -so /dev/null http://127.0.0.1:${port}/`;
   const period = Math.ceil((behaviour.startup ?? 0) / 1e6) + 30;
   const lacksStartPeriod = Object.values(baseline.places.texts).some((text) =>
     /^version: *["']?3\.[0-3]\b/m.test(text),
@@ -154,9 +161,7 @@ function healthCheck(one: Patient, tool: string): Option {
   return (
     health === undefined && {
       words: t`Add a \`healthcheck\`. A new task then gets requests, and the update goes on, only once it is healthy.`,
-      price: [
-        t`The real image needs \`${program}\` and must answer at that address, or its tasks never become healthy.`,
-      ],
+      price: [t`A task that stops answering at that address is replaced.`],
       edits: [{ path: at(one, 'healthcheck'), set: { test, interval: '5s', ...patience } }],
     }
   );
@@ -259,12 +264,10 @@ function virtualIps({ id, baseline: { services, routes } }: Patient): Option {
 }
 
 function smoothUpdates(one: Patient): Option[] {
-  // Any status will do for curl, because nothing says that the real program has a page at the root.
-  const checks = ['curl -so /dev/null', 'wget -qO /dev/null'].map((tool) => healthCheck(one, tool));
   const [vip, single] = [virtualIpForTraefik(one), oneAtATime(one)];
   const needsSingle =
     !startsFirst(one) && (one.spec.UpdateConfig?.Parallelism || Infinity) >= one.live.length && single;
-  return [...checks.map((check) => together(check, vip, needsSingle)), together(vip, needsSingle), single];
+  return [together(healthCheck(one), vip, needsSingle), together(vip, needsSingle), single];
 }
 
 const CHANGES: { readonly [Id in ProblemId]?: (one: Patient) => Option[] } = {
@@ -274,7 +277,7 @@ const CHANGES: { readonly [Id in ProblemId]?: (one: Patient) => Option[] } = {
   'data-outside-mount': (one) => [
     one.live.length === 1 || one.service.mode === 'global'
       ? together(namedVolume(one), pin(one) || stopFirst(one), fixedHostname(one))
-      : Boolean(one.store) && together(oneReplica(one), namedVolume(one)),
+      : Boolean(one.store) && namedVolume(one) && together(oneReplica(one), namedVolume(one)),
   ],
   'data-left-behind': (one) => [together(pin(one), fixedHostname(one))],
   'data-folder-changes': (one) => [fixedHostname(one), together(fixedHostname(one), pin(one))],

@@ -67,9 +67,11 @@ export async function tryRemedies(
     }
     const cases = problem.cases.map((one, at) => {
       const { changes, setback } = treatments[at]!;
+      // This advice goes beyond the changes that have failed.
+      const stillHolds = one.is === 'data-lost' || one.is === 'two-writers' || one.is === 'requests-lost';
       return {
         ...one,
-        remedy: changes[0]?.words ?? (setback && one.is !== 'data-lost' && one.is !== 'two-writers' ? '' : one.remedy),
+        remedy: changes[0]?.words ?? (setback && !stillHolds ? '' : one.remedy),
       };
     });
     problems.push({ ...problem, cases, ...result });
