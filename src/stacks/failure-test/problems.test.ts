@@ -192,7 +192,7 @@ describe('finds exactly these problems', () => {
           { mode: 'global', placement: { constraints: ['node.role == manager'] }, update_config: { parallelism: 2 } },
         ),
       }),
-      ['members-stop-together'],
+      ['broken-release', 'members-stop-together'],
     ],
     [
       'members of which one accepts their risk',

@@ -66,6 +66,16 @@ const rulesIn = (labels: Labels | null | undefined): [string, string][] =>
 export const hasRulesOnlyOnContainers = (spec: Service['Spec']): boolean =>
   rulesIn(spec.Labels).length === 0 && rulesIn(spec.TaskTemplate.ContainerSpec?.Labels).length > 0;
 
+/** Outside swarm mode, Traefik's Docker provider does read the labels of containers. It is not modelled, so a 404 says nothing. */
+function mayUseDockerProvider(services: readonly Service[], files: readonly string[]): boolean {
+  const options = services.flatMap(({ Spec }) => {
+    const { Command = [], Args = [], Env = [] } = Spec.TaskTemplate.ContainerSpec ?? {};
+    return [...Command, ...Args, ...Env];
+  });
+  const text = [...options, ...files].join('\n').replace(/#.*/g, '');
+  return /providers[._]docker|--docker\b|\[docker\]|^ +docker:/im.test(text) && !/swarmmode\b(?!\W+false)/i.test(text);
+}
+
 /** A port without an answer is not enough, because it may speak another protocol than HTTP. */
 export const isBroken = ({ status, isRefused = false, misses }: Route): boolean =>
   isRefused || misses !== undefined || (status ?? 0) >= 500;
@@ -78,16 +88,15 @@ export async function findRoutes(
 ): Promise<Route[]> {
   const snapshot = trial.world.snapshot();
   const configs = trial.get<{ Spec: { Data?: string } }[]>(managerOf(snapshot), '/configs') ?? [];
+  const texts = [...configs.map(({ Spec }) => decodeBase64Text(Spec.Data ?? '') ?? ''), ...files];
+  const services = trial.get<Service[]>(managerOf(snapshot), '/services') ?? [];
   const asked = new Map(snapshot.services.map(({ id, labels = {} }) => [id, labels]));
   // A rule on the containers asks for a route too, although Traefik's swarm provider does not read it.
-  if (!isGraded)
-    for (const { ID, Spec } of trial.get<Service[]>(managerOf(snapshot), '/services') ?? [])
+  if (!isGraded && !mayUseDockerProvider(services, texts))
+    for (const { ID, Spec } of services)
       if (hasRulesOnlyOnContainers(Spec)) asked.set(ID, { ...Spec.TaskTemplate.ContainerSpec?.Labels, ...Spec.Labels });
   const labels = [...asked.values()].flatMap((own) => Object.entries(own));
-  const addresses = addressesIn(labels, [
-    ...configs.map(({ Spec }) => decodeBase64Text(Spec.Data ?? '') ?? ''),
-    ...files,
-  ]).slice(0, isLenient ? MOST_IF_LENIENT : MOST_ADDRESSES);
+  const addresses = addressesIn(labels, texts).slice(0, isLenient ? MOST_IF_LENIENT : MOST_ADDRESSES);
   const routes: Route[] = [];
   const throughTraefik: Route[] = [];
   for (const { service, live } of standingsOf(snapshot).values()) {
