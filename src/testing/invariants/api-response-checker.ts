@@ -59,8 +59,8 @@ export class ApiResponseChecker implements HistoryListener {
   private readonly versions = new Map<string, Version[]>();
   private readonly known = new Map<string, KnownVersion[]>();
   private readonly deleted = new Map<string, number>();
-  /** Deposed leaders that still act as leader, and since when. */
-  private readonly deposed = new Map<string, number>();
+  /** Deposed leaders that still act as leader, and since when. Null while the daemon is frozen. */
+  private readonly deposed = new Map<string, number | null>();
   private lastDeposed = Number.NEGATIVE_INFINITY;
   /** The highest term that has ever had a leader. */
   private newest = 0;
@@ -112,11 +112,10 @@ export class ApiResponseChecker implements HistoryListener {
     const { kernel } = this.cluster;
     const now = this.clocks.now(name);
     // A frozen daemon cannot notice and answers nobody, so its time starts when it resumes.
-    if (kernel.isFrozen(name)) this.deposed.delete(name);
-    const since = this.deposed.get(name) ?? now;
+    const since = kernel.isFrozen(name) ? null : (this.deposed.get(name) ?? now);
     this.deposed.set(name, since);
     this.lastDeposed = kernel.now;
-    if (now - since > DEPOSED_TICKS * tick)
+    if (since !== null && now - since > DEPOSED_TICKS * tick)
       throw new Violation(
         'I16 a deposed leader steps down',
         `${name} still leads ${(now - since) / 1e6} s after another was elected`,
