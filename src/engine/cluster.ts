@@ -635,6 +635,7 @@ export class Cluster {
         return world.epochMs;
       },
       preVote: world.start.preVote ?? false,
+      lenientJoins: world.start.lenientJoins ?? false,
       sharedEndpoints: sharedEndpointsOf(world.start),
       outside: new OutsideStorage(world.start.provisions, world.outside),
       registryUsers: (port) => registryUsers(this.machines, port),

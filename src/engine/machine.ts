@@ -70,6 +70,8 @@ export interface MachineOutlet {
   readonly inference: Inference;
   readonly epochMs: number;
   readonly preVote: boolean;
+  /** The value of `Start.lenientJoins`. */
+  readonly lenientJoins: boolean;
   /** In a prebuilt scenario, the number of endpoints that its nodes share. */
   readonly sharedEndpoints?: number | undefined;
   readonly outside: OutsideStorage;
@@ -148,6 +150,7 @@ export class Machine {
       container: (ref) => this.runtime.find(ref),
       task: (id) => state.swarm.agent?.tasks.get(id)?.task ?? state.executor.operations[id]?.task ?? null,
       networkEvent: (action, network) => this.dockerd.overlayEvent(action, network),
+      lenientJoins: outlet.lenientJoins,
     });
     this.runtime = new Runtime(kernel, name, state.runtime, {
       library: outlet.library,
@@ -227,6 +230,7 @@ export class Machine {
       executor: this.executor,
       profile: state.profile,
       preVote: outlet.preVote,
+      lenientJoins: outlet.lenientJoins,
       sharedEndpoints: outlet.sharedEndpoints,
     });
     this.publisher = new LogPublisher(hardware, name, state.logs.publisher, this.runtime, () => this.swarm.agent);

@@ -416,6 +416,7 @@ export interface FindingFigures {
       | 'volume-mount'
       | 'disk-full'
       | 'port-taken'
+      | 'network-name'
       | null;
     /** The well-known image that a missing one may be a typo of. */
     similar?: string;

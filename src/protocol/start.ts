@@ -141,6 +141,11 @@ export interface Start {
   files?: Readonly<Record<string, string>>;
   /** Stand-ins infer no ports and no calls. Work that was saved before they did gets this when it is opened. */
   noInference?: boolean;
+  /**
+   * A host keeps trying to join a swarm without a quorum, and a task joins an overlay despite a bridge of the same name.
+   * Work that was saved while they did gets this when it is opened.
+   */
+  lenientJoins?: boolean;
   /** The only images outside the catalogue that a registry has before any is pushed. Absent: all, as stand-ins. */
   standIns?: readonly string[];
   provisions?: Provisions;

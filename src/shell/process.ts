@@ -72,6 +72,8 @@ export interface HostContext {
   clock: VirtualClock;
   files: FileSystem;
   network: NetworkClient;
+  /** Resolves when a `docker` command may send its first request. Null or absent if it may at once. */
+  startClient?(command: string, signal: CancelSignal): Promise<void> | null;
   /** Set by the shell that runs the program. */
   throttle?: { charge(slices: number, now: number): number };
   /** As `uname -m` prints it. Absent means `x86_64`. */

@@ -123,6 +123,11 @@ async function runCommand(
   if (line.help) return print(process, notice(line.notice) + (await helpPage(process, reached)));
   const wrong = command.args(line.args);
   if (wrong) return reportError(process, argsErrorText(reached, wrong.diagnostic, wrong.hint), 1);
+  const starting = process.host.startClient?.(reached.path, process.signal);
+  if (starting) {
+    await starting;
+    if (process.signal.aborted) return interruptedStatus;
+  }
   return runInWords(createContext(process, reached, line, reports), command);
 }
 

@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
-import { ENGINE_VERSION } from '../../protocol/replay.ts';
+import { CLIENT_START_VERSION, ENGINE_VERSION } from '../../protocol/replay.ts';
 import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
 import { AdaptiveReplay } from '../../sandbox/replay/adaptive-replay.ts';
 import { type OnProgress, ReplayCancelled } from '../../sandbox/replay/slices.ts';
@@ -132,8 +132,9 @@ export class Challenges {
   ): Promise<Played> {
     const platform = this.#platform;
     const first = takeoverIn(saved.inputs);
+    const engine = saved.outcome?.engine ?? 1;
     // An assignment may only name its lesson, whose goal has become stricter since the student met it.
-    const isLenient = (saved.outcome?.engine ?? 1) <= LAST_LENIENT_VERSION;
+    const isLenient = engine <= LAST_LENIENT_VERSION;
     const once = async (isClose: boolean): Promise<Played> => {
       const world = restoreWorld(prepared.checkpoint);
       const began = world.now;
@@ -152,6 +153,7 @@ export class Challenges {
       const claimed = metAt === undefined ? [] : [Math.min(end, metAt + delay)];
       const moments = [...claimed, end, ...(replayer || metAt === undefined ? [] : [end + GRACE])];
       const sandbox = sandboxOf(world, prepared.start, readSavedFiles(saved.files), platform);
+      sandbox.runner.clientStart.isInstant = engine < CLIENT_START_VERSION;
       const connections = isLenient ? new SeparateConnections() : null;
       const state = await playChallenge(
         step,

@@ -1,7 +1,14 @@
 /** Builds the cluster that a graded challenge starts from. The same challenge always gives the same cluster. */
 
 import { CLIENT_TIMEOUT_MS } from '../../protocol/network-call.ts';
-import { CLIENT_TIMEOUT_VERSION, type Decisions, ENGINE_VERSION, type Outcome } from '../../protocol/replay.ts';
+import {
+  CLIENT_START_VERSION,
+  CLIENT_TIMEOUT_VERSION,
+  type Decisions,
+  ENGINE_VERSION,
+  type Outcome,
+  STRICT_JOINS_VERSION,
+} from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
 import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
 import { startAmbientClients } from '../../sandbox/history/ambient-clients.ts';
@@ -39,10 +46,12 @@ export async function prepareChallenge(
 ): Promise<PreparedChallenge> {
   // The timeout decides which step a failed request counts against, so a result keeps the one that it was earned with.
   const timeoutMs = engine < CLIENT_TIMEOUT_VERSION ? 1000 : CLIENT_TIMEOUT_MS;
-  const { start, travel, files } = await openCluster(challenge, platform, onProgress, timeoutMs, decisions);
+  const marks = engine < STRICT_JOINS_VERSION ? { lenientJoins: true } : {};
+  const { start, travel, files } = await openCluster(challenge, platform, onProgress, timeoutMs, decisions, marks);
   const { world, recording } = travel.branch;
   const note = (input: SessionInput): void => recording.note(world, input);
   const sandbox = sandboxOf(world, start, files, platform, note);
+  sandbox.runner.clientStart.isInstant = engine < CLIENT_START_VERSION;
   const player = new Preparer(sandbox);
   player.clientTimeoutMs = timeoutMs;
   for (const text of challenge.setup ?? []) await player.attempt(moveOf(text));
@@ -53,23 +62,25 @@ export async function prepareChallenge(
   return { start, inputs: recording.inputs, checkpoint: world.checkpoint(), files: sandbox.runner.changedFiles() };
 }
 
-/** Builds the cluster that a lesson's setup starts from. */
+/** Builds the cluster that a lesson's setup starts from. `marks` keep the behaviour of an earlier release. */
 export async function openCluster(
   { start: written, moment }: Pick<Challenge, 'start' | 'moment'>,
   platform: SandboxPlatform,
   onProgress: OnProgress,
   timeoutMs: number,
   decisions?: Decisions,
+  marks: Pick<Start, 'lenientJoins'> = {},
 ): Promise<{ start: Start; travel: TimeTravel; files: SavedFiles }> {
   if (moment === undefined) {
-    const start = decisions ? { ...written, decisions } : written;
+    const start = { ...written, ...marks, ...(decisions && { decisions }) };
     const travel = new TimeTravel(start, platform.createWorld(start));
     startAmbientClients(travel, timeoutMs);
     return { start, travel, files: {} };
   }
   // Only the history that led to the saved moment is needed.
   const { branches: _branches, branch: _branch, ...session } = await decodeLink(moment);
-  const { start, travel, world } = await replaySavedSession(session, platform, onProgress);
+  const marked = { ...session, start: { ...session.start, ...marks } };
+  const { start, travel, world } = await replaySavedSession(marked, platform, onProgress);
   travel.branch.recording.apply(world, { kind: 'abandon' });
   return { start, travel, files: readSavedFiles(session.files) };
 }

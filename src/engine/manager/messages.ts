@@ -82,8 +82,8 @@ export type CertificateOutcome =
       readonly managers: readonly RemoteManager[];
       readonly rootCa: RootCertificate;
     }
-  /** `final`: asking again will not help; `plain` words stand alone, others behind their gRPC code. */
-  | { readonly ok: false; readonly message: string; readonly final?: 'plain' | 'InvalidArgument' };
+  /** `final`: it uses up one of a join's tries; `plain` words stand alone, others behind their gRPC code. */
+  | { readonly ok: false; readonly message: string; readonly final?: 'plain' | 'InvalidArgument' | 'Unknown' };
 
 /** Opens a session with the dispatcher. */
 export interface SessionRequest extends Relayed {

@@ -111,7 +111,9 @@ export class RequestRouter {
       this.transport.answerJoin({ ...to, incarnation }, { ok: false, message: NO_LEADER.message });
     } else if (kind === 'ca.request') {
       const { joinRequest } = request as ManagerMessages['ca.request'];
-      this.transport.answer(to, 'ca.reply', { ok: false, message: NO_LEADER.message, joinRequest });
+      // During an election a real request waits for the leader, so it costs no try. `swarmkit: raft.go LeaderConn`
+      const final = this.manager.raftNode.lostQuorum && { final: 'Unknown' as const };
+      this.transport.answer(to, 'ca.reply', { ok: false, message: NO_LEADER.message, joinRequest, ...final });
     } else if (kind === 'logs.subscribe') {
       const { id } = request as ManagerMessages['logs.subscribe'];
       this.transport.answer(to, 'logs.end', { id, error: `rpc error: code = Unknown desc = ${NO_LEADER.message}` });

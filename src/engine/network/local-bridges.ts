@@ -25,6 +25,10 @@ export interface LocalNetworkInfo {
 
 export const GATEWAY_BRIDGE = 'docker_gwbridge';
 
+const NO_SUBNET =
+  'user specified IP address is supported only when connecting to networks with user configured subnets';
+const outsideSubnet = (address: string): string => `no configured subnet or ip-range contain the IP address ${address}`;
+
 export class LocalBridges {
   private readonly state: NodeNetworkState;
   private readonly host: { localNetworks(): readonly LocalNetworkInfo[] };
@@ -52,10 +56,8 @@ export class LocalBridges {
         return 'network-scoped alias is supported only for containers in user defined networks';
       if (address === '') continue;
       if (local.name === 'bridge') return 'user specified IP address is supported on user defined networks only';
-      if (!local.configured)
-        return 'user specified IP address is supported only when connecting to networks with user configured subnets';
-      if (!isWithin(address, local.subnet))
-        return `invalid endpoint settings:\nno configured subnet or ip-range contain the IP address ${address}`;
+      if (!local.configured) return NO_SUBNET;
+      if (!isWithin(address, local.subnet)) return `invalid endpoint settings:\n${outsideSubnet(address)}`;
       if (this.takenOn(local.name).has(withoutPrefix(address))) return 'Address already in use';
     }
     return null;
@@ -137,6 +139,17 @@ export class LocalBridges {
       };
     }
   }
+}
+
+/**
+ * Returns the error of a task whose overlay has the name of a local network. The daemon finds that network instead, and
+ * checks the task's address against it. `moby: daemon/container_operations.go validateEndpointSettings`
+ * Simplified: the task is also rejected if the address fits.
+ */
+export function sameNameError({ name, configured, subnet }: LocalNetworkInfo, address: string): string {
+  if (configured && isWithin(address, subnet))
+    return `swarmscope: a local network with the name and subnet of the overlay ${name} is not modelled here`;
+  return `invalid config for network ${name}: invalid endpoint settings:\n${configured ? outsideSubnet(address) : NO_SUBNET}`;
 }
 
 export function bridgeDeviceName({ id, name, options = {} }: LocalNetworkInfo): string {

@@ -28,7 +28,13 @@ import type { EndpointRecord, TableEntry } from './gossip/messages.ts';
 import { NetworkDb } from './gossip/network-db.ts';
 import { addressOf, HostPorts } from './host-ports.ts';
 import { addInterface } from './interfaces.ts';
-import { bridgeDeviceName, GATEWAY_BRIDGE, LocalBridges, type LocalNetworkInfo } from './local-bridges.ts';
+import {
+  bridgeDeviceName,
+  GATEWAY_BRIDGE,
+  LocalBridges,
+  type LocalNetworkInfo,
+  sameNameError,
+} from './local-bridges.ts';
 import { MTU_OPTION, overlayMtu } from './mtu.ts';
 import {
   FIRST_EPHEMERAL_PORT,
@@ -41,6 +47,8 @@ import {
 import { type ServiceRecords, serviceRecords } from './service-records.ts';
 
 export interface NodeNetworkHost {
+  /** The value of `Start.lenientJoins`. */
+  readonly lenientJoins: boolean;
   /** Bridges of this host. */
   localNetworks(): readonly LocalNetworkInfo[];
   /** Addresses of the managers, without ports. */
@@ -135,7 +143,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
       if (here) {
         here.balancer = overlay.balancer;
         here.swarmNetwork = overlay.swarmNetwork;
-      } else if (overlay.ingress || this.isNeeded(overlay.id)) this.create(overlay);
+      } else if (overlay.ingress || (this.isNeeded(overlay.id) && !this.blockerOf(overlay))) this.create(overlay);
     }
     for (const id of [...present.keys()]) if (!offered.has(id) && !this.isNeeded(id)) this.destroy(id);
   }
@@ -213,6 +221,12 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     return false;
   }
 
+  /** Names are unique on a host, so a local network keeps an overlay of its name from being created. */
+  private blockerOf({ id, name }: HostOverlay): LocalNetworkInfo | undefined {
+    if (this.host.lenientJoins || this.state.present.has(id)) return undefined;
+    return this.host.localNetworks().find((local) => local.name === name && local.id !== id);
+  }
+
   private create(overlay: HostOverlay): void {
     this.state.present.set(overlay.id, { ...overlay });
     this.revisions.sandboxes++;
@@ -256,10 +270,19 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     for (const id of wanted) {
       if (this.state.present.has(id)) continue;
       const overlay = this.state.offered.get(id);
-      if (overlay) this.create(overlay);
+      if (overlay && !this.blockerOf(overlay)) this.create(overlay);
       else complete = false;
     }
     return complete;
+  }
+
+  nameConflict(task: Task): string | null {
+    for (const { networkId, addresses } of task.networks) {
+      const overlay = this.state.offered.get(networkId);
+      const blocker = overlay && this.blockerOf(overlay);
+      if (blocker && addresses[0]) return sameNameError(blocker, withoutPrefix(addresses[0]));
+    }
+    return null;
   }
 
   release(taskId: string): void {

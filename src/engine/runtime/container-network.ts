@@ -36,6 +36,8 @@ export interface AttachmentController {
 export interface TaskNetwork {
   /** Creates the networks that a task needs on this node. Returns true if all of them are present. */
   prepare(task: Task): boolean;
+  /** Returns Docker's error if a local network has the name of one of the task's overlays. */
+  nameConflict(task: Task): string | null;
   /** Adds a running task, healthy if it has a health check, to DNS and the load balancers. */
   enable(taskId: string): void;
   /** Stops new connections to a task that is about to stop. Returns true if it had a binding to withdraw. */

@@ -125,13 +125,14 @@ export class TaskExecutor implements Executor {
   }
 
   /**
-   * Returns true if the task's networks are still missing. The event is then rescheduled, or the operation has timed
-   * out.
+   * Returns true if the task's networks are still missing. The event is then rescheduled, or the operation has failed.
    */
   private awaitsNetworks(taskId: string, current: Operation, again: string): boolean {
     if (!this.network || this.network.prepare(current.task)) return false;
     const { machine } = this;
-    if (this.kernel.now - current.since >= ATTACHMENT_TIMEOUT) this.end(taskId, failure(NO_ATTACHMENT, null));
+    const conflict = this.network.nameConflict(current.task);
+    if (conflict !== null) this.end(taskId, failure(conflict, null));
+    else if (this.kernel.now - current.since >= ATTACHMENT_TIMEOUT) this.end(taskId, failure(NO_ATTACHMENT, null));
     else this.kernel.schedule(ATTACHMENT_POLL, again, machine, { machine, taskId, token: current.token });
     return true;
   }

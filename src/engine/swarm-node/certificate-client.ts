@@ -27,6 +27,8 @@ const RENEWAL_PAUSE: Micros = milliseconds(500);
 
 /** The swarm node, as its certificate client sees it. */
 export interface CertificateOwner {
+  /** The value of `Start.lenientJoins`. */
+  readonly lenientJoins: boolean;
   controlAvailable(): boolean;
   /** Called when a joining node has received and saved its first certificate. */
   admitted(identity: Identity): void;
@@ -116,7 +118,7 @@ export class CertificateClient {
     const { joining } = this.state;
     if (!joining) return;
     if (!reply.ok) {
-      if (reply.final)
+      if (reply.final && !(reply.final === 'Unknown' && this.node.lenientJoins))
         this.joinRefused(
           reply.final === 'plain' ? reply.message : `rpc error: code = ${reply.final} desc = ${reply.message}`,
         );

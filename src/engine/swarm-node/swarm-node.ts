@@ -68,6 +68,8 @@ export interface SwarmNodeHost {
   readonly profile: TimingProfile;
   /** The value of `Start.preVote`. */
   readonly preVote: boolean;
+  /** The value of `Start.lenientJoins`. */
+  readonly lenientJoins: boolean;
   /** In a prebuilt scenario, the number of endpoints that its nodes share. */
   readonly sharedEndpoints?: number | undefined;
 }
@@ -109,6 +111,7 @@ export class SwarmNode {
     this.host = host;
     this.io = new NodeIo(kernel, hardware, machine, state);
     this.certificates = new CertificateClient(kernel, hardware, machine, state, this.io, {
+      lenientJoins: host.lenientJoins,
       controlAvailable: () => this.controlAvailable,
       admitted: (identity) => this.admitted(identity),
       failJoin: (message) => this.failJoin(message),

@@ -23,6 +23,7 @@ import { DAEMON_JSON } from '../../shell/tools/daemon-json.ts';
 import type { WorldDriver } from '../simulation/world-driver.ts';
 import { adminTools } from './admin-tools.ts';
 import { type BindSources, shareSources } from './bind-sources.ts';
+import { ClientStart } from './client-start.ts';
 import { CommandOutput } from './command-output.ts';
 import { CommandReporters } from './command-reporters.ts';
 import { withExamples, withoutExamples } from './example-disk.ts';
@@ -67,6 +68,7 @@ const GRACE_SECONDS = 15;
 /** Makes hosts and shells; remembers each host's files. */
 export class CommandRunner {
   readonly driver: WorldDriver;
+  readonly clientStart: ClientStart;
   readonly #reporters: CommandReporters;
   #hosts = new Map<string, HostContext>();
   readonly #bindSources = new Map<string, BindSources>();
@@ -91,6 +93,7 @@ export class CommandRunner {
     kept: Readonly<Record<string, MemoryFilesData>> = {},
   ) {
     this.driver = driver;
+    this.clientStart = new ClientStart(driver);
     this.#reporters = new CommandReporters(driver);
     this.#homeFiles = homeFiles;
     for (const { name, address, engineLabels, resources, exports } of hosts) {
@@ -154,6 +157,7 @@ export class CommandRunner {
       name,
       address,
       api: this.#client(name, true),
+      startClient: (command, signal) => this.clientStart.wait(command, signal),
       clock,
       files,
       network: driver.network({ machine: name }),
@@ -170,7 +174,11 @@ export class CommandRunner {
     const client = this.driver.client(host);
     const shared = (request: ApiRequest): ApiRequest => shareSources(this.#bindSources, host, request, isLocal);
     return {
-      request: (request) => client.request(shared(request)),
+      request: async (request) => {
+        const response = await client.request(shared(request));
+        this.clientStart.noteAnswer(request, response);
+        return response;
+      },
       stream: (request, onChunk) => client.stream(shared(request), onChunk),
       reporter: this.#reporters.of(host),
     };
@@ -280,6 +288,7 @@ export class CommandRunner {
   /** Returns the same hosts in another simulation, with copies of their files, and optionally of the scripts' shells. */
   fork(driver: WorldDriver, { keepsShells = false } = {}): CommandRunner {
     const copy = new CommandRunner(driver, [...this.#hosts.values()], {}, structuredClone(this.files()));
+    copy.clientStart.isInstant = this.clientStart.isInstant;
     for (const [host, shell] of keepsShells ? this.#shells : []) copy.#shells.set(host, copy.createShell(host, shell)!);
     return copy;
   }

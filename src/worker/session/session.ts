@@ -462,6 +462,8 @@ export class Session {
     const playback = this.#playback;
     if (!playback || this.#crashed) return;
     const startedAt = this.#platform.wallNow();
+    // A client's start can span several captions, each of which would slow time down again.
+    if (playback.loaded.terminals?.isClientStarting) this.#pacer.noteCommand();
     await playback.tick(this.#follower ? TICK_BUDGET_MS / 2 : TICK_BUDGET_MS);
     void this.#context.autosave.current?.saveProgress(playback.loaded, this.#pacer, startedAt);
     playback.publishFrame();

@@ -93,6 +93,17 @@ describe('buttons', () => {
     ]);
   });
 
+  test('leave a paused terminal able to read at once, and to write without a conflict', async () => {
+    const page = await Page.open('first-swarm');
+    const type = (line: string) => page.link.receive({ type: 'terminal-input', host: 'node1', data: `${line}\r` });
+    await page.command('docker service create -d --name a -p 81:80 nginx');
+    type("docker images --format 'found {{.Repository}}'");
+    await expect.poll(() => page.terminal.join('\n'), { timeout: 20_000 }).toMatch(/^found nginx/m);
+    type('docker service scale -d a=2');
+    await page.after(1);
+    expect(page.terminal).toContain('a scaled to 2');
+  });
+
   test('run on another host while the terminal is busy', async () => {
     const page = await Page.open('first-swarm');
     page.link.receive({ type: 'terminal-type', host: 'node1', command: 'sleep 600' });

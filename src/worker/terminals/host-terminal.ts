@@ -108,6 +108,7 @@ export class HostTerminal {
 
   /** Keys and pastes. */
   input(data: string): void {
+    this.#runner.clientStart.noteTyping();
     if (this.#session) this.#session.input(data);
     else if (this.#successor) this.#successor.#insert(this.#onOneLine(data));
     else {
@@ -146,6 +147,7 @@ export class HostTerminal {
       this.#refuse([command]);
       return this.#reportPowerOff();
     }
+    this.#runner.clientStart.noteTyping();
     this.#typed.push(command);
     this.#session.type(command);
   }

@@ -31,6 +31,11 @@ export class TerminalSessions {
     this.#context = context;
   }
 
+  /** True while a `docker` command of a terminal, button or script waits for its client to start. */
+  get isClientStarting(): boolean {
+    return this.#runner.clientStart.isWaiting;
+  }
+
   /** The terminal of a host; null if there is no such host. */
   open(host: string, size?: TerminalSize): HostTerminal | null {
     const existing = this.#terminals.get(host);

@@ -34,7 +34,7 @@ async function listImages(context: CommandContext): Promise<number> {
   const { api, args, flags, process } = context;
   const [name] = args;
   if (flags.get(tree))
-    return context.fail('swarmscope: docker images --tree is not modelled here: images have one platform');
+    context.err('swarmscope: --tree is not modelled here, because images have one platform. This is the plain list.\n');
   const filters = name === undefined ? flags.get(filter) : { ...flags.get(filter), reference: [name] };
   const query = { all: flags.get(all) ? '1' : undefined, filters: filtersQuery(filters) };
   const images = await api.get<ImageSummary[]>('/images/json', query);

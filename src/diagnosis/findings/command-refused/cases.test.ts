@@ -153,6 +153,30 @@ testSentences([
     moves: ['!power-off node1', 'wait 3', docker('swarm leave', 4), docker('node ls; true', 4)],
     says: /run the command on a manager, such as node2/,
   },
+  ...[
+    {
+      name: 'a host joins a swarm without a quorum',
+      after: ['wait 3'],
+      says: /The manager that node4 asked knew of no leader/,
+    },
+    {
+      name: 'the quorum returns after a join has failed',
+      after: ['!daemon-start node2', '!daemon-start node3', 'wait 20'],
+      says: /Repeat the command once the swarm has a leader/,
+    },
+  ].map(({ after, ...rest }) => ({
+    ...rest,
+    moves: [
+      docker('swarm leave', 4),
+      'node4: ssh node1 docker swarm join-token -q worker > token',
+      '!daemon-stop node2',
+      '!daemon-stop node3',
+      'wait 40',
+      docker('swarm join --token $(cat token) node1:2377 &', 4),
+      'wait 9',
+      ...after,
+    ],
+  })),
   {
     name: 'the last manager is asked for a second swarm',
     moves: ['!power-off node2', '!power-off node3', 'wait 40', docker('swarm init')],

@@ -91,6 +91,11 @@ export function explainRefusal(
         JOIN_TOKEN,
       );
     case 'no-leader':
+      if (command === 'docker swarm join')
+        return ofNode(
+          t`The manager that ${node} asked knew of no leader.`,
+          t`Repeat the command once the swarm has a leader.`,
+        );
       return ofNode(t`${node} knew of no leader, and electing one takes more than half of the managers.`, {
         is: 'await-election',
       });

@@ -115,6 +115,8 @@ function currentReason(
       if (standing === 'no-swarm') return null;
       return swarm === 'pending' && !role ? 'joining' : reason;
     case 'no-leader':
+      // A host outside the swarm has this answer from the manager that it tried to join.
+      if (standing === 'no-swarm') return reason;
       if (isApart || (hasLeader && raft && !raft.leader)) return 'out-of-contact';
       return raft?.leader && hasLeader ? null : reason;
     case 'timed-out':

@@ -19,7 +19,7 @@ testSentences([
     says: /node2 has not finished joining.*No other host is a manager.*Run docker swarm leave --force on node2\.$/m,
   },
   {
-    name: 'a host joins through a manager that restarted without a quorum',
+    name: 'a host cannot reach a manager that restarted without a quorum',
     start: 'blank',
     moves: [
       docker('swarm init'),
@@ -28,6 +28,7 @@ testSentences([
       'node3: ssh node1 docker swarm join-token -q worker > token',
       docker('swarm leave --force', 2),
       '!daemon-restart node1',
+      '!port-close node1 2377 tcp',
       'wait 10',
       docker('swarm join --token $(cat token) node1:2377; true', 3),
       'wait 10',

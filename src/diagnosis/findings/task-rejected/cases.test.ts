@@ -2,6 +2,16 @@ import { docker, testSentences } from '../../../testing/fixtures/ui/sentence-cas
 
 testSentences([
   {
+    name: 'a node has a bridge with the name of the overlay',
+    moves: [
+      docker('network create edge', 4),
+      docker('network create -d overlay edge'),
+      docker('service create -d --name g --mode global --network edge nginx'),
+      'wait 15',
+    ],
+    says: /node4 probably has a local network with the name of the task's overlay.*docker network ls/s,
+  },
+  {
     name: 'a command and its arguments are quoted together',
     moves: [docker('service create -d --name p alpine "sleep 1000"'), 'wait 20'],
     says: /^p\.1 cannot be started\. Its image has no program named sleep 1000\.\n.*without quotes/,

@@ -18,6 +18,10 @@ const REASONS: [RegExp, Reason][] = [
   [/failed to mount local volume: .*\baddr=|network volume address|NFS option|not a simulated host/, 'nfs-mount'],
   [/failed to mount local volume/, 'volume-mount'],
   [/port is already allocated|address already in use/, 'port-taken'],
+  [
+    /only when connecting to networks with user configured subnets|no configured subnet|a local network with the name/,
+    'network-name',
+  ],
   [/ip addresses may be exhausted/, 'no-address'],
   [/no space left on device/, 'disk-full'],
 ];

@@ -74,6 +74,11 @@ function rejection(
         cause: t`Something else on ${node} already uses its host-mode port.`,
         remedy: t`Publish another port, or free this one. A container, another program or the routing mesh may hold it.`,
       };
+    case 'network-name':
+      return {
+        cause: t`${node} probably has a local network with the name of the task's overlay.`,
+        remedy: t`Look for it with \`docker network ls\` on ${node}. Remove it if nothing needs it, or use an overlay with another name.`,
+      };
     case 'no-address':
       return {
         cause: t`${node} had no address of its own on the task's overlay network.`,

@@ -77,4 +77,13 @@ export const knownDifferences: Readonly<Record<string, Record<number, string>>> 
     11: "the Raft index, the stand-in's platforms and the order in which a stack's services get addresses",
     ...steps([19, 22], 'the Raft index'),
   },
+  'p01-first-day-client-29': {
+    ...steps([0, 1, 2], 'the versions and the storage driver of the recorded hosts'),
+    ...steps([3, 5, 7], 'client 29 lists images in other columns'),
+    4: 'the recorded nginx is a stand-in with one layer',
+    8: 'the recorded hosts have no internet',
+    ...steps([17, 48, 56], 'client 29 words the error differently'),
+    35: "client 29 prints the network's id instead of its name",
+    38: 'the recorded node got another task',
+  },
 };

@@ -67,6 +67,8 @@ test('an app is built and tried on one host, pushed, and deployed to the swarm',
     /^Ignoring unsupported options: build\n[\s\S]*Creating network stackdemo_default\nCreating service stackdemo_redis\nCreating service stackdemo_web$/,
   );
   await world.until('node1', 'docker stack services stackdemo', /redis .* 1\/1 [\s\S]*web .* 1\/1 /);
+  // A task counts as running before gossip has announced it.
+  await world.pass(1);
   expect(await run('curl http://localhost:8000')).toBe('Hello World! I have been seen 1 times.');
   expect(await run('curl http://node3:8000')).toBe('Hello World! I have been seen 2 times.');
 

@@ -121,6 +121,23 @@ describe('swarm join', () => {
     expect(await user.ok('node2', 'docker info')).toMatch('Swarm: inactive');
   });
 
+  test.each(['worker', 'manager'])(
+    'as a %s outlasts an election, and fails after 10 s without a quorum',
+    async (role) => {
+      const user = swarmOf(3, 0, 2);
+      const join = `docker swarm join --token ${await user.ok('node1', `docker swarm join-token -q ${role}`)} node2`;
+      user.powerOff('node1');
+      await user.run('node4', join);
+      await user.until('node4', 'docker info', /Swarm: active/);
+      user.powerOff('node3');
+      await user.wait(40);
+      const began = user.now;
+      expect(await user.refused('node5', join)).toMatch('code = Unknown desc = The swarm does not have a leader.');
+      expect(user.now - began).toBeCloseTo(10, 0);
+      expect(await user.ok('node5', 'docker info')).toMatch('Swarm: inactive');
+    },
+  );
+
   test('continues in the background if nothing responds', async () => {
     const user = swarmOf(1, 0, 1);
     const token = await user.ok('node1', 'docker swarm join-token -q worker');

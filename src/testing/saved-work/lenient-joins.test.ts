@@ -1,0 +1,19 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { connect } from './page-calls.ts';
+
+// In this sample of engine version 8, node5 joins during a lost quorum, and a task's overlay has the name of a bridge on node4.
+test('joins that now fail open as they were saved, also after they are saved again', async () => {
+  let file = readFileSync(new URL('../testdata/saved-v2/lenient-joins.json', import.meta.url), 'utf8');
+  for (let round = 0; round < 2; round++) {
+    const call = connect();
+    expect(await call({ call: 'open', moment: { file } })).toMatchObject({
+      failure: null,
+      replay: { differences: [] },
+    });
+    const { machines, services } = (await call({ call: 'snapshot' })).snapshot;
+    expect(machines.find(({ name }) => name === 'node5').swarm).toBe('active');
+    expect(services.find(({ name }) => name === 'a').running).toBe(1);
+    ({ file } = await call({ call: 'share', lens: 'overview' }));
+  }
+});
