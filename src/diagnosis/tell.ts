@@ -42,9 +42,12 @@ const WATCHED_RECAP = 15 * SECOND;
 
 export type RequestCounter = (from: EventId, to: EventId) => RequestCount | null;
 
+/** `story` changes with the story, and with each command or fault in it. */
+export type StoryPacing = Pacing & { story: string };
+
 export interface Told {
   story: StoryView | null;
-  pacing: Pacing | null;
+  pacing: StoryPacing | null;
 }
 
 export function tell(situation: Situation, found: Found, countRequests?: RequestCounter): Told {
@@ -54,7 +57,8 @@ export function tell(situation: Situation, found: Found, countRequests?: Request
   const stories = TELLERS.flatMap((teller) => teller(situation, found));
   const [moving] = stories.filter((story): story is Outline & Moving => 'phase' in story).sort(byUrgency);
   if (moving) {
-    const { steps, step, phase, cause, pacing = null } = moving;
+    const { trigger, action, steps, step, phase, cause } = moving;
+    const pacing = moving.pacing ? { ...moving.pacing, story: `${trigger.id} ${action?.id}` } : null;
     return { story: { ...viewOf(moving, found), step: Math.max(0, steps.indexOf(step)), phase, cause }, pacing };
   }
   const [ended] = stories

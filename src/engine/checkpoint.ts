@@ -31,9 +31,15 @@ export class Checkpointer {
     serial: 0,
   };
 
-  take<State extends object>(state: State, kernel: Kernel, machines: readonly Machine[]): Checkpoint<State> {
+  /** `rows` are further immutable parts of the state. */
+  take<State extends object>(
+    state: State,
+    kernel: Kernel,
+    machines: readonly Machine[],
+    rows: readonly (readonly object[])[],
+  ): Checkpoint<State> {
     const serial = ++lastSerial;
-    const list = neverEdited(kernel, machines);
+    const list = neverEdited(kernel, machines).concat(...rows);
     const before = this.shared;
     if (list.length !== before.list.length || list.some((part, i) => part !== before.list[i])) {
       const sizes = list.map((part, i) => (part === before.list[i] ? before.sizes[i]! : remember(part, serial)));

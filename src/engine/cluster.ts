@@ -10,6 +10,7 @@ import type { ApiRequest, Peeked } from '../protocol/api.ts';
 import { type CommandReport, type CommandsView, NO_COMMANDS } from '../protocol/command-report.ts';
 import type { EventId, Micros, TraceEvent } from '../protocol/events.ts';
 import type { Fault, FaultResult } from '../protocol/faults.ts';
+import type { Highlight } from '../protocol/highlight.ts';
 import type { HostFileChange, HostFilesView, SwarmFile } from '../protocol/host-files.ts';
 import type { Inventory } from '../protocol/inventory.ts';
 import type { CallOrigin, HostNetworkInfo, LoadOrder, NetworkCall, WorldReply } from '../protocol/network-call.ts';
@@ -59,7 +60,14 @@ import type { ImageLibrary } from './runtime/image-library.ts';
 import { initialOutsideTrees, OutsideStorage, type OutsideTrees } from './runtime/outside-storage.ts';
 import { familiarName, imageOf, initialRegistry, parseReference } from './runtime/registry.ts';
 import { httpGet } from './runtime/sockets.ts';
-import { messageView } from './snapshot/message-rows.ts';
+import {
+  type HighlightState,
+  highlightEvent,
+  highlightMessage,
+  highlightsAt,
+  initialHighlights,
+} from './snapshot/highlights.ts';
+import { initialRecentMessages, RecentMessages, type RecentMessagesState } from './snapshot/recent-messages.ts';
 import { SnapshotBuilder } from './snapshot-builder.ts';
 
 /** The complete state of a simulation. Plain data. */
@@ -76,17 +84,28 @@ export interface ClusterState {
   rejected: number[];
   commands: CommandsView;
   inference: InferenceState;
+  highlights: HighlightState;
+  recentMessages: RecentMessagesState;
   start: Start;
   /** The last event of forming the scenario. */
   formedAt: EventId;
+}
+
+/** Looks at a simulation at moments of its own choice, however time is advanced. It must change nothing. */
+export interface Observer {
+  /** `look` is called just before time moves on from this moment, and must set a later one. */
+  readonly dueAt: Micros;
+  look(): void;
+  noteEvent(event: TraceEvent): void;
+  noteHighlight(highlight: Highlight): void;
 }
 
 /** Conditions on which `advance` stops early. */
 export interface AdvanceOptions {
   /** Stops after an event that produced a reply. */
   stopOnReply?: boolean;
-  /** Stops when a watched packet has moved. */
-  stopOnHop?: boolean;
+  /** Stops after a queue event that has made this true. */
+  stopWhen?: (() => boolean) | undefined;
   /** Stops after this trace event. */
   untilEvent?: EventId;
   /** Stops after this many queue events. */
@@ -116,6 +135,8 @@ export class Cluster {
   readonly fabric: Fabric;
   readonly probePause: ProbePause;
   readonly inference: Inference;
+  observer: Observer | null = null;
+  private readonly recentMessages: RecentMessages;
   private readonly connections: Connections;
   private readonly state: ClusterState;
   private readonly byName = new Map<string, Machine>();
@@ -139,11 +160,16 @@ export class Cluster {
     this.probePause = new ProbePause(this.kernel, this.hardware, () => this.machines.map(({ network }) => network.db));
     this.builder = new SnapshotBuilder(this);
     for (const event of retainedEvents(state.kernel.trace)) this.builder.noteEvent(event);
+    this.recentMessages = new RecentMessages(state.recentMessages);
     this.register();
+    this.observeMessages();
     this.kernel.onEvent((event) => {
       this.fresh.push(event);
       if (this.fresh.length > FRESH_EVENTS) this.fresh.splice(0, FRESH_EVENTS / 2);
       this.builder.noteEvent(event);
+      this.observer?.noteEvent(event);
+      const highlight = highlightEvent(state.highlights, event);
+      if (highlight) this.observer?.noteHighlight(highlight);
       if (event.kind === 'manager.leader.started') this.inference.refresh();
     });
   }
@@ -163,7 +189,8 @@ export class Cluster {
     yield* formCluster(cluster, start);
     cluster.state.formedAt = cluster.lastEventId;
     // The page begins at rest, and does not draw how the scenario came about.
-    cluster.hardware.takePassed();
+    cluster.recentMessages.clear();
+    cluster.state.highlights = initialHighlights();
     return cluster;
   }
 
@@ -182,6 +209,8 @@ export class Cluster {
       rejected: [],
       commands: NO_COMMANDS,
       inference: initialInference(),
+      highlights: initialHighlights(),
+      recentMessages: initialRecentMessages(),
       formedAt: 0,
       start,
     };
@@ -214,12 +243,11 @@ export class Cluster {
     if (!('start' in checkpoint)) return new Cluster(stateOf(checkpoint as Checkpoint<ClusterState>), library);
     const cluster = Cluster.create(checkpoint.start, library);
     cluster.takeEvents();
-    cluster.takePassedMessages();
     return cluster;
   }
 
   checkpoint(): Checkpoint {
-    return this.checkpointer.take(this.state, this.kernel, this.machines);
+    return this.checkpointer.take(this.state, this.kernel, this.machines, this.recentMessages.settle());
   }
 
   /** The size of the state, counted in containers. */
@@ -304,27 +332,45 @@ export class Cluster {
   /**
    * Runs every event up to and including `until`, and advances the clock to it. Returns how many events ran.
    * It stops early, at the time of the last event run: with `stopOnReply` after an event that produced a reply, with
-   * `stopOnHop` after one that moved a watched packet, with `untilEvent` once the trace has that event, with `limit`
+   * `stopWhen` after one that has made it true, with `untilEvent` once the trace has that event, with `limit`
    * after that many events, and with `stopOn` after a trace event for which it returns true.
    */
   advance(until: Micros, options: AdvanceOptions = {}): number {
     const { trace } = this.state.kernel;
     const { untilEvent = Number.POSITIVE_INFINITY, limit = Number.POSITIVE_INFINITY } = options;
-    const { stopOnReply = false, stopOnHop = false, stopOn } = options;
-    const hops = this.fabric.moves;
+    const { stopOnReply = false, stopWhen, stopOn } = options;
     let ran = 0;
     let seen = trace.lastId;
     if (seen >= untilEvent || limit <= 0) return ran;
-    while (this.kernel.runNext(until)) {
+    while (this.runNext(until)) {
       ran++;
       if (stopOnReply && this.replies.length > 0) return ran;
-      if (stopOnHop && this.fabric.moves !== hops) return ran;
+      if (stopWhen?.()) return ran;
       if (ran >= limit || trace.lastId >= untilEvent) return ran;
       if (stopOn && trace.lastId > seen && this.someSince(seen, stopOn)) return ran;
       seen = trace.lastId;
     }
     this.kernel.passTo(until);
     return ran;
+  }
+
+  private runNext(until: Micros): boolean {
+    const { kernel, observer } = this;
+    while (observer && observer.dueAt < until && kernel.now < until) {
+      if (kernel.runNext(Math.max(kernel.now, observer.dueAt))) return true;
+      kernel.passTo(observer.dueAt);
+      observer.look();
+    }
+    return kernel.runNext(until);
+  }
+
+  get highlights(): Highlight[] {
+    return highlightsAt(this.state.highlights, this.now);
+  }
+
+  /** Counts all highlights so far. */
+  get highlightCount(): number {
+    return this.state.highlights.count;
   }
 
   /** How often a packet of a watched flow has moved since this simulation was created or restored. */
@@ -349,7 +395,7 @@ export class Cluster {
     const { trace } = this.state.kernel;
     const before = trace.lastId;
     const horizon = this.now + STEP_HORIZON;
-    while (this.kernel.runNext(horizon)) if (trace.lastId > before) return findEvent(trace, before + 1) ?? null;
+    while (this.runNext(horizon)) if (trace.lastId > before) return findEvent(trace, before + 1) ?? null;
     return null;
   }
 
@@ -567,9 +613,15 @@ export class Cluster {
     return fresh;
   }
 
-  /** Messages that have arrived since the last call (the newest ones, if there were very many). */
-  takePassedMessages(): MessageView[] {
-    return this.hardware.takePassed().map(messageView);
+  /** The sampled messages and requests that have ended since a time. `allOfRaft` adds the older Raft messages that are still kept. */
+  recentTraffic(since: Micros, allOfRaft = false): Required<Pick<Snapshot, 'recentMessages' | 'recentRequests'>> {
+    const isWanted = ({ arrives, dropped, raft }: MessageView): boolean =>
+      (dropped?.at ?? arrives) >= since || (allOfRaft && raft !== undefined);
+    const requests = Object.values(this.state.fabric.requests.samples);
+    return {
+      recentMessages: this.recentMessages.settle().flatMap((rows) => rows.filter(isWanted)),
+      recentRequests: requests.flatMap((rows) => rows.filter(({ endedAt }) => endedAt >= since)),
+    };
   }
 
   /** Returns an event by id if the trace still retains it. */
@@ -588,6 +640,21 @@ export class Cluster {
   }
 
   // ---- assembly
+
+  private observeMessages(): void {
+    const { hardware, machines, state } = this;
+    const findLeader = (): string | null => {
+      const leaders = machines.filter(({ swarm }) => swarm.manager?.isLeading);
+      const newest = shownManager(leaders);
+      return leaders.find(({ swarm }) => swarm.manager === newest)?.name ?? null;
+    };
+    hardware.onEnded = (envelope) => this.recentMessages.note(envelope, machines.length);
+    hardware.onDeparted = (envelope) => {
+      // During a hold, the user sets the pace.
+      const highlight = !hardware.state.raftHold && highlightMessage(state.highlights, envelope, findLeader);
+      if (highlight) this.observer?.noteHighlight(highlight);
+    };
+  }
 
   private makeFabric(): Fabric {
     const at = (name: string): Machine => this.byName.get(name)!;

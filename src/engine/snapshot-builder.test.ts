@@ -106,6 +106,6 @@ test('routine messages do not push out an assignment before the page has seen it
   const world = createCluster(scenarioNamed('first-swarm')!);
   world.fault({ kind: 'power-off', machine: 'node5' });
   world.advance(world.now + seconds(60));
-  const sent = new Set(world.takePassedMessages().flatMap(({ newTasks = [] }) => newTasks));
+  const sent = new Set(world.recentTraffic(0).recentMessages.flatMap(({ newTasks = [] }) => newTasks));
   expect([...sent]).toEqual(world.snapshot().tasks.flatMap(({ successor }) => successor ?? []));
 });

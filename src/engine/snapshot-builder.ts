@@ -10,6 +10,7 @@
 import { keep } from '../lib/keep-rows.ts';
 import type { CommandsView } from '../protocol/command-report.ts';
 import type { EventId, Micros, TraceEvent } from '../protocol/events.ts';
+import type { Highlight } from '../protocol/highlight.ts';
 import type { ImageView, LinkView, NodeView, QuorumView, Snapshot } from '../protocol/snapshot.ts';
 import type { Hardware } from './hardware/hardware.ts';
 import type { InferenceState } from './inference.ts';
@@ -40,6 +41,7 @@ interface SnapshotSource {
   readonly machines: readonly Machine[];
   readonly fabric: Fabric;
   readonly commands: CommandsView;
+  readonly highlights: Highlight[];
   readonly inference: { readonly state: Pick<InferenceState, 'calls'> };
 }
 
@@ -72,6 +74,7 @@ export class SnapshotBuilder {
   private quorum: QuorumView | null = null;
   private leaderlessSince: Micros | null = null;
   private pushedImages: ImageView[] = [];
+  private highlights: Highlight[] = [];
   private links: readonly LinkView[] = [];
 
   constructor(source: SnapshotSource) {
@@ -96,6 +99,7 @@ export class SnapshotBuilder {
     this.quorum = keep(this.quorum, manager && quorumView(manager, managers, hardware, leaderlessSince));
     if (this.quorum?.leader !== null) this.leaderlessSince = null;
     this.links = keep<readonly LinkView[]>(this.links, linkViews(hardware));
+    this.highlights = keep(this.highlights, this.source.highlights);
     const pushed = Object.values(present[0]?.runtime.state.registry.pushed ?? {});
     this.pushedImages = keep(this.pushedImages, builtImageViews(pushed));
     const { nodes, services, tasks, cluster, networks } = manager ? this.swarmRows(manager) : NO_SWARM;
@@ -109,6 +113,7 @@ export class SnapshotBuilder {
       services,
       tasks,
       messages: messageViews(hardware),
+      highlights: this.highlights,
       quorum: this.quorum,
       cluster,
       networks,

@@ -23,6 +23,23 @@ export function applyDelta(before: Snapshot, delta: SnapshotDelta): Snapshot {
     services: mergeRows(before.services, (row) => row.id, delta.services, delta.removedServices),
     tasks: mergeRows(before.tasks, (row) => row.id, delta.tasks, delta.removedTasks),
     messages: mergeRows(before.messages, (row) => row.id, delta.messages, delta.removedMessages),
+    ...(delta.highlights && { highlights: delta.highlights }),
+    ...((delta.recentMessages || delta.removedRecentMessages) && {
+      recentMessages: mergeRows(
+        before.recentMessages ?? [],
+        (row) => row.id,
+        delta.recentMessages,
+        delta.removedRecentMessages,
+      ),
+    }),
+    ...((delta.recentRequests || delta.removedRecentRequests) && {
+      recentRequests: mergeRows(
+        before.recentRequests ?? [],
+        (row) => row.id,
+        delta.recentRequests,
+        delta.removedRecentRequests,
+      ),
+    }),
     quorum: delta.quorum === undefined ? before.quorum : delta.quorum,
     ...(delta.cluster !== undefined && { cluster: delta.cluster }),
     ...(delta.checks && { checks: delta.checks }),

@@ -9,8 +9,9 @@ import type { EventId, Micros } from './events.ts';
 import type { ExtraAddress } from './faults.ts';
 import type { Finding } from './finding.ts';
 import type { ClosedPort, FilteredPort } from './firewall.ts';
+import type { Highlight } from './highlight.ts';
 import type { InferredCall } from './inferred-call.ts';
-import type { LoadView, NetworkView } from './network-view.ts';
+import type { LoadView, NetworkView, RequestView } from './network-view.ts';
 import type { LogEntryView, RaftArrival, RaftFields, RaftHold } from './raft-messages.ts';
 import type { LinkFailure, VoteRefusal } from './reasons.ts';
 import type { StaleCause } from './stale-cause.ts';
@@ -498,7 +499,13 @@ export interface Snapshot {
   nodes: NodeView[];
   services: ServiceView[];
   tasks: TaskView[];
+  /** Those on their way, and for a second those that are lost. */
   messages: MessageView[];
+  /** The messages and decisions that are shown with a label at this moment; the same object while none has changed. Absent: none. */
+  highlights?: readonly Highlight[];
+  /** A sample of the messages and requests that have just ended, in no particular order. Only a page gets them. */
+  recentMessages?: MessageView[];
+  recentRequests?: RequestView[];
   quorum: QuorumView | null;
   /** Absent or null: no manager has it, or a real swarm is watched. */
   cluster?: ClusterView | null;
@@ -572,10 +579,7 @@ export type NetworkDelta = { [Table in NetworkTable]?: RowChanges<NetworkView[Ta
 /** Unchanged targets are left out, because the clients of a large cluster have one for each node and port. */
 export type LoadDelta = Omit<LoadView, 'targets'> & Partial<Pick<LoadView, 'targets'>>;
 
-/**
- * The rows that were changed or removed since the last snapshot. A message that was sent and delivered between two
- * snapshots is included once, so that it can be shown.
- */
+/** The rows that were changed or removed since the last snapshot. */
 export interface SnapshotDelta extends Partial<Omit<Snapshot, 'epochMs' | 'seed' | 'network'>> {
   now: Micros;
   eventCount: number;
@@ -584,5 +588,7 @@ export interface SnapshotDelta extends Partial<Omit<Snapshot, 'epochMs' | 'seed'
   removedServices?: string[];
   removedTasks?: string[];
   removedMessages?: number[];
+  removedRecentMessages?: number[];
+  removedRecentRequests?: number[];
   network?: NetworkDelta;
 }

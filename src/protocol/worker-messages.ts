@@ -1,6 +1,8 @@
 /** The messages between the page and the worker that runs the simulation. */
+
 import type { ApiRequest, ApiResponse } from './api.ts';
 import type { AutosaveSummary, SavedBookmark, SavedFile, SavedView } from './autosave.ts';
+import type { Beat } from './beat.ts';
 import type { ButtonRequest, ButtonResult } from './buttons.ts';
 import type { ChallengeRecording, ChallengeReplay } from './challenge.ts';
 import type { EditorAnswer, EditorDocument, EditorQuestion } from './editor.ts';
@@ -8,6 +10,7 @@ import type { EventId, Micros, TraceEvent } from './events.ts';
 import type { FailureReport, FailureTestOptions, FailureTestProgress } from './failure-test.ts';
 import type { Fault, FaultResult } from './faults.ts';
 import type { Fit } from './fit.ts';
+import type { ShownMessages } from './highlight.ts';
 import type { Deployment, DeployRequest, ImportRequest, LeftOut, MaskedAs, SharedItem } from './import.ts';
 import type { Inventory } from './inventory.ts';
 import type { LessonProblem } from './lesson-problem.ts';
@@ -128,6 +131,10 @@ interface Calls {
   /** Advances until a stop condition holds or is met, for at most `seconds`. */
   'wait-for'(call: { condition: string; seconds: number }): { isMet: boolean };
   step(): { event: TraceEvent | null };
+  /** Pauses at the previous or next stop of the beats, but not beyond `bound`. From the live end, `next` advances time to find one. */
+  'step-beat'(call: { direction: 'previous' | 'next'; bound?: Micros }): { at: Micros };
+  /** While paused: lets as much virtual time pass as playing would in `ms`, however long that takes, but not beyond `until`. */
+  'play-frame'(call: { ms: number; until?: Micros }): { at: Micros };
   /** Seeks to a target and pauses there. `startsOver` also begins a branch there, without announcing it. */
   look(call: { target: LookTarget; startsOver?: boolean }): { at: Micros };
   branch(call: { id: number }): void;
@@ -281,6 +288,8 @@ export type PageMessage =
       autoSlow?: boolean;
       pace?: Partial<Pace>;
       watchPackets?: boolean;
+      /** Time slows only for messages that the view draws. */
+      shownMessages?: ShownMessages;
       /** Pauses time whenever a story has a new caption. */
       stepByStep?: boolean;
       /** Nobody sees the page. Time stands still meanwhile, and afterwards plays only if it is meant to. */
@@ -348,6 +357,8 @@ export type WorkerMessage =
   | { type: 'branches'; branches: BranchView[]; current: number; keep: EventId; events: TraceEvent[] }
   /** All outages of the branch that is shown, also those after the moment that is shown. A new `world` has none. */
   | { type: 'outages'; outages: readonly OutageSpan[] }
+  /** The beats of the whole branch that is shown. They follow the first `keep` of those that the page has. */
+  | { type: 'beats'; keep: number; beats: readonly Beat[] }
   /** The groups follow the first `keep` of those that the page has. */
   | ({ type: 'requests'; keep: number } & RequestHistory)
   /** A breakpoint has paused time at this event. */

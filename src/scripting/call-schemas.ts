@@ -202,6 +202,8 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   advance: { seconds: v.pipe(v.number(), v.minValue(0)) },
   'wait-for': { condition: text, seconds: moment },
   step: {},
+  'step-beat': { direction: v.picklist(['previous', 'next']), bound: v.optional(moment) },
+  'play-frame': { ms: v.pipe(finite, v.minValue(0), v.maxValue(1000)), until: v.optional(moment) },
   look: {
     target: v.union([
       v.picklist(['back', 'command', 'now']),

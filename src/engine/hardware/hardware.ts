@@ -180,12 +180,6 @@ const CLOG_SPACING: Micros = 5;
 export const PROGRAM_EVENTS: readonly string[] = ['runtime.timer'];
 /** How long a dropped message stays in the list, so that its end can be drawn. */
 const DROPPED_DISPLAY_TIME: Micros = seconds(1);
-/** The most delivered messages kept for the next snapshot. */
-const MAX_PASSED_MESSAGES = 100;
-/** These are kept apart, or the burst of Raft messages that each of them causes would push it out. */
-const RARE_MESSAGES = new Set(
-  ['ca.request', 'ca.reply', 'dispatcher.session', 'dispatcher.assignments'].flatMap((kind) => [kind, `relay.${kind}`]),
-);
 
 export function initialHardware(): HardwareState {
   return { machines: {}, links: new Map(), inFlight: new Map(), nextMessage: 1, lastArrival: new Map(), stalls: {} };
@@ -203,8 +197,10 @@ export class Hardware {
   onRefused: (envelope: Envelope) => void = () => {};
   /** Called as soon as a message is known to be lost. Real software would not learn this. */
   onDropped: (envelope: Envelope) => void = () => {};
-  /** Recently delivered messages, for the snapshot. Not part of the state. */
-  private readonly passed: Record<'rare' | 'common', Envelope[]> = { rare: [], common: [] };
+  /** For the picture: a message that it may show has left for another host and is expected to arrive. */
+  onDeparted: (envelope: Envelope) => void = () => {};
+  /** For the picture: such a message has arrived, or is known to be lost. */
+  onEnded: (envelope: Envelope) => void = () => {};
   /** Caches machine names by `ip:port`. Main addresses never change. */
   private readonly hosts = new Map<string, string>();
   private readonly byName = new Map<string, MachineHardware>();
@@ -230,11 +226,6 @@ export class Hardware {
 
   private notifySynced({ machine, handler, token }: SyncEvent): void {
     this.syncHandlers.get(handler)?.(machine, token);
-  }
-
-  /** The newest messages that have arrived since the last call. */
-  takePassed(): Envelope[] {
-    return Object.values(this.passed).flatMap((list) => list.splice(0).slice(-MAX_PASSED_MESSAGES));
   }
 
   /** Adds a machine, without power. Throws if the name is taken. */
@@ -492,6 +483,7 @@ export class Hardware {
     if (reason) this.drop(envelope, reason, departs + Math.round(travel / 2));
     else if (link.clogged && from !== to) this.wait(envelope);
     else kernel.schedule(envelope.arrives - departs, 'net.arrive', 'world', envelope);
+    if (!envelope.quiet && from !== to && !reason && !link.clogged) this.onDeparted(envelope);
     if (protocol === 'udp' && from !== to && !reason && link.duplication > 0 && rng.chance(link.duplication)) {
       const again = this.envelope(channel, outgoing);
       again.arrives = envelope.arrives + 1 + rng.int(link.jitter + milliseconds(1));
@@ -587,10 +579,7 @@ export class Hardware {
     }
     if (!envelope.quiet) this.state.inFlight.delete(envelope.id);
     if (this.renewal.isDue(this.state.inFlight)) this.state.inFlight = new Map(this.state.inFlight);
-    if (from !== to && !envelope.quiet) {
-      const passed = RARE_MESSAGES.has(envelope.kind) ? this.passed.rare : this.passed.common;
-      if (passed.push(envelope) > 2 * MAX_PASSED_MESSAGES) passed.splice(0, MAX_PASSED_MESSAGES);
-    }
+    if (from !== to && !envelope.quiet) this.onEnded(envelope);
     // The operating system buffers messages for a frozen process. Packets between containers bypass it.
     if (this.kernel.isFrozen(to) && !envelope.kind.startsWith('packet.'))
       this.kernel.schedule(0, 'net.deliver', to, envelope);
@@ -619,6 +608,7 @@ export class Hardware {
         fault: faultOfDrop(this, reasonCode, [envelope]),
       });
       this.kernel.schedule(at - this.kernel.now + DROPPED_DISPLAY_TIME, 'net.forget', 'world', envelope.id);
+      this.onEnded(envelope);
     }
     this.onDropped(envelope);
   }

@@ -27,6 +27,7 @@ const MESSAGES: Readonly<Record<PageMessage['type'], v.ObjectEntries>> = {
     autoSlow: toggle,
     pace: v.optional(v.record(text, flag)),
     watchPackets: toggle,
+    shownMessages: v.optional(v.picklist(['sessions', 'raft', 'none'])),
     stepByStep: toggle,
     pauseAt: v.nullish(finite),
   },

@@ -3,6 +3,7 @@
  * past starts a new branch and keeps the original. The page shows either the live end of a branch, where the simulation
  * advances, or a replay of its past.
  */
+
 import { OutageLog } from '../../diagnosis/outage-log.ts';
 import type { AdvanceOptions } from '../../engine/cluster.ts';
 import type { EventId, Micros } from '../../protocol/events.ts';
@@ -10,6 +11,7 @@ import type { Start } from '../../protocol/start.ts';
 import type { BranchView, LookTarget } from '../../protocol/worker-messages.ts';
 import { type Position, type RecordedInput, Replayer, SessionRecording } from '../simulation/recording.ts';
 import { restoreWorld, type World } from '../simulation/world.ts';
+import { BeatLog } from './beat-log.ts';
 import { Checkpoints, type StoredCheckpoint } from './checkpoints.ts';
 
 /** One line of history. */
@@ -22,13 +24,14 @@ export interface Branch {
   readonly recording: SessionRecording;
   readonly checkpoints: Checkpoints;
   readonly outages: OutageLog;
+  readonly beatLog: BeatLog;
 }
 
 /** Where to seek. `before` is the last position at which that event had not happened yet. */
 export type Target = Exclude<LookTarget, string>;
 
 /** Stop conditions for replaying the past. */
-export interface PlayOptions extends Pick<AdvanceOptions, 'stopOnHop' | 'stopOn'> {
+export interface PlayOptions extends Pick<AdvanceOptions, 'stopWhen' | 'stopOn'> {
   /** Stops just after the next trace event. */
   toNextEvent?: boolean;
 }
@@ -56,7 +59,15 @@ export class TimeTravel {
     if (!start) throw new Error('a course of the world needs its start');
     const recording = new SessionRecording(start, inputs);
     const history = Checkpoints.startingAt(start, world);
-    this.#current = { id: 1, from: null, world, recording, checkpoints: history, outages: new OutageLog(world.now) };
+    this.#current = {
+      id: 1,
+      from: null,
+      world,
+      recording,
+      checkpoints: history,
+      outages: new OutageLog(world.now),
+      beatLog: new BeatLog(world),
+    };
     this.#branches = [this.#current];
   }
 
@@ -188,6 +199,7 @@ export class TimeTravel {
       recording: parent.recording.fork(position.inputs, inputs),
       checkpoints: parent.checkpoints.upTo(position),
       outages: parent.outages.until(position.at),
+      beatLog: new BeatLog(world, parent.beatLog.beats),
     };
     this.#branches.push(branch);
     this.#current = branch;

@@ -153,16 +153,12 @@ export class Replayer {
     return { at: this.world.now, executed: this.world.executed, inputs: this.#next };
   }
 
-  /**
-   * Plays up to and including `until`. `stopOnHop` stops early when a watched packet moves, and `stopOn` at a matching
-   * event.
-   */
-  playTo(until: Micros, { stopOnHop = false, stopOn }: Pick<AdvanceOptions, 'stopOnHop' | 'stopOn'> = {}): void {
+  /** Plays up to and including `until`, unless a stop condition is met first. */
+  playTo(until: Micros, { stopWhen, stopOn }: Pick<AdvanceOptions, 'stopWhen' | 'stopOn'> = {}): void {
     const { world } = this;
-    const { watchedMoves } = world;
     let isThere = false;
     const options: AdvanceOptions = {
-      stopOnHop,
+      stopWhen,
       ...(stopOn && {
         stopOn: (event: TraceEvent) => {
           isThere ||= stopOn(event);
@@ -170,7 +166,7 @@ export class Replayer {
         },
       }),
     };
-    const hasStopped = (): boolean => isThere || (stopOnHop && world.watchedMoves !== watchedMoves);
+    const hasStopped = (): boolean => isThere || (stopWhen?.() ?? false);
     while (!hasStopped() && this.#stepInput(until, options));
     if (!hasStopped()) world.advance(until, options);
     world.takeReplies();

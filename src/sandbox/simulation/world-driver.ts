@@ -81,8 +81,8 @@ export class WorldDriver {
   stopOn: AdvanceOptions['stopOn'] | undefined;
   #world: World;
   readonly clock: Required<VirtualClock>;
-  /** If true, `stop` is also called after every hop of a watched packet. */
-  stopOnHop = false;
+  /** It also halts when this has become true. */
+  stopWhen: AdvanceOptions['stopWhen'];
   #options: WorldDriverOptions;
   #waiting = new Map<number, Waiting>();
   #listening = new Map<number, Listening>();
@@ -243,8 +243,8 @@ export class WorldDriver {
       if (world !== this.#world || world.now >= until || stop?.()) return events;
       const target = Math.min(until, this.#timers[0]?.at ?? until, world.now + sliceMicros);
       const stopOnReply = this.#waiting.size > 0 || this.#listening.size > 0;
-      const { stopOnHop, stopOn } = this;
-      events += world.advance(target, { stopOnReply, stopOnHop, ...(stopOn && { stopOn }) });
+      const { stopWhen, stopOn } = this;
+      events += world.advance(target, { stopOnReply, stopWhen, ...(stopOn && { stopOn }) });
       this.#options.onAdvanced?.();
     }
   }

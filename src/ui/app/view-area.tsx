@@ -14,6 +14,7 @@ import { firstPaint, markViewMounted } from '../state/first-paint.ts';
 import { useGoalFlags } from '../state/goal-flags.ts';
 import { useGuide } from '../state/guide.ts';
 import { prefetchTime } from '../state/prefetch-time.ts';
+import { send } from '../state/worker-client.ts';
 import { ScrollCue } from '../views/canvas/scroll-cue.tsx';
 import CutStrip from '../views/canvas/tools/cut-strip.tsx';
 import { Overview } from '../views/overview/overview-view.tsx';
@@ -85,6 +86,8 @@ function CaptionAndView({ isWall }: { isWall: boolean }) {
       .then(() => retrying(() => import('../views/raft/message-log.ts')))
       .then((log) => log.startMessageLog());
   }, []);
+  const shownMessages = useCluster(({ view }) => (view === 'cluster' ? 'sessions' : view === 'raft' ? 'raft' : 'none'));
+  useEffect(() => send({ type: 'time', shownMessages }), [shownMessages]);
   const count = <ProblemCount hasControls={!isWall} />;
   return (
     <div className="relative flex min-h-0 min-w-0 flex-1 flex-col bg-stage">

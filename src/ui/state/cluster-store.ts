@@ -2,9 +2,11 @@
  * The page's main store: the latest snapshot, the state of virtual time, and the view, selection and theme. Facts
  * about the cluster come only from the worker (`worker-client.ts`).
  */
+
 import { create } from 'zustand';
 import { shallow } from 'zustand/shallow';
 import { applyDelta } from '../../protocol/apply-delta.ts';
+import { type Beat, NO_BEATS } from '../../protocol/beat.ts';
 import type { EventId, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import { NO_OUTAGES, type OutageSpan } from '../../protocol/outage-span.ts';
 import type { Snapshot, SnapshotDelta } from '../../protocol/snapshot.ts';
@@ -57,6 +59,8 @@ interface ClusterData {
   branch: number;
   /** Those of the whole branch. They name the fault, so read them through `outagesShown`. */
   outages: readonly OutageSpan[];
+  /** Those of the whole branch, to be read through `beatsShown`. */
+  beats: readonly Beat[];
   /** The breakpoints, and the one that has paused time. */
   stops: readonly string[];
   stopped: { condition: string; event: TraceEvent } | null;
@@ -83,6 +87,7 @@ const newSession = {
   branches: [],
   branch: 1,
   outages: NO_OUTAGES,
+  beats: NO_BEATS,
   stopped: null,
   crash: null,
   selection: null,
@@ -231,6 +236,8 @@ export function isPast({ time }: Pick<ClusterState, 'time'>): boolean {
 
 export const outagesShown = ({ outages, withheld }: ClusterState): readonly OutageSpan[] =>
   withheld ? NO_OUTAGES : outages;
+
+export const beatsShown = ({ beats, withheld }: ClusterState): readonly Beat[] => (withheld ? NO_BEATS : beats);
 
 const lastEvent = ({ snapshot }: Pick<ClusterState, 'snapshot'>): EventId => snapshot?.eventCount ?? 0;
 

@@ -224,6 +224,9 @@ function receive(message: WorkerMessage): void {
     case 'branches':
       store.showBranch(message.branches, message.current, message.keep, message.events);
       return;
+    case 'beats':
+      useCluster.setState(({ beats }) => ({ beats: [...beats.slice(0, message.keep), ...message.beats] }));
+      return;
     case 'outages':
       useCluster.setState({ outages: message.outages });
       return;

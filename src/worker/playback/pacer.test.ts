@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { FlowView, Hop, NetworkView } from '../../protocol/network-view.ts';
-import type { MessageView, QuorumView } from '../../protocol/snapshot.ts';
-import { limitIn, limitOf, type PaceReason, Pacer } from './pacer.ts';
+import type { QuorumView } from '../../protocol/snapshot.ts';
+import { limitOf, limitsIn, type PaceReason } from './pace-limit.ts';
+import { Pacer } from './pacer.ts';
 
 const quorum: QuorumView = {
   members: ['node1', 'node2', 'node3'].map((machine) => ({ machine, reachable: true, leader: false })),
@@ -13,7 +14,7 @@ const quorum: QuorumView = {
 const leaderless: QuorumView = { ...quorum, leader: null, leaderlessSince: 5 };
 
 /** The limit for a snapshot whose first `running` managers are up. */
-function limitFor(snapshot, watchPackets, running = 3) {
+function limitFor(snapshot, watchPackets, running = 3, shownMessages = 'sessions') {
   const machines = (snapshot.quorum?.members ?? []).map(({ machine: name }, index) => ({
     name,
     power: index < running,
@@ -23,29 +24,25 @@ function limitFor(snapshot, watchPackets, running = 3) {
     raft: { term: 2 },
     isLeader: name === snapshot.quorum.leader,
   }));
-  return limitIn({ ...snapshot, machines }, watchPackets);
+  const limits = limitsIn({ ...snapshot, machines }, { watchPackets, shownMessages });
+  return limits.sort((a, b) => a.rate - b.rate)[0] ?? { mood: 'calm' };
 }
 const moodOf = (snapshot, watchPackets) => limitFor(snapshot, watchPackets).mood;
-const message = (kind: string, dropped = false): MessageView => ({
-  id: 1,
-  from: 'node1',
-  to: 'node2',
-  departs: 0,
-  arrives: 300,
-  kind,
-  ...(dropped && { dropped: { at: 100, reason: 'cable' } }),
-});
+const highlight = (topic, more = {}) => ({ topic, id: 1, stretch: 1, from: 0, until: 320, share: 1, ...more });
 
 describe('the pace reason', () => {
-  test.each<[string, QuorumView | null, MessageView[], PaceReason]>([
-    ['without a swarm', null, [], 'calm'],
-    ['with a leader', quorum, [message('raft.append')], 'calm'],
-    ['with a leader, late votes do not matter', quorum, [message('raft.vote-reply')], 'calm'],
-    ['without a leader', leaderless, [message('raft.heartbeat')], 'leaderless'],
-    ['while votes fly', leaderless, [message('raft.vote-request')], 'voting'],
-    ['while votes fly into a cut', leaderless, [message('raft.vote-request', true)], 'leaderless'],
-  ])('%s', (_name, view, messages, mood) => {
-    expect(moodOf({ now: 0, quorum: view, messages }, true)).toBe(mood);
+  test.each([
+    ['without a swarm', null, [], 'sessions', 'calm'],
+    ['without a leader', leaderless, [], 'sessions', 'leaderless'],
+    ['while votes fly', leaderless, ['vote'], 'none', 'voting'],
+    ['with a late vote', quorum, ['vote'], 'sessions', 'raft message'],
+    ['with entries that the view leaves out', quorum, ['append'], 'sessions', 'calm'],
+    ['with entries in the Raft view', quorum, ['append'], 'raft', 'raft message'],
+    ['with an assignment', quorum, ['assignment'], 'sessions', 'deciding'],
+    ['with an assignment that the view leaves out', quorum, ['assignment'], 'raft', 'calm'],
+  ])('%s', (_name, view, topics, shown, mood) => {
+    const highlights = topics.map((topic) => highlight(topic));
+    expect(limitFor({ now: 0, quorum: view, highlights }, true, 3, shown).mood).toBe(mood);
   });
 
   test('is calm without a quorum, because no election can succeed', () => {
@@ -53,8 +50,8 @@ describe('the pace reason', () => {
   });
 
   test.each([300, 100_000])('lets a vote that travels for %d us take more than a second', (arrives) => {
-    const messages = [{ ...message('raft.vote-reply'), arrives }];
-    expect(arrives / 1e6 / limitFor({ now: 0, quorum: leaderless, messages }, false).rate).toBeCloseTo(1.25);
+    const highlights = [highlight('vote', { until: arrives })];
+    expect(arrives / 1e6 / limitFor({ now: 0, quorum: leaderless, highlights }, false).rate).toBeCloseTo(1.25);
   });
 });
 
@@ -132,7 +129,7 @@ describe('the rate', () => {
     const pacer = new Pacer();
     pacer.speed = speed;
     pacer.autoSlow = autoSlow;
-    pacer.notice(limitOf(mood));
+    pacer.notice(mood === 'calm' ? [] : [limitOf(mood)]);
     expect(pacer.state(7)).toMatchObject({ now: 7, rate, slowed });
   });
 });
@@ -144,26 +141,41 @@ describe('a decision', () => {
     return pacer;
   };
 
-  test.each<[number, number, number]>([
-    [1, 0, 0.02],
-    [1, 39_999, 0.02],
-    [1, 40_000, 1],
-    [10, 0, 0.02],
-    [100, 0, 100],
-    [0.01, 0, 0.01],
-  ])('at speed %d, %d us after it: %d', (speed, later, rate) => {
+  const decision = limitFor({ now: 0, quorum, highlights: [highlight('decision')] }, false);
+
+  test.each([
+    [1, 0.0002],
+    [10, 0.002],
+    [100, 100],
+    [0.01, 0.0002],
+  ])('at speed %d: %d', (speed, rate) => {
     const pacer = pacerAt(speed);
-    pacer.noteDecision(5_000_000);
-    pacer.slice(16, 5_000_000 + later, null);
-    expect(pacer.rate).toBe(rate);
+    pacer.notice([decision]);
+    expect(pacer.rate).toBeCloseTo(rate, 8);
+  });
+
+  test('ends a slice, so that the pace is decided anew', () => {
+    const pacer = pacerAt(1);
+    pacer.notice([decision]);
+    expect(pacer.slice(100, 315, 99_000)).toBe(5);
+  });
+
+  test('is not slowed while a real client polls', () => {
+    const pacer = pacerAt(1);
+    pacer.notice([decision]);
+    pacer.notePoll(0);
+    pacer.tick(900);
+    expect(pacer.rate).toBe(1);
+    pacer.tick(1100);
+    expect(pacer.rate).toBeLessThan(0.001);
   });
 
   test('is not watched when that is turned off, and the others still are', () => {
     const pacer = pacerAt(1);
     pacer.pace = { ...pacer.pace, scheduling: false };
-    pacer.noteDecision(5);
+    pacer.notice([decision]);
     expect(pacer.state(5)).toMatchObject({ rate: 1, slowed: null });
-    pacer.notice(limitOf('voting'));
+    pacer.notice([limitOf('voting')]);
     expect(pacer.state(5)).toMatchObject({ rate: 0.5, slowed: 'election' });
   });
 });
@@ -200,7 +212,7 @@ describe('waiting', () => {
 
   test('is not skipped while there is something to watch', () => {
     const pacer = waiting(1300);
-    pacer.notice(limitOf('leaderless'));
+    pacer.notice([limitOf('leaderless')]);
     expect(pacer.state(0)).toMatchObject({ rate: 1, slowed: null, skipping: null });
   });
 });
@@ -239,14 +251,6 @@ describe('a tick', () => {
     expect(pacer.tick(50)).toBe(0);
     pacer.playing = true;
     expect(pacer.tick(60)).toBe(10);
-  });
-
-  test('goes event by event while there is no leader, so that the first vote is noticed', () => {
-    const pacer = new Pacer();
-    pacer.notice(limitOf('leaderless'));
-    expect(pacer.slice(16, 1000, 1400)).toBe(400);
-    expect(pacer.slice(16, 1000, null)).toBe(16_000);
-    expect(pacer.slice(16, 1000, 99_000_000)).toBe(16_000);
   });
 
   test('reports when it falls behind for long', () => {

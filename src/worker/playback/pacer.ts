@@ -1,44 +1,24 @@
 /**
  * Decides how fast virtual time runs against the wall clock. The user chooses a speed. Auto speed then slows down for what would be over
- * in a millisecond (votes, scheduling decisions, a watched packet, the steps of a story) and skips waits. Each kind has its own switch.
+ * in a millisecond (labelled messages, decisions, a watched packet, the steps of a story) and skips waits. Each kind has its own switch.
  */
-import { t } from '@lingui/core/macro';
-import type { Pacing } from '../../diagnosis/stories/telling.ts';
-import type { Micros } from '../../protocol/events.ts';
-import type { FlowView } from '../../protocol/network-view.ts';
-import { reachabilityOf, votesInFlight } from '../../protocol/reachability.ts';
-import type { Snapshot } from '../../protocol/snapshot.ts';
-import type { Pace, PaceChange, TimeState } from '../../protocol/worker-messages.ts';
-import { SKIP_FACTOR, StoryPace } from './story-pace.ts';
 
-/** The activity in the swarm that limits the rate. */
-export type PaceReason = keyof typeof REASONS;
+import { t } from '@lingui/core/macro';
+import type { StoryPacing } from '../../diagnosis/tell.ts';
+import type { Micros } from '../../protocol/events.ts';
+import type { ShownMessages } from '../../protocol/highlight.ts';
+import type { Pace, PaceChange, TimeState } from '../../protocol/worker-messages.ts';
+import { type Limit, type PaceReason, REASONS } from './pace-limit.ts';
+import { SKIP_FACTOR, StoryPace } from './story-pace.ts';
 
 export const MIN_SPEED = 0.001;
 export const MAX_SPEED = 1000;
 
-/**
- * The highest rate for each reason. A packet takes 10 us between two stages of a node and about 300 us on a wire, which
- * become a fifth and half of a second. The rate for votes follows from how long they travel; this is its upper bound.
- * `change` is the switch that governs the reason, and `words` complete "Slow motion: ...".
- */
-const REASONS = {
-  calm: { rate: MAX_SPEED, words: null },
-  leaderless: { rate: 1, change: 'elections', words: t`no leader` },
-  voting: { rate: 0.5, change: 'elections', words: t`election` },
-  deciding: { rate: 0.02, change: 'scheduling', words: t`scheduling` },
-  'packet in a room': { rate: 0.000_05, change: 'packets', words: t`packet` },
-  'packet on a wire': { rate: 0.000_6, change: 'packets', words: t`packet` },
-  'packet on a long wire': { rate: 0.02, change: 'packets', words: t`packet` },
-} as const;
-
-/** Slow motion lasts this long after a scheduling decision: two seconds of wall time. */
-const DECISION_TIME: Micros = 40_000;
-/** Above this speed, single decisions and the steps of service stories are not slowed down. */
+/** Above this speed, highlights outside an election and the steps of service stories are not slowed down. */
 const DECISION_SPEED = 20;
 
-/** Every vote request and reply is on screen for at least this long. */
-const VOTE_MS = 1250;
+/** A real client that waits for a service polls it more often than this. */
+const POLL_MS = 1000;
 
 /** Outside a story, a wait is skipped once nothing has happened for this long. Typing suspends any skipping for as long. */
 const QUIET_MS = 1200;
@@ -55,52 +35,6 @@ const CALM_SLICE: Micros = 200_000;
 /** The page is told when less than this share of the wanted rate is reached. */
 const NOTABLE_LAG = 0.8;
 
-/** A reason and the highest rate that it allows. */
-export interface Limit {
-  mood: PaceReason;
-  rate: number;
-}
-
-export const limitOf = (mood: PaceReason): Limit => ({ mood, rate: REASONS[mood].rate });
-
-/** Reads the limit from a snapshot. Without a quorum or during a hold no election succeeds by itself, so there is nothing to slow down for. */
-export function limitIn(
-  snapshot: Pick<Snapshot, 'now' | 'machines' | 'quorum' | 'links' | 'messages' | 'network' | 'raftHold'>,
-  watchPackets: boolean,
-): Limit {
-  const packet = watchPackets ? packetReason(snapshot) : 'calm';
-  if (packet !== 'calm') return limitOf(packet);
-  const reach = reachabilityOf(snapshot);
-  if (reach.leader !== null || !reach.hasQuorum || snapshot.raftHold) return limitOf('calm');
-  const flights = votesInFlight(snapshot, reach).map(({ departs, arrives }) => Math.max(1, arrives - departs));
-  if (flights.length === 0) return limitOf('leaderless');
-  return { mood: 'voting', rate: Math.min(REASONS.voting.rate, Math.min(...flights) / (VOTE_MS * 1000)) };
-}
-
-/** A packet that stays in one place for longer is waiting for a retry or a timeout. */
-const ROOM_TIME: Micros = 25;
-const WIRE_TIME: Micros = 1_500;
-const LONG_WIRE_TIME: Micros = 200_000;
-/** More packets than this are not followed one by one. */
-const CROWD = 6;
-
-function packetReason({ now, network }: Pick<Snapshot, 'now' | 'network'>): PaceReason {
-  const moving =
-    network?.flows.filter(({ state }) => state === 'resolving' || state === 'out' || state === 'back') ?? [];
-  if (moving.length === 0 || moving.length > CROWD) return 'calm';
-  const moods = new Set(moving.map((flow) => reasonOfFlow(flow, now)));
-  const slowest: readonly PaceReason[] = ['packet in a room', 'packet on a wire', 'packet on a long wire'];
-  return slowest.find((mood) => moods.has(mood)) ?? 'calm';
-}
-
-function reasonOfFlow({ hops, openedAt }: FlowView, now: Micros): PaceReason {
-  const last = hops.at(-1);
-  const age = now - (last?.at ?? openedAt);
-  if (last?.room !== 'wire' || last.result !== 'passed') return age <= ROOM_TIME ? 'packet in a room' : 'calm';
-  if (age <= WIRE_TIME) return 'packet on a wire';
-  return age <= LONG_WIRE_TIME ? 'packet on a long wire' : 'calm';
-}
-
 export class Pacer {
   /** Time plays, or will once the page is no longer hidden. */
   isMeantToPlay = true;
@@ -109,15 +43,19 @@ export class Pacer {
   pace: Pace = { elections: true, scheduling: true, packets: true, waiting: true };
   /** The page shows packets. */
   watchPackets = false;
+  shownMessages: ShownMessages = 'sessions';
   /** Time pauses whenever a story has a new caption. */
   stepByStep = false;
   #speed = 1;
   /** By simulation: the two sides of a comparison share one pacer. */
-  readonly #limits = new Map<object, Limit>();
-  readonly #story = new StoryPace();
+  readonly #limits = new Map<object, readonly Limit[]>();
+  #story = new StoryPace();
   #lastTick: number | null = null;
-  #decidedAt: Micros = Number.NEGATIVE_INFINITY;
-  #now: Micros = 0;
+  /** The stretches of highlights up to this one began before the latest command. */
+  #hurriedStretch = 0;
+  /** The calls of scripts and real clients that await their answers. */
+  #callers = 0;
+  #polledAt = Number.NEGATIVE_INFINITY;
   #wall = 0;
   #eventAt = Number.NEGATIVE_INFINITY;
   #typedAt = Number.NEGATIVE_INFINITY;
@@ -142,23 +80,53 @@ export class Pacer {
     return this.#decide().rate;
   }
 
-  get mood(): PaceReason {
-    return this.#limit.mood;
+  get mood(): PaceReason | 'calm' {
+    return this.#limit?.mood ?? 'calm';
   }
 
-  /** The lowest limit among those whose switch is on. */
-  get #limit(): Limit {
-    let lowest = limitOf('calm');
-    const limits = this.#isDeciding ? [...this.#limits.values(), limitOf('deciding')] : this.#limits.values();
-    for (const limit of limits)
-      if (limit.mood !== 'calm' && this.isOn(REASONS[limit.mood].change) && limit.rate < lowest.rate) lowest = limit;
+  /** True if a simulation has reported a limit, even one that does not apply. Its end must be noticed. */
+  get hasLimits(): boolean {
+    return [...this.#limits.values()].some((limits) => limits.length > 0);
+  }
+
+  /** The lowest limit among those that apply. */
+  get #limit(): Limit | null {
+    let lowest: Limit | null = null;
+    for (const limits of this.#limits.values())
+      for (const limit of limits) {
+        const rate = this.#rateUnder(limit);
+        if (rate !== null && (!lowest || rate < lowest.rate)) lowest = { ...limit, rate };
+      }
     return lowest;
   }
 
+  #rateUnder({ mood, rate, highlight }: Limit): number | null {
+    const reason = REASONS[mood];
+    if (!this.isOn(reason.change)) return null;
+    if (!highlight) return rate;
+    return highlight.stretch > this.#hurriedStretch ? this.#slowed(rate, !('relative' in reason)) : null;
+  }
+
+  /**
+   * Returns the rate of a slow motion, or null if there is to be none. Elections are slow at any speed. Other things
+   * shorten with the speed, and are not slowed at all at high speeds.
+   */
+  #slowed(rate: number, isVote: boolean): number | null {
+    if (this.#callers > 0 || this.#story.isHurried) return null;
+    if (isVote) return rate;
+    const isPolled = this.#wall - this.#polledAt < POLL_MS;
+    return isPolled || this.#speed > DECISION_SPEED ? null : rate * Math.max(1, this.#speed);
+  }
+
   #decide(): Pick<TimeState, 'rate' | 'slowed' | 'skipping'> {
-    const { mood, rate: limit } = this.#limit;
-    const base = Math.min(this.#speed, limit);
-    const plain = { rate: base, slowed: base < this.#speed ? REASONS[mood].words : null, skipping: null };
+    const limit = this.#limit;
+    const mood = limit?.mood ?? 'calm';
+    const base = Math.min(this.#speed, limit?.rate ?? MAX_SPEED);
+    const plain = {
+      rate: base,
+      slowed: limit && base < this.#speed ? REASONS[limit.mood].words : null,
+      skipping: null,
+    };
     const skip = (factor: number, skipping: string) => {
       const rate = Math.max(base, Math.min(MAX_SKIP_RATE, base * factor));
       return rate > this.#speed ? { rate, slowed: null, skipping } : { ...plain, rate };
@@ -174,10 +142,9 @@ export class Pacer {
       const maySkip = this.isOn('waiting') && this.#wall - this.#typedAt > QUIET_MS;
       return maySkip ? skip(factor, t`Nothing happens until a timer expires.`) : plain;
     }
-    // Elections are slow at any speed. Other steps shorten with the speed, and are not slowed at all at high speeds.
+    if (!this.isOn(pacing.change) || factor >= 1) return plain;
     const isVote = pacing.isVote === true;
-    if (!this.isOn(pacing.change) || (!isVote && this.#speed > DECISION_SPEED) || factor >= 1) return plain;
-    const rate = Math.min(base, isVote ? factor : factor * Math.max(1, this.#speed));
+    const rate = this.#slowed(factor, isVote) ?? base;
     const slowed = isVote ? REASONS.voting.words : pacing.change === 'scheduling' ? REASONS.deciding.words : t`story`;
     return rate < base ? { rate, slowed, skipping: null } : plain;
   }
@@ -186,24 +153,9 @@ export class Pacer {
     return this.autoSlow && this.pace[change];
   }
 
-  /** Scheduling decisions must be noticed the moment they are made. A story paces its own decisions. */
-  get watchesDecisions(): boolean {
-    return this.isOn('scheduling') && this.#speed <= DECISION_SPEED && this.#story.pacing === null;
-  }
-
-  /** The events of stories must be noticed the moment they happen. */
+  /** Highlights and the events of stories must be noticed the moment they happen. */
   get watchesStories(): boolean {
     return this.stepByStep || (this.autoSlow && (this.#speed <= DECISION_SPEED || this.mood !== 'calm'));
-  }
-
-  noteDecision(at: Micros): void {
-    this.#decidedAt = at;
-    this.#now = at;
-  }
-
-  get #isDeciding(): boolean {
-    const since = this.#now - this.#decidedAt;
-    return this.watchesDecisions && since >= 0 && since < DECISION_TIME;
   }
 
   /** Something notable has happened, so a wait outside a story is not skipped for a moment. */
@@ -218,9 +170,33 @@ export class Pacer {
     this.noteEvent(wallMs);
   }
 
-  /** A command has been submitted and should not have to wait for a caption. */
+  /** A command ends the slow motion of what began before it. */
   noteCommand(): void {
     this.#story.hurry();
+    for (const { highlight } of [...this.#limits.values()].flat())
+      this.#hurriedStretch = Math.max(this.#hurriedStretch, highlight?.stretch ?? 0);
+  }
+
+  /** Suspends all slow motion until a script or a real client has its answer. */
+  noteCaller(answer: Promise<unknown>): void {
+    this.#callers++;
+    const end = (): void => void this.#callers--;
+    answer.then(end, end);
+  }
+
+  get hasCallers(): boolean {
+    return this.#callers > 0;
+  }
+
+  /** A real client has asked for something, and may be about to ask again. */
+  notePoll(wallMs: number): void {
+    this.#polledAt = wallMs;
+  }
+
+  /** Another moment is shown, whose story is told in full. */
+  noteSeek(): void {
+    this.#story = new StoryPace();
+    this.#hurriedStretch = 0;
   }
 
   /** Describes what the swarm is waiting for, or null. */
@@ -229,7 +205,7 @@ export class Pacer {
   }
 
   /** Follows the phase of the story that is shown. Returns true if it has a new caption. */
-  followStory(pacing: Pacing | null): boolean {
+  followStory(pacing: StoryPacing | null): boolean {
     return this.#story.follow(pacing);
   }
 
@@ -237,8 +213,8 @@ export class Pacer {
     return this.#decide().skipping !== null;
   }
 
-  notice(limit: Limit, simulation: object = this): void {
-    this.#limits.set(simulation, limit);
+  notice(limits: readonly Limit[], simulation: object = this): void {
+    this.#limits.set(simulation, limits);
   }
 
   forget(simulation: object): void {
@@ -268,19 +244,22 @@ export class Pacer {
 
   /** Returns how much virtual time may pass for `wallMs` before the rate has to be decided again. */
   slice(wallMs: number, now: Micros, nextEventAt: Micros | null): Micros {
-    this.#now = now;
     const wanted = Math.min(wallMs * 1000 * this.rate, this.#story.remaining(now));
     if (!this.autoSlow && !this.stepByStep) return wanted;
-    const { mood } = this;
-    const { pacing } = this.#story;
-    if (mood === 'calm' || (mood === 'leaderless' && pacing && !pacing.isVote)) return Math.min(wanted, CALM_SLICE);
-    // Sending a vote leaves no trace event, so every queue event is looked at.
-    return nextEventAt === null ? wanted : Math.min(wanted, Math.max(1, nextEventAt - now));
+    const limit = this.#limit;
+    if (!limit || limit.mood === 'leaderless') return Math.min(wanted, CALM_SLICE);
+    const next = limit.highlight?.until ?? nextEventAt;
+    return next === null ? wanted : Math.min(wanted, Math.max(1, next - now));
+  }
+
+  /** Counts the time that the current caption has been on screen. */
+  played(wallMs: number): void {
+    this.#story.played(wallMs);
   }
 
   /** Notes that only `doneMs` of `wantedMs` wall time could be played. */
   finish(wantedMs: number, doneMs: number): void {
-    this.#story.played(doneMs);
+    this.played(doneMs);
     if (wantedMs <= 0 || !this.playing) return;
     const { elapsedMs, totalMs, rate } = this.#due;
     // Slow motion and skips are timed for the viewer, not against the wall clock.

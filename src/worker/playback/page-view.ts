@@ -2,11 +2,12 @@
  * Tracks what one page has received. Snapshots are sent as deltas, and only after the page has drawn the previous one.
  * A slow page gets fewer snapshots and never holds up another page.
  */
+import { NO_BEATS } from '../../protocol/beat.ts';
 import { NO_COMMANDS } from '../../protocol/command-report.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import { NO_OUTAGES } from '../../protocol/outage-span.ts';
 import { NO_REQUESTS } from '../../protocol/request-history.ts';
-import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { SnapshotPace, TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
 import type { Branch } from '../../sandbox/history/time-travel.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
@@ -16,9 +17,6 @@ import { diffSnapshots, isOnlyLater } from './snapshot-delta.ts';
 
 /** The most events sent with one snapshot. The page can request the rest. */
 const MAX_EVENTS = 2_000;
-
-/** The most delivered messages sent with one snapshot. The newest are kept. */
-const MAX_PASSED = 4_000;
 
 /** A snapshot in which only the time changed is sent at most this often. The page's clock runs by itself in between. */
 const CLOCK_MS = 100;
@@ -40,10 +38,10 @@ export class PageView {
   /** The number of executed events and the wall time at the last publish. */
   #publishedAt = { executed: 0, wall: 0 };
   #outages = NO_OUTAGES;
+  #beats = NO_BEATS;
   #requests = NO_REQUESTS.groups;
   /** Not sent yet. */
   #events: TraceEvent[] = [];
-  #passed: MessageView[] = [];
 
   constructor(post: (message: WorkerMessage) => void) {
     this.post = post;
@@ -58,10 +56,10 @@ export class PageView {
     this.drawn = this.#sequence;
     this.#published = snapshot;
     this.#outages = NO_OUTAGES;
+    this.#beats = NO_BEATS;
     this.#requests = NO_REQUESTS.groups;
     this.#publishedAt = { executed, wall };
     this.#events = [];
-    this.#passed = [];
   }
 
   /** Queues events for the next snapshot. */
@@ -76,19 +74,18 @@ export class PageView {
     return unsent ? Math.min(lastCommon, unsent.id - 1) : lastCommon;
   }
 
-  /** Queues delivered messages for the next snapshot. */
-  notePassed(messages: readonly MessageView[]): void {
-    this.#passed.push(...messages);
-    if (this.#passed.length > MAX_PASSED) this.#passed.splice(0, this.#passed.length - MAX_PASSED);
-  }
-
-  /** Sends the changes to the branch's outages and requests. */
-  showHistory({ outages: { spans: outages }, world }: Branch): void {
+  /** Sends the changes to the branch's beats, outages and requests. */
+  showHistory({ beatLog: { beats }, outages: { spans: outages }, world }: Branch): void {
+    if (beats !== this.#beats) {
+      const keep = sharedStart(beats, this.#beats);
+      if (keep < Math.max(beats.length, this.#beats.length))
+        this.post({ type: 'beats', keep, beats: beats.slice(keep) });
+      this.#beats = beats;
+    }
     if (outages !== this.#outages) this.post({ type: 'outages', outages });
     this.#outages = outages;
     const { interval, groups } = world.requestHistory;
-    let keep = 0;
-    while (keep < groups.length && groups[keep] === this.#requests[keep]) keep++;
+    const keep = sharedStart(groups, this.#requests);
     if (keep === groups.length && keep === this.#requests.length) return;
     this.post({ type: 'requests', interval, keep, groups: groups.slice(keep) });
     this.#requests = [...groups];
@@ -99,29 +96,21 @@ export class PageView {
     this.#isHurried = true;
   }
 
-  isHeldByPace(wall: number, now: Micros): boolean {
-    return this.#published !== null && this.#isWithin('routineMs', wall, now);
-  }
-
   /** Returns true if the page is ready for another snapshot and something may have changed. */
   wantsSnapshot(world: World, wall: number, isPlaying: boolean): boolean {
     if (this.drawn < this.#sequence || !this.#published) return false;
     // A command's report comes without an event, and a refusal may take no time.
     if (this.#isNews || world.commands !== (this.#published.commands ?? NO_COMMANDS)) return true;
-    if (isPlaying && this.isHeldByPace(wall, world.now)) return false;
+    if (isPlaying && this.#isWithin('routineMs', wall, world.now)) return false;
     const isSame = world.executed === this.#publishedAt.executed;
     return !(isSame && (this.#canWait(wall, world.now, isPlaying) || world.now === this.#published.now));
   }
 
   /** Sends a delta, unless only the time has changed and the last one is recent. */
-  publish(snapshot: Snapshot, executed: number, wall: number, time: TimeState): void {
-    const next = { ...snapshot, messages: [...snapshot.messages, ...this.#passed] };
+  publish(next: Snapshot, executed: number, wall: number, time: TimeState): void {
     const delta = diffSnapshots(this.#published!, next);
     this.#publishedAt.executed = executed;
-    this.#passed = [];
-    // A page that sets a pace ends the drawing of a message by itself.
-    const { removedMessages: _, ...rest } = delta;
-    if (!this.#isNews && this.#canWait(wall, next.now, time.playing) && isOnlyLater(this.pace ? rest : delta)) return;
+    if (!this.#isNews && this.#canWait(wall, next.now, time.playing) && isOnlyLater(delta)) return;
     this.#publishedAt.wall = wall;
     this.#published = next;
     const events = this.#events;
@@ -145,4 +134,11 @@ export class PageView {
     if (this.#isHurried) return false;
     return Math.max(wall - this.#publishedAt.wall, (now - this.#published!.now) / 1000) < (this.pace?.[limit] ?? 0);
   }
+}
+
+/** Counts the items with which both lists begin. */
+function sharedStart<Item>(a: readonly Item[], b: readonly Item[]): number {
+  let count = 0;
+  while (count < a.length && a[count] === b[count]) count++;
+  return count;
 }

@@ -8,6 +8,7 @@ import type { Verdict } from '../../diagnosis/diagnosis.ts';
 import type { AdvanceOptions } from '../../engine/cluster.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
+import { TRAFFIC_HORIZON, trafficScale } from '../../protocol/highlight.ts';
 import type { CheckView, Snapshot } from '../../protocol/snapshot.ts';
 import type { AdvanceResult, LookTarget, TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { noteOutages } from '../../sandbox/history/sample-outages.ts';
@@ -20,7 +21,7 @@ import { FrameSnapshot } from './frame-snapshot.ts';
 import { isNotable, waitedFor } from './idle-wait.ts';
 import { LiveInvariants } from './live-invariants.ts';
 import type { LoadedWorld, WorldHost } from './loaded-world.ts';
-import { limitIn } from './pacer.ts';
+import { limitsIn } from './pace-limit.ts';
 import type { PageView } from './page-view.ts';
 import { PublishThrottle } from './publish-throttle.ts';
 import { holdsNow } from './stop-conditions.ts';
@@ -120,7 +121,9 @@ export class Playback {
     this.#frame.clear();
     this.alignClock();
     if (!isLed) this.#lookAhead();
-    await this.#play(isLed ? 0 : pacer.tick(startedAt), startedAt + budget);
+    const wantedMs = isLed ? 0 : pacer.tick(startedAt);
+    const doneMs = await this.#play(wantedMs, () => platform.wallNow() >= startedAt + budget || !pacer.playing);
+    if (!isLed) pacer.finish(wantedMs, doneMs);
     await this.#host.syncFollower();
     if (!this.#mustNotFreeze) this.loaded.travel.saveCheckpoint(() => platform.wallNow());
     this.lookAround();
@@ -146,38 +149,58 @@ export class Playback {
     if (pacer.isSkipping !== wasSkipping) this.#host.timeChanged();
   }
 
-  /** Plays `wallMs` of wall time. The pacer is told what is left at `deadline`. */
-  async #play(wallMs: number, deadline: number): Promise<void> {
+  /** Plays one frame of an export while time is paused, and returns the time that is then shown. */
+  async playFrame(ms: number, until?: Micros): Promise<Micros> {
+    const { pacer, platform } = this.#host;
+    await this.loaded.typed();
+    pacer.played(await this.#play(ms, () => false, until));
+    await this.#host.syncFollower();
+    this.loaded.travel.saveCheckpoint(() => platform.wallNow());
+    this.publish();
+    return this.loaded.travel.shown.now;
+  }
+
+  /** Plays `wallMs` of wall time, and returns how much of it was played before `mustEnd` or `last`. */
+  async #play(wallMs: number, mustEnd: () => boolean, last: Micros = Number.POSITIVE_INFINITY): Promise<number> {
     const { travel, driver } = this.loaded;
-    const { platform, pacer, breakpoints: stops, isLed } = this.#host;
+    const { pacer, breakpoints: stops } = this.#host;
     // Programs may have something to do at this very moment.
     await driver.advance(driver.world.now);
+    if (!pacer.hasLimits && travel.shown.highlights.length > 0) this.lookAround();
     let left = wallMs;
-    while (left > 0 && platform.wallNow() < deadline && pacer.playing) {
-      const { rate } = pacer;
-      const { now: from, nextEventAt, watchedMoves } = travel.shown;
+    while (left > 0 && !mustEnd()) {
+      const { rate, hasCallers } = pacer;
+      const { now: from, nextEventAt } = travel.shown;
       const slice = this.#wholeMicros(pacer.slice(left, from, nextEventAt));
-      const until = Math.max(from, Math.min(from + slice, this.pauseAt ?? Number.POSITIVE_INFINITY));
-      driver.stopOnHop = pacer.watchPackets && pacer.isOn('packets');
-      const hasMoved = (): boolean => driver.stopOnHop && travel.shown.watchedMoves !== watchedMoves;
+      const until = Math.max(from, Math.min(from + slice, last, this.pauseAt ?? last));
       let isAttended = false;
       const stopOn = this.#attending(() => {
         isAttended = true;
       });
-      driver.stopOn = stopOn;
-      const isOver = (): boolean => platform.wallNow() >= deadline || hasMoved() || isAttended || stops.isMet;
-      if (travel.isPast)
-        travel.playPast(Math.min(until, from + PLAY_SLICE), { stopOnHop: driver.stopOnHop, ...(stopOn && { stopOn }) });
-      else await driver.advance(until, isOver, PLAY_SLICE);
-      driver.stopOnHop = false;
-      driver.stopOn = undefined;
+      const stopWhen = this.#watching();
+      const hasNews = (): boolean => isAttended || stopWhen() || pacer.hasCallers !== hasCallers;
+      Object.assign(driver, { stopOn, stopWhen });
+      if (travel.isPast) travel.playPast(Math.min(until, from + PLAY_SLICE), { stopWhen, ...(stopOn && { stopOn }) });
+      else await driver.advance(until, () => mustEnd() || hasNews() || stops.isMet, PLAY_SLICE);
+      Object.assign(driver, { stopOn: undefined, stopWhen: undefined });
       if (this.#stopIfMet() || this.#pauseIfDue()) break;
       const { now } = travel.shown;
       left -= Math.max((now - from) / (1000 * rate), 1e-6);
-      if (now === from && !isAttended) break;
+      if (now === from && !hasNews()) break;
       this.lookAround();
     }
-    if (!isLed) pacer.finish(wallMs, wallMs - Math.max(0, left));
+    return wallMs - Math.max(0, left);
+  }
+
+  /** Returns a test for what changes the pace without an event: a new highlight, or the hop of a watched packet. */
+  #watching(): () => boolean {
+    const { pacer } = this.#host;
+    const { shown } = this.loaded.travel;
+    const { watchedMoves, highlightCount } = shown;
+    const [watchesHighlights, watchesHops] = [pacer.watchesStories, pacer.watchPackets && pacer.isOn('packets')];
+    return () =>
+      (watchesHighlights && shown.highlightCount !== highlightCount) ||
+      (watchesHops && shown.watchedMoves !== watchedMoves);
   }
 
   /** Advances virtual time as fast as possible. A breakpoint ends it early. */
@@ -268,22 +291,15 @@ export class Playback {
     this.publish();
   }
 
-  /**
-   * Returns a predicate that stops at breakpoints and wherever the pace changes: at a decision, or at the end of a
-   * wait.
-   */
+  /** Returns a predicate that stops at breakpoints, at the events of stories, and at the end of a wait. */
   #attending(note: () => void): AdvanceOptions['stopOn'] {
     const { pacer, breakpoints: stops } = this.#host;
     const { stopOn } = stops;
-    const [watches, skips] = [pacer.watchesDecisions, pacer.isSkipping];
-    const { watchesStories } = pacer;
+    const { watchesStories, isSkipping: skips } = pacer;
     const hasStory = this.#hasStory;
-    if (!watches && !skips && !watchesStories) return stopOn;
+    if (!skips && !watchesStories) return stopOn;
     return (event) => {
-      const isDecision = watches && event.kind === 'scheduler.decision';
-      if (isDecision) pacer.noteDecision(event.at);
-      const isAttended =
-        isDecision || (skips && isNotable(event)) || (watchesStories && concernsStories(event, hasStory));
+      const isAttended = (skips && isNotable(event)) || (watchesStories && concernsStories(event, hasStory));
       if (isAttended) note();
       return (stopOn?.(event) ?? false) || isAttended;
     };
@@ -407,7 +423,6 @@ export class Playback {
 
   #movedInTime(): void {
     this.loaded.checks = new LiveInvariants();
-    this.loaded.travel.shown.takePassedMessages();
     this.#noticePace();
     for (const page of this.#host.pages) page.timeChanged = true;
     this.#host.wake();
@@ -416,7 +431,7 @@ export class Playback {
   /** Updates the pace for the time that is shown. The wall time spent on getting there is not caught up. */
   #noticePace(): void {
     const { pacer, isLed, platform } = this.#host;
-    if (!isLed) pacer.followStory(null);
+    if (!isLed) pacer.noteSeek();
     this.#notice(false);
     if (!isLed) pacer.tick(platform.wallNow());
   }
@@ -425,7 +440,9 @@ export class Playback {
   #notice(mayPause: boolean): void {
     const { pacer, isLed } = this.#host;
     const snapshot = this.#snapshotOf(this.loaded.travel.shown);
-    pacer.notice(limitIn(snapshot, pacer.watchPackets), this.#host);
+    const { rate } = pacer;
+    pacer.notice(limitsIn(snapshot, pacer), this.#host);
+    if (pacer.rate !== rate) this.#host.timeChanged();
     const { pacing } = this.#diagnose(snapshot);
     this.#isPacing = this.#hasStory;
     if (isLed || !pacer.followStory(pacing)) return;
@@ -438,7 +455,7 @@ export class Playback {
   /** Sends a page its first snapshot of this simulation. */
   show(page: PageView): void {
     const { travel, driver, start, terminals, editors } = this.loaded;
-    const snapshot = this.snapshot();
+    const snapshot = this.#withTraffic(this.snapshot());
     page.begin(driver, snapshot, travel.shown.executed, this.#host.platform.wallNow());
     page.post({ type: 'world', snapshot, time: this.#timeState, start });
     page.showHistory(travel.branch);
@@ -455,7 +472,8 @@ export class Playback {
     const fresh = travel.isPast ? travel.shown.takeEvents() : newest;
     if (fresh.some(isNotable)) pacer.noteEvent(platform.wallNow());
     const matters = (event: TraceEvent): boolean => canChangeMood(event) || concernsStories(event, false);
-    if (pacer.mood !== 'calm' || this.#isPacing || this.#hasStory || fresh.some(matters)) this.#notice(true);
+    const isLimited = pacer.hasLimits || travel.shown.highlights.length > 0;
+    if (isLimited || this.#isPacing || this.#hasStory || fresh.some(matters)) this.#notice(true);
   }
 
   #collectEvents(): TraceEvent[] {
@@ -468,6 +486,12 @@ export class Playback {
   /** The state that is shown, with its findings and its story. */
   snapshot(): Snapshot {
     return this.#explained(this.loaded.travel.shown.snapshot());
+  }
+
+  #withTraffic(snapshot: Snapshot): Snapshot {
+    const { speed, shownMessages } = this.#host.pacer;
+    const since = snapshot.now - TRAFFIC_HORIZON * trafficScale(speed);
+    return { ...snapshot, ...this.loaded.travel.shown.recentTraffic(since, shownMessages === 'raft') };
   }
 
   #explained(snapshot: Snapshot): Snapshot {
@@ -522,16 +546,11 @@ export class Playback {
     const world = this.loaded.travel.shown;
     const wall = platform.wallNow();
     const waiting = [...pages].filter((page) => page.wantsSnapshot(world, wall, pacer.playing));
-    // The engine keeps too few messages to bridge a page's pace.
-    if (waiting.length > 0 || [...pages].some((page) => page.isHeldByPace(wall, world.now))) {
-      const passed = world.takePassedMessages();
-      for (const page of pages) page.notePassed(passed);
-    }
     if (waiting.length === 0) {
       if (platform.logViolation && wall - this.#checkedAt >= UNWATCHED_CHECK_MS) this.#checked(world.snapshot());
       return;
     }
-    const snapshot = this.#checked(this.#explained(this.#snapshotOf(world)));
+    const snapshot = this.#withTraffic(this.#checked(this.#explained(this.#snapshotOf(world))));
     for (const page of waiting) page.showHistory(this.loaded.travel.branch);
     for (const page of waiting) page.publish(snapshot, world.executed, wall, this.#timeState);
     this.#throttle.note(wall, platform.wallNow());

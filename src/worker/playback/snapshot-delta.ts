@@ -10,7 +10,6 @@ import { NO_COMMANDS } from '../../protocol/command-report.ts';
 import type { BalancerView, LoadView, NetworkView } from '../../protocol/network-view.ts';
 import {
   type LoadDelta,
-  type MessageView,
   type NetworkDelta,
   type NetworkTable,
   networkKeys,
@@ -43,7 +42,9 @@ export function diffSnapshots(before: Snapshot, after: Snapshot): SnapshotDelta 
   const nodes = diffRows(before.nodes, after.nodes, (row) => row.id);
   const services = diffRows(before.services, after.services, (row) => row.id);
   const tasks = diffRows(before.tasks, after.tasks, (row) => row.id);
-  const messages = diffRows(before.messages, after.messages, (row) => row.id, isSameMessage);
+  const messages = diffRows(before.messages, after.messages, (row) => row.id);
+  const ended = diffRows(before.recentMessages ?? [], after.recentMessages ?? [], (row) => row.id);
+  const requests = diffRows(before.recentRequests ?? [], after.recentRequests ?? [], (row) => row.id);
   const network = before.network === after.network ? {} : diffNetwork(before.network, after.network);
   return {
     now: after.now,
@@ -58,6 +59,11 @@ export function diffSnapshots(before: Snapshot, after: Snapshot): SnapshotDelta 
     ...(tasks.removed.length > 0 && { removedTasks: tasks.removed }),
     ...(messages.changed.length > 0 && { messages: messages.changed }),
     ...(messages.removed.length > 0 && { removedMessages: messages.removed }),
+    ...(ended.changed.length > 0 && { recentMessages: ended.changed }),
+    ...(ended.removed.length > 0 && { removedRecentMessages: ended.removed }),
+    ...(requests.changed.length > 0 && { recentRequests: requests.changed }),
+    ...(requests.removed.length > 0 && { removedRecentRequests: requests.removed }),
+    ...(before.highlights !== after.highlights && { highlights: after.highlights ?? [] }),
     ...(Object.keys(network).length > 0 && { network }),
     ...(before.quorum !== after.quorum && { quorum: after.quorum }),
     ...(before.cluster !== after.cluster && { cluster: after.cluster ?? null }),
@@ -76,21 +82,16 @@ export function diffSnapshots(before: Snapshot, after: Snapshot): SnapshotDelta 
   };
 }
 
-/** A message's content never changes in flight. Only its fate may become known, or another branch may reuse its id. */
-function isSameMessage(a: MessageView, b: MessageView): boolean {
-  return (
-    a.isPending === b.isPending &&
-    a.kind === b.kind &&
-    a.from === b.from &&
-    a.to === b.to &&
-    a.arrives === b.arrives &&
-    a.dropped?.at === b.dropped?.at
-  );
-}
+const PASSING_TIME: ReadonlySet<string> = new Set([
+  'now',
+  'eventCount',
+  'removedRecentMessages',
+  'removedRecentRequests',
+]);
 
-/** Returns true if only the time has changed. */
+/** Returns true if nothing has happened but that time has passed. */
 export function isOnlyLater(delta: SnapshotDelta): boolean {
-  return Object.keys(delta).every((key) => key === 'now' || key === 'eventCount');
+  return Object.keys(delta).every((key) => PASSING_TIME.has(key));
 }
 
 function diffNetwork(before: Partial<NetworkView> = {}, after: Partial<NetworkView> = {}): NetworkDelta {

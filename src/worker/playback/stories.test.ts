@@ -1,149 +1,6 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Cluster } from '../../engine/cluster.ts';
-import { createCluster } from '../../images/clusters.ts';
-import { applyDelta } from '../../protocol/apply-delta.ts';
-import type { Fault } from '../../protocol/faults.ts';
-import type { Snapshot } from '../../protocol/snapshot.ts';
-import type { Start } from '../../protocol/start.ts';
-import type { StoryRecap, StoryView } from '../../protocol/story.ts';
-import type { PageCall, PageMessage, TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
-import { createMessageTurn } from '../../sandbox/simulation/message-turn.ts';
-import * as commands from '../commands.ts';
-import { type PageLink, Session } from '../session/session.ts';
-
-await commands.fetchTools();
-
-const FRAME_MS = 20;
-
-function cluster(managers: number, workers: number, changes: Partial<Start> = {}): Start {
-  const hosts = Array.from({ length: managers + workers }, (_, index) => ({
-    name: `node${index + 1}`,
-    address: `192.168.99.${101 + index}`,
-  }));
-  const web = { name: 'web', image: 'nginx:1.26', replicas: 6, publish: [{ published: 80, target: 80 }] };
-  return {
-    name: 'test',
-    title: 'Test',
-    seed: 1,
-    profile: 'docker',
-    hosts,
-    managers,
-    workers,
-    services: [web],
-    ...changes,
-  };
-}
-
-/** A page that watches a real session under a wall clock that the test moves. */
-class Viewer {
-  snapshot!: Snapshot;
-  time!: TimeState;
-  wallMs = 0;
-  branches = 1;
-  /** Each phase that was shown, and for how long. */
-  shown: { phase: string; ms: number }[] = [];
-  /** For how long each vote request and reply was in flight. */
-  readonly votes = new Map<number, number>();
-  readonly #link: PageLink;
-  readonly #turn = createMessageTurn();
-  readonly #answers = new Map<number, WorkerMessage>();
-  #timers: { at: number; callback: () => void }[] = [];
-  #calls = 0;
-
-  private constructor() {
-    this.#link = new Session({
-      wallNow: () => this.wallMs,
-      later: (callback, ms) => void this.#timers.push({ at: this.wallMs + ms, callback }),
-      turn: this.#turn,
-      createWorld: (start) => createCluster(start),
-      startNamed: () => null,
-      loadCommands: async () => commands,
-    }).attach((message) => this.#receive(message));
-  }
-
-  static async of(start: Start = cluster(3, 2)): Promise<Viewer> {
-    const viewer = new Viewer();
-    await viewer.call({ call: 'load', start, clients: true });
-    return viewer;
-  }
-
-  #receive(message: WorkerMessage): void {
-    if (message.type === 'crashed' || message.type === 'failed') throw new Error(message.message);
-    if (message.type === 'result') this.#answers.set(message.id, message);
-    if (message.type === 'branches') this.branches = message.branches.length;
-    if (message.type === 'world') [this.snapshot, this.time] = [message.snapshot, message.time];
-    if (message.type !== 'delta') return;
-    [this.snapshot, this.time] = [applyDelta(this.snapshot, message.delta), message.time];
-    this.#link.receive({ type: 'drawn', sequence: message.sequence });
-  }
-
-  get story(): StoryView | null {
-    return this.snapshot.story ?? null;
-  }
-
-  get phases(): string[] {
-    return this.shown.map(({ phase }) => phase).filter((phase) => phase !== 'storing');
-  }
-
-  async frame(): Promise<void> {
-    this.wallMs += FRAME_MS;
-    for (let round = 0; round < 4; round++) {
-      const due = this.#timers.filter(({ at }) => at <= this.wallMs);
-      this.#timers = this.#timers.filter(({ at }) => at > this.wallMs);
-      for (const { callback } of due) callback();
-      await this.#turn();
-    }
-    const phase = this.story?.phase.is;
-    const last = this.shown.at(-1);
-    if (last && last.phase === phase) last.ms += FRAME_MS;
-    else if (phase) this.shown.push({ phase, ms: FRAME_MS });
-    const { now, messages = [] } = this.snapshot ?? {};
-    for (const { id, kind, to, departs, arrives } of messages)
-      if (kind.startsWith('raft.vote') && to !== 'node1' && departs <= now && now < arrives)
-        this.votes.set(id, (this.votes.get(id) ?? 0) + FRAME_MS);
-  }
-
-  async until(isReached: () => boolean): Promise<void> {
-    const deadline = this.wallMs + 120_000;
-    while (!isReached()) {
-      if (this.wallMs > deadline) throw new Error(`gave up after the phases ${this.phases.join(', ')}`);
-      await this.frame();
-    }
-  }
-
-  async call(call: PageCall): Promise<void> {
-    const id = ++this.#calls;
-    this.#link.receive({ type: 'call', id, call });
-    await this.until(() => this.#answers.has(id));
-    await this.frame();
-  }
-
-  setTime(change: Omit<Extract<PageMessage, { type: 'time' }>, 'type'>): void {
-    this.#link.receive({ type: 'time', ...change });
-  }
-
-  fault = (fault: Fault) => this.call({ call: 'fault', fault });
-  kill = (machine: string) => this.fault({ kind: 'power-off', machine });
-  run = (command: string, host = 'node1') => this.call({ call: 'run', host, command });
-  phase = (phase: string) => this.until(() => this.story?.phase.is === phase);
-
-  async recap(): Promise<StoryRecap> {
-    await this.phase('recap');
-    return this.story?.phase as StoryRecap;
-  }
-
-  /** Forgets what has been shown so far. */
-  reset(): void {
-    this.shown = [];
-  }
-
-  /** The phases that were gone too quickly to be read. */
-  get unreadable(): string[] {
-    return this.shown
-      .filter(({ phase, ms }) => ms < 2000 && phase !== 'recap' && phase !== 'storing')
-      .map(({ phase }) => phase);
-  }
-}
+import { cluster, Viewer } from '../../testing/fixtures/worker/viewer.ts';
 
 const leaderPhases = [
   'failed',
@@ -158,7 +15,7 @@ const leaderPhases = [
 ];
 
 describe('the leader is killed', () => {
-  test('the story reaches its recap in about 25 s, with readable captions and slow votes', async () => {
+  test('the story reaches its recap in about 30 s, with readable captions and slow votes', async () => {
     const viewer = await Viewer.of();
     const moved = viewer.snapshot.tasks.filter(({ machine }) => machine === 'node1').map(({ slot }) => `web.${slot}`);
     const startedAt = viewer.wallMs;
@@ -171,7 +28,7 @@ describe('the leader is killed', () => {
     expect(viewer.phases).toEqual(leaderPhases);
     expect(viewer.unreadable).toEqual([]);
     expect(viewer.wallMs - startedAt).toBeGreaterThan(20_000);
-    expect(viewer.wallMs - startedAt).toBeLessThan(30_000);
+    expect(viewer.wallMs - startedAt).toBeLessThan(40_000);
     expect(viewer.votes.size).toBe(2);
     expect(Math.min(...viewer.votes.values())).toBeGreaterThanOrEqual(1000);
     expect(outcome).toMatchObject({

@@ -1,28 +1,28 @@
 /** Turns the pacing of a story's current phase into a rate: slow enough to read the caption, and fast through waits. */
 
-import type { Pacing } from '../../diagnosis/stories/telling.ts';
+import type { StoryPacing } from '../../diagnosis/tell.ts';
 import type { Micros } from '../../protocol/events.ts';
 
 /** A wait that outlasts its caption is skipped by this factor. */
 export const SKIP_FACTOR = 10;
 
 export class StoryPace {
-  #pacing: Pacing | null = null;
+  #pacing: StoryPacing | null = null;
   /** Wall time for which the current caption has been shown while time was running. */
   #shownMs = 0;
-  #isHurried = false;
+  /** The phase during which the user last entered a command. */
+  #hurried: StoryPacing | null = null;
 
-  get pacing(): Pacing | null {
+  get pacing(): StoryPacing | null {
     return this.#pacing;
   }
 
   /** Returns true if there is a new caption to read. */
-  follow(pacing: Pacing | null): boolean {
+  follow(pacing: StoryPacing | null): boolean {
     const isNew = pacing?.key !== this.#pacing?.key;
     this.#pacing = pacing;
     if (!isNew) return false;
     this.#shownMs = 0;
-    this.#isHurried = false;
     return pacing !== null;
   }
 
@@ -30,9 +30,15 @@ export class StoryPace {
     this.#shownMs += wallMs;
   }
 
-  /** Ends the slow motion of this phase. A command takes milliseconds of virtual time, which would otherwise take seconds. */
+  /** Ends the slow motion of this story. A command takes milliseconds of virtual time, which would otherwise take seconds. */
   hurry(): void {
-    this.#isHurried = true;
+    this.#hurried = this.#pacing;
+  }
+
+  /** An election that begins after the command is still shown, since people type commands while they wait for it. */
+  get isHurried(): boolean {
+    const [now, then] = [this.#pacing, this.#hurried];
+    return now !== null && now.story === then?.story && (!now.isVote || then.isVote === true);
   }
 
   /** Virtual seconds per wall second at a chosen speed of 1. */
@@ -41,7 +47,7 @@ export class StoryPace {
     const { span, readMs, until, isWait } = this.#pacing;
     const even = Math.max(span, 1) / (readMs * 1000);
     // A known end is reached at an even rate. The margin covers ticks that were cut short.
-    if (this.#shownMs < (until === undefined ? readMs : 2 * readMs)) return this.#isHurried ? Math.max(1, even) : even;
+    if (this.#shownMs < (until === undefined ? readMs : 2 * readMs)) return even;
     return isWait ? Math.max(even, SKIP_FACTOR) : 1;
   }
 

@@ -51,7 +51,6 @@ export class SessionInputs {
     if (!loaded.hasHost(host)) throw new CallError(t`no host is named "${host}"`);
     const runner = await loaded.whileHere(loaded.commands());
     loaded.beforeInput();
-    this.#context.pacer.noteCommand();
     loaded.noteCommand(host, command);
     if (!this.#context.pacer.playing) {
       const mirrored = this.mirrorCommand(host, command, timeout);
@@ -62,7 +61,7 @@ export class SessionInputs {
     this.mirrorCommand(host, command, timeout);
     const running = runner.start(host, command, columns, timeout)!;
     this.#context.wake();
-    const result = await loaded.whileHere(running.ended);
+    const result = await this.#withoutSlowMotion(running.ended);
     return { ...result, screen: result.screen.join('\n') };
   }
 
@@ -146,7 +145,13 @@ export class SessionInputs {
     if (!this.#context.pacer.playing)
       await this.#context.exclusive(() => driver.settle(answer, world.now + limitOf(request)));
     else this.#context.wake();
-    return loaded.whileHere(answer);
+    return this.#withoutSlowMotion(answer);
+  }
+
+  #withoutSlowMotion<Answer>(pending: Promise<Answer>): Promise<Answer> {
+    const answer = this.#loaded.whileHere(pending);
+    this.#context.pacer.noteCaller(answer);
+    return answer;
   }
 
   /** Answers a read in the past from a copy, so that the read does not change history. */
@@ -165,8 +170,9 @@ export class SessionInputs {
     const { driver } = playback.loaded;
     const { world } = driver;
     playback.alignClock();
-    this.#context.pacer.noteCommand();
     const stream = driver.client(host).stream(request, onChunk);
+    this.#context.pacer.notePoll(this.#context.platform.wallNow());
+    void this.#withoutSlowMotion(stream.response);
     const limit = world.now + limitOf(request);
     if (this.#context.pacer.playing) this.#context.wake();
     else

@@ -35,6 +35,7 @@ import { LoadedWorld } from '../playback/loaded-world.ts';
 import { Pacer } from '../playback/pacer.ts';
 import { PageView } from '../playback/page-view.ts';
 import { Playback } from '../playback/playback.ts';
+import { stepBeat } from '../playback/step-beat.ts';
 import { mask, share } from '../sharing/share.ts';
 import { ClusterFormer } from './cluster-former.ts';
 import { alignSides, startOver, syncFollower } from './comparison.ts';
@@ -59,7 +60,7 @@ const loadPlaytests = () => requiredCode(() => import('./playtest-calls.ts'));
 const loadChallenges = () => requiredCode(() => import('./challenge-calls.ts'));
 
 /** These control time, which the sides of a comparison share. */
-const TIME_CALLS: readonly CallKind[] = ['advance', 'wait-for', 'step', 'look', 'stop-at'];
+const TIME_CALLS: readonly CallKind[] = ['advance', 'wait-for', 'step', 'step-beat', 'play-frame', 'look', 'stop-at'];
 
 const FRAME_MS = 1000 / 60;
 
@@ -225,7 +226,7 @@ export class Session {
       this.#leader.#wake();
       return;
     }
-    const { playing, hidden, speed, autoSlow, pace, watchPackets, stepByStep, pauseAt } = request;
+    const { playing, hidden, speed, autoSlow, pace, watchPackets, shownMessages, stepByStep, pauseAt } = request;
     // A user who changes the playback settings is watching, so waits are not skipped for a moment.
     this.#pacer.noteEvent(this.#platform.wallNow());
     if (playing !== undefined) this.#pacer.playing = playing;
@@ -234,6 +235,7 @@ export class Session {
     if (autoSlow !== undefined) this.#pacer.autoSlow = autoSlow;
     if (pace !== undefined) this.#pacer.pace = { ...this.#pacer.pace, ...pace };
     if (watchPackets !== undefined) this.#pacer.watchPackets = watchPackets;
+    if (shownMessages !== undefined) this.#pacer.shownMessages = shownMessages;
     if (stepByStep !== undefined) this.#pacer.stepByStep = stepByStep;
     if (pauseAt !== undefined && this.#playback) this.#playback.pauseAt = pauseAt;
     this.#timeChanged();
@@ -288,6 +290,9 @@ export class Session {
     'wait-for': ({ condition, seconds }) =>
       this.#exclusive(async () => ({ isMet: await this.#current.waitFor(condition, seconds) })),
     step: () => this.#exclusive(async () => ({ event: await this.#current.step() })),
+    'step-beat': ({ direction, bound }) =>
+      this.#exclusive(async () => ({ at: await stepBeat(this.#current, direction, bound) })),
+    'play-frame': ({ ms, until }) => this.#exclusive(async () => ({ at: await this.#current.playFrame(ms, until) })),
     look: ({ target, startsOver }) =>
       this.#exclusive(async () => ({
         at: startsOver ? await startOver(this.#context, target) : this.#current.look(target),

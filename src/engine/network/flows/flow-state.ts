@@ -243,7 +243,7 @@ export function initialFabric(): FabricState {
     outsidePort: 40_000,
     connections: new Map(),
     traces: [],
-    requests: { count: 0, list: [] },
+    requests: { count: 0, list: [], samples: { typed: [], load: [], internal: [], troubled: [] } },
     tally: initialTally(),
     history: { ...NO_REQUESTS, groups: [] },
   };

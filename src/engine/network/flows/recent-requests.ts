@@ -14,10 +14,16 @@ export const MAX_RECENT_REQUESTS = 6;
 const KINDS: readonly RequestView['kind'][] = ['typed', 'load', 'internal'];
 const THIN_AT = 16 * MAX_RECENT_REQUESTS;
 
+const MAX_SAMPLES = 32;
+/** The least time between two samples. Clients dial the nodes in turn, so an even interval could always meet the same node. */
+const SAMPLE_GAP = { otherEntry: 300_000, sameEntry: 450_000 } as const;
+
 export interface RecentRequests {
   count: number;
   /** Oldest first. It is thinned out only now and then, so read it with `latestRequests`. */
   list: RequestView[];
+  /** Few enough to draw, over a longer time; oldest first. Failures and slow answers are `troubled`, so that they are not crowded out. */
+  samples: Record<RequestView['kind'] | 'troubled', RequestView[]>;
 }
 
 /** Adds a finished request. `way` holds the details that the flow itself does not know. */
@@ -49,6 +55,16 @@ export function noteRequest(
   };
   if (recent.list.length >= THIN_AT) recent.list = latestRequests(recent);
   recent.list.push(result.ok && result.took >= SLOW_ANSWER ? extended(request, { slowAfter: result.took }) : request);
+  sample(recent, recent.list.at(-1)!);
+}
+
+function sample({ samples }: RecentRequests, request: RequestView): void {
+  const { kind, failure, status, slowAfter, entry, endedAt } = request;
+  const list = samples[kind !== 'typed' && (failure || status >= 500 || slowAfter) ? 'troubled' : kind];
+  const last = list.at(-1);
+  const gap = kind === 'typed' ? 0 : SAMPLE_GAP[entry === last?.entry ? 'sameEntry' : 'otherEntry'];
+  if (last && endedAt - last.endedAt < gap) return;
+  if (list.push(request) > (kind === 'typed' ? MAX_RECENT_REQUESTS : MAX_SAMPLES)) list.shift();
 }
 
 /** Returns a new list with the last requests of each kind, oldest first. */

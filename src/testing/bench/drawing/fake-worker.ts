@@ -3,15 +3,17 @@
  * Replaces the page's worker in the drawing benchmark. It sends fake snapshots of any size in the real worker's message
  * format. They imitate a swarm during an update: tasks change state, heartbeats travel and managers' timers run.
  */
+
 import type { Micros } from '../../../protocol/events.ts';
+import { TRAFFIC_HORIZON } from '../../../protocol/highlight.ts';
 import type { MachineView, MessageView, Snapshot, SnapshotDelta, TaskView } from '../../../protocol/snapshot.ts';
 import type { PageMessage, TimeState, WorkerMessage } from '../../../protocol/worker-messages.ts';
 import { steadySwarm } from '../../fixtures/ui/snapshots.ts';
 
 /** Task state changes per second. */
 const CHANGES = 100;
-/** Seconds between a machine's heartbeats. */
-const HEARTBEATS_EVERY = 5;
+/** The engine's sample of the nodes' heartbeats, per second. */
+const HEARTBEATS = 3;
 const PICTURE_MS = 30;
 const MANAGERS = 5;
 const SERVICES = 8;
@@ -100,20 +102,20 @@ function play(): void {
   lastWall = wall;
   now += Math.round(passed * 1000);
   changesDue += (passed / 1000) * CHANGES;
-  heartbeatsDue += (passed / 1000) * (snapshot!.machines.length / HEARTBEATS_EVERY);
+  heartbeatsDue += (passed / 1000) * HEARTBEATS;
   if (drawn < sequence || !playing) return;
   const tasks = Array.from({ length: Math.floor(changesDue) }, () => changedTask());
   changesDue -= tasks.length;
   const messages = Array.from({ length: Math.floor(heartbeatsDue) }, () => heartbeat());
   heartbeatsDue -= messages.length;
-  const removedMessages = snapshot!.messages.filter(({ arrives }) => arrives < now).map(({ id }) => id);
-  const gone = new Set(removedMessages);
-  snapshot!.messages = [...snapshot!.messages.filter(({ id }) => !gone.has(id)), ...messages];
+  const known = snapshot!.recentMessages ?? [];
+  const gone = known.filter(({ arrives }) => arrives < now - TRAFFIC_HORIZON).map(({ id }) => id);
+  snapshot!.recentMessages = [...known.slice(gone.length), ...messages];
   const timers = snapshot!.machines.slice(0, MANAGERS).map((machine, index) => restarted(machine, index));
   emit({
     ...(tasks.length > 0 && { tasks }),
-    ...(messages.length > 0 && { messages }),
-    ...(removedMessages.length > 0 && { removedMessages }),
+    ...(messages.length > 0 && { recentMessages: messages }),
+    ...(gone.length > 0 && { removedRecentMessages: gone }),
     machines: timers,
   });
 }

@@ -1,7 +1,7 @@
 /** The map describes only the nodes that have changed, and must still agree with the cards at every moment. */
 import { expect, test } from 'vitest';
 import type { Fault } from '../../../protocol/faults.ts';
-import { FlightSample } from '../../../ui/views/overview/map/flights.ts';
+import { messageMarks } from '../../../ui/views/canvas/marks/message-marks.ts';
 import { MapModeller, type MapNode } from '../../../ui/views/overview/map/map-model.ts';
 import { wholeTile } from '../../../ui/views/overview/map/steady-tile.ts';
 import { swarmOf } from '../../fixtures/cli-user.ts';
@@ -31,18 +31,16 @@ test.each<Fault | string>([
   await swarm.run('node1', 'docker service create -d --name web --replicas 6 nginx:1.26');
   await swarm.run('node4', 'docker run -d nginx:1.26');
   await swarm.wait(20);
-  const [modeller, flights] = [new MapModeller(), new FlightSample()];
+  const modeller = new MapModeller();
   let assignments = 0;
   for (let tick = 0; tick < 130; tick++) {
     if (tick === 1) await (typeof step === 'string' ? swarm.run('node1', step) : swarm.fault(step));
     await swarm.wait(0.5);
-    const snapshot = { ...swarm.world.snapshot(), messages: swarm.world.takePassedMessages() };
+    const snapshot = { ...swarm.world.snapshot(), ...swarm.world.recentTraffic(0) };
     const { nodes, leader } = modeller.describe(snapshot);
     expect(nodes.map(marksOf)).toEqual(modelOf(snapshot).nodes.map(marksOf));
-    flights.advance(500, snapshot.now);
-    flights.take(snapshot, 1);
-    for (const { source } of flights.list.filter(({ kind }) => kind === 'assignment')) {
-      expect(source.from).toBe(leader);
+    for (const { from } of messageMarks(snapshot, 1, 'sessions').filter(({ kind }) => kind === 'assignment')) {
+      expect(from).toBe(leader);
       assignments++;
     }
   }

@@ -2,9 +2,9 @@
 import { t } from '@lingui/core/macro';
 import { hueMark } from '../../look/identity.ts';
 import type { Box } from '../../state/geometry.ts';
+import type { Measure } from '../canvas/geometry.ts';
 import { wordsOf, wrapName } from '../canvas/short-names.ts';
 import { type Density, sharesWires } from './density.ts';
-import type { Measure } from './geometry.ts';
 import { type Holdings, namesRole, VOLUMES_NAMED } from './holdings.ts';
 import type { NodeModel } from './model.ts';
 import type { Tile } from './tiles.ts';

@@ -5,17 +5,21 @@
 
 import { plural, t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
-import { type CSSProperties, type JSX, useLayoutEffect, useRef } from 'react';
+import { type CSSProperties, type JSX, useCallback, useEffect, useRef } from 'react';
 import { useCanFault } from '../../actions/quick-actions.ts';
 import { useCapability } from '../../state/capabilities.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useMedia } from '../../state/hooks.ts';
+import { allowFewerSnapshots } from '../../state/snapshot-pace.ts';
+import type { Measure } from '../canvas/geometry.ts';
+import { useMarkLayer } from '../canvas/marks/mark-layer.ts';
+import type { Moment } from '../canvas/marks/sprite.ts';
 import { nameLineOf, tileInset } from './card-layout.ts';
 import { ControlPlaneLabels, SessionLines } from './control-plane.tsx';
 import type { Density } from './density.ts';
-import { FlightLayer } from './flight-layer.ts';
-import type { Measure } from './geometry.ts';
 import type { Layout } from './layout.ts';
+import { markFrame } from './mark-frame.ts';
 import { ClientLines, NetworkLine, NetworkNames, PortLabel } from './networks.tsx';
 import { NodeCard } from './node-card.tsx';
 import { OpenLeader } from './open-leader.tsx';
@@ -40,15 +44,14 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
   const root = useRef<HTMLDivElement>(null);
   const markers = useRef<HTMLDivElement>(null);
   const trails = useRef<SVGGElement>(null);
-  const flights = useRef<FlightLayer | null>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: later layouts go to the running layer, below.
-  useLayoutEffect(() => {
-    if (import.meta.env.SWARMSCOPE_STILL) return;
-    const layer = new FlightLayer(markers.current!, trails.current!, layout, measure, reducedMotion);
-    flights.current = layer;
-    return () => layer.dispose();
-  }, [measure, reducedMotion]);
-  useLayoutEffect(() => flights.current?.setLayout(layout), [layout]);
+  const theme = useCluster((state) => state.theme);
+  const hasChosenRequest = useCluster(({ selection }) => selection?.startsWith('flow:') ?? false);
+  const compose = useCallback(
+    (moment: Moment) => markFrame({ layout, measure, theme, hasChosenRequest }, moment),
+    [layout, measure, theme, hasChosenRequest],
+  );
+  useMarkLayer(compose, markers, trails);
+  useEffect(allowFewerSnapshots, []);
   useTileMotion(root, layout, reducedMotion);
 
   const cards = [...layout.cards.values()];
@@ -77,7 +80,7 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
           <NetworkLine key={network.id} layout={layout} network={network} />
         ))}
         <Partitions layout={layout} />
-        <g ref={trails} data-transient data-layer="network" />
+        <g ref={trails} />
       </svg>
       {layout.rows.map((row) => (
         <NetworkNames key={row.top} layout={layout} row={row} measure={measure} />
@@ -88,7 +91,7 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
       <OpenLeader layout={layout} measure={measure} />
       <ControlPlaneLabels layout={layout} measure={measure} />
       {tray && <PendingTray tray={tray} />}
-      <div ref={markers} aria-hidden="true" data-transient className="overview-flights" />
+      <div ref={markers} aria-hidden="true" data-marks className="overview-flights" />
     </div>
   );
 }

@@ -1,9 +1,12 @@
 /** The control plane above the cards: each node's session with the leader, its missed heartbeats, and how the scheduler has ranked it. */
+
 import { t } from '@lingui/core/macro';
 import { Ban, Heart, HeartOff } from 'lucide-react';
 import type { CSSProperties, JSX } from 'react';
+import { serviceIdentity } from '../../look/identity.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { overlaps } from '../../state/geometry.ts';
-import { type Measure, pathOf } from './geometry.ts';
+import { type Measure, pathOf } from '../canvas/geometry.ts';
 import { LabelledMark } from './labelled-mark.tsx';
 import type { Card, Layout } from './layout.ts';
 import type { Rank } from './ranking.ts';
@@ -60,8 +63,11 @@ export function ControlPlaneLabels({ layout, measure }: { layout: Layout; measur
         if (!style) return null;
         const fits = (text: string): boolean =>
           measure(text, density.label, 600) + BADGE_FRAME_EM * density.label <= box.w;
-        if (rank && (rank.verdict === 'chosen' || !session?.missed))
-          return <RankBadge key={name} node={name} style={style} rank={rank} text={rank.texts.find(fits)} />;
+        if (rank && (rank.verdict === 'chosen' || !session?.missed)) {
+          const task = rank.task !== undefined && fits(rank.task) ? rank.task : '';
+          const text = rank.texts.find((reason) => fits(reason + task));
+          return <RankBadge key={name} node={name} style={style} rank={rank} text={text} task={task} />;
+        }
         return (
           session?.missed && (
             <MissedHeartbeats
@@ -141,8 +147,16 @@ function MissedHeartbeats({
   );
 }
 
-function RankBadge({ node, style, rank, text }: BadgeProps & { rank: Rank; text: string | undefined }): JSX.Element {
-  const { verdict, description, given } = rank;
+function RankBadge({
+  node,
+  style,
+  rank,
+  text,
+  task,
+}: BadgeProps & { rank: Rank; text: string | undefined; task: string }): JSX.Element {
+  const { verdict, description, given, hueIndex = 0 } = rank;
+  const theme = useCluster((state) => state.theme);
+  const { fill, edge, ink } = serviceIdentity(hueIndex, theme);
   const label = {
     chosen: t`The scheduler chose ${node}: ${description}`,
     eligible: t`The scheduler passed over ${node}: ${description}`,
@@ -155,11 +169,11 @@ function RankBadge({ node, style, rank, text }: BadgeProps & { rank: Rank; text:
       data-of={node}
       data-verdict={verdict}
       className="overview-badge"
-      style={style}
+      style={{ ...style, '--fill': fill, '--edge': edge, '--ink': ink } as CSSProperties}
     >
       {verdict === 'rejected' && <Ban strokeWidth={3} />}
       {text}
-      {given > 0 && <b>+{given}</b>}
+      {given > 0 && <b>+{task || given}</b>}
     </LabelledMark>
   );
 }

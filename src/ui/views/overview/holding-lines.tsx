@@ -69,7 +69,6 @@ function Volume({ volume, form, state }: VolumeProps): JSX.Element {
       data-drawing="volume"
       data-layer="tasks"
       data-fill={fill}
-      data-for={volume.createdFor}
       data-size={form}
       className="overview-line overview-volume"
     >
@@ -141,24 +140,19 @@ function Files({ kind, names, isGone }: HeldFiles): JSX.Element {
   );
 }
 
-/** The old certificate stays in sight until the drawing of the new one has arrived. */
 function Certificate({ state }: { state: NonNullable<Holdings['certificate']> }): JSX.Element {
   const texts = { old: t`Old CA`, new: t`New CA`, manager: t`Manager`, worker: t`Worker` };
   const text = texts[state];
   const label = t`Certificate: ${text}`;
-  const seal = (one: typeof state): JSX.Element => (
-    <span data-seal={one} className="overview-line overview-seal">
-      {one === 'old' ? <Badge className="overview-icon" /> : <BadgeCheck className="overview-icon" />}
-      <span className="truncate">
-        {namesRole(one) && <b className="block truncate">{t`Certificate`}:</b>}
-        {texts[one]}
-      </span>
-    </span>
-  );
   return (
     <LabelledMark label={label} data-drawing="certificate" data-state={state} className="flex">
-      {seal(state)}
-      {state === 'new' && seal('old')}
+      <span data-seal={state} className="overview-line overview-seal">
+        {state === 'old' ? <Badge className="overview-icon" /> : <BadgeCheck className="overview-icon" />}
+        <span className="truncate">
+          {namesRole(state) && <b className="block truncate">{t`Certificate`}:</b>}
+          {text}
+        </span>
+      </span>
     </LabelledMark>
   );
 }

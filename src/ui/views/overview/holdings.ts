@@ -15,8 +15,6 @@ export interface HeldVolume {
   /** Its task has gone on without the data. */
   isParted: boolean;
   hueIndex: number;
-  /** The id of the task that made Docker create it. */
-  createdFor: string | undefined;
 }
 
 export interface HeldFiles {
@@ -54,11 +52,7 @@ export function holdingsOf(
   };
 }
 
-function heldVolume(
-  volume: VolumeView,
-  host: string,
-  { findings = [], services, machines, tasks }: Snapshot,
-): HeldVolume {
+function heldVolume(volume: VolumeView, host: string, { findings = [], services, machines }: Snapshot): HeldVolume {
   const { name, contents, shared } = volume;
   const partings = findings.flatMap((one) =>
     one.code === 'volume-left-behind' && one.figures.volume === name ? one.figures : [],
@@ -80,9 +74,6 @@ function heldVolume(
     states: remark ? [`${remark}, ${amount}`, isEmpty || lacksRows ? amount : remark, amount] : [amount],
     isParted: isLeft || isNew,
     hueIndex: owner?.hueIndex ?? NO_SERVICE,
-    createdFor: tasks.findLast(
-      (task) => task.machine === host && task.serviceId === owner?.id && task.createdAt <= volume.createdAt,
-    )?.id,
   };
 }
 

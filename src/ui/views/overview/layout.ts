@@ -5,9 +5,9 @@
  */
 import { t } from '@lingui/core/macro';
 import type { Box, Point } from '../../state/geometry.ts';
+import type { Measure } from '../canvas/geometry.ts';
 import { type CardPlan, gridHeightOf, type PlacedTile, placeTiles, planCard, WIRE_PITCH } from './card-layout.ts';
 import { type Density, densities } from './density.ts';
-import type { Measure } from './geometry.ts';
 import type { OverviewModel } from './model.ts';
 import { placePorts } from './ports.ts';
 import { CLIENT_INSET, PINNED_CLIENT_INSET, spacingOf, ZONE_MARGIN } from './spacing.ts';

@@ -12,6 +12,7 @@ import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../pr
 import { eventsUpTo, firstEventAt } from '../../state/event-log.ts';
 import { openHostPorts } from '../../state/host-ports.ts';
 import { machineNamed, nodeOfMachine, nodeWithId, serviceWithId, taskWithId } from '../../state/rows.ts';
+import { dispatcherOf } from '../canvas/dispatcher-of.ts';
 import { isOffOverlay } from '../canvas/node-problems.ts';
 import { shortNames, withoutSharedPrefix } from '../canvas/short-names.ts';
 import { GHOST_MICROS, hasEnded, isVisible, isWantedDown, replacementHost } from '../canvas/task-states.ts';
@@ -24,7 +25,7 @@ import { isAlive, type NodeStatus, type Note, nodeStatus } from './node-status.t
 import { type Passage, passageOf } from './passage.ts';
 import { type Rank, ranksOf } from './ranking.ts';
 import { imageText, transferOf } from './registry.ts';
-import { dispatcherOf, fatalSilence, type Session, sessionOf } from './sessions.ts';
+import { fatalSilence, type Session, sessionOf } from './sessions.ts';
 import { containerTile, type Detail, type ServiceLook, slotOf, type Tile, taskTile } from './tiles.ts';
 
 export interface NodeModel extends NodeStatus {

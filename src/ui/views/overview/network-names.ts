@@ -1,7 +1,7 @@
 /** Finds a place on each network's line for its name. */
 import { t } from '@lingui/core/macro';
 import type { Box } from '../../state/geometry.ts';
-import type { Measure } from './geometry.ts';
+import type { Measure } from '../canvas/geometry.ts';
 import type { Layout, Row } from './layout.ts';
 import { portWidthOf } from './ports.ts';
 import { wireOf } from './routes.ts';

@@ -5,7 +5,7 @@ import { type JSX, useContext } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { networkColour } from '../../look/network-colour.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { type Measure, pathOf } from './geometry.ts';
+import { type Measure, pathOf } from '../canvas/geometry.ts';
 import { useHighlight } from './highlight.ts';
 import type { Card, Layout, Row } from './layout.ts';
 import type { NetworkModel } from './model.ts';

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { Ban, Check, ChevronRight, Hourglass } from 'lucide-react';
 import type { JSX } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
-import type { Measure } from './geometry.ts';
+import type { Measure } from '../canvas/geometry.ts';
 import type { Layout } from './layout.ts';
 import { COMPONENTS } from './passage.ts';
 

@@ -4,8 +4,8 @@ import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { firstEventAt, nextEvent } from '../../state/event-log.ts';
 import { serviceWithId } from '../../state/rows.ts';
+import { taskLabel } from '../canvas/marks/message-looks.ts';
 import { isWantedDown } from '../canvas/task-states.ts';
-import { taskLabel } from './message-looks.ts';
 
 export interface Passage {
   task: string;
@@ -15,8 +15,6 @@ export interface Passage {
   results: string[][];
   /** Why that one cannot go on; empty if it can. */
   obstacle: string;
-  /** When the task entered its state. Null once that is past the leader's part. */
-  since: Micros | null;
 }
 
 export const COMPONENTS = 4;
@@ -58,6 +56,5 @@ export function passageOf(snapshot: Snapshot, events: readonly TraceEvent[]): Pa
     hueIndex: serviceWithId(snapshot, task.serviceId)?.hueIndex,
     results,
     obstacle: task.state === 'pending' && task.err ? t`No suitable node` : '',
-    since: task.state === 'running' ? null : task.since,
   };
 }

@@ -1,7 +1,7 @@
 /** The Raft group: a band behind the managers with its state in words, and an arc between the managers that talk to each other. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { pathOf } from './geometry.ts';
+import { pathOf } from '../canvas/geometry.ts';
 import type { Layout } from './layout.ts';
 import { CROSS_RADIUS, crossOn, raftRoute } from './routes.ts';
 import { Term } from './term.tsx';

@@ -1,4 +1,5 @@
 /** The scheduler's latest verdict on each node, for as long as the tasks that it placed do not run yet. */
+
 import { plural, t } from '@lingui/core/macro';
 import { type DecidingRule, type Decision, decidingRule } from '../../../diagnosis/facts/decision-figures.ts';
 import { nodeStateText } from '../../../diagnosis/words/docker-terms.ts';
@@ -8,6 +9,7 @@ import type { TraceEvent } from '../../../protocol/events.ts';
 import { MAX_FAILURES } from '../../../protocol/scheduler-limits.ts';
 import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { splitRef, taskWithId } from '../../state/rows.ts';
+import { taskLabel } from '../canvas/marks/message-looks.ts';
 import { hasEnded, isWantedDown } from '../canvas/task-states.ts';
 import type { ServiceLook } from './tiles.ts';
 
@@ -19,6 +21,9 @@ export interface Rank {
   description: string;
   /** The number of tasks that the node was given. */
   given: number;
+  hueIndex?: number | undefined;
+  /** While decisions take their turns: the task that the node gets in this one. */
+  task?: string;
 }
 
 const isComing = (task: TaskView): boolean => task.state !== 'running' && !hasEnded(task.state) && !isWantedDown(task);
@@ -26,7 +31,10 @@ const isComing = (task: TaskView): boolean => task.state !== 'running' && !hasEn
 /** A task that takes longer to start waits for its health check, which then is the thing to watch. */
 const isProbed = ({ state, since }: TaskView, { now }: Snapshot): boolean => state === 'starting' && now - since > 2e6;
 
-/** Returns the ranks by host. Tasks of a service that were placed together count as one decision, with the figures from before it. `isKept`: the decision stays after they run. */
+/**
+ * Returns the ranks by host. The first few decisions take turns. Afterwards, tasks of a service that were placed together
+ * count as one decision, with the figures from before it. `isKept`: the decision stays after they run.
+ */
 export function ranksOf(
   snapshot: Snapshot,
   events: readonly TraceEvent[],
@@ -35,11 +43,17 @@ export function ranksOf(
 ): Map<string, Rank> {
   const ranks = new Map<string, Rank>();
   const recent = isKept || snapshot.tasks.some(isComing) ? decisionsIn(snapshot, events) : [];
-  const latest = recent.findLast(({ task }) => isKept || (isComing(task) && !isProbed(task, snapshot)));
+  const turn = recent.find(({ event }) =>
+    snapshot.highlights?.some(({ topic, id }) => topic === 'decision' && id === event.id),
+  );
+  const latest = turn ?? recent.findLast(({ task }) => isKept || (isComing(task) && !isProbed(task, snapshot)));
   if (!latest) return ranks;
   const { serviceId, serviceName } = latest.task;
   const service = looks.get(serviceName)?.label || serviceName;
-  const batch = recent.filter(({ task, event }) => task.serviceId === serviceId && event.at === latest.event.at);
+  const batch = turn
+    ? [turn]
+    : recent.filter(({ task, event }) => task.serviceId === serviceId && event.at === latest.event.at);
+  const subject = { hueIndex: looks.get(serviceName)?.hueIndex, ...(turn && { task: taskLabel(turn.task, snapshot) }) };
   const placements = batch.flatMap(({ event }) => (event.kind === 'scheduler.decision' ? [event.data] : []));
   const isTieLost = ([, ...figures]: RankedNode, ranking: readonly RankedNode[]): boolean =>
     ranking.some(([host, ...own]) => own.join() === figures.join() && !placements.some(({ node }) => node === host));
@@ -53,7 +67,13 @@ export function ranksOf(
       const figure = texts[2];
       if (given === 1 && rule === 'tie' && isTieLost(ranked, placement.ranking!) && figure)
         texts.unshift(t`${figure}, wins the tie`);
-      ranks.set(host, { verdict: given > 0 ? 'chosen' : 'eligible', texts, description: texts[0]!, given });
+      ranks.set(host, {
+        verdict: given > 0 ? 'chosen' : 'eligible',
+        texts,
+        description: texts[0]!,
+        given,
+        ...(given > 0 && subject),
+      });
     }
   // A host that has joined again is also rejected under its former entry.
   for (const rejected of batch.flatMap(({ event }) => event.data.refused ?? []))

@@ -1,9 +1,9 @@
 /** Computes the lines of a layout: the wires of tasks, the arcs between managers, the sessions, and the way that a request takes along them. */
 import type { RequestView } from '../../../protocol/network-view.ts';
 import type { Box, Point } from '../../state/geometry.ts';
+import { lengthOf, type Polyline, pointAlong } from '../canvas/geometry.ts';
 import { type PlacedTile, WIRE_PITCH } from './card-layout.ts';
 import { sharesWires } from './density.ts';
-import { lengthOf, type Polyline, pointAlong } from './geometry.ts';
 import { type Card, CLIENT_TRUNK, type Layout } from './layout.ts';
 import { COMPONENTS } from './passage.ts';
 
@@ -89,7 +89,7 @@ export function sessionRoute(layout: Layout, from: string, to: string): Polyline
   if (!a || !b || a === b) return null;
   const trunk = a.row === b.row ? [] : [a, b].map(({ row }) => ({ x: layout.right + 11, y: row.sessionLine }));
   const stubOf = (card: Card): Polyline => {
-    const dispatcher = card.node.name === layout.model.leader && passageRoute(layout, 0, COMPONENTS - 1)?.at(-1);
+    const dispatcher = card.node.name === layout.model.leader && componentFoot(layout, COMPONENTS - 1);
     return dispatcher
       ? [
           { x: dispatcher.x, y: dispatcher.y - 8 },
@@ -100,9 +100,9 @@ export function sessionRoute(layout: Layout, from: string, to: string): Polyline
   return [...stubOf(a), ...trunk, ...stubOf(b).toReversed()];
 }
 
-/** Returns the way through the open leader, from one of its components to a later one. */
-export function passageRoute({ openLeader: box }: Layout, from: number, to: number): Polyline | null {
-  return box && [from, to].map((at) => ({ x: box.x + (box.w * (at + 0.5)) / COMPONENTS, y: box.y + box.h + 6 }));
+/** Returns the point below one of the open leader's components. */
+export function componentFoot({ openLeader: box }: Layout, index: number): Point | null {
+  return box && { x: box.x + (box.w * (index + 0.5)) / COMPONENTS, y: box.y + box.h + 6 };
 }
 
 export const CROSS_RADIUS = 4;

@@ -1,7 +1,6 @@
 /** Each node's session with the leader's dispatcher. A follower may relay it, which the picture leaves out. */
 
 import { isOutOfContact } from '../../../diagnosis/facts/actual-state.ts';
-import { workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
@@ -13,12 +12,6 @@ export interface Session {
   state: 'open' | 'seeking' | 'broken';
   /** Present while the leader counts towards marking the node Down, and afterwards if the heartbeats are asked for. */
   missed?: { count: number; limit: number };
-}
-
-/** Returns the host whose dispatcher works, if there is one. */
-export function dispatcherOf(snapshot: Snapshot): string | null {
-  const leader = machineNamed(snapshot, workingQuorum(snapshot)?.leader ?? null);
-  return leader && isAlive(leader) && !snapshot.stale ? leader.name : null;
 }
 
 /** Returns the missed heartbeats for which a node is now Down. */

@@ -1,9 +1,9 @@
 /** Lays out the tray of tasks that have no node. */
 import { t } from '@lingui/core/macro';
 import type { Box } from '../../state/geometry.ts';
+import type { Measure } from '../canvas/geometry.ts';
 import { fitName, type PlacedTile, tileWidthOf } from './card-layout.ts';
 import { type Density, trayDensity } from './density.ts';
-import type { Measure } from './geometry.ts';
 import type { Tile } from './tiles.ts';
 
 export interface Tray {

@@ -4,8 +4,8 @@ import type { JSX } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { PowerButton } from '../canvas/controls/power-button.tsx';
+import type { Measure } from '../canvas/geometry.ts';
 import { toggleZonePower, type Zone } from '../canvas/zones.ts';
-import type { Measure } from './geometry.ts';
 import type { Card, Layout } from './layout.ts';
 import { ZONE_MARGIN } from './spacing.ts';
 

@@ -6,8 +6,9 @@ import { type Box, overlaps, type Point } from '../../state/geometry.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { machineNamed } from '../../state/rows.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
+import { messageLabel } from '../canvas/marks/raft-message-label.ts';
 import { type Flight, type FlightPosition, Flights, isHeartbeat } from './flights.ts';
-import { messageColors, messageLabel } from './labels.ts';
+import { messageColors } from './labels.ts';
 import { isOpenAt, openMessages } from './message-card.tsx';
 import { distanceToBox, pointOnLink } from './ring-layout.ts';
 

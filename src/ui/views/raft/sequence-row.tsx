@@ -2,7 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import type { JSX, ReactNode } from 'react';
 import { timeText } from '../../narration/time-text.ts';
-import { messageLabel } from './labels.ts';
+import { messageLabel } from '../canvas/marks/raft-message-label.ts';
 import { openMessages } from './message-card.tsx';
 import { isReply, loggedMessages } from './message-log.ts';
 import { type Lifeline, type MessageRow, messagesOfRow, type Note, type NoteRow, type Row } from './sequence.ts';

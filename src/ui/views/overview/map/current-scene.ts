@@ -4,9 +4,9 @@ import { useDrawings } from '../../../state/drawings.ts';
 import { filterSnapshot, useFilter } from '../../../state/filter.ts';
 import { usePreview } from '../../../state/preview-state.ts';
 import type { Size } from '../../canvas/element-size.ts';
+import type { Measure } from '../../canvas/geometry.ts';
 import { withPreview } from '../../canvas/with-preview.ts';
 import { zonesOf } from '../../canvas/zones.ts';
-import type { Measure } from '../geometry.ts';
 import type { MapModeller } from './map-model.ts';
 import { layoutScene, type Scene } from './scene.ts';
 

@@ -1,7 +1,7 @@
 /** One painting of a canvas, and the boxes, lines and texts that all marks are made of. Coordinates are screen pixels. */
 import { fontUi, type Palette, type Theme } from '../../../look/palette.ts';
 import type { Box, View } from '../../../state/geometry.ts';
-import type { Polyline } from '../geometry.ts';
+import type { Polyline } from '../../canvas/geometry.ts';
 import type { Scene } from './scene.ts';
 
 export interface Frame {

@@ -13,10 +13,11 @@ import { useSettings } from '../../../state/settings.ts';
 import { throttled } from '../../../state/throttle.ts';
 import { wholeView } from '../../../state/tools.ts';
 import { virtualNow } from '../../../state/virtual-now.ts';
+import type { Measure } from '../../canvas/geometry.ts';
+import { marksAt } from '../../canvas/marks/mark.ts';
+import { type MessageMark, messageMarks } from '../../canvas/marks/message-marks.ts';
 import type { ObjectShape } from '../../canvas/objects/view-shapes.ts';
-import type { Measure } from '../geometry.ts';
 import { currentScene } from './current-scene.ts';
-import { FlightSample } from './flights.ts';
 import { drawBox, type Edge, type Frame } from './frame.ts';
 import { boxOf, objectAt } from './hit-test.ts';
 import { MapModeller } from './map-model.ts';
@@ -50,6 +51,9 @@ const SCENE_MS = 200;
 /** Heartbeats never stop in a large cluster, so on their own they move at half the display rate. */
 const ROUTINE_PAUSE_MS = 20;
 
+const marksOf = ({ snapshot, time }: ClusterState): MessageMark[] =>
+  snapshot ? messageMarks(snapshot, time.speed, 'sessions') : [];
+
 export class MapPainter {
   width = 0;
   height = 0;
@@ -63,7 +67,7 @@ export class MapPainter {
   readonly #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   readonly #stops: (() => void)[];
   #measure: Measure;
-  #flights = new FlightSample();
+  #marks = marksOf(useCluster.getState());
   #view = wholeView;
   /** The object that has the keyboard focus in the outline. */
   #focus: ObjectRef | null = null;
@@ -73,7 +77,6 @@ export class MapPainter {
   #painted: Frame | null = null;
   /** The wall time at which zooming counts as finished; 0 while the user is not zooming. */
   #restAt = 0;
-  #advancedAt = performance.now();
   #request = 0;
   #pause: ReturnType<typeof setTimeout> | undefined;
 
@@ -95,8 +98,6 @@ export class MapPainter {
       useCluster.subscribe((state, before) => this.#follow(state, before)),
       ...[usePreview, useFilter, useDrawings, useSettings].map((store) => store.subscribe(this.#refresh)),
     ];
-    const { snapshot } = useCluster.getState();
-    if (snapshot) this.#flights.take(snapshot, 1);
   }
 
   dispose(): void {
@@ -161,26 +162,15 @@ export class MapPainter {
   readonly #refreshSoon = throttled(this.#refresh, SCENE_MS);
 
   #follow(state: ClusterState, before: ClusterState): void {
-    const { snapshot, time, sessionNumber, branch } = state;
-    this.#catchUp(before.time.playing);
-    if (snapshot && snapshot !== before.snapshot) {
-      const passed = snapshot.now - (before.snapshot?.now ?? 0);
-      if (passed < 0 || sessionNumber !== before.sessionNumber || branch !== before.branch)
-        this.#flights = new FlightSample();
-      // While paused, time moves only in steps; the flights follow them as if they had played at normal speed.
-      else if (!time.playing) this.#flights.advance(passed / 1000, snapshot.now);
-      this.#flights.take(snapshot, time.playing ? Math.max(1, time.rate) : 1);
+    const { snapshot, time } = state;
+    const hadMarks = this.#marks.length > 0;
+    if (snapshot !== before.snapshot || time !== before.time) {
+      this.#marks = marksOf(state);
       if (time.playing) this.#refreshSoon(undefined);
       else this.#refresh();
     }
     const looksDiffer = (['theme', 'selection', 'picked', 'hover'] as const).some((key) => state[key] !== before[key]);
-    if (looksDiffer || this.#flights.list.length > 0) this.#schedule();
-  }
-
-  #catchUp(isPlaying: boolean): void {
-    const wall = performance.now();
-    if (isPlaying) this.#flights.advance(wall - this.#advancedAt, virtualNow());
-    this.#advancedAt = wall;
+    if (looksDiffer || hadMarks || this.#marks.length > 0) this.#schedule();
   }
 
   #schedule(): void {
@@ -211,7 +201,6 @@ export class MapPainter {
     const machinesPainted = this.#paintLower(this.#frameOf(this.#lower, this.#scene), wall);
     const stood = performance.now();
     const { playing } = useCluster.getState().time;
-    this.#catchUp(playing);
     this.#paintUpper(this.#frameOf(this.#upper, this.#scene));
     const movingMs = performance.now() - stood;
     window.swarmscopeStageMeter?.push({
@@ -221,7 +210,7 @@ export class MapPainter {
       movingMs,
       machinesPainted,
     });
-    const moving = playing ? this.#flights.list : [];
+    const moving = playing ? this.#marks : [];
     clearTimeout(this.#pause);
     if (this.#restAt > 0 || moving.some(({ label }) => label)) this.#schedule();
     else if (moving.length > 0) this.#pause = setTimeout(() => this.#schedule(), ROUTINE_PAUSE_MS);
@@ -241,8 +230,8 @@ export class MapPainter {
 
   #paintUpper(frame: Frame): void {
     const { selection, picked, hover } = useCluster.getState();
-    const flying = this.#flights.list.filter((flight) => !this.#flights.isWaiting(flight));
-    paintOverlay(frame, flying, virtualNow(), this.#reducedMotion.matches);
+    const now = virtualNow();
+    paintOverlay(frame, marksAt(this.#marks, now), now, this.#reducedMotion.matches);
     const ring = (ref: ObjectRef | null, away: number, edge: Omit<Edge, 'color'>): void => {
       const box = ref && boxOf(frame.scene, frame.view, ref);
       if (box)

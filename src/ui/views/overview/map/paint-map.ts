@@ -1,7 +1,7 @@
 /** Paints the lower canvas: the Raft band, the frames of zones, the session line and the cards. */
 import { t } from '@lingui/core/macro';
 import { overlaps } from '../../../state/geometry.ts';
-import { lengthOf, pointAlong } from '../geometry.ts';
+import { lengthOf, pointAlong } from '../../canvas/geometry.ts';
 import { drawCross, drawHeart } from './draw-glyphs.ts';
 import { drawNode } from './draw-node.ts';
 import { drawBox, drawLine, drawText, type Frame } from './frame.ts';

@@ -4,12 +4,13 @@ import type { Micros } from '../../../../protocol/events.ts';
 import { serviceIdentity } from '../../../look/identity.ts';
 import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
 import { machineNamed } from '../../../state/rows.ts';
-import { lengthOf, type Polyline, pointAlong } from '../geometry.ts';
-import { isOnSession } from '../message-looks.ts';
+import { elapsedShare } from '../../canvas/marks/mark.ts';
+import { isOnSession } from '../../canvas/marks/message-looks.ts';
+import type { MessageMark } from '../../canvas/marks/message-marks.ts';
+import { placed } from '../../canvas/marks/sprite.ts';
 import { planCard } from './card-plan.ts';
 import { drawCross, drawHeart, drawTimer } from './draw-glyphs.ts';
 import { drawTile } from './draw-tile.ts';
-import type { MapFlight } from './flights.ts';
 import { drawBox, drawLine, drawText, type Frame } from './frame.ts';
 import { raftArc, sessionDrop, sessionPath } from './routes.ts';
 import { cardBox, grown, zoneFoot } from './scene.ts';
@@ -18,7 +19,7 @@ import { cardBox, grown, zoneFoot } from './scene.ts';
 const MOST = { brokenSessions: 6, labels: 4 } as const;
 const HEART_PITCH = 14;
 
-export function paintOverlay(frame: Frame, flights: readonly MapFlight[], now: Micros, reducedMotion: boolean): void {
+export function paintOverlay(frame: Frame, flights: readonly MessageMark[], now: Micros, reducedMotion: boolean): void {
   const { ctx, scene, view, palette } = frame;
   ctx.clearRect(0, 0, scene.width, scene.height);
   for (const node of scene.nodes) {
@@ -34,7 +35,7 @@ export function paintOverlay(frame: Frame, flights: readonly MapFlight[], now: M
     drawBox(frame, { ...title, h: title.h - 2 }, 0, palette.raise);
     drawText(frame, wordings, title, { color: powered.length > 0 ? palette.t1 : palette.danger, weight: 600 });
   }
-  drawFlights(frame, flights, reducedMotion);
+  drawFlights(frame, flights, now, reducedMotion);
   if (!scene.tray) return;
   const { box, title, tiles, more } = scene.tray;
   const [line, style] = [
@@ -43,7 +44,7 @@ export function paintOverlay(frame: Frame, flights: readonly MapFlight[], now: M
   ];
   drawBox(frame, box, 8, palette.raise);
   drawText(frame, [title], line, style);
-  for (const placed of tiles) drawTile(frame, placed.tile, placed.box);
+  for (const one of tiles) drawTile(frame, one.tile, one.box);
   if (more > 0) drawText(frame, [`+${more}`], line, { ...style, align: 1 });
 }
 
@@ -92,35 +93,37 @@ function drawBrokenSessions(frame: Frame): void {
   }
 }
 
-function drawFlights(frame: Frame, flights: readonly MapFlight[], reducedMotion: boolean): void {
+function drawFlights(frame: Frame, flights: readonly MessageMark[], now: Micros, reducedMotion: boolean): void {
   const { ctx, scene, view, palette } = frame;
   const routed = flights.flatMap((flight) => {
-    const { from, to } = flight.source;
+    const { from, to } = flight;
     const line = (isOnSession(flight.kind) ? sessionPath : raftArc)(scene.positions, view, from, to);
     return line ? [{ flight, line }] : [];
   });
   // An assignment passes other nodes, so its whole way from the leader is marked.
-  const assignments = routed.filter(({ flight }) => flight.kind === 'assignment' && !flight.source.dropped);
+  const assignments = routed.filter(({ flight }) => flight.kind === 'assignment' && !flight.message.dropped);
   for (const { flight, line } of assignments) {
-    const card = cardBox(scene, flight.source.to, view);
+    const card = cardBox(scene, flight.to, view);
+    ctx.globalAlpha = flight.phase === 'trail' ? 1 - elapsedShare(flight, now) : 1;
     drawLine(frame, line, { color: palette.t1, width: 3 });
     drawBox(frame, grown(card, 1), Math.min(10, card.h / 6), null, { color: palette.t1, width: 2 });
   }
   const labels: Box[] = [];
   for (const { flight, line } of routed) {
-    ctx.globalAlpha = assignments.length > 0 && !flight.label ? 0.3 : 1;
+    if (flight.phase === 'trail') continue;
+    ctx.globalAlpha = flight.isRoutine && flights.some(({ label }) => label) ? 0.3 : 1;
     // Hearts that stand still would blink all over the map.
     if (!reducedMotion || flight.kind !== 'node-heartbeat')
-      drawMessage(frame, flight, line, reducedMotion ? 0.5 : flight.progress, labels);
+      drawMessage(frame, flight, placed(flight, line, { now, isStill: reducedMotion }).at, labels);
   }
   ctx.globalAlpha = 1;
 }
 
-function drawMessage(frame: Frame, flight: MapFlight, line: Polyline, share: number, labels: Box[]): void {
+function drawMessage(frame: Frame, flight: MessageMark, at: Point & { leftwards: boolean }, labels: Box[]): void {
   const { scene, palette, theme } = frame;
-  const { kind, label, hueIndex, source } = flight;
-  const isLost = source.dropped !== undefined && share >= 0.5;
-  const at = pointAlong(line, lengthOf(line) * (isLost ? 0.5 : share));
+  const { kind, hueIndex, phase } = flight;
+  const label = flight.label && (at.leftwards ? `← ${flight.label}` : `${flight.label} →`);
+  const isLost = phase === 'rests';
   const box =
     label && !isLost && labels.length < MOST.labels
       ? claim(frame, labels, at, scene.measure(label, 12, 700) + 16, 22)

@@ -1,6 +1,6 @@
 /** The map's lines, in screen pixels: Raft arcs above the managers, and sessions along the session line and down between the columns. */
 import type { Point, View } from '../../../state/geometry.ts';
-import type { Polyline } from '../geometry.ts';
+import type { Polyline } from '../../canvas/geometry.ts';
 import type { NodePositions, Place } from './node-positions.ts';
 
 const ARC_SEGMENTS = 24;

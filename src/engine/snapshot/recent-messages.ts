@@ -1,0 +1,80 @@
+/**
+ * Keeps the latest messages that have arrived or been lost, so that any moment can be drawn from its state alone.
+ * Reading takes nothing away, and a checkpoint restores them. It only observes.
+ */
+import type { Micros } from '../../protocol/events.ts';
+import { RAFT_MESSAGE_TYPES } from '../../protocol/raft-messages.ts';
+import type { MessageView } from '../../protocol/snapshot.ts';
+import type { Envelope } from '../hardware/hardware.ts';
+import { messageView } from './message-rows.ts';
+
+/** Each group has its own limit, so that routine messages do not push out the rare ones. */
+const CAPACITY = { raftHeartbeats: 400, raft: 400, nodeHeartbeats: 60, sessions: 40 } as const;
+type Group = keyof typeof CAPACITY;
+const GROUPS = Object.keys(CAPACITY) as Group[];
+
+const GROUP_OF = new Map<string, Group>([
+  ...RAFT_MESSAGE_TYPES.map((type): [string, Group] => [
+    `raft.${type}`,
+    type.startsWith('heartbeat') ? 'raftHeartbeats' : 'raft',
+  ]),
+  ['dispatcher.heartbeat', 'nodeHeartbeats'],
+  ...['ca.request', 'ca.reply', 'dispatcher.session', 'dispatcher.assignments']
+    .flatMap((kind) => [kind, `relay.${kind}`])
+    .map((kind): [string, Group] => [kind, 'sessions']),
+]);
+
+/** Of more hosts than this, only one heartbeat is kept in each interval, with the leg by which it is relayed. */
+const SAMPLED = { fromHosts: 24, interval: 300_000, relayedWithin: 500 } as const;
+
+export interface RecentMessagesState {
+  /** In the order in which their fates became known. The rows are immutable. */
+  rows: Record<Group, MessageView[]>;
+  sampledAt: Micros;
+}
+
+const emptyGroups = <Item>(): Record<Group, Item[]> => ({
+  raftHeartbeats: [],
+  raft: [],
+  nodeHeartbeats: [],
+  sessions: [],
+});
+
+export const initialRecentMessages = (): RecentMessagesState => ({ rows: emptyGroups(), sampledAt: 0 });
+
+export class RecentMessages {
+  private readonly state: RecentMessagesState;
+  /** In a fast run most messages are never read, so they become rows only in `settle`. */
+  private readonly unread = emptyGroups<Envelope>();
+
+  constructor(state: RecentMessagesState) {
+    this.state = state;
+  }
+
+  note(envelope: Envelope, hosts: number): void {
+    const group = GROUP_OF.get(envelope.kind);
+    if (!group) return;
+    if (group === 'nodeHeartbeats' && hosts > SAMPLED.fromHosts) {
+      const age = envelope.departs - this.state.sampledAt;
+      if (age >= SAMPLED.interval) this.state.sampledAt = envelope.departs;
+      else if (age > SAMPLED.relayedWithin) return;
+    }
+    const list = this.unread[group];
+    if (list.push(envelope) > 2 * CAPACITY[group]) list.splice(0, CAPACITY[group]);
+  }
+
+  /** Brings the state up to date, and returns its rows. */
+  settle(): readonly (readonly MessageView[])[] {
+    const { rows } = this.state;
+    for (const group of GROUPS) {
+      const fresh = this.unread[group].splice(0).slice(-CAPACITY[group]);
+      if (fresh.length > 0) rows[group] = rows[group].concat(fresh.map(messageView)).slice(-CAPACITY[group]);
+    }
+    return Object.values(rows);
+  }
+
+  clear(): void {
+    Object.assign(this.unread, emptyGroups());
+    this.state.rows = emptyGroups();
+  }
+}

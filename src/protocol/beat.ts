@@ -1,0 +1,40 @@
+/** A branch's history as the viewer meets it. The time bar makes its chapters of beats, and Previous and Next go to their stops. */
+import type { EventId, Micros } from './events.ts';
+import type { Topic } from './highlight.ts';
+import type { StoryStep } from './story.ts';
+
+/** A story's step `election` is two chapters: the votes take milliseconds, and the winner's `takeover` takes seconds. */
+export type ChapterStep = StoryStep | 'takeover';
+
+export interface BeatStory {
+  readonly trigger: EventId;
+  readonly step: ChapterStep;
+  /** The steps that are expected to follow. */
+  readonly coming: readonly ChapterStep[];
+  readonly nodes: readonly string[];
+  /** Changes with the caption. */
+  readonly caption: string;
+  /** How long that caption is expected to hold. */
+  readonly span: Micros;
+}
+
+/** A time with one caption and at most one stretch of highlights. It lasts until the next beat. */
+export interface Beat {
+  readonly at: Micros;
+  /** Null while no story moves, which includes a recap. */
+  readonly story: BeatStory | null;
+  /** `span` is how long the stretch is expected to last. */
+  readonly highlight: { readonly topic: Topic; readonly stretch: number; readonly span: Micros } | null;
+  /** The moment that shows it best. Null if it brings nothing new. */
+  readonly stop: Micros | null;
+}
+
+export const NO_BEATS: readonly Beat[] = [];
+
+const stopsOf = (beats: readonly Beat[]): Micros[] => beats.flatMap(({ stop }) => stop ?? []).sort((a, b) => a - b);
+
+export const stopAfter = (beats: readonly Beat[], now: Micros): Micros | undefined =>
+  stopsOf(beats).find((stop) => stop > now);
+
+export const stopBefore = (beats: readonly Beat[], now: Micros): Micros | undefined =>
+  stopsOf(beats).findLast((stop) => stop < now);

@@ -1,0 +1,115 @@
+/**
+ * Notes a branch's beats while its time passes. The moments at which it looks follow from the simulation alone, so
+ * playing, advancing and opening a link give the same beats.
+ */
+import type { Told } from '../../diagnosis/tell.ts';
+import type { Observer } from '../../engine/cluster.ts';
+import { deepEqual } from '../../lib/deep-equal.ts';
+import { type Beat, type BeatStory, type ChapterStep, NO_BEATS } from '../../protocol/beat.ts';
+import type { Micros, TraceEvent } from '../../protocol/events.ts';
+import { type Highlight, isOfLog } from '../../protocol/highlight.ts';
+import type { World } from '../simulation/world.ts';
+import { concernsStories, diagnose } from '../simulation/world-diagnosis.ts';
+
+const NEVER = Number.POSITIVE_INFINITY;
+/** A phase can end by time alone, so a moving story is looked at this often. */
+const PERIOD = { usual: 1_000_000, large: 5_000_000 } as const;
+/** A look costs a snapshot. So after a command or a fault, each kind of event gets this many: fewer in a larger cluster. */
+const LOOKS = { least: 3, most: 60, timesSize: 4000 } as const;
+/** A kind of event that has not occurred for this long is news again. */
+const QUIET: Micros = 30_000_000;
+/** Beyond this number, the older half is forgotten. */
+const MAX_BEATS = 4000;
+
+export class BeatLog implements Observer {
+  dueAt: Micros;
+  readonly #world: World;
+  #beats: readonly Beat[];
+  readonly #kinds = new Map<string, { looksLeft: number; seenAt: Micros }>();
+
+  /** `earlier` are the beats of the branch that this one leaves. */
+  constructor(world: World, earlier = NO_BEATS) {
+    this.#world = world;
+    this.#beats = earlier.filter(({ at }) => at < world.now);
+    this.dueAt = earlier.length > 0 ? world.now : NEVER;
+    world.observer = this;
+  }
+
+  /** Oldest first; the same list while nothing has changed. A beat that begins at the live end may still change. */
+  get beats(): readonly Beat[] {
+    if (this.dueAt <= this.#world.now) this.#note();
+    return this.#beats;
+  }
+
+  noteEvent(event: TraceEvent): void {
+    const { kind, at } = event;
+    if (kind === 'input.fault' || kind === 'input.request') this.#kinds.clear();
+    if (this.dueAt <= at || !concernsStories(event, Boolean(this.#beats.at(-1)?.story))) return;
+    let own = this.#kinds.get(kind);
+    if (!own || at - own.seenAt > QUIET) {
+      const looksLeft = Math.max(LOOKS.least, Math.min(LOOKS.most, LOOKS.timesSize / this.#world.size));
+      this.#kinds.set(kind, (own = { looksLeft, seenAt: at }));
+    }
+    own.seenAt = at;
+    if (own.looksLeft-- > 0) this.dueAt = at;
+  }
+
+  noteHighlight({ topic }: Highlight): void {
+    if (!isOfLog(topic)) this.dueAt = this.#world.now;
+  }
+
+  look(): void {
+    this.dueAt = this.#note();
+  }
+
+  /** Returns when the beat may end without an event. */
+  #note(): Micros {
+    const world = this.#world;
+    const snapshot = world.snapshot();
+    const { now } = snapshot;
+    const told = diagnose(world, snapshot);
+    const highlights = snapshot.highlights?.filter(({ topic }) => !isOfLog(topic)) ?? [];
+    const story = storyOf(told);
+    this.#put(now, story, highlights);
+    const ends = highlights.map(({ until }) => until);
+    if (story) ends.push(told.pacing?.until ?? NEVER, now + (world.isLarge ? PERIOD.large : PERIOD.usual));
+    return Math.min(...ends.filter((end) => end > now).map(Math.ceil));
+  }
+
+  #put(now: Micros, story: BeatStory | null, highlights: readonly Highlight[]): void {
+    const last = this.#beats.at(-1);
+    const settled = last?.at === now ? this.#beats.slice(0, -1) : this.#beats;
+    const beat = beatAfter(settled.at(-1), now, story, highlights);
+    if (!beat) this.#beats = settled;
+    else if (!deepEqual(beat, last))
+      this.#beats = [...(settled.length < MAX_BEATS ? settled : settled.slice(MAX_BEATS / 2)), beat];
+  }
+}
+
+/** Returns null if the beat before goes on. */
+function beatAfter(
+  before: Beat | undefined,
+  at: Micros,
+  story: BeatStory | null,
+  highlights: readonly Highlight[],
+): Beat | null {
+  const stretch = highlights[0]?.stretch;
+  const isNewStretch = stretch !== before?.highlight?.stretch;
+  const isNewCaption = story?.caption !== before?.story?.caption || story?.step !== before?.story?.step;
+  if (!isNewStretch && !isNewCaption) return null;
+  const spans = highlights.filter((one) => one.stretch === stretch).map(({ until, share }) => (until - at) / share);
+  const [first] = highlights;
+  const highlight = first ? { topic: first.topic, stretch: first.stretch, span: Math.max(...spans) } : null;
+  const midway = at + Math.floor(Math.min(...spans) / 2);
+  return { at, story, highlight, stop: first && isNewStretch ? midway : isNewCaption ? at : null };
+}
+
+function storyOf({ story, pacing }: Told): BeatStory | null {
+  if (!story || story.phase.is === 'recap') return null;
+  const { trigger, nodes, phase } = story;
+  const steps = story.steps.flatMap((step): ChapterStep[] => (step === 'election' ? [step, 'takeover'] : [step]));
+  const told = story.steps[story.step]!;
+  const step = told === 'election' && (phase.is === 'majority' || phase.is === 'unknown-nodes') ? 'takeover' : told;
+  const caption = pacing?.key ?? `${phase.is} ${trigger}`;
+  return { trigger, step, coming: steps.slice(steps.indexOf(step) + 1), nodes, caption, span: pacing?.span ?? 0 };
+}

@@ -1,0 +1,160 @@
+/**
+ * The one driver of travelling marks. It asks its view for the frame at the playhead, and keeps one element for each
+ * sprite and trail, outside React. While time plays, browser animations move them between two ticks.
+ */
+import { type RefObject, useLayoutEffect, useRef } from 'react';
+import type { Micros } from '../../../../protocol/events.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
+import type { Point } from '../../../state/geometry.ts';
+import { useMedia } from '../../../state/hooks.ts';
+import { onTick, TICK_MS, tickWithin } from '../../../state/ui-tick.ts';
+import { VirtualAnimation } from '../../../state/virtual-animation.ts';
+import { virtualNow } from '../../../state/virtual-now.ts';
+import { lengthOf, pathOf, pointAlong } from '../geometry.ts';
+import { elapsedShare } from './mark.ts';
+import type { MarkFrame, Moment, Shape, Sprite, Trail } from './sprite.ts';
+
+type Compose = (moment: Moment) => MarkFrame;
+
+/** Draws the frames of a pure `compose` into two containers. It must keep its identity while the routes stay the same. */
+export function useMarkLayer(
+  compose: Compose,
+  sprites: RefObject<HTMLElement | null>,
+  trails?: RefObject<SVGElement | null>,
+): void {
+  const isStill = useMedia('(prefers-reduced-motion: reduce)');
+  const layer = useRef<MarkLayer | null>(null);
+  useLayoutEffect(() => {
+    layer.current = new MarkLayer(sprites.current!, trails?.current ?? null);
+    return () => layer.current?.dispose();
+  }, [sprites, trails]);
+  useLayoutEffect(() => layer.current?.show(compose, isStill), [compose, isStill]);
+}
+
+interface Drawing {
+  element: HTMLElement | SVGElement;
+  /** Describes all that has been written to the element. */
+  look: string;
+  animation: VirtualAnimation | null;
+}
+
+const OUT_OF_SIGHT: Point = { x: 0, y: -10_000 };
+const FADING = [
+  { offset: 0, opacity: 1 },
+  { offset: 1, opacity: 0 },
+];
+
+class MarkLayer {
+  readonly #sprites: HTMLElement;
+  readonly #trails: SVGElement | null;
+  readonly #stops: (() => void)[];
+  #drawings = new Map<string, Drawing>();
+  #compose: Compose | null = null;
+  #isStill = false;
+
+  constructor(sprites: HTMLElement, trails: SVGElement | null) {
+    this.#sprites = sprites;
+    this.#trails = trails;
+    this.#stops = [
+      onTick(this.#draw),
+      useCluster.subscribe(({ snapshot, time }, before) => {
+        // Routine traffic waits for the next tick. A frame of its own would cost as much again.
+        const isUrgent = !time.playing || snapshot?.highlights !== before.snapshot?.highlights;
+        if (time !== before.time || (snapshot !== before.snapshot && isUrgent)) this.#draw();
+      }),
+    ];
+  }
+
+  show(compose: Compose, isStill: boolean): void {
+    [this.#compose, this.#isStill] = [compose, isStill];
+    for (const drawing of this.#drawings.values()) drawing.look = '';
+    this.#draw();
+  }
+
+  dispose(): void {
+    for (const stop of this.#stops) stop();
+    for (const drawing of this.#drawings.values()) remove(drawing);
+  }
+
+  readonly #draw = (): void => {
+    const { snapshot, time, isRecorded } = useCluster.getState();
+    if (!snapshot || !this.#compose) return;
+    const isPlaying = time.playing && !isRecorded;
+    const now = isPlaying ? Math.max(snapshot.now, virtualNow()) : snapshot.now;
+    const isStill = this.#isStill;
+    const { sprites, trails, changesAt } = this.#compose({ snapshot, now, speed: time.speed, isStill });
+    const unused = this.#drawings;
+    this.#drawings = new Map();
+    const drawingOf = (key: string, create: () => Drawing['element']): Drawing => {
+      const drawing = unused.get(key) ?? { element: create(), look: '', animation: null };
+      unused.delete(key);
+      this.#drawings.set(key, drawing);
+      return drawing;
+    };
+    const addSprite = (): HTMLElement => this.#sprites.appendChild(document.createElement('div'));
+    const addTrail = (): SVGElement =>
+      this.#trails!.appendChild(document.createElementNS('http://www.w3.org/2000/svg', 'path'));
+    for (const sprite of sprites) drawSprite(drawingOf(sprite.key, addSprite), sprite, isPlaying);
+    for (const trail of trails) drawTrail(drawingOf(`trail ${trail.key}`, addTrail), trail, now, isPlaying);
+    for (const drawing of unused.values()) remove(drawing);
+    if (!isPlaying) return;
+    for (const { animation } of this.#drawings.values()) animation?.follow(now, time.rate);
+    tickWithin(isStill ? TICK_MS.usual : (changesAt - now) / 1000 / time.rate + TICK_MS.least);
+  };
+}
+
+function drawSprite(drawing: Drawing, sprite: Sprite, isPlaying: boolean): void {
+  const { element } = drawing;
+  const { text = '', at } = sprite;
+  const glide = isPlaying ? sprite.glide : undefined;
+  if (restyle(drawing, sprite, `${text} ${glide?.mark.since} ${glide?.mark.until}`)) {
+    element.textContent = text;
+    if (glide)
+      drawing.animation = new VirtualAnimation(element, keyframesOf(glide), glide.mark.since, glide.mark.until);
+  }
+  if (!glide) element.style.transform = translation(at);
+}
+
+function drawTrail(drawing: Drawing, trail: Trail, now: Micros, isPlaying: boolean): void {
+  const { element } = drawing;
+  const { line, fades } = trail;
+  if (restyle(drawing, trail, `${isPlaying} ${fades?.until}`)) {
+    element.setAttribute('d', pathOf(line));
+    if (fades && isPlaying) drawing.animation = new VirtualAnimation(element, FADING, fades.since, fades.until);
+  }
+  if (fades && !isPlaying) element.style.opacity = (1 - elapsedShare(fades, now)).toFixed(2);
+}
+
+/** Returns false if the element already looks so. */
+function restyle(drawing: Drawing, { className, data = {}, style = '' }: Shape, content: string): boolean {
+  const look = `${className} ${Object.values(data)} ${style} ${content}`;
+  if (look === drawing.look) return false;
+  const { element } = drawing;
+  drawing.animation?.cancel();
+  drawing.animation = null;
+  drawing.look = look;
+  element.setAttribute('class', className);
+  element.style.cssText = style;
+  for (const name in element.dataset) delete element.dataset[name];
+  for (const [name, value] of Object.entries(data)) if (value !== undefined) element.dataset[name] = value;
+  return true;
+}
+
+function remove({ element, animation }: Drawing): void {
+  animation?.cancel();
+  element.remove();
+}
+
+function keyframesOf({ mark, line, adjust }: NonNullable<Sprite['glide']>): { offset: number; transform: string }[] {
+  const [from, to] = [mark.start * lengthOf(line), mark.end * lengthOf(line)];
+  const keyframe = (offset: number, point: Point) => ({ offset, transform: translation(adjust?.(point) ?? point) });
+  let travelled = 0;
+  const corners = line.slice(1).flatMap((point, index) => {
+    travelled += lengthOf([line[index]!, point]);
+    return travelled > from && travelled < to ? keyframe((travelled - from) / (to - from), point) : [];
+  });
+  const way = [keyframe(0, pointAlong(line, from)), ...corners, keyframe(1, pointAlong(line, to))];
+  return mark.isPending || mark.willRest ? way : [...way, { offset: 1, transform: translation(OUT_OF_SIGHT) }];
+}
+
+const translation = ({ x, y }: Point): string => `translate(${Math.round(x)}px, ${Math.round(y)}px)`;

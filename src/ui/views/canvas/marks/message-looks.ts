@@ -1,0 +1,72 @@
+/** Decides which messages between nodes are drawn, and how. */
+
+import { t } from '@lingui/core/macro';
+import type { ShownMessages } from '../../../../protocol/highlight.ts';
+import { raftMessageType } from '../../../../protocol/raft-messages.ts';
+import type { MessageView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
+import { serviceWithId, taskName, taskWithId } from '../../../state/rows.ts';
+import { withoutStack } from '../short-names.ts';
+import { messageLabel } from './raft-message-label.ts';
+
+/** These travel between the leader and a node's agent. Each is also the name of its drawing. */
+const SESSION_KINDS = ['session', 'node-heartbeat', 'assignment', 'certificate'] as const;
+export type MessageKind = 'heartbeat' | 'entries' | 'vote' | (typeof SESSION_KINDS)[number];
+
+export const isOnSession = (kind: string): boolean => SESSION_KINDS.some((one) => one === kind);
+
+export interface MessageLook {
+  kind: MessageKind;
+  label: string;
+  /** The colour of the service whose task it brings. */
+  hueIndex?: number;
+}
+
+/** Returns null for a message that is left out. Only the Raft view shows acknowledgements. */
+export function messageLook(message: MessageView, snapshot: Snapshot, shown: ShownMessages): MessageLook | null {
+  const { kind, ok, note, term = 0 } = message;
+  const type = raftMessageType(kind);
+  if (!type) return shown === 'sessions' ? sessionLook(message, snapshot) : null;
+  if (type === 'vote-request') return { kind: 'vote', label: t`RequestVote, term ${term}` };
+  if (type.includes('vote') || type === 'timeout-now') return { kind: 'vote', label: messageLabel(type, ok) };
+  if (type === 'heartbeat' || (type === 'heartbeat-reply' && shown === 'raft')) return { kind: 'heartbeat', label: '' };
+  if (shown === 'raft') return { kind: 'entries', label: messageLabel(type, ok) };
+  return type === 'append' && note ? { kind: 'entries', label: '' } : null;
+}
+
+function sessionLook(message: MessageView, snapshot: Snapshot): MessageLook | null {
+  const { kind, ok, isJoin } = message;
+  switch (kind) {
+    case 'ca.request':
+      return isJoin ? { kind: 'session', label: t`Join token` } : { kind: 'certificate', label: t`Renew` };
+    case 'ca.reply':
+      if (isJoin) return { kind: 'session', label: ok ? t`Certificate` : t`Join refused` };
+      return ok ? { kind: 'certificate', label: t`Certificate` } : null;
+    case 'dispatcher.session':
+      return { kind: 'session', label: t`Register` };
+    case 'dispatcher.heartbeat':
+      return { kind: 'node-heartbeat', label: '' };
+    case 'dispatcher.assignments':
+      return assignmentLook(message, snapshot);
+    default:
+      return null;
+  }
+}
+
+/** Returns a task's name without its stack's prefix. */
+export function taskLabel(task: TaskView, snapshot: Snapshot): string {
+  const service = serviceWithId(snapshot, task.serviceId);
+  return taskName(service ? { ...task, serviceName: withoutStack(service) } : task);
+}
+
+function assignmentLook({ newTasks = [], stoppedTasks = [] }: MessageView, snapshot: Snapshot): MessageLook | null {
+  const isNew = newTasks.length > 0;
+  const ids = isNew ? newTasks : stoppedTasks;
+  const first = taskWithId(snapshot, ids[0] ?? null);
+  if (!first) return null;
+  const service = serviceWithId(snapshot, first.serviceId);
+  const name = taskLabel(first, snapshot);
+  const task = ids.length > 1 ? `${name} +${ids.length - 1}` : name;
+  return isNew
+    ? { kind: 'assignment', label: t`new ${task}`, hueIndex: service?.hueIndex }
+    : { kind: 'assignment', label: t`stop ${task}` };
+}

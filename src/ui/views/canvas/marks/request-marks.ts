@@ -1,0 +1,56 @@
+/** The marks of requests. A request's way is known only once it has ended, so it is retraced from then on, by its age. */
+import type { Micros } from '../../../../protocol/events.ts';
+import type { RequestView } from '../../../../protocol/network-view.ts';
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { firstInEachInterval, type Mark, shownFor, showsRoutine } from './mark.ts';
+
+export interface RequestMark extends Mark {
+  request: RequestView;
+  isLabelled: boolean;
+  hasFailed: boolean;
+}
+
+const TRAVEL_MS = 1400;
+const REST_MS = { answered: 800, typed: 2000, failed: 1100 } as const;
+const DOT_GAP_MS = 300;
+/** One of the clients' requests gets a label in each such interval, which is no multiple of their round of the nodes. */
+const LABEL_GAP_MS = 2900;
+
+/** Returns a journey along a whole route that begins at `since`, and the rest at its end. */
+export function retraced(key: string, since: Micros, speed: number, restMs = 0, travelMs = TRAVEL_MS): Mark[] {
+  const until = since + shownFor(travelMs, speed);
+  const journey: Mark = { key, phase: 'travels', since, until, start: 0, end: 1, willRest: restMs > 0 };
+  if (restMs === 0) return [journey];
+  return [journey, { key, phase: 'rests', since: until, until: until + shownFor(restMs, speed), start: 1, end: 1 }];
+}
+
+const hasFailed = ({ failure, status }: RequestView): boolean => failure !== null || status >= 500;
+
+/** `isCalmed`: something else is being shown, so the clients' ordinary requests get no label. */
+export function requestMarks({ now, recentRequests = [] }: Snapshot, speed: number, isCalmed: boolean): RequestMark[] {
+  const requests = firstInEachInterval(
+    recentRequests.filter(({ kind }) => kind === 'typed' || showsRoutine(speed)).sort((a, b) => a.id - b.id),
+    shownFor(DOT_GAP_MS, speed),
+    (one) => [one.kind === 'typed' ? String(one.id) : `${one.kind} ${hasFailed(one)} ${!one.slowAfter}`, one.endedAt],
+  );
+  const ofClients = isCalmed ? [] : requests.filter(({ kind }) => kind === 'load');
+  const named = firstInEachInterval(ofClients, shownFor(LABEL_GAP_MS, speed), ({ endedAt }) => ['', endedAt]);
+  // The user's own requests get their labels first.
+  requests.sort((a, b) => Number(b.kind === 'typed') - Number(a.kind === 'typed'));
+  return requests.flatMap((request) => {
+    const { id, kind, slowAfter, endedAt } = request;
+    const isLabelled = kind === 'typed' || (kind === 'load' && slowAfter !== undefined) || named.includes(request);
+    const rest = kind === 'typed' ? 'typed' : hasFailed(request) ? 'failed' : isLabelled ? 'answered' : null;
+    return retraced(`request ${id}`, endedAt, speed, rest ? REST_MS[rest] : 0)
+      .filter(({ until }) => until > now)
+      .map((mark) => ({ ...mark, request, isLabelled, hasFailed: hasFailed(request) }));
+  });
+}
+
+/** Returns the requests that end at this very moment, at rest, for a user who has gone there to see one. */
+export function endingRequestMarks({ now, network }: Snapshot): RequestMark[] {
+  const rest = { phase: 'rests', since: now, until: now + 1, start: 1, end: 1, isLabelled: true } as const;
+  return (network?.requests ?? [])
+    .filter(({ endedAt }) => endedAt === now)
+    .map((request) => ({ ...rest, key: `request ${request.id}`, request, hasFailed: hasFailed(request) }));
+}
