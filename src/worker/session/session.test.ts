@@ -310,9 +310,9 @@ describe('deltas', () => {
     page.time({ playing: false });
     await page.call({ call: 'advance', seconds: 20 });
     await page.wall(50);
-    // Messages that were sent and delivered between two snapshots are shown too.
-    const { messages, checks, story, findings } = page.snapshot!;
-    expect(inOrder(page.snapshot!)).toEqual({ ...inOrder(page.world!.snapshot()), messages, checks, story, findings });
+    const { recentMessages, recentRequests, checks, story, findings } = page.snapshot!;
+    const added = { recentMessages, recentRequests, checks, story, findings };
+    expect(inOrder(page.snapshot!)).toEqual({ ...inOrder(page.world!.snapshot()), ...added });
     expect(checks!.map(({ state }) => state)).not.toContain('broken');
     expect(page.snapshot!.services[0]).toMatchObject({ desired: 5, running: 5 });
   });
@@ -370,7 +370,7 @@ describe('deltas', () => {
       await page.wall(50);
     }
     const messages = (page: Page) =>
-      new Set(page.of('delta').flatMap(({ delta }) => delta.messages?.map(({ id }) => id) ?? []));
+      new Set(page.of('delta').flatMap(({ delta }) => delta.recentMessages?.map(({ id }) => id) ?? []));
     expect(calm.of('delta').length).toBeLessThan(eager.of('delta').length / 5);
     expect(messages(calm).size).toBeGreaterThan(0);
     expect(messages(calm)).toEqual(messages(eager));

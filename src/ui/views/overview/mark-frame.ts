@@ -99,16 +99,14 @@ function messageParts(mark: MessageMark, { layout, theme }: Setting, moment: Mom
   const line = (isOnSession(kind) ? sessionRoute : raftRoute)(layout, from, to);
   if (!line) return {};
   const style = coloursOf(mark.hueIndex, theme);
-  const trail = { key, line, style, className: 'overview-way', data: { way: kind, layer: 'managers' } };
+  const about = { layer: 'managers', from, to, drawing: isOnSession(kind) ? kind : undefined };
+  const trail = { key, line, style, className: 'overview-way', data: { ...about, way: kind } };
   if (phase === 'trail') return { trail: { ...trail, className: 'overview-way passed', fades: mark } };
   const place = placed(mark, line, moment);
   const { leftwards } = place.at;
   const data = {
     flight: kind,
-    layer: 'managers',
-    from,
-    to,
-    drawing: isOnSession(kind) ? kind : undefined,
+    ...about,
     secret: message.secrets && label ? '' : undefined,
     arrow: moment.isStill ? (leftwards ? 'left' : 'right') : undefined,
   };
