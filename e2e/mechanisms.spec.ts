@@ -24,10 +24,13 @@ test('a dead worker misses heartbeats, and the leader sends a new task to the no
   await expect(swarm.drawn('slot', '[data-state="empty"]')).toHaveText([String(slot)]);
 
   const assignment = swarm.drawn('assignment', '[data-flight]');
-  await swarm.stepUntilDrawn(assignment);
+  await swarm.nextUntilDrawn(swarm.drawn('ranking', '[data-verdict="chosen"]').filter({ hasText: `+web.${slot}` }));
+  await swarm.nextUntilDrawn(assignment);
   const decidedAt = (await swarm.snapshot()).now / 1e6;
   const { machine } = (await swarm.snapshot()).tasks.find((task) => task.slot === slot && !task.successor);
-  await expect(swarm.drawn('assignment', `[data-from="node1"][data-to="${machine}"]`)).toContainText(`new web.${slot}`);
+  await expect(swarm.drawn('assignment', `[data-flight][data-from="node1"][data-to="${machine}"]`)).toContainText(
+    `new web.${slot}`,
+  );
   const winner = swarm.drawn('ranking', '[data-verdict="chosen"]');
   await expect(winner).toHaveAttribute('data-of', machine);
   await expect(swarm.drawn('ranking', '[data-of="node1"]')).toHaveText('2 tasks of web');
@@ -66,7 +69,7 @@ test('after an election the sessions find the new leader @long', async ({ swarm 
   await expect(swarm.drawn('session', '[data-state="open"]')).toHaveCount(0);
   await swarm.advanceUntil('there is a leader', ({ quorum }) => quorum.leader !== null);
   const leader = await swarm.leader();
-  await swarm.stepUntilDrawn(swarm.drawn('session', `[data-flight][data-to="${leader}"]`));
+  await swarm.nextUntilDrawn(swarm.drawn('session', `[data-flight][data-to="${leader}"]`));
   await swarm.advance(15);
   await expect(openSessions(swarm, leader)).toHaveCount(3);
 });
@@ -79,9 +82,14 @@ test('a join shows the token going in and the certificate coming back @long', as
     swarm.stage.locator('[data-network-line]').evaluate((line) => line.getBoundingClientRect().right);
   await swarm.advance(1);
   expect(await lineEnd()).toBeLessThan((await swarm.card('node2').boundingBox()).x);
+  const { now } = await swarm.snapshot();
   await swarm.run('node2', /docker swarm join --token.*?:2377/s.exec(screen)[0].replaceAll('\n', ''));
-  await expect(swarm.drawn('session', '[data-flight][data-from="node2"]')).toContainText('Join token');
-  await swarm.stepUntilDrawn(swarm.drawn('session', '[data-to="node2"]').filter({ hasText: 'Certificate' }));
+  await swarm.page.evaluate((seconds) => window.swarmscope.time.look(seconds), now / 1e6);
+  await swarm.painted();
+  await swarm.nextUntilDrawn(swarm.drawn('session', '[data-from="node2"]').filter({ hasText: 'Join token' }));
+  await swarm.nextUntilDrawn(swarm.drawn('session', '[data-to="node2"]').filter({ hasText: 'Certificate' }));
+  await expect(openSessions(swarm, 'node1')).toHaveCount(0);
+  await swarm.advance(2);
   await expect(openSessions(swarm, 'node1')).toHaveCount(1);
 });
 
@@ -89,7 +97,7 @@ test('with reduced motion, a drain shows its stop order, and a Pending task each
   await swarm.page.emulateMedia({ reducedMotion: 'reduce' });
   await swarm.open();
   await swarm.run('node1', 'docker node update --availability drain node5');
-  await swarm.stepUntilDrawn(swarm.drawn('assignment', '[data-to="node5"]'));
+  await swarm.nextUntilDrawn(swarm.drawn('assignment', '[data-flight][data-to="node5"]'));
   await swarm.advance(15);
   await swarm.run('node1', 'docker service create -d --name db --constraint node.labels.disk==ssd redis');
   await swarm.advance(1);

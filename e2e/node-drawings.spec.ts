@@ -21,7 +21,7 @@ async function chooseTool(page, name) {
 test('a full volume stays behind, and a secret comes and goes with its task', async ({ swarm, page }) => {
   await swarm.open('./?paused');
   await swarm.run('node1', `echo x | docker secret create pass -; ${DATABASE} --secret pass postgres:15`);
-  await swarm.stepUntilDrawn(swarm.drawn('assignment').locator('[data-drawing="secret"]'));
+  await swarm.nextUntilDrawn(swarm.drawn('assignment', '[data-secret]'));
   await swarm.advance(20);
   const first = await hostOf(swarm, 'db');
   await expect(swarm.drawn('secret')).toHaveCount(1);
@@ -75,9 +75,10 @@ test('a task passes through the open leader, or stays with its scheduler @long',
   await swarm.open('./?paused');
   await openLeader(swarm);
   await swarm.run('node1', 'docker service scale -d web=7');
-  await swarm.stepUntilDrawn(swarm.stage.locator('[data-flight="passage"]'));
+  await swarm.nextUntilDrawn(swarm.stage.locator('[data-flight="passage"]'));
   await expect(swarm.drawn('assignment', '[data-flight]')).toHaveCount(0);
-  await swarm.stepUntilDrawn(swarm.drawn('assignment', '[data-flight]'));
+  await swarm.nextUntilDrawn(swarm.drawn('assignment', '[data-flight]'));
+  await swarm.advance(1);
   const { machine } = (await swarm.desiredTasks()).find(({ slot }) => slot === 7);
   await expect(swarm.drawn('leader', ' li')).toContainText([
     'created web.7',

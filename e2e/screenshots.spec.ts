@@ -9,8 +9,7 @@ async function advanceTo(swarm, seconds) {
 }
 
 async function expectScreenshot({ page }, name) {
-  // Markers in flight depend on wall time.
-  await page.addStyleTag({ content: '[data-transient], .xterm-cursor { display: none !important; }' });
+  await page.addStyleTag({ content: '.xterm-cursor { display: none !important; }' });
   await page.mouse.move(0, 0);
   // The comparison accepts the first picture that stands still, although a part of it may not have loaded yet.
   await expect(() => expect(page).toHaveScreenshot(`${name}.png`)).toPass({ timeout: 20_000 });
@@ -32,6 +31,10 @@ test.describe('on a laptop', () => {
     await expect(swarm.hostButton).toHaveText('node2');
     await advanceTo(swarm, 48);
     await expectScreenshot(swarm, 'timers-running');
+    await swarm.nextUntilDrawn(swarm.stage.locator('[data-flight=vote]', { hasText: 'Vote granted' }));
+    await expectScreenshot(swarm, 'vote');
+    await swarm.nextUntilDrawn(swarm.drawn('assignment', '[data-flight]'));
+    await expectScreenshot(swarm, 'assignment');
     await advanceTo(swarm, 110);
     await expect(swarm.page.getByRole('button', { name: 'Replay' })).toBeVisible();
     await expectScreenshot(swarm, 'recap');
@@ -57,10 +60,6 @@ test.describe('on a laptop', () => {
 
   test('the voting app in every view', async ({ swarm }) => {
     await open(swarm, 'start=voting-app');
-    // The Raft view records messages from the moment when it has loaded.
-    await swarm.view('Raft').click();
-    await expect(swarm.page.getByRole('region', { name: 'Message sequence chart' })).toBeVisible();
-    await swarm.view('Overview').click();
     await advanceTo(swarm, 60);
     await swarm.run('node1', 'curl -s -d vote=a localhost');
     await advanceTo(swarm, 64);

@@ -15,7 +15,7 @@ export interface LayoutRules {
   mayScroll?: boolean;
   /** Smallest width and height of a control, in pixels. */
   smallestTarget?: number;
-  /** Selector of further elements to skip. Messages in flight, whose boxes overlap, are always skipped. */
+  /** Selector of further elements to skip. */
   ignore?: string;
 }
 

@@ -149,6 +149,17 @@ export class SwarmPage extends CanvasPage {
     await expect(drawing.first()).toBeAttached();
   }
 
+  /** Goes from one decision to the next until a drawing is there. A labelled message lasts less than a millisecond. */
+  async nextUntilDrawn(drawing: Locator): Promise<void> {
+    for (let step = 0; step < 30 && (await drawing.count()) === 0; step++) {
+      const before = await this.page.evaluate(() => window.swarmscope.time.now());
+      await this.page.getByRole('button', { name: 'NEXTNAME' }).click();
+      await this.page.waitForFunction((then) => window.swarmscope.time.now() > then, before);
+      await this.painted();
+    }
+    await expect(drawing.first()).toBeAttached();
+  }
+
   painted(): Promise<void> {
     return this.page.evaluate(() => window.swarmscope.painted());
   }

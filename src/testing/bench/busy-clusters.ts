@@ -2,12 +2,14 @@
  * Compares busy clusters with those of the latest release, through the bundled library. Each run is a new process, so it
  * includes the compiler's warm-up. The two take turns, so that noise hits both alike.
  */
+
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { projectRoot } from './browser.ts';
 import { buildEarlier, RELEASE } from './first-screen/earlier-page.ts';
 import { type Measurement, median, type Section } from './measurement.ts';
+import { targets } from './reference-figures.ts';
 
 const PAIRS = 3;
 
@@ -17,7 +19,7 @@ interface Workload {
   readonly start: string;
   readonly cause: { command: string } | { perSecond: number; target: string };
   readonly seconds: number;
-  readonly rows: readonly { what: string; unit: keyof Figures; aim: number }[];
+  readonly rows: readonly { what: string; unit: keyof Figures }[];
 }
 
 const WORKLOADS: readonly Workload[] = [
@@ -26,15 +28,15 @@ const WORKLOADS: readonly Workload[] = [
     cause: { command: 'docker service update -d --force --update-parallelism 10 web1' },
     seconds: 60,
     rows: [
-      { what: 'a minute of a rolling update', unit: 's', aim: 0.25 },
-      { what: 'the heap that it adds', unit: 'MB', aim: 0.25 },
+      { what: 'a minute of a rolling update', unit: 's' },
+      { what: 'the heap that it adds', unit: 'MB' },
     ],
   },
   {
     start: 'microservices',
     cause: { perSecond: 50, target: 'node1:80/' },
     seconds: 120,
-    rows: [{ what: 'the first two minutes at 50 requests per second', unit: 's', aim: 0.5 }],
+    rows: [{ what: 'the first two minutes at 50 requests per second', unit: 's' }],
   },
 ];
 
@@ -57,12 +59,12 @@ function bundler(folder: string): string[] {
 
 function compare(today: string, earlier: string, workload: Workload): Measurement[] {
   const pairs = Array.from({ length: PAIRS }, () => [today, earlier].map((folder) => inNewProcess(folder, workload)));
-  return workload.rows.map(({ what, unit, aim }) => ({
+  return workload.rows.map(({ what, unit }) => ({
     what: `${workload.start}: ${what}`,
     unit: 'times',
     values: pairs.map(([now, before]) => now![unit] / before![unit]),
     better: 'less',
-    aim,
+    aim: targets.releaseRatio,
     beside: `${[0, 1].map((side) => median(pairs.map((pair) => pair[side]![unit])).toFixed(1)).join(' against ')} ${unit}`,
   }));
 }

@@ -2,12 +2,14 @@
  * `npm run bench -- [--only NAME]` measures the engine and the page, and prints medians of several runs next to the
  * targets and reference figures. Results vary with the machine, so compare only figures that were measured together.
  */
+
 import { cpus } from 'node:os';
 import { browser } from './browser.ts';
 import { busyClusters } from './busy-clusters.ts';
 import { calibration } from './calibration.ts';
 import { checkpoints } from './checkpoints.ts';
 import { commandsSection } from './commands.ts';
+import { dragging } from './dragging.ts';
 import { drawing } from './drawing/drawing.ts';
 import { failureTest } from './failure-test.ts';
 import { firstScreen } from './first-screen/first-screen.ts';
@@ -45,6 +47,7 @@ const sections: readonly Section[] = [
   start,
   firstScreen,
   release,
+  dragging,
   browser,
   tabMemory,
   largeClusters,

@@ -22,21 +22,29 @@ export const release: Section = {
   name: 'release',
   title: `The page relative to ${RELEASE} (Chromium at 1366x650, no GPU)`,
   run: () =>
-    withBuiltPage(async (chrome, _, outDir) => {
-      const earlierDir = buildEarlierPage(projectRoot(), RELEASE);
-      if (earlierDir === null) return [];
-      const [today, earlier] = [await serveSlowly(outDir, FAST_LINE), await serveSlowly(earlierDir, FAST_LINE)];
-      try {
-        const rows: Measurement[] = [];
-        for (const scenario of SCENARIOS)
-          rows.push(...(await compare(chrome, today.address, earlier.address, scenario)));
-        return rows;
-      } finally {
-        today.close();
-        earlier.close();
-      }
+    withBothPages(async (chrome, today, earlier) => {
+      const rows: Measurement[] = [];
+      for (const scenario of SCENARIOS) rows.push(...(await compare(chrome, today, earlier, scenario)));
+      return rows;
     }),
 };
+
+/** Serves this page and the release's, and hands over their addresses. */
+export function withBothPages(
+  measure: (chrome: Browser, today: string, earlier: string) => Promise<Measurement[]>,
+): Promise<Measurement[]> {
+  return withBuiltPage(async (chrome, _, outDir) => {
+    const earlierDir = buildEarlierPage(projectRoot(), RELEASE);
+    if (earlierDir === null) return [];
+    const [today, earlier] = [await serveSlowly(outDir, FAST_LINE), await serveSlowly(earlierDir, FAST_LINE)];
+    try {
+      return await measure(chrome, today.address, earlier.address);
+    } finally {
+      today.close();
+      earlier.close();
+    }
+  });
+}
 
 async function compare(chrome: Browser, today: string, earlier: string, scenario: string): Promise<Measurement[]> {
   const [now, before]: [number[][], number[][]] = [[], []];

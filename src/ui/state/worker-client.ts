@@ -306,6 +306,8 @@ function sendDrawn(): void {
 
 function confirmDrawn(sequence: number): void {
   drawnSequence = sequence;
+  // While paused, a snapshot answers the user, who may be dragging the playhead.
+  if (!useCluster.getState().time.playing) return sendDrawn();
   if (confirming) return;
   confirming = true;
   const confirm = () => {

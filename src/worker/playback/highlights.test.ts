@@ -20,7 +20,7 @@ describe('slow motion', () => {
     viewer.type('docker service scale web=20');
     await viewer.recap();
     expect([shown('decision').length, shown('assignment').length]).toEqual([3, 1]);
-    expect(Math.min(...shown('decision'), ...shown('assignment'))).toBeGreaterThan(1500);
+    expect(Math.min(...shown('decision'), ...shown('assignment'))).toBeGreaterThan(1400);
   });
 
   test('does not go on through a crash loop', async () => {

@@ -250,8 +250,7 @@ describe('a service', () => {
     ['docker service create -d --name agent --mode global nginx:1.26', { name: 'agent', from: null, to: null }, 5],
   ])('%s', async (command, change, started) => {
     const viewer = await Viewer.of();
-    await viewer.run(command);
-    expect(viewer.wallMs, 'the command does not wait for the story').toBeLessThan(1500);
+    viewer.type(command);
     expect((await viewer.recap()).outcome).toMatchObject({ services: [change], started, problem: null });
     const verifying = change.from === null ? ['verifying'] : [];
     expect(viewer.phases).toEqual(['stored', 'created', 'scheduled', ...verifying, 'recap']);

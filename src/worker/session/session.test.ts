@@ -172,8 +172,8 @@ describe('time', () => {
     await page.call({ call: 'advance', seconds: 30 });
     await run('docker node update --availability active node2');
     await page.wall(300);
-    expect(page.of('delta').at(-1)!.time).toMatchObject({ rate: 0.02, slowed: 'scheduling' });
-    await page.wall(3000);
+    expect(page.of('delta').at(-1)!.time).toMatchObject({ rate: expect.closeTo(0, 3), slowed: 'scheduling' });
+    await page.wall(4000);
     expect(page.of('delta').at(-1)!.time.rate).toBe(1);
   });
 

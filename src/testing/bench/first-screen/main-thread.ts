@@ -1,11 +1,13 @@
 /** Measures the main thread's CPU time on the first screen. It times no frames, because that would make the thread produce all of them. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Browser } from '@playwright/test';
 import type { Measurement } from '../measurement.ts';
+import { targets } from '../reference-figures.ts';
 import { openTab, type Tab } from './background-tab.ts';
 import { RELEASE } from './earlier-page.ts';
 
-const AIMS = { ratio: 0.7, idle: 5 } as const;
+const AIMS = { ratio: targets.releaseRatio, idle: 5 } as const;
 const TURNS = 5;
 const RECORDING_MS = 4000;
 const PAUSED_MS = 2000;

@@ -13,7 +13,7 @@ import type { Layout } from './layout.ts';
 import { nameBoxes } from './network-names.ts';
 import { COMPONENTS } from './passage.ts';
 import { outcomeText, requestText } from './request-text.ts';
-import { componentFoot, type RequestRoute, raftRoute, requestRoute, sessionRoute } from './routes.ts';
+import { componentFoot, type RequestRoute, raftRoute, raftTitleBottom, requestRoute, sessionRoute } from './routes.ts';
 
 export interface Setting {
   layout: Layout;
@@ -32,6 +32,8 @@ interface Parts {
 const LABEL_HEIGHT = 22;
 const RIGHT_MARGIN = 8;
 const KEY_WIDTH = 18;
+const MONO_EM = 0.6;
+const PORT = { padding: 16, height: 20 } as const;
 const STEP_RADIUS = 9;
 /** With reduced motion, a request's label stands this far before the task's wire. */
 const STILL_LEAD = 48;
@@ -204,15 +206,37 @@ function fitted(sprite: Sprite, { layout, measure }: Setting, taken: Box[]): Spr
   const offset = isBeside ? (LABEL_HEIGHT + 4) * (density.isPinned ? 1 : -1) : 0;
   // On the network lines, a label keeps clear of their names.
   const leftEdge = (y: number): number => (hasNameColumn && y < (rows[0]?.bottom ?? 0) ? left - 10 : 0);
+  const band = rows[0]?.band;
+  const topEdge =
+    band && !layout.openLeader ? Math.min(raftTitleBottom(layout), band.y + band.h - LABEL_HEIGHT / 2) : 0;
   const adjust = ({ x, y }: Point): Point => ({
     x: Math.max(leftEdge(y) + w / 2, Math.min(right - w / 2, x)),
-    y: Math.max(LABEL_HEIGHT / 2, Math.min(layout.height - LABEL_HEIGHT / 2, y + offset)),
+    y: Math.max(topEdge + LABEL_HEIGHT / 2, Math.min(layout.height - LABEL_HEIGHT / 2, y + offset)),
   });
   const { x, y } = adjust(sprite.at);
-  const names = hasNameColumn ? [] : rows.flatMap((row) => [...nameBoxes(layout, row, measure).values()]);
-  const box = asideFrom({ x: x - w / 2, y: y - LABEL_HEIGHT / 2, w, h: LABEL_HEIGHT }, names, right);
+  const box = asideFrom(
+    { x: x - w / 2, y: y - LABEL_HEIGHT / 2, w, h: LABEL_HEIGHT },
+    labelsOnLines(layout, measure),
+    right,
+  );
   if (taken.some((other) => overlaps(other, box))) return shrunk(sprite);
   taken.push(box);
   const at = { x: box.x + w / 2, y };
   return { ...sprite, at, style: `${style} width: ${w}px`, ...(glide && { glide: { ...glide, adjust } }) };
+}
+
+/** A label that stands still steps aside from these: the ports, and the networks' names. */
+function labelsOnLines(layout: Layout, measure: Measure): Box[] {
+  const { hasNameColumn, rows, cards, density } = layout;
+  const portBox = ({ x, y }: Point, text: string): Box[] => {
+    const w = text.length * density.label * MONO_EM + PORT.padding;
+    return text ? [{ x: x - w / 2, y: y - PORT.height / 2, w, h: PORT.height }] : [];
+  };
+  return [
+    ...[...cards.values()].flatMap((card) => [
+      ...portBox(card.port, card.portLabel),
+      ...portBox(card.hostPort, card.hostPortLabel),
+    ]),
+    ...(hasNameColumn ? [] : rows.flatMap((row) => [...nameBoxes(layout, row, measure).values()])),
+  ];
 }

@@ -105,12 +105,14 @@ export function componentFoot({ openLeader: box }: Layout, index: number): Point
   return box && { x: box.x + (box.w * (index + 0.5)) / COMPONENTS, y: box.y + box.h + 6 };
 }
 
+export const raftTitleBottom = ({ rows, density }: Layout): number =>
+  (rows[0]?.band?.y ?? 0) + (density.isPinned ? 1 : 4) + density.label * TITLE_LINE_HEIGHT;
+
 export const CROSS_RADIUS = 4;
 
 /** Returns the place for the cross of a broken Raft link: its middle, or the next point that is clear of the band's title. */
-export function crossOn({ rows, density }: Layout, line: Polyline): Point {
-  const titleTop = (rows[0]?.band?.y ?? 0) + (density.isPinned ? 1 : 4);
-  const clearFrom = titleTop + density.label * TITLE_LINE_HEIGHT + 2 + CROSS_RADIUS;
+export function crossOn(layout: Layout, line: Polyline): Point {
+  const clearFrom = raftTitleBottom(layout) + 2 + CROSS_RADIUS;
   const length = lengthOf(line);
   let travelled = length / 2;
   while (travelled < length && pointAlong(line, travelled).y < clearFrom) travelled++;
