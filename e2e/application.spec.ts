@@ -66,7 +66,9 @@ test('one vote is followed from the client to result', async ({ swarm }) => {
   for (const [index, step] of steps.entries()) {
     await expect(explanation(swarm)).toHaveText(step);
     await expect(button(swarm, `Step ${index + 1}`)).toHaveAttribute('aria-current', 'step');
-    await button(swarm, 'Next step').press('Enter');
+    // The walk moves on with time, until the user takes over.
+    if (index === 0) await swarm.advance(4);
+    else await button(swarm, 'Next step').press('Enter');
   }
   await button(swarm, 'Stop following').click();
   await button(swarm, /vote has connected to redis/).click();
@@ -93,7 +95,7 @@ test('requests move along the arrows only while time plays @long', async ({ swar
   await swarm.openRunning('./?lens=application');
   const states = (): Promise<string[]> =>
     view(swarm)
-      .locator('[data-transient]')
+      .locator('[data-marks]')
       .evaluate((layer) => layer.getAnimations({ subtree: true }).map(({ playState }) => playState));
   await expect.poll(states).toContain('running');
   await swarm.page.evaluate(() => window.swarmscope.time.pause());

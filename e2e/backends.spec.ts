@@ -118,6 +118,7 @@ test('the Network view leaves a trace of each call, and lets a failure be read @
   for (const [at, { id }] of [first, ...others.slice(0, 2)].entries())
     await expect(swarm.stage.locator(`[data-ref="task:${id}"]`)).toContainText(`#${at + 1}`);
   await expectEnginesList(swarm, 'node2');
+  await swarm.advance(4);
   await expect(outcome).toContainText('answered');
   await expect(list(swarm).getByRole('img', { name: 'Your request 1 failed' })).toBeVisible();
 });

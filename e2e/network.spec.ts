@@ -278,6 +278,7 @@ test('the hop table steps by keyboard, plays, and can be copied @long', async ({
   await page.getByRole('button', { name: 'Play hops' }).click();
   await expect(network.details).toContainText(/Hop [3-9] of/);
   await network.details.getByRole('button', { name: 'Stop', exact: true }).click();
+  await expect(page.getByRole('button', { name: 'Play', exact: true }), 'time is paused again').toBeVisible();
 });
 
 test("an example shows that host mode keeps the client's address and ingress does not @long", async ({ swarm }) => {

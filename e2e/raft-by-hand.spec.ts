@@ -67,7 +67,7 @@ test('a message in flight is opened on the ring @long', async ({ swarm }) => {
   await press(page, 'Write an entry on node1');
   await expect.poll(async () => (await swarm.snapshot()).lastWritten).toBe(1);
   await swarm.advance(0.1);
-  await page.locator('[data-message="append"]').getByText('AppendEntries').click();
+  await page.locator('[data-message="append"]').filter({ hasText: 'AppendEntries' }).click();
   await expect(page.getByRole('dialog')).toContainText('x = 1');
   await press(page, 'Drop');
   await expect(page.locator('[data-message="append"]')).toHaveAttribute('data-lost');

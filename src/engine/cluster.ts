@@ -649,6 +649,7 @@ export class Cluster {
       return leaders.find(({ swarm }) => swarm.manager === newest)?.name ?? null;
     };
     hardware.onEnded = (envelope) => this.recentMessages.note(envelope, machines.length);
+    hardware.onDecided = (arrival) => this.recentMessages.noteArrival(arrival);
     hardware.onDeparted = (envelope) => {
       // During a hold, the user sets the pace.
       const highlight = !hardware.state.raftHold && highlightMessage(state.highlights, envelope, findLeader);

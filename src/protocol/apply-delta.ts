@@ -72,7 +72,7 @@ const noNetwork: NetworkView = {
 
 function mergeNetwork(
   before: NetworkView,
-  { flows, loads, sample, traces, requests, ...tables }: NetworkDelta,
+  { flows, loads, sample, failedSample, traces, requests, ...tables }: NetworkDelta,
 ): NetworkView {
   const merged = Object.entries(tables).map(([name, changes]) => {
     const table = name as NetworkTable;
@@ -87,7 +87,8 @@ function mergeNetwork(
     ...before,
     ...(flows && { flows }),
     ...(loads && { loads: loads.map((load) => ({ ...load, targets: load.targets ?? targetsOf(load.id) })) }),
-    ...(sample && { sample }),
+    ...(sample !== undefined && { sample: sample ?? undefined }),
+    ...(failedSample !== undefined && { failedSample: failedSample ?? undefined }),
     ...(traces && { traces }),
     ...(requests && { requests }),
     ...Object.fromEntries(merged),

@@ -61,7 +61,12 @@ export interface ConnectionView {
   readonly lastFailure: ConnectionFailure | null;
   /** The latest run of failures for each reason. Absent: none. */
   readonly failures?: readonly FailureRun[];
+  /** When the latest requests were answered or failed: the first of each `CONNECTION_SAMPLE_MS`, oldest first. */
+  readonly successTimes: readonly Micros[];
+  readonly failureTimes: readonly Micros[];
 }
+
+export const CONNECTION_SAMPLE_MS = 350;
 
 /** One end of a hop: a container, and the workload that it belongs to. */
 export interface HopEnd {

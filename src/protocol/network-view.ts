@@ -126,6 +126,8 @@ export interface FlowView {
   /** The flow that the program was handling when it opened this one. */
   readonly within: number | null;
   readonly openedAt: Micros;
+  /** Absent until it is done or has failed. */
+  readonly endedAt?: Micros;
   readonly state: 'resolving' | 'out' | 'serving' | 'back' | 'held' | 'done' | 'failed';
   readonly hops: readonly Hop[];
   readonly outcome: string;
@@ -318,7 +320,9 @@ export interface NetworkView {
   readonly flows: readonly FlowView[];
   readonly loads: readonly LoadView[];
   /** One finished request of a load generator with its hops, replaced every few seconds. It has no events and is not in `flows`. */
-  readonly sample?: FlowView;
+  readonly sample?: FlowView | undefined;
+  /** The latest such request that failed or got a server error. */
+  readonly failedSample?: FlowView | undefined;
   /** The last few finished requests of each kind, oldest first. Absent: none yet. */
   readonly requests?: readonly RequestView[];
   readonly connections: readonly ConnectionView[];

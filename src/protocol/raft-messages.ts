@@ -83,3 +83,6 @@ export interface RaftHold {
   readonly lastMove: EventId;
   readonly movedAt: Micros;
 }
+
+/** The state keeps this many of the latest heartbeats and their replies, and as many other Raft messages. */
+export const KEPT_RAFT_MESSAGES = 400;

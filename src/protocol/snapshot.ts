@@ -11,7 +11,7 @@ import type { Finding } from './finding.ts';
 import type { ClosedPort, FilteredPort } from './firewall.ts';
 import type { Highlight } from './highlight.ts';
 import type { InferredCall } from './inferred-call.ts';
-import type { LoadView, NetworkView, RequestView } from './network-view.ts';
+import type { FlowView, LoadView, NetworkView, RequestView } from './network-view.ts';
 import type { LogEntryView, RaftArrival, RaftFields, RaftHold } from './raft-messages.ts';
 import type { LinkFailure, VoteRefusal } from './reasons.ts';
 import type { StaleCause } from './stale-cause.ts';
@@ -398,6 +398,8 @@ export interface MessageView {
   /** Raft messages: term. */
   term?: number;
   raft?: RaftFields;
+  /** What the receiver of a recent Raft message made of it. Absent for a routine heartbeat. */
+  arrival?: RaftArrival;
   /** A Raft message that has neither arrived nor been lost. During `raft-hold` it waits for the user. */
   isPending?: true;
   /** Entries carried, votes granted and so on, ready to read. */
@@ -573,7 +575,12 @@ export interface RowChanges<Row, Key> {
  * matters.
  */
 export type NetworkDelta = { [Table in NetworkTable]?: RowChanges<NetworkView[Table][number], string> } & Partial<
-  Pick<NetworkView, 'flows' | 'sample' | 'traces' | 'requests'> & { loads: readonly LoadDelta[] }
+  Pick<NetworkView, 'flows' | 'traces' | 'requests'> & {
+    loads: readonly LoadDelta[];
+    /** Null: an earlier moment is shown, which has none. */
+    sample: FlowView | null;
+    failedSample: FlowView | null;
+  }
 >;
 
 /** Unchanged targets are left out, because the clients of a large cluster have one for each node and port. */

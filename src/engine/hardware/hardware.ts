@@ -16,7 +16,7 @@
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { EngineSettings, ExtraAddress } from '../../protocol/faults.ts';
 import type { ClosedPort, Firewall } from '../../protocol/firewall.ts';
-import type { RaftHold } from '../../protocol/raft-messages.ts';
+import type { RaftArrival, RaftHold } from '../../protocol/raft-messages.ts';
 import type { LinkFailure } from '../../protocol/reasons.ts';
 import type { MessageView } from '../../protocol/snapshot.ts';
 import type { Kernel } from '../kernel/kernel.ts';
@@ -201,6 +201,8 @@ export class Hardware {
   onDeparted: (envelope: Envelope) => void = () => {};
   /** For the picture: such a message has arrived, or is known to be lost. */
   onEnded: (envelope: Envelope) => void = () => {};
+  /** For the picture: the receiver of a Raft message has decided on it. */
+  onDecided: (arrival: RaftArrival) => void = () => {};
   /** Caches machine names by `ip:port`. Main addresses never change. */
   private readonly hosts = new Map<string, string>();
   private readonly byName = new Map<string, MachineHardware>();

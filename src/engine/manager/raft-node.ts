@@ -361,6 +361,7 @@ export class RaftNode {
     const earlier = this.state.arrivals.filter((arrival) => arrival.id !== id).slice(1 - KEPT_ARRIVALS);
     const { term } = this.raft.state;
     this.state.arrivals = [...earlier, { id, from, type, at: this.kernel.now, termBefore, term, decision }];
+    this.hardware.onDecided(this.state.arrivals.at(-1)!);
   }
 
   /**

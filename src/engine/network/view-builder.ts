@@ -64,6 +64,7 @@ export class NetworkViewBuilder {
     const isCounted = !isSameCounts(this.view.loads, loads);
     if (isCounted) next.loads = loads;
     if (fabric.state.sample) next.sample = fabric.state.sample;
+    if (fabric.state.failedSample) next.failedSample = fabric.state.failedSample;
     // A request is noted only if its connection is logged, which makes the view a new one below.
     const { requests } = fabric.state;
     if (requests.list.at(-1) !== next.requests?.at(-1)) next.requests = latestRequests(requests);

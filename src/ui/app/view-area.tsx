@@ -68,7 +68,7 @@ function CaptionAndView({ isWall }: { isWall: boolean }) {
     let leave = (): void => {};
     let gone = false;
     const fetched = prefetchTime
-      .then(() => retrying(() => import('../views/canvas/view-transition.ts')))
+      .then(() => retrying(() => import('./view-transition.ts')))
       .then(({ ViewTransition }) => {
         if (gone || !over.current || !content.current) return;
         const transition = new ViewTransition(over.current, content.current);
@@ -80,12 +80,6 @@ function CaptionAndView({ isWall }: { isWall: boolean }) {
       gone = true;
       leave();
     };
-  }, []);
-  useEffect(() => {
-    // The Raft view's sequence chart also shows the messages from before it was opened.
-    void firstPaint
-      .then(() => retrying(() => import('../views/raft/message-log.ts')))
-      .then((log) => log.startMessageLog());
   }, []);
   const shownMessages = useCluster(({ view }) => (view === 'cluster' ? 'sessions' : view === 'raft' ? 'raft' : 'none'));
   useEffect(() => send({ type: 'time', shownMessages }), [shownMessages]);

@@ -13,4 +13,10 @@ export function loadFonts(): Promise<unknown> {
   return loading;
 }
 
+const PATIENCE_MS = 2000;
+
+/** Waits for the fonts, but gives up on a download that hangs. */
+export const fontsOrFallback = (): Promise<unknown> =>
+  Promise.race([loadFonts(), new Promise((resolve) => setTimeout(resolve, PATIENCE_MS))]);
+
 export const hasFonts = (): boolean => wanted.every((font) => document.fonts.check(font));

@@ -107,7 +107,8 @@ function diffNetwork(before: Partial<NetworkView> = {}, after: Partial<NetworkVi
     ...Object.fromEntries(tables),
     ...(after.flows && before.flows !== after.flows && { flows: after.flows }),
     ...(after.loads && before.loads !== after.loads && { loads: diffLoads(before.loads ?? [], after.loads) }),
-    ...(after.sample && before.sample !== after.sample && { sample: after.sample }),
+    ...(before.sample !== after.sample && { sample: after.sample ?? null }),
+    ...(before.failedSample !== after.failedSample && { failedSample: after.failedSample ?? null }),
     ...(after.requests && before.requests !== after.requests && { requests: after.requests }),
     ...(after.traces && before.traces !== after.traces && { traces: after.traces }),
   };

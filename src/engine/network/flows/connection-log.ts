@@ -3,12 +3,13 @@
  * number, so it cannot affect the simulation.
  */
 import { memoized } from '../../../lib/memoized.ts';
-import type {
-  ConnectionFailure,
-  ConnectionView,
-  FailureRun,
-  HopEnd,
-  Workload,
+import {
+  CONNECTION_SAMPLE_MS,
+  type ConnectionFailure,
+  type ConnectionView,
+  type FailureRun,
+  type HopEnd,
+  type Workload,
 } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { FlowGoal } from '../../../protocol/network-view.ts';
@@ -78,6 +79,7 @@ export class ConnectionLog {
     const record = this.touch(ends, target);
     record.succeeded++;
     record.lastSuccessAt = at;
+    record.successTimes = sampled(record.successTimes, at);
     record.lastStatus = status;
     if (status >= 500)
       record.errorRun = { since: record.errorRun?.since ?? at, count: (record.errorRun?.count ?? 0) + 1 };
@@ -93,6 +95,7 @@ export class ConnectionLog {
   ): void {
     const record = this.touch(ends, target);
     record.failed++;
+    record.failureTimes = sampled(record.failureTimes, failure.at);
     record.lastFailure = failure;
     record.failures = withFailure(record.failures ?? [], { ...failure, ...evidence, since: failure.at, count: 1 });
   }
@@ -121,10 +124,21 @@ export class ConnectionLog {
       lastSuccessAt: null,
       lastStatus: 0,
       lastFailure: null,
+      successTimes: [],
+      failureTimes: [],
     };
     records.set(key, record);
     return record;
   }
+}
+
+/** Enough for the dots that are under way at ten times the speed. */
+const MAX_TIMES = 44;
+
+const intervalOf = (at: Micros): number => Math.floor(at / (CONNECTION_SAMPLE_MS * 1000));
+
+function sampled(times: readonly Micros[], at: Micros): readonly Micros[] {
+  return intervalOf(times.at(-1) ?? -1) === intervalOf(at) ? times : [...times.slice(1 - MAX_TIMES), at];
 }
 
 const MAX_RUNS = 8;

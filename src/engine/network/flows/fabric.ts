@@ -673,13 +673,15 @@ export class Fabric implements FabricApi, RoutingContext {
     const { recent } = this.state;
     const isAnswered = outcome === 'answered';
     flow.state = isAnswered ? 'done' : 'failed';
-    const view = viewOf(flow, isAnswered && flow.answeredBy ? `answered by ${flow.answeredBy.slice(0, 12)}` : outcome);
+    const text = isAnswered && flow.answeredBy ? `answered by ${flow.answeredBy.slice(0, 12)}` : outcome;
+    const view = { ...viewOf(flow, text), endedAt: this.now };
     if (flow.id === this.inspected?.id) {
       this.inspected.view = view;
       this.hops.moves++;
     }
     if (!flow.traced) {
       this.state.sample = view;
+      if (!isAnswered || view.serverError) this.state.failedSample = view;
       return;
     }
     this.hops.moves++;

@@ -217,6 +217,7 @@ export interface FabricState {
   recent: FlowView[];
   /** The sampled load generator request that ended last. */
   sample: FlowView | null;
+  failedSample: FlowView | null;
   loads: Map<number, Load>;
   nextLoad: number;
   ambientFailures: Omit<AmbientRequests, 'waiting'>;
@@ -237,6 +238,7 @@ export function initialFabric(): FabricState {
     nextTransit: 1,
     recent: [],
     sample: null,
+    failedSample: null,
     loads: new Map(),
     nextLoad: 1,
     ambientFailures: { failed: 0, failedSentAt: [] },

@@ -2,12 +2,12 @@
 import { t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, type Ref, useEffect, useImperativeHandle, useRef } from 'react';
 import { lookAt } from '../../actions/time-control.ts';
+import { animateFromNow } from '../../components/animate-from-now.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { useDrawings } from '../../state/drawings.ts';
 import { useWindowHeight } from '../../state/hooks.ts';
 import { useRequestHistory } from '../../state/request-history.ts';
 import { onTick, TICK_MS } from '../../state/ui-tick.ts';
-import { animateFromNow } from '../../views/canvas/animate-from-now.ts';
 import { drawRequests, STRIP_SIZES, type Strip } from './draw-requests.ts';
 import { barAt, barText, isTroubled, type RequestBar, requestBars, updatedService } from './request-bars.ts';
 import { axisKey, endOf, shownOf } from './track-axis.ts';

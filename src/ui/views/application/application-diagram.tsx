@@ -2,9 +2,11 @@
  * Draws the diagram in the middle of its container, which scrolls if even the smallest layout does not fit. A list of stacks that
  * can be collapsed begins at the top left instead, so that a title stays under the pointer.
  */
-import { type JSX, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
+import { type JSX, useCallback, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import { useElementSize } from '../canvas/element-size.ts';
 import { useFailingServices } from '../canvas/failing-services.ts';
+import { useMarkLayer } from '../canvas/marks/mark-layer.ts';
+import type { Moment } from '../canvas/marks/sprite.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
 import { type Diagram, type Group, isLarge, needsMarks } from './diagram.ts';
 import { fitText } from './fit-text.ts';
@@ -18,7 +20,7 @@ import { NetworkArea } from './network-area.tsx';
 import { PlainBox } from './plain-box.tsx';
 import { rectStyle } from './rect-style.ts';
 import { StackToggle, toggleWidth } from './stack-toggle.tsx';
-import { sendDot, showTraffic } from './traffic-dots.ts';
+import { hopFrame, trafficFrame } from './traffic-dots.ts';
 import type { Collapsing } from './use-collapsing.ts';
 import { WorkloadBox } from './workload-box.tsx';
 import type { NetworkInfo, WorkloadInfo } from './workloads.ts';
@@ -170,21 +172,17 @@ function Traffic({ diagram, layout, emphasis }: { diagram: Diagram; layout: Layo
   const { walk } = emphasis;
   const hop = walk?.hops[walk.step];
   const position = walk && `${walk.flow} ${walk.step}`;
-  const followed = hop && lines.get(hop.connection);
-  const isRequest = hop?.kind === 'request';
-  const hasFailed = hop?.outcome?.ok === false;
-  useEffect(() => {
-    const element = layer.current!;
-    const stop = showTraffic(element, position === null ? lines : new Map());
-    // In a handover or a poll the data travels against the arrow, from the server to the caller.
-    if (followed) sendDot(element, isRequest ? followed : followed.toReversed(), hasFailed ? 'failed' : 'followed');
-    return stop;
-  }, [lines, position, followed, isRequest, hasFailed]);
+  const since = walk?.since ?? 0;
+  const compose = useCallback(
+    (moment: Moment) => (hop ? hopFrame(lines, hop, since, moment) : trafficFrame(lines, moment)),
+    [lines, hop, since],
+  );
+  useMarkLayer(compose, layer);
   useEffect(() => {
     if (position !== null)
       layer.current!.parentElement!.querySelector('[aria-current="step"]')?.scrollIntoView({ block: 'nearest' });
   }, [position]);
-  return <div ref={layer} data-transient aria-hidden="true" className="pointer-events-none absolute inset-0" />;
+  return <div ref={layer} data-marks aria-hidden="true" className="pointer-events-none absolute inset-0" />;
 }
 
 /** `keys`: the connections of each arrow of each group, in the layout's order. */

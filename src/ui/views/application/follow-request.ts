@@ -8,6 +8,7 @@ import { openRequest } from '../../state/client-requests.ts';
 import { onNewSession, useCluster, wantedTime } from '../../state/cluster-store.ts';
 import { printNote } from '../../state/terminal-sessions.ts';
 import { call } from '../../state/worker-client.ts';
+import { type Stepping, steppingFrom } from '../canvas/stepping.ts';
 import { takesVotes, type WorkloadInfo } from './workloads.ts';
 
 /** A published TCP port. */
@@ -22,17 +23,12 @@ export interface Entrance {
 export type Following =
   | { readonly phase: 'sending' }
   | { readonly phase: 'refused'; readonly message: string }
-  /** `isAuto`: steps follow each other by themselves until the user picks one. */
-  | {
-      readonly phase: 'walking';
-      readonly flow: number;
-      readonly isVote: boolean;
-      readonly step: number;
-      readonly isAuto: boolean;
-    };
+  | { readonly phase: 'walking'; readonly flow: number; readonly isVote: boolean; readonly stepping: Stepping };
 
 export const useFollowing = create<{ following: Following | null }>()(() => ({ following: null }));
 
+/** Steps follow each other at a reading pace, until the user picks one. */
+const STEP_MS = { reading: 3500, picked: Number.POSITIVE_INFINITY } as const;
 /** Longer than the time for which the example applications wait for their own back ends. */
 const TIMEOUT_MS = 8000;
 /** While time is paused, it is advanced in these steps until the answer is there, and then once more for what follows it. */
@@ -74,7 +70,9 @@ export async function followRequest(entrance: Entrance): Promise<void> {
   show(sending);
   try {
     const result = await withTimePassing(openRequest(connect).result, isCurrent);
-    if (isCurrent()) show(result && { phase: 'walking', flow: result.flow, isVote, step: 0, isAuto: true });
+    const { now } = await call<'moment'>({ call: 'moment' });
+    const stepping = steppingFrom(0, STEP_MS.reading, now);
+    if (isCurrent()) show(result && { phase: 'walking', flow: result.flow, isVote, stepping });
   } catch (error) {
     if (isCurrent()) show({ phase: 'refused', message: error instanceof Error ? error.message : String(error) });
   }
@@ -110,13 +108,8 @@ function show(following: Following | null): void {
   useFollowing.setState({ following });
 }
 
-export function showStep(step: number, isAuto: boolean): void {
-  const { following } = useFollowing.getState();
-  if (following?.phase === 'walking') show({ ...following, step, isAuto });
-}
-
 export function walkFrom(flow: number, step: number, isVote: boolean): void {
-  show({ phase: 'walking', flow, isVote, step, isAuto: false });
+  show({ phase: 'walking', flow, isVote, stepping: steppingFrom(step, STEP_MS.picked) });
 }
 
 export function stopFollowing(): void {

@@ -15,7 +15,7 @@ import { type Explanation, explainLink } from './explain-link.ts';
 import { FailingMenu } from './failing-menu.tsx';
 import { FailureTestButton } from './failure-test-button.tsx';
 import { FollowButtons } from './follow-buttons.tsx';
-import { entrancesOf, showStep, stopFollowing, useFollowing } from './follow-request.ts';
+import { entrancesOf, stopFollowing, useFollowing, walkFrom } from './follow-request.ts';
 import { InferredSwitch } from './inferred-switch.tsx';
 import type { Emphasis } from './link-arrows.tsx';
 import { byStatus, isProblem } from './link-status.ts';
@@ -165,11 +165,11 @@ function Step({ walk: { hops, step, isVote }, link }: { walk: Walk; link: Link |
   );
 }
 
-function StepButtons({ walk: { step, hops } }: { walk: Walk }): JSX.Element {
+function StepButtons({ walk: { flow, step, hops, isVote } }: { walk: Walk }): JSX.Element {
   const number = step + 1;
   const total = hops.length;
   // These stay enabled at the ends and wrap around, so that they keep the keyboard focus.
-  const move = (by: number) => (): void => showStep((step + by + total) % total, false);
+  const move = (by: number) => (): void => walkFrom(flow, (step + by + total) % total, isVote);
   return (
     <>
       {total > 1 && (

@@ -39,15 +39,6 @@ export function headPath(points: readonly Point[]): string {
   return `M${tip.x} ${tip.y}L${base.x + dx} ${base.y + dy}L${base.x - dx} ${base.y - dy}Z`;
 }
 
-/** Distance of each point from the first, along the line. */
-export function distancesAlong(points: readonly Point[]): number[] {
-  let total = 0;
-  return points.map((point, index) => {
-    total += distance(point, points[index - 1] ?? point);
-    return total;
-  });
-}
-
 /** The middle of the longest segment, or the point halfway across a tight curve. */
 export function middleOf(points: readonly Point[]): Point {
   const segments = points.slice(1).map((point, index) => [points[index]!, point] as const);

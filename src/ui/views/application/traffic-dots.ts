@@ -1,59 +1,83 @@
-/**
- * Moves a dot along an arrow whenever its connection has carried a request. Dots are a sample, slowed down to be seen. They are
- * animated by the browser, outside React, and stand still while time does.
- */
-import { useCluster } from '../../state/cluster-store.ts';
-import type { Point } from './layout/types.ts';
-import { distancesAlong } from './line-geometry.ts';
+/** The dots on the arrows: a sample of each connection's requests, or the one hop of a followed request. */
+import { CONNECTION_SAMPLE_MS, type RequestHop } from '../../../protocol/connection-view.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import type { Polyline } from '../canvas/geometry.ts';
+import { dot } from '../canvas/marks/dot.ts';
+import {
+  firstInEachInterval,
+  LOST_AT,
+  type Mark,
+  marksAt,
+  nextChange,
+  shownFor,
+  showsRoutine,
+} from '../canvas/marks/mark.ts';
+import { retraced } from '../canvas/marks/request-marks.ts';
+import type { MarkFrame, Moment } from '../canvas/marks/sprite.ts';
 
-/** Least time between two dots on one arrow. */
-const DOT_INTERVAL_MS = 350;
-const MS_PER_PIXEL = 1.6;
-const LEAST_FLIGHT_MS = 550;
-const DOT = 'absolute rounded-full ring-2 ring-stage';
-const looks = {
-  answered: `${DOT} -top-[5px] -left-[5px] size-2.5 bg-t1`,
-  failed: `${DOT} -top-[5px] -left-[5px] size-2.5 bg-danger`,
-  followed: `${DOT} -top-2 -left-2 size-4 bg-accent`,
+/** The line that carries each connection, by its key. Connections to several ports share one. */
+type Lines = ReadonlyMap<string, Polyline>;
+
+const LOOKS = {
+  answered: { className: 'size-2.5 text-t1 data-arrow:z-10', travelMs: 1100, end: 1 },
+  failed: { className: 'z-1 size-2.5 text-danger data-arrow:z-11', travelMs: 700, end: LOST_AT },
+  followed: { className: 'size-4 text-accent', travelMs: 1800, end: 1 },
 } as const;
 
-/** Does nothing while time is paused, or if the user prefers reduced motion. */
-export function sendDot(layer: HTMLElement, points: readonly Point[], look: keyof typeof looks): void {
-  if (!useCluster.getState().time.playing || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
-  const distances = distancesAlong(points);
-  const length = distances.at(-1)!;
-  const dot = layer.appendChild(document.createElement('div'));
-  dot.className = looks[look];
-  const keyframes = points.map(({ x, y }, index) => ({
-    transform: `translate(${x}px, ${y}px)`,
-    offset: distances[index]! / length,
-  }));
-  const duration = (LEAST_FLIGHT_MS + length * MS_PER_PIXEL) * (look === 'followed' ? 2 : 1);
-  // A failed request never arrives: its dot ends halfway.
-  dot.animate(keyframes, { duration, iterations: look === 'failed' ? 0.6 : 1 }).onfinish = () => dot.remove();
+interface Dot extends Mark {
+  line: Polyline;
+  look: keyof typeof LOOKS;
 }
 
-/** `lines`: the line that carries each connection, by its key. Returns the function that stops and removes the dots. */
-export function showTraffic(layer: HTMLElement, lines: ReadonlyMap<string, readonly Point[]>): () => void {
-  const lastSent = new Map<readonly Point[], number>();
-  const stop = useCluster.subscribe((state, before) => {
-    if (state.time.playing !== before.time.playing)
-      for (const animation of layer.getAnimations({ subtree: true }))
-        animation[state.time.playing ? 'play' : 'pause']();
-    const [rows, earlier] = [state, before].map(({ snapshot }) => snapshot?.network?.connections);
-    if (!rows || !earlier || rows === earlier) return;
-    const now = performance.now();
-    for (const [index, row] of rows.entries()) {
-      const line = row === earlier[index] ? undefined : lines.get(row.key);
-      if (!line || now - (lastSent.get(line) ?? 0) < DOT_INTERVAL_MS) continue;
-      const { succeeded = 0, failed = 0 } = earlier.find(({ key }) => key === row.key) ?? {};
-      if (row.succeeded + row.failed <= succeeded + failed) continue;
-      lastSent.set(line, now);
-      sendDot(layer, line, row.failed > failed ? 'failed' : 'answered');
-    }
+export function trafficFrame(lines: Lines, moment: Moment): MarkFrame {
+  const { snapshot, now, speed } = moment;
+  // No request that ended earlier is drawn, or keeps another from being drawn.
+  const oldest = now - shownFor(LOOKS.answered.travelMs + CONNECTION_SAMPLE_MS, speed);
+  const lanes = new Map([...lines].map(([key, line]) => [line, key]));
+  const connections = showsRoutine(speed) ? (snapshot.network?.connections ?? []) : [];
+  const dots = connections.flatMap(({ key, successTimes, failureTimes }) => {
+    const line = lines.get(key);
+    if (!line) return [];
+    const dotsAt = (times: readonly Micros[], look: Dot['look']): Dot[] =>
+      times.filter((at) => at >= oldest).flatMap((at) => journey(key, at, line, look, speed));
+    return [...dotsAt(successTimes, 'answered'), ...dotsAt(failureTimes, 'failed')];
   });
-  return () => {
-    stop();
-    layer.replaceChildren();
-  };
+  const sample = firstInEachInterval(
+    dots.sort((a, b) => a.since - b.since || (a.key < b.key ? -1 : 1)),
+    shownFor(CONNECTION_SAMPLE_MS, speed),
+    ({ line, look, since }) => [`${lanes.get(line)} ${look}`, since],
+  );
+  return frameOf(sample, moment);
+}
+
+/** The dot leaves just after `since`, so a step that is picked while time is paused has none. */
+export function hopFrame(
+  lines: Lines,
+  { connection, kind, outcome }: RequestHop,
+  since: Micros,
+  moment: Moment,
+): MarkFrame {
+  const arrow = lines.get(connection);
+  // In a handover or a poll the data travels against the arrow, from the server to the caller.
+  const line = kind === 'request' ? arrow : arrow?.toReversed();
+  const look = outcome?.ok === false ? 'failed' : 'followed';
+  return frameOf(line ? journey(connection, since + 1, line, look, moment.speed) : [], moment);
+}
+
+function journey(connection: string, since: Micros, line: Polyline, look: Dot['look'], speed: number): Dot[] {
+  const { travelMs, end } = LOOKS[look];
+  return retraced(`${connection} ${look} ${since}`, since, speed, 0, travelMs).map((mark) => ({
+    ...mark,
+    end,
+    line,
+    look,
+  }));
+}
+
+function frameOf(dots: readonly Dot[], moment: Moment): MarkFrame {
+  const sprites = marksAt(dots, moment.now).map((mark) => {
+    const className = `bg-current ring-2 ring-stage ${LOOKS[mark.look].className}`;
+    return dot(mark, mark.line, moment, { className, data: { flight: 'request', look: mark.look } });
+  });
+  return { sprites, trails: [], changesAt: nextChange(dots, moment.now) };
 }

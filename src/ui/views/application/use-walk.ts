@@ -1,32 +1,28 @@
-/** The followed request as the view shows it. While time plays, its steps follow each other at a reading pace. */
-import { useEffect } from 'react';
 import type { RequestHop } from '../../../protocol/connection-view.ts';
+import type { Micros } from '../../../protocol/events.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useDrawings } from '../../state/drawings.ts';
-import { showStep, useFollowing } from './follow-request.ts';
+import { startOfStep, stepAt } from '../canvas/stepping.ts';
+import { useFollowing } from './follow-request.ts';
 
 export interface Walk {
   readonly flow: number;
   readonly hops: readonly RequestHop[];
   readonly step: number;
+  /** When this step began. A trail has no such time. */
+  readonly since?: Micros;
   readonly isVote: boolean;
 }
-
-const STEP_MS = 3500;
 
 /** Returns null if no request is followed, or if the moment shown lies before it. */
 export function useWalk(): Walk | null {
   const walking = useFollowing(({ following }) => (following?.phase === 'walking' ? following : null));
   const hops = useCluster(({ snapshot }) => snapshot?.network?.traces.find(({ flow }) => flow === walking?.flow)?.hops);
-  const isPlaying = useCluster(({ time }) => time.playing);
-  const next = walking?.isAuto && isPlaying && walking.step + 1 < (hops?.length ?? 0) ? walking.step + 1 : null;
-  useEffect(() => {
-    if (next === null) return;
-    const timer = setTimeout(() => showStep(next, true), STEP_MS);
-    return () => clearTimeout(timer);
-  }, [next]);
+  const step = useCluster(({ snapshot }) =>
+    snapshot && walking && hops ? stepAt(walking.stepping, snapshot.now, hops.length) : 0,
+  );
   if (!walking || !hops?.length) return null;
-  return { flow: walking.flow, hops, step: Math.min(walking.step, hops.length - 1), isVote: walking.isVote };
+  return { flow: walking.flow, hops, step, since: startOfStep(walking.stepping, step), isVote: walking.isVote };
 }
 
 /** Returns the whole path of the user's latest request, if the drawing of requests is asked for. */

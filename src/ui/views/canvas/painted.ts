@@ -2,7 +2,7 @@
 
 import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { nextFrame, storeUntil } from '../../state/first-paint.ts';
-import { loadFonts } from '../../state/fonts.ts';
+import { fontsOrFallback } from '../../state/fonts.ts';
 import { flushThrottled } from '../../state/throttle.ts';
 import { tickNow } from '../../state/ui-tick.ts';
 import { call } from '../../state/worker-client.ts';
@@ -32,6 +32,6 @@ export async function painted(): Promise<void> {
       return state.snapshot.now === said.now && state.snapshot.eventCount === said.eventCount;
     return state.snapshot.eventCount >= said.eventCount && state.snapshot.now >= said.now;
   });
-  await Promise.race([loadFonts(), new Promise<void>((resolve) => setTimeout(resolve, 2000))]);
+  await fontsOrFallback();
   await frame();
 }

@@ -48,9 +48,10 @@ async function step(flow: FlowView, index: number): Promise<void> {
 }
 
 function Stepper({ snapshot, flow, index }: { snapshot: Snapshot; flow: FlowView; index: number }) {
-  const isReplaying = useNetworkView((state) => state.isReplaying);
+  const isReplaying = useNetworkView((state) => state.replaying !== null);
   const [copied, setCopied] = useState({ flow: 0, index: 0, message: '' });
   const { replay, stopReplay } = useNetworkView.getState();
+  useEffect(() => stopReplay, [stopReplay]);
   const [number, total] = [index + 1, flow.hops.length];
   const copy = () =>
     void copyText(hopTableText(snapshot, flow)).then((message) => setCopied({ flow: flow.id, index, message }));

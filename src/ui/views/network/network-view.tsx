@@ -73,7 +73,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
     (one) => hasLesson && routeOf(snapshot, one).service?.id === askedId,
   );
   const sample = useSample(snapshot, depth !== 'route');
-  const failure = useUnreadFailure(snapshot, wanted !== null);
+  const failure = useUnreadFailure(wanted !== null);
   const isChosen = depth !== 'route' || selection?.startsWith('flow:');
   const flow = (isChosen ? null : failure) ?? wanted ?? sample;
   const traced = wanted && flow;

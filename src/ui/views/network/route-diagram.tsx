@@ -1,19 +1,22 @@
 /** The first depth: a client, the nodes with the tasks that could answer it, and the path that one request took. */
 import { plural, t } from '@lingui/core/macro';
 import { Check, Crown, Laptop, Package, SquareTerminal, X } from 'lucide-react';
-import { type CSSProperties, type JSX, useEffect, useRef } from 'react';
+import { type CSSProperties, type JSX, useCallback, useEffect, useRef } from 'react';
+import type { Micros } from '../../../protocol/events.ts';
 import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box, Point } from '../../state/geometry.ts';
-import { useMedia } from '../../state/hooks.ts';
 import { CallMarks, callMarksWidth } from '../canvas/backends/backend-list.tsx';
 import { BackendStrip } from '../canvas/backends/backend-strip.tsx';
 import { latestCalls } from '../canvas/backends/calls.ts';
+import { useMarkLayer } from '../canvas/marks/mark-layer.ts';
+import type { Moment } from '../canvas/marks/sprite.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import { nameLines, useShortNames } from '../canvas/task-names.ts';
 import { useHighlight } from './highlight.ts';
 import { targetName } from './names.ts';
 import { useNetworkColour } from './network-colour.ts';
+import { outcomeAt, packetFrame } from './packet-frame.ts';
 import type { Route } from './route.ts';
 import { layoutRoute, lostPathOf, type NodeLayout, overlayParts, pathOf, type RouteLayout } from './route-layout.ts';
 import type { RouteModel } from './route-model.ts';
@@ -26,7 +29,6 @@ const DESIGN = { width: 1280, height: 280 };
 const MAX_SCALE = 1.5;
 /** Captions with a name longer than this are set smaller. */
 const LONG_CAPTION = 18;
-const FLIGHT_MS = 1500;
 /** The average width of a character of a task's name, in its smaller size. */
 const NAME_CHARACTER_WIDTH = 7.2;
 const NOTE_CHARACTER_WIDTH = 6.4;
@@ -63,7 +65,7 @@ export function RouteDiagram({ model, route, size, canSend, pathRoom }: Props): 
           />
         ))}
         <Lines layout={layout} model={model} route={route} path={path} lostPath={lostPath} width={width} />
-        {route && route.status !== 'pending' && <Packet key={route.flow.id} path={line(path)} />}
+        {route && route.status !== 'pending' && <Packet path={path} since={outcomeAt(route.flow)} />}
         {route && layout.isColumn && pathRoom !== undefined && (
           <InSight key={`end ${route.flow.id} ${path.length}`} y={Math.max(...path.map(({ y }) => y))} />
         )}
@@ -195,29 +197,16 @@ function Arrowheads({ path }: { path: readonly Point[] }) {
   return heads.map((transform) => <path key={transform} d="M2 0L-11 -8V8Z" transform={transform} fill="var(--t1)" />);
 }
 
-/** Replays the trip once, slowly enough to follow. It stands still while time is paused. */
-function Packet({ path }: { path: string }) {
-  const element = useRef<HTMLDivElement>(null);
-  const flight = useRef<Animation | null>(null);
-  const isPlaying = useCluster((state) => state.time.playing);
-  const isStill = useMedia('(prefers-reduced-motion: reduce)');
-  useEffect(() => {
-    if (isStill || !isPlaying || flight.current?.playState === 'finished') return;
-    const frames = { offsetDistance: ['0%', '100%'], opacity: [1, 1] };
-    flight.current ??= element.current?.animate(frames, { duration: FLIGHT_MS, easing: 'ease-in-out' }) ?? null;
-    flight.current?.play();
-    return () => {
-      if (flight.current?.playState === 'running') flight.current.pause();
-    };
-  }, [isPlaying, isStill]);
-  return (
-    <div
-      ref={element}
-      data-transient
-      className="pointer-events-none absolute top-0 left-0 z-10 size-5 rounded-full border-2 border-stage bg-inverse opacity-0"
-      style={{ offsetPath: `path("${path}")` }}
-    />
+function Packet({ path, since }: { path: readonly Point[]; since: Micros }): JSX.Element {
+  const layer = useRef<HTMLDivElement>(null);
+  // The path is laid out anew for every render; as text it can be compared.
+  const points = JSON.stringify(path);
+  const compose = useCallback(
+    (moment: Moment) => packetFrame(JSON.parse(points) as Point[], since, moment),
+    [points, since],
   );
+  useMarkLayer(compose, layer);
+  return <div ref={layer} data-marks aria-hidden="true" className="pointer-events-none absolute inset-0 z-10" />;
 }
 
 function DropMark({ at, radius, label }: { at: Point; radius: number; label: string }) {

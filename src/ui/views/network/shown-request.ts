@@ -5,7 +5,9 @@
 import { create } from 'zustand';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { FlowView, Hop, NetworkView } from '../../../protocol/network-view.ts';
-import { useCluster } from '../../state/cluster-store.ts';
+import { setPlaying } from '../../actions/time-control.ts';
+import { useCluster, wantedTime } from '../../state/cluster-store.ts';
+import { type Stepping, stepAt, steppingFrom } from '../canvas/stepping.ts';
 
 export type Depth = 'route' | 'steps' | 'hops';
 
@@ -20,23 +22,22 @@ interface NetworkViewState {
   picked: PickedRequest | null;
   /** The hop chosen by hand. Every other request opens at its most informative hop. */
   hop: { flow: number; index: number } | null;
-  isReplaying: boolean;
+  replaying: { flow: FlowView; stepping: Stepping; wasPaused: boolean } | null;
   setDepth(depth: Depth): void;
   pick(id: PickedRequest['id']): void;
   showHop(flow: FlowView, index: number): void;
-  /** Steps through the hops from the current one, or from the first if the current one is the last. */
+  /** Steps through the hops from the current one, or from the first if the current one is the last. Paused time plays meanwhile. */
   replay(flow: FlowView): void;
   stopReplay(): void;
 }
 
 const REPLAY_STEP_MS = 700;
-let replayTimer: ReturnType<typeof setTimeout> | undefined;
 
 export const useNetworkView = create<NetworkViewState>()((set, get) => ({
   depth: 'route',
   picked: null,
   hop: null,
-  isReplaying: false,
+  replaying: null,
   setDepth(depth) {
     get().stopReplay();
     set({ depth });
@@ -51,27 +52,32 @@ export const useNetworkView = create<NetworkViewState>()((set, get) => ({
     get().stopReplay();
     set({ hop: { flow: flow.id, index: Math.max(0, Math.min(flow.hops.length - 1, index)) } });
   },
-  replay({ id, hops }) {
-    const show = (index: number) => {
-      const isLast = index >= hops.length - 1;
-      set({ hop: { flow: id, index }, isReplaying: !isLast });
-      if (!isLast) replayTimer = setTimeout(show, REPLAY_STEP_MS, index + 1);
-    };
-    const { hop, stopReplay } = get();
-    stopReplay();
-    show(hop?.flow === id && hop.index < hops.length - 1 ? hop.index : 0);
+  replay(flow) {
+    const { id, hops, state } = flow;
+    const { hop } = get();
+    const wasPaused = !wantedTime(useCluster.getState()).playing;
+    if (wasPaused) setPlaying(true);
+    // A packet that still travels plays its hops by itself, in slow motion.
+    if ((state === 'out' || state === 'back') && hops.at(-1)?.result === 'passed') return set({ hop: null });
+    const index = hop?.flow === id && hop.index < hops.length - 1 ? hop.index : 0;
+    set({ hop: { flow: id, index }, replaying: { flow, stepping: steppingFrom(index, REPLAY_STEP_MS), wasPaused } });
   },
   stopReplay() {
-    clearTimeout(replayTimer);
-    set({ isReplaying: false });
+    const { replaying } = get();
+    set({ replaying: null });
+    if (replaying?.wasPaused) setPlaying(false);
   },
 }));
 
-// Flow ids start again in a new cluster.
-useCluster.subscribe((state, before) => {
-  if (state.sessionNumber === before.sessionNumber) return;
-  useNetworkView.getState().stopReplay();
-  useNetworkView.setState({ picked: null, hop: null });
+useCluster.subscribe(({ sessionNumber, snapshot }, before) => {
+  // Flow ids start again in a new cluster.
+  if (sessionNumber !== before.sessionNumber) useNetworkView.setState({ picked: null, hop: null, replaying: null });
+  const { replaying, hop, stopReplay } = useNetworkView.getState();
+  if (!replaying || !snapshot) return;
+  const { flow, stepping } = replaying;
+  const index = stepAt(stepping, snapshot.now, flow.hops.length);
+  if (index !== hop?.index) useNetworkView.setState({ hop: { flow: flow.id, index } });
+  if (index === flow.hops.length - 1 || snapshot.now < stepping.since) stopReplay();
 });
 
 export const flowRef = (flow: Pick<FlowView, 'id'>): ObjectRef => `flow:${flow.id}`;

@@ -1,35 +1,34 @@
-/** Keeps a request that has just failed on screen, although newer ones have followed. Reading takes real time, so the wall clock decides. */
+/** Keeps a request that has just failed on screen, although newer ones have followed. */
 import { useEffect, useState } from 'react';
 import type { FlowView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { hasFailed } from '../canvas/backends/calls.ts';
+import { shownFor } from '../canvas/marks/mark.ts';
+import { outcomeAt } from './packet-frame.ts';
 import { useSender } from './send-request.ts';
 import { useNetworkView } from './shown-request.ts';
 
 const READING_MS = 4000;
 
-export function useUnreadFailure({ now, network }: Snapshot, isTraced: boolean): FlowView | null {
-  const flows = isTraced ? network?.flows : [network?.sample];
+export function recentFailure({ now, network }: Snapshot, speed: number, isTraced: boolean): FlowView | null {
+  const flows = isTraced ? network?.flows : [network?.failedSample];
   const failure = flows?.findLast((flow) => flow?.within === null && hasFailed(flow));
-  const [seen, setSeen] = useState(failure?.id ?? 0);
-  const [held, setHeld] = useState<{ flow: FlowView; isTraced: boolean } | null>(null);
-  if ((failure?.id ?? 0) !== seen) {
-    setSeen(failure?.id ?? 0);
-    if (failure) setHeld(failure.id > seen ? { flow: failure, isTraced } : null);
-  }
+  return failure && now < outcomeAt(failure) + shownFor(READING_MS, speed) ? failure : null;
+}
+
+export function useUnreadFailure(isTraced: boolean): FlowView | null {
+  const failure = useCluster(({ snapshot, time }) => snapshot && recentFailure(snapshot, time.speed, isTraced));
+  const key = failure && `${failure.id} ${failure.openedAt}`;
+  const [read, setRead] = useState<string | null>(null);
   useEffect(() => {
-    if (!held) return;
-    const release = (): void => setHeld(null);
-    const timer = setTimeout(release, READING_MS);
     // Whoever sends or picks another request here has finished reading.
-    const stopSending = useSender.subscribe(({ isWaiting }) => isWaiting && release());
-    const stopPicking = useNetworkView.subscribe(({ picked }, before) => picked !== before.picked && release());
+    const stopSending = useSender.subscribe(({ isWaiting }) => isWaiting && setRead(key));
+    const stopPicking = useNetworkView.subscribe(({ picked }, before) => picked !== before.picked && setRead(key));
     return () => {
-      clearTimeout(timer);
       stopSending();
       stopPicking();
     };
-  }, [held]);
-  const isCurrent = held?.isTraced === isTraced && (isTraced ? held.flow.id === seen : held.flow.openedAt <= now);
-  return isCurrent ? held.flow : null;
+  }, [key]);
+  return key === read ? null : failure;
 }

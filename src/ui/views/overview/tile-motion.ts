@@ -2,10 +2,8 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Point } from '../../state/geometry.ts';
+import { appear, shiftFrom } from '../../state/layout-motion.ts';
 import type { Layout } from './layout.ts';
-
-const SHIFT_MS = 200;
-const APPEAR_MS = 300;
 
 /** Counted from the corner of its card, or of the tray, where `node` is null. */
 interface Place extends Point {
@@ -34,15 +32,11 @@ export function useTileMotion(root: RefObject<HTMLElement | null>, layout: Layou
     if (reducedMotion || !time.playing || before?.cluster !== sessionNumber || before.width !== layout.width) return;
     for (const [ref, { node, x, y }] of places) {
       const from = before.places.get(ref);
-      const element = () => root.current?.querySelector(`[data-ref="${ref}"]`);
-      if (!from || from.node !== node)
-        element()?.animate({ scale: [0.6, 1], opacity: [0, 1] }, { duration: APPEAR_MS, easing: 'ease-out' });
-      else if (from.x !== x || from.y !== y)
-        // Adding to a running animation keeps a tile from jumping when its destination shifts on the way.
-        element()?.animate(
-          { translate: [`${from.x - x}px ${from.y - y}px`, '0 0'] },
-          { duration: SHIFT_MS, easing: 'ease-in-out', composite: 'add' },
-        );
+      if (from?.node === node && from.x === x && from.y === y) continue;
+      const element = root.current?.querySelector(`[data-ref="${ref}"]`);
+      if (!element) continue;
+      if (from?.node === node) shiftFrom(element, { x: from.x - x, y: from.y - y });
+      else appear(element);
     }
   }, [root, layout, reducedMotion]);
 }

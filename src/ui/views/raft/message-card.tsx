@@ -10,7 +10,6 @@ import { AnchoredPopover } from '../../components/popover.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { decisionText } from './decision-text.ts';
-import { loggedArrival } from './message-log.ts';
 import { messageFields, messageTitle } from './message-text.ts';
 
 interface Opened {
@@ -25,8 +24,6 @@ const useOpened = create<{ opened: Opened | null }>()(() => ({ opened: null }));
 export function openMessages(anchor: Element, messages: readonly MessageView[]): void {
   useOpened.setState(({ opened }) => ({ opened: { anchor, messages, resume: opened?.resume ?? pauseForMove() } }));
 }
-
-export const isOpenAt = (anchor: Element): boolean => useOpened.getState().opened?.anchor === anchor;
 
 let isKeyboardMove = false;
 
@@ -52,7 +49,7 @@ export function MessageCard(): JSX.Element | null {
         {opened.messages.map((message) => (
           <Message key={message.id} message={message} />
         ))}
-        {opened.messages.length === 0 && t`This page did not see that message. Rewind, and play that moment again.`}
+        {opened.messages.length === 0 && t`Only the latest messages are kept, and none from before the scenario began.`}
       </div>
     </AnchoredPopover>
   );
@@ -65,7 +62,7 @@ function Message({ message }: { message: MessageView }): JSX.Element {
   const isPending = pending.some((one) => one.id === id);
   const isBehind = pending.some((one) => one.from === from && one.to === to && one.id < id);
   const hasMoves = useHiddenParts(({ hidden }) => !hidden.includes('moves'));
-  const arrival = isPending ? undefined : loggedArrival(id);
+  const arrival = useCluster(({ snapshot }) => snapshot?.recentMessages?.find((one) => one.id === id)?.arrival);
   const title = messageTitle(message);
   const closing =
     (act: () => void) =>

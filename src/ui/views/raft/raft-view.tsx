@@ -18,7 +18,6 @@ import { HeldView } from './held-view.tsx';
 import { LogTable } from './log-table.tsx';
 import { type Manager, managersOf } from './managers.ts';
 import { MessageCard } from './message-card.tsx';
-import { startMessageLog } from './message-log.ts';
 import { RaftBar } from './raft-bar.tsx';
 import { RaftStatus } from './raft-status.tsx';
 import { Ring } from './ring.tsx';
@@ -36,8 +35,6 @@ const LEAST_DETAILS = 160;
 const SCROLL_CUE = { desktop: 14, phone: 46 };
 /** In a lower region on a phone, the legend follows the details, so that their tabs stay in sight. */
 const LEGEND_ABOVE_TABS = 440;
-
-startMessageLog();
 
 export default function RaftView(): JSX.Element {
   const [root, { width, height }] = useElementSize<HTMLDivElement>();

@@ -1,15 +1,15 @@
 /** The labels on the ring: the held messages on their links, and beside each manager its latest decision. */
 import { plural, t } from '@lingui/core/macro';
 import { ArrowRight, Check, Heart, Hourglass, X } from 'lucide-react';
-import { type CSSProperties, type JSX, useEffect, useLayoutEffect, useRef } from 'react';
+import { type CSSProperties, type JSX, useEffect, useRef } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
 import type { RaftHold } from '../../../protocol/raft-messages.ts';
 import type { MessageView } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box, Point } from '../../state/geometry.ts';
-import { useMedia } from '../../state/hooks.ts';
 import type { DecisionText } from './decision-text.ts';
 import { decisionsOf } from './decisions.ts';
+import { isHeartbeat } from './kept-messages.ts';
 import { LabelPlaces } from './label-places.ts';
 import { messageColors } from './labels.ts';
 import type { Manager } from './managers.ts';
@@ -29,7 +29,6 @@ const HEARTBEAT = { w: 36, h: 24 };
 /** The width of a short text with an icon, which must be known before it is placed. */
 const widthOf = (text: string): number => Math.ceil(text.length * 6.7) + 30;
 const styleOf = ({ x, y, w, h }: Box): CSSProperties => ({ left: x, top: y, width: w, height: h });
-const isHeartbeat = ({ kind }: MessageView): boolean => kind.startsWith('raft.heartbeat');
 
 /** Returns the waiting messages of each direction of a link or, if there are none, one that the latest move has lost. */
 function queuesOf(messages: readonly MessageView[], { movedAt }: RaftHold): MessageView[][] {
@@ -117,14 +116,6 @@ function Queue({ queue, box, start, end }: { queue: MessageView[]; box: Box; sta
   const first = queue[0]!;
   const { from, to, dropped } = first;
   const more = queue.length - 1;
-  const button = useRef<HTMLButtonElement>(null);
-  const reducedMotion = useMedia('(prefers-reduced-motion: reduce)');
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a message leaves its sender only once.
-  useLayoutEffect(() => {
-    const translate = `${start.x - box.x - box.w / 2}px ${start.y - box.y - box.h / 2}px`;
-    if (!reducedMotion)
-      button.current?.animate([{ translate, opacity: 0, offset: 0 }], { duration: 350, easing: 'ease-out' });
-  }, []);
   const name = [
     shortLabel(first),
     dropped ? t`from ${from} to ${to}, lost` : t`from ${from} to ${to}`,
@@ -137,7 +128,6 @@ function Queue({ queue, box, start, end }: { queue: MessageView[]; box: Box; sta
       : messageColors(first);
   return (
     <button
-      ref={button}
       type="button"
       data-held={`${from} ${to}`}
       aria-label={name}

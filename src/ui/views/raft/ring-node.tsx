@@ -49,7 +49,7 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
         {...objectProps(`machine:${name}`)}
         data-round=""
         aria-label={term === undefined ? `${name}, ${role}` : t`${name}, ${role}, term ${term}`}
-        className={`absolute flex flex-col items-center justify-center rounded-full outline-offset-2 outline-t1 transition-colors duration-200 ${colors} ${emphasis === 'selected' ? 'outline-2' : emphasis === 'hovered' ? 'outline-1' : ''}`}
+        className={`absolute flex flex-col items-center justify-center rounded-full outline-offset-2 outline-t1 ${colors} ${emphasis === 'selected' ? 'outline-2' : emphasis === 'hovered' ? 'outline-1' : ''}`}
         style={{ left: center.x - radius, top: center.y - radius, width: 2 * radius, height: 2 * radius }}
       >
         {status === 'leader' && <Crown size={isLarge ? 20 : 13} fill="currentColor" aria-hidden="true" />}

@@ -1,10 +1,11 @@
 /** The message sequence chart: one lifeline per manager, with time running downwards. */
 import { t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, memo, useCallback, useLayoutEffect, useRef } from 'react';
+import { timeText } from '../../narration/time-text.ts';
 import { eventsShown, useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { useElementSize } from '../canvas/element-size.ts';
-import { loggedMessages } from './message-log.ts';
+import { type ChartedMessages, chartedMessages } from './kept-messages.ts';
 import { type Row, sequenceRows } from './sequence.ts';
 import { Lifelines, SequenceRow } from './sequence-row.tsx';
 
@@ -18,7 +19,7 @@ function subscribe(listener: () => void): () => void {
 }
 
 const signature = (row: Row): string =>
-  `${row.until} ${[...row.lifelines]} ${'peers' in row ? [...row.peers] : row.note.type}`;
+  `${row.at} ${row.until} ${[...row.lifelines]} ${'peers' in row ? [...row.peers] : row.note.type}`;
 
 /** Rows are rebuilt on every refresh, but only the last few change. */
 const StableRow = memo(
@@ -26,6 +27,14 @@ const StableRow = memo(
   (a, b) =>
     a.isTabStop === b.isTabStop && a.managers.join() === b.managers.join() && signature(a.row) === signature(b.row),
 );
+
+function omissionText({ heartbeats, others }: ChartedMessages['cutOff']): string {
+  const ofHeartbeats = (time: string): string => t`Rewind to see the heartbeats before ${time}.`;
+  const ofOthers = (time: string): string => t`Rewind to see all messages before ${time}.`;
+  return [heartbeats && ofHeartbeats(timeText(heartbeats, 0)), others && ofOthers(timeText(others, 0))]
+    .filter(Boolean)
+    .join(' ');
+}
 
 function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   const buttons: EventTarget[] = [...event.currentTarget.querySelectorAll('button')];
@@ -39,12 +48,14 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
 /** `names` lists the managers, separated by spaces, so that the chart does not render for every snapshot. */
 export const SequenceChart = memo(function SequenceChart(props: { names: string; collapse: boolean }): JSX.Element {
   const { names, collapse } = props;
-  const read = useCallback((): Row[] => {
+  const read = useCallback((): { rows: Row[]; omission: string } => {
     const state = useCluster.getState();
-    const source = { events: eventsShown(state), messages: loggedMessages(), now: state.snapshot?.now ?? 0 };
-    return sequenceRows({ ...source, managers: names.split(' '), collapse }).slice(-MAX_ROWS);
+    const { messages, cutOff } = chartedMessages(state.snapshot);
+    const source = { events: eventsShown(state), messages, now: state.snapshot?.now ?? 0 };
+    const rows = sequenceRows({ ...source, managers: names.split(' '), collapse }).slice(-MAX_ROWS);
+    return { rows, omission: omissionText(cutOff) };
   }, [names, collapse]);
-  const rows = useThrottled(subscribe, read, REFRESH_MS);
+  const { rows, omission } = useThrottled(subscribe, read, REFRESH_MS);
   const managers = names.split(' ');
   const newestMessage = rows.findLast((row) => 'peers' in row);
 
@@ -80,6 +91,7 @@ export const SequenceChart = memo(function SequenceChart(props: { names: string;
           }}
           className="relative flex min-h-0 flex-1 flex-col overflow-y-auto pr-2 [scrollbar-gutter:stable]"
         >
+          {omission && <p className="px-3 py-0.5 text-caption text-t2">{omission}</p>}
           <ol>
             {rows.map((row) => (
               <StableRow key={row.key} row={row} managers={managers} isTabStop={row === newestMessage} />

@@ -2,10 +2,19 @@
 import { plural, t } from '@lingui/core/macro';
 import type { JSX, ReactNode } from 'react';
 import { timeText } from '../../narration/time-text.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { messageLabel } from '../canvas/marks/raft-message-label.ts';
+import { raftMessages } from './kept-messages.ts';
 import { openMessages } from './message-card.tsx';
-import { isReply, loggedMessages } from './message-log.ts';
-import { type Lifeline, type MessageRow, messagesOfRow, type Note, type NoteRow, type Row } from './sequence.ts';
+import {
+  isReply,
+  type Lifeline,
+  type MessageRow,
+  messagesOfRow,
+  type Note,
+  type NoteRow,
+  type Row,
+} from './sequence.ts';
 
 const lifelineStyles: Record<Lifeline, string> = {
   follower: 'border-l border-line2',
@@ -58,7 +67,9 @@ export function SequenceRow({
             aria-haspopup="dialog"
             tabIndex={isTabStop ? 0 : -1}
             className="relative block w-full -outline-offset-2 hover:bg-accent/10 phone:min-h-11"
-            onClick={({ currentTarget }) => openMessages(currentTarget, messagesOfRow(row, loggedMessages()))}
+            onClick={({ currentTarget }) =>
+              openMessages(currentTarget, messagesOfRow(row, raftMessages(useCluster.getState().snapshot)))
+            }
           >
             <Arrows row={row} xOf={xOf} />
           </button>

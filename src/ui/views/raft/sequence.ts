@@ -1,6 +1,6 @@
 /**
  * Builds the rows of the message sequence chart. Role changes, commits and votes come from the trace, so they are complete for
- * any moment. The other messages come from the message log.
+ * any moment. The other messages come from the snapshot.
  */
 
 import { voteRefusalText } from '../../../diagnosis/words/reasons.ts';
@@ -8,7 +8,8 @@ import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import { type RaftMessageType, raftMessageType } from '../../../protocol/raft-messages.ts';
 import type { MessageView } from '../../../protocol/snapshot.ts';
 import { SILENCE } from './managers.ts';
-import { isReply } from './message-log.ts';
+
+export const isReply = (type: RaftMessageType): boolean => type.endsWith('-reply');
 
 export type Delivery = 'delivered' | 'lost' | 'in-flight';
 
@@ -79,6 +80,8 @@ export function sequenceRows(input: SequenceInput): Row[] {
     rows.push(row);
     open.set(key, row);
   };
+  /** The oldest collapsed row begins ever later as messages are forgotten. Counting keeps its key, and so its focus. */
+  const counts = new Map<string, number>();
   const starts = input.events.filter(({ kind }) => kind === 'manager.started');
   // The network delivers to a host even if no manager listens there.
   const isUnheard = ({ to, at, arrives, delivery }: Message): boolean =>
@@ -121,7 +124,9 @@ export function sequenceRows(input: SequenceInput): Row[] {
       earlier.peers.set(peer, delivery);
     } else {
       const peers = new Map([[peer, delivery]]);
-      add(key, { key: `${key} ${peer} ${at}`, at, until: at, node, lifelines, type, term, ok, detail, peers });
+      counts.set(key, (counts.get(key) ?? 0) + 1);
+      const place = input.collapse ? counts.get(key) : `${peer} ${at}`;
+      add(key, { key: `${key} ${place}`, at, until: at, node, lifelines, type, term, ok, detail, peers });
     }
     // Messages after a repair must not join the rows before it, or an answer would stand above its cause.
     if (isRepair(item)) for (const name of open.keys()) if (name.startsWith('append')) open.delete(name);
@@ -164,7 +169,7 @@ function lifelineAfter({ type }: Note, before: Lifeline = 'follower'): Lifeline 
   return type === 'killed' || type === 'stopped' ? 'down' : before;
 }
 
-/** Merges both sources in order of time. A vote that is in both is taken from the message log. */
+/** Merges both sources in order of time. A vote that is in both is taken from the snapshot. */
 function itemsOf({ managers, events, messages, now }: SequenceInput): Item[] {
   const logged: Message[] = [];
   for (const { kind, departs, arrives, dropped, from, to, term, ok, note, isPending } of messages) {

@@ -5,6 +5,7 @@
 import type { Micros } from '../../../../protocol/events.ts';
 import { type Leg, legOf, type ShownMessages } from '../../../../protocol/highlight.ts';
 import type { MessageView, Snapshot } from '../../../../protocol/snapshot.ts';
+import { machineNamed } from '../../../state/rows.ts';
 import { dispatcherOf } from '../dispatcher-of.ts';
 import { firstInEachInterval, LOST_AT, type Mark, shownFor, showsRoutine } from './mark.ts';
 import { isOnSession, type MessageKind, type MessageLook, messageLook } from './message-looks.ts';
@@ -13,6 +14,7 @@ import { isOnSession, type MessageKind, type MessageLook, messageLook } from './
 export interface MessageMark extends Mark, MessageLook, Leg {
   message: MessageView;
   isRoutine: boolean;
+  isLost: boolean;
 }
 
 type Sighting = Omit<MessageMark, 'phase' | 'since' | 'until'>;
@@ -62,18 +64,29 @@ function sightings(snapshot: Snapshot, speed: number, shown: Exclude<ShownMessag
       const leg = look && (isOnSession(look.kind) ? leader && legOf(message, leader) : { from, to, start: 0, end: 1 });
       if (!look || !leg || leg.from === leg.to) return [];
       const isHighlight = highlights.some((one) => one.id === id && one.topic !== 'decision');
-      const label = isHighlight || look.kind === 'vote' ? look.label : '';
+      const label = isHighlight || look.kind === 'vote' || shown === 'raft' ? look.label : '';
       const isRoutine = look.kind in TRAVEL_MS && !label;
-      return { ...look, ...leg, key: `message ${id}`, message, label, isRoutine, isPending: underWay.has(message) };
+      // The network delivers to a host even if no manager listens there.
+      const isLost = message.dropped !== undefined || (shown === 'raft' && !machineNamed(snapshot, to)?.raft);
+      return {
+        ...look,
+        ...leg,
+        key: `message ${id}`,
+        message,
+        label,
+        isRoutine,
+        isLost,
+        isPending: underWay.has(message),
+      };
     });
 }
 
-const endOf = ({ dropped, arrives }: MessageView): Micros => dropped?.at ?? arrives;
+export const endOf = ({ dropped, arrives }: MessageView): Micros => dropped?.at ?? arrives;
 
 function exactMarks(one: Sighting, speed: number): MessageMark[] {
   const { message, isPending, end } = one;
   const journey: MessageMark = { ...one, phase: 'travels', since: message.departs, until: endOf(message) };
-  if (message.dropped) return lost(journey, speed);
+  if (one.isLost) return lost(journey, speed);
   if (isPending) return [journey];
   const { arrives } = message;
   return end < 1
@@ -82,13 +95,13 @@ function exactMarks(one: Sighting, speed: number): MessageMark[] {
 }
 
 function routineMarks(one: Sighting, speed: number, hasReplies: boolean): MessageMark[] {
-  const { kind, departs, arrives, dropped } = one.message;
+  const { kind, departs, arrives } = one.message;
   const least = shownFor(TRAVEL_MS[one.kind]! / (hasReplies ? 2 : 1), speed);
   // A reply waits for the dot of its request, which took about as long as it does.
   const since = departs + (kind.endsWith('-reply') ? Math.max(0, least - (arrives - departs)) : 0);
-  const until = Math.max(since + least * (dropped ? LOST_AT : 1), endOf(one.message));
+  const until = Math.max(since + least * (one.isLost ? LOST_AT : 1), endOf(one.message));
   const journey: MessageMark = { ...one, phase: 'travels', since, until, start: 0, isPending: false };
-  return dropped ? lost(journey, speed) : [journey];
+  return one.isLost ? lost(journey, speed) : [journey];
 }
 
 function lost(journey: MessageMark, speed: number): MessageMark[] {

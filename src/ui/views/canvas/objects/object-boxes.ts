@@ -5,6 +5,7 @@ import type { ObjectRef } from '../../../../protocol/events.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { unzoomedSize } from '../../../state/element-scale.ts';
 import { useFilter } from '../../../state/filter.ts';
+import { FrameTask } from '../../../state/frame-task.ts';
 import type { Box } from '../../../state/geometry.ts';
 import { throttled } from '../../../state/throttle.ts';
 import { useTools } from '../../../state/tools.ts';
@@ -49,12 +50,9 @@ const MEASURE_INTERVAL_MS = 150;
 
 /** Calls the listener, a few times per second at most, whenever objects may have moved. Returns a function that stops it. */
 export function watchObjectBoxes(listener: (boxes: ObjectBoxes) => void): () => void {
-  let frame = 0;
   // Measuring waits for the frame, in which React has drawn the change.
-  const later = throttled(() => {
-    cancelAnimationFrame(frame);
-    frame = requestAnimationFrame(() => listener(objectBoxes()));
-  }, MEASURE_INTERVAL_MS);
+  const report = new FrameTask(() => listener(objectBoxes()));
+  const later = throttled(report.request, MEASURE_INTERVAL_MS);
   const measure = (): void => later(undefined);
   const stage = document.getElementById('stage');
   const resizes = new ResizeObserver(measure);
@@ -74,7 +72,7 @@ export function watchObjectBoxes(listener: (boxes: ObjectBoxes) => void): () => 
     stage?.removeEventListener('transitionend', measure);
     for (const unsubscribe of subscriptions) unsubscribe();
     later.cancel();
-    cancelAnimationFrame(frame);
+    report.cancel();
   };
 }
 

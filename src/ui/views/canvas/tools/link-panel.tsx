@@ -1,6 +1,6 @@
 /** The panel for a node's links: delay, jitter and loss as sliders, and cuts by direction. The view stays usable beside it. */
 import { t } from '@lingui/core/macro';
-import { type JSX, useEffect, useRef, useState } from 'react';
+import { type JSX, useEffect, useState } from 'react';
 import { defaultLink } from '../../../../protocol/snapshot.ts';
 import { carryOut } from '../../../actions/effects.ts';
 import {
@@ -13,6 +13,8 @@ import {
   qualityOf,
 } from '../../../actions/link-effects.ts';
 import { Button, CloseButton } from '../../../components/button.tsx';
+import { InputRest } from '../../../components/input-rest.ts';
+import { usePanelFocus } from '../../../components/use-panel-focus.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { type LinkChoice, useTools } from '../../../state/tools.ts';
 import { floatingPanel } from './panel-classes.ts';
@@ -43,26 +45,10 @@ const scales: readonly Scale[] = [
   },
 ];
 
-/** A slider that is moved by keys takes effect after it has rested this long. */
-const KEY_REST_MS = 250;
-
 const choose = (link: LinkChoice | null): void => useTools.setState({ link });
 
 export default function LinkPanel({ link: { from, to } }: { link: LinkChoice }): JSX.Element {
-  const panel = useRef<HTMLElement>(null);
-  useEffect(() => {
-    let before = document.activeElement;
-    // A menu that opened the panel gives the focus back to its own button first.
-    const timer = setTimeout(() => {
-      if (panel.current?.contains(document.activeElement)) return;
-      before = document.activeElement;
-      panel.current?.querySelector('input')?.focus();
-    }, 50);
-    return () => {
-      clearTimeout(timer);
-      if (before instanceof HTMLElement) before.focus({ preventScroll: true });
-    };
-  }, []);
+  const panel = usePanelFocus();
   const names = useCluster(({ snapshot }) => snapshot?.machines.map(({ name }) => name).join(' ') ?? '').split(' ');
   const select = 'h-8 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-1 phone:h-11';
   return (
@@ -135,20 +121,21 @@ function apply(field: QualityField, from: string, to: string | null, value: numb
   if (snapshot) carryOut(qualityEffects(snapshot, from, to, { [field]: value }));
 }
 
-/** Takes effect when it is released. */
+/** Takes effect when it is released, or when the keys that move it rest. */
 function QualitySlider({ scale, from, to }: { scale: Scale } & LinkChoice): JSX.Element {
   const { field, name, stops, text } = scale;
   const value = useCluster(({ snapshot }) => (snapshot ? qualityOf(snapshot, from, to)[field] : stops[0]!));
   // The chosen stop is shown until the snapshot has caught up with it.
   const [chosen, setChosen] = useState<number | null>(null);
   const [isPressed, setPressed] = useState(false);
+  const [keys] = useState(() => new InputRest('keys'));
   const wanted = chosen === null ? value : stops[chosen]!;
   useEffect(() => {
     if (isPressed) return;
     if (wanted === value) return setChosen(null);
-    const timer = setTimeout(() => apply(field, from, to, wanted), KEY_REST_MS);
-    return () => clearTimeout(timer);
-  }, [isPressed, wanted, value, field, from, to]);
+    keys.moved(() => apply(field, from, to, wanted));
+    return keys.cancel;
+  }, [keys, isPressed, wanted, value, field, from, to]);
   const nearest = stops.findIndex((stop) => stop >= value);
   return (
     <label className="flex items-center gap-2">

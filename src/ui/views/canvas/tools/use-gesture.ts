@@ -5,6 +5,7 @@
 
 import { useEffect, useState } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
+import { LongPress } from '../../../components/long-press.ts';
 import { hasCapability } from '../../../state/capabilities.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { unzoomedPoint } from '../../../state/element-scale.ts';
@@ -15,7 +16,6 @@ import { finishGesture, type Gesture, gestureOf } from './gesture.ts';
 
 /** A shorter movement is a click. */
 const DRAG_DISTANCE = 5;
-const LONG_PRESS_MS = 500;
 
 /** Returns the stroke that is being drawn, if any. */
 export function useGesture(): Gesture | null {
@@ -43,12 +43,12 @@ function listen(stage: HTMLElement, onGesture: (gesture: Gesture | null) => void
   const options = { signal: abort.signal, capture: true };
   let press: { pointer: number; from: Point; tool: Tool | null } | null = null;
   let gesture: Gesture | null = null;
-  let longPress: ReturnType<typeof setTimeout> | undefined;
+  const longPress = new LongPress();
   /** The click that follows a stroke or a long press must not select anything. */
   let ignoresClick = false;
 
   const end = (): void => {
-    clearTimeout(longPress);
+    longPress.end();
     press = null;
     gesture = null;
     onGesture(null);
@@ -62,10 +62,10 @@ function listen(stage: HTMLElement, onGesture: (gesture: Gesture | null) => void
     if (press.tool) return event.preventDefault();
     const ref = refOf(event);
     if (event.pointerType !== 'touch' || !ref) return;
-    longPress = setTimeout(() => {
+    longPress.begin(() => {
       ignoresClick = true;
       useCluster.getState().openMenu(ref, event.clientX, event.clientY);
-    }, LONG_PRESS_MS);
+    });
   };
   const onPointerMove = (event: PointerEvent): void => {
     const { snapshot } = useCluster.getState();
@@ -111,6 +111,6 @@ function listen(stage: HTMLElement, onGesture: (gesture: Gesture | null) => void
   document.addEventListener('keydown', onKeyDown, options);
   return () => {
     abort.abort();
-    clearTimeout(longPress);
+    longPress.end();
   };
 }

@@ -3,11 +3,14 @@
  * changed. The upper one is repainted at display rate while messages fly, and otherwise with the scene.
  */
 import type { ObjectRef } from '../../../../protocol/events.ts';
+import { InputRest } from '../../../components/input-rest.ts';
 import { currentPalette } from '../../../look/palette.ts';
 import { type ClusterState, useCluster } from '../../../state/cluster-store.ts';
 import { useDrawings } from '../../../state/drawings.ts';
 import { useFilter } from '../../../state/filter.ts';
+import { FrameTask } from '../../../state/frame-task.ts';
 import type { View } from '../../../state/geometry.ts';
+import { PaintMeter } from '../../../state/paint-meter.ts';
 import { usePreview } from '../../../state/preview-state.ts';
 import { useSettings } from '../../../state/settings.ts';
 import { throttled } from '../../../state/throttle.ts';
@@ -27,29 +30,10 @@ import { paintOverlay } from './paint-overlay.ts';
 import { grown, type Scene } from './scene.ts';
 import { Stills } from './stills.ts';
 
-/** For measurements: milliseconds each paint took, kept only while `window.swarmscopeStageMeter` is an array. */
-export interface PaintTiming {
-  at: number;
-  layoutMs: number;
-  staticMs: number;
-  movingMs: number;
-  machinesPainted: number;
-}
-
-declare global {
-  interface Window {
-    swarmscopeStageMeter?: PaintTiming[];
-  }
-}
-
 /** While the user zooms a map with more tasks than this, a still image is scaled instead of repainting. */
 const MAX_LIVE_TASKS = 3000;
-/** The map is repainted when zooming has paused for this long. */
-const REST_MS = 140;
 /** While time plays, the scene follows the snapshots at this interval. */
 const SCENE_MS = 200;
-/** Heartbeats never stop in a large cluster, so on their own they move at half the display rate. */
-const ROUTINE_PAUSE_MS = 20;
 
 const marksOf = ({ snapshot, time }: ClusterState): MessageMark[] =>
   snapshot ? messageMarks(snapshot, time.speed, 'sessions') : [];
@@ -75,10 +59,8 @@ export class MapPainter {
   #isSceneOutdated = true;
   /** The frame on the lower canvas; null forces a full repaint. */
   #painted: Frame | null = null;
-  /** The wall time at which zooming counts as finished; 0 while the user is not zooming. */
-  #restAt = 0;
-  #request = 0;
-  #pause: ReturnType<typeof setTimeout> | undefined;
+  readonly #zoom = new InputRest('zoom');
+  readonly #painting = new FrameTask(() => this.#paint());
 
   constructor(
     lower: HTMLCanvasElement,
@@ -102,8 +84,8 @@ export class MapPainter {
 
   dispose(): void {
     for (const stop of this.#stops) stop();
-    clearTimeout(this.#pause);
-    cancelAnimationFrame(this.#request);
+    this.#zoom.cancel();
+    this.#painting.cancel();
   }
 
   resize(width: number, height: number, density: number): void {
@@ -118,8 +100,7 @@ export class MapPainter {
     this.#painted = null;
     this.#isSceneOutdated = true;
     // A resized canvas is empty: paint in the same frame, so that nothing flickers.
-    cancelAnimationFrame(this.#request);
-    this.#paint(performance.now());
+    this.#painting.runNow();
   }
 
   /** A canvas does not wait for fonts, so it is repainted with the measure that comes with them. */
@@ -132,16 +113,17 @@ export class MapPainter {
 
   setFocus(ref: ObjectRef | null): void {
     this.#focus = ref;
-    this.#schedule();
+    this.#painting.request();
   }
 
   setView(view: View): void {
     const isLarge = (this.#scene?.shown.tasks.length ?? 0) > MAX_LIVE_TASKS;
-    if (isLarge && this.#restAt === 0 && this.#painted !== null) this.#stills.take(this.#canvases[0]!, this.#view);
-    this.#restAt = isLarge ? performance.now() + REST_MS : 0;
+    if (isLarge && !this.#zoom.isMoving && this.#painted !== null) this.#stills.take(this.#canvases[0]!, this.#view);
+    if (isLarge) this.#zoom.moved(this.#painting.request);
+    else this.#zoom.cancel();
     this.#view = view;
     this.#painted = null;
-    this.#schedule();
+    this.#painting.request();
   }
 
   /** Returns the object at a point of the map. */
@@ -156,7 +138,7 @@ export class MapPainter {
 
   readonly #refresh = (): void => {
     this.#isSceneOutdated = true;
-    this.#schedule();
+    this.#painting.request();
   };
 
   readonly #refreshSoon = throttled(this.#refresh, SCENE_MS);
@@ -170,11 +152,7 @@ export class MapPainter {
       else this.#refresh();
     }
     const looksDiffer = (['theme', 'selection', 'picked', 'hover'] as const).some((key) => state[key] !== before[key]);
-    if (looksDiffer || hadMarks || this.#marks.length > 0) this.#schedule();
-  }
-
-  #schedule(): void {
-    this.#request ||= requestAnimationFrame((wall) => this.#paint(wall));
+    if (looksDiffer || hadMarks || this.#marks.length > 0) this.#painting.request();
   }
 
   #frameOf(ctx: CanvasRenderingContext2D, scene: Scene): Frame {
@@ -183,9 +161,8 @@ export class MapPainter {
     return { ctx, scene, view: this.#view, theme, palette: currentPalette(theme), service };
   }
 
-  #paint(wall: number): void {
-    this.#request = 0;
-    const began = performance.now();
+  #paint(): void {
+    const meter = new PaintMeter();
     if (this.#isSceneOutdated) {
       this.#isSceneOutdated = false;
       this.#scene = currentScene(
@@ -197,29 +174,23 @@ export class MapPainter {
       this.#onScene(this.#scene);
     }
     if (!this.#scene) return;
-    const laid = performance.now();
-    const machinesPainted = this.#paintLower(this.#frameOf(this.#lower, this.#scene), wall);
-    const stood = performance.now();
+    meter.endStage('layoutMs');
+    const machinesPainted = this.#paintLower(this.#frameOf(this.#lower, this.#scene));
+    meter.endStage('staticMs');
     const { playing } = useCluster.getState().time;
     this.#paintUpper(this.#frameOf(this.#upper, this.#scene));
-    const movingMs = performance.now() - stood;
-    window.swarmscopeStageMeter?.push({
-      at: wall,
-      layoutMs: laid - began,
-      staticMs: stood - laid,
-      movingMs,
-      machinesPainted,
-    });
+    meter.endStage('movingMs');
+    meter.report(machinesPainted);
     const moving = playing ? this.#marks : [];
-    clearTimeout(this.#pause);
-    if (this.#restAt > 0 || moving.some(({ label }) => label)) this.#schedule();
-    else if (moving.length > 0) this.#pause = setTimeout(() => this.#schedule(), ROUTINE_PAUSE_MS);
+    // Heartbeats never stop in a large cluster, so on their own they move at half the display rate.
+    if (moving.some(({ label }) => label)) this.#painting.request();
+    else if (moving.length > 0) this.#painting.requestAtHalfRate();
   }
 
-  #paintLower(frame: Frame, wall: number): number {
+  #paintLower(frame: Frame): number {
     const { ctx, scene, view, palette, service } = frame;
-    if (wall < this.#restAt && this.#stills.paint(ctx, view, this.width, this.height, palette.stage)) return 0;
-    this.#restAt = 0;
+    if (this.#zoom.isMoving && this.#stills.paint(ctx, view, this.width, this.height, palette.stage)) return 0;
+    this.#zoom.cancel();
     this.#stills.forgetNear();
     const before = this.#painted;
     if (before && before.palette !== palette) this.#stills.forget();

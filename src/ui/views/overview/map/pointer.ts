@@ -2,6 +2,7 @@
 
 import { select } from 'd3-selection';
 import { type D3ZoomEvent, type ZoomBehavior, zoom, zoomIdentity } from 'd3-zoom';
+import { LongPress } from '../../../components/long-press.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { showTerminal } from '../../../state/dock.ts';
 import { unzoomedPoint, unzoomedSize } from '../../../state/element-scale.ts';
@@ -9,7 +10,6 @@ import { splitRef } from '../../../state/rows.ts';
 import { type ToolState, useTools } from '../../../state/tools.ts';
 import type { MapPainter } from './map-painter.ts';
 
-const LONG_PRESS_MS = 500;
 /** Fingers are wider than a pointer. */
 const TOUCH_SLACK = 8;
 
@@ -29,9 +29,8 @@ export function bindPointer(element: HTMLElement, painter: MapPainter): () => vo
     // Touch events are captured, because d3-zoom stops them.
     element.addEventListener(kind, handle, { signal: cancel.signal, capture: kind.startsWith('touch') });
 
-  let press: ReturnType<typeof setTimeout> | undefined;
+  const press = new LongPress();
   let pressedLong = false;
-  const endPress = () => clearTimeout(press);
   on('pointermove', (event) => {
     if (event.pointerType === 'touch' || event.buttons !== 0) return;
     const ref = onCanvas(event) ? refAt(event) : null;
@@ -64,19 +63,19 @@ export function bindPointer(element: HTMLElement, painter: MapPainter): () => vo
   on('touchstart', (event) => {
     const touch = event.touches[0];
     pressedLong = false;
-    endPress();
+    press.end();
     if (event.touches.length !== 1 || !touch || !onCanvas(event)) return;
     const { x, y } = unzoomedPoint(element, touch);
     const ref = painter.at(x, y, TOUCH_SLACK);
     if (ref === null) return;
-    press = setTimeout(() => {
+    press.begin(() => {
       pressedLong = true;
       world().openMenu(ref, touch.clientX, touch.clientY);
-    }, LONG_PRESS_MS);
+    });
   });
-  on('touchmove', endPress);
-  on('touchend', endPress);
-  on('touchcancel', endPress);
+  on('touchmove', press.end);
+  on('touchend', press.end);
+  on('touchcancel', press.end);
   const move: ToolState['move'] = {
     showAll: () => behavior.transform(host, zoomIdentity),
     zoomBy: (factor) => behavior.scaleBy(host, factor),
@@ -88,7 +87,7 @@ export function bindPointer(element: HTMLElement, painter: MapPainter): () => vo
   useTools.setState({ move });
   return () => {
     cancel.abort();
-    endPress();
+    press.end();
     host.on('.zoom', null);
   };
 }

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { fontUi } from '../../look/palette.ts';
 import { hasFonts, loadFonts } from '../../state/fonts.ts';
-import type { Measure } from '../canvas/geometry.ts';
+import type { Measure } from './geometry.ts';
 
 const WIDTHS_KEPT = 5000;
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { ObjectShape } from './objects/view-shapes.ts';
+import type { ObjectShape } from '../views/canvas/objects/view-shapes.ts';
 import { between } from './view-transition.ts';
 
 const card: ObjectShape = {

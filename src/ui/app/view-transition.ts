@@ -3,11 +3,11 @@
  * view has fades. An interrupted transition continues from where it is. With reduced motion there is none.
  */
 import { interpolateRgb } from 'd3-interpolate';
-import type { ObjectRef } from '../../../protocol/events.ts';
-import { fontUi } from '../../look/palette.ts';
-import { useCluster, type ViewId } from '../../state/cluster-store.ts';
-import { elementShapes } from './objects/element-shapes.ts';
-import { type ObjectShape, paintedShapes, transitions } from './objects/view-shapes.ts';
+import type { ObjectRef } from '../../protocol/events.ts';
+import { fontUi } from '../look/palette.ts';
+import { useCluster, type ViewId } from '../state/cluster-store.ts';
+import { elementShapes } from '../views/canvas/objects/element-shapes.ts';
+import { type ObjectShape, paintedShapes, transitions } from '../views/canvas/objects/view-shapes.ts';
 
 const SWITCH_MS = 400;
 /** How long to wait for a view whose code is loading, and for a loaded one to show a node or task. */

@@ -1,0 +1,29 @@
+/** Recognises the end of an input that comes as a run of events, and has no event for its end. */
+const REST_MS = { keys: 250, zoom: 140 } as const;
+
+export class InputRest {
+  readonly #restMs: number;
+  #timer: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(input: keyof typeof REST_MS) {
+    this.#restMs = REST_MS[input];
+  }
+
+  get isMoving(): boolean {
+    return this.#timer !== undefined;
+  }
+
+  /** Notes one event. Only the last of a run has its `onRest` called. */
+  moved(onRest: () => void): void {
+    this.cancel();
+    this.#timer = setTimeout(() => {
+      this.cancel();
+      onRest();
+    }, this.#restMs);
+  }
+
+  readonly cancel = (): void => {
+    clearTimeout(this.#timer);
+    this.#timer = undefined;
+  };
+}

@@ -1,0 +1,33 @@
+/** The sprite of a mark without a label: a dot or, with reduced motion, a still arrow that points along its line. */
+import { lengthOf, type Polyline, pointAlong } from '../geometry.ts';
+import type { Mark } from './mark.ts';
+import { type Moment, placed, type Shape, type Sprite } from './sprite.ts';
+
+export const CENTRED = 'absolute top-0 left-0 -translate-1/2';
+
+/** An arrow that points right, in percent from its centre. */
+const ARROW = [
+  [50, 0],
+  [-35, 35],
+  [-15, 0],
+  [-35, -35],
+] as const;
+
+/** `className` gives the dot its size and colours. The arrow has the colour of the text. */
+export function dot(mark: Mark, line: Polyline, moment: Moment, { className, data }: Omit<Shape, 'key'>): Sprite {
+  const sprite = {
+    key: mark.key,
+    className: `${CENTRED} rounded-full ${className}`,
+    data,
+    ...placed(mark, line, moment),
+  };
+  if (!moment.isStill || mark.phase !== 'travels') return sprite;
+  const ahead = pointAlong(line, lengthOf(line) / 2 + 1);
+  const angle = Math.atan2(ahead.y - sprite.at.y, ahead.x - sprite.at.x);
+  const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
+  const corners = ARROW.map(
+    ([x, y]) => `${Math.round(50 + x * cos - y * sin)}% ${Math.round(50 + x * sin + y * cos)}%`,
+  );
+  const style = `width: 22px; height: 22px; border: 0; background: currentColor; clip-path: polygon(${corners.join()});`;
+  return { ...sprite, style, data: { ...data, arrow: '' } };
+}
