@@ -26,11 +26,14 @@ test('failures stand where they were sent, and a click opens the request', async
   const playhead = swarm.page.getByRole('slider', { name: 'Playhead' });
   const bar = await swarm.timeBar.boundingBox();
   await swarm.advance(20);
+  const { now: killedAt } = await swarm.snapshot();
   await kill(swarm);
   await swarm.advance(5);
   await expect(swarm.page.getByRole('region', { name: 'Clients' })).toContainText(/\d waiting$/);
+  await expect(strip(swarm)).toHaveAccessibleName(/ 0 failed, \d waiting$/);
+  expect(await failures(swarm)).not.toEqual([]);
   await swarm.advance(55);
-  const { now, network } = await swarm.snapshot();
+  const { network } = await swarm.snapshot();
   const [{ answered, slow, failed, failedBetween }] = network.loads;
   await expect(strip(swarm)).toHaveAccessibleName(
     `Requests over time: ${answered} answered (${slow} slow), ${failed} failed`,
@@ -40,9 +43,10 @@ test('failures stand where they were sent, and a click opens the request', async
   expect(await strip(swarm).boundingBox()).toMatchObject({ x: left, width });
 
   const timedOutAt = failedBetween.from + 10e6;
-  await expect
-    .poll(async () => Math.abs((await failures(swarm))[0] - (failedBetween.from / now) * width))
-    .toBeLessThan(10);
+  const chapter = await swarm.timeBar.getByTitle('Node fails').boundingBox();
+  const sentAtX = chapter.x - left + (chapter.width * (failedBetween.from - killedAt)) / 3e6;
+  const barWidth = 14;
+  await expect.poll(async () => Math.abs((await failures(swarm))[0] - sentAtX)).toBeLessThanOrEqual(barWidth + 1);
   await strip(swarm).click({ position: { x: (await failures(swarm))[0], y: 8 } });
   await expect(swarm.page.locator('[data-selection^="flow:"]')).toContainText('The request failed.');
   expect((await swarm.snapshot()).now).toBe(timedOutAt);

@@ -94,5 +94,5 @@ test('at every size the caption keeps its height, its whole text and the kill bu
   await swarm.advance(5);
   await expect(caption).toContainText(/db\.1 stays Pending, .* Reserved per task: 8 CPUs\./);
   await check('with a long error');
-  expect(heights.get(1366)).toBe(72);
+  expect(heights.get(1366)).toBe(56);
 });

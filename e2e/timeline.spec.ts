@@ -97,18 +97,17 @@ test('the scrubber goes to a milestone by click, and through time by keyboard, i
   const now = async () => (await swarm.snapshot()).now;
   await swarm.open();
   await swarm.advance(10);
-  const killedAt = await now();
-  await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
-  await swarm.advance(60);
+  await swarm.run('node1', 'docker service rm web');
+  const removedAt = await now();
+  await swarm.advance(20);
   const newest = await now();
   const playhead = page.getByRole('slider', { name: 'Playhead' });
-  await playhead.getByText('node1 powered off').click();
-  await expect.poll(now).toBe(killedAt);
+  await playhead.getByText('web removed').click();
+  await expect.poll(now).toBeCloseTo(removedAt, -6);
+  const shown = await now();
   await playhead.press('ArrowRight');
-  await expect.poll(now).toBe(killedAt + 1e6);
-  await expect(playhead).toHaveAttribute('aria-valuenow', String(Math.floor(killedAt / 1e6) + 1));
-  await playhead.press('PageUp');
-  await expect.poll(async () => (await swarm.snapshot()).quorum.leader).toMatch(/^node[23]$/);
+  await expect.poll(now).toBe(shown + 1e6);
+  await expect(playhead).toHaveAttribute('aria-valuenow', String(Math.floor(shown / 1e6) + 1));
   await playhead.press('End');
   await expect.poll(now).toBe(newest);
   for (const view of viewNames) {

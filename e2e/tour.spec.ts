@@ -29,7 +29,7 @@ test('works by keyboard', async ({ swarm }) => {
   // The More menu always has it, and Escape ends it.
   await swarm.more('Take the tour');
   await expect(page.getByRole('dialog', { name: titles[0] })).toBeVisible();
-  await expect(page.getByRole('button', { name: 'Next' })).toBeFocused();
+  await expect(page.getByRole('button', { name: 'Next', exact: true })).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(page.getByRole('dialog')).toBeHidden();
 });

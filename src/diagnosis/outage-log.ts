@@ -6,6 +6,8 @@ import { TRAITS } from './findings/finding-traits.ts';
 
 const MOST_SPANS = 120;
 const MOST_NAMES = 3;
+/** The first manager of a new swarm elects itself well within this time. */
+const SELF_ELECTION: Micros = 1_000_000;
 
 interface Span extends Omit<OutageSpan, 'names' | 'more'> {
   /** When each name was first seen. */
@@ -19,6 +21,8 @@ export class OutageLog {
   #findings: readonly Finding[] | null = null;
   /** The findings that were outages at the last moment. */
   #ids = new Set<string>();
+  /** Since when a sole manager has been seen electing itself. */
+  #electingSince: Micros | null = null;
 
   constructor(start: Micros) {
     this.#notedAt = start;
@@ -40,7 +44,7 @@ export class OutageLog {
   /** `blindFrom` is given if outages may have come and gone unseen since then. */
   note(now: Micros, findings: readonly Finding[], blindFrom?: Micros): void {
     if (blindFrom !== undefined) this.#add('unknown', blindFrom, blindFrom).to = now;
-    if (findings !== this.#findings) this.#follow(now, findings, blindFrom ?? now);
+    if (findings !== this.#findings || this.#electingSince !== null) this.#follow(now, findings, blindFrom ?? now);
     [this.#notedAt, this.#findings] = [now, findings];
     if (this.#spans.length > MOST_SPANS) this.#forgetOldest();
   }
@@ -62,7 +66,9 @@ export class OutageLog {
   }
 
   #follow(now: Micros, findings: readonly Finding[], endedAt: Micros): void {
-    const outages = findings.filter((finding) => this.#isOutage(finding));
+    this.#electingSince = findings.some(isSelfElection) ? (this.#electingSince ?? now) : null;
+    const isFounding = this.#ids.size === 0 && now - (this.#electingSince ?? now) < SELF_ELECTION;
+    const outages = findings.filter((finding) => this.#isOutage(finding) && !(isFounding && isSelfElection(finding)));
     this.#ids = new Set(outages.map(({ id }) => id));
     const open = new Map(this.#spans.filter(({ to }) => to === null).map((span) => [span.kind, span]));
     const lasting = new Set<OutageKind>();
@@ -115,6 +121,9 @@ const OF_SERVICES: readonly OutageKind[] = ['tasks', 'requests'];
 /** While no manager runs, no service is known, so nothing shows that its outage has ended. */
 const hidesServices = ({ code, figures }: Finding): boolean =>
   code === 'no-manager' || (code === 'quorum-lost' && figures.quorum?.reachable === 0);
+
+const isSelfElection = ({ code, severity, figures }: Finding): boolean =>
+  code === 'no-leader' && severity === 'progress' && figures.quorum.total === 1;
 
 const isStillDown = ({ code, figures }: Finding): boolean => code === 'node-rejoining' && figures.isDown === true;
 

@@ -182,6 +182,8 @@ export interface LoadView {
   readonly inFlight: number;
   /** Those of `inFlight` that have lost a packet, or are `SLOW_ANSWER` later than the median answer. Absent: none. */
   readonly waiting?: number;
+  /** When those were sent: the first of each half second. */
+  readonly waitingSentAt?: readonly Micros[];
   /** Only the ambient load has it. */
   readonly overall?: AmbientRequests;
   /** Answers by container. */

@@ -6,7 +6,7 @@ import type { SpecChanges } from './event-payloads.ts';
 import type { EventId, Micros } from './events.ts';
 import type { NodeOutage, QuorumFigures } from './finding.ts';
 
-/** One entry of the step bar. */
+/** One chapter of the time bar. */
 export type StoryStep =
   | 'leader-fails'
   | 'node-fails'
@@ -291,7 +291,7 @@ export interface StoryView {
   steps: StoryStep[];
   /** Index of the current step. In the recap it counts the steps that were completed. */
   step: number;
-  /** The nodes that the step bar names. */
+  /** The nodes that the chapters name. */
   nodes: string[];
   phase: StoryPhase | StoryRecap;
   /** The event that explains the phase; "Why?" opens it. */

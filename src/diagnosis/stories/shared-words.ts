@@ -7,8 +7,7 @@ import { type CaptionText, listOf } from '../words/wording.ts';
 export type Phase<Name extends StoryPhase['is']> = StoryPhase & { is: Name };
 export type Outcome<Name extends StoryOutcome['is']> = Extract<StoryOutcome, { is: Name }>;
 
-/** `skips`: auto speed is skipping a wait now. */
-export type PhaseWords = { [Name in StoryPhase['is']]: (phase: Phase<Name>, skips: boolean) => CaptionText };
+export type PhaseWords = { [Name in StoryPhase['is']]: (phase: Phase<Name>) => CaptionText };
 
 /** The tasks of a global service have no numbers, so they are counted. `isFirst`: the list begins its sentence. */
 export function taskList(tasks: readonly string[], isFirst = false): string {
@@ -26,7 +25,7 @@ export function taskList(tasks: readonly string[], isFirst = false): string {
   );
 }
 
-export function startText(isDelayed: boolean, skips: boolean): string {
+export function startText(isDelayed: boolean): string {
   if (!isDelayed) return t`The node pulls the image if needed and starts the container.`;
-  return skips ? t`Skipping ahead: new tasks wait for the restart delay.` : t`New tasks wait for the restart delay.`;
+  return t`New tasks wait for the restart delay.`;
 }

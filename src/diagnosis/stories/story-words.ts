@@ -24,10 +24,9 @@ const PHASES: PhaseWords = {
   ...updatePhases,
 };
 
-/** `skips`: auto speed is skipping a wait now. */
-export function describePhase<Name extends StoryPhase['is']>(phase: Phase<Name>, skips: boolean): CaptionText {
+export function describePhase<Name extends StoryPhase['is']>(phase: Phase<Name>): CaptionText {
   const name: Name = phase.is;
-  return PHASES[name](phase, skips);
+  return PHASES[name](phase);
 }
 
 /** Says the outcome first. A story that is stuck has the words of its finding instead. */

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import type { OutageSpan } from '../../protocol/outage-span.ts';
 import { Disk, start, Tab } from '../../testing/fixtures/worker/fake-tab.ts';
+import { cluster, Viewer } from '../../testing/fixtures/worker/viewer.ts';
 
 const SECOND = 1_000_000;
 
@@ -58,4 +59,23 @@ test('outages are found within one advance, and stay true in the past, on a bran
   ]);
   await tab.call({ call: 'branch', id: 1 });
   expect(await outagesIn(tab)).toEqual(outages);
+});
+
+test('creating a swarm and joining it is no outage, however closely it is watched', async () => {
+  const viewer = await Viewer.of(cluster(3, 0, { managers: 0, services: [] }));
+  const watch = async (command: string, host: string): Promise<void> => {
+    const { now } = viewer.snapshot;
+    viewer.setTime({ speed: 0.02 });
+    viewer.type(command, host);
+    await viewer.until(() => viewer.snapshot.now > now + SECOND / 20);
+    viewer.setTime({ speed: 2 });
+    await viewer.until(() => viewer.snapshot.now > now + 3 * SECOND);
+  };
+  await watch('docker swarm init --advertise-addr 192.168.99.101', 'node1');
+  for (const [host, role] of Object.entries({ node2: 'manager', node3: 'worker' })) {
+    const { stdout } = (await viewer.run(`docker swarm join-token -q ${role}`)).result;
+    await watch(`docker swarm join --token ${stdout.trim()} 192.168.99.101:2377`, host);
+  }
+  expect(viewer.snapshot.nodes).toHaveLength(3);
+  expect(viewer.outages).toEqual([]);
 });

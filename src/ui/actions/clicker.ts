@@ -36,9 +36,31 @@ export function routeClicker(next: Router | null): void {
   updateListener();
 }
 
+let spare: ((direction: Direction) => void) | null = null;
+
+/** Listens to the keys that neither a receiver nor the focused element needs. Returns a function that stops listening. */
+export function onSpareClick(handler: (direction: Direction) => void): () => void {
+  spare = handler;
+  updateListener();
+  return () => {
+    spare = null;
+    updateListener();
+  };
+}
+
+/** Returns true if Page Up and Page Down scroll or move something while this element has the focus. */
+function usesPageKeys(target: EventTarget | null): boolean {
+  if (!(target instanceof Element)) return false;
+  if (target.matches('[data-own-page-keys], input, [role=separator], [role=tree], [role=grid], [role=listbox]'))
+    return true;
+  const scrolls =
+    target.scrollHeight > target.clientHeight + 1 && /auto|scroll/.test(getComputedStyle(target).overflowY);
+  return (scrolls && !target.closest('.xterm')) || usesPageKeys(target.parentElement);
+}
+
 function updateListener(): void {
   // The terminal would take the keys in the bubbling phase.
-  if (handlers.size > 0 || router) addEventListener('keydown', onClickerKey, true);
+  if (handlers.size > 0 || router || spare) addEventListener('keydown', onClickerKey, true);
   else removeEventListener('keydown', onClickerKey, true);
 }
 
@@ -51,7 +73,10 @@ export function click(direction: Direction): boolean {
 export function onClickerKey(event: KeyboardEvent): void {
   const direction = directionOf(event);
   if (direction === null || document.querySelector('dialog[open], [role=dialog], [role=menu]')) return;
-  if (!(router?.handle ?? click)(direction)) return;
+  if (!(router?.handle ?? click)(direction)) {
+    if (!spare || usesPageKeys(event.target)) return;
+    spare(direction);
+  }
   event.preventDefault();
   event.stopPropagation();
 }

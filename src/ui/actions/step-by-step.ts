@@ -1,8 +1,10 @@
-/** Moves through a story one caption at a time, forwards and backwards. */
+/** Moves through a story by its beats: from one stop to the next, or one caption at a time. */
 import type { Micros } from '../../protocol/events.ts';
-import { useCluster } from '../state/cluster-store.ts';
+import { beatsShown, useCluster } from '../state/cluster-store.ts';
+import { useGuide } from '../state/guide.ts';
+import { afterSetup } from '../state/setup-hold.ts';
 import { useStories } from '../state/stories.ts';
-import { send } from '../state/worker-client.ts';
+import { call, send } from '../state/worker-client.ts';
 import { lookAt, setPlaying } from './time-control.ts';
 
 export function setStepByStep(stepByStep: boolean): void {
@@ -10,31 +12,32 @@ export function setStepByStep(stepByStep: boolean): void {
   send({ type: 'time', stepByStep });
 }
 
-/** The times at which one story has paused. */
-let pauses: { story: string; times: Micros[] } = { story: '', times: [] };
-
-function pausesOfStory(): Micros[] {
-  const { sessionNumber, branch, snapshot } = useCluster.getState();
-  const story = `${sessionNumber} ${branch} ${snapshot?.story?.trigger}`;
-  if (pauses.story !== story) pauses = { story, times: [] };
-  return pauses.times;
+/** Pauses at the neighbouring caption, labelled message or decision. Like Undo, it stays within a lesson's step. */
+export async function stepBeat(direction: 'previous' | 'next'): Promise<void> {
+  const bound = Math.min(useGuide.getState().stepBeganAt ?? 0, useCluster.getState().snapshot?.now ?? 0);
+  await afterSetup(() => call({ call: 'step-beat', direction, ...(direction === 'previous' && { bound }) }));
 }
 
 /** Plays on. In step-by-step mode, the worker pauses again at the next caption. */
 export function playNextCaption(): void {
-  const state = useCluster.getState();
-  if (state.time.playing) return;
-  if (state.snapshot?.story) pausesOfStory().push(state.snapshot.now);
-  setPlaying(true);
+  if (!useCluster.getState().time.playing) setPlaying(true);
 }
 
-/** Rewinds to the story's previous pause. Returns false if there is none at or after `earliest`. */
+/** Rewinds to the story's previous caption, or to `earliest` within that. Returns false if there is none. */
 export function showPreviousCaption(earliest: Micros = 0): boolean {
-  const { snapshot } = useCluster.getState();
-  if (!snapshot?.story) return false;
-  const earlier = pausesOfStory().filter((at) => at >= earliest && at < snapshot.now);
-  if (earlier.length > 0) void lookAt({ at: Math.max(...earlier) });
-  return earlier.length > 0;
+  const state = useCluster.getState();
+  const { story, now = 0 } = state.snapshot ?? {};
+  if (!story) return false;
+  const starts = beatsShown(state)
+    // Playing does not pause at a caption that has no pace of its own.
+    .filter((beat) => beat.at <= now && beat.story?.trigger === story.trigger && beat.story.span > 0)
+    .filter((beat, index, own) => beat.story?.caption !== own[index - 1]?.story?.caption)
+    .map(({ at }) => at);
+  const current = story.phase.is === 'recap' ? now : (starts.pop() ?? now);
+  const previous = starts.pop();
+  if (previous === undefined || current <= earliest) return false;
+  void lookAt({ at: Math.max(previous, earliest) });
+  return true;
 }
 
 /** Rewinds by one caption, or from the first one to just before the story. */

@@ -6,9 +6,9 @@ const ROW = 17;
 const rows = (count: number): number => TABS_HEIGHT + count * ROW + 4;
 
 const TOP_BAR = { full: 44, low: 36 } as const;
-const TIME_BAR = 37;
-const CAPTION = { full: 72, compact: 52 } as const;
-/** Below this height, the classes `low:` apply, and even Watch has no room for the caption's second row. */
+const TIME_BAR = { full: 53, compact: 37 } as const;
+const CAPTION = { full: 56, compact: 52 } as const;
+/** Below this height, the classes `low:` apply, and even Watch has no room for the full caption and time bar. */
 const TINY_WINDOW = 520;
 /** No view can be read in less. */
 export const LEAST_PICTURE = 180;
@@ -49,7 +49,7 @@ export function dividerRange(windowHeight: number): { min: number; max: number; 
 }
 
 function roomBelowCaption({ layout, windowHeight, timelineOpen }: DockSituation): number {
-  const caption = hasCompactCaption(layout, windowHeight) ? CAPTION.compact : CAPTION.full;
+  const size = hasCompactCaption(layout, windowHeight) ? 'compact' : 'full';
   const topBar = windowHeight < TINY_WINDOW ? TOP_BAR.low : TOP_BAR.full;
-  return windowHeight - topBar - TIME_BAR - caption - (timelineOpen ? timelineHeight(windowHeight) : 0);
+  return windowHeight - topBar - TIME_BAR[size] - CAPTION[size] - (timelineOpen ? timelineHeight(windowHeight) : 0);
 }

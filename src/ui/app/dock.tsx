@@ -9,7 +9,7 @@ import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
 import { TimeBar } from '../features/timeline/scrubber.tsx';
 import { chooseLayout, type Layout, SHORT_WINDOW, shownLayout, showTab, useDock } from '../state/dock.ts';
 import { useWindowHeight } from '../state/hooks.ts';
-import { dividerRange, dockHeight, TABS_HEIGHT } from './dock-height.ts';
+import { dividerRange, dockHeight, hasCompactCaption, TABS_HEIGHT } from './dock-height.ts';
 
 export function Dock(): JSX.Element {
   const windowHeight = useWindowHeight();
@@ -23,7 +23,7 @@ export function Dock(): JSX.Element {
   return (
     <div className="flex-none">
       <ErrorBoundary>
-        <TimeBar />
+        <TimeBar isLow={hasCompactCaption(layout, windowHeight)} />
       </ErrorBoundary>
       <div style={{ height }}>
         <ErrorBoundary>

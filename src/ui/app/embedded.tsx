@@ -8,6 +8,7 @@ import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { lazyWithRetry } from '../components/lazy.tsx';
 import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
 import { Scrubber } from '../features/timeline/scrubber.tsx';
+import { StorySteps } from '../features/timeline/story-steps.tsx';
 import { StepButtons } from '../features/timeline/transport.tsx';
 import { useIsPhone } from '../state/breakpoints.ts';
 import { useCapability } from '../state/capabilities.ts';
@@ -71,6 +72,7 @@ export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
             </ErrorBoundary>
           </section>
         )}
+        {!has('time') && <StorySteps />}
         <FullPageLink />
       </footer>
     </div>

@@ -71,7 +71,7 @@ export function Presentation() {
       )}
       {hidesTime && drawsRequests && (
         <div inert className="mt-6 flex h-9 flex-none items-center px-3" style={{ zoom: scale }}>
-          <Track hasLargeStrip onDragging={() => {}} />
+          <Track height="low" hasLargeStrip isLinear className="mx-3 flex-1" />
         </div>
       )}
       {!hidesTime && (
@@ -95,6 +95,7 @@ function useStoriesByClicker(isWanted: boolean): void {
     const before = useStories.getState().stepByStep;
     setStepByStep(true);
     const stopListening = onClicker('presentation', (direction) => {
+      if (!useStories.getState().stepByStep) return false;
       if (direction === 'next') playNextCaption();
       else stepStoryBack();
       return true;

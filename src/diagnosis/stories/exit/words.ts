@@ -6,10 +6,10 @@ import { type Outcome, type PhaseWords, startText } from '../shared-words.ts';
 
 export const exitPhases = {
   'task-failed': (phase) => say(exitText(phase), t`The restart policy decides whether a new task replaces it.`),
-  'restart-delay': ({ placement: { task, node }, isDelayed }, skips) =>
+  'restart-delay': ({ placement: { task, node }, isDelayed }) =>
     say(
       isNumbered(task) ? t`A new ${task} is assigned to ${node}.` : t`A new task of ${task} is assigned to ${node}.`,
-      startText(isDelayed, skips),
+      startText(isDelayed),
     ),
 } satisfies Partial<PhaseWords>;
 

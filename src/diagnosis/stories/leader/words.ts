@@ -4,8 +4,8 @@ import { type CaptionText, listOf, say } from '../../words/wording.ts';
 import type { Outcome, PhaseWords } from '../shared-words.ts';
 
 export const leaderPhases = {
-  'stepped-down': ({ leader, by }, skips) => {
-    if (!by) return say(t`${leader} has stepped down as leader.`, timerText(skips));
+  'stepped-down': ({ leader, by }) => {
+    if (!by) return say(t`${leader} has stepped down as leader.`, timerText());
     const { node } = by;
     return say(
       t`${node} has unseated the leader, ${leader}.`,
@@ -16,12 +16,12 @@ export const leaderPhases = {
   },
   'leader-stopped': ({ leader }) =>
     say(t`The leader, ${leader}, has stopped its manager.`, t`Its disk was too full to store a change.`),
-  timers: ({ missLeader }, skips) =>
+  timers: ({ missLeader }) =>
     say(
       missLeader
         ? t`The other managers expect a heartbeat from the leader.`
         : t`A majority of the managers is up, but has no leader.`,
-      timerText(skips),
+      timerText(),
     ),
   election: ({ candidates, needed, isHandover }) => {
     const candidate = listOf(candidates);
@@ -32,7 +32,7 @@ export const leaderPhases = {
     if (candidates.length > 1) return say(t`${candidate} timed out and compete in an election.`, rule);
     return say(t`${candidate} timed out and started an election.`, rule);
   },
-  'split-vote': ({ term, needed, awaited, behind }, skips) => {
+  'split-vote': ({ term, needed, awaited, behind }) => {
     const voters = listOf(awaited);
     if (voters)
       return say(
@@ -43,7 +43,7 @@ export const leaderPhases = {
       behind
         ? t`${behind} was refused a vote, because its Raft log is behind.`
         : t`No candidate has ${needed} votes in term ${term}.`,
-      skips ? timerText(skips) : t`The next random timeout starts a new election.`,
+      t`The next random timeout starts a new election.`,
     );
   },
   majority: ({ leader, total }) =>
@@ -57,10 +57,7 @@ export const leaderPhases = {
   },
 } satisfies Partial<PhaseWords>;
 
-const timerText = (skips: boolean): string =>
-  skips
-    ? t`Skipping ahead until a manager’s timer runs out and starts an election.`
-    : t`The first manager whose timer runs out starts an election.`;
+const timerText = (): string => t`The first manager whose timer runs out starts an election.`;
 
 export function leaderRecap({ election, interrupted }: Outcome<'nodes'>): CaptionText {
   const leader = election?.leader ?? '';

@@ -6,12 +6,10 @@ import { type Outcome, type Phase, type PhaseWords, startText, taskList } from '
 
 export const lossPhases = {
   failed: (phase) => say(failureText(phase), reactionText(phase)),
-  heartbeats: (phase, skips) => {
+  heartbeats: (phase) => {
     const node = phase.isOldEntry ? oldEntryOf(phase.node) : phase.node;
     return say(
-      skips
-        ? t`Skipping ahead: the leader waits before it gives up on ${node}.`
-        : t`The leader waits before it gives up on ${node}.`,
+      t`The leader waits before it gives up on ${node}.`,
       phase.hasLeft
         ? t`A node that leaves does not tell the managers.`
         : t`Missing heartbeats do not show whether a node will come back.`,
@@ -26,10 +24,10 @@ export const lossPhases = {
         : t`To get back to the desired count, the leader replaces ${tasks}.`,
     );
   },
-  rescheduling: ({ awaitsStop, isDelayed }, skips) =>
+  rescheduling: ({ awaitsStop, isDelayed }) =>
     say(
       t`The scheduler places each replacement task on a node.`,
-      awaitsStop ? t`New tasks wait for the old ones to stop.` : startText(isDelayed, skips),
+      awaitsStop ? t`New tasks wait for the old ones to stop.` : startText(isDelayed),
     ),
 } satisfies Partial<PhaseWords>;
 

@@ -16,11 +16,8 @@ export const quorumPhases = {
       t`Every change needs a majority of the managers: ${needed} of ${total}.`,
     );
   },
-  'stepping-down': ({ leader }, skips) =>
-    say(
-      t`${leader} still acts as leader, but cannot change anything.`,
-      skips ? t`Skipping ahead until it notices and steps down.` : t`It will notice and step down.`,
-    ),
+  'stepping-down': ({ leader }) =>
+    say(t`${leader} still acts as leader, but cannot change anything.`, t`It will notice and step down.`),
   'no-leader': ({ locked }) =>
     say(t`The swarm has no leader.`, lockedText(locked) || t`Too few managers are in contact to elect one.`),
   'changes-refused': () =>

@@ -31,10 +31,10 @@ export const returnPhases = {
         ? t`The leader sends it any changes that it has missed.`
         : closedText(node) || t`It is Ready and can take new tasks.`,
     ),
-  recovering: ({ isHeld, isDelayed, ...phase }, skips) => {
+  recovering: ({ isHeld, isDelayed, ...phase }) => {
     const tasks = taskList(phase.tasks);
     if (!isHeld) return say(t`The swarm starts its missing tasks.`, t`Starting: ${tasks}.`);
-    return say(t`The swarm waits to start ${tasks}.`, isDelayed ? startText(true, skips) : '');
+    return say(t`The swarm waits to start ${tasks}.`, isDelayed ? startText(true) : '');
   },
 } satisfies Partial<PhaseWords>;
 

@@ -15,7 +15,7 @@ export const scalePhases = {
         : t`Each task is an order to run one container.`,
     );
   },
-  scheduled: () => say(t`The scheduler places each new task on a node.`, startText(false, false)),
+  scheduled: () => say(t`The scheduler places each new task on a node.`, startText(false)),
   checking: (phase) => {
     const tasks = taskList(phase.tasks);
     return phase.hasPassed

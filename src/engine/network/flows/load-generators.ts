@@ -5,7 +5,7 @@
  */
 import type { Micros } from '../../../protocol/events.ts';
 import type { LoadView } from '../../../protocol/network-view.ts';
-import { type RequestGroup, SLOW_ANSWER } from '../../../protocol/request-history.ts';
+import { NO_REQUESTS, type RequestGroup, SLOW_ANSWER } from '../../../protocol/request-history.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { FlowResult } from '../../runtime/sockets.ts';
 import type { FlowRequest, LoadRequest } from '../fabric-api.ts';
@@ -197,17 +197,22 @@ export class LoadGenerators {
     return !load || load.request.ambient === true;
   }
 
-  private waitingOf({ id, request, inFlight }: Load, median: Micros): Pick<LoadView, 'waiting' | 'overall'> {
+  private waitingOf(
+    { id, request, inFlight }: Load,
+    median: Micros,
+  ): Pick<LoadView, 'waiting' | 'waitingSentAt' | 'overall'> {
     if (!request.ambient && inFlight === 0) return {};
     const overdue: Flow[] = [];
     for (const flow of this.state.flows.values()) {
       const isOwn = flow.load !== null && (request.ambient ? this.isAmbient(flow.load) : flow.load === id);
       if (isOwn && (flow.dropped || this.kernel.now - flow.askedAt >= median + SLOW_ANSWER)) overdue.push(flow);
     }
-    const count = overdue.filter(({ load }) => load === id).length;
+    const sentAt = overdue.filter(({ load }) => load === id).map(({ askedAt }) => askedAt);
+    const interval = (at = -1): number => Math.floor(at / NO_REQUESTS.interval);
+    const waitingSentAt = sentAt.filter((at, index) => interval(at) !== interval(sentAt[index - 1]));
     const waiting = overdue.slice(-MAX_LISTED).map(({ askedAt, target }) => ({ sentAt: askedAt, host: target.host }));
     return {
-      ...(count > 0 && { waiting: count }),
+      ...(sentAt.length > 0 && { waiting: sentAt.length, waitingSentAt }),
       ...(request.ambient && { overall: { ...this.state.ambientFailures, waiting } }),
     };
   }

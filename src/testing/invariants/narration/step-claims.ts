@@ -1,4 +1,4 @@
-/** The evidence that each step of the step bar needs before it may be ticked. */
+/** The evidence that each step of a story needs before it counts as completed. */
 import { TaskState } from '../../../engine/store/objects.ts';
 import type { TaskStateName } from '../../../protocol/snapshot.ts';
 import type { StoryStep, StoryView } from '../../../protocol/story.ts';

@@ -13,8 +13,8 @@ import type { NarratorLevel } from '../../state/settings.ts';
 
 export interface Reader {
   level: NarratorLevel;
-  /** Auto speed is skipping a wait now. */
-  skips: boolean;
+  /** Time plays, so a moving story leaves time for only its first sentence. */
+  isBrief: boolean;
   /** Returns an event, if the page still has it. */
   eventWithId(id: EventId): TraceEvent | undefined;
 }
@@ -32,10 +32,11 @@ export function describeChoice(
   return { ...note, lead: text.lead, rest: note.lead };
 }
 
-function describeStory(story: StoryView, { level, skips, eventWithId }: Reader): CaptionText {
+function describeStory(story: StoryView, { level, isBrief, eventWithId }: Reader): CaptionText {
   const { phase } = story;
   const cause = eventWithId(story.cause);
-  const text = phase.is === 'recap' ? describeRecap(phase) : describePhase(phase, skips);
+  const text = phase.is === 'recap' ? describeRecap(phase) : describePhase(phase);
+  if (isBrief && phase.is !== 'recap') return { ...text, rest: '', why: subjectOf(story) };
   return { ...atLevel(text, phase.is, level, cause), why: subjectOf(story) };
 }
 

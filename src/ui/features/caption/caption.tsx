@@ -27,7 +27,7 @@ export function Caption({ count }: { count: ReactNode }) {
   const isHeld = useCluster(({ snapshot }) => Boolean(snapshot?.raftHold));
   if (!isHeld) return <StoryCaption count={count} />;
   return (
-    <Suspense fallback={<div data-control="hold-caption" className="h-[72px] flex-none" />}>
+    <Suspense fallback={<div data-control="hold-caption" className="h-14 flex-none" />}>
       <HoldCaption />
     </Suspense>
   );
@@ -37,30 +37,21 @@ function StoryCaption({ count }: { count: ReactNode }) {
   const parts = useStoryParts();
   const { text, story } = useCaption(parts);
   const isSimulated = useCanFault();
-  // On a phone a recap takes the room of the step bar.
-  const isRecap = story?.phase.is === 'recap';
-  const rows = !story ? 'row-end-3' : isRecap ? '@max-[640px]:row-end-3' : '';
   return (
     <div data-caption data-control="caption" className="@container flex-none in-data-reading:hidden">
-      <div className="grid h-[72px] grid-cols-[minmax(0,1fr)_auto] grid-rows-[42px_24px] gap-x-4 px-5 pt-1 @max-[640px]:h-auto @max-[640px]:grid-rows-[60px_22px_auto] @max-[640px]:gap-x-0 @max-[640px]:px-3 @max-[640px]:pb-1 compact:flex compact:h-[52px] compact:gap-x-2 compact:py-px desktop:low:px-2">
-        <div className={`col-start-1 row-start-1 flex min-h-0 min-w-0 flex-1 gap-2 @max-[640px]:col-end-3 ${rows}`}>
+      <div className="flex h-14 gap-x-2 px-5 py-px @max-[640px]:h-auto @max-[640px]:flex-col @max-[640px]:px-3 @max-[640px]:py-0 compact:h-[52px] compact:flex-row compact:py-px desktop:low:px-2">
+        <div className="flex min-h-0 min-w-0 flex-1 gap-2 @max-[640px]:h-16 @max-[640px]:flex-none compact:h-auto compact:flex-1">
           <FittedText text={text} className="flex-1" />
           {count}
         </div>
-        {story && parts && (
-          <parts.StepBar
-            story={story}
-            className={`col-start-1 row-start-2 flex compact:hidden @max-[640px]:col-end-3 ${isRecap ? '@max-[640px]:hidden' : ''}`}
-          />
-        )}
-        <div className="col-start-2 row-start-1 flex items-center justify-end gap-2 compact:order-1 @max-[640px]:row-start-3 @max-[640px]:min-h-9 @max-[640px]:gap-1 phone:min-h-11!">
+        <div className="flex items-center justify-end gap-1 @max-[640px]:min-h-9 phone:min-h-11!">
           {story && parts && <parts.StoryButtons story={story} />}
+          <div className="flex items-center @max-[640px]:-order-1 @max-[640px]:mr-auto">
+            {text.why && <WhyButton subject={text.why} />}
+            {isSimulated && <StepByStepToggle />}
+            <OptionsButton />
+          </div>
           {isSimulated && <KillLeaderButton isPrimary={story === null} />}
-        </div>
-        <div className="col-start-2 row-start-2 flex items-center justify-end gap-1 @max-[640px]:col-start-1 @max-[640px]:row-start-3 @max-[640px]:justify-start @max-[640px]:gap-0">
-          {text.why && <WhyButton subject={text.why} />}
-          {isSimulated && <StepByStepToggle />}
-          <OptionsButton />
         </div>
       </div>
     </div>
@@ -80,7 +71,7 @@ function KillLeaderButton({ isPrimary }: { isPrimary: boolean }) {
       data-control="faults"
       aria-disabled={!leader}
       tooltip={leader ? <span translate="no">docker-machine kill {leader}</span> : t`There is no leader to kill.`}
-      className="min-w-[148px] font-semibold aria-disabled:opacity-45 low:min-w-0 low:px-2.5! @max-[720px]:min-w-0 @max-[720px]:px-2.5!"
+      className="min-w-[148px] font-semibold aria-disabled:opacity-45 low:min-w-0 low:px-2.5! @max-[1100px]:min-w-0 @max-[1100px]:px-2.5!"
       onClick={() => leader && killLeader()}
     >
       {t`Kill the leader`}
@@ -101,7 +92,7 @@ function StepByStepToggle(): ReactNode {
       className="compact:hidden @max-[720px]:hidden"
       onClick={() => setStepByStep(!stepByStep)}
     >
-      {t`Step by step`}
+      <span className="@max-[860px]:sr-only">{t`Step by step`}</span>
     </Button>
   );
 }

@@ -6,8 +6,8 @@ import { ambientOrder } from '../../../protocol/network-call.ts';
 import { staleView } from '../../../testing/fixtures/ui/watched.ts';
 import { waitedFor } from '../../../worker/playback/idle-wait.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { describeChoice } from './caption-text.ts';
 import { describeCluster } from './idle-caption.ts';
-import { isSkipping } from './use-caption.ts';
 import { ageText } from './watched-caption.tsx';
 
 const read = ({ lead, rest }) => `${lead} ${rest}`.trim().replaceAll('\u00a0', ' ');
@@ -87,26 +87,18 @@ describe('at rest', () => {
   });
 });
 
-test('a wait is called skipped only if it is', () => {
+test('a moving story has its second sentence only while time is paused, and a recap always', () => {
+  const told = (phase, isBrief) =>
+    describeChoice({ is: 'story', story: { phase, steps: [] } }, [], { level: 'user', isBrief, eventWithId() {} });
   const phase = { is: 'heartbeats', node: 'node1', seconds: 20, running: 4, counted: 6 };
-  const reason = 'Missing heartbeats do not show whether a node will come back.';
-  expect(read(describePhase(phase, true))).toBe(
-    `Skipping ahead: the leader waits before it gives up on node1. ${reason}`,
-  );
-  expect(read(describePhase(phase, false))).toBe(`The leader waits before it gives up on node1. ${reason}`);
-});
-
-test.each([
-  [true, 'Nothing happens until a timer expires.', true],
-  [false, 'Nothing happens until a timer expires.', false],
-  [true, null, false],
-])('with playing %s and skipping %j, a wait is being skipped: %s', (playing, skipping, expected) => {
-  expect(isSkipping({ playing, skipping })).toBe(expected);
+  expect(told(phase, true)).toMatchObject({ lead: 'The leader waits before it gives up on node1.', rest: '' });
+  expect(told(phase, false).rest).toBe('Missing heartbeats do not show whether a node will come back.');
+  expect(told({ is: 'recap', outcome: { is: 'new-cluster', leader: 'node1' } }, true).rest).toMatch(/^It has kept/);
 });
 
 test('long lists are counted', () => {
   const tasks = Array.from({ length: 40 }, (_, index) => `web.${index + 1}`);
-  expect(describePhase({ is: 'created', tasks }, true).lead).toBe(
+  expect(describePhase({ is: 'created', tasks }).lead).toBe(
     'The orchestrator creates web.1, web.2, web.3 and 37 more.',
   );
 });
@@ -117,7 +109,7 @@ test.each([
   ['pause', 'It is Ready, but gets no new tasks while it is paused.'],
 ])('a worker rejoins with the availability %s', (availability, text) => {
   const node = { name: 'node4', role: 'worker', tasks: 0, availability };
-  expect(describePhase({ is: 'rejoined', node }, true).rest).toBe(text);
+  expect(describePhase({ is: 'rejoined', node }).rest).toBe(text);
 });
 
 test('without a published port, the Network view is about calls between containers', () => {
@@ -165,7 +157,7 @@ test.each([
 
 test('a manager that forces a new cluster may never have led before', () => {
   const phase = { is: 'majority', leader: 'node2', term: 5, votes: 1, total: 1 };
-  expect(describePhase(phase, false).lead).toBe('node2 is the leader.');
+  expect(describePhase(phase).lead).toBe('node2 is the leader.');
 });
 
 test('the age of a stale picture counts from the last answer, not from when it was noticed', () => {

@@ -23,9 +23,9 @@ export function FittedText({ text: { lead, rest, isAlarming }, className }: { te
     <div
       ref={box}
       role="status"
-      className={`${className} min-h-0 min-w-0 overflow-y-auto leading-[1.25] font-[450] transition-none [overflow-wrap:anywhere] **:transition-none`}
+      className={`${className} min-h-0 min-w-0 overflow-y-auto leading-[1.2] font-[450] transition-none [overflow-wrap:anywhere] **:transition-none`}
     >
-      <p className="flex min-h-[42px] items-center compact:min-h-full">
+      <p className="flex min-h-full items-center">
         <span>
           <b className={isAlarming ? 'text-danger' : undefined}>
             <WithCode text={lead} prose={withShrinkingNames} />

@@ -26,8 +26,8 @@ export default function HoldCaption(): JSX.Element {
       : say(t`Raft messages are held.`, t`No change is committed until they are delivered.`);
   return (
     <div data-caption data-control="hold-caption" className="@container flex-none">
-      <div className="flex min-h-[72px] in-data-reading:min-h-0 items-center gap-x-4 px-5 @max-[560px]:flex-col @max-[560px]:items-stretch @max-[800px]:px-3">
-        <div className="flex h-16 min-w-0 flex-1 in-data-reading:hidden @max-[560px]:h-11 @max-[560px]:flex-none">
+      <div className="flex min-h-14 in-data-reading:min-h-0 items-center gap-x-4 px-5 @max-[560px]:flex-col @max-[560px]:items-stretch @max-[800px]:px-3">
+        <div className="flex h-14 min-w-0 flex-1 in-data-reading:hidden @max-[560px]:h-11 @max-[560px]:flex-none">
           <FittedText text={text} className="flex-1" />
         </div>
         {hasMoves && isRaftView && <Moves isEmpty={count === 0} />}

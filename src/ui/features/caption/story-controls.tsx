@@ -57,7 +57,7 @@ function NextButton() {
     () =>
       onClicker('story', (direction) => {
         if (direction === 'next') playNextCaption();
-        else if (useGuide.getState().lesson !== null) return showPreviousCaption();
+        else if (useGuide.getState().lesson !== null) return showPreviousCaption(useGuide.getState().stepBeganAt ?? 0);
         else stepStoryBack();
         return true;
       }),

@@ -1,4 +1,3 @@
 /** Everything that the caption needs only once there is a story or a finding. It is loaded after the first paint. */
 export { describeChoice } from './caption-text.ts';
-export { StepBar } from './step-bar.tsx';
 export { StoryButtons } from './story-controls.tsx';

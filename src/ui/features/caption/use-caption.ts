@@ -8,7 +8,7 @@ import { type CaptionText, say } from '../../../diagnosis/words/wording.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import type { StoryView } from '../../../protocol/story.ts';
-import type { TimeState } from '../../../protocol/worker-messages.ts';
+import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { eventWithId } from '../../state/event-log.ts';
 import { useFailureTest } from '../../state/failure-test.ts';
@@ -27,17 +27,15 @@ export const useFindings = (): readonly Finding[] => useCluster(({ snapshot }) =
 /** A lesson or a presenter says what to do next. */
 export const useIsGuided = (): boolean => useGuide(({ lesson, presenting }) => lesson !== null || presenting);
 
-/** While time is paused, `skipping` tells what playing would do. */
-export const isSkipping = ({ playing, skipping }: Pick<TimeState, 'playing' | 'skipping'>): boolean =>
-  playing && skipping !== null;
-
-/** `story` is the one whose steps are shown. `parts` is null until they have been loaded. */
+/** `story` is the one that is told. `parts` is null until they have been loaded. */
 export function useCaption(parts: StoryParts | null): { text: CaptionText; story: StoryView | null } {
   const findings = useFindings();
   const choice = chooseCaption(useShownStory(), findings);
   const healthy = useHealthyText(choice.is === 'healthy');
   const level = useSettings((state) => state.narratorLevel);
-  const skips = useCluster(({ time }) => isSkipping(time));
+  const isPlaying = useCluster(({ time }) => time.playing);
+  // A real swarm cannot be paused to read on.
+  const isBrief = useCapability('virtualTime') && isPlaying;
   const branch = useCluster((state) => state.branch);
   const report = useFailureTest(({ isOpen, progress, result }) =>
     isOpen && !progress && result?.branch === branch && !result.isOutdated ? result.report : null,
@@ -52,7 +50,7 @@ export function useCaption(parts: StoryParts | null): { text: CaptionText; story
   if (!parts) return { text: say(t`Loading the explanation…`), story: null };
   const reader = {
     level,
-    skips,
+    isBrief,
     eventWithId: (id: number) => eventWithId(useCluster.getState().events.list, id),
   };
   return { text: parts.describeChoice(choice, findings, reader), story: choice.story };

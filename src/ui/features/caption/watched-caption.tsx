@@ -26,19 +26,18 @@ export default function WatchedCaption({ hasControls, count }: WatchedCaptionPro
   useEffect(() => monitorWatcherLink(browserPage()), []);
   const stale = useCluster(({ snapshot }) => snapshot?.stale);
   const hasProblems = useFindings().some(({ severity }) => severity === 'problem');
-  const { text, story } = useCaption(storyParts);
+  const { text } = useCaption(storyParts);
   return (
     <div
       data-caption={stale ? 'stale' : hasProblems ? 'problems' : 'fine'}
       className={`@container flex-none ${hasProblems ? 'bg-danger-soft shadow-[inset_5px_0_0_var(--danger)]' : ''}`}
     >
       <div className="grid h-[72px] grid-cols-[minmax(0,1fr)_auto] grid-rows-[42px_24px] gap-x-4 px-5 pt-1 @max-[640px]:h-auto @max-[640px]:grid-rows-[84px_auto] @max-[640px]:gap-x-0 @max-[640px]:px-3 compact:flex compact:h-[52px] compact:gap-x-2 compact:py-px">
-        <div className={`flex min-h-0 min-w-0 flex-1 gap-2 ${stale || story ? 'col-span-2' : 'row-span-2'}`}>
+        <div className={`flex min-h-0 min-w-0 flex-1 gap-2 ${stale ? 'col-span-2' : 'row-span-2'}`}>
           <FittedText text={text} className="flex-1" />
           {count}
         </div>
         {stale && <Age stale={stale} />}
-        {story && <storyParts.StepBar story={story} className="flex compact:hidden" />}
         {hasControls && (
           <div className="col-start-2 row-start-2 flex items-center justify-end gap-1">
             {text.why && <WhyButton subject={text.why} />}

@@ -37,7 +37,7 @@ export function ProblemCount({ hasControls }: { hasControls: boolean }): JSX.Ele
       aria-expanded={isOpen}
       aria-controls={isOpen ? LIST_ID : undefined}
       onClick={isOpen ? closeList : openList}
-      className={`mt-[5px] compact:mt-[9px] tabular-nums @max-[900px]:gap-1! @max-[900px]:px-1.5! ${isAlarming ? 'border-danger!' : ''}`}
+      className={`self-center tabular-nums @max-[900px]:gap-1! @max-[900px]:px-1.5! ${isAlarming ? 'border-danger!' : ''}`}
     >
       <Icon size={16} aria-hidden="true" className="@min-[900px]:hidden" />
       <span className="@min-[900px]:hidden">{count}</span>

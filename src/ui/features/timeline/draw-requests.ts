@@ -1,17 +1,27 @@
 /**
  * Draws the strip of requests. Answers are low, slow ones are higher and hollow, and failures reach the top however few
  * they are. The answers of an updated service have its hue, and are hatched like its tiles if their version is outdated.
- * They dip while the update leaves the service short of tasks.
+ * They dip while the update leaves the service short of tasks. A request that still waits has a failure's outline.
  */
 import { t } from '@lingui/core/macro';
 import type { RequestGroup, RequestOutcome } from '../../../protocol/request-history.ts';
 import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { serviceIdentity } from '../../look/identity.ts';
 import { palettes, type Theme } from '../../look/palette.ts';
-import { countOf, isTroubled, outcomeText, type RequestBar, shortageText } from './request-bars.ts';
+import {
+  type BarPlace,
+  countOf,
+  isTroubled,
+  outcomeText,
+  type RequestBar,
+  shortageText,
+  waitingCount,
+  waitingText,
+} from './request-bars.ts';
 
 /** The heights of the marks, the size of the labels and their baseline, in pixels. */
 export const STRIP_SIZES = {
+  thin: { answered: 2, version: 4, slow: 6, failed: 8, font: 0, baseline: 0 },
   small: { answered: 4, version: 7, slow: 12, failed: 17, font: 12, baseline: 9 },
   large: { answered: 10, version: 20, slow: 28, failed: 37, font: 15, baseline: 13 },
 } as const;
@@ -24,6 +34,7 @@ const NARROW = 300;
 
 export interface Strip {
   bars: readonly RequestBar[];
+  waiting: readonly BarPlace[];
   width: number;
   size: (typeof STRIP_SIZES)[keyof typeof STRIP_SIZES];
   snapshot: Snapshot;
@@ -35,7 +46,9 @@ export function drawRequests(ctx: CanvasRenderingContext2D, strip: Strip): void 
   ctx.clearRect(0, 0, strip.width, strip.size.failed);
   for (const bar of strip.bars) drawBar(ctx, bar, strip);
   ctx.globalAlpha = 1;
-  drawLabels(ctx, strip);
+  ctx.strokeStyle = palettes[strip.theme].danger;
+  for (const { x, width } of strip.waiting) ctx.strokeRect(x + 0.5, 0.5, width - 1, strip.size.failed - 1);
+  if (strip.size.font > 0) drawLabels(ctx, strip);
 }
 
 /** The Clients box counts neither the future nor the requests from before a change of their rate. */
@@ -108,9 +121,12 @@ function hatch(
 }
 
 /** Writes above the low bars, the most important label first. One that finds no room is left out. */
-function drawLabels(ctx: CanvasRenderingContext2D, { bars, width, size, updated, theme }: Strip): void {
+function drawLabels(
+  ctx: CanvasRenderingContext2D,
+  { bars, waiting, width, size, snapshot, updated, theme }: Strip,
+): void {
   const { t1, t2, danger } = palettes[theme];
-  const taken: Pick<RequestBar, 'x' | 'width'>[] = bars.filter(isTroubled);
+  const taken: BarPlace[] = [...bars.filter(isTroubled), ...waiting];
   const write = (text: string, colour: string, places: (textWidth: number) => number[]): boolean => {
     const textWidth = ctx.measureText(text).width;
     const isFree = (x: number): boolean =>
@@ -122,6 +138,12 @@ function drawLabels(ctx: CanvasRenderingContext2D, { bars, width, size, updated,
     ctx.fillText(text, Math.round(x), size.baseline);
     return true;
   };
+  const newest = waiting.at(-1);
+  if (newest)
+    write(waitingText(waitingCount(snapshot)), danger, (textWidth) => [
+      newest.x + newest.width + 4 * LABEL_GAP,
+      waiting[0]!.x - LABEL_GAP - textWidth,
+    ]);
   for (const outcome of ['failed', 'slow'] as const)
     for (const run of runsOf(bars.filter(({ groups }) => groups.some((group) => group.outcome === outcome)))) {
       const count = countOf(

@@ -3,7 +3,8 @@ import { milestonesOf, placeMilestones } from './milestones.ts';
 
 const event = (id, kind, machine, data) => ({ id, at: id * 1e6, kind, cause: 0, machine, objects: [], data });
 const milestone = (at) => ({ id: at, at, label: 'node1 powered off', isFailure: true });
-const sides = (times, width) => placeMilestones(times.map(milestone), 100, width).map(({ at, side }) => [at, side]);
+const sides = (times, width) =>
+  placeMilestones(times.map(milestone), ({ at }) => (at / 100) * width, width).map(({ at, side }) => [at, side]);
 
 it('names the turning points of a failover and nothing else', () => {
   const events = [

@@ -6,6 +6,8 @@ import type { EventId, EventOf, Micros, TraceEvent } from '../../../protocol/eve
 import type { Fault } from '../../../protocol/faults.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { isUncommitted } from '../../narration/uncommitted.ts';
+import type { Chapter } from './chapters.ts';
+import type { TrackMap } from './track-map.ts';
 
 export interface Milestone {
   id: EventId;
@@ -125,9 +127,29 @@ const DOT_WIDTH = 12;
 const CHARACTER_WIDTH = 7;
 const MOST_LABELS = 5;
 
-/** Places milestones on a track that spans `end` in `width` pixels. Where room is short, the newest win. */
-export function placeMilestones(milestones: readonly Milestone[], end: Micros, width: number): PlacedMilestone[] {
-  const xOf = ({ at }: Milestone): number => (at / Math.max(end, 1)) * width;
+/** A story's first beat can follow its command by the time of a commit. */
+const STORY_LEAD: Micros = 100_000;
+
+/** Places the milestones between the stories, on a track of `width` pixels. The chapters stand for the others. */
+export function placeInGaps(
+  milestones: readonly Milestone[],
+  chapters: readonly Chapter[],
+  map: TrackMap,
+  width: number,
+): PlacedMilestone[] {
+  return chapters.flatMap((gap) => {
+    if (gap.kind !== 'gap' || gap.width * width < DOT_WIDTH) return [];
+    const own = milestones.filter(({ at }) => at >= gap.from && (gap.until === null || at < gap.until - STORY_LEAD));
+    return placeMilestones(own, ({ at }) => (map.shareOf(at) - gap.left) * width, gap.width * width);
+  });
+}
+
+/** Places milestones within `width` pixels. Where room is short, the newest win. */
+export function placeMilestones(
+  milestones: readonly Milestone[],
+  xOf: (milestone: Milestone) => number,
+  width: number,
+): PlacedMilestone[] {
   const placed: PlacedMilestone[] = [];
   // Everything from here to the right is taken by newer milestones.
   let limit = width + DOT_WIDTH;

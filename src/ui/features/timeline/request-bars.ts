@@ -1,14 +1,11 @@
 /** Arranges the history of requests as bars on the scrubber's axis, and describes them. */
+
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
-import {
-  intervalOf,
-  type RequestGroup,
-  type RequestHistory,
-  type RequestOutcome,
-} from '../../../protocol/request-history.ts';
-import type { ServiceView } from '../../../protocol/snapshot.ts';
+import type { RequestGroup, RequestHistory, RequestOutcome } from '../../../protocol/request-history.ts';
+import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { timeText } from '../../narration/time-text.ts';
+import type { TrackMap } from './track-map.ts';
 
 /** In pixels. Intervals are joined until a bar and its gap are this wide. */
 const LEAST_PITCH = 5;
@@ -26,28 +23,61 @@ export interface RequestBar {
   main: RequestGroup;
 }
 
-export function requestBars(history: RequestHistory, end: Micros, width: number, updated?: string): RequestBar[] {
-  const scale = width / end;
-  const interval = history.interval * 2 ** Math.max(0, Math.ceil(Math.log2(LEAST_PITCH / (history.interval * scale))));
-  const pitch = interval * scale;
-  const barWidth = Math.min(WIDEST_BAR, pitch - 1);
+export type BarPlace = Pick<RequestBar, 'x' | 'width'>;
+
+export function requestBars(history: RequestHistory, map: TrackMap, width: number, updated?: string): RequestBar[] {
   const rank = ({ outcome, service }: RequestGroup): number => 2 * SEVERITY[outcome] + Number(service === updated);
-  const bars: RequestBar[] = [];
-  for (const group of history.groups) {
-    const index = intervalOf(group, interval);
-    let bar = bars.at(-1);
-    if (!bar || intervalOf(bar.main, interval) !== index) {
-      bar = { x: 0, width: barWidth, groups: [], main: group };
-      bars.push(bar);
+  const cells: { left: number; right: number; groups: RequestGroup[] }[] = [];
+  let until = 0;
+  for (const group of history.groups.toSorted((a, b) => a.first.sentAt - b.first.sentAt)) {
+    const { sentAt } = group.first;
+    if (sentAt >= until) {
+      const cell = cellAt(sentAt, history.interval, map, width);
+      const left = Math.max(cell.left, cells.at(-1)?.right ?? 0);
+      until = cell.until;
+      // A beat can be narrower than a bar. Its requests then join the bar before.
+      if (cell.right >= left) cells.push({ left, right: Math.max(cell.right, left + LEAST_PITCH), groups: [] });
     }
-    bar.groups.push(group);
-    if (rank(group) > rank(bar.main)) bar.main = group;
+    cells.at(-1)!.groups.push(group);
+  }
+  return cells.map(({ left, right, groups }) => {
+    const main = groups.reduce((worst, group) => (rank(group) > rank(worst) ? group : worst));
+    const barWidth = Math.min(WIDEST_BAR, right - left - 1);
     // A bar stands as close to its request as its interval allows, and the newest is never out of sight.
-    const centred = Math.max(index * pitch, bar.main.first.sentAt * scale - barWidth / 2);
-    bar.x = Math.min(centred, (index + 1) * pitch - 1 - barWidth, width - 3);
+    const centred = Math.max(left, map.shareOf(main.first.sentAt) * width - barWidth / 2);
+    return { x: Math.min(centred, right - 1 - barWidth, width - 3), width: barWidth, groups, main };
+  });
+}
+
+/** Returns the joined intervals around a moment, as far as they lie within its beat. */
+function cellAt(
+  at: Micros,
+  shortest: Micros,
+  map: TrackMap,
+  width: number,
+): { left: number; right: number; until: Micros } {
+  const segment = map.segmentAt(at);
+  const scale = (segment.width * width) / Math.max(1, segment.until - segment.from);
+  const interval = shortest * 2 ** Math.max(0, Math.ceil(Math.log2(LEAST_PITCH / (shortest * scale))));
+  const from = at - (at % interval);
+  const until = Math.min(from + interval, segment.until);
+  return { left: map.shareOf(Math.max(from, segment.from)) * width, right: map.shareOf(until) * width, until };
+}
+
+/** Places the requests that are overdue. The history has a request only once it has ended. */
+export function waitingBars(sentAt: readonly Micros[], map: TrackMap, width: number): BarPlace[] {
+  const bars: BarPlace[] = [];
+  for (const at of sentAt.toSorted((a, b) => a - b)) {
+    const x = Math.min(Math.round(map.shareOf(at) * width), width - LEAST_PITCH);
+    if (x >= (bars.at(-1)?.x ?? -LEAST_PITCH) + LEAST_PITCH) bars.push({ x, width: LEAST_PITCH - 1 });
   }
   return bars;
 }
+
+export const waitingCount = ({ network }: Snapshot): number =>
+  network?.loads.reduce((sum, { waiting = 0 }) => sum + waiting, 0) ?? 0;
+
+export const waitingText = (waiting: number): string => t`${waiting} waiting`;
 
 /** Returns the bar that a pointer means. One failure among many answers is a narrow target, so it attracts the pointer. */
 export function barAt(bars: readonly RequestBar[], x: number): RequestBar | undefined {

@@ -1,4 +1,5 @@
 /** The clients' requests over time, on the scrubber's axis. It is a canvas, so a request costs no render and no layout. */
+
 import { t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, type Ref, useEffect, useImperativeHandle, useRef } from 'react';
 import { lookAt } from '../../actions/time-control.ts';
@@ -8,11 +9,23 @@ import { useDrawings } from '../../state/drawings.ts';
 import { useWindowHeight } from '../../state/hooks.ts';
 import { useRequestHistory } from '../../state/request-history.ts';
 import { onTick, TICK_MS } from '../../state/ui-tick.ts';
+import type { Chapter } from './chapters.ts';
 import { drawRequests, STRIP_SIZES, type Strip } from './draw-requests.ts';
-import { barAt, barText, isTroubled, type RequestBar, requestBars, updatedService } from './request-bars.ts';
-import { axisKey, endOf, shownOf } from './track-axis.ts';
+import {
+  barAt,
+  barText,
+  isTroubled,
+  type RequestBar,
+  requestBars,
+  updatedService,
+  waitingBars,
+  waitingCount,
+  waitingText,
+} from './request-bars.ts';
+import { endOf, shownOf } from './track-axis.ts';
+import { TrackMap } from './track-map.ts';
 
-/** While time plays, the strip is drawn this rarely. In between it is squeezed, down to this scale, to stay on the axis. */
+/** While time plays, the strip is drawn this rarely. In between, a linear one is squeezed, down to this scale, to stay on the axis. */
 const REDRAW = { afterMs: 400, withoutNewsMs: 700, belowScale: 0.9 } as const;
 
 export interface RequestStripHandle {
@@ -23,30 +36,34 @@ export interface RequestStripHandle {
 interface Props {
   ref: Ref<RequestStripHandle>;
   width: number;
-  isLarge: boolean;
+  chapters: readonly Chapter[];
+  sizeName: keyof typeof STRIP_SIZES;
 }
 
-export default function RequestStrip({ ref, width, isLarge }: Props): JSX.Element {
+export default function RequestStrip({ ref, width, chapters, sizeName }: Props): JSX.Element {
   const canvas = useRef<HTMLCanvasElement>(null);
   const bars = useRef<readonly RequestBar[]>([]);
   const subject = useDrawings(({ requests }) => requests);
   const theme = useCluster((state) => state.theme);
   const windowHeight = useWindowHeight();
-  const size = STRIP_SIZES[isLarge ? 'large' : 'small'];
+  const size = STRIP_SIZES[sizeName];
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: The zoom of presentation mode follows the window.
   useEffect(() => {
     const element = canvas.current!;
     const ctx = sizedContext(element, width, size);
     let drawn = { inputs: [] as unknown[], end: 0, wallMs: 0, rate: 0 };
+    const isLinear = chapters.length === 1 && chapters[0]!.beats.length === 1;
     let squeezing: Animation | null = null;
     const draw = (): void => {
       const [state, history] = [useCluster.getState(), useRequestHistory.getState()];
       const { snapshot } = state;
       if (!snapshot) return;
       const { services, network } = snapshot;
-      const rate = state.time.playing && !isPast(state) && !state.isRecorded ? state.time.rate : 0;
-      const inputs = [history, services, network?.loads, axisKey(state), rate];
+      const rate = isLinear && state.time.playing && !isPast(state) && !state.isRecorded ? state.time.rate : 0;
+      // This changes when the bars have moved by about a pixel.
+      const length = Math.round(Math.log(endOf(state)) * 400);
+      const inputs = [history, services, network?.loads, length, rate];
       if (inputs.every((input, index) => input === drawn.inputs[index])) return;
       const [end, wallMs] = [endOf(state), performance.now()];
       const scale = drawn.end / end;
@@ -55,8 +72,22 @@ export default function RequestStrip({ ref, width, isLarge }: Props): JSX.Elemen
       if (canWait && rate === drawn.rate) return;
       drawn = { inputs, end, wallMs, rate };
       const updated = services.find(({ name }) => name === subject) ?? updatedService(history, services);
-      bars.current = requestBars(history, end, width, updated?.id);
-      const strip = { bars: bars.current, width, size, snapshot, updated, theme };
+      const map = new TrackMap(chapters, end);
+      bars.current = requestBars(history, map, width, updated?.id);
+      // In the past, the history already has these requests with their outcomes.
+      const overdue = network?.loads.flatMap(({ waitingSentAt = [] }) => waitingSentAt) ?? [];
+      const unended = overdue.filter(
+        (at) => !isPast(state) || !history.groups.some(({ first }) => first.sentAt === at),
+      );
+      const strip = {
+        bars: bars.current,
+        waiting: waitingBars(unended, map, width),
+        width,
+        size,
+        snapshot,
+        updated,
+        theme,
+      };
       drawRequests(ctx, strip);
       describe(element, strip);
       squeezing?.cancel();
@@ -68,7 +99,7 @@ export default function RequestStrip({ ref, width, isLarge }: Props): JSX.Elemen
       stop();
       squeezing?.cancel();
     };
-  }, [width, size, subject, theme, windowHeight]);
+  }, [chapters, width, size, subject, theme, windowHeight]);
 
   const barUnder = (clientX: number): RequestBar | undefined => {
     const box = canvas.current!.getBoundingClientRect();
@@ -88,9 +119,10 @@ export default function RequestStrip({ ref, width, isLarge }: Props): JSX.Elemen
       tabIndex={0}
       aria-valuenow={0}
       data-drawing="requests"
+      data-own-page-keys=""
       {...(subject === undefined && { 'data-control': 'history', 'data-layer': 'network' })}
       style={{ height: size.failed }}
-      className="absolute bottom-1/2 left-0 w-full origin-left will-change-transform outline-offset-1 contain-strict"
+      className="absolute bottom-[calc(100%-var(--row-top)+1px)] left-0 w-full origin-left will-change-transform outline-offset-1 contain-strict"
       onKeyDown={(event) => onKey(event, bars.current)}
       onPointerMove={({ currentTarget, clientX }) => {
         const bar = barUnder(clientX);
@@ -121,7 +153,8 @@ function sizedContext(canvas: HTMLCanvasElement, width: number, size: Strip['siz
 }
 
 /** Gives screen readers the totals and the bar at the playhead. */
-function describe(canvas: HTMLCanvasElement, { bars, snapshot: { now, network } }: Strip): void {
+function describe(canvas: HTMLCanvasElement, { bars, snapshot }: Strip): void {
+  const { now, network } = snapshot;
   // A focused slider is read out at every change.
   if (document.activeElement === canvas && useCluster.getState().time.playing) return;
   const total = (field: 'answered' | 'slow' | 'failed'): number =>
@@ -129,7 +162,9 @@ function describe(canvas: HTMLCanvasElement, { bars, snapshot: { now, network } 
   const [answered, slow, failed] = [total('answered'), total('slow'), total('failed')];
   const position = positionAt(bars, now);
   const index = bars.findLastIndex(({ groups }) => groups.some(({ first }) => first.sentAt <= position));
-  canvas.ariaLabel = t`Requests over time: ${answered} answered (${slow} slow), ${failed} failed`;
+  const totals = t`Requests over time: ${answered} answered (${slow} slow), ${failed} failed`;
+  const waiting = waitingCount(snapshot);
+  canvas.ariaLabel = waiting > 0 ? `${totals}, ${waitingText(waiting)}` : totals;
   canvas.ariaValueMax = String(bars.length);
   canvas.ariaValueNow = String(index + 1);
   canvas.ariaValueText = bars[index] ? barText(bars[index]) : null;

@@ -1,8 +1,8 @@
-/** The one-line time bar: play, clock, speed, the track, and the buttons that open the timeline and the event log. */
+/** The time bar: play, clock, speed, the track, and the buttons that open the timeline and the event log. */
 
 import { t } from '@lingui/core/macro';
 import { ChartNoAxesGantt, ChevronsRight, List, OctagonPause, X } from 'lucide-react';
-import { type ReactNode, Suspense, useRef, useState } from 'react';
+import { type ReactNode, Suspense } from 'react';
 import { lookAt, stopAt } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { lazyWithRetry } from '../../components/lazy.tsx';
@@ -11,11 +11,13 @@ import { useCapability } from '../../state/capabilities.ts';
 import { type ClusterState, isPast, useCluster } from '../../state/cluster-store.ts';
 import { SHORT_WINDOW, shownLayout, timelineHeight, useDock } from '../../state/dock.ts';
 import { useDrawings } from '../../state/drawings.ts';
+import { useGuide } from '../../state/guide.ts';
+import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useWindowHeight } from '../../state/hooks.ts';
 import { useSidePanel } from '../../state/side-panel.ts';
 import { SpeedMenu } from './speed-menu.tsx';
 import { Track } from './track.tsx';
-import { Clock, PlayButton } from './transport.tsx';
+import { Clock, PlayButton, Transport } from './transport.tsx';
 
 export const loadTimeline = () => import('./timeline-panel.tsx');
 const TimelinePanel = lazyWithRetry(loadTimeline);
@@ -23,14 +25,14 @@ const TimelinePanel = lazyWithRetry(loadTimeline);
 const PHONE_TIMELINE = 210;
 
 /** The scrubber with the timeline's lanes below it, when they are open. */
-export function TimeBar({ phone = false }: { phone?: boolean }) {
+export function TimeBar({ phone = false, isLow = false }: Pick<ScrubberProps, 'phone' | 'isLow'>) {
   const timelineOpen = useDock((state) => state.timelineOpen);
   // A lesson's step sizes the terminal itself, and so leaves room for the strip that it asks for.
   const isWorking = useDock((state) => shownLayout(state) === 'work' && state.stepRows === null);
   const windowHeight = useWindowHeight();
   return (
     <section aria-label={t`Time`} data-tour="time" className="flex-none border-t border-line bg-chrome">
-      <Scrubber phone={phone} mayGrow={!phone && !(isWorking && windowHeight < SHORT_WINDOW)}>
+      <Scrubber phone={phone} isLow={isLow} mayGrow={!phone && !(isWorking && windowHeight < SHORT_WINDOW)}>
         <PanelButtons phone={phone} />
       </Scrubber>
       {timelineOpen && (
@@ -54,56 +56,77 @@ function paceNote({ time: { playing, slowed, skipping } }: ClusterState, isBrief
 
 interface ScrubberProps {
   phone?: boolean;
+  /** The window is short of height, so a chapter gets one line. */
+  isLow?: boolean;
   /** The picture can spare the height for a larger strip of requests. */
   mayGrow?: boolean;
   /** They are placed after the track. */
   children?: ReactNode;
 }
 
-export function Scrubber({ phone = false, mayGrow = !phone, children }: ScrubberProps) {
+/** Nothing beside the track takes its width from a label that changes, so the track keeps its place. */
+export function Scrubber({ phone = false, isLow = false, mayGrow = !phone, children }: ScrubberProps) {
   const hasLargeStrip = useDrawings(({ requests }) => requests !== undefined) && mayGrow;
   const hasVirtualTime = useCapability('virtualTime');
-  const [isDragging, setDragging] = useState(false);
-  // The track must keep its width under the pointer.
-  const showsPast = useHeld(useCluster(isPast), isDragging);
-  const note = useHeld(
-    useCluster((state) => paceNote(state, phone)),
-    isDragging,
-  );
+  const hidesCaption = useHiddenParts(({ hidden }) => hidden.includes('caption'));
+  const needsRoom = useGuide(({ lesson, stage }) => stage !== null || (phone && lesson !== null));
+  const height = isLow || hidesCaption || needsRoom || !hasVirtualTime ? 'low' : phone ? 'thin' : 'tall';
+  const hasTwoRows = height === 'thin';
+  const row = hasTwoRows ? 'flex-wrap px-1' : phone ? 'h-12 px-1' : 'gap-1 px-2';
+  const status = hasTwoRows ? 'w-0 flex-1' : phone ? 'w-32 flex-none' : 'w-46 flex-none @max-[560px]:w-32';
   return (
-    <div className={`flex items-center ${phone ? 'h-12 px-1' : 'h-9 gap-1 pr-2 pl-4'} ${hasLargeStrip ? 'mt-6' : ''}`}>
-      {hasVirtualTime && <PlayButton />}
-      <Clock saysLoading={phone} mostDecimals={phone ? 2 : 3} className={phone ? 'ml-1.5 text-small!' : 'ml-1'} />
-      {hasVirtualTime ? !(phone && showsPast) && <SpeedMenu note={note} /> : <LiveNote showsPast={showsPast} />}
-      <Breakpoints phone={phone} />
-      <Track hasLargeStrip={hasLargeStrip} onDragging={setDragging} />
-      {showsPast && (
-        <Button
-          icon={ChevronsRight}
-          aria-label={t`Back to now`}
-          shortcut="n"
-          tooltip={hasVirtualTime ? t`You are viewing the past. Any action here starts a new branch.` : t`Back to now`}
-          onClick={() => void lookAt('now')}
-        >
-          {phone ? undefined : t`Back to now`}
-        </Button>
-      )}
+    <div className={`@container flex items-center ${row} ${hasLargeStrip ? 'mt-6' : ''}`}>
+      {hasVirtualTime && (phone && !hasTwoRows ? <PlayButton /> : <Transport />)}
+      <div className={`flex items-center ${hasVirtualTime ? status : ''}`}>
+        <Clock
+          saysLoading={phone}
+          mostDecimals={phone ? 2 : 3}
+          className={phone ? 'mx-1 text-small!' : 'mx-1 text-body!'}
+        />
+        <Pace phone={phone} />
+        <Breakpoints />
+      </div>
+      <Track
+        height={height}
+        hasLargeStrip={hasLargeStrip}
+        className={hasTwoRows ? '-order-1 mx-2 w-full' : 'mx-1.5 min-w-10 flex-1'}
+      />
+      {!(phone && hasVirtualTime) && <BackToNow />}
       {children}
     </div>
   );
 }
 
-/** Returns `value`, or the last one from before `isHeld` became true. */
-function useHeld<Value>(value: Value, isHeld: boolean): Value {
-  const held = useRef(value);
-  if (!isHeld) held.current = value;
-  return held.current;
+function Pace({ phone }: { phone: boolean }): ReactNode {
+  const hasVirtualTime = useCapability('virtualTime');
+  const showsPast = useCluster(isPast);
+  const note = useCluster((state) => paceNote(state, phone));
+  if (!hasVirtualTime) return <LiveNote showsPast={showsPast} />;
+  return phone && showsPast ? <BackToNow /> : <SpeedMenu note={note} />;
+}
+
+/** It keeps its room at the newest moment. */
+function BackToNow(): ReactNode {
+  const hasVirtualTime = useCapability('virtualTime');
+  const showsPast = useCluster(isPast);
+  return (
+    <Button
+      icon={ChevronsRight}
+      aria-label={t`Back to now`}
+      shortcut="n"
+      tooltip={hasVirtualTime ? t`You are viewing the past. Any action here starts a new branch.` : t`Back to now`}
+      className={`gap-0.5! px-1.5! ${showsPast ? '' : 'invisible'}`}
+      onClick={() => void lookAt('now')}
+    >
+      <span className="@max-[1000px]:hidden">{t`Now`}</span>
+    </Button>
+  );
 }
 
 function LiveNote({ showsPast }: { showsPast: boolean }) {
   const isStale = useCluster((state) => Boolean(state.snapshot?.stale));
   const text = showsPast ? t`Recorded` : isStale ? t`Stale` : t`Live`;
-  return <span className="flex-none px-2 text-small text-t2">{text}</span>;
+  return <span className="w-22 flex-none text-center text-small text-t2">{text}</span>;
 }
 
 function PanelButtons({ phone }: { phone: boolean }) {
@@ -139,7 +162,7 @@ function PanelButtons({ phone }: { phone: boolean }) {
 }
 
 /** The conditions that pause time, and the one that has just done so. */
-function Breakpoints({ phone }: { phone: boolean }) {
+function Breakpoints() {
   const stops = useCluster((state) => state.stops);
   const condition = useCluster((state) => state.stopped?.condition);
   const count = stops.length;
@@ -156,9 +179,9 @@ function Breakpoints({ phone }: { phone: boolean }) {
       aria-label={label}
       placement="top start"
       sections={[{ title: t`Remove a breakpoint`, items }]}
-      className="max-w-64"
-    >
-      {phone ? undefined : <span className="truncate">{label}</span>}
-    </Menu>
+      variant={condition ? 'primary' : 'default'}
+      size="small"
+      className="ml-auto"
+    />
   );
 }

@@ -43,9 +43,16 @@ export function SpeedMenu({ note }: { note: string | null }) {
       aria-label={t`Speed: ${text}`}
       placement="top start"
       sections={sections}
-      className="min-w-0 shrink!"
+      chevron={note === null}
+      className="min-w-6 shrink! px-1!"
     >
-      <span className={`truncate ${note ? 'font-semibold text-accent' : ''}`}>{text}</span>
+      <span
+        className={
+          note ? 'line-clamp-2 text-left text-caption/3.5 font-semibold whitespace-normal text-accent' : 'truncate'
+        }
+      >
+        {text}
+      </span>
     </Menu>
   );
 }

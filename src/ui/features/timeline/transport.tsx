@@ -1,15 +1,53 @@
 /** The basic controls of virtual time: play, step, and the clock. */
 
 import { t } from '@lingui/core/macro';
-import { Pause, Play, SkipBack, StepBack, StepForward } from 'lucide-react';
-import { useLayoutEffect, useRef } from 'react';
+import { ChevronLeft, ChevronRight, Pause, Play, SkipBack, StepBack, StepForward } from 'lucide-react';
+import { type JSX, useEffect, useLayoutEffect, useRef } from 'react';
+import { onSpareClick } from '../../actions/clicker.ts';
+import { stepBeat } from '../../actions/step-by-step.ts';
 import { lookAt, stepToNextEvent, togglePlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { decimalsFor, timeText } from '../../narration/time-text.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster, wantedTime } from '../../state/cluster-store.ts';
+import { useGuide } from '../../state/guide.ts';
 import { onTick, tickAfter } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
+
+/** Play, between Previous and Next. Those are off during an incident, because their stops would give its fault away. */
+export function Transport(): JSX.Element {
+  const isWithheld = useCluster(({ withheld }) => withheld !== null);
+  const hasKeys = useGuide(({ lesson, stage }) => lesson === null && stage === null) && !isWithheld;
+  useEffect(
+    () =>
+      hasKeys ? onSpareClick((direction) => void stepBeat(direction === 'next' ? 'next' : 'previous')) : undefined,
+    [hasKeys],
+  );
+  const shared = {
+    'data-control': 'history',
+    disabled: isWithheld,
+    className: 'phone:border-0 phone:bg-transparent desktop:@max-[560px]:hidden',
+  };
+  return (
+    <>
+      <Button
+        {...shared}
+        icon={ChevronLeft}
+        aria-label={t`Previous moment`}
+        {...(hasKeys && { shortcut: 'PageUp' })}
+        onClick={() => void stepBeat('previous')}
+      />
+      <PlayButton />
+      <Button
+        {...shared}
+        icon={ChevronRight}
+        aria-label={t`Next moment`}
+        {...(hasKeys && { shortcut: 'PageDown' })}
+        onClick={() => void stepBeat('next')}
+      />
+    </>
+  );
+}
 
 export function PlayButton() {
   const playing = useCluster((state) => wantedTime(state).playing);

@@ -1,0 +1,115 @@
+import { expect, test } from 'vitest';
+import { durationText } from './chapter-text.ts';
+import { chaptersOf, lastGapGrowth, storyAt } from './chapters.ts';
+import { requestBars, waitingBars } from './request-bars.ts';
+import { TrackMap } from './track-map.ts';
+
+const SECOND = 1e6;
+const HOUR = 3600 * SECOND;
+
+/** Each row is a step, its duration and its highlight. The trigger is the time at which the story begins. */
+function story(trigger, rows) {
+  const steps = [...new Set(rows.map(([step]) => step))];
+  let next = trigger;
+  return [...rows, [null, 0]].map(([step, span, topic]) => {
+    const at = next;
+    next += span;
+    const coming = steps.slice(steps.indexOf(step) + 1);
+    return {
+      at,
+      story: step && { trigger, step, coming, nodes: [], caption: step, span },
+      highlight: topic ? { topic, stretch: at, span } : null,
+      stop: at,
+    };
+  });
+}
+
+const failover = (at) =>
+  story(at, [
+    ['leader-fails', 3 * SECOND],
+    ['timers', 13 * SECOND],
+    ['election', 4400],
+    ['election', 300, 'vote'],
+    ['election', 300, 'vote'],
+    ['takeover', 6 * SECOND],
+    ['down', 27 * SECOND],
+    ['rescheduled', 5 * SECOND],
+  ]);
+const scaling = (at) =>
+  story(at, [
+    ['stored', 4000],
+    ['created', 250, 'decision'],
+  ]);
+
+function track(beats, end, now = end) {
+  const known = beats.filter(({ at }) => at <= end);
+  const chapters = chaptersOf(known, { open: storyAt(known, now), isStuck: false, growth: lastGapGrowth(known, end) });
+  const election = chapters.find((chapter) => chapter.story?.step === 'election');
+  return { chapters, election, map: new TrackMap(chapters, end) };
+}
+
+const names = ({ chapters }) => chapters.map((one) => (one.kind === 'step' ? one.story.step : one.kind)).join(' ');
+const ascending = (values) => values.toSorted((a, b) => a - b);
+
+test('without beats the track is linear', () => {
+  const { map } = track([], 80 * SECOND);
+  expect([-1, 20, 80, 90].map((seconds) => map.shareOf(seconds * SECOND))).toEqual([0, 0.25, 1, 1]);
+  expect([-1, 0.5, 2].map((share) => map.timeAt(share) / SECOND)).toEqual([0, 40, 80]);
+});
+
+test.each([0, 9 * SECOND])('the map is monotone and has an inverse, with a story at %i', (start) => {
+  const beats = [...failover(start), ...scaling(HOUR)];
+  const times = beats.flatMap(({ at }) => [at, at + 100]);
+  for (const end of times) {
+    const { map } = track(beats, end);
+    const past = times.filter((at) => at <= end);
+    expect(past.map((at) => map.timeAt(map.shareOf(at)))).toEqual(past);
+    const dragged = Array.from({ length: 201 }, (_, x) => map.timeAt(x / 200));
+    expect(dragged).toEqual(ascending(dragged));
+  }
+});
+
+test('an election states its true duration, and its votes have most of its width', () => {
+  const { map, election } = track(failover(SECOND), HOUR);
+  expect(durationText(election.until - election.from)).toBe('5 ms');
+  expect(map.shareOf(election.until) - map.shareOf(election.beats[1].at)).toBeGreaterThan(0.7 * election.width);
+});
+
+test('a story opens when the playhead enters it', () => {
+  const beats = [...failover(SECOND), ...scaling(HOUR)];
+  expect(names(track(beats, 2 * HOUR))).toBe('gap closed election closed gap stored created gap');
+  expect(names(track(beats, 2 * HOUR, HOUR - 1))).toBe(
+    'gap leader-fails timers election takeover down rescheduled gap closed gap',
+  );
+});
+
+test('the latest election stays wide among any number of stories', () => {
+  const earlier = Array.from({ length: 100 }, (_, index) => scaling(index * 30 * SECOND)).flat();
+  const beats = [...earlier, ...failover(HOUR), ...scaling(2 * HOUR)];
+  for (const end of [1.5 * HOUR, 3 * HOUR]) expect(track(beats, end).election.width).toBeGreaterThan(0.149);
+});
+
+test('while a story plays, its chapters hold still and the playhead only advances', () => {
+  const beats = failover(SECOND);
+  const ends = beats.flatMap(({ at }) => [at - 1, at, at + 100]).slice(1);
+  const layouts = ends.map((end) => String(track(beats, end).chapters.map(({ left }) => left.toFixed(6))));
+  expect(new Set(layouts).size).toBe(1);
+  const shares = ends.map((end) => track(beats, end).map.shareOf(end));
+  expect(shares).toEqual(ascending(shares));
+});
+
+test('a highlight outside a story has width', () => {
+  const { map } = track(story(SECOND, [[null, 300, 'certificate']]), HOUR);
+  expect(map.shareOf(SECOND + 300) - map.shareOf(SECOND)).toBeGreaterThan(0.1);
+});
+
+test('requests stand where they were sent, and none covers another', () => {
+  const { map } = track(failover(600 * SECOND), 700 * SECOND);
+  const groups = Array.from({ length: 1400 }, (_, index) => ({ outcome: 'answered', first: { sentAt: index * 5e5 } }));
+  const bars = requestBars({ interval: 5e5, groups }, map, 800);
+  expect(bars.flatMap((bar) => bar.groups)).toEqual(groups);
+  expect(bars.slice(1, -1).filter(({ x }, index) => x < bars[index].x + bars[index].width)).toEqual([]);
+  expect(bars.filter(({ x, main }) => Math.abs(x - 800 * map.shareOf(main.first.sentAt)) > 14)).toEqual([]);
+  const [waiting, ...others] = waitingBars([610 * SECOND, 610 * SECOND + 1], map, 800);
+  expect([waiting.x, others]).toEqual([Math.round(800 * map.shareOf(610 * SECOND)), []]);
+});

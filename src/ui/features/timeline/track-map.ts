@@ -1,0 +1,104 @@
+/**
+ * The one map between virtual time and the track, for the playhead, milestones, outages and requests. It is monotone, and
+ * linear within each beat. Positions are shares of the track's width.
+ */
+import type { Beat, ChapterStep } from '../../../protocol/beat.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import { type Chapter, chapterAt } from './chapters.ts';
+
+/** The time and the place of one beat. */
+export interface Segment {
+  from: Micros;
+  until: Micros;
+  left: number;
+  width: number;
+}
+
+/** Within a chapter, the time of a whole caption weighs 1. `gap` is for all the time between two stories. */
+const WEIGHTS = { least: 0.05, highlight: 1.6, gap: 8 } as const;
+/** The highlights that a step in progress leaves room for. */
+const EXPECTED_HIGHLIGHTS: Partial<Record<ChapterStep, number>> = {
+  election: 2,
+  takeover: 3,
+  down: 2,
+  rescheduled: 1,
+  created: 3,
+  scheduled: 1,
+  drained: 1,
+  'task-fails': 1,
+  'restart-delay': 1,
+  'update-starts': 1,
+  slots: 12,
+};
+/** For a caption that has no pace of its own. */
+const USUAL_SPAN: Micros = 3_000_000;
+/** After a story, the playhead takes this long to reach the end of the track. */
+const RUN_OUT: Micros = 4_000_000;
+
+export class TrackMap {
+  readonly #chapters: readonly Chapter[];
+  readonly #end: Micros;
+  readonly #segments = new Map<Chapter, Segment[]>();
+
+  /** `end` is the newest moment. */
+  constructor(chapters: readonly Chapter[], end: Micros) {
+    this.#chapters = chapters;
+    this.#end = end;
+  }
+
+  shareOf(time: Micros): number {
+    const at = Math.max(0, Math.min(time, this.#end));
+    const { from, until, left, width } = this.segmentAt(at);
+    return until > from ? left + (width * (at - from)) / (until - from) : left;
+  }
+
+  /** A place that time has not reached gives the newest moment. */
+  timeAt(share: number): Micros {
+    if (share <= 0) return 0;
+    if (share >= this.shareOf(this.#end)) return this.#end;
+    const hasBegun = ({ left }: Segment | Chapter): boolean => left <= share;
+    const { from, until, left, width } = this.#segmentsOf(this.#chapters.findLast(hasBegun)!).findLast(hasBegun)!;
+    return Math.round(from + ((until - from) * (share - left)) / width);
+  }
+
+  segmentAt(at: Micros): Segment {
+    return this.#segmentsOf(chapterAt(this.#chapters, at)).findLast(({ from }) => from <= at)!;
+  }
+
+  #segmentsOf(chapter: Chapter): Segment[] {
+    if (!this.#segments.has(chapter)) this.#segments.set(chapter, segmentsOf(chapter, this.#end));
+    return this.#segments.get(chapter)!;
+  }
+}
+
+function segmentsOf(chapter: Chapter, end: Micros): Segment[] {
+  const { beats } = chapter;
+  const last = chapter.until ?? Math.max(end, beats.at(-1)!.at);
+  const length = Math.max(1, last - chapter.from);
+  const untilOf = (index: number): Micros => beats[index + 1]?.at ?? last;
+  const weights = beats.map((beat, index) => WEIGHTS.least + weightOf(beat, untilOf(index) - beat.at, length));
+  const total = weights.reduce((sum, weight) => sum + weight);
+  const filled = chapter.width * progressOf(chapter, total, length);
+  let { left } = chapter;
+  return beats.map(({ at }, index) => {
+    const segment = { from: at, until: untilOf(index), left, width: filled * (weights[index]! / total) };
+    left += segment.width;
+    return segment;
+  });
+}
+
+function weightOf({ story, highlight }: Beat, duration: Micros, chapterLength: Micros): number {
+  if (highlight) return WEIGHTS.highlight * bounded(duration / Math.max(1, highlight.span));
+  return story ? bounded(duration / (story.span || USUAL_SPAN)) : (WEIGHTS.gap * duration) / chapterLength;
+}
+
+/** What outlasts its expected time keeps growing, up to twice its weight. */
+const bounded = (ratio: number): number => (ratio <= 1 ? ratio : 2 - 1 / ratio);
+
+/** Returns the share of a chapter's width that its time has filled. It never falls. */
+function progressOf({ story, from, until }: Chapter, weight: number, length: Micros): number {
+  if (until !== null) return 1;
+  if (!story) return from === 0 ? 1 : Math.min(1, length / RUN_OUT);
+  const expected = 1 + WEIGHTS.least + WEIGHTS.highlight * (EXPECTED_HIGHLIGHTS[story.step] ?? 0);
+  return weight / (Math.max(expected, weight) + WEIGHTS.least);
+}
