@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { Ban, Heart, HeartOff } from 'lucide-react';
 import type { CSSProperties, JSX } from 'react';
+import { isOfSession } from '../../../protocol/highlight.ts';
 import { serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { overlaps } from '../../state/geometry.ts';
@@ -52,15 +53,17 @@ export function SessionLines({ layout }: { layout: Layout }): JSX.Element {
 
 export function ControlPlaneLabels({ layout, measure }: { layout: Layout; measure: Measure }): JSX.Element {
   const { density, model } = layout;
+  // A labelled message needs the room along the session line.
+  const isSending = useCluster(({ snapshot }) => snapshot?.highlights?.some(({ topic }) => isOfSession(topic)));
   return (
     <div data-layer="managers">
-      <SessionLegend layout={layout} measure={measure} />
+      {!isSending && <SessionLegend layout={layout} measure={measure} />}
       <p className="sr-only">{sessionsText(model)}</p>
       {[...layout.cards.values()].map((card) => {
         const { name, rank, session } = card.node;
         const { box } = card;
         const style = placeBadge(card, layout);
-        if (!style) return null;
+        if (!style || (isSending && density.isPinned)) return null;
         const fits = (text: string): boolean =>
           measure(text, density.label, 600) + BADGE_FRAME_EM * density.label <= box.w;
         if (rank && (rank.verdict === 'chosen' || !session?.missed)) {

@@ -73,6 +73,7 @@ const INSTANTS: readonly unknown[] = [
   'election',
   'majority',
   'down',
+  'storing',
   'stored',
   'created',
   'task-failed',
@@ -211,7 +212,7 @@ function fitted(sprite: Sprite, { layout, measure }: Setting, taken: Box[]): Spr
     band && !layout.openLeader ? Math.min(raftTitleBottom(layout), band.y + band.h - LABEL_HEIGHT / 2) : 0;
   const adjust = ({ x, y }: Point): Point => ({
     x: Math.max(leftEdge(y) + w / 2, Math.min(right - w / 2, x)),
-    y: Math.max(topEdge + LABEL_HEIGHT / 2, Math.min(layout.height - LABEL_HEIGHT / 2, y + offset)),
+    y: Math.min(layout.height - LABEL_HEIGHT / 2, Math.max(topEdge + LABEL_HEIGHT / 2, y) + offset),
   });
   const { x, y } = adjust(sprite.at);
   const box = asideFrom(
@@ -222,7 +223,13 @@ function fitted(sprite: Sprite, { layout, measure }: Setting, taken: Box[]): Spr
   if (taken.some((other) => overlaps(other, box))) return shrunk(sprite);
   taken.push(box);
   const at = { x: box.x + w / 2, y };
-  return { ...sprite, at, style: `${style} width: ${w}px`, ...(glide && { glide: { ...glide, adjust } }) };
+  return {
+    ...sprite,
+    key: isBeside ? `${sprite.key} beside` : sprite.key,
+    at,
+    style: `${style} width: ${w}px`,
+    ...(glide && { glide: { ...glide, adjust } }),
+  };
 }
 
 /** A label that stands still steps aside from these: the ports, and the networks' names. */
