@@ -1,19 +1,20 @@
 /** Puts the marks of messages and requests on the Overview's routes, and keeps their labels apart. */
+
 import { serviceIdentity } from '../../look/identity.ts';
 import type { Theme } from '../../look/palette.ts';
-import { type Box, overlaps, type Point } from '../../state/geometry.ts';
-import { asideFrom, lengthOf, type Measure, pointAlong } from '../canvas/geometry.ts';
+import type { Box } from '../../state/geometry.ts';
+import { lengthOf, type Measure, pointAlong } from '../canvas/geometry.ts';
 import { marksAt, nextChange } from '../canvas/marks/mark.ts';
 import { isOnSession } from '../canvas/marks/message-looks.ts';
 import { type MessageMark, messageMarks } from '../canvas/marks/message-marks.ts';
 import { endingRequestMarks, type RequestMark, requestMarks } from '../canvas/marks/request-marks.ts';
 import { type MarkFrame, type Moment, placed, type Sprite, type Trail } from '../canvas/marks/sprite.ts';
 import { sharesWires } from './density.ts';
+import { fitLabel, type Label, shrunk } from './fit-label.ts';
 import type { Layout } from './layout.ts';
-import { nameBoxes } from './network-names.ts';
 import { COMPONENTS } from './passage.ts';
 import { outcomeText, requestText } from './request-text.ts';
-import { componentFoot, type RequestRoute, raftRoute, raftTitleBottom, requestRoute, sessionRoute } from './routes.ts';
+import { componentFoot, type RequestRoute, raftRoute, requestRoute, sessionRoute } from './routes.ts';
 
 export interface Setting {
   layout: Layout;
@@ -24,16 +25,11 @@ export interface Setting {
 }
 
 interface Parts {
-  sprite?: Sprite;
+  sprite?: Label;
   trail?: Trail | false;
   extras?: Sprite[];
 }
 
-const LABEL_HEIGHT = 22;
-const RIGHT_MARGIN = 8;
-const KEY_WIDTH = 18;
-const MONO_EM = 0.6;
-const PORT = { padding: 16, height: 20 } as const;
 const STEP_RADIUS = 9;
 /** With reduced motion, a request's label stands this far before the task's wire. */
 const STILL_LEAD = 48;
@@ -60,7 +56,9 @@ export function markFrame(setting: Setting, moment: Moment): MarkFrame {
   const taken: Box[] = [];
   return {
     sprites: [
-      ...sprites.map((sprite) => (labelled.includes(sprite) ? fitted(sprite, setting, taken) : sprite)),
+      ...sprites.map((sprite) =>
+        labelled.includes(sprite) ? fitLabel(sprite, layout, setting.measure, taken) : sprite,
+      ),
       ...parts.flatMap(({ extras = [] }) => extras),
     ],
     trails: parts.flatMap(({ trail }) => trail || []),
@@ -84,11 +82,6 @@ const isInstant = ({ story }: Moment['snapshot']): boolean => INSTANTS.includes(
 function faded(parts: Parts, isFaded: boolean): Parts {
   const { sprite } = parts;
   return sprite && isFaded ? { sprite: { ...shrunk(sprite), style: 'opacity: 0.25' } } : parts;
-}
-
-function shrunk(sprite: Sprite): Sprite {
-  const hasFailed = sprite.text?.startsWith('✕');
-  return hasFailed ? { ...sprite, text: '✕', className: 'overview-flight failed cross' } : { ...sprite, text: '' };
 }
 
 function coloursOf(hueIndex: number | undefined, theme: Theme): string {
@@ -149,8 +142,9 @@ function requestParts(mark: RequestMark, layout: Layout, moment: Moment): Parts 
   const label = isLabelled ? (isThere && !isStill && outcomeText(request, task)) || requestText(request, task) : '';
   const { kind, origin, entry, server } = request;
   const flight = origin.kind === 'container' && kind !== 'typed' ? 'internal' : 'request';
-  const sprite: Sprite = {
+  const sprite: Label = {
     key,
+    isOptional: kind !== 'typed' && !(isThere && request.endedAt === moment.now),
     className: isThere && hasFailed ? 'overview-flight failed' : 'overview-flight',
     data: { flight, layer: 'network', from: entry ?? '', to: server?.container ?? '' },
     text: isThere && hasFailed ? `✕ ${outcomeText(request, task)}`.trim() : label,
@@ -193,57 +187,4 @@ function ring(key: string, { target }: RequestRoute, { density }: Layout): Sprit
   const { box, hasProbeRoom } = target;
   const className = hasProbeRoom && density.task === 'tile' ? 'overview-hit probed' : 'overview-hit';
   return [{ key: `${key} hit`, className, data: ON_NETWORK, style: `width: ${box.w}px; height: ${box.h}px`, at: box }];
-}
-
-/** Keeps a label inside the picture. If it would cover one of `taken`, it shrinks to a mark. */
-function fitted(sprite: Sprite, { layout, measure }: Setting, taken: Box[]): Sprite {
-  const { hasNameColumn, left, rows, density } = layout;
-  const { text = '', style = '', data, glide } = sprite;
-  // An even width keeps a centred text on whole pixels.
-  const w = 2 * Math.ceil(measure(text, density.label, 700) / 2 + 9) + (data?.secret === undefined ? 0 : KEY_WIDTH);
-  const right = layout.width - RIGHT_MARGIN;
-  // Assignments often leave the leader together, so every second one travels beside the line.
-  const isBeside = data?.flight === 'assignment' && taken.length % 2 === 1;
-  const offset = isBeside ? (LABEL_HEIGHT + 4) * (density.isPinned ? 1 : -1) : 0;
-  // On the network lines, a label keeps clear of their names.
-  const leftEdge = (y: number): number => (hasNameColumn && y < (rows[0]?.bottom ?? 0) ? left - 10 : 0);
-  const band = rows[0]?.band;
-  const topEdge =
-    band && !layout.openLeader ? Math.min(raftTitleBottom(layout), band.y + band.h - LABEL_HEIGHT / 2) : 0;
-  const adjust = ({ x, y }: Point): Point => ({
-    x: Math.max(leftEdge(y) + w / 2, Math.min(right - w / 2, x)),
-    y: Math.min(layout.height - LABEL_HEIGHT / 2, Math.max(topEdge + LABEL_HEIGHT / 2, y) + offset),
-  });
-  const { x, y } = adjust(sprite.at);
-  const box = asideFrom(
-    { x: x - w / 2, y: y - LABEL_HEIGHT / 2, w, h: LABEL_HEIGHT },
-    labelsOnLines(layout, measure),
-    right,
-  );
-  if (taken.some((other) => overlaps(other, box))) return shrunk(sprite);
-  taken.push(box);
-  const at = { x: box.x + w / 2, y };
-  return {
-    ...sprite,
-    key: isBeside ? `${sprite.key} beside` : sprite.key,
-    at,
-    style: `${style} width: ${w}px`,
-    ...(glide && { glide: { ...glide, adjust } }),
-  };
-}
-
-/** A label that stands still steps aside from these: the ports, and the networks' names. */
-function labelsOnLines(layout: Layout, measure: Measure): Box[] {
-  const { hasNameColumn, rows, cards, density } = layout;
-  const portBox = ({ x, y }: Point, text: string): Box[] => {
-    const w = text.length * density.label * MONO_EM + PORT.padding;
-    return text ? [{ x: x - w / 2, y: y - PORT.height / 2, w, h: PORT.height }] : [];
-  };
-  return [
-    ...[...cards.values()].flatMap((card) => [
-      ...portBox(card.port, card.portLabel),
-      ...portBox(card.hostPort, card.hostPortLabel),
-    ]),
-    ...(hasNameColumn ? [] : rows.flatMap((row) => [...nameBoxes(layout, row, measure).values()])),
-  ];
 }
