@@ -23,6 +23,23 @@ export function applyDelta(before: Snapshot, delta: SnapshotDelta): Snapshot {
     services: mergeRows(before.services, (row) => row.id, delta.services, delta.removedServices),
     tasks: mergeRows(before.tasks, (row) => row.id, delta.tasks, delta.removedTasks),
     messages: mergeRows(before.messages, (row) => row.id, delta.messages, delta.removedMessages),
+    ...(delta.highlights && { highlights: delta.highlights }),
+    ...((delta.recentMessages || delta.removedRecentMessages) && {
+      recentMessages: mergeRows(
+        before.recentMessages ?? [],
+        (row) => row.id,
+        delta.recentMessages,
+        delta.removedRecentMessages,
+      ),
+    }),
+    ...((delta.recentRequests || delta.removedRecentRequests) && {
+      recentRequests: mergeRows(
+        before.recentRequests ?? [],
+        (row) => row.id,
+        delta.recentRequests,
+        delta.removedRecentRequests,
+      ),
+    }),
     quorum: delta.quorum === undefined ? before.quorum : delta.quorum,
     ...(delta.cluster !== undefined && { cluster: delta.cluster }),
     ...(delta.checks && { checks: delta.checks }),
@@ -55,7 +72,7 @@ const noNetwork: NetworkView = {
 
 function mergeNetwork(
   before: NetworkView,
-  { flows, loads, sample, traces, requests, ...tables }: NetworkDelta,
+  { flows, loads, sample, failedSample, traces, requests, ...tables }: NetworkDelta,
 ): NetworkView {
   const merged = Object.entries(tables).map(([name, changes]) => {
     const table = name as NetworkTable;
@@ -70,7 +87,8 @@ function mergeNetwork(
     ...before,
     ...(flows && { flows }),
     ...(loads && { loads: loads.map((load) => ({ ...load, targets: load.targets ?? targetsOf(load.id) })) }),
-    ...(sample && { sample }),
+    ...(sample !== undefined && { sample: sample ?? undefined }),
+    ...(failedSample !== undefined && { failedSample: failedSample ?? undefined }),
     ...(traces && { traces }),
     ...(requests && { requests }),
     ...Object.fromEntries(merged),

@@ -9,8 +9,9 @@ import type { EventId, Micros } from './events.ts';
 import type { ExtraAddress } from './faults.ts';
 import type { Finding } from './finding.ts';
 import type { ClosedPort, FilteredPort } from './firewall.ts';
+import type { Highlight } from './highlight.ts';
 import type { InferredCall } from './inferred-call.ts';
-import type { LoadView, NetworkView } from './network-view.ts';
+import type { FlowView, LoadView, NetworkView, RequestView } from './network-view.ts';
 import type { LogEntryView, RaftArrival, RaftFields, RaftHold } from './raft-messages.ts';
 import type { LinkFailure, VoteRefusal } from './reasons.ts';
 import type { StaleCause } from './stale-cause.ts';
@@ -403,6 +404,8 @@ export interface MessageView {
   /** Raft messages: term. */
   term?: number;
   raft?: RaftFields;
+  /** What the receiver of a recent Raft message made of it. Absent for a routine heartbeat. */
+  arrival?: RaftArrival;
   /** A Raft message that has neither arrived nor been lost. During `raft-hold` it waits for the user. */
   isPending?: true;
   /** Entries carried, votes granted and so on, ready to read. */
@@ -504,7 +507,13 @@ export interface Snapshot {
   nodes: NodeView[];
   services: ServiceView[];
   tasks: TaskView[];
+  /** Those on their way, and for a second those that are lost. */
   messages: MessageView[];
+  /** The messages and decisions that are shown with a label at this moment; the same object while none has changed. Absent: none. */
+  highlights?: readonly Highlight[];
+  /** A sample of the messages and requests that have just ended, in no particular order. Only a page gets them. */
+  recentMessages?: MessageView[];
+  recentRequests?: RequestView[];
   quorum: QuorumView | null;
   /** Absent or null: no manager has it, or a real swarm is watched. */
   cluster?: ClusterView | null;
@@ -572,16 +581,18 @@ export interface RowChanges<Row, Key> {
  * matters.
  */
 export type NetworkDelta = { [Table in NetworkTable]?: RowChanges<NetworkView[Table][number], string> } & Partial<
-  Pick<NetworkView, 'flows' | 'sample' | 'traces' | 'requests'> & { loads: readonly LoadDelta[] }
+  Pick<NetworkView, 'flows' | 'traces' | 'requests'> & {
+    loads: readonly LoadDelta[];
+    /** Null: an earlier moment is shown, which has none. */
+    sample: FlowView | null;
+    failedSample: FlowView | null;
+  }
 >;
 
 /** Unchanged targets are left out, because the clients of a large cluster have one for each node and port. */
 export type LoadDelta = Omit<LoadView, 'targets'> & Partial<Pick<LoadView, 'targets'>>;
 
-/**
- * The rows that were changed or removed since the last snapshot. A message that was sent and delivered between two
- * snapshots is included once, so that it can be shown.
- */
+/** The rows that were changed or removed since the last snapshot. */
 export interface SnapshotDelta extends Partial<Omit<Snapshot, 'epochMs' | 'seed' | 'network'>> {
   now: Micros;
   eventCount: number;
@@ -590,5 +601,7 @@ export interface SnapshotDelta extends Partial<Omit<Snapshot, 'epochMs' | 'seed'
   removedServices?: string[];
   removedTasks?: string[];
   removedMessages?: number[];
+  removedRecentMessages?: number[];
+  removedRecentRequests?: number[];
   network?: NetworkDelta;
 }

@@ -15,6 +15,7 @@ import { firstPaint, markViewMounted } from '../state/first-paint.ts';
 import { useGoalFlags } from '../state/goal-flags.ts';
 import { useGuide } from '../state/guide.ts';
 import { prefetchTime } from '../state/prefetch-time.ts';
+import { send } from '../state/worker-client.ts';
 import { ScrollCue } from '../views/canvas/scroll-cue.tsx';
 import CutStrip from '../views/canvas/tools/cut-strip.tsx';
 import { Overview } from '../views/overview/overview-view.tsx';
@@ -67,7 +68,7 @@ function CaptionAndView({ isWall }: { isWall: boolean }) {
     let leave = (): void => {};
     let gone = false;
     const fetched = prefetchTime
-      .then(() => retrying(() => import('../views/canvas/view-transition.ts')))
+      .then(() => retrying(() => import('./view-transition.ts')))
       .then(({ ViewTransition }) => {
         if (gone || !over.current || !content.current) return;
         const transition = new ViewTransition(over.current, content.current);
@@ -80,12 +81,8 @@ function CaptionAndView({ isWall }: { isWall: boolean }) {
       leave();
     };
   }, []);
-  useEffect(() => {
-    // The Raft view's sequence chart also shows the messages from before it was opened.
-    void firstPaint
-      .then(() => retrying(() => import('../views/raft/message-log.ts')))
-      .then((log) => log.startMessageLog());
-  }, []);
+  const shownMessages = useCluster(({ view }) => (view === 'cluster' ? 'sessions' : view === 'raft' ? 'raft' : 'none'));
+  useEffect(() => send({ type: 'time', shownMessages }), [shownMessages]);
   const count = <ProblemCount hasControls={!isWall} />;
   return (
     <div className="relative flex min-h-0 min-w-0 flex-1 flex-col bg-stage">

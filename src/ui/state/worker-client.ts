@@ -224,6 +224,9 @@ function receive(message: WorkerMessage): void {
     case 'branches':
       store.showBranch(message.branches, message.current, message.keep, message.events);
       return;
+    case 'beats':
+      useCluster.setState(({ beats }) => ({ beats: [...beats.slice(0, message.keep), ...message.beats] }));
+      return;
     case 'outages':
       useCluster.setState({ outages: message.outages });
       return;
@@ -303,6 +306,8 @@ function sendDrawn(): void {
 
 function confirmDrawn(sequence: number): void {
   drawnSequence = sequence;
+  // While paused, a snapshot answers the user, who may be dragging the playhead.
+  if (!useCluster.getState().time.playing) return sendDrawn();
   if (confirming) return;
   confirming = true;
   const confirm = () => {

@@ -217,6 +217,7 @@ export interface FabricState {
   recent: FlowView[];
   /** The sampled load generator request that ended last. */
   sample: FlowView | null;
+  failedSample: FlowView | null;
   loads: Map<number, Load>;
   nextLoad: number;
   ambientFailures: Omit<AmbientRequests, 'waiting'>;
@@ -237,13 +238,14 @@ export function initialFabric(): FabricState {
     nextTransit: 1,
     recent: [],
     sample: null,
+    failedSample: null,
     loads: new Map(),
     nextLoad: 1,
     ambientFailures: { failed: 0, failedSentAt: [] },
     outsidePort: 40_000,
     connections: new Map(),
     traces: [],
-    requests: { count: 0, list: [] },
+    requests: { count: 0, list: [], samples: { typed: [], load: [], internal: [], troubled: [] } },
     tally: initialTally(),
     history: { ...NO_REQUESTS, groups: [] },
   };
