@@ -118,6 +118,17 @@ describe('a page that watches', () => {
     expect(told.length).toBeLessThan(10);
   });
 
+  it("steps through the past by an export's frames", () => {
+    const { change, page, lastTime } = watched();
+    change(5000, 'running');
+    page.receive({ type: 'call', id: 1, call: { call: 'look', target: { at: 1e6 } } });
+    const times = [2, 3].map((id) => {
+      page.receive({ type: 'call', id, call: { call: 'play-frame', ms: 40, until: 1_050_000 } });
+      return lastTime()!.now;
+    });
+    expect(times).toEqual([1_040_000, 1_050_000]);
+  });
+
   it('rewinds and returns to the present', async () => {
     const { change, page, lastTime, lastDelta, said } = watched();
     change(1000, 'preparing');

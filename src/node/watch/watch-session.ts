@@ -248,6 +248,10 @@ class WatchPage {
         return { call: 'events', events: this.#record.events(call) };
       case 'look':
         return { call: 'look', at: this.#lookAt(call.target) };
+      case 'play-frame': {
+        const next = (this.#shownAt ?? this.#record.now) + call.ms * 1000;
+        return { call: 'play-frame', at: this.#lookAt({ at: Math.min(next, call.until ?? next) }) };
+      }
       case 'stop-at':
         return call.conditions.length === 0 ? { call: 'stop-at' } : null;
       case 'request': {

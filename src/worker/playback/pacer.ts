@@ -59,6 +59,8 @@ export class Pacer {
   #wall = 0;
   #eventAt = Number.NEGATIVE_INFINITY;
   #typedAt = Number.NEGATIVE_INFINITY;
+  /** While an export steps time, its frames replace the wall clock: this much of them has passed without a notable event. */
+  #quietFramesMs: number | null = null;
   #waiting: string | null = null;
   /** The share of the wanted time that recent ticks really played. */
   #retained = 1;
@@ -112,10 +114,15 @@ export class Pacer {
    * shorten with the speed, and are not slowed at all at high speeds.
    */
   #slowed(rate: number, isVote: boolean): number | null {
-    if (this.#callers > 0 || this.#story.isHurried) return null;
+    if (this.hasCallers || this.#story.isHurried) return null;
     if (isVote) return rate;
-    const isPolled = this.#wall - this.#polledAt < POLL_MS;
+    const isPolled = this.#isRecent(this.#polledAt, POLL_MS);
     return isPolled || this.#speed > DECISION_SPEED ? null : rate * Math.max(1, this.#speed);
+  }
+
+  /** An export makes way for nobody. */
+  #isRecent(wallMs: number, withinMs: number): boolean {
+    return this.#quietFramesMs === null && this.#wall - wallMs <= withinMs;
   }
 
   #decide(): Pick<TimeState, 'rate' | 'slowed' | 'skipping'> {
@@ -135,11 +142,12 @@ export class Pacer {
 
     const { pacing, factor } = this.#story;
     if (!pacing) {
-      const isQuiet = mood === 'calm' && this.isOn('waiting') && this.#wall - this.#eventAt > QUIET_MS;
+      const quietMs = this.#quietFramesMs ?? this.#wall - this.#eventAt;
+      const isQuiet = mood === 'calm' && this.isOn('waiting') && quietMs > QUIET_MS;
       return isQuiet && this.#waiting !== null ? skip(SKIP_FACTOR, this.#waiting) : plain;
     }
     if (pacing.isWait && factor > 1) {
-      const maySkip = this.isOn('waiting') && this.#wall - this.#typedAt > QUIET_MS;
+      const maySkip = this.isOn('waiting') && !this.#isRecent(this.#typedAt, QUIET_MS);
       return maySkip ? skip(factor, t`Nothing happens until a timer expires.`) : plain;
     }
     if (!this.isOn(pacing.change) || factor >= 1) return plain;
@@ -162,6 +170,12 @@ export class Pacer {
   noteEvent(wallMs: number): void {
     this.#eventAt = wallMs;
     this.#wall = wallMs;
+    this.#quietFramesMs &&= 0;
+  }
+
+  /** Begins a frame of an export. The wall clock counts again with the first tick that plays. */
+  beginFrame(ms: number): void {
+    this.#quietFramesMs = (this.#quietFramesMs ?? 0) + ms;
   }
 
   /** Time must not run away from a user who is typing. */
@@ -185,7 +199,7 @@ export class Pacer {
   }
 
   get hasCallers(): boolean {
-    return this.#callers > 0;
+    return this.#callers > 0 && this.#quietFramesMs === null;
   }
 
   /** A real client has asked for something, and may be about to ask again. */
@@ -197,6 +211,7 @@ export class Pacer {
   noteSeek(): void {
     this.#story = new StoryPace();
     this.#hurriedStretch = 0;
+    this.#quietFramesMs = null;
   }
 
   /** Describes what the swarm is waiting for, or null. */
@@ -232,6 +247,7 @@ export class Pacer {
   /** Starts a tick at wall time `wallMs`. Returns how much wall time it has to play. Without `finish`, all that is due is dropped. */
   tick(wallMs: number): number {
     this.#wall = wallMs;
+    if (this.playing) this.#quietFramesMs = null;
     const elapsed = this.#lastTick === null ? 0 : Math.max(0, wallMs - this.#lastTick);
     this.#lastTick = wallMs;
     const { rate } = this;

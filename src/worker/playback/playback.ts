@@ -149,21 +149,32 @@ export class Playback {
     if (pacer.isSkipping !== wasSkipping) this.#host.timeChanged();
   }
 
-  /** Plays one frame of an export while time is paused, and returns the time that is then shown. */
+  /** Plays one frame of an export while time is paused, and returns the time that is then shown. Breakpoints are ignored. */
   async playFrame(ms: number, until?: Micros): Promise<Micros> {
     const { pacer, platform } = this.#host;
+    const { driver, travel } = this.loaded;
     await this.loaded.typed();
-    pacer.played(await this.#play(ms, () => false, until));
+    // A tick may or may not have come since the last input.
+    await driver.advance(driver.world.now);
+    this.lookAround();
+    pacer.beginFrame(ms);
+    pacer.noteWaiting(waitedFor(travel.shown.snapshot()));
+    pacer.played(await this.#play(ms, () => false, until, new Breakpoints()));
     await this.#host.syncFollower();
-    this.loaded.travel.saveCheckpoint(() => platform.wallNow());
+    travel.saveCheckpoint(() => platform.wallNow());
     this.publish();
-    return this.loaded.travel.shown.now;
+    return travel.shown.now;
   }
 
   /** Plays `wallMs` of wall time, and returns how much of it was played before `mustEnd` or `last`. */
-  async #play(wallMs: number, mustEnd: () => boolean, last: Micros = Number.POSITIVE_INFINITY): Promise<number> {
+  async #play(
+    wallMs: number,
+    mustEnd: () => boolean,
+    last: Micros = Number.POSITIVE_INFINITY,
+    stops = this.#host.breakpoints,
+  ): Promise<number> {
     const { travel, driver } = this.loaded;
-    const { pacer, breakpoints: stops } = this.#host;
+    const { pacer } = this.#host;
     // Programs may have something to do at this very moment.
     await driver.advance(driver.world.now);
     if (!pacer.hasLimits && travel.shown.highlights.length > 0) this.lookAround();
@@ -174,7 +185,7 @@ export class Playback {
       const slice = this.#wholeMicros(pacer.slice(left, from, nextEventAt));
       const until = Math.max(from, Math.min(from + slice, last, this.pauseAt ?? last));
       let isAttended = false;
-      const stopOn = this.#attending(() => {
+      const stopOn = this.#attending(stops, () => {
         isAttended = true;
       });
       const stopWhen = this.#watching();
@@ -292,9 +303,8 @@ export class Playback {
   }
 
   /** Returns a predicate that stops at breakpoints, at the events of stories, and at the end of a wait. */
-  #attending(note: () => void): AdvanceOptions['stopOn'] {
-    const { pacer, breakpoints: stops } = this.#host;
-    const { stopOn } = stops;
+  #attending({ stopOn }: Breakpoints, note: () => void): AdvanceOptions['stopOn'] {
+    const { pacer } = this.#host;
     const { watchesStories, isSkipping: skips } = pacer;
     const hasStory = this.#hasStory;
     if (!skips && !watchesStories) return stopOn;
@@ -432,6 +442,7 @@ export class Playback {
   #noticePace(): void {
     const { pacer, isLed, platform } = this.#host;
     if (!isLed) pacer.noteSeek();
+    this.#fraction = 0;
     this.#notice(false);
     if (!isLed) pacer.tick(platform.wallNow());
   }
