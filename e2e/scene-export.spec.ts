@@ -4,6 +4,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import { PresenterBar } from './support/presenter-bar.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';
+import { readVideo } from './support/video-file.ts';
 
 const TALK = `---
 swarmscopeTalk: 1
@@ -86,19 +87,22 @@ test("a scene's pictures are saved, and the talk and the user's cluster stay as 
   expect((await swarm.run('node1', 'cat own')).screen).toBe('mine');
 });
 
-test('a clip is H.264 in MP4 @long', async ({ swarm }) => {
+test('a clip is H.264 in MP4, with 25 frames per second @long', async ({ swarm }) => {
   await openExport(swarm);
   const config = { codec: 'avc1.640028', width: 1280, height: 720 };
   const { supported } = await swarm.page.evaluate((config) => VideoEncoder.isConfigSupported(config), config);
   test.skip(!supported, 'This browser has no H.264 encoder.');
   const { name, bytes } = await save(swarm.page, 'Clip');
-  expect([name, bytes.includes('avcC')]).toEqual(['swarmscope-a-failure.mp4', true]);
+  const { codec, frames, perSecond } = await readVideo(bytes);
+  expect([name, codec, perSecond]).toEqual(['swarmscope-a-failure.mp4', 'avc', 25]);
+  // Three rests of 4 s, and the step.
+  expect(frames).toBeGreaterThan(300);
 });
 
-test('without an H.264 encoder, a clip is a GIF @long', async ({ swarm }) => {
+test('without a video encoder, a clip is a GIF @long', async ({ swarm }) => {
   await openExport(swarm);
   await swarm.page.evaluate(() => {
-    VideoEncoder.isConfigSupported = async ({ codec }) => ({ supported: !codec.startsWith('avc') });
+    VideoEncoder.isConfigSupported = async () => ({ supported: false });
   });
   const { name, bytes } = await save(swarm.page, 'Clip');
   expect([name, bytes.toString('latin1', 0, 6)]).toEqual(['swarmscope-a-failure.gif', 'GIF89a']);

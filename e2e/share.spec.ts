@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { expect, type Page } from '@playwright/test';
 import { test } from './support/swarm-page.ts';
+import { readVideo } from './support/video-file.ts';
 
 async function saved(page: Page, button: string | RegExp): Promise<{ name: string; text: string; bytes: Buffer }> {
   const waiting = page.waitForEvent('download');
@@ -113,58 +114,43 @@ test('an export waits for a view that is still loading @long', async ({ swarm })
   expect(await readFile(await (await waiting).path(), 'utf8')).toContain('Routing mesh');
 });
 
-test('a video records the view while the page stays usable @long', async ({ swarm }) => {
+async function openVideoExport(page: Page): Promise<void> {
+  for (const name of ['Share this moment', 'Export a video']) await page.getByRole('button', { name }).click();
+}
+
+test('a video has a frame for every 40 ms of the past, and is an MP4 also without H.264 @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
-  await page.getByRole('button', { name: 'Share this moment' }).click();
-  await page.getByRole('button', { name: 'Record a video' }).click();
-  await expect(page.getByRole('dialog')).toBeHidden();
-  await page.getByRole('button', { name: 'Kill node5' }).click();
-  for (let second = 0; second < 6; second++) await swarm.advance(1);
-  const waiting = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Stop and save' }).click();
-  const download = await waiting;
-  expect(download.suggestedFilename()).toMatch(/\.webm$/);
-  expect((await readFile(await download.path())).length).toBeGreaterThan(5000);
-  await expect(page.getByRole('complementary', { name: 'Video recording' })).toBeHidden();
+  await swarm.advance(2);
+  await page.evaluate(async () => {
+    const { time } = window.swarmscope;
+    await time.look((await time.look(0)) + 1);
+    VideoEncoder.isConfigSupported = async ({ codec }) => ({ supported: !codec.startsWith('avc') });
+  });
+  const { now, eventCount } = await swarm.snapshot();
+  await openVideoExport(page);
+  const { name, bytes } = await saved(page, 'Last 30 seconds');
+  expect(name).toMatch(/\.mp4$/);
+  // The recording's first second, and a rest of 4 s.
+  expect(await readVideo(bytes)).toEqual({ codec: 'vp9', perSecond: 25, frames: 25 + 100 });
+  expect(await swarm.snapshot()).toMatchObject({ now, eventCount });
 });
 
-test("a browser without WebM records MP4, and an earlier recording's time limit does not end it @long", async ({
-  swarm,
-}) => {
+test("a story's video shows its progress, and Cancel returns to the live end @long", async ({ swarm }) => {
   const { page } = swarm;
-  await page.addInitScript(() => {
-    // Not every Chromium has an MP4 encoder, so this recorder only pretends to write one.
-    window.MediaRecorder = class extends MediaRecorder {
-      static isTypeSupported = (type: string) => type === 'video/mp4';
-      constructor(stream: MediaStream, { mimeType }: MediaRecorderOptions = {}) {
-        if (mimeType !== 'video/mp4') throw new Error(`${mimeType} is not supported`);
-        super(stream);
-      }
-    };
-  });
-  await page.clock.install();
   await swarm.open();
-  const stop = page.getByRole('button', { name: 'Stop and save' });
-  const record = async () => {
-    await page.getByRole('button', { name: 'Share this moment' }).click();
-    await page.getByRole('button', { name: 'Record a video' }).click();
-    await expect(page.getByRole('dialog')).toBeHidden();
-  };
-  await record();
-  await page.clock.fastForward(60_000);
-  const first = page.waitForEvent('download');
-  await stop.click();
-  expect((await first).suggestedFilename()).toMatch(/\.mp4$/);
-
-  await record();
-  await page.clock.fastForward(61_000);
-  await swarm.advance(1);
-  await expect(stop).toBeVisible();
-  const second = page.waitForEvent('download');
-  await page.clock.fastForward(60_000);
-  await second;
-  await expect(stop).toBeHidden();
+  await page.getByRole('button', { name: 'Kill node5' }).click();
+  await swarm.advance(40);
+  const { now, eventCount } = await swarm.snapshot();
+  await openVideoExport(page);
+  const dialog = page.getByRole('dialog', { name: 'Export a video' });
+  await dialog.getByRole('button', { name: 'Latest story' }).click();
+  await expect(dialog.getByRole('progressbar')).not.toHaveAttribute('value', '0');
+  await dialog.getByRole('button', { name: 'Cancel' }).click();
+  await expect(dialog).toContainText('The export was cancelled.');
+  expect(await swarm.snapshot()).toMatchObject({ now, eventCount });
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('button', { name: 'Export a video' })).toBeFocused();
 });
 
 test('the dialog opens together with its link, so that no button moves under the pointer @long', async ({ swarm }) => {

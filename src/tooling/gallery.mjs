@@ -1,6 +1,6 @@
 // `npm run gallery [NAME...]` (after `npm run build`): takes the screenshots and the animation in docs/images. Each shows
 // a state that any user can reach.
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findChromium } from './chromium.mjs';
 import { ensurePackages, root } from './ensure.mjs';
@@ -8,7 +8,6 @@ import { ensurePackages, root } from './ensure.mjs';
 ensurePackages();
 const { chromium } = await import('@playwright/test');
 const { preview } = await import('vite');
-const { recordGif } = await import('./record-gif.mjs');
 
 /** `play` runs in the page while time is paused. */
 const pictures = [
@@ -62,17 +61,19 @@ for (const { name, query, theme, play } of pictures.filter(({ name }) => isWante
   await page.close();
 }
 
-// This one plays in real time, so it needs an idle machine.
 if (isWanted('election')) {
-  const page = await open('', 'light', { width: 1100, height: 620 });
-  await page.evaluate(() => window.swarmscope.time.play());
-  const gif = await recordGif(page, async () => {
-    await page.waitForTimeout(2000);
-    await page.getByRole('button', { name: 'Kill the leader' }).click();
-    await page.getByRole('button', { name: 'Replay' }).waitFor({ timeout: 60_000 });
-    await page.waitForTimeout(1000);
+  const page = await open('', 'light', { width: 1100, height: 720 });
+  await page.evaluate(async () => {
+    // Without a video encoder, Share exports a GIF: the only animation that every Markdown viewer plays.
+    delete window.VideoEncoder;
+    await window.swarmscope.time.advance(3);
+    await window.swarmscope.fault('power-off', 'node1');
+    await window.swarmscope.time.advance(90);
   });
-  save('election.gif', gif);
+  for (const name of ['Share this moment', 'Export a video', 'Latest story'])
+    await page.getByRole('button', { name }).click();
+  const download = await page.waitForEvent('download', { timeout: 900_000 });
+  save('election.gif', readFileSync(await download.path()));
 }
 await browser.close();
 await server.close();

@@ -85,7 +85,7 @@ function CaptionAndView({ isWall }: { isWall: boolean }) {
   useEffect(() => send({ type: 'time', shownMessages }), [shownMessages]);
   const count = <ProblemCount hasControls={!isWall} />;
   return (
-    <div className="relative flex min-h-0 min-w-0 flex-1 flex-col bg-stage">
+    <div data-view-area className="relative flex min-h-0 min-w-0 flex-1 flex-col bg-stage">
       <ErrorBoundary>
         {hasScene ? (
           <Suspense fallback={null}>

@@ -45,6 +45,8 @@ interface ClusterData {
   /** The snapshot was recorded at build time; the engine is still loading. */
   isRecorded: boolean;
   time: TimeState;
+  /** An export steps the paused playhead. */
+  isStepped: boolean;
   /** Playback changes that the worker has not confirmed yet. Controls show them at once, so a second press builds on the first. */
   requestedTime: TimeRequest;
   /** Counts the playback requests, which gives each its number. */
@@ -204,6 +206,7 @@ export const useCluster = create<ClusterState>()(() => ({
   snapshot: null,
   start: null,
   time: timeAtStart,
+  isStepped: false,
   timeRequests: 0,
   events: createEventLog(),
   eventsVersion: 0,
@@ -233,6 +236,9 @@ export function subscribeToEvents(listener: () => void): () => void {
 export function isPast({ time }: Pick<ClusterState, 'time'>): boolean {
   return time.newest !== null;
 }
+
+/** Returns true while time plays, on the page or in the clip that is being exported. */
+export const isMoving = ({ time, isStepped }: ClusterState): boolean => time.playing || isStepped;
 
 export const outagesShown = ({ outages, withheld }: ClusterState): readonly OutageSpan[] =>
   withheld ? NO_OUTAGES : outages;

@@ -9,7 +9,7 @@ import type { Micros } from '../../../protocol/events.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import type { StoryView } from '../../../protocol/story.ts';
 import { useCapability } from '../../state/capabilities.ts';
-import { useCluster } from '../../state/cluster-store.ts';
+import { isMoving, useCluster } from '../../state/cluster-store.ts';
 import { eventWithId } from '../../state/event-log.ts';
 import { useFailureTest } from '../../state/failure-test.ts';
 import { useGuide } from '../../state/guide.ts';
@@ -33,7 +33,7 @@ export function useCaption(parts: StoryParts | null): { text: CaptionText; story
   const choice = chooseCaption(useShownStory(), findings);
   const healthy = useHealthyText(choice.is === 'healthy');
   const level = useSettings((state) => state.narratorLevel);
-  const isPlaying = useCluster(({ time }) => time.playing);
+  const isPlaying = useCluster(isMoving);
   // A real swarm cannot be paused to read on.
   const isBrief = useCapability('virtualTime') && isPlaying;
   const branch = useCluster((state) => state.branch);

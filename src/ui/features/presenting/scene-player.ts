@@ -115,8 +115,16 @@ async function waitFor(seconds: number, { abandon, skip }: Take): Promise<void> 
     await call({ call: 'advance', seconds: left / 1e6 });
 }
 
+let passTime: ((until: Micros) => Promise<void>) | undefined;
+
+/** An export steps through the waits itself, while time stays paused. */
+export function passTimeWith(step: typeof passTime): void {
+  passTime = step;
+}
+
 function playUntil(until: Micros, signal: AbortSignal): Promise<void> {
   if (signal.aborted) return Promise.resolve();
+  if (passTime) return passTime(until);
   send({ type: 'time', pauseAt: until, playing: true });
   return new Promise((resolve) => {
     const end = (): void => {

@@ -1,5 +1,6 @@
 /** Waits until the page shows everything that the engine has reported. */
 
+import { flushSync } from 'react-dom';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { nextFrame, storeUntil } from '../../state/first-paint.ts';
 import { fontsOrFallback } from '../../state/fonts.ts';
@@ -8,16 +9,16 @@ import { tickNow } from '../../state/ui-tick.ts';
 import { call } from '../../state/worker-client.ts';
 import { finishTransitions } from './objects/view-shapes.ts';
 
-/** Waits until everything that the store holds now has been painted. */
-async function frame(): Promise<void> {
-  await nextFrame();
+/** Waits until the page's elements and canvases hold everything that the store holds now. */
+export async function rendered(): Promise<void> {
   // A view's code may still be loading.
   while (document.querySelector('#stage [aria-busy="true"]')) await nextFrame();
-  tickNow();
-  flushThrottled();
+  flushSync(() => {
+    tickNow();
+    flushThrottled();
+  });
   finishTransitions();
-  // A frame is painted when the next one begins.
-  for (let count = 0; count < 2; count++) await nextFrame();
+  await nextFrame();
 }
 
 /** Resolves after the frame that shows the engine's current state. */
@@ -33,5 +34,8 @@ export async function painted(): Promise<void> {
     return state.snapshot.eventCount >= said.eventCount && state.snapshot.now >= said.now;
   });
   await fontsOrFallback();
-  await frame();
+  await nextFrame();
+  await rendered();
+  // A frame is painted when the next one begins.
+  await nextFrame();
 }

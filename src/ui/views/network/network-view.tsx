@@ -11,7 +11,7 @@ import { setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { TabList } from '../../components/tabs.tsx';
 import { useAskedPanels } from '../../state/asked-panels.ts';
-import { useCluster } from '../../state/cluster-store.ts';
+import { isMoving, useCluster } from '../../state/cluster-store.ts';
 import { useComparison } from '../../state/comparison.ts';
 import { useDock } from '../../state/dock.ts';
 import { filterSnapshot, useFilter } from '../../state/filter.ts';
@@ -224,7 +224,7 @@ interface SummaryProps {
 
 function Summary({ snapshot, route, port, canSend, isTraced, isOver, isCompact, children }: SummaryProps) {
   const { isWaiting, error } = useSender();
-  const isPaused = useCluster((state) => !state.time.playing);
+  const isPaused = !useCluster(isMoving);
   const isFiltered = useFilter((state) => state.text.trim() !== '');
   const isPending = isWaiting || route?.status === 'pending';
   const hasFailed =

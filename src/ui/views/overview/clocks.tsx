@@ -50,7 +50,7 @@ export function ElectionRing({ node }: { node: string }): JSX.Element {
         strokeWidth="3"
       >
         <circle cx="8" cy="8" r="6.5" stroke="var(--line)" />
-        <circle ref={arc} cx="8" cy="8" r="6.5" stroke="var(--accent)" pathLength={RING_STEPS} />
+        <circle ref={arc} data-timer-arc cx="8" cy="8" r="6.5" stroke="var(--accent)" pathLength={RING_STEPS} />
       </svg>
     </Tooltip>
   );

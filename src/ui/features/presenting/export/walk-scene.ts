@@ -1,32 +1,30 @@
 /** Takes the presenter through the current scene as a clicker does, so that an export shows what the class would see. */
 import { t } from '@lingui/core/macro';
 import type { Position } from '../../../../course/talks/talk.ts';
+import type { Micros } from '../../../../protocol/events.ts';
 import { click } from '../../../actions/clicker.ts';
 import { setStepByStep } from '../../../actions/step-by-step.ts';
+import type { ExportJob } from '../../../components/export-job.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { nextFrame } from '../../../state/first-paint.ts';
 import { useStories } from '../../../state/stories.ts';
 import { painted } from '../../../views/canvas/painted.ts';
 import { beginTalk, isBusy, usePresenter } from '../presenter-state.ts';
-
-export interface Job {
-  signal: AbortSignal;
-  /** `share` runs from 0 to 1. */
-  onProgress(share: number): void;
-}
+import { passTimeWith } from '../scene-player.ts';
 
 interface Visitor {
-  onRest(position: Position): Promise<void>;
-  /** Called again and again while a step plays. Without it, the steps are skipped. */
-  onPlaying?(): Promise<void>;
+  rest(position: Position): Promise<void>;
+  /** Lets the time of a step's wait pass. Without it, the steps are skipped. */
+  play?(until: Micros, onFrame: () => void): Promise<void>;
 }
 
-const MAX_STEP_MS = 60_000;
+/** The code of a step's drawings may still be loading. */
+const SETTLE_MS = 600;
 
 const get = usePresenter.getState;
 
 /** Visits each position of the scene, and returns to the one that was shown, also after an error. */
-export async function walkScene({ signal, onProgress }: Job, { onRest, onPlaying }: Visitor): Promise<void> {
+export async function walkScene({ signal, onProgress }: ExportJob, { rest, play }: Visitor): Promise<void> {
   const { talk, positions, at: home } = get();
   const { view, setView } = useCluster.getState();
   const { stepByStep } = useStories.getState();
@@ -36,13 +34,11 @@ export async function walkScene({ signal, onProgress }: Job, { onRest, onPlaying
   let expected = home;
   // The window with the speaker notes can still jump elsewhere.
   const isOnCourse = (): boolean => get().talk === talk && get().at === expected && get().status !== 'improvising';
-  const moveTo = async (at: number, watch?: Visitor['onPlaying']): Promise<void> => {
+  const moveTo = async (at: number, isPlayed = false): Promise<void> => {
     if (at === first) beginTalk(talk!, stop);
     else click('next');
     expected = at;
-    const end = performance.now() + MAX_STEP_MS;
-    while (watch && get().status === 'playing' && !signal.aborted && performance.now() < end) await watch();
-    if (get().status === 'playing') click('next');
+    if (!isPlayed && get().status === 'playing') click('next');
     while (isBusy(get())) await nextFrame();
   };
   const check = (): void => {
@@ -51,16 +47,20 @@ export async function walkScene({ signal, onProgress }: Job, { onRest, onPlaying
     if (failure) throw new Error(failure);
   };
   setStepByStep(false);
+  // The player takes an error for the scene's failure, which `check` then reports.
+  passTimeWith(play && ((until) => play(until, check)));
   try {
     for (const [index, position] of visited.entries()) {
-      await moveTo(first + index, onPlaying);
+      await moveTo(first + index, play !== undefined);
       check();
+      await new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
       await painted();
-      await onRest(position);
+      await rest(position);
       check();
-      onProgress((index + 1) / visited.length);
+      onProgress({ share: (index + 1) / visited.length });
     }
   } finally {
+    passTimeWith(undefined);
     for (let at = first; at <= home && isOnCourse(); at++) await moveTo(at);
     if (isOnCourse()) setView(view);
     setStepByStep(stepByStep);

@@ -1,7 +1,7 @@
 /** The exports of the share dialog: images, a video, events, a script for real hosts, terminal recordings and a handout. */
 
 import { plural, t } from '@lingui/core/macro';
-import { Bookmark, FileCode, FileJson, Image, Printer, SquareTerminal, Trash2, Video } from 'lucide-react';
+import { Bookmark, FileCode, FileJson, Image, Printer, SquareTerminal, Trash2 } from 'lucide-react';
 import { useState } from 'react';
 import {
   addBookmark,
@@ -16,14 +16,13 @@ import { Button } from '../../../components/button.tsx';
 import { downloadBlob, downloadText } from '../../../components/download.ts';
 import { timeText } from '../../../narration/time-text.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { closeDialog } from '../../../state/dialog.ts';
 import { terminalSize } from '../../../state/terminal-sessions.ts';
 import { fetchEvents } from '../../../state/worker-client.ts';
 import { readCast } from '../asciicast/read-cast.ts';
 import { castHosts, castOf } from '../asciicast/record-cast.ts';
 import { handout } from './handout.ts';
 import { realSwarmScript } from './real-swarm-script.ts';
-import { canRecord, startRecording } from './video.tsx';
+import { VideoButton } from './video-button.tsx';
 import { viewAsPng, viewAsSvg } from './view-export.ts';
 
 const MAX_EVENTS = 50_000;
@@ -51,10 +50,6 @@ export function Exports({ hasPlaceholders }: { hasPlaceholders: boolean }) {
       setStatus({ text: t`The export failed. ${reason}`, isBusy: false });
     }
   };
-  const record = async () => {
-    await startRecording(name);
-    closeDialog();
-  };
   const saveCast = async () =>
     downloadText(`${name}-${host}.cast`, await terminalCast(host, mask), 'application/x-asciicast');
   return (
@@ -72,11 +67,7 @@ export function Exports({ hasPlaceholders }: { hasPlaceholders: boolean }) {
         >
           {t`SVG image`}
         </Button>
-        {canRecord() && (
-          <Button icon={Video} onClick={run('', record)}>
-            {t`Record a video`}
-          </Button>
-        )}
+        <VideoButton name={name} />
         <Button
           icon={FileJson}
           onClick={run(t`Events saved.`, async () =>

@@ -1,5 +1,5 @@
 /** Makes images of the current view, whether it is drawn as elements, on canvases or both. Import it lazily. */
-import { createContext, destroyContext, domToCanvas, domToForeignObjectSvg, type Options } from 'modern-screenshot';
+import { domToCanvas, domToForeignObjectSvg, type Options } from 'modern-screenshot';
 import { embeddedFontCss } from './embedded-fonts.ts';
 
 async function viewAndOptions(scale: number): Promise<[HTMLElement, Options]> {
@@ -24,16 +24,4 @@ export async function viewSvg(title: string): Promise<string> {
   heading.textContent = title;
   svg.prepend(heading);
   return new XMLSerializer().serializeToString(svg);
-}
-
-export interface ViewCamera {
-  /** Draws the view as it is now. Wait for one frame before asking for the next. */
-  capture(): Promise<HTMLCanvasElement>;
-  close(): void;
-}
-
-/** Opens a camera for a series of frames; it loads fonts and default styles only once. */
-export async function openViewCamera(): Promise<ViewCamera> {
-  const context = await createContext(...(await viewAndOptions(1)));
-  return { capture: () => domToCanvas(context), close: () => destroyContext(context) };
 }

@@ -1,0 +1,80 @@
+/** Runs a long export and saves its file. Shows its progress with Cancel, and then how it ended. */
+import { t } from '@lingui/core/macro';
+import { type JSX, useEffect, useState } from 'react';
+import { shallow } from 'zustand/shallow';
+import { Alert } from './alert.tsx';
+import { Button } from './button.tsx';
+import { downloadBlob } from './download.ts';
+
+interface Progress {
+  /** From 0 to 1. */
+  share: number;
+  /** The length of a clip so far. */
+  seconds: number;
+}
+
+export interface ExportJob {
+  signal: AbortSignal;
+  onProgress(change: Partial<Progress>): void;
+}
+
+interface Exporting {
+  start(make: (job: ExportJob) => Promise<File>): Promise<void>;
+  /** Null unless an export runs. */
+  cancel: (() => void) | null;
+  progress: Progress;
+  status: { text?: string; failure?: string };
+}
+
+const BEGUN: Progress = { share: 0, seconds: 0 };
+
+/** The export is cancelled when the component unmounts. */
+export function useExportJob(): Exporting {
+  const [job, setJob] = useState<AbortController | null>(null);
+  const [progress, setProgress] = useState(BEGUN);
+  const [status, setStatus] = useState<Exporting['status']>({});
+  useEffect(() => () => job?.abort(), [job]);
+  const onProgress: ExportJob['onProgress'] = (change) =>
+    setProgress((before) => (shallow(before, { ...before, ...change }) ? before : { ...before, ...change }));
+  const start: Exporting['start'] = async (make) => {
+    const controller = new AbortController();
+    const { signal } = controller;
+    setJob(controller);
+    setProgress(BEGUN);
+    setStatus({ text: t`Exporting… Keep this tab in front.` });
+    try {
+      const file = await make({ signal, onProgress });
+      signal.throwIfAborted();
+      const { name } = file;
+      downloadBlob(name, file);
+      setStatus({ text: t`Saved as ${name}.` });
+    } catch (error) {
+      const reason = error instanceof Error ? error.message : String(error);
+      setStatus(signal.aborted ? { text: t`The export was cancelled.` } : { failure: t`The export failed. ${reason}` });
+    }
+    setJob(null);
+  };
+  return { start, cancel: job && (() => job.abort()), progress, status };
+}
+
+export function ExportProgress({ cancel, progress: { share, seconds }, status }: Exporting): JSX.Element {
+  return (
+    <>
+      {cancel && (
+        <div className="flex items-center gap-3">
+          <progress
+            aria-label={t`Export`}
+            value={share}
+            className="h-1 min-w-0 flex-1 bg-raise [&::-moz-progress-bar]:bg-accent [&::-webkit-progress-bar]:bg-raise [&::-webkit-progress-value]:bg-accent"
+          />
+          {seconds > 0 && <span className="text-small text-t2 tabular-nums">{t`${seconds} s of video`}</span>}
+          <Button autoFocus onClick={cancel}>{t`Cancel`}</Button>
+        </div>
+      )}
+      <p role="status" className="mt-2 text-small text-t2 wrap-anywhere">
+        {status.text}
+      </p>
+      <Alert message={status.failure ?? null} className="text-small text-danger" />
+    </>
+  );
+}

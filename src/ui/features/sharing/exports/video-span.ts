@@ -1,0 +1,37 @@
+/** The parts of the recording that Share offers as a video. */
+import type { Beat } from '../../../../protocol/beat.ts';
+import type { Micros } from '../../../../protocol/events.ts';
+
+export interface Span {
+  from: Micros;
+  until: Micros;
+}
+
+/** A story's video shows this much of the calm before and after it. */
+const MARGIN: Micros = 1_000_000;
+const RECENT: Micros = 30_000_000;
+
+export const recentSpan = (now: Micros): Span => ({ from: Math.max(0, now - RECENT), until: now });
+
+/** Returns the latest story that has begun by `now`, as far as the recording goes, which is up to `end`. */
+export function storySpan(beats: readonly Beat[], now: Micros, end: Micros): Span | null {
+  const trigger = beats.findLast(({ at, story }) => story && at <= now)?.story?.trigger;
+  if (trigger === undefined) return null;
+  const isOwn = ({ story }: Beat): boolean => story?.trigger === trigger;
+  const [first, last] = [beats.findIndex(isOwn), beats.findLastIndex(isOwn)];
+  // The margins must not reach into another story.
+  const calmSince = beats.slice(0, first).findLastIndex(({ story }) => story) + 1;
+  const next = beats.slice(last + 1).find(({ story }) => story);
+  return {
+    from: Math.max(beats[first]!.at - MARGIN, calmSince > 0 ? beats[calmSince]!.at : 0),
+    until: Math.min((beats[last + 1]?.at ?? end) + MARGIN, next ? next.at - 1 : end),
+  };
+}
+
+/** Estimates the share of a video that is done at `at`. Beats are on screen for similar times, whatever their duration. */
+export function shareDone(beats: readonly Beat[], { from, until }: Span, at: Micros): number {
+  if (at >= until) return 1;
+  const starts = [from, ...beats.map((beat) => beat.at).filter((start) => start > from && start < until)];
+  const index = starts.findLastIndex((start) => start <= at);
+  return (index + (at - starts[index]!) / ((starts[index + 1] ?? until) - starts[index]!)) / starts.length;
+}

@@ -1,0 +1,88 @@
+/**
+ * The one exporter of clips. While time is paused, it steps the playhead by a frame, waits until the page shows that
+ * moment, and renders it. A slow machine therefore takes longer, but makes the same clip.
+ */
+import { t } from '@lingui/core/macro';
+import type { Micros } from '../../../../protocol/events.ts';
+import type { ExportJob } from '../../../components/export-job.tsx';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { nextFrame } from '../../../state/first-paint.ts';
+import { call } from '../../../state/worker-client.ts';
+import { painted, rendered } from '../painted.ts';
+import { Camera, type Controls, frameSize } from './camera.ts';
+import { FRAME_MS, openClip } from './clip-encoder.ts';
+
+export interface ClipWriter {
+  /** Adds what playing would show from the playhead up to `until`. After two minutes of the clip, it ends short of that. */
+  play(until: Micros, onFrame?: (at: Micros) => void): Promise<void>;
+  /** Adds the moment that is shown as a still, for long enough to read it. */
+  rest(): Promise<void>;
+}
+
+const REST_MS = 4000;
+const MAX_PLAY_MS = 120_000;
+
+/** `write` says what the clip shows. The file gets `name` with the extension of its format. */
+export async function exportClip(
+  { name, controls }: { name: string; controls: Controls },
+  { signal, onProgress }: ExportJob,
+  write: (writer: ClipWriter) => Promise<void>,
+): Promise<File> {
+  const clip = await openClip(frameSize);
+  const camera = new Camera(clip.size, controls);
+  let frames = 0;
+  const add = async (count: number): Promise<void> => {
+    signal.throwIfAborted();
+    await clip.add(await camera.capture(), count);
+    frames += count;
+    onProgress({ seconds: Math.floor((frames * FRAME_MS) / 1000) });
+  };
+  try {
+    await write({
+      async play(until, onFrame) {
+        useCluster.setState({ isStepped: true });
+        try {
+          for await (const at of stepPlayhead(until, signal)) {
+            await add(1);
+            onFrame?.(at);
+          }
+        } finally {
+          useCluster.setState({ isStepped: false });
+        }
+      },
+      async rest() {
+        await painted();
+        await add(REST_MS / FRAME_MS);
+      },
+    });
+  } catch (error) {
+    await clip.discard?.();
+    throw error;
+  }
+  return new File([await clip.finish()], `${name}.${clip.extension}`, { type: clip.type });
+}
+
+/** Yields the time of each frame once the page shows it. */
+async function* stepPlayhead(until: Micros, signal: AbortSignal): AsyncGenerator<Micros> {
+  await painted();
+  const { sessionNumber, branch } = useCluster.getState();
+  // A script, or another user of a served cluster, is not kept out by a dialog.
+  const check = (hasJumped = false): void => {
+    signal.throwIfAborted();
+    const state = useCluster.getState();
+    if (hasJumped || state.time.playing || state.sessionNumber !== sessionNumber || state.branch !== branch)
+      throw new Error(t`Something else has taken over the cluster.`);
+  };
+  for (let ms = 0, at = shownAt(); ms < MAX_PLAY_MS && at < until; ms += FRAME_MS) {
+    check(shownAt() !== at);
+    ({ at } = await call({ call: 'play-frame', ms: FRAME_MS, until }));
+    while (shownAt() < at) {
+      check();
+      await nextFrame();
+    }
+    await rendered();
+    yield at;
+  }
+}
+
+const shownAt = (): Micros => useCluster.getState().snapshot?.now ?? 0;
