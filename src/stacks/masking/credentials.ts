@@ -46,6 +46,8 @@ const FLAGS: readonly RegExp[] = [
   [String.raw`sshpass|mongo\w*|login|cqlsh|cypher-shell|rabbitmqadmin`, '-p *'],
   [String.raw`sqlcmd|mosquitto_\w+`, '-P *'],
   [String.raw`ldap\w+`, '-w *'],
+  ['lftp', String.raw`-u *["']?[^\s,]*,`],
+  ['mc', String.raw`(?:alias set|host add)(?: +\S+){3} +`],
   ['curl|etcdctl', String.raw`(?:-[a-zA-Z]*[uU]|--(?:proxy-)?user)[ =]*["']?[^\s:]*:`],
 ].map(([tool, flag]) => new RegExp(String.raw`()\b(?:${tool})(?= )(?:\\\n|[^\n;|]){0,300}? ${flag}(?=${VALUE})`, 'g'));
 

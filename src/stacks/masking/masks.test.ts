@@ -36,6 +36,11 @@ test.each([
   ['s.yml', 'environment: ["JAVA_OPTS=-Xmx1g -Dmail.pw=«s3same» -Dpwd=«other1» -DmailPw=«third3» -Dmail.user=robert"]'],
   ['s.yml', 'command: java -Ddb.password=«s3,sa&me» --smtp-pw «other1» -storepass «third3» --db-pwd=«fourth»'],
   ['s.yml', 'environment: { db_pw: «s3same», DB_PSWD: «other1», sim.pin: «third3», VPN_PSK: «fourth» }'],
+  [
+    's.yml',
+    'environment: ["MAIL=${MAILPW:-«s3same»}", "A=x:${DB_PASSWORD-«other1»}", "B=${PASSWORD_FILE:-somewhere}"]',
+  ],
+  ['s.yml', 'command: sh -c "lftp -u bob,«s3same» ftp; mc alias set s3 http://minio:9000 backup «other1»; mc ls s3"'],
   ['a.sql', "CREATE USER app PASSWORD '«s3same»';"],
   ['a.json', '{"apiKey": "«s3same»", "keys": ["token", "name"]}'],
   ['s.yml', 'command: sh -c "curl -fu bob:«s3same» db; sshpass -p «other» ssh -p 22022 db; mkdir -p cache"'],

@@ -67,6 +67,8 @@ export interface PrivateValues {
 /** Below these keys of a stack file or a request, Docker accepts any text. */
 const FREE_TEXT = /^(env(ironment)?|labels|command|cmd|args|entrypoint|test|options|driver_?opts|password|x-.*)$/i;
 const EXPORTED = /^export (\w+)=((?:'[^']*'|\\'|[^\s'])*)$/gm;
+/** A variable's default, as in `${PASSWORD:-word}`. Filling it in would lose the name that shows it to be private. */
+const DEFAULTED = /\$\{(\w+):?-([^}]+)\}/g;
 
 /** Stands for a variable without a value. It is too short to be replaced. */
 const UNSET = 'x';
@@ -266,6 +268,7 @@ class Scan {
       }
     else if (field === '') this.structure.add(fill(String(value)));
     else {
+      for (const [name, fallback] of matches(String(value), DEFAULTED)) this.setting(name, fallback);
       const text = fill(String(value));
       const pair = key === field ? /^([\w.-]+)=(.*)$/s.exec(text) : null;
       this.setting(pair?.[1] ?? key, pair?.[2] ?? text, /^env/i.test(field) && (pair !== null || key !== field));
