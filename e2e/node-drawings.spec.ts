@@ -57,16 +57,15 @@ test('failed health checks add up on the task, except in its start period @long'
   await expect(swarm.drawn('probe', ' [data-result="failed"]')).toHaveCount(3);
 });
 
-test('a CA rotation reaches one node after another, and waits for one that is off @long', async ({ swarm }) => {
+test('a CA rotation reaches a node with its certificate, and waits for one that is off @long', async ({ swarm }) => {
   await swarm.open('./?paused');
   await swarm.stage.getByRole('button', { name: 'Kill node5' }).click();
   await swarm.run('node1', 'docker swarm ca --rotate -d');
-  const counts = new Set();
-  for (let step = 0; step < 25; step++) {
-    counts.add(await swarm.stage.locator('[data-seal="new"]:visible').count());
-    await swarm.advance(0.2);
-  }
-  expect([...counts]).toEqual([0, 1, 2, 3, 4]);
+  const certificate = swarm.drawn('certificate', '[data-flight]').filter({ hasText: 'Certificate' });
+  await swarm.nextUntilDrawn(certificate);
+  await expect(on(swarm, await certificate.first().getAttribute('data-to'), 'certificate')).toHaveText('Old CA');
+  await swarm.advance(5);
+  await expect(swarm.stage.locator('[data-seal="new"]')).toHaveCount(4);
   expect((await swarm.snapshot()).cluster.rootRotation.left).toBe(1);
   await expect(on(swarm, 'node5', 'certificate')).toHaveText('Old CA');
 });

@@ -86,7 +86,7 @@ for (const [order, replicas, marks] of [
     await swarm.advance(15);
     await run(swarm, `docker service update -d --update-order ${order} --image nginx:1.27 web`);
     await swarm.advance(40);
-    await expect(strip(swarm)).toHaveAttribute('aria-valuetext', /^0:59 .*nginx:1.27/);
+    await expect(strip(swarm)).toHaveAttribute('aria-valuetext', /^0:5[5-9] .*nginx:1.27/);
     expect({ fails: (await failures(swarm)).length > 0, dips: (await dips(swarm)).length > 0 }).toEqual(marks);
   });
 

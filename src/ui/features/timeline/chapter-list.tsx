@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { type JSX, memo } from 'react';
 import { useCluster } from '../../state/cluster-store.ts';
 import { durationText, stepLabel } from './chapter-text.ts';
-import { type Chapter, chapterAt } from './chapters.ts';
+import { type Chapter, chapterAt, durationOf } from './chapters.ts';
 import { stuckStepOf } from './use-chapters.ts';
 import './track.css';
 
@@ -15,8 +15,8 @@ export default memo(function ChapterList({ chapters }: { chapters: readonly Chap
   const stuck = useCluster(stuckStepOf);
   return (
     <ol aria-label={t`Steps`} className="track-chapters">
-      {chapters.map((chapter) => {
-        const { kind, story, from, until, width } = chapter;
+      {chapters.map((chapter, index) => {
+        const { kind, story, from, width } = chapter;
         const key = `${from} ${story?.step}`;
         const isCurrent = chapter === current;
         if (!story && stuck && isCurrent) {
@@ -25,7 +25,8 @@ export default memo(function ChapterList({ chapters }: { chapters: readonly Chap
         }
         if (!story || width < MIN_WIDTH) return null;
         const label = stepLabel(story.step, story.nodes);
-        const duration = until === null ? '' : durationText(until - from);
+        const span = durationOf(chapters, index);
+        const duration = span === null ? '' : durationText(span);
         return <Item key={key} chapter={chapter} look={kind} label={label} duration={duration} isCurrent={isCurrent} />;
       })}
     </ol>

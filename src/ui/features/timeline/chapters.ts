@@ -68,6 +68,15 @@ export function lastGapGrowth(beats: readonly Beat[], end: Micros): number {
 export const chapterAt = (chapters: readonly Chapter[], at: Micros): Chapter =>
   chapters.findLast(({ from }) => from <= at) ?? chapters[0]!;
 
+/** Returns a step's true duration, or null if it is unknown: a step goes on unseen while another story is told. */
+export function durationOf(chapters: readonly Chapter[], index: number): Micros | null {
+  const { kind, story, from, until } = chapters[index]!;
+  if (kind !== 'step' || until === null) return null;
+  const isOfOther = (other?: Chapter): boolean => Boolean(other?.story && other.story.trigger !== story?.trigger);
+  const isFirst = chapters.findIndex((other) => other.story?.trigger === story?.trigger) === index;
+  return isOfOther(chapters[index + 1]) || (!isFirst && isOfOther(chapters[index - 1])) ? null : until - from;
+}
+
 /** Without beats, the whole track is one gap. */
 export function chaptersOf(beats: readonly Beat[], focus: ChapterFocus): Chapter[] {
   const votes = beats.filter(({ story }) => story?.step === 'election').map(({ story }) => story!.trigger);

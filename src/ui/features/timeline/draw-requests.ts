@@ -127,16 +127,16 @@ function drawLabels(
 ): void {
   const { t1, t2, danger } = palettes[theme];
   const taken: BarPlace[] = [...bars.filter(isTroubled), ...waiting];
-  const write = (text: string, colour: string, places: (textWidth: number) => number[]): boolean => {
+  const write = (text: string, colour: string, places: (textWidth: number) => number[]): number | null => {
     const textWidth = ctx.measureText(text).width;
     const isFree = (x: number): boolean =>
       taken.every((other) => other.x + other.width + LABEL_GAP - 1 < x || x + textWidth + LABEL_GAP - 1 < other.x);
     const x = places(textWidth).find((x) => x >= 0 && x + textWidth <= width && isFree(x));
-    if (x === undefined) return false;
+    if (x === undefined) return null;
     taken.push({ x: x - LABEL_GAP, width: textWidth + 2 * LABEL_GAP });
     ctx.fillStyle = colour;
     ctx.fillText(text, Math.round(x), size.baseline);
-    return true;
+    return x;
   };
   const newest = waiting.at(-1);
   if (newest)
@@ -166,8 +166,13 @@ function drawLabels(
   if (!updated) return;
   for (const run of runsOf(bars.filter((bar) => shortageOf(bar, updated))))
     write(shortageText(shortageOf(run[0]!, updated)!), t1, above(run.map(({ x }) => x)));
-  for (const { label, places } of versionsOf(bars, updated).reverse())
-    if (!write(`${updated.name} ${label}`, t1, above(places))) write(label, t1, above(places));
+  // Versions answer side by side, but their names stand in order, or an update would read as a rollback.
+  let newerAt = width;
+  for (const { label, places } of versionsOf(bars, updated).reverse()) {
+    const inOrder = (textWidth: number): number[] =>
+      [...above(places)(textWidth), places[0]! + 3 * LABEL_GAP].filter((x) => x < newerAt);
+    newerAt = write(`${updated.name} ${label}`, t1, inOrder) ?? write(label, t1, inOrder) ?? newerAt;
+  }
 }
 
 /** Groups neighbouring bars. The newest run comes first. */

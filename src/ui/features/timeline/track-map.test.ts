@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { durationText } from './chapter-text.ts';
-import { chaptersOf, lastGapGrowth, storyAt } from './chapters.ts';
+import { chaptersOf, durationOf, lastGapGrowth, storyAt } from './chapters.ts';
 import { requestBars, waitingBars } from './request-bars.ts';
 import { TrackMap } from './track-map.ts';
 
@@ -112,4 +112,19 @@ test('requests stand where they were sent, and none covers another', () => {
   expect(bars.filter(({ x, main }) => Math.abs(x - 800 * map.shareOf(main.first.sentAt)) > 14)).toEqual([]);
   const [waiting, ...others] = waitingBars([610 * SECOND, 610 * SECOND + 1], map, 800);
   expect([waiting.x, others]).toEqual([Math.round(800 * map.shareOf(610 * SECOND)), []]);
+});
+
+test('a step states no duration if another story has cut into it, and neither does a closed story', () => {
+  const first = failover(SECOND);
+  const cutAt = first[2].at + 100;
+  const beats = [...first.slice(0, 3), ...scaling(cutAt).slice(0, -1), ...first.slice(4)];
+  const chapters = chaptersOf(beats, { open: SECOND, isStuck: false, growth: 0 });
+  const stated = chapters.flatMap(({ story }, index) => (story ? [[story.step, durationOf(chapters, index)]] : []));
+  expect(stated.slice(1, 6)).toEqual([
+    ['timers', 13 * SECOND],
+    ['election', null],
+    ['stored', null],
+    ['election', null],
+    ['takeover', 6 * SECOND],
+  ]);
 });

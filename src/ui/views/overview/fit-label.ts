@@ -40,7 +40,8 @@ export function fitLabel(sprite: Label, layout: Layout, measure: Measure, taken:
   const fixed = labelsOnLines(layout, measure);
   const aside = asideFrom(onRoute, fixed, right);
   const box = Math.abs(aside.x - onRoute.x) < w ? aside : onRoute;
-  if ([...taken, ...(sprite.isOptional ? fixed : [])].some((other) => overlaps(other, box))) return shrunk(sprite);
+  const obstacles = sprite.isOptional ? [...taken, ...fixed, ...cardContents(layout)] : taken;
+  if (obstacles.some((other) => overlaps(other, box))) return shrunk(sprite);
   taken.push(box);
   const at = { x: box.x + w / 2, y };
   return {
@@ -50,6 +51,14 @@ export function fitLabel(sprite: Label, layout: Layout, measure: Measure, taken:
     style: `${style} width: ${w}px`,
     ...(glide && { glide: { ...glide, adjust } }),
   };
+}
+
+/** Returns the part of each card above its network lines. */
+function cardContents({ cards }: Layout): Box[] {
+  return [...cards.values()].map(({ box, row }) => ({
+    ...box,
+    h: Math.min(row.bottom, ...row.lines.values()) - LABEL_HEIGHT / 2 - 1 - box.y,
+  }));
 }
 
 /** A label that stands still steps aside from these: the ports, and the networks' names. */

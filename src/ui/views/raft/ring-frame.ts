@@ -1,7 +1,9 @@
 /** Puts the marks of Raft's messages on the ring. A message is a dot, which its label replaces wherever that covers nothing. */
+
 import { raftMessageType } from '../../../protocol/raft-messages.ts';
 import { type Box, overlaps, type Point } from '../../state/geometry.ts';
 import type { Measure } from '../canvas/geometry.ts';
+import { lengthOf } from '../canvas/geometry.ts';
 import { CENTRED, dot } from '../canvas/marks/dot.ts';
 import { marksAt, nextChange } from '../canvas/marks/mark.ts';
 import { type MessageMark, messageMarks } from '../canvas/marks/message-marks.ts';
@@ -20,6 +22,8 @@ type Lane = readonly [Point, Point];
 const LABEL = { height: 22, padding: 20, size: 13, weight: 600 } as const;
 /** The two directions of a link run this far from its middle. */
 const LANE_OFFSET = 5;
+/** On a shorter link, a lost message's cross would cover a manager and its button. */
+const ROOM_FOR_CROSS = 56;
 /** A moving dot needs a larger target. */
 const CLICKABLE = 'pointer-events-auto cursor-pointer before:absolute before:-inset-3.5';
 
@@ -34,7 +38,7 @@ export function ringFrame(ring: RingSetting, moment: Moment): MarkFrame {
   const taken: Box[] = [];
   for (const mark of shown) {
     const line = laneOf(mark, ring);
-    if (!line) continue;
+    if (!line || (mark.phase === 'rests' && lengthOf(line) < ROOM_FOR_CROSS)) continue;
     if (mark.phase === 'trail') {
       const className = `stroke-2 ${mark.message.ok === false ? 'stroke-danger' : 'stroke-accent'}`;
       frame.trails.push({ key: mark.key, line, className, fades: mark });
