@@ -127,7 +127,7 @@ export class Checkpoints {
   }
 }
 
-function stored(world: World, inputs: number, checkpoint: WorldCheckpoint): StoredCheckpoint {
+export function stored(world: World, inputs: number, checkpoint: WorldCheckpoint): StoredCheckpoint {
   return { at: world.now, executed: world.executed, inputs, lastEvent: world.lastEventId, checkpoint };
 }
 

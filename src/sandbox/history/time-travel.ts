@@ -12,7 +12,7 @@ import type { BranchView, LookTarget } from '../../protocol/worker-messages.ts';
 import { type Position, type RecordedInput, Replayer, SessionRecording } from '../simulation/recording.ts';
 import { restoreWorld, type World } from '../simulation/world.ts';
 import { BeatLog } from './beat-log.ts';
-import { Checkpoints, type StoredCheckpoint } from './checkpoints.ts';
+import { Checkpoints, type StoredCheckpoint, stored } from './checkpoints.ts';
 
 /** One line of history. */
 export interface Branch {
@@ -36,10 +36,15 @@ export interface PlayOptions extends Pick<AdvanceOptions, 'stopWhen' | 'stopOn'>
   toNextEvent?: boolean;
 }
 
+/** A seek that has to replay twice as much leaves a checkpoint this long before its target. */
+const NEARBY: Micros = 1_500_000;
+
 export class TimeTravel {
   readonly #branches: Branch[];
   #current: Branch;
   #past: Replayer | null = null;
+  /** A checkpoint just before the playhead. Without it, each position of a backward drag would repeat a long replay. */
+  #nearby: { branch: Branch; kept: StoredCheckpoint } | null = null;
 
   /**
    * `inputs` are the ones that a `Replayer` applies next. `shared` holds the branches of another instance (see
@@ -128,7 +133,7 @@ export class TimeTravel {
         return replayer.playTo(target.at);
       }
       if (target.at >= world.now) return this.lookNow();
-      return this.#from(history.before(target.at), target.at).playTo(Math.max(target.at, history.first.at));
+      return this.#seek(Math.max(target.at, history.first.at));
     }
     if ('event' in target) {
       if (target.event >= world.lastEventId) return this.lookNow();
@@ -136,6 +141,21 @@ export class TimeTravel {
     }
     const position = this.#lastBefore(target.before);
     this.#from(history.beforeEvent(target.before), null).playToPosition(position);
+  }
+
+  #seek(at: Micros): void {
+    const branch = this.#current;
+    const regular = branch.checkpoints.before(at);
+    const nearby = this.#nearby?.branch === branch ? this.#nearby.kept : regular;
+    const shown = this.#past;
+    const replayer = this.#from(nearby.at <= at && nearby.at > regular.at ? nearby : regular, at);
+    const { world } = replayer;
+    // A single jump from the live end needs none.
+    if (shown && replayer !== shown && at - world.now > 2 * NEARBY && !world.isLarge) {
+      replayer.playTo(at - NEARBY);
+      this.#nearby = { branch, kept: stored(world, replayer.position.inputs, world.checkpoint()) };
+    }
+    replayer.playTo(at);
   }
 
   /** Returns to the live end. */

@@ -45,16 +45,17 @@ async function measure(chrome: Browser, address: string): Promise<number> {
   return ms;
 }
 
-/** Runs in the page. The pointer moves on in the first frame that has its last position's moment. */
+/** Runs in the page. The pointer moves on in the first frame in which both the state and the playhead have followed it. */
 async function drag(slider: Element, positions: number): Promise<number> {
   const { left, top, width } = slider.getBoundingClientRect();
   const { time } = window.swarmscope;
+  const playhead = slider.parentElement!.querySelector<HTMLElement>('[data-transient]')!;
   const began = performance.now();
   for (let step = -positions; step < positions; step++) {
-    const [shown, movedAt] = [time.now(), performance.now()];
+    const [shown, place, movedAt] = [time.now(), playhead.style.cssText, performance.now()];
     const clientX = left + width * (0.25 + (0.6 * Math.abs(step)) / positions);
     slider.dispatchEvent(new PointerEvent('pointermove', { bubbles: true, buttons: 1, clientX, clientY: top }));
-    while (time.now() === shown) {
+    while (time.now() === shown || playhead.style.cssText === place) {
       if (performance.now() - movedAt > 10_000) throw new Error('The playhead did not follow the pointer.');
       await new Promise(requestAnimationFrame);
     }

@@ -42,9 +42,11 @@ function tick(): void {
   else if (tickedAt - changedAt < SETTLE_MS) tickWithin();
 }
 
-useCluster.subscribe(({ snapshot }, before) => {
+useCluster.subscribe(({ snapshot, time }, before) => {
   changedAt = performance.now();
-  const isDue = callbacks.size > 0 && snapshot !== before.snapshot && changedAt - tickedAt >= TICK_MS.least;
+  // While the playhead is dragged, the clock and the timers must show the same moment as the picture.
+  const mayTick = !time.playing || changedAt - tickedAt >= TICK_MS.least;
+  const isDue = callbacks.size > 0 && snapshot !== before.snapshot && mayTick;
   if (isDue) queueMicrotask(tick);
   else tickWithin(TICK_MS.least);
 });

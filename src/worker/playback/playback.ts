@@ -92,9 +92,9 @@ export class Playback {
     this.loaded = loaded;
   }
 
-  /** While paused, no later frame would make up for an outdated snapshot, so none is shared. */
+  /** At a paused live end, no later frame would make up for a snapshot that an input has outdated, so none is shared. */
   #snapshotOf(world: World): Snapshot {
-    return this.#host.pacer.playing ? this.#frame.of(world) : world.snapshot();
+    return this.#host.pacer.playing || this.loaded.travel.isPast ? this.#frame.of(world) : world.snapshot();
   }
 
   /** Sends the first snapshot to all pages. */
@@ -126,7 +126,7 @@ export class Playback {
     if (!isLed) pacer.finish(wantedMs, doneMs);
     await this.#host.syncFollower();
     if (!this.#mustNotFreeze) this.loaded.travel.saveCheckpoint(() => platform.wallNow());
-    this.lookAround();
+    if (pacer.playing || !this.loaded.travel.isPast) this.lookAround();
     this.flushTerminals();
   }
 
@@ -433,6 +433,7 @@ export class Playback {
 
   #movedInTime(): void {
     this.loaded.checks = new LiveInvariants();
+    this.#frame.clear();
     this.#noticePace();
     for (const page of this.#host.pages) page.timeChanged = true;
     this.#host.wake();

@@ -175,12 +175,7 @@ function followTime(slider: HTMLElement, chapters: readonly Chapter[], width: nu
       Object.assign(slider, { ariaValueMax: max, ariaValueNow: now, ariaValueText: timeText(shown, 0) });
   };
   write();
-  const stopTicks = onTick(write);
-  const stopSeeks = useCluster.subscribe(({ time }, before) => !time.playing && time !== before.time && write());
-  return () => {
-    stopTicks();
-    stopSeeks();
-  };
+  return onTick(write);
 }
 
 /**

@@ -59,8 +59,8 @@ class MarkLayer {
       onTick(this.#draw),
       useCluster.subscribe(({ snapshot, time }, before) => {
         // Routine traffic waits for the next tick. A frame of its own would cost as much again.
-        const isUrgent = !time.playing || snapshot?.highlights !== before.snapshot?.highlights;
-        if (time !== before.time || (snapshot !== before.snapshot && isUrgent)) this.#draw();
+        if (time.playing !== before.time.playing || time.rate !== before.time.rate) this.#draw();
+        else if (time.playing && snapshot?.highlights !== before.snapshot?.highlights) this.#draw();
       }),
     ];
   }
