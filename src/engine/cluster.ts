@@ -162,7 +162,6 @@ export class Cluster {
     for (const event of retainedEvents(state.kernel.trace)) this.builder.noteEvent(event);
     this.recentMessages = new RecentMessages(state.recentMessages);
     this.register();
-    this.observeMessages();
     this.kernel.onEvent((event) => {
       this.fresh.push(event);
       if (this.fresh.length > FRESH_EVENTS) this.fresh.splice(0, FRESH_EVENTS / 2);
@@ -189,7 +188,7 @@ export class Cluster {
     yield* formCluster(cluster, start);
     cluster.state.formedAt = cluster.lastEventId;
     // The page begins at rest, and does not draw how the scenario came about.
-    cluster.recentMessages.clear();
+    cluster.observeMessages();
     cluster.state.highlights = initialHighlights();
     return cluster;
   }
@@ -240,7 +239,11 @@ export class Cluster {
 
   /** Restores the simulation from a checkpoint, which stays unchanged. A scenario stands for its first moment. */
   static restore(checkpoint: Checkpoint | { start: Start }, library: ImageLibrary): Cluster {
-    if (!('start' in checkpoint)) return new Cluster(stateOf(checkpoint as Checkpoint<ClusterState>), library);
+    if (!('start' in checkpoint)) {
+      const restored = new Cluster(stateOf(checkpoint as Checkpoint<ClusterState>), library);
+      restored.observeMessages();
+      return restored;
+    }
     const cluster = Cluster.create(checkpoint.start, library);
     cluster.takeEvents();
     return cluster;

@@ -90,7 +90,7 @@ export function highlightMessage(
   // A relayed message's second leg departs as its first arrives.
   const isOpen = departs <= own.until;
   if (!isOpen && own.used >= LIMITS[topic].stretches) return null;
-  const leg = isOfSession(topic) ? sessionLeg(envelope, findLeader()) : { ...envelope, start: 0, end: 1 };
+  const leg = isOfSession(topic) ? sessionLeg(envelope, findLeader) : { ...envelope, start: 0, end: 1 };
   if (!leg) return null;
   const way = `${leg.from} ${leg.to}`;
   const isKnown = isOpen && own.ways.includes(way);
@@ -101,11 +101,12 @@ export function highlightMessage(
 }
 
 /** Returns null for a message that the picture leaves out. */
-function sessionLeg(envelope: Envelope, leader: string | null): Leg | null {
-  if (leader === null) return null;
+function sessionLeg(envelope: Envelope, findLeader: () => string | null): Leg | null {
   const message = messageView(envelope);
   const { newTasks, stoppedTasks, ok, isJoin } = message;
   if ((newTasks?.length === 0 && stoppedTasks?.length === 0) || (ok === false && !isJoin)) return null;
+  const leader = findLeader();
+  if (leader === null) return null;
   const leg = legOf(message, leader);
   return leg.from !== leg.to && leg.start < leg.end ? leg : null;
 }

@@ -93,9 +93,4 @@ export class RecentMessages {
     }
     return Object.values(rows);
   }
-
-  clear(): void {
-    Object.assign(this.unread, emptyGroups());
-    this.state.rows = emptyGroups();
-  }
 }

@@ -306,8 +306,9 @@ function sendDrawn(): void {
 
 function confirmDrawn(sequence: number): void {
   drawnSequence = sequence;
-  // While paused, a snapshot answers the user, who may be dragging the playhead.
-  if (!useCluster.getState().time.playing) return sendDrawn();
+  // In the paused past, a snapshot answers the user, who may be dragging the playhead.
+  const { playing, newest } = useCluster.getState().time;
+  if (!playing && newest !== null) return sendDrawn();
   if (confirming) return;
   confirming = true;
   const confirm = () => {
