@@ -16,7 +16,7 @@ const line = [
 ];
 const lines = new Map([['>80/tcp', line]]);
 const centers = new Map(Object.entries({ node1: { x: 500, y: 800 }, node2: line[0], node3: line[1] }));
-const ring = { centers, radius: 40, measure: (text) => text.length * 7 };
+const ring = { centers, radius: 40, positions: [], measure: (text) => text.length * 7 };
 const momentOf = ({ snapshot }, changes = {}) => ({
   snapshot,
   now: snapshot.now,

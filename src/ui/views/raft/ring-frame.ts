@@ -3,17 +3,18 @@
 import { raftMessageType } from '../../../protocol/raft-messages.ts';
 import { type Box, overlaps, type Point } from '../../state/geometry.ts';
 import type { Measure } from '../canvas/geometry.ts';
-import { lengthOf } from '../canvas/geometry.ts';
 import { CENTRED, dot } from '../canvas/marks/dot.ts';
 import { marksAt, nextChange } from '../canvas/marks/mark.ts';
 import { type MessageMark, messageMarks } from '../canvas/marks/message-marks.ts';
 import { type MarkFrame, type Moment, placed, type Sprite } from '../canvas/marks/sprite.ts';
 import { messageColors } from './labels.ts';
+import type { RingPosition } from './ring-layout.ts';
 import { distanceToBox, pointOnLink } from './ring-layout.ts';
 
 export interface RingSetting {
   centers: ReadonlyMap<string, Point>;
   radius: number;
+  positions: readonly RingPosition[];
   measure: Measure;
 }
 
@@ -22,8 +23,7 @@ type Lane = readonly [Point, Point];
 const LABEL = { height: 22, padding: 20, size: 13, weight: 600 } as const;
 /** The two directions of a link run this far from its middle. */
 const LANE_OFFSET = 5;
-/** On a shorter link, a lost message's cross would cover a manager and its button. */
-const ROOM_FOR_CROSS = 56;
+const CROSS_RADIUS = 12;
 /** A moving dot needs a larger target. */
 const CLICKABLE = 'pointer-events-auto cursor-pointer before:absolute before:-inset-3.5';
 
@@ -38,19 +38,24 @@ export function ringFrame(ring: RingSetting, moment: Moment): MarkFrame {
   const taken: Box[] = [];
   for (const mark of shown) {
     const line = laneOf(mark, ring);
-    if (!line || (mark.phase === 'rests' && lengthOf(line) < ROOM_FOR_CROSS)) continue;
+    if (!line) continue;
     if (mark.phase === 'trail') {
       const className = `stroke-2 ${mark.message.ok === false ? 'stroke-danger' : 'stroke-accent'}`;
       frame.trails.push({ key: mark.key, line, className, fades: mark });
       continue;
     }
     const sprite = spriteOf(mark, line, ring, moment, taken);
+    if (mark.phase === 'rests' && !hasRoomForCross(sprite.at, ring)) continue;
     frame.sprites.push(
       hasLabels && mark.isRoutine ? { ...sprite, className: `${sprite.className} opacity-25` } : sprite,
     );
   }
   return frame;
 }
+
+/** In a flat ring, the middle of a link can lie under a manager's button. */
+const hasRoomForCross = (at: Point, { positions }: RingSetting): boolean =>
+  positions.every(({ button }) => distanceToBox(at, button) > CROSS_RADIUS);
 
 function laneOf({ from, to }: MessageMark, { centers, radius }: RingSetting): Lane | null {
   const [start, end] = [centers.get(from), centers.get(to)];

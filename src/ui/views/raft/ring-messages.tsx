@@ -10,14 +10,14 @@ import { raftMessages } from './kept-messages.ts';
 import { openMessages } from './message-card.tsx';
 import { type RingSetting, ringFrame } from './ring-frame.ts';
 
-export function RingMessages({ centers, radius }: Omit<RingSetting, 'measure'>): JSX.Element {
+export function RingMessages({ centers, radius, positions }: Omit<RingSetting, 'measure'>): JSX.Element {
   const sprites = useRef<HTMLDivElement>(null);
   const trails = useRef<SVGSVGElement>(null);
   const anchor = useRef<HTMLDivElement>(null);
   const measure = useMeasure();
   const compose = useCallback(
-    (moment: Moment) => ringFrame({ centers, radius, measure }, moment),
-    [centers, radius, measure],
+    (moment: Moment) => ringFrame({ centers, radius, positions, measure }, moment),
+    [centers, radius, positions, measure],
   );
   useMarkLayer(compose, sprites, trails);
   const open = ({ target }: MouseEvent): void => {

@@ -59,7 +59,7 @@ export function Ring({ managers, now, width, height }: Props): JSX.Element {
         />
       ))}
       <RingLabels managers={managers} layout={layout} centers={centers} now={now} />
-      {!isHeld && <RingMessages centers={centers} radius={layout.radius} />}
+      {!isHeld && <RingMessages centers={centers} radius={layout.radius} positions={layout.positions} />}
     </div>
   );
 }
