@@ -23,7 +23,7 @@ type Lane = readonly [Point, Point];
 const LABEL = { height: 22, padding: 20, size: 13, weight: 600 } as const;
 /** The two directions of a link run this far from its middle. */
 const LANE_OFFSET = 5;
-const CROSS_RADIUS = 12;
+const CROSS = 24;
 /** A moving dot needs a larger target. */
 const CLICKABLE = 'pointer-events-auto cursor-pointer before:absolute before:-inset-3.5';
 
@@ -53,9 +53,11 @@ export function ringFrame(ring: RingSetting, moment: Moment): MarkFrame {
   return frame;
 }
 
-/** In a flat ring, the middle of a link can lie under a manager's button. */
-const hasRoomForCross = (at: Point, { positions }: RingSetting): boolean =>
-  positions.every(({ button }) => distanceToBox(at, button) > CROSS_RADIUS);
+/** In a flat ring, the middle of a link can touch a manager or its button. */
+const hasRoomForCross = (at: Point, { positions, radius }: RingSetting): boolean =>
+  positions
+    .flatMap(({ button, center: { x, y } }) => [button, { x: x - radius, y: y - radius, w: 2 * radius, h: 2 * radius }])
+    .every((box) => !overlaps(box, { x: at.x - CROSS / 2, y: at.y - CROSS / 2, w: CROSS, h: CROSS }));
 
 function laneOf({ from, to }: MessageMark, { centers, radius }: RingSetting): Lane | null {
   const [start, end] = [centers.get(from), centers.get(to)];
