@@ -11,6 +11,7 @@ test("the first snapshot in the built page equals the engine's for the default s
   world.startLoad(ambientOrder(DEFAULT_CLIENT_RATE));
   expect(carried.world.snapshot).toEqual({
     ...JSON.parse(JSON.stringify(world.snapshot())),
+    ...world.recentTraffic(0),
     story: null,
     findings: [],
   });
