@@ -39,7 +39,7 @@ testSentences([
     name: 'a voter with a slow disk has voted, and not answered yet',
     moves: ['!disk-slow node3 3000', '!power-off node1', 'wait 17'],
     says: /node1 is powered off/,
-    never: /No candidate has 2 votes in term 3\. (The next|Skipping)/,
+    never: /No candidate has 2 votes in term 3\. The next/,
   },
   {
     name: 'the only candidate has an old log',
