@@ -404,7 +404,7 @@ export interface MessageView {
   /** Raft messages: term. */
   term?: number;
   raft?: RaftFields;
-  /** What the receiver of a recent Raft message made of it. Absent for a routine heartbeat. */
+  /** The receiver's decision about a recent Raft message. Absent for a routine heartbeat. */
   arrival?: RaftArrival;
   /** A Raft message that has neither arrived nor been lost. During `raft-hold` it waits for the user. */
   isPending?: true;

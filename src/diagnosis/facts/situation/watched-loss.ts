@@ -1,4 +1,4 @@
-/** What the Engine API alone tells about nodes that are Down. It cannot tell a dead host from one that is only cut off. */
+/** The Engine API's facts about nodes that are Down. It cannot tell a dead host from one that is only cut off. */
 import type { WatchedLoss } from '../../../protocol/finding.ts';
 import { SECOND } from '../history/event-ref.ts';
 import type { Situation } from './situation.ts';

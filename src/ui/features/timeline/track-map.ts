@@ -92,7 +92,7 @@ function weightOf({ story, highlight }: Beat, duration: Micros, chapterLength: M
   return story ? bounded(duration / (story.span || USUAL_SPAN)) : (WEIGHTS.gap * duration) / chapterLength;
 }
 
-/** What outlasts its expected time keeps growing, up to twice its weight. */
+/** A beat that outlasts its expected time keeps growing, up to twice its weight. */
 const bounded = (ratio: number): number => (ratio <= 1 ? ratio : 2 - 1 / ratio);
 
 /** Returns the share of a chapter's width that its time has filled. It never falls. */
