@@ -1,0 +1,60 @@
+/** Places the labels of a picture in one pass. Each takes the first of its places that is still free, or is left out. */
+import { type Box, overlaps } from '../../../state/geometry.ts';
+
+export interface Obstacle extends Box {
+  /** The object's name. Only a label that is about it may lie on it. */
+  of?: string;
+}
+
+export interface Label<Place extends Box = Box> {
+  /** Higher ones choose first, and equal ones in their order. */
+  priority: number;
+  /** Best first. A place may carry more than its box, such as a shorter wording. */
+  places: Iterable<Place>;
+  about?: readonly string[];
+}
+
+const contains = (outer: Box, { x, y, w, h }: Box): boolean =>
+  x >= outer.x && y >= outer.y && x + w <= outer.x + outer.w && y + h <= outer.y + outer.h;
+
+/** Returns the place of each label, in the order of `labels`; undefined if it found none within `bounds`. */
+export function placeLabels<Place extends Box>(
+  labels: readonly Label<Place>[],
+  obstacles: readonly Obstacle[],
+  bounds: Box,
+): (Place | undefined)[] {
+  const chosen: (Place | undefined)[] = labels.map(() => undefined);
+  const taken: Box[] = [];
+  for (const [index, { places, about }] of [...labels.entries()].sort(([, a], [, b]) => b.priority - a.priority)) {
+    const avoided = [...taken, ...obstacles.filter(({ of }) => of === undefined || !about?.includes(of))];
+    for (const place of places) {
+      if (!contains(bounds, place) || avoided.some((other) => overlaps(other, place))) continue;
+      chosen[index] = place;
+      taken.push(place);
+      break;
+    }
+  }
+  return chosen;
+}
+
+const STEP = 4;
+
+/** Yields `place`, and then its copies up to `reachX` and `reachY` pixels away, nearest first. */
+export function* around<Place extends Box>(place: Place, reachX: number, reachY = 0): Generator<Place> {
+  yield place;
+  const shiftsUpTo = (reach: number): number[] => {
+    const steps = Math.max(0, Math.floor(reach / STEP));
+    return Array.from({ length: 2 * steps + 1 }, (_, index) => (index - steps) * STEP);
+  };
+  const shifts = shiftsUpTo(reachY)
+    .flatMap((y) => shiftsUpTo(reachX).map((x) => ({ x, y, distance: x * x + y * y })))
+    .sort((a, b) => a.distance - b.distance);
+  for (const { x, y } of shifts.slice(1)) yield { ...place, x: place.x + x, y: place.y + y };
+}
+
+/** Moves a place by as little as it takes to lie within `bounds`. */
+export const within = <Place extends Box>(place: Place, bounds: Box): Place => ({
+  ...place,
+  x: Math.max(bounds.x, Math.min(place.x, bounds.x + bounds.w - place.w)),
+  y: Math.max(bounds.y, Math.min(place.y, bounds.y + bounds.h - place.h)),
+});
