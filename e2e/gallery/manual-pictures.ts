@@ -1,0 +1,40 @@
+/** `npm run gallery [NAME...]` (after `npm run build`): takes the screenshots and the animation in docs/images. */
+import { readFileSync, writeFileSync } from 'node:fs';
+import type { Moment, Step } from '../../src/testing/gallery/moments.ts';
+import { openCamera } from './camera.ts';
+
+const LEADER_KILLED: Step[] = [{ advance: 3 }, { fault: ['power-off', 'node1'] }];
+
+const PICTURES: Record<string, Moment> = {
+  overview: { shows: ['cluster'], steps: [{ advance: 20.3 }] },
+  application: {
+    shows: ['views'],
+    start: 'voting-app',
+    view: 'application',
+    steps: [{ run: 'curl -s -d vote=a localhost' }, { advance: 10 }],
+  },
+  raft: { shows: ['election'], view: 'raft', isDark: true, steps: [...LEADER_KILLED, { advance: 25 }] },
+};
+const ELECTION: Moment = { shows: ['election'], window: [1100, 720], steps: [...LEADER_KILLED, { advance: 90 }] };
+
+const isWanted = (name: string): boolean => process.argv.length === 2 || process.argv.includes(name);
+
+function save(name: string, bytes: Buffer): void {
+  writeFileSync(`docs/images/${name}`, bytes);
+  console.log(`docs/images/${name}: ${Math.round(bytes.length / 1000)} kB`);
+}
+
+const camera = await openCamera();
+for (const [name, moment] of Object.entries(PICTURES))
+  if (isWanted(name)) await camera.visit(moment, async ({ page }) => save(`${name}.png`, await page.screenshot()));
+
+if (isWanted('election'))
+  await camera.visit(ELECTION, async ({ page }) => {
+    // Without a video encoder, Share exports a GIF: the only animation that every Markdown viewer plays.
+    await page.evaluate(() => Reflect.deleteProperty(window, 'VideoEncoder'));
+    for (const name of ['Share this moment', 'Export a video', 'Latest story'])
+      await page.getByRole('button', { name }).click();
+    const download = await page.waitForEvent('download', { timeout: 900_000 });
+    save('election.gif', readFileSync(await download.path()));
+  });
+await camera.close();
