@@ -21,9 +21,7 @@ async function openStep(swarm: SwarmPage, step: string, view = 'overview'): Prom
 const block = (kind: string, text: string): string => `\`\`\`${kind}\n${text}\n\`\`\`\n\n`;
 const WATCH = `${block('step', 'panels: []')}Look at the tasks.\n\n`;
 
-test('a typed command switches a step from Watch to Work, unless the learner chose Watch in it @long', async ({
-  swarm,
-}) => {
+test('long output switches a step from Watch to Work, and short output does not @long', async ({ swarm }) => {
   const { page } = swarm;
   await page.addInitScript(() => localStorage.setItem('swarmscope.layout', 'work'));
   await openStep(swarm, WATCH);

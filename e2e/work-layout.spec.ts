@@ -1,4 +1,4 @@
-/** Watch and Work: the page holds still, the terminal has room, and typing always reaches it. */
+/** Watch and Work: the layout follows the user's last action, the terminal has room, and typing always reaches it. */
 import { expect } from '@playwright/test';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 
@@ -12,30 +12,97 @@ const places = (swarm: SwarmPage) =>
     ['Kill the leader', 'Kill node5', 'Timeline', 'Browser'].map((name) => button(swarm, name).boundingBox()),
   );
 
-test('the first typed command switches to Work, and after that only the user does', async ({ swarm }) => {
+const pictureHeight = async ({ stage }: SwarmPage) => (await stage.boundingBox())!.height;
+
+async function listTasks(swarm: SwarmPage): Promise<void> {
+  await swarm.terminal('node1').enter('docker service ps web | head -7');
+  await swarm.advance(1);
+  await swarm.terminal('node1').expectText(/head -7\nID +NAME.*(\n.*web.*){6}\n.*\$$/);
+}
+
+test('the terminal takes the rows of its output, and gives them back to a story', async ({ swarm }) => {
   const terminal = swarm.terminal('node1');
   await swarm.open();
   await terminal.waitForPrompt();
   const inWatch = await places(swarm);
-  await terminal.box.click();
-  await terminal.press('Enter');
-  await terminal.type('hostname');
-  expect(await places(swarm), 'focus and an empty line move nothing').toEqual(inWatch);
-
-  await terminal.press('Enter');
-  await expect.poll(() => rows(swarm)).toBeGreaterThanOrEqual(14);
-  await expect(swarm.stage).toBeInViewport({ ratio: 1 });
-  const inWork = await places(swarm);
-  await button(swarm, 'Kill web.3').click();
-  await swarm.run('node1', 'docker service create -d --name db postgres');
-  await swarm.advance(30);
-  await expect(swarm.caption).toContainText('db');
-  expect(await places(swarm), 'a click, a service and a long caption move nothing').toEqual(inWork);
-
-  await button(swarm, 'More room for the picture').click();
+  const full = await pictureHeight(swarm);
   await terminal.enter('pwd');
   await terminal.expectText('/home/docker');
-  await expect(layout(swarm)).toHaveAttribute('data-layout', 'watch');
+  expect(await places(swarm), 'output that fits moves nothing').toEqual(inWatch);
+
+  await listTasks(swarm);
+  expect(await rows(swarm)).toBe(9);
+  await terminal.enter('docker service scale web=9');
+  await swarm.advance(0.5);
+  await expect.poll(() => pictureHeight(swarm)).toBe(full);
+  await swarm.advance(30);
+  await terminal.expectText('converged');
+  expect(await pictureHeight(swarm), 'the progress display takes no rows').toBe(full);
+
+  await listTasks(swarm);
+  await button(swarm, 'Kill web.3').click();
+  await swarm.advance(0.5);
+  await expect.poll(() => pictureHeight(swarm)).toBe(full);
+});
+
+test('every kind of story takes the room of a chosen Work @long', async ({ swarm }) => {
+  await swarm.page.addInitScript(() => localStorage.setItem('swarmscope.layout', 'work'));
+  await swarm.open();
+  for (const command of [
+    'docker service scale -d web=7',
+    'docker service scale -d web=8',
+    'docker service create -d --name db redis',
+    'docker service update -d --force web',
+    'docker node update --availability drain node4',
+    'docker-machine kill node5',
+    'docker-machine start node5',
+    'docker-machine kill node1',
+  ]) {
+    await expect(layout(swarm)).toHaveAttribute('data-layout', 'work');
+    await swarm.terminal('node1').enter(command);
+    for (const seconds of [0.1, 0.4, 1]) await swarm.advance(seconds);
+    await expect.soft(layout(swarm), command).toHaveAttribute('data-layout', 'watch');
+    if (command.includes('start')) await swarm.advance(60);
+    await swarm.chooseLayout('Work');
+  }
+});
+
+test("the engine's own stories and scrubbing move nothing @long", async ({ swarm }) => {
+  await swarm.open();
+  await swarm.terminal('node1').enter('docker service create -d --name brief alpine sleep 20');
+  await swarm.advance(15);
+  await listTasks(swarm);
+  const height = await pictureHeight(swarm);
+  await swarm.advanceUntil('the task exits', ({ story }) => story?.steps.includes('task-fails') ?? false);
+  expect(await pictureHeight(swarm)).toBe(height);
+  for (const key of ['Home', 'ArrowRight', 'End']) {
+    await swarm.timeBar.getByRole('slider', { name: 'Playhead' }).press(key);
+    await swarm.painted();
+    expect(await pictureHeight(swarm)).toBe(height);
+  }
+});
+
+test('a second click follows its control, and never presses another one', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open();
+  const input = await page.context().newCDPSession(page);
+  /** The clicks carry their own times, which a busy machine cannot stretch. */
+  const clickTwice = async (name: string): Promise<void> => {
+    const box = (await button(swarm, name).boundingBox())!;
+    const click = { x: box.x + box.width / 2, y: box.y + box.height / 2, button: 'left', clickCount: 1 } as const;
+    const now = Date.now() / 1000;
+    for (const timestamp of [now, now + 0.7]) {
+      for (const type of ['mousePressed', 'mouseReleased'] as const)
+        await input.send('Input.dispatchMouseEvent', { ...click, type, timestamp });
+      await swarm.painted();
+    }
+  };
+  await clickTwice('Timeline');
+  await expect(button(swarm, 'Timeline')).toHaveAttribute('aria-expanded', 'false');
+  await swarm.chooseLayout('Work');
+  await clickTwice('More room for the picture');
+  await expect(button(swarm, 'More room for the terminal')).toBeFocused();
+  await expect(swarm.inspector).toBeHidden();
 });
 
 test('the layout and the place of the divider are remembered @long', async ({ swarm }) => {
@@ -51,6 +118,9 @@ test('the layout and the place of the divider are remembered @long', async ({ sw
   await swarm.open();
   await expect(layout(swarm)).toHaveAttribute('data-layout', 'work');
   await expect(divider).toHaveAttribute('aria-valuenow', height!);
+  await button(swarm, 'Kill node5').click();
+  await swarm.advance(1);
+  await expect(divider, 'a story leaves it there').toHaveAttribute('aria-valuenow', height!);
 });
 
 for (const [where, address] of [

@@ -12,7 +12,7 @@ import { WithCode } from '../components/with-code.tsx';
 import { spanText } from '../narration/time-text.ts';
 import { onlyShell, useCapability } from '../state/capabilities.ts';
 import { useCluster } from '../state/cluster-store.ts';
-import { noteTypedCommand, showTerminal, useDock } from '../state/dock.ts';
+import { showTerminal, useDock } from '../state/dock.ts';
 import { useRemedies } from '../state/findings.ts';
 import { machineNamed } from '../state/rows.ts';
 import { typeCommand } from '../state/terminal-sessions.ts';
@@ -138,7 +138,6 @@ function runInTerminal(wanted: string | undefined, command: string): void {
   const host = wanted ?? (snapshot && typingHost(snapshot, useDock.getState().terminalHost, command));
   if (!host) return;
   showTerminal(host);
-  noteTypedCommand();
   // A typed command would wait for a paused clock, while a button's command advances it as far as it needs.
   if (time.playing) typeCommand(host, command);
   else void perform({ type: 'command', host, command });

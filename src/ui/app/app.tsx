@@ -41,6 +41,7 @@ import {
   watchWorker,
 } from './lazy-parts.ts';
 import { Phone } from './phone.tsx';
+import { guardSecondClicks } from './second-click.ts';
 
 const Embedded = lazyWithRetry(async () => ({ default: (await import('./embedded.tsx')).Embedded }));
 const Presentation = lazyWithRetry(async () => ({ default: (await import('./presentation.tsx')).Presentation }));
@@ -57,6 +58,7 @@ export function App() {
   useArrivedParts();
   useEffect(listenToKeys, []);
   useEffect(keepFocus, []);
+  useEffect(guardSecondClicks, []);
   useEffect(() => {
     const timer = setTimeout(watchWorker, LATE_PAINT_MS);
     let isMounted = true;

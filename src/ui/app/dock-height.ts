@@ -18,8 +18,8 @@ export interface DockSituation {
   windowHeight: number;
   /** The height chosen with the divider. */
   chosen: number | null;
-  /** The rows that a lesson's step needs. They come between the heights of Watch and Work. */
-  stepRows?: number | null;
+  /** The rows that the output or a lesson's step needs. They come between the heights of Watch and Work. */
+  neededRows?: number | null;
   timelineOpen: boolean;
 }
 
@@ -28,9 +28,9 @@ export const hasCompactCaption = (layout: Layout, windowHeight: number): boolean
 
 /** Returns the height of the tabs and their content, in pixels. */
 export function dockHeight(situation: DockSituation): number {
-  const { layout, windowHeight, chosen, stepRows, timelineOpen } = situation;
+  const { layout, windowHeight, chosen, neededRows, timelineOpen } = situation;
   const usual = { work: Math.max(rows(14), windowHeight * 0.42), watch: Math.max(92, windowHeight * 0.2 - 20) };
-  const wanted = stepRows ? Math.min(usual.work, Math.max(usual.watch, rows(stepRows))) : usual[layout];
+  const wanted = neededRows ? Math.min(usual.work, Math.max(usual.watch, rows(neededRows))) : usual[layout];
   const share = Math.min(340, windowHeight * (layout === 'work' ? 0.36 : 0.55));
   // The divider may take more from the picture than a layout does.
   const picture = chosen === null || timelineOpen ? Math.max(LEAST_PICTURE + 10, share) : LEAST_PICTURE;
@@ -38,7 +38,7 @@ export function dockHeight(situation: DockSituation): number {
 }
 
 /** On a phone the tabs are taller, and the command wraps. */
-export const phoneDockHeight = (stepRows: number): number => rows(stepRows + 3);
+export const phoneDockHeight = (neededRows: number): number => rows(neededRows + 3);
 
 /** Returns the range of the divider, and the height from which its position counts as Work. */
 export function dividerRange(windowHeight: number): { min: number; max: number; work: number } {

@@ -16,9 +16,9 @@ export function Dock(): JSX.Element {
   const layout = useDock(shownLayout);
   const timelineOpen = useDock((state) => state.timelineOpen);
   const chosen = useDock((state) => (state.layout === layout ? state.height : null));
-  const stepRows = useDock((state) => (state.tab === 'terminal' ? state.stepRows : null));
+  const neededRows = useDock((state) => (state.tab === 'terminal' ? state.rows : null));
   const folded = useDock((state) => state.terminalFolded) || (timelineOpen && windowHeight < SHORT_WINDOW);
-  const height = folded ? TABS_HEIGHT : dockHeight({ layout, windowHeight, chosen, stepRows, timelineOpen });
+  const height = folded ? TABS_HEIGHT : dockHeight({ layout, windowHeight, chosen, neededRows, timelineOpen });
   const { min, max, work } = dividerRange(windowHeight);
   return (
     <div className="flex-none">
@@ -30,7 +30,7 @@ export function Dock(): JSX.Element {
           <TerminalPanel
             folded={folded}
             onFold={fold}
-            layoutButton={<LayoutButton layout={folded || (stepRows && height < work) ? 'watch' : layout} />}
+            layoutButton={<LayoutButton layout={folded || (neededRows && height < work) ? 'watch' : layout} />}
           >
             {!folded && (
               <Splitter

@@ -8,7 +8,7 @@ import { followChosenLanguage } from '../actions/language.ts';
 import { startPace } from '../actions/time-control.ts';
 import { hasCapability } from '../state/capabilities.ts';
 import { openDialog } from '../state/dialog.ts';
-import { useDock } from '../state/dock.ts';
+import { makeRoomForStory, useDock } from '../state/dock.ts';
 import { firstPaint } from '../state/first-paint.ts';
 import { loadFonts } from '../state/fonts.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
@@ -16,6 +16,7 @@ import { useOpening } from '../state/opening.ts';
 import { App } from './app.tsx';
 import { booted } from './boot.ts';
 import { DownloadNotice } from './download-notice.tsx';
+import { onOwnStory } from './own-stories.ts';
 import '../look/page.css';
 import { applyRequestedView } from '../actions/requested-view.ts';
 import { beginLessonFromUrl, startSharing } from '../actions/share-link.ts';
@@ -48,6 +49,7 @@ function begin(): void {
   startTheme();
   startPresentationMode();
   startTerminals();
+  onOwnStory(makeRoomForStory);
   startEditors();
   startPreviews();
   onNewSession((state) => {

@@ -37,7 +37,7 @@ export function Phone() {
   const isAlone = useHiddenParts(({ hidden }) => hidden.includes('cluster'));
   const sheet = useSheet(terminalOpen);
   const shown = isAlone ? 'lesson' : sheet;
-  const stepRows = useDock((state) => (state.tab === 'terminal' ? state.stepRows : null));
+  const stepRows = useDock((state) => (state.tab === 'terminal' && state.step ? state.rows : null));
   const hasLesson = useGuide((state) => state.lesson !== null);
   const isReading = hasLesson && shown === 'lesson';
   // While a lesson's text is open, the picture gets the room of the caption and of a terminal that the step does not need.

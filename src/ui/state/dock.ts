@@ -1,6 +1,7 @@
 /**
- * The area below the picture: its layout, its tabs, the timeline, and a phone's sheet. The page holds still, so only the
- * user and a lesson's step change the layout. The exceptions are the first typed command, and output that a step has no rows for.
+ * The area below the picture: its layout, its tabs, the timeline, and a phone's sheet. The layout follows the
+ * user's last action: the terminal grows for a command's output, and gives the room back when an action starts a story.
+ * A divider that was dragged stays where it is.
  */
 
 import { create } from 'zustand';
@@ -12,14 +13,23 @@ export type Layout = 'watch' | 'work';
 
 export type DockTab = 'terminal' | 'editor' | 'browser';
 
+interface StepLayout {
+  layout: Layout;
+  rows: number;
+  /** Neither longer output nor a story changes the rows. */
+  holdsRows: boolean;
+}
+
 export interface DockState {
   layout: Layout;
   /** The height chosen with the divider, in pixels; null for the layout's own. */
   height: number | null;
-  /** The terminal's rows in a lesson's step; null once the user has chosen the layout. */
-  stepRows: number | null;
-  /** Longer output scrolls, and does not add to `stepRows`. */
-  holdsRows: boolean;
+  /** The rows that the terminal needs; null for the layout's own. */
+  rows: number | null;
+  /** The layout with which a lesson's step began. */
+  step: StepLayout | null;
+  /** Counts the times that the room was divided anew. Output from before then asks for no more rows. */
+  arrangement: number;
   /** Only the tabs are shown. */
   terminalFolded: boolean;
   terminalHost: string | null;
@@ -38,16 +48,19 @@ type LayoutChoice = Pick<DockState, 'layout' | 'height'>;
 const LAYOUT_SETTING = 'swarmscope.layout';
 const HEIGHT_SETTING = 'swarmscope.dock-height';
 
-/** Null until the user has chosen a layout or typed a command. */
+/** Output of this many rows fits into Watch. */
+const WATCH_ROWS = 4;
+/** A step keeps this many during a story, because its text may refer to the command's output. */
+const STEP_STORY_ROWS = 5;
+
+/** The user's own layout, which comes back when a lesson ends. */
 let choice = savedChoice();
 
-/** Returns the user's own layout, which comes back when a lesson ends. */
-const chosenLayout = (): LayoutChoice => choice ?? { layout: 'watch', height: null };
-
 export const useDock = create<DockState>()(() => ({
-  ...chosenLayout(),
-  stepRows: null,
-  holdsRows: false,
+  ...choice,
+  rows: null,
+  step: null,
+  arrangement: 0,
   terminalFolded: false,
   terminalHost: null,
   tab: 'terminal',
@@ -61,38 +74,51 @@ export const useDock = create<DockState>()(() => ({
 export const shownLayout = ({ layout, tab, terminalFolded }: DockState): Layout =>
   terminalFolded ? 'watch' : tab === 'terminal' ? layout : 'work';
 
-/** Changes the layout on the user's request, and remembers it for the next visit. */
-export function chooseLayout(layout: Layout, height: number | null = null): void {
+function arrange(change: Partial<DockState>): void {
+  useDock.setState(({ arrangement }) => ({ ...change, arrangement: arrangement + 1 }));
+}
+
+function remember(layout: Layout, height: number | null): void {
   choice = { layout, height };
   writeSetting(LAYOUT_SETTING, layout);
   writeSetting(HEIGHT_SETTING, String(height ?? ''));
-  useDock.setState({
-    ...choice,
-    stepRows: null,
-    terminalFolded: false,
-    ...(layout === 'watch' && { tab: 'terminal' }),
-  });
+}
+
+/** Changes the layout on the user's request, and remembers it for the next visit. */
+export function chooseLayout(layout: Layout, height: number | null = null): void {
+  remember(layout, height);
+  arrange({ ...choice, rows: null, terminalFolded: false, ...(layout === 'watch' && { tab: 'terminal' }) });
 }
 
 /** Shows the layout of a lesson's step without remembering it. Null brings back the user's own. */
-export function setStepLayout(step: { layout: Layout; stepRows: number; holdsRows: boolean } | null): void {
-  const own = chosenLayout();
-  if (!step) return useDock.setState({ ...own, stepRows: null, terminalFolded: false });
-  const height = step.layout === own.layout ? own.height : null;
-  useDock.setState({ ...step, height, terminalFolded: step.layout === 'watch' });
+export function setStepLayout(step: StepLayout | null): void {
+  if (!step) return arrange({ ...choice, step, rows: null, terminalFolded: false });
+  const { layout, rows } = step;
+  const height = layout === choice.layout ? choice.height : null;
+  arrange({ step, layout, rows, height, terminalFolded: layout === 'watch' });
 }
 
-/** In a lesson, the terminal grows to show a command with its output. Only the next step shrinks it. */
-export function noteOutputRows(rows: number): void {
-  const { stepRows, holdsRows } = useDock.getState();
-  if (stepRows !== null && !holdsRows && rows > stepRows) useDock.setState({ stepRows: rows });
+/** A step's rows are counted for its own commands, and not for those that the learner adds. */
+export function releaseStepRows(): void {
+  useDock.setState(({ step }) => ({ step: step && { ...step, holdsRows: false } }));
 }
 
-/** A typed command switches to Work, unless the user has chosen the layout that is shown. */
-export function noteTypedCommand(): void {
-  const { stepRows, holdsRows } = useDock.getState();
-  if (stepRows !== null) setStepLayout({ layout: 'work', stepRows, holdsRows });
-  else if (choice === null) chooseLayout('work');
+/** The terminal grows to show a command with its output, up to the height of Work. */
+export function noteOutputRows(needed: number): void {
+  const { layout, height, rows, step } = useDock.getState();
+  if (height !== null || (step?.holdsRows && rows === step.rows)) return;
+  if (needed > (rows ?? (layout === 'work' ? Infinity : WATCH_ROWS)))
+    useDock.setState({ layout: 'work', rows: needed });
+}
+
+/** Gives the terminal's rows back to the picture. */
+export function makeRoomForStory(): void {
+  const { layout, height, step } = useDock.getState();
+  if (height !== null) return;
+  if (choice.layout === 'work' && choice.height === null) remember('watch', null);
+  if (layout === 'watch') arrange({});
+  else if (!step) arrange({ layout: 'watch', rows: null });
+  else arrange({ layout: step.layout, rows: step.holdsRows ? step.rows : STEP_STORY_ROWS });
 }
 
 /** Brings a terminal into sight: that of `host`, or else the current one. */
@@ -112,9 +138,9 @@ export function showTab(tab: DockTab): void {
   useDock.setState({ tab, terminalFolded: false, ...(innerHeight < SHORT_WINDOW && { timelineOpen: false }) });
 }
 
-function savedChoice(): LayoutChoice | null {
+function savedChoice(): LayoutChoice {
   const layout = readSetting(LAYOUT_SETTING);
-  if (layout !== 'watch' && layout !== 'work') return null;
+  if (layout !== 'watch' && layout !== 'work') return { layout: 'watch', height: null };
   const height = Number(readSetting(HEIGHT_SETTING));
   return { layout, height: height > 0 ? height : null };
 }

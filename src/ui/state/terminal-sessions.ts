@@ -4,7 +4,7 @@
  */
 
 import { t } from '@lingui/core/macro';
-import { noteTypedCommand, useDock } from './dock.ts';
+import { useDock } from './dock.ts';
 import { useGuide } from './guide.ts';
 import { onCommandRun, onTerminalOutput, send } from './worker-client.ts';
 
@@ -130,15 +130,10 @@ export function sendInput(host: string, data: string): void {
  */
 const COMPLETE_ESCAPE = '\x1b\x1b[27u';
 
-/** The user has typed something other than Enter. */
-let hasTyped = false;
-
 /** Sends what the user types or pastes. */
 export function sendTyped(host: string, data: string): void {
   ensureSession(host);
   sendInput(host, data === '\x1b' ? COMPLETE_ESCAPE : data);
-  hasTyped ||= /\w/.test(data);
-  if (hasTyped && data.includes('\r')) noteTypedCommand();
 }
 
 /** Sends the terminal's new size to the worker, whose line editor and tables depend on it. */

@@ -132,6 +132,9 @@ export function call<Kind extends PageCall['call']>(request: PageCall<Kind>): Pr
 export const isLoadingCluster = (): boolean =>
   [...pending.values()].some(({ kind }) => kind === 'load' || kind === 'open');
 
+/** Returns true while a command runs outside the terminals, for a script or a lesson's setup. */
+export const isRunningScript = (): boolean => [...pending.values()].some(({ kind }) => kind === 'run');
+
 /** Returns true while saved work is about to replace the cluster that is shown. */
 export const isReplacingCluster = (): boolean =>
   [...pending.values()].some(

@@ -22,7 +22,7 @@ import { hasCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { compare, compareBranch, endComparison, useComparison } from '../../state/comparison.ts';
 import { openDialog } from '../../state/dialog.ts';
-import { noteTypedCommand, showTerminal, useDock } from '../../state/dock.ts';
+import { showTerminal, useDock } from '../../state/dock.ts';
 import { splitRef, taskName } from '../../state/rows.ts';
 import { changeSettings, useSettings } from '../../state/settings.ts';
 import { useSidePanel } from '../../state/side-panel.ts';
@@ -240,7 +240,6 @@ function running(command: string): Entry {
     const host = snapshot && (commandHost(snapshot, useDock.getState().terminalHost) ?? snapshot.machines[0]?.name);
     if (!host) return;
     showTerminal(host);
-    noteTypedCommand();
     act(host, command);
     // The palette holds the focus until it has closed.
     setTimeout(requestTerminalFocus);

@@ -6,15 +6,25 @@ import { onCommandRun } from '../../state/worker-client.ts';
 /** The rows for a program that takes the whole screen, such as `watch`. */
 const FULL_SCREEN = 24;
 
+/** Output can arrive just before the snapshot with its story. The terminal must not grow only to shrink again. */
+const STORY_LAG_MS = 120;
+
 export function reportOutputRows(terminal: Terminal, host: string): { markCommand(): void; stop(): void } {
   let command: IMarker | undefined;
+  let arrangement = useDock.getState().arrangement;
+  let timer: ReturnType<typeof setTimeout> | undefined;
   const forget = (): void => {
     command?.dispose();
     command = undefined;
   };
-  terminal.onWriteParsed(() => {
+  const report = (): void => {
+    timer = undefined;
+    if (!command || arrangement !== useDock.getState().arrangement) return;
     const { type, baseY, cursorY } = terminal.buffer.active;
-    if (command) noteOutputRows(type === 'alternate' ? FULL_SCREEN : baseY + cursorY - command.line + 1);
+    noteOutputRows(type === 'alternate' ? FULL_SCREEN : baseY + cursorY - command.line + 1);
+  };
+  terminal.onWriteParsed(() => {
+    timer ??= setTimeout(report, STORY_LAG_MS);
   });
   const mark = (): void => {
     forget();
@@ -22,14 +32,16 @@ export function reportOutputRows(terminal: Terminal, host: string): { markComman
   };
   // xterm parses its input later, so the mark waits in the same queue.
   const markCommand = (): void => terminal.write('', mark);
-  const stopMarking = onCommandRun((on) => (on === host ? markCommand() : forget()));
-  // Typing in a new step must not bring back the rows of the last one.
-  const stopForgetting = useDock.subscribe(({ stepRows, holdsRows }, before) => {
-    if ((stepRows ?? 0) < (before.stepRows ?? Infinity) || holdsRows !== before.holdsRows) forget();
+  const stopMarking = onCommandRun((on) => {
+    clearTimeout(timer);
+    report();
+    forget();
+    arrangement = useDock.getState().arrangement;
+    if (on === host) markCommand();
   });
   const stop = (): void => {
     stopMarking();
-    stopForgetting();
+    forget();
   };
   return { markCommand, stop };
 }

@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { useCluster } from '../../state/cluster-store.ts';
-import { noteTypedCommand, showTerminal } from '../../state/dock.ts';
+import { showTerminal } from '../../state/dock.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { useElementSize } from '../../views/canvas/element-size.ts';
 import { suggestions } from './suggestions.ts';
@@ -29,7 +29,6 @@ export function SuggestedCommands({ host, className }: { host: string; className
     });
   const run = (command: string) => {
     showTerminal();
-    noteTypedCommand();
     typeCommand(host, command);
   };
   return (

@@ -28,7 +28,7 @@ const PHONE_TIMELINE = 210;
 export function TimeBar({ phone = false, isLow = false }: Pick<ScrubberProps, 'phone' | 'isLow'>) {
   const timelineOpen = useDock((state) => state.timelineOpen);
   // A lesson's step sizes the terminal itself, and so leaves room for the strip that it asks for.
-  const isWorking = useDock((state) => shownLayout(state) === 'work' && state.stepRows === null);
+  const isWorking = useDock((state) => shownLayout(state) === 'work' && (!state.step || state.rows === null));
   const windowHeight = useWindowHeight();
   return (
     <section aria-label={t`Time`} data-tour="time" className="flex-none border-t border-line bg-chrome">

@@ -7,7 +7,7 @@ import { namedParts } from '../../../course/steps/named-parts.ts';
 import { hiddenParts } from '../../../course/steps/step-parts.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { useDock } from '../../state/dock.ts';
+import { releaseStepRows } from '../../state/dock.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useSettings } from '../../state/settings.ts';
@@ -54,7 +54,7 @@ function noteCommand(_host: string, command: string): void {
   if (movesOf(step).some((move) => move.kind === 'command' && isInstance(command, move.command))) return;
   hasExplored = true;
   if (detour === 'none') detour = 'harmless';
-  useDock.setState({ holdsRows: false });
+  releaseStepRows();
   hideParts();
 }
 

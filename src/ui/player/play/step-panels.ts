@@ -12,7 +12,7 @@ export function openStepPanels({ panels, host, rows, holdsRows }: StepSettings):
   const hasBrowser = panels.includes('browser');
   setStepLayout({
     layout: hasTerminal || hasBrowser ? 'work' : 'watch',
-    stepRows: rows,
+    rows,
     // On a phone, lines wrap.
     holdsRows: holdsRows && !isPhoneNow(),
   });

@@ -1,0 +1,40 @@
+/** Notices the stories that the user starts, as opposed to those of the engine, of a script, or of a replayed past. */
+import { type EventId, isKind, type Micros, type TraceEvent } from '../../protocol/events.ts';
+import type { StoryView } from '../../protocol/story.ts';
+import { isPast, useCluster } from '../state/cluster-store.ts';
+import { eventsAfter, eventWithId } from '../state/event-log.ts';
+import { isRunningScript, onCommandRun, onFaultCaused } from '../state/worker-client.ts';
+
+/** An action reaches the cluster, and its story begins, within this time. */
+const TAKES_EFFECT_WITHIN: Micros = 5_000_000;
+
+/** Calls the listener at most once for each command or fault. */
+export function onOwnStory(listener: () => void): void {
+  let action: { after: EventId; until?: Micros } | null = null;
+  const noteAction = (): void => {
+    action = isRunningScript() ? null : { after: useCluster.getState().snapshot?.eventCount ?? 0 };
+  };
+  onCommandRun(noteAction);
+  onFaultCaused(noteAction);
+  useCluster.subscribe((state, before) => {
+    const { snapshot, events, sessionNumber } = state;
+    if (!action || !snapshot || snapshot === before.snapshot) return;
+    // The page lags behind the worker, so the time counts from the first snapshot after the action.
+    action.until ??= snapshot.now + TAKES_EFFECT_WITHIN;
+    const isElsewhere = isPast(state) || sessionNumber !== before.sessionNumber;
+    const isOwn = !isElsewhere && snapshot.story && followsInput(snapshot.story, events.list, action.after);
+    if (isOwn || isElsewhere || snapshot.now > action.until) action = null;
+    if (isOwn) listener();
+  });
+}
+
+function followsInput(story: StoryView, events: readonly TraceEvent[], after: EventId): boolean {
+  const recent = eventsAfter(events, after);
+  // A fault can join a story that is under way, and leave its trigger and its phase as they are.
+  if (story.phase.is !== 'recap' && recent.some(isKind('input.fault', 'input.firewall'))) return true;
+  return [story.trigger, story.cause].some((id) => {
+    let event = eventWithId(recent, id);
+    while (event && !event.kind.startsWith('input.')) event = eventWithId(recent, event.cause);
+    return event !== undefined;
+  });
+}

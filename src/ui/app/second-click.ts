@@ -1,0 +1,87 @@
+/**
+ * A click can rearrange the page under a pointer that has not moved. A second click there is meant for the same control:
+ * it follows that control to its new place, or does nothing if the control has gone or now does something else.
+ */
+
+const CONTROL =
+  'button, a[href], input, select, summary, label, [role="slider"], [role="separator"], [role^="menuitem"], [data-ref]';
+/** After this time, the user has seen what is under the pointer now. */
+const REPEAT_MS = 1000;
+/** A pointer that stays within this many pixels has not been aimed anew. */
+const SLOP = { mouse: 4, touch: 16 } as const;
+
+interface Press {
+  event: PointerEvent;
+  control: Element | null;
+  name: string | undefined;
+  /** All controls of that moment. If one of them is under the pointer later, it has moved there or was uncovered. */
+  controls: WeakSet<Element>;
+}
+
+/** Listens on the whole page. Returns a function that stops it. */
+export function guardSecondClicks(): () => void {
+  let first: Press | null = null;
+  let current: Press | null = null;
+  let isStray = false;
+  const listening = new AbortController();
+  const options = { capture: true, signal: listening.signal };
+  const swallowStray = (event: MouseEvent): void => {
+    if (!isStray || !event.isTrusted) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
+  };
+  const onPointerDown = (event: PointerEvent): void => {
+    current = event.button === 0 ? pressOf(event) : null;
+    if (first && (!isNear(first.event, event) || event.timeStamp - first.event.timeStamp > REPEAT_MS)) first = null;
+    isStray = first !== null && current !== null && hasShifted(first, current);
+    swallowStray(event);
+  };
+  const onClick = (event: MouseEvent): void => {
+    // A key or a script has pressed the control.
+    if (!event.isTrusted || event.detail === 0 || !current) return;
+    isStray ||= event.detail > 1 && first !== null && isReplaced(first, current);
+    swallowStray(event);
+    if (!isStray) first = current;
+    else if (first?.control?.isConnected && hasLeft(first) && nameOf(first.control) === first.name) {
+      first.event = current.event;
+      first.control.dispatchEvent(new MouseEvent('click', event));
+    }
+  };
+  const forget = (): void => {
+    first = null;
+  };
+  addEventListener('pointerdown', onPointerDown, options);
+  addEventListener('click', onClick, options);
+  for (const type of ['pointerup', 'dblclick'] as const) addEventListener(type, swallowStray, options);
+  addEventListener('pointermove', (event) => first && !isNear(first.event, event) && forget(), options);
+  for (const type of ['wheel', 'keydown']) addEventListener(type, forget, { ...options, passive: true });
+  return () => listening.abort();
+}
+
+function pressOf(event: PointerEvent): Press {
+  const control = event.target instanceof Element ? event.target.closest(CONTROL) : null;
+  return { event, control, name: nameOf(control), controls: new WeakSet(document.querySelectorAll(CONTROL)) };
+}
+
+const nameOf = (control: Element | null): string | undefined =>
+  control?.getAttribute('data-ref') ??
+  control?.ariaLabel ??
+  (control instanceof HTMLElement ? control.innerText : undefined);
+
+const isNear = (a: PointerEvent, b: PointerEvent): boolean =>
+  Math.hypot(a.clientX - b.clientX, a.clientY - b.clientY) <= (b.pointerType === 'mouse' ? SLOP.mouse : SLOP.touch);
+
+function hasShifted(first: Press, { control }: Press): boolean {
+  if (control === first.control) return false;
+  if (first.control?.isConnected) return hasLeft(first);
+  return first.control !== null && control !== null && first.controls.has(control);
+}
+
+/** A control that was rendered anew under the same name is still the same to the user. */
+const isReplaced = (first: Press, { control, name }: Press): boolean =>
+  control !== null && control !== first.control && name !== first.name;
+
+function hasLeft({ control, event: { clientX: x, clientY: y } }: Press): boolean {
+  const box = control?.getBoundingClientRect();
+  return box !== undefined && (x < box.left || x > box.right || y < box.top || y > box.bottom);
+}
