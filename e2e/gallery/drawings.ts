@@ -6,16 +6,16 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { MOMENTS, type Moment } from '../../src/testing/gallery/moments.ts';
 import type { SwarmPage } from '../support/swarm-page.ts';
 import { openCamera } from './camera.ts';
-import { lessonOf } from './reach.ts';
+import { lessonOf, sharedHash } from './reach.ts';
 
 const FOLDER = 'gallery';
 const moments = Object.entries<Moment>(MOMENTS);
 
-async function record(name: string, moment: Moment, { page }: SwarmPage): Promise<void> {
-  const picture = await page.screenshot();
-  const { search, hash } = new URL((await page.evaluate(() => window.swarmscope.share())).address);
-  if (moment.draw) writeFileSync(`${FOLDER}/${name}.md`, lessonOf(moment, `moment: ${hash.replace('#s=', '')}`));
-  writeFileSync(`${FOLDER}/${name}.link`, moment.draw ? `?lesson=${FOLDER}/${name}.md` : search + hash);
+async function record(name: string, moment: Moment, swarm: SwarmPage): Promise<void> {
+  const picture = await swarm.page.screenshot();
+  const hash = await sharedHash(swarm);
+  if (moment.draw) writeFileSync(`${FOLDER}/${name}.md`, lessonOf(moment, hash));
+  writeFileSync(`${FOLDER}/${name}.link`, moment.draw ? `?lesson=${FOLDER}/${name}.md` : hash);
   writeFileSync(`${FOLDER}/${name}.png`, picture);
 }
 

@@ -3,11 +3,11 @@ import { expect } from '@playwright/test';
 import type { Moment, Step } from '../../src/testing/gallery/moments.ts';
 import type { SwarmPage } from '../support/swarm-page.ts';
 
-/** Only a lesson can ask for every drawing. `cluster` is the line of its front matter that says where it starts. */
-export const lessonOf = ({ draw = [], view = 'overview' }: Moment, cluster: string): string => `---
+/** Only a lesson can ask for every drawing. */
+export const lessonOf = ({ draw = [], view = 'overview' }: Moment, hash: string): string => `---
 title: Gallery
 view: ${view}
-${cluster}
+moment: ${hash.replace('#s=', '')}
 ---
 
 ## Drawings
@@ -26,17 +26,21 @@ export async function reach(swarm: SwarmPage, moment: Moment): Promise<void> {
   const { start, view, draw, window: [width, height] = [1366, 650] } = moment;
   await page.setViewportSize({ width, height });
   await page.emulateMedia({ colorScheme: moment.isDark ? 'dark' : 'light' });
-  if (draw) {
-    const body = lessonOf(moment, `start: ${start ?? 'first-swarm'}`);
-    await page.route('**/moment.md', (route) => route.fulfill({ body }));
-    await swarm.open('./?paused&lesson=moment.md');
-    await page.getByText('This step asks for').waitFor();
-  } else {
-    await swarm.open(`./?paused&${new URLSearchParams({ ...(start && { start }), ...(view && { view }) })}`);
-    if (width >= 1024) await page.locator('.xterm-rows', { hasText: '~$' }).waitFor({ state: 'attached' });
-  }
+  await swarm.open(`./?paused&${new URLSearchParams({ ...(start && { start }), ...(view && { view }) })}`);
+  if (width >= 1024) await page.locator('.xterm-rows', { hasText: '~$' }).waitFor({ state: 'attached' });
   await play(swarm, moment.steps);
+  if (!draw) return;
+  // The lesson comes last, because an action in a lesson lets time play.
+  const body = lessonOf(moment, await sharedHash(swarm));
+  await page.route('**/moment.md', (route) => route.fulfill({ body }));
+  await swarm.open('./?paused&lesson=moment.md');
+  await page.getByText('This step asks for').waitFor();
+  await swarm.advance(0);
 }
+
+/** Returns the `#s=...` of a link to the moment that is shown. */
+export const sharedHash = async ({ page }: SwarmPage): Promise<string> =>
+  new URL((await page.evaluate(() => window.swarmscope.share())).address).hash;
 
 export async function play(swarm: SwarmPage, steps: readonly Step[]): Promise<void> {
   for (const step of steps) {
