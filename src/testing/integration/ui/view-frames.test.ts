@@ -15,8 +15,12 @@ const line = [
   { x: 1000, y: 0 },
 ];
 const lines = new Map([['>80/tcp', line]]);
-const centers = new Map(Object.entries({ node1: { x: 500, y: 800 }, node2: line[0], node3: line[1] }));
-const ring = { centers, radius: 40, positions: [], measure: (text) => text.length * 7 };
+const centers = new Map(
+  Object.entries({ node1: { x: 500, y: 800 }, node2: { x: 0, y: 50 }, node3: { x: 1000, y: 50 } }),
+);
+const positions = [...centers.values()].map((center) => ({ center, button: { ...center, w: 1, h: 1 } }));
+const layout = { radius: 40, positions, width: 1100, height: 900 };
+const ring = { centers, layout, bubbles: [], measure: (text) => text.length * 7 };
 const momentOf = ({ snapshot }, changes = {}) => ({
   snapshot,
   now: snapshot.now,
@@ -46,6 +50,11 @@ test('a vote is drawn where it is, leaves a trail, and keeps the decision on it'
   await look(viewer, (vote.departs + vote.arrives) / 2);
   expect(spriteOf()).toMatchObject({ text: 'Vote granted', at: { x: expect.closeTo(500, -1) } });
   expect(spriteOf({ now: vote.departs }).text, 'it would cover its sender').toBeUndefined();
+  const crowded = ringFrame({ ...ring, bubbles: [{ x: 450, y: 40, w: 100, h: 22 }] }, momentOf(viewer));
+  expect(
+    crowded.sprites.map(({ text }) => text),
+    'it would cover a decision',
+  ).not.toContain('Vote granted');
   const still = spriteOf({ now: vote.departs, isStill: true });
   expect([still.at.x, still.glide]).toEqual([500, undefined]);
   expect(still.text).toBe(vote.to === 'node3' ? 'Vote granted →' : '← Vote granted');

@@ -240,7 +240,7 @@ function Client({ model, route, layout }: { model: RouteModel; route: Route | nu
   return (
     <div
       style={place(box)}
-      className={`flex rounded-card border-2 border-t1 bg-stage px-2 ${isOneLine ? 'items-center gap-2' : 'flex-col justify-center'}`}
+      className={`flex rounded-card border border-node-edge bg-stage px-2 ${isOneLine ? 'items-center gap-2' : 'flex-col justify-center'}`}
     >
       <p className={`flex items-center gap-1.5 font-bold ${isSmall ? 'text-small/4' : 'text-large'}`}>
         <Icon size={isSmall ? 16 : 18} aria-hidden="true" className="flex-none" />
@@ -396,7 +396,7 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
             aria-current={isChosen || undefined}
             {...objectProps(task.ref)}
             style={{ ...place(box), ...paint }}
-            className={`flex flex-col items-center justify-center rounded-control border px-1 ${isLost ? 'border-dashed border-danger bg-stage text-danger' : ''} ${isChosen && !task.isGone ? 'outline-3 outline-t1' : highlight(task.ref)}`}
+            className={`flex flex-col items-center justify-center rounded-control border px-1 ${isLost ? 'border-dashed border-danger bg-stage text-danger' : ''} ${highlight(task.ref)}`}
           >
             <b
               className={`flex items-center gap-0.5 whitespace-pre ${box.h >= 40 && nameWidth >= task.name.length * 9.5 ? 'text-large' : 'text-small/3.5'}`}

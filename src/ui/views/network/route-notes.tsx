@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { ArrowRight } from 'lucide-react';
 import type { JSX } from 'react';
+import { placeLabels } from '../canvas/labels/place-labels.ts';
 import type { Route } from './route.ts';
 import type { RouteLayout } from './route-layout.ts';
 import type { RouteModel } from './route-model.ts';
@@ -9,8 +10,9 @@ import { endNotes } from './route-text.ts';
 
 const RECORD_WIDTH = 96;
 const TITLE_WIDTH = 230;
-/** A note needs half of a node's width, and this length of line. */
-const NOTE = { width: 112, height: 34 };
+const NOTE = { width: 112, line: 14 };
+/** Half the width of the overlay network's band. */
+const BAND = 6;
 
 /** Stands where a service with a virtual IP has its load balancer. */
 export function DnsRecords({
@@ -25,7 +27,7 @@ export function DnsRecords({
   return (
     <p
       style={{ left: box.x, top: box.y + 4, maxWidth: box.w }}
-      className="absolute flex h-8 items-center gap-2 rounded-card border-2 border-t1 px-2 text-small whitespace-nowrap"
+      className="absolute flex h-8 items-center gap-2 rounded-card border border-node-edge px-2 text-small whitespace-nowrap"
     >
       <b>{t`DNS, no VIP:`}</b>
       <code className="truncate">{service?.name}</code>
@@ -45,16 +47,30 @@ export function PathNotes({ layout, route }: { layout: RouteLayout; route: Route
   const { client, overlayLabel, nodes, isColumn } = layout;
   const notes = endNotes(route);
   const node = nodes.find((one) => one.node.name === route.task?.machine);
-  const tile = node?.tasks[0]?.box;
+  const tile = node?.tasks.find(({ task }) => task.ref === route.task?.ref)?.box;
   if (!notes || !node || !tile || !overlayLabel || isColumn) return null;
-  const [aboveClient, belowTile] = [client.y - 16, tile.y + tile.h + 5];
-  const hasRoom = node.tasks.length === 1 && node.box.w >= 2 * NOTE.width && node.junction.y - belowTile >= NOTE.height;
+  const { box, junction, tasks, more } = node;
+  const bounds = { x: 0, y: 0, w: box.x + box.w + 11, h: layout.height };
+  const labels = [
+    { text: notes.client, x: client.x + 10, y: client.y - NOTE.line - 2, w: client.w - 10, h: NOTE.line },
+    { text: notes.task, x: tile.x + tile.w / 2 + 11, y: tile.y + tile.h + 5, w: NOTE.width, h: 2 * NOTE.line },
+  ].map((place) => ({ priority: 0, places: [place] }));
+  const obstacles = [
+    overlayLabel,
+    { ...box, y: junction.y - BAND, h: 2 * BAND },
+    ...tasks.flatMap((one) => [one.box, { x: one.approach[0]!.x, y: one.box.y, w: 1, h: junction.y - one.box.y }]),
+    ...(more ? [more.box] : []),
+  ];
   return (
     <div className="text-caption/3.5 font-semibold *:absolute">
-      {aboveClient >= overlayLabel.y + overlayLabel.h && (
-        <p style={{ left: client.x + 10, top: aboveClient }}>{notes.client}</p>
+      {placeLabels(labels, obstacles, bounds).map(
+        (note) =>
+          note && (
+            <p key={note.x} style={{ left: note.x, top: note.y, width: note.w }}>
+              {note.text}
+            </p>
+          ),
       )}
-      {hasRoom && <p style={{ left: node.junction.x + 11, top: belowTile, width: NOTE.width }}>{notes.task}</p>}
     </div>
   );
 }

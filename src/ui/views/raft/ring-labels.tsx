@@ -1,4 +1,4 @@
-/** The labels on the ring: the held messages on their links, and beside each manager its latest decision. */
+/** The labels on the ring: the messages on their links, and beside each manager its latest decision. */
 import { plural, t } from '@lingui/core/macro';
 import { ArrowRight, Check, Heart, Hourglass, X } from 'lucide-react';
 import { type CSSProperties, type JSX, useEffect, useRef } from 'react';
@@ -7,15 +7,17 @@ import type { RaftHold } from '../../../protocol/raft-messages.ts';
 import type { MessageView } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box, Point } from '../../state/geometry.ts';
+import { placeLabels } from '../canvas/labels/place-labels.ts';
 import type { DecisionText } from './decision-text.ts';
 import { decisionsOf } from './decisions.ts';
 import { isHeartbeat } from './kept-messages.ts';
-import { LabelPlaces } from './label-places.ts';
 import { messageColors } from './labels.ts';
 import type { Manager } from './managers.ts';
 import { openMessages, takeKeyboardMove } from './message-card.tsx';
 import { shortLabel } from './message-text.ts';
 import { pointOnLink, type RingLayout } from './ring-layout.ts';
+import { RingMessages } from './ring-messages.tsx';
+import { centredOn, placesBeside, placesOnLink, ringBounds, ringObstacles } from './ring-places.ts';
 
 interface Props {
   managers: readonly Manager[];
@@ -51,30 +53,42 @@ export function RingLabels({ managers, layout, centers, now }: Props): JSX.Eleme
   useEffect(() => {
     if (hold && takeKeyboardMove()) (layer.current?.lastElementChild as HTMLElement | null)?.focus();
   }, [hold]);
-  const places = new LabelPlaces(layout);
-  const decisions = managers.map((manager) => {
-    const { name } = manager;
+  const decisions = managers.flatMap((manager) => {
     const decision = decisionsOf(manager, hold, now).at(-1);
-    if (!decision) return null;
-    const center = centers.get(name)!;
-    const box = places.beside(center, { w: widthOf(decision.short) - 8, h: 22 });
-    return <Decision key={name} name={name} decision={decision} box={box} center={center} radius={layout.radius} />;
+    if (!decision) return [];
+    const center = centers.get(manager.name)!;
+    const places = placesBeside(layout, center, { w: widthOf(decision.short) - 8, h: 22 });
+    return { priority: 1, places, name: manager.name, decision, center };
   });
-  const queues = (hold && messages ? queuesOf(messages, hold) : []).map((queue) => {
+  const queues = (hold && messages ? queuesOf(messages, hold) : []).flatMap((queue) => {
     const first = queue[0]!;
-    const [from, to] = [centers.get(first.from), centers.get(first.to)];
-    if (!from || !to) return null;
-    const box = places.onLink(
-      from,
-      to,
-      isHeartbeat(first) ? [HEARTBEAT] : [{ w: widthOf(shortLabel(first)), h: 26 }, DOT],
-    );
-    return <Queue key={`${first.id} ${first.from} ${first.to}`} queue={queue} box={box} start={from} end={to} />;
+    const [start, end] = [centers.get(first.from), centers.get(first.to)];
+    if (!start || !end) return [];
+    const sizes = isHeartbeat(first) ? [HEARTBEAT] : [{ w: widthOf(shortLabel(first)), h: 26 }, DOT];
+    return {
+      priority: 0,
+      places: placesOnLink(layout, start, end, sizes),
+      key: `${first.id} ${first.from} ${first.to}`,
+      queue,
+      start,
+      end,
+    };
   });
+  const boxes = placeLabels([...decisions, ...queues], ringObstacles(layout), ringBounds(layout));
   return (
     <>
-      {decisions}
-      <div ref={layer}>{queues}</div>
+      {decisions.map(({ name, decision, center }, index) => {
+        const box = boxes[index];
+        return box && <Decision key={name} {...{ name, decision, box, center }} radius={layout.radius} />;
+      })}
+      <div ref={layer}>
+        {queues.map(({ key, queue, start, end }, index) => {
+          // A held message is a control, so it stays even on a full ring.
+          const box = boxes[decisions.length + index] ?? centredOn(pointOnLink(start, end, layout.radius, 0.25), DOT);
+          return <Queue key={key} {...{ queue, box, start, end }} />;
+        })}
+      </div>
+      {!hold && <RingMessages {...{ layout, centers }} bubbles={boxes.filter((box) => box !== undefined)} />}
     </>
   );
 }

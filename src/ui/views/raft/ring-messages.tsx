@@ -1,7 +1,7 @@
 /** The layer of the messages that travel on the ring. A click on one opens its card. */
 import { type JSX, type MouseEvent, useCallback, useRef } from 'react';
 import { useCluster } from '../../state/cluster-store.ts';
-import type { Point } from '../../state/geometry.ts';
+import type { Box, Point } from '../../state/geometry.ts';
 import { CENTRED } from '../canvas/marks/dot.ts';
 import { useMarkLayer } from '../canvas/marks/mark-layer.ts';
 import type { Moment } from '../canvas/marks/sprite.ts';
@@ -10,14 +10,16 @@ import { raftMessages } from './kept-messages.ts';
 import { openMessages } from './message-card.tsx';
 import { type RingSetting, ringFrame } from './ring-frame.ts';
 
-export function RingMessages({ centers, radius, positions }: Omit<RingSetting, 'measure'>): JSX.Element {
+export function RingMessages({ centers, layout, bubbles }: Omit<RingSetting, 'measure'>): JSX.Element {
   const sprites = useRef<HTMLDivElement>(null);
   const trails = useRef<SVGSVGElement>(null);
   const anchor = useRef<HTMLDivElement>(null);
   const measure = useMeasure();
+  // The bubbles are placed anew for every render; as text they can be compared.
+  const taken = JSON.stringify(bubbles);
   const compose = useCallback(
-    (moment: Moment) => ringFrame({ centers, radius, positions, measure }, moment),
-    [centers, radius, positions, measure],
+    (moment: Moment) => ringFrame({ centers, layout, bubbles: JSON.parse(taken) as Box[], measure }, moment),
+    [centers, layout, taken, measure],
   );
   useMarkLayer(compose, sprites, trails);
   const open = ({ target }: MouseEvent): void => {

@@ -12,7 +12,7 @@ import { useTools } from '../../state/tools.ts';
 import type { Manager } from './managers.ts';
 import { RingLabels } from './ring-labels.tsx';
 import { BUTTON_HEIGHT, layoutRing, layoutRoomyRing, pointOnLink } from './ring-layout.ts';
-import { openMessageNear, RingMessages } from './ring-messages.tsx';
+import { openMessageNear } from './ring-messages.tsx';
 import { RingNode } from './ring-node.tsx';
 
 interface Props {
@@ -59,7 +59,6 @@ export function Ring({ managers, now, width, height }: Props): JSX.Element {
         />
       ))}
       <RingLabels managers={managers} layout={layout} centers={centers} now={now} />
-      {!isHeld && <RingMessages centers={centers} radius={layout.radius} positions={layout.positions} />}
     </div>
   );
 }

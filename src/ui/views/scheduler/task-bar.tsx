@@ -32,7 +32,7 @@ function phaseStyle(phase: Phase, isCurrentSpec: boolean, { fill, edge, ink }: I
     case 'stopping':
       return {
         border: `1px solid ${edge}`,
-        background: `repeating-linear-gradient(135deg, ${tint(70)} 0 2px, var(--stage) 2px 6px)`,
+        background: `linear-gradient(to top right, ${tint(70)} 50%, var(--stage) 50%)`,
       };
   }
 }

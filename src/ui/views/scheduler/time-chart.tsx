@@ -1,6 +1,7 @@
 /** The frame of a chart over time: an axis that stays in sight, above rows that scroll. */
 import type { JSX, ReactNode } from 'react';
 import { timeText } from '../../narration/time-text.ts';
+import { around, placeLabels, within } from '../canvas/labels/place-labels.ts';
 import { axisStep } from '../canvas/time-axis.ts';
 import type { Mark } from './slot-lanes.ts';
 import type { TimeWindow } from './time-window.ts';
@@ -62,15 +63,19 @@ export function TimeChart({ name, window, labelWidth, marks, children }: Props):
   );
 }
 
-/** Places the labels from the newest backwards. One that would overlap a newer one keeps only its line and tooltip. */
+const LABEL_GAP = 8;
+/** A label may reach this far over the names of the rows. */
+const OVERHANG = 40;
+
+/** The newest mark chooses first. A label must touch its line; without room, a mark keeps only its line and tooltip. */
 function markLabels(marks: readonly Mark[], { x }: TimeWindow): (Mark & { left: number })[] {
-  const labels: (Mark & { left: number })[] = [];
-  let free = x.range()[1] ?? 0;
-  for (const mark of marks.toReversed()) {
-    const left = Math.min(x(mark.at), free - textWidth(mark.text));
-    if (left + textWidth(mark.text) < x(mark.at) - 8 || left < -40) continue;
-    labels.push({ ...mark, left });
-    free = left - 8;
-  }
-  return labels;
+  const row = { x: -OVERHANG, y: 0, w: OVERHANG + (x.range()[1] ?? 0) + LABEL_GAP, h: 1 };
+  const labels = marks.map(({ at, text }, priority) => {
+    const best = within({ ...row, x: x(at), w: textWidth(text) + LABEL_GAP }, row);
+    return {
+      priority,
+      places: [...around(best, best.w)].filter((place) => place.x <= x(at) && x(at) <= place.x + place.w),
+    };
+  });
+  return placeLabels(labels, [], row).flatMap((place, index) => (place ? { ...marks[index]!, left: place.x } : []));
 }

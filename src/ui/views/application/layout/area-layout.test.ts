@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { layOutAreas } from './area-layout.ts';
-import { anyGroup, anySize, overlapping, votingApp } from './sample-graphs.ts';
-import { between, contains, type GraphGroup, overlaps, type PlacedGroup, type Point } from './types.ts';
+import { anyGroup, anySize, contains, overlapping, votingApp } from './sample-graphs.ts';
+import { between, type GraphGroup, overlaps, type PlacedGroup, type Point } from './types.ts';
 
 function forAnyGroup(check: (graph: GraphGroup, placed: PlacedGroup) => void): void {
   const property = fc.property(anyGroup, anySize, (graph, size) => check(graph, layOutAreas([graph], size).groups[0]!));

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { layOutGraph } from './graph-layout.ts';
-import { anyGroup, anySize, clients, group, member, overlapping } from './sample-graphs.ts';
-import { between, contains, type GraphGroup, overlaps, type PlacedGroup, type Point, type Rect } from './types.ts';
+import { anyGroup, anySize, clients, contains, group, member, overlapping } from './sample-graphs.ts';
+import { between, type GraphGroup, overlaps, type PlacedGroup, type Point, type Rect } from './types.ts';
 
 const LAPTOP = { width: 1334, height: 330 };
 

@@ -1,8 +1,8 @@
 /** Gives sizes and positions to a group whose columns run from left to right. */
 import type { Grid } from './arrange.ts';
+import { labelArrows } from './arrow-labels.ts';
 import { AREA_INSET, LABEL_HEIGHT, metricsOf, NAME_HEIGHT, type Range, TRACK_PITCH } from './metrics.ts';
 import { networkRuns, type Run, shareColumn } from './network-runs.ts';
-import { placeLabels } from './place-labels.ts';
 import { planRoutes, type RoutePlan } from './plan-routes.ts';
 import { TRACK_MARGIN, traceRoutes } from './trace-routes.ts';
 import type { Density, GraphGroup, PlacedArea, PlacedGroup, Rect } from './types.ts';
@@ -100,7 +100,7 @@ export function placeAcross(group: GraphGroup, grid: Grid, density: Density, ava
     boxes: [...rects].map(([id, rect]) => ({ id, rect })),
     areas,
     legend: null,
-    arrows: placeLabels(group.arrows, lines, obstacles, { x: 0, y: 0, width, height }, density !== 'tiny'),
+    arrows: labelArrows(group.arrows, lines, obstacles, { x: 0, y: 0, width, height }, density !== 'tiny'),
   };
 }
 

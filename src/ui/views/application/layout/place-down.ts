@@ -1,8 +1,8 @@
 /** Gives sizes and positions to a group that runs from top to bottom, one box per line. This fits any narrow container. */
 import type { Grid } from './arrange.ts';
+import { labelArrows } from './arrow-labels.ts';
 import { AREA_INSET, metricsOf, NAME_HEIGHT } from './metrics.ts';
 import { networkRuns, type Run } from './network-runs.ts';
-import { placeLabels } from './place-labels.ts';
 import { planRoutes } from './plan-routes.ts';
 import { traceRoutes } from './trace-routes.ts';
 import type { GraphGroup, PlacedArea, PlacedGroup, Rect } from './types.ts';
@@ -78,6 +78,6 @@ export function placeDown(group: GraphGroup, grid: Grid, available: number): Pla
     boxes: group.boxes.map(({ id }) => ({ id, rect: rectOf(id) })),
     areas,
     legend: null,
-    arrows: placeLabels(group.arrows, lines, obstacles, { x: 0, y: 0, width, height }, true),
+    arrows: labelArrows(group.arrows, lines, obstacles, { x: 0, y: 0, width, height }, true),
   };
 }

@@ -1,7 +1,8 @@
 /** Spreads ranked boxes over the available width, and joins them with curves that bend only between columns. */
+import { withLabels } from './arrow-labels.ts';
 import { LABEL_HEIGHT, metricsOf, type Range } from './metrics.ts';
 import type { RankedPaths, Station } from './rank-paths.ts';
-import { type Density, overlaps, type PlacedArrow, type PlacedBox, type Point, type Rect, type Size } from './types.ts';
+import type { Density, PlacedArrow, PlacedBox, Point, Rect, Size } from './types.ts';
 
 /** Boxes and arrows that are placed as one piece. Coordinates are relative to its top left corner. */
 export interface Block extends Size {
@@ -31,8 +32,7 @@ export function placePaths(ranked: RankedPaths, density: Density, available: num
   });
   const boxes = [...ranked.boxes].map(([id, at]) => ({ id, rect: around(at, columnWidths[at.column]!, boxHeight) }));
   const boxColumns = new Set([...ranked.boxes.values()].map(({ column }) => column));
-  const labels: Rect[] = [];
-  const arrows = ranked.arrows.map(({ id, from, to, stations, labelWidth }): PlacedArrow => {
+  const arrows = ranked.arrows.map(({ id, from, to, stations, labelWidth }) => {
     const [start, end] = [ranked.boxes.get(from)!, ranked.boxes.get(to)!];
     const direction = Math.sign(end.column - start.column);
     const sides = [start, ...stations, end].flatMap(({ column, y }) => {
@@ -42,13 +42,23 @@ export function placePaths(ranked: RankedPaths, density: Density, available: num
     const spots = stations
       .filter(({ column }) => labelWidth > 0 && !boxColumns.has(column))
       .map((at) => around(at, labelWidth, LABEL_HEIGHT));
-    const label = spots.findLast((spot) => !labels.some((other) => overlaps(spot, other))) ?? null;
-    if (label) labels.push(label);
     const tip = sides.at(-2)!;
     const corners = [...sides.slice(1, -2), { x: tip.x - direction * HEAD_ROOM, y: tip.y }, tip];
-    return { id, points: curveThrough(corners), label };
+    return { id, points: curveThrough(corners), spots: spots.reverse() };
   });
-  return { width: filled + gaps * gap, height, boxes, arrows };
+  const width = filled + gaps * gap;
+  // The label of the outermost arrow may reach into the space around the block.
+  const bounds = { x: 0, y: -LABEL_HEIGHT / 2, width, height: height + LABEL_HEIGHT };
+  return {
+    width,
+    height,
+    boxes,
+    arrows: withLabels(
+      arrows,
+      boxes.map(({ rect }) => rect),
+      bounds,
+    ),
+  };
 }
 
 /** Replaces each slanted segment with an S-curve, and joins consecutive level ones. */

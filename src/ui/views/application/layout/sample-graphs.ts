@@ -82,3 +82,12 @@ export const anySize = fc.record({
 export function overlapping(rects: readonly Rect[]): Rect[][] {
   return rects.flatMap((a, index) => rects.slice(index + 1).flatMap((b) => (overlaps(a, b) ? [[a, b]] : [])));
 }
+
+export function contains(outer: Rect, inner: Rect): boolean {
+  return (
+    outer.x <= inner.x &&
+    outer.y <= inner.y &&
+    inner.x + inner.width <= outer.x + outer.width &&
+    inner.y + inner.height <= outer.y + outer.height
+  );
+}

@@ -1,26 +1,38 @@
-/** Puts the label of each arrow at the free spot nearest to its tip. */
+/** Offers the label pass the spots along each arrow, those nearest to its tip first. */
+import type { Box } from '../../../state/geometry.ts';
+import { placeLabels } from '../../canvas/labels/place-labels.ts';
 import { LABEL_HEIGHT } from './metrics.ts';
-import { contains, type GraphArrow, overlaps, type PlacedArrow, type Point, type Rect } from './types.ts';
+import type { GraphArrow, PlacedArrow, Point, Rect } from './types.ts';
 
 /** A label leaves this much of a segment uncovered, for the arrowhead or a corner. */
 const CLEARANCE = 9;
 const SLIDE = 16;
 
-export function placeLabels(
+export function labelArrows(
   arrows: readonly GraphArrow[],
   lines: readonly (readonly Point[])[],
   obstacles: readonly Rect[],
   bounds: Rect,
   hasRoomBeside: boolean,
 ): PlacedArrow[] {
-  const taken = [...obstacles];
-  const isFree = (spot: Rect): boolean => contains(bounds, spot) && !taken.some((other) => overlaps(spot, other));
-  return arrows.map(({ id, labelWidth }, index) => {
-    const points = lines[index]!;
-    const label = spotsAlong(points, labelWidth, hasRoomBeside).find(isFree) ?? null;
-    if (label) taken.push(label);
-    return { id, points, label };
-  });
+  const offers = arrows.map(({ id, labelWidth }, index) => ({
+    id,
+    points: lines[index]!,
+    spots: spotsAlong(lines[index]!, labelWidth, hasRoomBeside),
+  }));
+  return withLabels(offers, obstacles, bounds);
+}
+
+const boxOf = (rect: Rect): Box & { rect: Rect } => ({ x: rect.x, y: rect.y, w: rect.width, h: rect.height, rect });
+
+export function withLabels(
+  arrows: readonly (Omit<PlacedArrow, 'label'> & { spots: readonly Rect[] })[],
+  obstacles: readonly Rect[],
+  bounds: Rect,
+): PlacedArrow[] {
+  const labels = arrows.map(({ spots }) => ({ priority: 0, places: spots.map(boxOf) }));
+  const places = placeLabels(labels, obstacles.map(boxOf), boxOf(bounds));
+  return arrows.map(({ id, points }, index) => ({ id, points, label: places[index]?.rect ?? null }));
 }
 
 function spotsAlong(points: readonly Point[], width: number, hasRoomBeside: boolean): Rect[] {

@@ -1,0 +1,73 @@
+/** The ring as the label pass sees it: the boxes to keep clear, and the places that a label may take. */
+import type { Box, Point } from '../../state/geometry.ts';
+import { around, within } from '../canvas/labels/place-labels.ts';
+import { pointOnLink, type RingLayout } from './ring-layout.ts';
+
+type Size = Pick<Box, 'w' | 'h'>;
+
+export const centredOn = ({ x, y }: Point, { w, h }: Size): Box => ({
+  x: Math.round(x - w / 2),
+  y: Math.round(y - h / 2),
+  w,
+  h,
+});
+
+export const ringBounds = ({ width, height }: RingLayout): Box => ({ x: 2, y: 2, w: width - 4, h: height - 4 });
+
+/** A label may cover this much of a manager's rim, which is its timer. */
+const RIM = 5;
+/** A disc counts as the boxes that have their corners at these angles. */
+const CORNERS = [1, 3, 5, 7].map((part) => (part * Math.PI) / 16);
+
+export function ringObstacles({ positions, radius }: RingLayout): Box[] {
+  const diameter = 2 * (radius - RIM);
+  return positions.flatMap(({ button, center }) => [
+    button,
+    ...CORNERS.map((angle) => centredOn(center, { w: diameter * Math.cos(angle), h: diameter * Math.sin(angle) })),
+    // A manager has a badge on its upper rim, and its time left on the lower one.
+    { x: center.x - 44, y: center.y - radius - 6, w: 88, h: 18 },
+    { x: center.x - 26, y: center.y + radius - 10, w: 52, h: 18 },
+  ]);
+}
+
+/** Each size is tried all along the link. The last may also stand near it. */
+export function* placesOnLink(layout: RingLayout, from: Point, to: Point, sizes: readonly Size[]): Generator<Box> {
+  const { radius } = layout;
+  for (const size of sizes)
+    for (const offset of [0, 14, -14, 26])
+      for (const share of [0.5, 0.62, 0.38, 0.74, 0.26, 0.86, 0.14])
+        yield within(centredOn(pointOnLink(from, to, radius, share, offset), size), ringBounds(layout));
+  yield* around(centredOn(pointOnLink(from, to, radius, 0.5), sizes.at(-1)!), 3 * radius, 3 * radius);
+}
+
+const DIRECTIONS = [
+  [0, -1],
+  [0, 1],
+  [1, 0],
+  [-1, 0],
+  ...(
+    [
+      [0.5, 1],
+      [0.95, 0.45],
+      [1, 0.85],
+    ] as const
+  ).flatMap(
+    ([a, b]) =>
+      [
+        [a, -b],
+        [-a, -b],
+        [a, b],
+        [-a, b],
+      ] as const,
+  ),
+] as const;
+
+/** The places on the outside come first, which leaves the links to the messages. */
+export function* placesBeside(layout: RingLayout, center: Point, size: Size): Generator<Box> {
+  const [dx, dy] = [layout.radius + size.w / 2, layout.radius + size.h / 2 + 12];
+  const outwardness = ([a, b]: readonly [number, number]): number =>
+    (a * (center.x - layout.width / 2) + b * (center.y - layout.height / 2)) / Math.hypot(a, b);
+  for (const [a, b] of DIRECTIONS.toSorted((one, other) => outwardness(other) - outwardness(one)))
+    yield* around(within(centredOn({ x: center.x + a * dx, y: center.y + b * dy }, size), ringBounds(layout)), 8, 8);
+  yield* around(centredOn(center, size), dx + size.h, dy + size.h);
+}
