@@ -1,6 +1,8 @@
 /** The Network view at its three depths, and the voting app through the Browser tab while nodes fail. */
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Locator } from '@playwright/test';
+import { MOMENTS } from '../src/testing/gallery/moments.ts';
+import { reach } from './gallery/reach.ts';
 import { openBrowser } from './support/browser-window.ts';
 import { expectCleanLayout, laptopSizes, phoneSize } from './support/layout-checks.ts';
 import { lowStages, resizeStage } from './support/low-stages.ts';
@@ -56,7 +58,7 @@ class Network {
     this.#swarm = swarm;
     this.view = swarm.page.getByRole('region', { name: 'Network', exact: true });
     this.outcome = this.view.getByRole('status', { name: 'Outcome of the request' });
-    this.steps = this.view.getByRole('list', { name: 'Steps of the request' }).locator('> li');
+    this.steps = this.view.getByRole('region', { name: 'Steps of the request' });
     this.table = this.view.getByRole('region', { name: /^Hops of/ });
     this.hops = this.table.getByRole('row');
     this.details = this.view.getByRole('region', { name: 'Current hop' });
@@ -167,9 +169,28 @@ test('it opens with a background request, and a request that the user sends then
   await expect(network.outcome).toHaveText(sentence);
 
   await network.depth('VIP, DNS, VXLAN');
-  await expect(network.steps).toContainText(['DNS', '172.18.0.2:80', 'Load balancer', /VXLAN|Local bridge/, 'SNAT']);
-  await network.steps.nth(2).getByRole('button', { name: /^Hops/ }).click();
+  await expect(network.steps).toContainText(/DNS.*172\.18\.0\.2:80.*Load balancer.*(VXLAN|Local bridge)/);
+  await network.steps.getByRole('button', { name: /Task$/ }).click();
+  await expect(network.steps).toContainText('SNAT');
+  await network.steps.getByRole('button', { name: 'Load balancer' }).click();
+  await network.steps.getByRole('button', { name: /^Hops/ }).click();
   await expect(network.details).toContainText('Marked for its service');
+});
+
+test('a packet is wrapped on one host, crosses the wire and is unwrapped on the other', async ({ swarm }) => {
+  await reach(swarm, MOMENTS['vxlan-encrypted']);
+  const { steps } = new Network(swarm);
+  const outer = steps.locator('[data-packet=outer]');
+  await expect(outer).toContainText(/192\.168\.99\.101.*192\.168\.99\.102.*ESP.*UDP 4789, VNI 4097.*10\.0\.1\.\d+:80/);
+  await resizeStage(swarm.page, { width: 1366, height: 243 });
+  let right = 0;
+  for (const name of [/Wrap$/, /VXLAN tunnel$/, /Unwrap$/]) {
+    await steps.getByRole('button', { name }).click();
+    await expectCleanLayout(steps, String(name));
+    const { x, width } = (await outer.boundingBox())!;
+    expect(x).toBeGreaterThan(right);
+    right = x + width;
+  }
 });
 
 test('a request to a dead node fails, says why, and leads to its causes @long', async ({ swarm }) => {
@@ -214,7 +235,8 @@ test('a name on another network is not found, and the view says why @long', asyn
   await swarm.run(machine!, `${inside} curl -s -m 3 redis:6379`);
   await expect(network.hops.filter({ hasText: 'IPVS chooses' })).toContainText('redis.1');
   await network.depth('VIP, DNS, VXLAN');
-  await expect(network.steps.first()).toContainText('resolves a service name to its virtual IP');
+  await network.steps.getByRole('button', { name: 'DNS' }).click();
+  await expect(network.steps).toContainText('resolves a service name to its virtual IP');
 });
 
 test("with 4789/udp blocked, only requests to that node's tasks time out @long", async ({ swarm }) => {
@@ -384,7 +406,7 @@ for (const start of ['first-swarm', 'microservices', 'real stacks'])
       const port = await network.view.getByRole('button', { name: /^Send a request to node1/ }).evaluate(scaleOf);
       expect(port, `the scale at ${name}`).toBeGreaterThan(0.98);
       await network.depth('VIP, DNS, VXLAN');
-      await expectCleanLayout(network.steps.locator('..'), `the steps at ${name}`, { mayScroll });
+      await expectCleanLayout(network.steps, `the steps at ${name}`, { mayScroll });
       await network.showNetworks();
       await expectCleanLayout(network.view, `the networks at ${name}`, { mayScroll: true, ignore: 'thead' });
       const back = network.view.getByRole('button', { name: 'Show this request' });

@@ -25,7 +25,7 @@ export interface Moment {
   /** A scenario's name. */
   start?: string;
   view?: 'application' | 'raft' | 'network' | 'scheduler';
-  /** Opens a lesson whose step asks for these drawings. */
+  /** After the steps, the cluster is opened in a lesson whose step asks for these drawings. */
   draw?: readonly (Drawing | `${Drawing} ${string}`)[];
   steps: readonly Step[];
   /** By default a laptop's, 1366x650. */
@@ -50,7 +50,7 @@ const UPDATING: Step[] = [
   { run: 'docker service update -d --update-delay 5s --image nginx:1.27 web' },
   { advance: 22 },
 ];
-const FULL = create('--name big --replicas 6 --reserve-memory 3G redis:7');
+const FULL = create('--name big --replicas 6 --reserve-memory 16G redis:7');
 const DATABASE: Step[] = [
   { run: 'echo example | docker secret create pass -' },
   ...create(
@@ -113,7 +113,11 @@ export const MOMENTS = {
     steps: [{ run: 'docker service create -d --name db --constraint node.labels.disk==ssd redis:7' }, { advance: 1 }],
   },
   'full-nodes': { shows: ['reservations', 'pending'], steps: FULL },
-  'full-nodes-scheduler': { shows: ['reservations'], view: 'scheduler', steps: FULL },
+  'full-nodes-scheduler': {
+    shows: ['reservations'],
+    view: 'scheduler',
+    steps: [...FULL, { click: 'Reservations', role: 'tab' }],
+  },
   partition: { shows: ['partition'], steps: [{ fault: ['partition', 'node1', ['node4']] }, { advance: 45 }] },
   'partition-of-five': {
     shows: ['partition'],
@@ -156,7 +160,16 @@ export const MOMENTS = {
   templates: asked(['template'], ...create("--name api --replicas 2 --hostname 'api-{{.Task.Slot}}' nginx:1.26")),
   'granted-secret': asked(['grant', 'store', 'mount'], ...DATABASE),
   'mutual-tls': asked(['certificate', 'trust'], { advance: 3 }),
-  'join-tokens': asked(['token'], { advance: 3 }),
+  'join-tokens': {
+    ...asked(
+      ['token'],
+      {
+        run: 'docker swarm init && ssh node2 docker swarm join --token $(docker swarm join-token -q worker) node1:2377',
+      },
+      { advance: 3 },
+    ),
+    start: 'blank',
+  },
   'memory-limit': asked(['limit'], ...create('--name cache --limit-memory 64M redis:7')),
   'stack-file': asked(
     ['file'],
@@ -171,6 +184,14 @@ export const MOMENTS = {
   'voting-app-network': votingApp({ click: 'Network', role: 'tab' }),
   'voting-app-scheduler': votingApp({ click: 'Scheduler', role: 'tab' }),
 
+  'vxlan-wrap': vxlan(...call('node2'), { click: '4 Wrap' }),
+  'vxlan-unwrap': vxlan(...call('node2'), { click: 'Unwrap' }),
+  'vxlan-routing-mesh': {
+    ...vxlan({ click: 'Send a request to node2:80' }, { advance: 1 }, { click: 'VIP, DNS, VXLAN', role: 'tab' }),
+    start: 'first-swarm',
+  },
+  'vxlan-low': { ...vxlan(...call('node2'), { click: 'More room for the terminal' }), window: [1024, 650] },
+  'vxlan-tablet': { ...vxlan(...call('node2')), window: [820, 1180] },
   'vxlan-delivered': vxlan(...call('node2'), { advance: 10 }),
   'vxlan-same-host': vxlan(...call('node1'), { advance: 10 }),
   'vxlan-encrypted': { ...vxlan(...call('node2', '--opt encrypted'), { advance: 10 }), isDark: true },

@@ -8,9 +8,9 @@ import { copyText } from '../../components/copy-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { BackendList } from '../canvas/backends/backend-list.tsx';
 import { backendsAt } from '../canvas/backends/backends.ts';
-import { hopExplanation, hopTitle, inspectCommands } from './hop-text.ts';
+import { decapsulates, hopExplanation, hopTitle, inspectCommands } from './hop-text.ts';
 import { addressOf } from './names.ts';
-import { PacketHeaders } from './packet-headers.tsx';
+import { PacketHeaders, Readability } from './packet-headers.tsx';
 import type { Route } from './route.ts';
 
 interface Props {
@@ -27,6 +27,7 @@ export function HopDetails({ snapshot, route, index, isSample }: Props): JSX.Ele
   if (!hop) return null;
   const source = addressOf(hop.after.src);
   const [rule, drop] = hopExplanation(snapshot, flow, hop);
+  const outer = decapsulates(hop) ? undefined : hop.encapsulation;
   const node = hop.machine;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard.
@@ -36,7 +37,12 @@ export function HopDetails({ snapshot, route, index, isSample }: Props): JSX.Ele
         <p className="break-words text-t2">{rule}</p>
       </div>
       {drop && <p>{drop}</p>}
-      {hop.room !== 'resolver' && <PacketHeaders hop={hop} />}
+      {hop.room !== 'resolver' && (
+        <div className="text-caption">
+          <PacketHeaders header={hop.after} before={hop.before} outer={outer} />
+          {outer && <Readability outer={outer} />}
+        </div>
+      )}
       {hop.room === 'snat' && hop.way === 'out' && (
         <p>{t`The client's address is lost here. The task sees ${source}, so that its reply returns through ${node}.`}</p>
       )}

@@ -29,12 +29,12 @@ import { ExampleBar } from './example-bar.tsx';
 import { HopTable } from './hop-table.tsx';
 import { invitation } from './invitation.ts';
 import { NetworksTable } from './networks-table.tsx';
+import { PacketPicture } from './packet-picture.tsx';
 import { type PublishedPort, publishedPorts } from './published-ports.ts';
 import { ExamplesMenu, RequestPicker, SendControls } from './request-controls.tsx';
 import { isOutdated, type Route, routeOf } from './route.ts';
 import { RouteDiagram } from './route-diagram.tsx';
 import { routeModel } from './route-model.ts';
-import { RouteSteps } from './route-steps.tsx';
 import { type RouteText, routeText } from './route-text.ts';
 import { useSender } from './send-request.ts';
 import { type Depth, flowRef, shownFlow, useNetworkView } from './shown-request.ts';
@@ -151,7 +151,9 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
             pathRoom={hasLesson && traced ? viewSize.height - AROUND_PATH : undefined}
           />
         )}
-        {hasSteps && route && <RouteSteps snapshot={snapshot} route={route} isCompact={isCompact} />}
+        {hasSteps && route && (
+          <PacketPicture key={route.flow.id} snapshot={snapshot} route={route} isCompact={isCompact} />
+        )}
         {hasNetworks && <NetworksTable machines={machines} services={services} />}
         {depth === 'hops' &&
           (route ? (

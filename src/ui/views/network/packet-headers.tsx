@@ -2,39 +2,56 @@
 import { t } from '@lingui/core/macro';
 import { Eye, Lock } from 'lucide-react';
 import type { JSX } from 'react';
-import type { Hop } from '../../../protocol/network-view.ts';
-import { decapsulates } from './hop-text.ts';
+import type { Encapsulation, PacketHeader } from '../../../protocol/network-view.ts';
+import { useNetworkColour } from './network-colour.ts';
 
-export function PacketHeaders({ hop }: { hop: Hop }): JSX.Element {
-  const outer = decapsulates(hop) ? undefined : hop.encapsulation;
-  const protocol = hop.after.protocol.toUpperCase();
-  const Icon = outer?.encrypted ? Lock : Eye;
+export function PacketHeaders({
+  header,
+  before,
+  outer,
+}: {
+  header: PacketHeader;
+  before?: PacketHeader;
+  outer?: Encapsulation;
+}): JSX.Element {
+  const colour = useNetworkColour()(outer?.network ?? '');
+  const protocol = header.protocol.toUpperCase();
   const inner = (
-    <div className="rounded-control border border-line2 bg-stage px-2 py-0.5 in-data-compact:px-1 in-data-compact:py-0">
-      <p className="font-semibold">{outer ? t`Inner packet (${protocol})` : t`Packet (${protocol})`}</p>
-      <Addresses src={hop.after.src} dst={hop.after.dst} before={hop.before} />
-      {outer && (
-        <p
-          className={`-mx-1 flex items-center gap-1 rounded-control px-1 font-semibold in-data-compact:hidden ${outer.encrypted ? 'bg-inverse text-on-inverse' : 'bg-danger-soft text-danger'}`}
-        >
-          <Icon size={12} aria-hidden="true" className="flex-none" />
-          {outer.encrypted ? t`Encrypted on the wire` : t`Readable on the wire`}
-        </p>
-      )}
+    <div
+      data-packet={outer ? 'inner' : 'bare'}
+      className="rounded-control border border-line2 bg-stage px-1 py-0.5 in-data-compact:py-0"
+    >
+      <p className="flex items-center justify-between gap-1.5">
+        <b className="font-semibold">{t`Packet (${protocol})`}</b>
+        {outer && <span translate="no" className="text-t2">{`MTU ${outer.mtu}`}</span>}
+      </p>
+      <Addresses src={header.src} dst={header.dst} before={before} />
     </div>
   );
-  if (!outer) return <div className="text-caption">{inner}</div>;
-  const { vni, mtu, port, encrypted } = outer;
+  if (!outer) return inner;
+  const { vni, port, encrypted } = outer;
   const spi = `0x${encrypted?.spi}`;
   return (
-    <div className="rounded-control border border-t1 bg-raise px-1.5 pt-0.5 pb-1.5 text-caption in-data-compact:px-1 in-data-compact:pt-0 in-data-compact:pb-0.5 in-data-compact:leading-3.5">
-      <p className="font-semibold">{t`UDP ${port}, VNI ${vni}, MTU ${mtu}`}</p>
-      {encrypted && <p className="font-semibold">{t`IPsec ESP, SPI ${spi}`}</p>}
-      <div className="pb-1 in-data-compact:pb-0">
-        <Addresses src={outer.outerSrc} dst={outer.outerDst} />
-      </div>
+    <div
+      data-packet="outer"
+      className="rounded-control border-2 px-1 pb-0.5 in-data-compact:pb-px"
+      style={{ borderColor: colour, background: `color-mix(in srgb, ${colour} 14%, var(--stage))` }}
+    >
+      <Addresses src={outer.outerSrc} dst={outer.outerDst} />
+      {encrypted && <p className="-mx-1 bg-inverse px-1 text-on-inverse">{t`IPsec ESP, SPI ${spi}`}</p>}
+      <p translate="no" className="font-bold">{`UDP ${port}, VNI ${vni}`}</p>
       {inner}
     </div>
+  );
+}
+
+export function Readability({ outer: { encrypted } }: { outer: Encapsulation }): JSX.Element {
+  const Icon = encrypted ? Lock : Eye;
+  return (
+    <p className="flex items-center justify-center gap-1 py-0.5 font-semibold">
+      <Icon size={13} aria-hidden="true" className="flex-none" />
+      {encrypted ? t`Encrypted on the wire` : t`Readable on the wire`}
+    </p>
   );
 }
 
