@@ -21,7 +21,7 @@ async function record(name: string, moment: Moment, swarm: SwarmPage): Promise<v
 
 function figure(name: string): string {
   const picture = existsSync(`${FOLDER}/${name}.png`)
-    ? `<a href="../${readFileSync(`${FOLDER}/${name}.link`, 'utf8')}"><img src="${name}.png" alt="Open ${name}" loading="lazy"></a>`
+    ? `<a href="../${readFileSync(`${FOLDER}/${name}.link`, 'utf8')}"><img src="${name}.png" alt="Open ${name}"></a>`
     : 'Not recorded';
   return `<figure><figcaption>${name}</figcaption>${picture}</figure>`;
 }
