@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import type { AskedDrawings } from '../../../course/format/page-parts.ts';
 import { overlaps } from '../../../ui/state/geometry.ts';
-import { layoutOverview, REGISTRY } from '../../../ui/views/overview/layout.ts';
-import { overviewModel } from '../../../ui/views/overview/model.ts';
+import { layoutOverview, REGISTRY } from '../../../ui/views/overview/layout/layout.ts';
+import { overviewModel } from '../../../ui/views/overview/model/model.ts';
+import type { Detail } from '../../../ui/views/overview/model/tiles.ts';
 import { fileEntries, ignoredKeys } from '../../../ui/views/overview/sidebar/file-entries.ts';
-import type { Detail } from '../../../ui/views/overview/tiles.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 
 const CREATE = 'node1: docker service create -d --name web';

@@ -12,17 +12,17 @@ import { useElementSize } from '../canvas/element-size.ts';
 import { useMeasure } from '../canvas/measure.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
 import { ClusterDiagram } from './cluster-diagram.tsx';
-import { LOW_BELOW } from './density.ts';
-import { type Layout, layoutOverview } from './layout.ts';
-import { extended, ShownList, useWantedList, withRoomBelow } from './open-backends.ts';
+import { LOW_BELOW } from './layout/density.ts';
+import { type Layout, layoutOverview } from './layout/layout.ts';
+import { useOverviewModel } from './model/use-model.ts';
+import { extended, ShownList, useWantedList, withRoomBelow } from './networks/open-backends.ts';
 import { ClientsBox } from './sidebar/clients-box.tsx';
 import { FILE_WIDTH, FileSheet } from './sidebar/file-sheet.tsx';
 import { AddButtons, ServicesBar, ServicesPanel } from './sidebar/services-panel.tsx';
 import { sidebarWidth, useHasLongNames } from './sidebar/sidebar-width.ts';
-import { useOverviewModel } from './use-model.ts';
 
 const ClusterMap = lazyWithRetry(() => import('./map/cluster-map.tsx'));
-const NodeBackends = lazyWithRetry(() => import('./node-backends.tsx'));
+const NodeBackends = lazyWithRetry(() => import('./networks/node-backends.tsx'));
 
 /** Below this width the sidebar moves under the picture. */
 const STACKED_BELOW = 720;

@@ -1,6 +1,6 @@
 /** Divides a card by its size on screen. As it shrinks it drops the tiles' words, then its notes, its role and its name. */
 import type { Box, Point } from '../../../state/geometry.ts';
-import type { Note } from '../node-status.ts';
+import type { Note } from '../model/node-status.ts';
 import type { MapNode } from './map-model.ts';
 import { gridOf } from './node-positions.ts';
 import { wholeTile } from './steady-tile.ts';

@@ -1,7 +1,7 @@
 /** Draws a task with the fills and edges that `overview.css` gives its look. */
 import { serviceIdentity } from '../../../look/identity.ts';
 import type { Box } from '../../../state/geometry.ts';
-import type { Tile } from '../tiles.ts';
+import type { Tile } from '../model/tiles.ts';
 import { drawBox, drawText, type Edge, type Frame, stroke } from './frame.ts';
 import { type MapTile, wholeTile } from './steady-tile.ts';
 

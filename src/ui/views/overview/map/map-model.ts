@@ -11,10 +11,10 @@ import { reservedByNode } from '../../../state/reservations.ts';
 import { nodeOfMachine, nodeWithId, taskWithId } from '../../../state/rows.ts';
 import { missedHeartbeats } from '../../canvas/node-problems.ts';
 import { GHOST_MICROS, hasEnded, isWantedDown } from '../../canvas/task-states.ts';
-import { type NodeModel, type OverviewModel, overviewModel, serviceLooks } from '../model.ts';
-import { countdownText, type NodeStatus, type Note, nodeStatus } from '../node-status.ts';
-import { sessionOf } from '../sessions.ts';
-import type { ServiceLook } from '../tiles.ts';
+import { type NodeModel, type OverviewModel, overviewModel, serviceLooks } from '../model/model.ts';
+import { countdownText, type NodeStatus, type Note, nodeStatus } from '../model/node-status.ts';
+import { sessionOf } from '../model/sessions.ts';
+import type { ServiceLook } from '../model/tiles.ts';
 import { type GroupedTasks, groupTasks } from './grouped-tasks.ts';
 import { isSteady, type MapTile, steadyTile, wholeTile } from './steady-tile.ts';
 

@@ -4,7 +4,7 @@ import type { Box, View } from '../../../state/geometry.ts';
 import type { Size } from '../../canvas/element-size.ts';
 import type { Measure } from '../../canvas/geometry.ts';
 import type { Zone } from '../../canvas/zones.ts';
-import { placeTray, type Tray } from '../tray.ts';
+import { placeTray, type Tray } from '../layout/tray.ts';
 import type { MapModel } from './map-model.ts';
 import { type Group, type NodePositions, positionNodes } from './node-positions.ts';
 

@@ -1,6 +1,6 @@
 /** Nearly all of a large cluster's tasks simply run, and are drawn without words. Their tiles are worded only when somebody reads them. */
 import type { ContainerView, MachineView, ServiceView, TaskView } from '../../../../protocol/snapshot.ts';
-import { type Tile, taskTile } from '../tiles.ts';
+import { type Tile, taskTile } from '../model/tiles.ts';
 
 export type MapTile = Tile | SteadyTile;
 

@@ -1,0 +1,42 @@
+/** Animates tiles from one layout to the next. A task never changes its node, so a tile only appears, or shifts within its card. */
+import { type RefObject, useLayoutEffect, useRef } from 'react';
+import { useCluster } from '../../../state/cluster-store.ts';
+import type { Point } from '../../../state/geometry.ts';
+import { appear, shiftFrom } from '../../../state/layout-motion.ts';
+import type { Layout } from '../layout/layout.ts';
+
+/** Counted from the corner of its card, or of the tray, where `node` is null. */
+interface Place extends Point {
+  node: string | null;
+}
+
+function placesOf({ cards, tray }: Layout): Map<string, Place> {
+  const holders = [...cards.values(), ...(tray ? [{ ...tray, node: null }] : [])];
+  return new Map(
+    holders.flatMap(({ tiles, node, box: { x, y } }) =>
+      tiles.map(({ tile, box }): [string, Place] => [
+        tile.ref,
+        { node: node?.name ?? null, x: box.x - x, y: box.y - y },
+      ]),
+    ),
+  );
+}
+
+export function useTileMotion(root: RefObject<HTMLElement | null>, layout: Layout, reducedMotion: boolean): void {
+  const last = useRef<{ places: Map<string, Place>; width: number; cluster: number } | null>(null);
+  useLayoutEffect(() => {
+    const { time, sessionNumber } = useCluster.getState();
+    const before = last.current;
+    const places = placesOf(layout);
+    last.current = { places, width: layout.width, cluster: sessionNumber };
+    if (reducedMotion || !time.playing || before?.cluster !== sessionNumber || before.width !== layout.width) return;
+    for (const [ref, { node, x, y }] of places) {
+      const from = before.places.get(ref);
+      if (from?.node === node && from.x === x && from.y === y) continue;
+      const element = root.current?.querySelector(`[data-ref="${ref}"]`);
+      if (!element) continue;
+      if (from?.node === node) shiftFrom(element, { x: from.x - x, y: from.y - y });
+      else appear(element);
+    }
+  }, [root, layout, reducedMotion]);
+}

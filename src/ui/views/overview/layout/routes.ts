@@ -1,0 +1,225 @@
+/** Computes the lines of a layout: the wires of tasks, the arcs between managers, the sessions, and the way that a request takes along them. */
+import type { RequestView } from '../../../../protocol/network-view.ts';
+import type { Box, Point } from '../../../state/geometry.ts';
+import { lengthOf, type Polyline, pointAlong } from '../../canvas/geometry.ts';
+import { COMPONENTS } from '../model/passage.ts';
+import { type PlacedTile, WIRE_PITCH } from './card-layout.ts';
+import { sharesWires } from './density.ts';
+import { type Card, CLIENT_TRUNK, type Layout } from './layout.ts';
+
+const ARC_SEGMENTS = 28;
+/** A session leaves its card this far from the right edge, beside the badge. */
+const SESSION_INSET = 16;
+const TITLE_LINE_HEIGHT = 1.25;
+
+/** Returns the wire from a tile to a network's line, or null if its container is not on that network. */
+export function wireOf(layout: Layout, card: Card, { tile, box }: PlacedTile, network: string): Polyline | null {
+  const y = card.row.lines.get(network);
+  if (y === undefined || !tile.networks.includes(network)) return null;
+  const ids = layout.model.networks.map(({ id }) => id);
+  if (sharesWires(layout.density)) {
+    const bottom = Math.max(...card.tiles.map((other) => other.box.y + other.box.h));
+    const x = card.box.x + 12 + ids.indexOf(network) * 2 * WIRE_PITCH;
+    return [
+      { x, y: bottom },
+      { x, y },
+    ];
+  }
+  const own = ids.filter((id) => tile.networks.includes(id));
+  const share = (own.indexOf(network) + 1) / (own.length + 1);
+  if (card.wirePitch === 0) {
+    const x = Math.round(box.x + box.w * share);
+    return [
+      { x, y: box.y + box.h },
+      { x, y },
+    ];
+  }
+  // The lowest line gets the outermost wire and the highest stub, so that wires cross as little as possible.
+  const used = ids.filter((id) => card.tiles.some((other) => other.tile.networks.includes(id)));
+  const x = box.x - (used.indexOf(network) + 1) * card.wirePitch - 1;
+  const stub = Math.round(box.y + box.h * (1 - share));
+  return [
+    { x: box.x, y: stub },
+    { x, y: stub },
+    { x, y },
+  ];
+}
+
+/** Returns the x of the vertical line that joins a network's lines in several rows. */
+export function trunkOf(layout: Layout, network: string): number {
+  return layout.left - 5 - layout.model.networks.findIndex(({ id }) => id === network) * WIRE_PITCH;
+}
+
+/** Returns the way from one manager to another, the same in both directions; null if one of them is not in the Raft band. */
+export function raftRoute(layout: Layout, from: string, to: string): Polyline | null {
+  const [a, b] = [layout.cards.get(from), layout.cards.get(to)];
+  if (!a?.row.band || !b?.row.band || !a.node.isManager || !b.node.isManager || layout.openLeader) return null;
+  const [start, end] = [a, b].map(({ box }) => ({ x: box.x + box.w / 2, y: box.y })) as [Point, Point];
+  if (a.row !== b.row) {
+    const x = layout.right + 7;
+    const [over, under] = [start.y - 10, end.y - 10];
+    return [start, { x: start.x, y: over }, { x, y: over }, { x, y: under }, { x: end.x, y: under }, end];
+  }
+  const { band } = a.row;
+  const { label, isPinned } = layout.density;
+  const widest = Math.max(a.box.w, band.w - a.box.w);
+  // The arcs stand on posts above the session line, unless the band is low.
+  const post = isPinned ? 0 : a.row.top - a.row.sessionLine + 3;
+  const rise =
+    (band.h - post - label - (isPinned ? 5 : 12)) * Math.min(1, 0.25 + (0.75 * Math.abs(end.x - start.x)) / widest);
+  const arc = Array.from({ length: ARC_SEGMENTS + 1 }, (_, index) => {
+    const share = index / ARC_SEGMENTS;
+    return { x: start.x + (end.x - start.x) * share, y: start.y - post - 4 * rise * share * (1 - share) };
+  });
+  return post > 0 ? [start, ...arc, end] : arc;
+}
+
+/** Returns the way from a card up to the session line. */
+export function sessionStub({ box, row }: Card): Polyline {
+  const x = Math.round(box.x + box.w - SESSION_INSET);
+  return [
+    { x, y: box.y },
+    { x, y: row.sessionLine },
+  ];
+}
+
+/** Returns the way from one node to another along the session line; null unless they are two cards of the picture. */
+export function sessionRoute(layout: Layout, from: string, to: string): Polyline | null {
+  const [a, b] = [layout.cards.get(from), layout.cards.get(to)];
+  if (!a || !b || a === b) return null;
+  const trunk = a.row === b.row ? [] : [a, b].map(({ row }) => ({ x: layout.right + 11, y: row.sessionLine }));
+  const stubOf = (card: Card): Polyline => {
+    const dispatcher = card.node.name === layout.model.leader && componentFoot(layout, COMPONENTS - 1);
+    return dispatcher
+      ? [
+          { x: dispatcher.x, y: dispatcher.y - 8 },
+          { x: dispatcher.x, y: card.row.sessionLine },
+        ]
+      : sessionStub(card);
+  };
+  return [...stubOf(a), ...trunk, ...stubOf(b).toReversed()];
+}
+
+/** Returns the point below one of the open leader's components. */
+export function componentFoot({ openLeader: box }: Layout, index: number): Point | null {
+  return box && { x: box.x + (box.w * (index + 0.5)) / COMPONENTS, y: box.y + box.h + 6 };
+}
+
+export const raftTitleBottom = ({ rows, density }: Layout): number =>
+  (rows[0]?.band?.y ?? 0) + (density.isPinned ? 1 : 4) + density.label * TITLE_LINE_HEIGHT;
+
+export const CROSS_RADIUS = 4;
+
+/** Returns the place for the cross of a broken Raft link: its middle, or the next point that is clear of the band's title. */
+export function crossOn(layout: Layout, line: Polyline): Point {
+  const clearFrom = raftTitleBottom(layout) + 2 + CROSS_RADIUS;
+  const length = lengthOf(line);
+  let travelled = length / 2;
+  while (travelled < length && pointAlong(line, travelled).y < clearFrom) travelled++;
+  return pointAlong(line, travelled);
+}
+
+/** Returns the way from the Clients box to the point below a node's port. */
+export function clientRoute({ clients }: Layout, { row, port }: Card): Polyline {
+  const y = row.clientLine;
+  return [clients, { x: CLIENT_TRUNK, y: clients.y }, { x: CLIENT_TRUNK, y }, { x: port.x, y }];
+}
+
+export interface RequestRoute {
+  line: Polyline;
+  /** From this distance on, a label would cover the task, so the request is drawn as a dot. */
+  labelledFor: number;
+  /** The tile that got the request. */
+  target: PlacedTile | null;
+  /** The port through which it entered. */
+  entry: Point | null;
+}
+
+/** Returns the way of a request as far as it really got; null if it began or ended outside the picture. */
+export function requestRoute(layout: Layout, request: RequestView): RequestRoute | null {
+  const { origin, server } = request;
+  const sender = origin.kind === 'container' ? tileOf(layout, origin.machine, origin.container) : null;
+  const receiver = server && tileOf(layout, server.machine, server.container);
+  const entry = entryOf(layout, request);
+  const isAnswererGone = server !== null && !request.failure && !receiver?.placed.tile.canBeKilled;
+  if ((origin.kind === 'container' && !sender) || isAnswererGone) return null;
+
+  const line: Point[] = [];
+  let network = request.network;
+  let at: Card;
+  if (entry) {
+    at = entry;
+    const source = origin.kind === 'outside' ? undefined : layout.cards.get(origin.machine);
+    line.push(...approach(layout, source, entry));
+    if (!request.entered) return finished(line);
+    line.push(entry.port);
+    network = layout.model.networks.find(({ position }) => position === 'ingress')?.id ?? null;
+  } else if (sender) {
+    at = sender.card;
+    const wire = network === null ? null : wireOf(layout, at, sender.placed, network);
+    if (!wire) return request.failure ? finished([below(sender.placed.box, 0), below(sender.placed.box, 14)]) : null;
+    line.push(...wire);
+  } else return null;
+
+  const port = entry?.port ?? null;
+  const isHostMode = entry !== undefined && entry.port === entry.hostPort;
+  const wire =
+    receiver && network !== null && !isHostMode ? wireOf(layout, receiver.card, receiver.placed, network) : null;
+  if (receiver && !wire) {
+    // A port published in host mode leads straight to its container.
+    const { box } = receiver.placed;
+    if (receiver.card.node !== entry?.node) return request.failure ? finished(line, port) : null;
+    const labelledFor = lengthOf(line);
+    line.push({ x: entry.port.x, y: below(box, 6).y }, below(box, 6), below(box, 0));
+    return { line, labelledFor, target: receiver.placed, entry: port };
+  }
+  const destination = receiver?.card ?? layout.cards.get(request.lostTowards ?? '');
+  if (!destination || network === null) return finished(line, port);
+  const [fromY, toY] = [at.row.lines.get(network), destination.row.lines.get(network)];
+  if (fromY === undefined || toY === undefined) return null;
+  line.push({ x: line.at(-1)!.x, y: fromY });
+  if (at.row !== destination.row) {
+    const x = trunkOf(layout, network);
+    line.push({ x, y: fromY }, { x, y: toY });
+  }
+  if (!receiver || !wire) return finished([...line, { x: destination.port.x, y: toY }], port);
+  line.push(wire.at(-1)!);
+  const labelledFor = lengthOf(line);
+  return { line: [...line, ...wire.toReversed()], labelledFor, target: receiver.placed, entry: port };
+}
+
+/** Returns the card of the node that was dialled, with `port` set to the box that holds the dialled port. */
+function entryOf(layout: Layout, { entry, target }: RequestView): Card | undefined {
+  const card = entry === null ? undefined : layout.cards.get(entry);
+  return card?.node.hostPorts.includes(target.port) ? { ...card, port: card.hostPort } : card;
+}
+
+/** Leads from the Clients box, or from the node on which the request was typed, to the point below the entry node's port. */
+function approach(layout: Layout, source: Card | undefined, entry: Card): Polyline {
+  if (!source) return clientRoute(layout, entry);
+  const end = { x: entry.port.x, y: entry.row.clientLine };
+  const y = source.row.clientLine;
+  const x = source.box.x + 12;
+  const trunk =
+    source.row === entry.row
+      ? []
+      : [
+          { x: CLIENT_TRUNK, y },
+          { x: CLIENT_TRUNK, y: end.y },
+        ];
+  return [{ x, y: source.row.bottom }, { x, y }, ...trunk, end];
+}
+
+function finished(line: Polyline, entry: Point | null = null): RequestRoute {
+  return { line, labelledFor: Number.POSITIVE_INFINITY, target: null, entry };
+}
+
+function below(box: Box, distance: number): Point {
+  return { x: box.x + box.w / 2, y: box.y + box.h + distance };
+}
+
+function tileOf(layout: Layout, machine: string, container: string): { card: Card; placed: PlacedTile } | null {
+  const card = layout.cards.get(machine);
+  const placed = card?.tiles.find(({ tile }) => tile.container === container);
+  return card && placed ? { card, placed } : null;
+}

@@ -1,0 +1,150 @@
+import { describe, expect, it } from 'vitest';
+import type { RequestView } from '../../../../protocol/network-view.ts';
+import type { MessageView } from '../../../../protocol/snapshot.ts';
+import { layoutOf, testCluster, web } from '../../../../testing/fixtures/ui/overview.ts';
+import { messageOf } from '../../../../testing/fixtures/ui/snapshots.ts';
+import { markFrame } from './mark-frame.ts';
+
+const cluster = testCluster(3, 2, web(5));
+const layout = layoutOf(cluster)!;
+const { now } = cluster;
+
+/** Messages that have not ended at `now + later` are highlighted. */
+function frameOf(all: MessageView[], later = 0, changes: Partial<RequestView>[] = [], isStill = false) {
+  const requests = changes.map(
+    (change, index): RequestView => ({
+      id: index + 1,
+      kind: 'load',
+      origin: { kind: 'outside' },
+      target: { host: 'node2', port: 80, protocol: 'tcp' },
+      title: 'GET /',
+      entry: 'node2',
+      entered: true,
+      network: null,
+      server: { machine: 'node4', container: 'c-web.4' },
+      lostTowards: null,
+      status: 200,
+      failure: null,
+      endedAt: now,
+      ...change,
+    }),
+  );
+  const at = now + later;
+  const messages = all.filter(({ departs, arrives, dropped }) => departs <= at && at < arrives && !dropped);
+  const recentMessages = all.filter(({ arrives, dropped }) => arrives <= at || dropped);
+  const highlights = messages.map(({ id }) => ({ id, topic: 'assignment' }));
+  const snapshot = { ...cluster, now: at, messages, recentMessages, highlights, recentRequests: requests };
+  const setting = { layout, measure: (text) => text.length * 7, theme: 'light', hasChosenRequest: false };
+  return markFrame(setting, { snapshot, now: at, speed: 1, isStill });
+}
+
+const centreOf = (node) => layout.cards.get(node).box.x + layout.cards.get(node).box.w / 2;
+const midway = (centreOf('node1') + centreOf('node2')) / 2;
+
+describe('a Raft message in the Overview', () => {
+  const vote = messageOf('raft.vote-request', 'node1', 'node2', now, now + 400, { term: 4 });
+
+  it('is drawn where it really is if it has a label, and leaves only a fading trail', () => {
+    expect(frameOf([vote], 200).sprites).toMatchObject([
+      { text: 'RequestVote, term 4 →', at: { x: expect.closeTo(midway) } },
+    ]);
+    expect(frameOf([vote], 400)).toMatchObject({ sprites: [], trails: [{ fades: { since: now + 400 } }] });
+    expect(frameOf([vote], 1e6).trails).toEqual([]);
+  });
+
+  it('stands still for the same moments with reduced motion', () => {
+    const [early, late, after] = [1, 399, 400].map((later) => frameOf([vote], later, [], true).sprites);
+    expect(early).toMatchObject([{ data: { arrow: 'right' } }]);
+    expect([late, after]).toEqual([early, []]);
+  });
+
+  it('moves by its age if it is routine, and fades beside a label', () => {
+    const heartbeat = messageOf('raft.heartbeat', 'node2', 'node1', now - 400_000, now - 399_700);
+    expect(frameOf([heartbeat]).sprites).toMatchObject([{ text: '', style: '', at: { x: expect.closeTo(midway) } }]);
+    expect(frameOf([heartbeat, vote]).sprites[1].style).toContain('opacity');
+    expect(frameOf([heartbeat], 400_000).sprites).toEqual([]);
+  });
+
+  it('ends halfway when it is dropped', () => {
+    const dropped = { at: now + 200, reason: 'cut' };
+    expect(frameOf([{ ...vote, dropped }], 1000)).toMatchObject({
+      sprites: [{ text: '✕', at: { x: expect.closeTo(midway) } }],
+      trails: [],
+    });
+  });
+});
+
+describe('requests in the Overview', () => {
+  const ended = (change) => frameOf([], 1_500_000, [change]);
+
+  it('go from the clients through the dialled port to the task that answered', () => {
+    const { sprites, trails } = ended({});
+    expect(sprites).toMatchObject([{ text: '200 OK from web.4' }, { at: layout.cards.get('node4').tiles[0].box }]);
+    expect(trails[0].line[0]).toEqual(layout.clients);
+    expect(trails[0].line).toContainEqual(layout.cards.get('node2').port);
+  });
+
+  it('fail in front of a node that they never entered', () => {
+    const { sprites, trails } = ended({ entered: false, server: null, failure: 'timed out' });
+    const { port, row } = layout.cards.get('node2');
+    expect(sprites).toMatchObject([{ text: '✕ timed out' }]);
+    expect(trails[0].line.at(-1)).toEqual({ x: port.x, y: row.clientLine });
+  });
+
+  it('fail on the ingress line at the node to which they were forwarded', () => {
+    const { trails } = ended({ server: null, lostTowards: 'node5', failure: 'timed out' });
+    const { port, row } = layout.cards.get('node5');
+    expect(trails[0].line.at(-1)).toEqual({ x: port.x, y: row.lines.get('ingress') });
+  });
+
+  it('are sampled, with room kept for a failure and for a typed request, whose label comes first', () => {
+    const crowd = Array.from({ length: 20 }, () => ({}));
+    const { sprites } = frameOf([], 0, [...crowd, { server: null, failure: 'connection refused' }, { kind: 'typed' }]);
+    expect(sprites.map(({ key, text }) => [key, text])).toEqual([
+      ['request 22', 'GET / → web.4'],
+      ['request 1', ''],
+      ['request 21', ''],
+    ]);
+  });
+
+  it('are not drawn long after they ended', () => {
+    expect(frameOf([], 5e6, [{}]).sprites).toEqual([]);
+  });
+});
+
+describe('a message that a follower relays', () => {
+  const newTasks = [cluster.tasks[0].id];
+  const first = messageOf('dispatcher.assignments', 'node2', 'node1', now, now + 200, { newTasks, agent: 'node4' });
+  const second = messageOf('dispatcher.assignments', 'node1', 'node4', now + 200, now + 500, { newTasks });
+
+  it('goes straight from the leader to the agent, half of the way in each leg', () => {
+    const frames = [100, 199, 200, 400].map((later) => frameOf([first, second], later).sprites);
+    for (const sprites of frames)
+      expect(sprites).toMatchObject([{ text: 'new web.1 →', data: { from: 'node2', to: 'node4' } }]);
+    const places = frames.map(([{ at }]) => at.x);
+    expect(places).toEqual(places.toSorted((a, b) => a - b));
+    expect(places[2] - places[1]).toBeLessThan(3);
+  });
+
+  it('is drawn once if it is routine', () => {
+    const legs = [
+      messageOf('dispatcher.heartbeat', 'node5', 'node1', now, now + 200),
+      messageOf('dispatcher.heartbeat', 'node1', 'node2', now + 200, now + 400, { agent: 'node5' }),
+    ];
+    expect(frameOf(legs, 1000).sprites).toMatchObject([{ data: { from: 'node5', to: 'node2' } }]);
+  });
+
+  it("has only one leg if it is for the follower's own agent", () => {
+    expect(frameOf([{ ...first, agent: 'node1' }]).sprites).toMatchObject([
+      { data: { to: 'node1' }, glide: { mark: { start: 0, end: 1 } } },
+    ]);
+  });
+
+  it('does not arrive if its first leg is lost', () => {
+    const dropped = { at: now + 100, reason: 'cut' };
+    expect(frameOf([{ ...first, dropped }], 1000)).toMatchObject({
+      sprites: [{ text: '✕', data: { to: 'node4' } }],
+      trails: [],
+    });
+  });
+});

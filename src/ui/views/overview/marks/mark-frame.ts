@@ -1,0 +1,190 @@
+/** Puts the marks of messages and requests on the Overview's routes, and keeps their labels apart. */
+
+import { serviceIdentity } from '../../../look/identity.ts';
+import type { Theme } from '../../../look/palette.ts';
+import type { Box } from '../../../state/geometry.ts';
+import { lengthOf, type Measure, pointAlong } from '../../canvas/geometry.ts';
+import { marksAt, nextChange } from '../../canvas/marks/mark.ts';
+import { isOnSession } from '../../canvas/marks/message-looks.ts';
+import { type MessageMark, messageMarks } from '../../canvas/marks/message-marks.ts';
+import { endingRequestMarks, type RequestMark, requestMarks } from '../../canvas/marks/request-marks.ts';
+import { type MarkFrame, type Moment, placed, type Sprite, type Trail } from '../../canvas/marks/sprite.ts';
+import { sharesWires } from '../layout/density.ts';
+import type { Layout } from '../layout/layout.ts';
+import { componentFoot, type RequestRoute, raftRoute, requestRoute, sessionRoute } from '../layout/routes.ts';
+import { COMPONENTS } from '../model/passage.ts';
+import { fitLabel, type Label, shrunk } from './fit-label.ts';
+import { outcomeText, requestText } from './request-text.ts';
+
+export interface Setting {
+  layout: Layout;
+  measure: Measure;
+  theme: Theme;
+  /** The user has selected a request. At the moment of its end, it is shown alone. */
+  hasChosenRequest: boolean;
+}
+
+interface Parts {
+  sprite?: Label;
+  trail?: Trail | false;
+  extras?: Sprite[];
+}
+
+const STEP_RADIUS = 9;
+/** With reduced motion, a request's label stands this far before the task's wire. */
+const STILL_LEAD = 48;
+
+export function markFrame(setting: Setting, moment: Moment): MarkFrame {
+  const { layout, hasChosenRequest } = setting;
+  const { snapshot, now, speed } = moment;
+  const messages = messageMarks(snapshot, speed, 'sessions');
+  const isFocused = messages.some(({ label }) => label) || isInstant(snapshot);
+  const chosen = hasChosenRequest ? endingRequestMarks(snapshot) : [];
+  const requests = chosen.length > 0 ? chosen : requestMarks(snapshot, speed, layout.model.isCalmed || isFocused);
+  // A message that will arrive gets its label before one that is lost does.
+  const isLost = ({ message }: MessageMark): number => Number(message.dropped !== undefined);
+  const shownMessages = marksAt(messages, now).sort((a, b) => isLost(a) - isLost(b));
+  const parts = [
+    ...shownMessages.map((mark) => faded(messageParts(mark, setting, moment), isFocused && mark.isRoutine)),
+    passageParts(setting, moment, shownMessages),
+    ...marksAt(requests, now).map((mark) => faded(requestParts(mark, layout, moment), isFocused && !mark.isLabelled)),
+  ];
+  const sprites = parts.flatMap(({ sprite }) => sprite ?? []);
+  const labelled = sprites.filter(({ text = '' }) => text.length > 1);
+  // Two labels may run into each other at any time.
+  const mayCollide = labelled.length > 1 && labelled.some(({ glide }) => glide);
+  const taken: Box[] = [];
+  return {
+    sprites: [
+      ...sprites.map((sprite) =>
+        labelled.includes(sprite) ? fitLabel(sprite, layout, setting.measure, taken) : sprite,
+      ),
+      ...parts.flatMap(({ extras = [] }) => extras),
+    ],
+    trails: parts.flatMap(({ trail }) => trail || []),
+    changesAt: mayCollide ? now : nextChange([...messages, ...requests], now),
+  };
+}
+
+/** These phases take milliseconds. Routine traffic stands still during their slow motion, and must not draw the eye. */
+const INSTANTS: readonly unknown[] = [
+  'election',
+  'majority',
+  'down',
+  'storing',
+  'stored',
+  'created',
+  'task-failed',
+  'update-started',
+];
+const isInstant = ({ story }: Moment['snapshot']): boolean => INSTANTS.includes(story?.phase.is);
+
+function faded(parts: Parts, isFaded: boolean): Parts {
+  const { sprite } = parts;
+  return sprite && isFaded ? { sprite: { ...shrunk(sprite), style: 'opacity: 0.25' } } : parts;
+}
+
+function coloursOf(hueIndex: number | undefined, theme: Theme): string {
+  if (hueIndex === undefined) return '';
+  const { fill, ink, edge } = serviceIdentity(hueIndex, theme);
+  return `--fill: ${fill}; --ink: ${ink}; --edge: ${edge};`;
+}
+
+function messageParts(mark: MessageMark, { layout, theme }: Setting, moment: Moment): Parts {
+  const { key, kind, phase, label, from, to, message } = mark;
+  const line = (isOnSession(kind) ? sessionRoute : raftRoute)(layout, from, to);
+  if (!line) return {};
+  const style = coloursOf(mark.hueIndex, theme);
+  const about = { layer: 'managers', from, to, drawing: isOnSession(kind) ? kind : undefined };
+  const trail = { key, line, style, className: 'overview-way', data: { ...about, way: kind } };
+  if (phase === 'trail') return { trail: { ...trail, className: 'overview-way passed', fades: mark } };
+  const place = placed(mark, line, moment);
+  const { leftwards } = place.at;
+  const data = {
+    flight: kind,
+    ...about,
+    secret: message.secrets && label ? '' : undefined,
+    arrow: moment.isStill ? (leftwards ? 'left' : 'right') : undefined,
+  };
+  const sprite = { key, className: 'overview-flight', data, style, ...place };
+  if (phase === 'rests') return { sprite: shrunk({ ...sprite, text: '✕' }) };
+  const text = label && (leftwards ? `← ${label}` : `${label} →`);
+  return { sprite: { ...sprite, text }, trail: label !== '' && !message.dropped && trail };
+}
+
+/** In the open leader, the task stands below the component that has it, until its assignment leaves. */
+function passageParts({ layout, theme }: Setting, { snapshot }: Moment, marks: readonly MessageMark[]): Parts {
+  const { passage, leader, loop } = layout.model;
+  if (!passage || !leader || loop || passage.results.length >= COMPONENTS) return {};
+  const { task, label, results, hueIndex } = passage;
+  const at = componentFoot(layout, results.length);
+  const sent = [...marks.map(({ message }) => message), ...(snapshot.recentMessages ?? [])];
+  if (!at || sent.some(({ newTasks }) => newTasks?.includes(task))) return {};
+  const data = { flight: 'passage', layer: 'managers', from: leader, to: leader };
+  const style = coloursOf(hueIndex, theme);
+  return { sprite: { key: `passage ${task}`, className: 'overview-flight', data, style, text: label, at } };
+}
+
+function requestParts(mark: RequestMark, layout: Layout, moment: Moment): Parts {
+  const { key, request, isLabelled, hasFailed } = mark;
+  const route = requestRoute(layout, request);
+  if (!route) return {};
+  const { line, target } = route;
+  const { isStill } = moment;
+  const isThere = mark.phase === 'rests' || isStill;
+  // A label ends at the foot of the task's wire, where it does not cover the task.
+  const reach = Math.min(lengthOf(line), isLabelled || hasFailed ? route.labelledFor : Number.POSITIVE_INFINITY);
+  const end = reach / (lengthOf(line) || 1);
+  const place = isStill
+    ? { at: pointAlong(line, hasFailed ? reach : Math.min(reach, route.labelledFor) - STILL_LEAD) }
+    : placed({ ...mark, start: mark.start * end, end }, line, moment);
+  const task = target?.tile.label;
+  const label = isLabelled ? (isThere && !isStill && outcomeText(request, task)) || requestText(request, task) : '';
+  const { kind, origin, entry, server } = request;
+  const flight = origin.kind === 'container' && kind !== 'typed' ? 'internal' : 'request';
+  const sprite: Label = {
+    key,
+    isOptional: kind !== 'typed' && !(isThere && request.endedAt === moment.now),
+    className: isThere && hasFailed ? 'overview-flight failed' : 'overview-flight',
+    data: { flight, layer: 'network', from: entry ?? '', to: server?.container ?? '' },
+    text: isThere && hasFailed ? `✕ ${outcomeText(request, task)}`.trim() : label,
+    ...place,
+  };
+  if (!isLabelled) return { sprite: sprite.text === '✕' ? shrunk(sprite) : sprite };
+  const className = `overview-trail${hasFailed ? ' failed' : ''}${kind === 'typed' ? ' typed' : ''}`;
+  return {
+    sprite,
+    trail: { key, line, className, data: ON_NETWORK },
+    extras: [...(isStill ? numberedSteps(key, route, layout) : []), ...(isThere ? ring(key, route, layout) : [])],
+  };
+}
+
+const ON_NETWORK = { layer: 'network' };
+
+/** With reduced motion, numbers give a request's way its direction. */
+function numberedSteps(key: string, { line, entry, target }: RequestRoute, { height, density }: Layout): Sprite[] {
+  const last = line.at(-1)!;
+  const points = [
+    line[0]!,
+    ...(entry ? [{ x: entry.x, y: Math.min(entry.y + 20, height - STEP_RADIUS) }] : []),
+    // A shared wire ends under another task, and one that leaves on the left at the tile's first letter.
+    ...(target && !sharesWires(density)
+      ? [{ ...last, x: last.x - (last.x === target.box.x ? STEP_RADIUS - 2 : 0) }]
+      : []),
+  ];
+  return points.map(({ x, y }, index) => ({
+    key: `${key} step ${index}`,
+    className: 'overview-step',
+    data: ON_NETWORK,
+    text: String(index + 1),
+    at: { x: Math.max(10, x), y },
+  }));
+}
+
+/** Marks the task that got the request. */
+function ring(key: string, { target }: RequestRoute, { density }: Layout): Sprite[] {
+  if (!target) return [];
+  const { box, hasProbeRoom } = target;
+  const className = hasProbeRoom && density.task === 'tile' ? 'overview-hit probed' : 'overview-hit';
+  return [{ key: `${key} hit`, className, data: ON_NETWORK, style: `width: ${box.w}px; height: ${box.h}px`, at: box }];
+}

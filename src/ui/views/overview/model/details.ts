@@ -1,0 +1,72 @@
+/** The lines that a tile or a card gains while a drawing is asked for. */
+import { t } from '@lingui/core/macro';
+import type { AskedDrawings } from '../../../../course/format/page-parts.ts';
+import { memorySize } from '../../../../diagnosis/words/wording.ts';
+import { isKind, type TraceEvent } from '../../../../protocol/events.ts';
+import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
+import { nodeWithId } from '../../../state/rows.ts';
+import { imageText, withShortDigest } from './registry.ts';
+import { type Detail, shortImage, type Tile } from './tiles.ts';
+
+const linesIf = (asked: string | undefined, icon: Detail['icon'], texts: readonly string[] = []): Detail[] =>
+  asked === undefined ? [] : [...new Set(texts)].map((text) => ({ icon, text }));
+
+export function tileDetails(asked: AskedDrawings, host: MachineView, tile: Tile, task?: TaskView): Detail[] {
+  const container = host.containers.find(({ id }) => id === tile.container);
+  if (!container) return [];
+  const limit = asked.limit === undefined ? [] : limitDetails(container, host);
+  if (!tile.canBeKilled) return limit;
+  const mounted = host.volumes?.flatMap((one) =>
+    !one.anonymous && one.containers.includes(container.id) ? one.name : [],
+  );
+  const templates = task?.templates?.map(({ text, value }) => `${text} → ${value}`);
+  return [
+    ...linesIf(asked.image, 'image', [withShortDigest(shortImage(container.image))]),
+    ...linesIf(asked.template, undefined, templates),
+    ...linesIf(asked.mount, 'volume', mounted),
+    ...linesIf(asked.grant, 'key', task?.secrets),
+    ...limit,
+  ];
+}
+
+function limitDetails({ memoryLimit, isOutOfMemory }: ContainerView, host: MachineView): Detail[] {
+  if (!memoryLimit) return [];
+  const size = memorySize(memoryLimit);
+  const isOver = isOutOfMemory && memoryLimit <= host.memoryBytes;
+  return [isOver ? { icon: 'ban', text: t`over ${size} limit` } : { text: t`limit ${size}` }];
+}
+
+/** The role with which a node joined names its token, whatever its role is now. */
+export function tokenDetails({ nodeId, isLeader }: MachineView, events: readonly TraceEvent[]): Detail[] {
+  const tokens = { worker: { text: t`worker token` }, manager: { text: t`manager token` } };
+  if (isLeader) return [{ icon: 'key', text: t`Accepts:` }, tokens.worker, tokens.manager];
+  const joined = events.filter(isKind('node.joined')).find(({ objects }) => objects.includes(`node:${nodeId}`));
+  if (!joined) return [];
+  const { role } = joined.data;
+  const isRotated = events.some(
+    (one) => one.id > joined.id && one.kind === 'cluster.updated' && one.data.rotated.includes(`${role} token`),
+  );
+  return [{ icon: 'key', text: t`Came with:` }, tokens[role], ...(isRotated ? [{ text: t`(since replaced)` }] : [])];
+}
+
+export function cardDetails(asked: AskedDrawings, machine: MachineView, snapshot: Snapshot): Detail[] {
+  const node = nodeWithId(snapshot, machine.nodeId);
+  const images = linesIf(asked.registry, 'image', machine.builtImages?.map(imageText));
+  if (!snapshot.cluster || !machine.role) return images;
+  if (!node) return [...images, ...linesIf(asked.trust, 'ban', [t`refused`])];
+  const { rootRotation, rootDigest, secrets } = snapshot.cluster;
+  const ca = rootDigest.slice(-4);
+  // A manager that is cut off may lack the latest entries.
+  const stored = node.manager?.reachability === 'reachable' ? secrets?.map((name) => t`Raft log: ${name}`) : [];
+  return [
+    ...images,
+    ...linesIf(asked.store, 'lock', stored),
+    ...linesIf(
+      asked.trust,
+      'signature',
+      !rootRotation || rootRotation.waiting?.includes(node.id) ? [t`by CA ${ca}`] : [],
+    ),
+    ...linesIf(asked.trust, 'lock', machine.sessionWith ? [t`mutual TLS`] : []),
+    ...linesIf(asked.trust, 'key', node.manager ? [t`CA key`] : []),
+  ];
+}

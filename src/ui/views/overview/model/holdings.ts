@@ -1,0 +1,113 @@
+/** The things that live on a node beside its tasks: volumes, secrets, configs and its certificate. */
+import { plural, t } from '@lingui/core/macro';
+import type { TraceEvent } from '../../../../protocol/events.ts';
+import type { MachineView, Snapshot, VolumeContents, VolumeView } from '../../../../protocol/snapshot.ts';
+import { NO_SERVICE } from '../../../look/identity.ts';
+import { nodeWithId } from '../../../state/rows.ts';
+
+export interface HeldVolume {
+  name: string;
+  /** `some`: only a program's own files, or what was written since the older data stayed behind. */
+  fill: 'none' | 'some' | 'full';
+  isShared: boolean;
+  /** Wordings of its state, longest first. */
+  states: string[];
+  /** Its task has gone on without the data. */
+  isParted: boolean;
+  hueIndex: number;
+}
+
+export interface HeldFiles {
+  kind: 'secret' | 'config';
+  names: readonly string[];
+  /** The node has just deleted them. */
+  isGone: boolean;
+}
+
+export interface Holdings {
+  volumes: HeldVolume[];
+  files: HeldFiles[];
+  /** `old` and `new` name its issuer during and just after a CA rotation. Null: it is not shown. */
+  certificate: 'old' | 'new' | 'manager' | 'worker' | null;
+}
+
+/** Such a certificate needs a heading, or it would read as the node's role. */
+export const namesRole = (state: Holdings['certificate']): boolean => state === 'manager' || state === 'worker';
+
+/** Of more volumes than this, only the icons are shown. */
+export const VOLUMES_NAMED = 2;
+
+/** `recent` are the events of the last few seconds. */
+export function holdingsOf(
+  machine: MachineView,
+  snapshot: Snapshot,
+  recent: readonly TraceEvent[],
+  showsCertificate: boolean,
+): Holdings {
+  return {
+    // Anonymous volumes go with their containers.
+    volumes: (machine.volumes ?? []).flatMap((one) => (one.anonymous ? [] : heldVolume(one, machine.name, snapshot))),
+    files: [...heldFiles('secret', machine, recent), ...heldFiles('config', machine, recent)],
+    certificate: certificateOf(machine, snapshot, recent, showsCertificate),
+  };
+}
+
+function heldVolume(volume: VolumeView, host: string, { findings = [], services, machines }: Snapshot): HeldVolume {
+  const { name, contents, shared } = volume;
+  const partings = findings.flatMap((one) =>
+    one.code === 'volume-left-behind' && one.figures.volume === name ? one.figures : [],
+  );
+  const isNew = partings.some(({ to, hadOwn }) => to === host && !hadOwn);
+  const isLeft = partings.some(({ from, also }) => from === host || also?.includes(host));
+  const hasData = (one: VolumeView): boolean => one.name === name && (one.contents?.count ?? 0) > 0;
+  const isEmpty = !contents || (!hasData(volume) && (isNew || machines.some(({ volumes }) => volumes?.some(hasData))));
+  const hasRows = (one: VolumeView): boolean => one.name === name && one.contents?.unit === 'row';
+  // Bare tables count as data only while no other node has rows in them.
+  const lacksRows = contents?.unit === 'table' && machines.some(({ volumes }) => volumes?.some(hasRows));
+  const amount = isEmpty ? t`empty` : contentsText(lacksRows ? { unit: 'row', count: 0 } : contents);
+  const remark = shared ? t`shared` : isLeft ? t`left behind` : isNew ? t`new` : '';
+  const owner = services.find(({ mounts }) => mounts?.some(({ source }) => source === name));
+  return {
+    name,
+    fill: isEmpty || lacksRows ? 'none' : hasData(volume) && !isNew ? 'full' : 'some',
+    isShared: shared === true,
+    states: remark ? [`${remark}, ${amount}`, isEmpty || lacksRows ? amount : remark, amount] : [amount],
+    isParted: isLeft || isNew,
+    hueIndex: owner?.hueIndex ?? NO_SERVICE,
+  };
+}
+
+function contentsText({ unit, count }: VolumeContents): string {
+  if (unit === 'row') return plural(count, { one: '# row', other: '# rows' });
+  if (count === 0) return t`initialised`;
+  if (unit === 'table') return plural(count, { one: '# table', other: '# tables' });
+  if (unit === 'key') return plural(count, { one: '# key', other: '# keys' });
+  return plural(count, { one: '# file', other: '# files' });
+}
+
+function heldFiles(kind: HeldFiles['kind'], machine: MachineView, recent: readonly TraceEvent[]): HeldFiles[] {
+  const held = machine[`${kind}s`] ?? [];
+  const withdrawn = `${kind}.withdrawn` as const;
+  const gone = recent.flatMap((event) =>
+    event.kind === withdrawn && event.machine === machine.name ? event.data.name : [],
+  );
+  return [
+    { kind, names: held, isGone: false },
+    { kind, names: [...new Set(gone)].filter((name) => !held.includes(name)), isGone: true },
+  ].filter(({ names }) => names.length > 0);
+}
+
+function certificateOf(
+  { nodeId, role, known }: MachineView,
+  snapshot: Snapshot,
+  recent: readonly TraceEvent[],
+  isAsked: boolean,
+): Holdings['certificate'] {
+  const node = nodeWithId(snapshot, nodeId);
+  // A removed node keeps its certificate, which the managers then refuse.
+  if (!node?.certificate) return isAsked && !known ? role : null;
+  const waiting = snapshot.cluster?.rootRotation?.waiting;
+  if (waiting) return waiting.includes(node.id) ? 'old' : 'new';
+  if (recent.some(({ kind }) => kind === 'ca.rotation.completed')) return 'new';
+  return isAsked ? (role ?? node.role) : null;
+}

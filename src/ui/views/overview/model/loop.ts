@@ -1,0 +1,32 @@
+/** The reconciliation of one service: what is wanted, what the managers count, and what the leader last did about it. */
+import { t } from '@lingui/core/macro';
+import type { TraceEvent } from '../../../../protocol/events.ts';
+import type { ServiceView, Snapshot } from '../../../../protocol/snapshot.ts';
+
+export type Loop = { name: string; text: string; state?: 'busy' }[];
+
+/** Without a name, it follows the newest service. A job is left out, because its tasks are meant to end. */
+export function loopOf({ services }: Snapshot, events: readonly TraceEvent[], name: string): Loop | null {
+  const service = services.findLast((one) => !one.mode.endsWith('job') && (!name || one.name === name));
+  if (!service) return null;
+  const gap = Math.abs(service.desired - service.running);
+  const difference = service.running < service.desired ? t`${gap} too few` : t`${gap} too many`;
+  return [
+    { name: t`Desired state`, text: `${service.desired} × ${service.name}` },
+    { name: t`Actual state`, text: `${service.running} × ${service.name}` },
+    { name: t`Compare`, ...(gap > 0 ? { text: difference, state: 'busy' } : { text: t`no difference` }) },
+    { name: t`Last action`, text: lastAction(service, events) },
+  ];
+}
+
+function lastAction({ id, name }: ServiceView, events: readonly TraceEvent[]): string {
+  const actions = events.flatMap(({ kind, data, objects }) => {
+    const isAction = kind === 'task.created' || (kind === 'task.desired' && data.to === 'remove');
+    if (!isAction || !objects.includes(`service:${id}`)) return [];
+    const label = data.slot ? `${name}.${data.slot}` : name;
+    return kind === 'task.created' ? t`created ${label}` : t`removed ${label}`;
+  });
+  const last = actions.at(-1) ?? '';
+  const count = actions.filter((action) => action === last).length;
+  return count > 1 ? `${count}× ${last}` : last;
+}

@@ -1,0 +1,434 @@
+/**
+ * Selects and describes what the Overview shows of a snapshot. The model is plain data without running clocks, so it
+ * stays equal from one heartbeat to the next and React has nothing to do.
+ */
+import { t } from '@lingui/core/macro';
+import type { AskedDrawings, Drawing } from '../../../../course/format/page-parts.ts';
+import { isOutOfContact, isUnreachable } from '../../../../diagnosis/facts/actual-state.ts';
+import { hasNoRunningManager, workingQuorum } from '../../../../diagnosis/facts/working-quorum.ts';
+import type { Micros, TraceEvent } from '../../../../protocol/events.ts';
+import { raftBlockOf } from '../../../../protocol/reachability.ts';
+import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
+import { eventsUpTo, firstEventAt } from '../../../state/event-log.ts';
+import { openHostPorts } from '../../../state/host-ports.ts';
+import { machineNamed, nodeOfMachine, nodeWithId, serviceWithId, taskWithId } from '../../../state/rows.ts';
+import { dispatcherOf } from '../../canvas/dispatcher-of.ts';
+import { isOffOverlay } from '../../canvas/node-problems.ts';
+import { shortNames, withoutSharedPrefix } from '../../canvas/short-names.ts';
+import { GHOST_MICROS, hasEnded, isVisible, isWantedDown, replacementHost } from '../../canvas/task-states.ts';
+import { cutsOf, type OddLink } from '../../canvas/tools/cuts.ts';
+import { type Zone, zonesOf } from '../../canvas/zones.ts';
+import { cardDetails, tileDetails, tokenDetails } from './details.ts';
+import { type Holdings, holdingsOf } from './holdings.ts';
+import { type Loop, loopOf } from './loop.ts';
+import { isAlive, type NodeStatus, type Note, nodeStatus } from './node-status.ts';
+import { type Passage, passageOf } from './passage.ts';
+import { type Rank, ranksOf } from './ranking.ts';
+import { imageText, transferOf } from './registry.ts';
+import { fatalSilence, type Session, sessionOf } from './sessions.ts';
+import { containerTile, type Detail, type ServiceLook, slotOf, type Tile, taskTile } from './tiles.ts';
+
+export interface NodeModel extends NodeStatus {
+  name: string;
+  /** Without the prefix that all nodes share. */
+  shortName: string;
+  address: string;
+  /** It is a member of the Raft group, whether or not it is running. */
+  isManager: boolean;
+  isInSwarm: boolean;
+  session: Session | null;
+  rank: Rank | null;
+  holdings: Holdings;
+  details: Detail[];
+  transfer: string;
+  power: boolean;
+  /** Clients can reach it. */
+  isReachable: boolean;
+  /** Its overlay traffic can reach most other nodes. */
+  isConnected: boolean;
+  /** Letter of its side of a network partition. */
+  partition: string | null;
+  tiles: Tile[];
+  ports: number[];
+  /** Those of `ports` that are published in host mode and bypass the routing mesh. */
+  hostPorts: number[];
+  /** At least one of its ports leads into the ingress network. */
+  hasMeshPort: boolean;
+}
+
+export interface NetworkModel {
+  id: string;
+  name: string;
+  /** Without its stack's prefix. */
+  label: string;
+  isEncrypted?: true;
+  /** Selects its colour. */
+  position: number | 'ingress';
+}
+
+/** Two managers that exchange Raft messages, or would if they could. */
+export interface RaftLink {
+  from: string;
+  to: string;
+  broken: boolean;
+}
+
+export interface RaftModel {
+  /** Wordings of the group's state, longest first. */
+  titles: string[];
+  hasQuorum: boolean;
+  links: RaftLink[];
+  /** A leader is sending heartbeats that the picture can show. */
+  showsHeartbeats: boolean;
+}
+
+export interface OverviewModel {
+  /** Zone by zone, and managers first. */
+  nodes: NodeModel[];
+  /** Tasks without a node. */
+  pending: Tile[];
+  /** Top to bottom; ingress is last, next to the ports. */
+  networks: NetworkModel[];
+  raft: RaftModel | null;
+  /** The host to which the sessions lead. */
+  leader: string | null;
+  /** The leader shows its components, and this task in them. */
+  isLeaderOpen: boolean;
+  passage: Passage | null;
+  /** Takes the place of the leader's components. */
+  loop: Loop | null;
+  registry: string[] | null;
+  zones: Zone[];
+  /** A mechanism is prominent, so routine traffic fades. */
+  isCalmed: boolean;
+}
+
+/** An event leaves its mark for this long. It covers the default restart delay. */
+const RECENT: Micros = 8_000_000;
+const CALMING: readonly Drawing[] = [
+  'session',
+  'node-heartbeat',
+  'assignment',
+  'slot',
+  'ranking',
+  'leader',
+  'backends',
+  'gossip',
+  'probe',
+  'volume',
+  'secret',
+];
+
+/** The rows that pass the filter. */
+export type Shown = Pick<Snapshot, 'machines' | 'tasks'>;
+
+/** Returns the colour and short name of each service, by its name. */
+export function serviceLooks({ services }: Snapshot): Map<string, ServiceLook> {
+  const labels = shortNames(services);
+  return new Map(services.map(({ id, name, hueIndex }) => [name, { hueIndex, label: labels.get(id) ?? name }]));
+}
+
+/** `looks` may include earlier services, for containers that outlive the last manager. */
+export function overviewModel(
+  snapshot: Snapshot,
+  shown: Shown,
+  looks: ReadonlyMap<string, ServiceLook>,
+  events: readonly TraceEvent[] = [],
+  asked: AskedDrawings = {},
+): OverviewModel {
+  const { now, eventCount } = snapshot;
+  const recent = eventsUpTo(
+    events.slice(firstEventAt(events, now - RECENT), firstEventAt(events, now + 1)),
+    eventCount,
+  );
+  let earlier: readonly TraceEvent[] | undefined;
+  const past = (): readonly TraceEvent[] => (earlier ??= eventsUpTo(events, eventCount));
+  const zones = asked.zone === undefined ? [] : zonesOf(snapshot, asked.zone);
+  const zoneOf = ({ name, isManager }: NodeModel): number => {
+    const at = zones.findIndex(({ hosts }) => hosts.includes(name));
+    return at < 0 && !isManager ? zones.length : at;
+  };
+  const leader = dispatcherOf(snapshot);
+  // Passing badges would draw the eye from the loop, and suggest that the scheduler heeds limits.
+  const passing = asked.loop === undefined && asked.limit === undefined ? recent : [];
+  const ranks =
+    asked.ranking === undefined ? ranksOf(snapshot, passing, looks, false) : ranksOf(snapshot, past(), looks, true);
+  const tiles = tilesByMachine(snapshot, shown, looks, asked);
+  const hostNames = withoutSharedPrefix(shown.machines.map(({ name }) => name));
+  const { letters, odd } = cutsOf(snapshot);
+  const members = new Set(snapshot.quorum?.members.map(({ machine }) => machine));
+  const nodes = shown.machines
+    .map((machine, index): NodeModel => {
+      const { name, address, power } = machine;
+      const status = nodeStatus(machine, nodeOfMachine(snapshot, name), snapshot);
+      const partition = letters.get(name) ?? null;
+      const session = sessionOf(machine, status, leader, snapshot);
+      if (session && asked['node-heartbeat'] !== undefined) session.missed ??= fatalSilence(name, snapshot, past());
+      return {
+        ...status,
+        notes: [...status.notes, ...linkNotes(name, partition, odd, snapshot.links)],
+        name,
+        shortName: hostNames[index]!,
+        address,
+        isManager: snapshot.quorum ? members.has(name) : machine.role === 'manager',
+        isInSwarm: machine.swarm !== 'inactive' || (!power && nodeOfMachine(snapshot, name) !== undefined),
+        session,
+        rank: ranks.get(name) ?? null,
+        holdings: holdingsOf(machine, snapshot, recent, asked.certificate !== undefined),
+        details: [
+          ...cardDetails(asked, machine, snapshot),
+          ...(asked.token === undefined ? [] : tokenDetails(machine, past())),
+        ],
+        transfer: asked.registry === undefined ? '' : transferOf(machine, snapshot, past()),
+        power,
+        isReachable: isAlive(machine) && machine.cable,
+        isConnected: !isOffOverlay(snapshot, machine),
+        partition,
+        tiles: tiles.get(name) ?? [],
+        ...portsOf(machine, snapshot),
+      };
+    })
+    .sort((a, b) => zoneOf(a) - zoneOf(b) || Number(b.isManager) - Number(a.isManager));
+  const showsComponents = asked.leader !== undefined;
+  const loop = asked.loop === undefined || showsComponents ? null : loopOf(snapshot, past(), asked.loop);
+  return {
+    nodes,
+    pending: tiles.get(null) ?? [],
+    networks: networksOf(snapshot),
+    raft: raftOf(snapshot),
+    leader,
+    isLeaderOpen: showsComponents || loop !== null,
+    loop,
+    registry: asked.registry === undefined ? null : (snapshot.pushedImages ?? []).map(imageText),
+    passage: showsComponents && leader ? passageOf(snapshot, events) : null,
+    zones,
+    isCalmed:
+      nodes.some(({ rank, holdings }) => rank || holdings.certificate) ||
+      CALMING.some((name) => asked[name] !== undefined),
+  };
+}
+
+function tilesByMachine(
+  snapshot: Snapshot,
+  shown: Shown,
+  looks: ReadonlyMap<string, ServiceLook>,
+  asked: AskedDrawings,
+): Map<string | null, Tile[]> {
+  const endpoints = new Map(snapshot.network?.endpoints.map((endpoint) => [endpoint.container, endpoint]));
+  const networksOf = (container: string): string[] =>
+    endpoints.get(container)?.interfaces.flatMap(({ kind, network }) => (kind === 'overlay' ? [network] : [])) ?? [];
+  const tiles = new Map<string | null, Tile[]>();
+  const add = (machine: string | null, tile: Tile, task?: TaskView): void => {
+    const host = machineNamed(snapshot, machine);
+    const details = host ? tileDetails(asked, host, tile, task) : [];
+    if (details.length > 0) tile.details = details;
+    if (!tiles.get(machine)?.push(tile)) tiles.set(machine, [tile]);
+  };
+
+  const isKept = ({ successor, containerId }: TaskView): boolean =>
+    asked.replaced !== undefined && successor !== null && containerId !== null;
+  const tasks = currentTasks(shown.tasks, snapshot.now, isKept).filter(
+    (task) => isKept(task) || !isScaledAway(task, snapshot),
+  );
+  const updating = new Set(
+    tasks
+      .filter((task) => !isWantedDown(task) && task.image !== serviceWithId(snapshot, task.serviceId)?.image)
+      .map(({ serviceId }) => serviceId),
+  );
+  const successors = new Set(tasks.map(({ successor }) => successor));
+  for (const task of tasks) {
+    const machine = machineNamed(snapshot, task.machine);
+    // A task on a node that was deleted is neither on a card nor waiting for one.
+    if (!machine && (task.nodeId !== null || isWantedDown(task))) continue;
+    const replacedOn = replacementHost(snapshot, task);
+    const node = nodeWithId(snapshot, task.nodeId);
+    const tile = taskTile(task, {
+      service: serviceWithId(snapshot, task.serviceId),
+      serviceLabel: looks.get(task.serviceName)?.label ?? task.serviceName,
+      machine,
+      nodeIsDown: node?.state === 'down',
+      nodeIsUnreachable: isUnreachable(machine, node),
+      isOutOfContact: machine !== undefined && isOutOfContact(machine, snapshot),
+      replacedOn: replacedOn === task.machine ? null : replacedOn,
+      awaitsSuccessor: taskWithId(snapshot, task.successor)?.state !== 'running',
+      showsImage: updating.has(task.serviceId),
+      ingress: snapshot.networks?.find(({ ingress }) => ingress)?.id,
+      networksOf,
+    });
+    if (task.successor || successors.has(task.id)) tile.generation = task.successor ? 'old' : 'new';
+    add(task.machine, tile, task);
+  }
+
+  if (shown.tasks !== snapshot.tasks) return tiles;
+  for (const machine of shown.machines) {
+    for (const container of machine.containers) {
+      if (!isUnaccounted(container, snapshot)) continue;
+      // A container that has outlived its task no longer belongs to the service.
+      const isStray = Boolean(taskWithId(snapshot, container.taskId)?.machine);
+      const tile = containerTile(container, machine, networksOf, (name) => (isStray ? undefined : looks.get(name)));
+      const note = t`Its task has ended. It was started again, and the swarm does not manage it.`;
+      add(machine.name, isStray ? { ...tile, states: [t`Unmanaged`], facts: [...tile.facts, note] } : tile);
+    }
+  }
+  return tiles;
+}
+
+/** The task of a node that was removed names no host any more, and a container can be started again after its task has ended. */
+function isUnaccounted({ taskId, state, isRerun }: ContainerView, snapshot: Snapshot): boolean {
+  if (taskId === null || state !== 'running') return taskId === null;
+  const task = taskWithId(snapshot, taskId);
+  return isRerun || !task?.machine || task.state === 'complete' || task.state === 'failed';
+}
+
+/** Returns the tasks worth a tile, oldest first: the live ones, and for a while the last one that ended in each slot. */
+function currentTasks(tasks: readonly TaskView[], now: Micros, isKept: (task: TaskView) => boolean): TaskView[] {
+  const visible = tasks
+    .filter((task) => isVisible(task, now) || isKept(task))
+    .sort((a, b) => a.createdAt - b.createdAt || a.slot - b.slot);
+  const lastEnded = new Map(visible.filter(({ state }) => hasEnded(state)).map((task) => [slotOf(task), task]));
+  return visible.filter((task) => !hasEnded(task.state) || lastEnded.get(slotOf(task)) === task);
+}
+
+/** Scaling down leaves a slot's earlier failures in the task history. They stay on a card only while the service is short of a task. */
+function isScaledAway(task: TaskView, snapshot: Snapshot): boolean {
+  if (!hasEnded(task.state) || !isWantedDown(task) || snapshot.now < task.since + GHOST_MICROS) return false;
+  const service = serviceWithId(snapshot, task.serviceId);
+  return service?.mode === 'replicated' && !service.left;
+}
+
+function linkNotes(
+  name: string,
+  partition: string | null,
+  odd: readonly OddLink[],
+  all: Snapshot['links'] = [],
+): Note[] {
+  const isCutLink = ({ from, to }: OddLink): boolean =>
+    all.some((link) => link.cut && link.from === from && link.to === to);
+  const notes: Note[] = [];
+  if (partition !== null) {
+    const hint = t`It can reach only the nodes in the same partition.`;
+    notes.push({ text: t`Partition ${partition}`, tone: 'danger', hint });
+  }
+  for (const isCut of [true, false]) {
+    const links = odd.filter(
+      (link) => isCutLink(link) === isCut && (link.from === name || (link.both && link.to === name)),
+    );
+    if (links.length === 0) continue;
+    const peerOf = ({ from, to }: OddLink) => (from === name ? to : from);
+    const hint = links.map((link) => `${peerOf(link)}: ${link.words}`).join('; ');
+    const peer = peerOf(links[0]!);
+    const count = links.length;
+    const one = isCut ? t`No link to ${peer}` : t`Bad link to ${peer}`;
+    const several = isCut ? t`${count} links cut` : t`${count} bad links`;
+    notes.push({ text: count === 1 ? one : several, tone: 'danger', hint });
+  }
+  return notes;
+}
+
+function portsOf(machine: MachineView, snapshot: Snapshot): Pick<NodeModel, 'ports' | 'hostPorts' | 'hasMeshPort'> {
+  const { services, network, tasks } = snapshot;
+  const isReported = machine.known === 'node';
+  // Whether a real node that is Down still listens is unknown.
+  if (isReported && nodeWithId(snapshot, machine.nodeId)?.state === 'down')
+    return { ports: [], hostPorts: [], hasMeshPort: false };
+  const isMember =
+    machine.swarm !== 'locked' && machine.role !== null && nodeWithId(snapshot, machine.nodeId) !== undefined;
+  // A node that cannot reach a leader keeps only the ports in its own load balancer.
+  const isBehind = machine.power && isOutOfContact(machine, snapshot);
+  const isHere = (row: { machine: string }): boolean => row.machine === machine.name;
+  const mesh = [
+    ...(isMember && !isBehind ? services.flatMap(({ ports }) => ports.filter(({ mode }) => mode === 'ingress')) : []),
+    // The routing mesh keeps working when no manager is left to list the services.
+    ...(network?.balancers.filter(isHere).flatMap(({ ports }) => ports) ?? []),
+  ];
+  const own = isReported
+    ? tasks.flatMap((task) => (task.machine === machine.name ? openHostPorts(task, machine) : []))
+    : (network?.endpoints.filter(isHere) ?? []).flatMap(({ ports }) => ports.filter(({ mode }) => mode === 'host'));
+  const ports = new Set([...mesh, ...own].map(({ published }) => published).filter((port) => port > 0));
+  const sorted = [...ports].sort((a, b) => a - b);
+  const hostPorts = sorted.filter((port) => !mesh.some(({ published }) => published === port));
+  return { ports: sorted, hostPorts, hasMeshPort: mesh.length > 0 };
+}
+
+function networksOf({ networks = [], network }: Snapshot): NetworkModel[] {
+  const known = new Map<string, { name: string; ingress: boolean; isOverlay: boolean }>();
+  for (const { id, name, ingress, driver } of networks)
+    known.set(id, { name, ingress, isOverlay: driver === 'overlay' });
+  for (const { network: id, name, ingress } of network?.overlays ?? [])
+    known.set(id, { name, ingress, isOverlay: true });
+  const all = [...known].map(([id, facts]) => ({ id, ...facts }));
+  const stacks = new Map(networks.map(({ id, stack }) => [id, stack]));
+  const drawn = all.filter(({ ingress, isOverlay }) => ingress || isOverlay);
+  const labels = shortNames(drawn.map(({ id, name }) => ({ id, name, stack: stacks.get(id) ?? null })));
+  const isEncrypted = (id: string): boolean =>
+    networks.some((one) => one.id === id && one.encrypted) ||
+    (network?.overlays ?? []).some((one) => one.network === id && one.encrypted);
+  const named = (id: string, name: string): Omit<NetworkModel, 'position'> => ({
+    id,
+    name,
+    label: labels.get(id) ?? name,
+    ...(isEncrypted(id) && { isEncrypted: true }),
+  });
+  return [
+    ...all
+      .filter(({ ingress }) => !ingress)
+      .flatMap(({ id, name, isOverlay }, position) => (isOverlay ? [{ ...named(id, name), position }] : [])),
+    ...all
+      .filter(({ ingress }) => ingress)
+      .map(({ id, name }) => ({ ...named(id, name), position: 'ingress' as const })),
+  ];
+}
+
+function raftOf(snapshot: Snapshot): RaftModel | null {
+  const { machines, stale } = snapshot;
+  const quorum = workingQuorum(snapshot);
+  if (!quorum) {
+    if (!hasNoRunningManager(snapshot)) return null;
+    return { titles: [t`Raft: no manager is running`], hasQuorum: false, links: [], showsHeartbeats: false };
+  }
+  if (stale) {
+    const isLost = stale.cause === 'lost-quorum';
+    const titles = [isLost ? t`Raft: quorum lost` : t`Raft: state unknown`];
+    return { titles, hasQuorum: false, links: [], showsHeartbeats: false };
+  }
+  const { members, needed, term, leader, staleLeader } = quorum;
+  // `quorum.leader` is set a moment after the vote, when the winner has committed its first entry.
+  const hasWon = (one: MachineView): boolean =>
+    one.name !== staleLeader && isAlive(one) && one.raft?.role === 'leader' && one.raft.term === term;
+  const hasLeader = leader !== null || machines.some(hasWon);
+  const total = members.length;
+  const up = members.filter(({ reachable }) => reachable).length;
+  const hasQuorum = up >= needed;
+  const isWatched = machines.some(({ known }) => known === 'node');
+  const counts = t`Raft: ${up} of ${total} managers, quorum ${needed}`;
+  let titles = isWatched ? [counts] : [t`Raft: ${up} of ${total} managers, quorum ${needed}, term ${term}`, counts];
+  if (!hasQuorum) titles = [t`Raft: quorum lost, ${up} of ${total} managers, ${needed} needed`];
+  else if (!hasLeader && staleLeader) titles = [t`Raft: no working leader, ${up} of ${total} managers`];
+  else if (!hasLeader) titles = [t`Raft: no leader, ${up} of ${total} managers, quorum ${needed}`];
+  else if (total === 1)
+    titles = [...(isWatched ? [] : [t`Raft: 1 of 1 manager, term ${term}`]), t`Raft: 1 of 1 manager`];
+  const links = raftLinks(snapshot);
+  return { titles, hasQuorum, links, showsHeartbeats: hasLeader && links.some(({ broken }) => !broken) };
+}
+
+/** Links every leader and candidate with all members, and every follower with the leader that it still believes in. */
+function raftLinks(snapshot: Snapshot): RaftLink[] {
+  const { machines, links: faults = [] } = snapshot;
+  const links = new Map<string, RaftLink>();
+  const isUp = (machine: MachineView): boolean =>
+    !machine.troubles?.paused && isAlive(machine) && machine.cable && machine.raft !== null;
+  const add = (a: string, b: string): void => {
+    const [from, to] = a < b ? [a, b] : [b, a];
+    const isCut = faults.some((link) => link.cut && [a, b].includes(link.from) && [a, b].includes(link.to));
+    const [one, other] = [machineNamed(snapshot, a), machineNamed(snapshot, b)];
+    const works = one && other && isUp(one) && isUp(other) && !raftBlockOf(one, other, faults);
+    if (a !== b) links.set(`${from} ${to}`, { from, to, broken: isCut || !works });
+  };
+  for (const machine of machines) {
+    const { name, raft } = machine;
+    if (!raft || !isAlive(machine)) continue;
+    if (raft.role !== 'follower') for (const member of raft.members) add(name, member);
+    else if (raft.leaderMachine !== undefined) add(raft.leaderMachine, name);
+  }
+  return [...links.values()];
+}

@@ -1,0 +1,60 @@
+/** Follows one task through the leader's orchestrator, allocator, scheduler and dispatcher. */
+import { t } from '@lingui/core/macro';
+import type { Micros, TraceEvent } from '../../../../protocol/events.ts';
+import type { Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
+import { firstEventAt, nextEvent } from '../../../state/event-log.ts';
+import { serviceWithId } from '../../../state/rows.ts';
+import { taskLabel } from '../../canvas/marks/message-looks.ts';
+import { isWantedDown } from '../../canvas/task-states.ts';
+
+export interface Passage {
+  task: string;
+  label: string;
+  hueIndex: number | undefined;
+  /** The result of each component that is done with the task, in full and in short. The next one has it now. */
+  results: string[][];
+  /** Why that one cannot go on; empty if it can. */
+  obstacle: string;
+}
+
+export const COMPONENTS = 4;
+/** After this time, the newest task gives way to one that is stuck. */
+const NEW_FOR: Micros = 8_000_000;
+
+/** The state `new` awaits the allocator, `pending` the scheduler, and `assigned` the node's answer to the dispatcher. */
+const doneWith = ({ state }: TaskView): number =>
+  ['new', 'pending', 'assigned'].indexOf(state === 'allocated' ? 'pending' : state) + 1 || COMPONENTS;
+
+export function passageOf(snapshot: Snapshot, events: readonly TraceEvent[]): Passage | null {
+  const ledSince =
+    events.findLast(({ kind, id }) => kind === 'manager.leader.started' && id <= snapshot.eventCount)?.at ?? 0;
+  const isOwnWork = (one: TaskView): boolean =>
+    doneWith(one) < COMPONENTS ? !isWantedDown(one) : one.machine !== null && one.createdAt >= ledSince;
+  const tasks = snapshot.tasks
+    .filter((one) => one.serviceId !== null && isOwnWork(one) && !('preview' in one))
+    .sort((a, b) => b.createdAt - a.createdAt || a.slot - b.slot);
+  const task = tasks.find((one) => snapshot.now - one.createdAt < NEW_FOR || doneWith(one) < COMPONENTS) ?? tasks[0];
+  if (!task) return null;
+  const before = (events[firstEventAt(events, task.createdAt)]?.id ?? snapshot.eventCount) - 1;
+  const allocation = nextEvent(
+    events,
+    before,
+    ({ kind, objects }) => kind === 'task.allocated' && objects.includes(`task:${task.id}`),
+  );
+  const addresses = allocation?.kind === 'task.allocated' ? allocation.data.addresses : null;
+  const label = taskLabel(task, snapshot);
+  const node = task.machine ?? '';
+  const results = [
+    [t`created ${label}`, label],
+    addresses ? (addresses[0]?.split('/', 1) ?? [t`needs no address`, t`no IP`]) : [t`allocated`],
+    [t`chose ${node}`, node],
+    [t`sent to ${node}`, t`sent`],
+  ].slice(0, doneWith(task));
+  return {
+    task: task.id,
+    label,
+    hueIndex: serviceWithId(snapshot, task.serviceId)?.hueIndex,
+    results,
+    obstacle: task.state === 'pending' && task.err ? t`No suitable node` : '',
+  };
+}

@@ -1,0 +1,112 @@
+/** The scheduler's latest verdict on each node, for as long as the tasks that it placed do not run yet. */
+
+import { plural, t } from '@lingui/core/macro';
+import { type DecidingRule, type Decision, decidingRule } from '../../../../diagnosis/facts/decision-figures.ts';
+import { nodeStateText } from '../../../../diagnosis/words/docker-terms.ts';
+import { filterName, rejectionText } from '../../../../diagnosis/words/reasons.ts';
+import type { RankedNode, RejectedNode } from '../../../../protocol/event-payloads.ts';
+import type { TraceEvent } from '../../../../protocol/events.ts';
+import { MAX_FAILURES } from '../../../../protocol/scheduler-limits.ts';
+import type { Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
+import { splitRef, taskWithId } from '../../../state/rows.ts';
+import { taskLabel } from '../../canvas/marks/message-looks.ts';
+import { hasEnded, isWantedDown } from '../../canvas/task-states.ts';
+import type { ServiceLook } from './tiles.ts';
+
+export interface Rank {
+  verdict: 'chosen' | 'eligible' | 'rejected';
+  /** Wordings of the reason, longest first. */
+  texts: string[];
+  /** The reason in full. */
+  description: string;
+  /** The number of tasks that the node was given. */
+  given: number;
+  hueIndex?: number | undefined;
+  /** While decisions take their turns: the task that the node gets in this one. */
+  task?: string;
+}
+
+const isComing = (task: TaskView): boolean => task.state !== 'running' && !hasEnded(task.state) && !isWantedDown(task);
+
+/** A task that takes longer to start waits for its health check, which then is the thing to watch. */
+const isProbed = ({ state, since }: TaskView, { now }: Snapshot): boolean => state === 'starting' && now - since > 2e6;
+
+/**
+ * Returns the ranks by host. The first few decisions take turns. Afterwards, tasks of a service that were placed together
+ * count as one decision, with the figures from before it. `isKept`: the decision stays after they run.
+ */
+export function ranksOf(
+  snapshot: Snapshot,
+  events: readonly TraceEvent[],
+  looks: ReadonlyMap<string, ServiceLook>,
+  isKept: boolean,
+): Map<string, Rank> {
+  const ranks = new Map<string, Rank>();
+  const recent = isKept || snapshot.tasks.some(isComing) ? decisionsIn(snapshot, events) : [];
+  const turn = recent.find(({ event }) =>
+    snapshot.highlights?.some(({ topic, id }) => topic === 'decision' && id === event.id),
+  );
+  const latest = turn ?? recent.findLast(({ task }) => isKept || (isComing(task) && !isProbed(task, snapshot)));
+  if (!latest) return ranks;
+  const { serviceId, serviceName } = latest.task;
+  const service = looks.get(serviceName)?.label || serviceName;
+  const batch = turn
+    ? [turn]
+    : recent.filter(({ task, event }) => task.serviceId === serviceId && event.at === latest.event.at);
+  const subject = { hueIndex: looks.get(serviceName)?.hueIndex, ...(turn && { task: taskLabel(turn.task, snapshot) }) };
+  const placements = batch.flatMap(({ event }) => (event.kind === 'scheduler.decision' ? [event.data] : []));
+  const isTieLost = ([, ...figures]: RankedNode, ranking: readonly RankedNode[]): boolean =>
+    ranking.some(([host, ...own]) => own.join() === figures.join() && !placements.some(({ node }) => node === host));
+  for (const placement of placements)
+    for (const ranked of placement.ranking ?? []) {
+      const [host] = ranked;
+      if (ranks.has(host)) continue;
+      const given = placements.filter(({ node }) => node === host).length;
+      const rule = decidingRule(placement);
+      const texts = rankTexts(ranked, rule, service);
+      const figure = texts[2];
+      if (given === 1 && rule === 'tie' && isTieLost(ranked, placement.ranking!) && figure)
+        texts.unshift(t`${figure}, wins the tie`);
+      ranks.set(host, {
+        verdict: given > 0 ? 'chosen' : 'eligible',
+        texts,
+        description: texts[0]!,
+        given,
+        ...(given > 0 && subject),
+      });
+    }
+  // A host that has joined again is also rejected under its former entry.
+  for (const rejected of batch.flatMap(({ event }) => event.data.refused ?? []))
+    if (!ranks.has(rejected[0])) ranks.set(rejected[0], rejection(rejected));
+  return ranks;
+}
+
+function decisionsIn(snapshot: Snapshot, events: readonly TraceEvent[]): { event: Decision; task: TaskView }[] {
+  return events.flatMap((event) => {
+    if (event.kind !== 'scheduler.decision' && event.kind !== 'scheduler.unfit') return [];
+    const task = taskWithId(snapshot, event.objects.map(splitRef).find(({ kind }) => kind === 'task')?.id ?? null);
+    return task ? [{ event, task }] : [];
+  });
+}
+
+function rankTexts([, failures, count, total]: RankedNode, rule: DecidingRule, service: string): string[] {
+  if (failures >= MAX_FAILURES) return [t`${failures} failures`];
+  const own = [
+    plural(count, { one: `# task of ${service}`, other: `# tasks of ${service}` }),
+    `${count} × ${service}`,
+    plural(count, { one: '# task', other: '# tasks' }),
+    String(count),
+  ];
+  return rule === 'allTasks' ? [t`${count} × ${service}, ${total} in total`, t`${total} in total`] : own;
+}
+
+function rejection([, filter, text, , [reason]]: RejectedNode): Rank {
+  const state =
+    reason?.code === 'availability' ? reason.availability : reason?.code === 'not-ready' ? reason.state : null;
+  const texts = [state ? nodeStateText(state) : filterName(filter)];
+  if (reason?.code === 'constraint') {
+    const constraint = reason.key.replace(/^node\.(labels\.)?/, '') + reason.operator + reason.value;
+    texts.unshift(t`fails ${constraint}`, constraint);
+  }
+  return { verdict: 'rejected', texts, description: reason ? rejectionText(reason) : text, given: 0 };
+}

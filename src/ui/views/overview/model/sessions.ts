@@ -1,0 +1,48 @@
+/** Each node's session with the leader's dispatcher. A follower may relay it, which the picture leaves out. */
+
+import { isOutOfContact } from '../../../../diagnosis/facts/actual-state.ts';
+import type { TraceEvent } from '../../../../protocol/events.ts';
+import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
+import { machineNamed, nodeOfMachine } from '../../../state/rows.ts';
+import { missedHeartbeats } from '../../canvas/node-problems.ts';
+import { isAlive, type NodeStatus } from './node-status.ts';
+
+export interface Session {
+  /** `seeking`: the node has yet to register with a leader. */
+  state: 'open' | 'seeking' | 'broken';
+  /** Present while the leader counts towards marking the node Down, and afterwards if the heartbeats are asked for. */
+  missed?: { count: number; limit: number };
+}
+
+/** Returns the missed heartbeats for which a node is now Down. */
+export function fatalSilence(host: string, snapshot: Snapshot, events: readonly TraceEvent[]): Session['missed'] {
+  const node = nodeOfMachine(snapshot, host);
+  if (node?.state !== 'down' || !node.message.startsWith('heartbeat failure')) return undefined;
+  const event = events.findLast(({ kind, objects }) => kind === 'node.silent' && objects.includes(`node:${node.id}`));
+  return event?.kind === 'node.silent' ? { count: event.data.periods, limit: event.data.periods } : undefined;
+}
+
+/** Returns null for a host outside this swarm, and where the managers do not tell. */
+export function sessionOf(
+  machine: MachineView,
+  { notes }: NodeStatus,
+  leader: string | null,
+  snapshot: Snapshot,
+): Session | null {
+  const node = nodeOfMachine(snapshot, machine.name);
+  if (!node || !snapshot.quorum || snapshot.stale || machine.name === leader) return null;
+  const { silence, state } = node;
+  if (silence && notes.some(({ countdown }) => countdown === 'down'))
+    return {
+      state: 'broken',
+      missed: { count: missedHeartbeats(silence, snapshot.now).length, limit: silence.periods },
+    };
+  // A host that has left is missed like any other, but has no session.
+  if (node.id !== machine.nodeId) return null;
+  if (!isAlive(machine) || state === 'down') return { state: 'broken' };
+  if (leader === null) return { state: 'seeking' };
+  if (isOutOfContact(machine, snapshot)) return { state: 'broken' };
+  const relay = machineNamed(snapshot, machine.sessionWith);
+  const isOpen = machine.known === 'node' || (relay !== undefined && !isOutOfContact(relay, snapshot));
+  return { state: state === 'ready' && isOpen ? 'open' : 'seeking' };
+}

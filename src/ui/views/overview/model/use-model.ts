@@ -1,0 +1,59 @@
+/** Keeps the Overview's model up to date, and renders React again only when something that it shows has changed. */
+import { useEffect, useState } from 'react';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { useDrawings } from '../../../state/drawings.ts';
+import { filterSnapshot, useFilter } from '../../../state/filter.ts';
+import { usePreview } from '../../../state/preview-state.ts';
+import { throttled } from '../../../state/throttle.ts';
+import { withPreview } from '../../canvas/with-preview.ts';
+import { type OverviewModel, overviewModel, serviceLooks } from './model.ts';
+import type { ServiceLook } from './tiles.ts';
+
+/** No window has room for cards beyond this size, so no model is built. */
+const LARGEST = { nodes: 48, tasks: 900 } as const;
+/** With more tasks than this, the model is built a few times a second instead of for every snapshot. */
+const BUSY = { tasks: 120, intervalMs: 250 } as const;
+
+/** `too large`: only the map can show the cluster. Null: there is no snapshot yet. */
+export type ModelState = OverviewModel | 'too large' | null;
+
+export function useOverviewModel(): ModelState {
+  const [looks] = useState(() => new Map<string, ServiceLook>());
+  const [model, setModel] = useState(() => currentModel(looks));
+  useEffect(() => {
+    let shown = '';
+    const update = (): void => {
+      const next = currentModel(looks);
+      const text = JSON.stringify(next);
+      if (text !== shown) setModel(next);
+      shown = text;
+    };
+    update();
+    const updateSoon = throttled(update, BUSY.intervalMs);
+    const stops = [
+      updateSoon.cancel,
+      useCluster.subscribe(({ snapshot, sessionNumber }, before) => {
+        if (snapshot === before.snapshot) return;
+        if (sessionNumber === before.sessionNumber && (snapshot?.tasks.length ?? 0) > BUSY.tasks) updateSoon(undefined);
+        else update();
+      }),
+      usePreview.subscribe(update),
+      useDrawings.subscribe(update),
+      useFilter.subscribe(update),
+    ];
+    return () => {
+      for (const stop of stops) stop();
+    };
+  }, [looks]);
+  return model;
+}
+
+function currentModel(looks: Map<string, ServiceLook>): ModelState {
+  const { snapshot, events } = useCluster.getState();
+  if (!snapshot) return null;
+  const whole = withPreview(snapshot, usePreview.getState().preview);
+  const shown = filterSnapshot(whole, useFilter.getState().text);
+  if (shown.machines.length > LARGEST.nodes || shown.tasks.length > LARGEST.tasks) return 'too large';
+  for (const [name, look] of serviceLooks(whole)) looks.set(name, look);
+  return overviewModel(whole, shown, looks, events.list, useDrawings.getState());
+}

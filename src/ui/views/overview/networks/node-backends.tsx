@@ -1,0 +1,115 @@
+/** The open list of backends, at the picture's lower edge, and the line by which it hangs from its node's port or VIP. */
+import { t } from '@lingui/core/macro';
+import { ChevronsUpDown, X } from 'lucide-react';
+import type { JSX } from 'react';
+import type { BalancerView } from '../../../../protocol/network-view.ts';
+import { Button } from '../../../components/button.tsx';
+import { Menu, type MenuSection } from '../../../components/menu.tsx';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { openDrawing } from '../../../state/drawings.ts';
+import { addressText, BackendStrip } from '../../canvas/backends/backend-strip.tsx';
+import { stripHeight } from '../../canvas/backends/strip-size.ts';
+import { type ListId, subjectOf } from '../../canvas/backends/subject.ts';
+import type { Layout } from '../layout/layout.ts';
+import { closeList } from './open-backends.ts';
+
+const MOST_NODES = 48;
+const SMALL = {
+  variant: 'quiet',
+  size: 'small',
+  className: 'size-6! min-h-0! min-w-0!',
+  'data-speaker-only': true,
+} as const;
+
+interface Props {
+  list: ListId;
+  /** Null under the map. */
+  layout: Layout | null;
+  left: number;
+  width: number;
+  /** The height of the bars that stay in sight below it. */
+  inset: number;
+}
+
+export default function NodeBackends({ list, layout, left, width, inset }: Props): JSX.Element {
+  const card = layout?.cards.get(list.machine);
+  const height = stripHeight(width) + 1;
+  const isPort = layout?.model.networks.find(({ id }) => id === list.network)?.position === 'ingress';
+  const x = !card ? left : isPort ? card.port.x : card.box.x + card.box.w - 20;
+  const y = (isPort ? card?.port.y : card?.row.lines.get(list.network)) ?? 0;
+  // From an upper row, the line passes the lower ones on their right.
+  const isLowest = !layout || card?.row === layout.rows.at(-1);
+  const stem = isLowest ? x : Math.min(layout.right + 7, left + width - 4);
+  const close = (): void => {
+    document
+      .querySelector<HTMLElement>(isPort ? '[data-ports][aria-expanded="true"]' : '[data-vips]')
+      ?.focus({ preventScroll: true });
+    closeList();
+  };
+  return (
+    <>
+      {layout && card && (
+        <svg
+          aria-hidden="true"
+          data-layer="network"
+          width={layout.width}
+          height={layout.height}
+          className="overview-lines"
+        >
+          <path
+            d={`M${x} ${y + 8}V${isLowest ? y + 8 : card.row.clientLine + 6}H${stem}V${layout.height - height + 2}`}
+            fill="none"
+            stroke="var(--t1)"
+            strokeWidth={4}
+            strokeLinejoin="round"
+          />
+          {!isPort && (
+            <g transform={`translate(${x} ${y})`}>
+              <rect x={-16} y={-8} width={32} height={17} rx={6} fill="var(--inverse)" />
+              <text y={5} textAnchor="middle" className="fill-on-inverse text-caption font-bold">
+                VIP
+              </text>
+            </g>
+          )}
+        </svg>
+      )}
+      <div
+        data-layer="network"
+        className="sticky z-2 phone:bg-stage"
+        style={{ bottom: inset, height, marginLeft: left, marginTop: layout ? -height : 0 }}
+      >
+        <BackendStrip id={list} width={width} stem={stem - left}>
+          <Menu
+            {...SMALL}
+            icon={ChevronsUpDown}
+            chevron={false}
+            aria-label={t`Show another load balancer`}
+            sections={() => otherLists(list)}
+          />
+          <Button {...SMALL} icon={X} aria-label={t`Close the list of backends`} onClick={close} />
+        </BackendStrip>
+      </div>
+    </>
+  );
+}
+
+/** Offers the node's other ports and VIPs, and the same one on other nodes. */
+function otherLists(list: ListId): MenuSection[] {
+  const balancers = useCluster.getState().snapshot?.network?.balancers ?? [];
+  const section = (rows: BalancerView[], labelOf: (row: BalancerView) => string): MenuSection => ({
+    selection: 'single',
+    items: rows.map((row) => ({
+      label: labelOf(row),
+      checked: subjectOf(row) === subjectOf(list),
+      onAction: () => openDrawing('backends', subjectOf(row)),
+    })),
+  });
+  const elsewhere = balancers.filter(({ service, network }) => service === list.service && network === list.network);
+  return [
+    section(
+      balancers.filter(({ machine }) => machine === list.machine),
+      (row) => `${row.name} ${addressText(row)}`,
+    ),
+    section(elsewhere.slice(0, MOST_NODES), ({ machine }) => machine),
+  ];
+}

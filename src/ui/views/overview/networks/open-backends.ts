@@ -1,0 +1,110 @@
+/** Decides which list of backends the Overview shows, and makes room for it under the nodes. */
+import { createContext } from 'react';
+import { create } from 'zustand';
+import { useShallow } from 'zustand/react/shallow';
+import type { Micros } from '../../../../protocol/events.ts';
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { shownLayout, useDock } from '../../../state/dock.ts';
+import { closeDrawing, openDrawing, useDrawings } from '../../../state/drawings.ts';
+import { useGuide } from '../../../state/guide.ts';
+import { callsOf } from '../../canvas/backends/calls.ts';
+import { findList, type ListId, subjectOf } from '../../canvas/backends/subject.ts';
+import type { Card, Layout } from '../layout/layout.ts';
+
+/** Two typed requests to one load balancer within this time open its list unasked. */
+const REPEATED_WITHIN: Micros = 60_000_000;
+/** The least distances above and below the network lines, and from a card's lower edge to the client line and to the list. */
+const LEAST = { aboveLines: 9, belowLines: 12, toClients: 15, toList: 20 } as const;
+
+/** The list that is on screen. */
+export const ShownList = createContext<ListId | null>(null);
+
+/** The user closed the list after this flow, so only later ones open it again. */
+const useDismissal = create(() => ({ sessionNumber: -1, flow: 0 }));
+
+export function useWantedList(): { list: ListId | null; isAsked: boolean } {
+  const subject = useDrawings(({ backends, gossip }) => backends || (gossip ?? backends));
+  const isWork = useDock((state) => shownLayout(state) === 'work');
+  const dismissal = useDismissal();
+  const stepBeganAt = useGuide((state) => state.stepBeganAt ?? 0);
+  const list = useCluster(
+    useShallow(({ snapshot, sessionNumber }) => {
+      if (!snapshot) return null;
+      if (subject !== undefined) return findList(snapshot, subject);
+      const after = sessionNumber === dismissal.sessionNumber ? dismissal.flow : 0;
+      const service = isWork && repeatedlyCalled(snapshot, after, stepBeganAt);
+      return service ? findList(snapshot, service) : null;
+    }),
+  );
+  return { list, isAsked: subject !== undefined };
+}
+
+function repeatedlyCalled(snapshot: Snapshot, after: number, since: Micros): string | undefined {
+  const calls = callsOf(snapshot).filter(
+    ({ flow, at, isNested }) => flow > after && at >= since && !isNested && snapshot.now - at < REPEATED_WITHIN,
+  );
+  return calls.findLast((call, index) => call.balancer === calls[index - 1]?.balancer)?.service;
+}
+
+export function togglePort(machine: string, port: number, shown: ListId | null): void {
+  const { services = [], network } = useCluster.getState().snapshot ?? {};
+  const ingress = network?.overlays.find((one) => one.ingress);
+  const own = network?.balancers.filter((one) => one.machine === machine) ?? [];
+  const service = [...services, ...own].findLast(({ ports }) => ports.some(({ published }) => published === port));
+  if (!service || !ingress) return;
+  const subject = subjectOf({ name: service.name, machine, network: ingress.network });
+  if (shown && subjectOf(shown) === subject) closeList();
+  else openDrawing('backends', subject);
+}
+
+export function closeList(): void {
+  const { snapshot, sessionNumber } = useCluster.getState();
+  useDismissal.setState({ sessionNumber, flow: (snapshot && callsOf(snapshot).at(-1)?.flow) ?? 0 });
+  closeDrawing('backends');
+  closeDrawing('gossip');
+}
+
+/** Frees the lowest `height` pixels by shortening the last row's wires, which moves no tile and no Kill button. Null if they are too short. */
+export function withRoomBelow(layout: Layout, height: number): Layout | null {
+  const last = layout.rows.at(-1);
+  if (!last || layout.model.zones.length > 0 || layout.model.registry) return null;
+  const { padding, powerButton, statusLine } = layout.density;
+  const top = layout.height - height;
+  const lift = Math.max(0, last.bottom + LEAST.toList - top);
+  const lowest = [...layout.cards.values()].filter(({ row }) => row === last);
+  const filled = Math.max(
+    ...lowest.map(({ statusLines }) => last.top + padding + powerButton + statusLines * statusLine),
+    ...lowest.flatMap(({ tiles }) => tiles.map(({ box }) => box.y + box.h)),
+  );
+  const linesLift = Math.max(0, Math.min(lift, Math.min(...last.lines.values()) - filled - LEAST.aboveLines));
+  if (lift > linesLift && last.bottom - lift < Math.max(...last.lines.values()) - linesLift + LEAST.belowLines)
+    return null;
+  const row = {
+    ...last,
+    bottom: last.bottom - lift,
+    lines: new Map([...last.lines].map(([id, y]) => [id, y - linesLift])),
+    clientLine: Math.min(last.clientLine, top - LEAST.toList + LEAST.toClients),
+  };
+  const lifted = lowest.map((card): [string, Card] => [
+    card.node.name,
+    {
+      ...card,
+      row,
+      box: { ...card.box, h: card.box.h - lift },
+      port: { ...card.port, y: row.bottom },
+      hostPort: { ...card.hostPort, y: row.bottom },
+    },
+  ]);
+  // A full-size Clients box is tall enough for the line to stay straight.
+  const isStraight = layout.clients.y === last.clientLine && !layout.density.isPinned;
+  const clients = isStraight ? { ...layout.clients, y: row.clientLine } : layout.clients;
+  return { ...layout, clients, rows: layout.rows.with(-1, row), cards: new Map([...layout.cards, ...lifted]) };
+}
+
+/** Extends a layout by `height` empty pixels. A client line from below passes beside them. */
+export const extended = (layout: Layout, height: number): Layout => ({
+  ...layout,
+  height: layout.height + height,
+  clients: { ...layout.clients, y: layout.clients.y + height },
+});
