@@ -17,7 +17,7 @@ import { useGuide } from '../state/guide.ts';
 import { prefetchTime } from '../state/prefetch-time.ts';
 import { send } from '../state/worker-client.ts';
 import { ScrollCue } from '../views/canvas/scroll-cue.tsx';
-import CutStrip from '../views/canvas/tools/cut-strip.tsx';
+import CutStrip, { useHasUndrawnCuts } from '../views/canvas/tools/cut-strip.tsx';
 import { Overview } from '../views/overview/overview-view.tsx';
 import { ApplicationView, NetworkView, ProblemList, RaftView, SceneBand, SchedulerView, Slide } from './lazy-parts.ts';
 import { Unavailable } from './unavailable.tsx';
@@ -60,7 +60,7 @@ function CaptionAndView({ isWall }: { isWall: boolean }) {
   const hasFlags = useGoalFlags((state) => state.flags.length > 0);
   const view = useCluster((state) => state.view);
   // A scene says itself what it does to the links, and its picture needs the room.
-  const hasCuts = useCluster((state) => (state.snapshot?.links?.length ?? 0) > 0) && !hasScene;
+  const hasCuts = useHasUndrawnCuts() && !hasScene;
   const isListOpen = useIsListOpen();
   const content = useRef<HTMLDivElement>(null);
   const over = useRef<HTMLCanvasElement>(null);

@@ -1,6 +1,6 @@
 /**
  * Draws the strip of requests. Answers are low, slow ones are higher and hollow, and failures reach the top however few
- * they are. The answers of an updated service have its hue, and are hatched like its tiles if their version is outdated.
+ * they are. The answers of an updated service have its hue, and are pale like its tiles if their version is outdated.
  * They dip while the update leaves the service short of tasks. A request that still waits has a failure's outline.
  */
 import { t } from '@lingui/core/macro';
@@ -87,7 +87,7 @@ function drawBar(ctx: CanvasRenderingContext2D, bar: RequestBar, { size, snapsho
       ctx.fillStyle = edge;
       ctx.fillRect(x, y, width, 1);
     }
-    if (solid < height) hatch(ctx, edge, ...stackTo(height, `${fill}30`));
+    if (solid < height) stackTo(height, `${fill}66`);
   } else if (has('answered')) stackTo(size.answered, `${palette.line2}b0`);
   if (has('slow')) {
     const [, y, , height] = stackTo(size.slow, palette.t1);
@@ -98,26 +98,6 @@ function drawBar(ctx: CanvasRenderingContext2D, bar: RequestBar, { size, snapsho
   // The width follows the share, or a few failures in every bar would look like a complete outage.
   ctx.fillStyle = palette.danger;
   ctx.fillRect(x, 0, Math.max(3, Math.round((width * failed) / countOf(groups, () => true))), size.failed);
-}
-
-/** The diagonals lie on one grid, so they continue from bar to bar. */
-function hatch(
-  ctx: CanvasRenderingContext2D,
-  colour: string,
-  x: number,
-  y: number,
-  width: number,
-  height: number,
-): void {
-  const spacing = 5;
-  ctx.beginPath();
-  for (let sum = Math.ceil((x + y) / spacing) * spacing; sum < x + width + y + height; sum += spacing) {
-    const [from, to] = [Math.max(x, sum - y - height), Math.min(x + width, sum - y)];
-    ctx.moveTo(from, sum - from);
-    ctx.lineTo(to, sum - to);
-  }
-  ctx.strokeStyle = colour;
-  ctx.stroke();
 }
 
 /** Writes above the low bars, the most important label first. One that finds no room is left out. */

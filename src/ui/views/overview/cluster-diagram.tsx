@@ -1,18 +1,20 @@
 /**
- * Draws a layout. From back to front: Raft band, cards, lines, tiles and labels, flights. Each part names its `data-layer`
+ * Draws a layout. From back to front: Raft band or islands, cards, lines, tiles and labels, flights. Each part names its `data-layer`
  * and each control its `data-control`, so that a lesson can hide them without moving anything.
  */
 
 import { plural, t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
-import { type CSSProperties, type JSX, useCallback, useEffect, useRef } from 'react';
+import { type CSSProperties, type JSX, useCallback, useEffect, useMemo, useRef } from 'react';
 import { useCanFault } from '../../actions/quick-actions.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { useGoalFlags } from '../../state/goal-flags.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { allowFewerSnapshots } from '../../state/snapshot-pace.ts';
 import type { Measure } from '../canvas/geometry.ts';
+import { GoalFlagText } from '../canvas/goals/goal-flag-text.tsx';
 import { useMarkLayer } from '../canvas/marks/mark-layer.ts';
 import type { Moment } from '../canvas/marks/sprite.ts';
 import { NodeCard } from './cards/node-card.tsx';
@@ -20,7 +22,10 @@ import { RegistryBar } from './cards/registry-bar.tsx';
 import { TaskTile } from './cards/task-tile.tsx';
 import { useTileMotion } from './cards/tile-motion.ts';
 import { ZoneFrames } from './cards/zone-frames.tsx';
+import { boxStyle, labelsOf, type StandingLabels } from './labels/label.ts';
+import { standingLabels } from './labels/standing-labels.ts';
 import { ControlPlaneLabels, SessionLines } from './lane/control-plane.tsx';
+import { Islands, Rifts } from './lane/islands.tsx';
 import { OpenLeader } from './lane/open-leader.tsx';
 import { RaftArcs, RaftBands } from './lane/raft-group.tsx';
 import { nameLineOf, tileInset } from './layout/card-layout.ts';
@@ -46,9 +51,11 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
   const trails = useRef<SVGGElement>(null);
   const theme = useCluster((state) => state.theme);
   const hasChosenRequest = useCluster(({ selection }) => selection?.startsWith('flow:') ?? false);
+  const flags = useGoalFlags((state) => state.flags);
+  const labels = useMemo(() => standingLabels(layout, measure, flags), [layout, measure, flags]);
   const compose = useCallback(
-    (moment: Moment) => markFrame({ layout, measure, theme, hasChosenRequest }, moment),
-    [layout, measure, theme, hasChosenRequest],
+    (moment: Moment) => markFrame({ layout, labels, measure, theme, hasChosenRequest }, moment),
+    [layout, labels, measure, theme, hasChosenRequest],
   );
   useMarkLayer(compose, markers, trails);
   useEffect(allowFewerSnapshots, []);
@@ -61,35 +68,36 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
       data-density={density.name}
       data-pinned={density.isPinned}
       data-wrapped={layout.rows.length > 1 || undefined}
+      data-travelling={model.isSending || undefined}
       data-calmed={model.isCalmed || undefined}
       className="overview"
       style={{ width, height, ...sizesOf(density) }}
       {...diagramHandlers}
     >
-      <RaftBands layout={layout} />
+      <RaftBands layout={layout} labels={labels} />
+      <Islands layout={layout} labels={labels} />
       <ZoneFrames layout={layout} measure={measure} canKill={canKill} />
       {!model.raft && !hasLesson && hasShells && <NoSwarmHint layout={layout} />}
       {cards.map((card) => (
         <NodeCard key={card.node.name} card={card} density={density} canKill={canKill} />
       ))}
       <svg aria-hidden="true" width={width} height={height} fill="none" className="overview-lines">
-        <RaftArcs layout={layout} />
+        <RaftArcs layout={layout} labels={labels} />
         <SessionLines layout={layout} />
         {hasTraffic && <ClientLines layout={layout} />}
         {model.networks.map((network) => (
           <NetworkLine key={network.id} layout={layout} network={network} />
         ))}
-        <Partitions layout={layout} />
+        <Rifts layout={layout} />
         <g ref={trails} />
       </svg>
-      {layout.rows.map((row) => (
-        <NetworkNames key={row.top} layout={layout} row={row} measure={measure} />
-      ))}
+      <NetworkNames layout={layout} labels={labels} />
       {cards.map((card) => card.portLabel && <PortLabel key={card.node.name} card={card} mode="ingress" />)}
       {cards.map((card) => card.hostPortLabel && <PortLabel key={card.node.name} card={card} mode="host" />)}
       {model.registry && layout.rows.map((row) => <RegistryBar key={row.top} layout={layout} row={row} />)}
       <OpenLeader layout={layout} measure={measure} />
-      <ControlPlaneLabels layout={layout} measure={measure} />
+      <ControlPlaneLabels layout={layout} labels={labels} />
+      <NodeFlags labels={labels} />
       {tray && <PendingTray tray={tray} />}
       <div ref={markers} aria-hidden="true" data-marks className="overview-flights" />
     </div>
@@ -112,15 +120,18 @@ function sizesOf(density: Density): CSSProperties {
   return Object.fromEntries(Object.entries(sizes).map(([name, size]) => [name, `${size}px`]));
 }
 
-/** Draws a dashed line between neighbours that are in different partitions. */
-function Partitions({ layout }: { layout: Layout }): JSX.Element {
-  const cards = [...layout.cards.values()].filter(({ node }) => node.partition !== null);
-  const cuts = cards.flatMap(({ node, box, row }, index) => {
-    const left = cards[index - 1];
-    if (left?.row !== row || left.node.partition === node.partition) return [];
-    return [`M${box.x - layout.density.gap / 2} ${row.top - 14}V${row.bottom + 10}`];
-  });
-  return <path d={cuts.join('')} stroke="var(--danger)" strokeWidth={3} strokeDasharray="7 5" />;
+function NodeFlags({ labels }: { labels: StandingLabels }): JSX.Element | null {
+  const flags = labelsOf(labels, 'flag');
+  if (flags.length === 0) return null;
+  return (
+    <section aria-label={t`Still missing`} className="pointer-events-none absolute inset-0 z-4 whitespace-nowrap">
+      {flags.map((flag) => (
+        <div key={flag.of} className="absolute" style={boxStyle(flag)}>
+          <GoalFlagText text={flag.text} />
+        </div>
+      ))}
+    </section>
+  );
 }
 
 function PendingTray({ tray: { box, title, tiles, more, density } }: { tray: Tray }): JSX.Element {
@@ -154,8 +165,8 @@ function NoSwarmHint({ layout: { left, rows, density, model } }: { layout: Layou
       className="absolute right-3 flex items-center text-t2"
       style={{
         left,
-        top: (rows[0]?.top ?? density.band) - density.band,
-        height: density.band,
+        top: 0,
+        height: rows[0]?.top,
         fontSize: density.status,
       }}
     >

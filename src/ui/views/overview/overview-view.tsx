@@ -88,8 +88,10 @@ export function Overview(): JSX.Element {
   const opened = useMemo(() => {
     if (!closed || listHeight === 0) return null;
     const still = closed.height <= free ? withRoomBelow(closed, listHeight) : null;
-    // Only a list that was asked for may rearrange the cards.
-    return still ?? (isAsked ? extended(layoutAbove(listHeight) ?? closed, listHeight) : null);
+    if (still) return still;
+    const above = layoutAbove(listHeight);
+    // Only a list that was asked for may make the picture scroll.
+    return isAsked || (above && above.height + listHeight <= free) ? extended(above ?? closed, listHeight) : null;
   }, [closed, layoutAbove, listHeight, isAsked, free]);
   const layout = opened ?? closed;
   const list = opened || (isAsked && width > 0) ? wanted : null;

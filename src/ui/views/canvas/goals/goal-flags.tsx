@@ -1,17 +1,20 @@
-/** Draws each goal flag on the top edge of its node or service. */
+/** Draws each goal flag on the top edge of its service, or of its node on the map. The cards' flags go through their label pass. */
+
 import { t } from '@lingui/core/macro';
-import { Flag } from 'lucide-react';
 import type { JSX } from 'react';
 import { useGoalFlags } from '../../../state/goal-flags.ts';
+import { useTools } from '../../../state/tools.ts';
 import { useObjectBoxes } from '../objects/object-boxes.ts';
+import { GoalFlagText } from './goal-flag-text.tsx';
 
 /** An object that is narrower than this, in pixels, has no room for a flag. */
 const MIN_WIDTH = 110;
 
-export default function GoalFlags(): JSX.Element {
-  const flags = useGoalFlags((state) => state.flags);
+export default function GoalFlags(): JSX.Element | null {
+  const isMap = useTools((state) => state.move !== null);
+  const flags = useGoalFlags((state) => state.flags).filter(({ on }) => isMap || on.startsWith('service:'));
   const boxes = useObjectBoxes();
-  const flagged = flags.flatMap(({ on }) => boxes.get(on) ?? []);
+  if (flags.length === 0) return null;
   return (
     <section
       aria-label={t`Still missing`}
@@ -20,19 +23,13 @@ export default function GoalFlags(): JSX.Element {
       {flags.map(({ on, text }) => {
         const box = boxes.get(on);
         if (!box || box.w < MIN_WIDTH) return null;
-        // A second line would cover the Raft title, so a node's flag first grows to the right, as far as the next flag.
-        const next = flagged.filter(({ x, y }) => y === box.y && x > box.x).map(({ x }) => `${x - box.x}px`);
-        const maxWidth = on.startsWith('service:') ? box.w : `min(${[`100% - ${box.x}px`, ...next].join(', ')})`;
         return (
           <div
             key={on}
-            className="absolute flex w-max -translate-y-full justify-center"
-            style={{ left: box.x, top: box.y + 3, minWidth: box.w, maxWidth }}
+            className="absolute flex -translate-y-full justify-center"
+            style={{ left: box.x, top: box.y + 3, width: box.w }}
           >
-            <span className="flex items-start gap-1 rounded-[3px] border border-dashed border-t2 bg-stage px-1 leading-3.5 text-t1">
-              <Flag size={12} aria-hidden="true" className="mt-px flex-none" />
-              {text}
-            </span>
+            <GoalFlagText text={text} />
           </div>
         );
       })}

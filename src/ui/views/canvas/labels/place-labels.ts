@@ -1,5 +1,5 @@
 /** Places the labels of a picture in one pass. Each takes the first of its places that is still free, or is left out. */
-import { type Box, overlaps } from '../../../state/geometry.ts';
+import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
 
 export interface Obstacle extends Box {
   /** The object's name. Only a label that is about it may lie on it. */
@@ -42,14 +42,21 @@ const STEP = 4;
 /** Yields `place`, and then its copies up to `reachX` and `reachY` pixels away, nearest first. */
 export function* around<Place extends Box>(place: Place, reachX: number, reachY = 0): Generator<Place> {
   yield place;
-  const shiftsUpTo = (reach: number): number[] => {
-    const steps = Math.max(0, Math.floor(reach / STEP));
-    return Array.from({ length: 2 * steps + 1 }, (_, index) => (index - steps) * STEP);
-  };
-  const shifts = shiftsUpTo(reachY)
-    .flatMap((y) => shiftsUpTo(reachX).map((x) => ({ x, y, distance: x * x + y * y })))
-    .sort((a, b) => a.distance - b.distance);
-  for (const { x, y } of shifts.slice(1)) yield { ...place, x: place.x + x, y: place.y + y };
+  for (const { x, y } of shiftsUpTo(Math.floor(reachX / STEP), Math.floor(reachY / STEP)))
+    yield { ...place, x: place.x + x, y: place.y + y };
+}
+
+/** A travelling label asks for the same shifts on every tick. */
+const knownShifts = new Map<string, Point[]>();
+
+function shiftsUpTo(stepsX: number, stepsY: number): Point[] {
+  const key = `${stepsX} ${stepsY}`;
+  const axis = (steps: number): number[] => Array.from({ length: 2 * steps + 1 }, (_, index) => (index - steps) * STEP);
+  if (!knownShifts.has(key)) {
+    const grid = axis(Math.max(0, stepsY)).flatMap((y) => axis(Math.max(0, stepsX)).map((x) => ({ x, y })));
+    knownShifts.set(key, grid.sort((a, b) => a.x ** 2 + a.y ** 2 - b.x ** 2 - b.y ** 2).slice(1));
+  }
+  return knownShifts.get(key)!;
 }
 
 /** Moves a place by as little as it takes to lie within `bounds`. */

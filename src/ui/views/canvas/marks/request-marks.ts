@@ -26,7 +26,7 @@ export function retraced(key: string, since: Micros, speed: number, restMs = 0, 
 
 const hasFailed = ({ failure, status }: RequestView): boolean => failure !== null || status >= 500;
 
-/** `isCalmed`: something else is being shown, so the clients' ordinary requests get no label. */
+/** `isCalmed`: something else is being shown, so the clients' requests get no label. */
 export function requestMarks({ now, recentRequests = [] }: Snapshot, speed: number, isCalmed: boolean): RequestMark[] {
   const requests = firstInEachInterval(
     recentRequests.filter(({ kind }) => kind === 'typed' || showsRoutine(speed)).sort((a, b) => a.id - b.id),
@@ -39,7 +39,8 @@ export function requestMarks({ now, recentRequests = [] }: Snapshot, speed: numb
   requests.sort((a, b) => Number(b.kind === 'typed') - Number(a.kind === 'typed'));
   return requests.flatMap((request) => {
     const { id, kind, slowAfter, endedAt } = request;
-    const isLabelled = kind === 'typed' || (kind === 'load' && slowAfter !== undefined) || named.includes(request);
+    const isLabelled =
+      kind === 'typed' || (!isCalmed && kind === 'load' && slowAfter !== undefined) || named.includes(request);
     const rest = kind === 'typed' ? 'typed' : hasFailed(request) ? 'failed' : isLabelled ? 'answered' : null;
     return retraced(`request ${id}`, endedAt, speed, rest ? REST_MS[rest] : 0)
       .filter(({ until }) => until > now)

@@ -1,10 +1,12 @@
 /** A line above the view that lists the partitions, or else the degraded links, and can restore them. */
+
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { carryOut } from '../../../actions/effects.ts';
 import { restoreEffects } from '../../../actions/link-effects.ts';
 import { Button } from '../../../components/button.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
+import { useTools } from '../../../state/tools.ts';
 import { cutsOf } from './cuts.ts';
 import { Tag } from './node-tags.tsx';
 import { namesText } from './partitions.ts';
@@ -15,6 +17,15 @@ export const MAX_ENTRIES = 4;
 export function restoreLinks(): void {
   const { snapshot } = useCluster.getState();
   if (snapshot) carryOut(restoreEffects(snapshot));
+}
+
+/** The Overview's cards draw a partition themselves, as islands. */
+export function useHasUndrawnCuts(): boolean {
+  const isMap = useTools((state) => state.move !== null);
+  return useCluster(
+    ({ snapshot, view }) =>
+      (snapshot?.links?.length ?? 0) > 0 && (isMap || view !== 'cluster' || cutsOf(snapshot).partitions.length < 2),
+  );
 }
 
 export default function CutStrip(): JSX.Element {

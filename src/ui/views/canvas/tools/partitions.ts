@@ -12,6 +12,8 @@ export interface Partition {
   letter: string;
   machines: readonly string[];
   verdict: string;
+  /** Shorter wordings of it, longest first. */
+  briefly: readonly string[];
   hasQuorum: boolean;
 }
 
@@ -62,12 +64,16 @@ function verdictOf(
   { machines, quorum, links }: Topology,
   partition: ReadonlySet<string>,
   areLinked: (a: string, b: string) => boolean,
-): Pick<Partition, 'verdict' | 'hasQuorum'> {
+): Pick<Partition, 'verdict' | 'briefly' | 'hasQuorum'> {
   if (machines.every(({ name, daemon }) => !partition.has(name) || daemon === 'stopped'))
-    return { verdict: t`no daemon is running`, hasQuorum: false };
-  const noManager = { verdict: t`no working manager: containers keep running, nothing can change`, hasQuorum: false };
+    return { verdict: t`no daemon is running`, briefly: [], hasQuorum: false };
+  const noManager = {
+    verdict: t`no working manager: containers keep running, nothing can change`,
+    briefly: [t`no working manager`, t`no manager`],
+    hasQuorum: false,
+  };
   if (!quorum || quorum.members.length === 0)
-    return machines.some(({ role }) => role) ? noManager : { verdict: t`no swarm yet`, hasQuorum: false };
+    return machines.some(({ role }) => role) ? noManager : { verdict: t`no swarm yet`, briefly: [], hasQuorum: false };
   const running = machines.filter(
     ({ name, raft, troubles }) => partition.has(name) && raft !== null && !troubles?.paused,
   );
@@ -90,13 +96,17 @@ function verdictOf(
   const leading = present.find(({ name }) => name === leader);
   const isLed = leading !== undefined && reachOf(leading) >= needed;
   const here = isLed ? reachOf(leading) : Math.max(...present.map(reachOf));
-  if (here < needed) return { verdict: t`${here} of ${total} managers: no quorum`, hasQuorum: false };
-  if (!isLed) return { verdict: t`${here} of ${total} managers: elects a new leader`, hasQuorum: true };
+  const briefly = [
+    here < needed ? t`${here} of ${total}: no quorum` : t`${here} of ${total}: quorum`,
+    `${here}/${total}`,
+  ];
+  if (here < needed) return { verdict: t`${here} of ${total} managers: no quorum`, briefly, hasQuorum: false };
+  if (!isLed) return { verdict: t`${here} of ${total} managers: elects a new leader`, briefly, hasQuorum: true };
   const verdict = plural(total, {
     one: `the only manager: led by ${leader}`,
     other: `${here} of # managers: led by ${leader}`,
   });
-  return { verdict, hasQuorum: true };
+  return { verdict, briefly, hasQuorum: true };
 }
 
 /** Lists up to `most` names; a longer list is cut off with a count of the rest. */

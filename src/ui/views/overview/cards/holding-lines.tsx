@@ -9,15 +9,27 @@ import { type HeldFiles, type HeldVolume, type Holdings, namesRole, VOLUMES_NAME
 import type { Detail } from '../model/tiles.ts';
 import { LabelledMark } from '../parts/labelled-mark.tsx';
 
-export function HoldingLines({ holdings, plan }: { holdings: Holdings; plan: VolumePlan }): JSX.Element {
+export function HoldingLines({
+  holdings,
+  details,
+  plan,
+}: {
+  holdings: Holdings;
+  details: Detail[];
+  plan: VolumePlan;
+}): JSX.Element {
   const { volumes, files, certificate } = holdings;
   return (
     <>
       {certificate && <Certificate state={certificate} />}
+      {files.map((held) => (
+        <Files key={`${held.kind} ${held.isGone}`} {...held} />
+      ))}
+      <DetailLines details={details} />
       {volumes.length > VOLUMES_NAMED ? (
         <div className="overview-line text-t2">
           {volumes.map((volume) => (
-            <Volume key={volume.name} volume={volume} form="icon" state="" />
+            <Volume key={volume.name} volume={volume} form="icon" />
           ))}
           <span className="shrink-[10000] truncate">
             {plural(volumes.length, { one: '# volume', other: '# volumes' })}
@@ -25,12 +37,9 @@ export function HoldingLines({ holdings, plan }: { holdings: Holdings; plan: Vol
         </div>
       ) : (
         volumes.map((volume, at) => (
-          <Volume key={volume.name} volume={volume} form={plan.isLarge ? 'large' : 'line'} state={plan.states[at]!} />
+          <Volume key={volume.name} volume={volume} form={plan.isLarge ? 'large' : 'line'} text={plan.texts[at]} />
         ))
       )}
-      {files.map((held) => (
-        <Files key={`${held.kind} ${held.isGone}`} {...held} />
-      ))}
     </>
   );
 }
@@ -52,10 +61,10 @@ export function DetailLines({ details }: { details: readonly Detail[] }): JSX.El
 interface VolumeProps {
   volume: HeldVolume;
   form: 'large' | 'line' | 'icon';
-  state: string;
+  text?: VolumePlan['texts'][number];
 }
 
-function Volume({ volume, form, state }: VolumeProps): JSX.Element {
+function Volume({ volume, form, text }: VolumeProps): JSX.Element {
   const { name, fill, isShared, isParted, hueIndex, states } = volume;
   const theme = useCluster((world) => world.theme);
   const colours = serviceIdentity(hueIndex, theme);
@@ -77,10 +86,10 @@ function Volume({ volume, form, state }: VolumeProps): JSX.Element {
       ) : (
         <Cylinder level={fill} fill={colours.fill} edge={colours.edge} />
       )}
-      {form !== 'icon' && (
+      {text && (
         <div>
-          <TailFirst text={name} separator="_" />
-          <span className={isParted ? 'font-semibold text-danger' : 'text-t2'}>{state}</span>
+          <span className="truncate">{text.name}</span>
+          <span className={isParted ? 'font-semibold text-danger' : 'text-t2'}>{text.state}</span>
         </div>
       )}
     </LabelledMark>

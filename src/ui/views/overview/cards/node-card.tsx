@@ -13,9 +13,9 @@ import type { Card } from '../layout/layout.ts';
 import type { NodeModel } from '../model/model.ts';
 import type { NodeTone, Note } from '../model/node-status.ts';
 import { useHighlight } from '../parts/highlight.ts';
+import { CapacityBar } from './capacity-bar.tsx';
 import { CountdownText, ElectionRing } from './clocks.tsx';
-import { DetailLines, HoldingLines, TailFirst } from './holding-lines.tsx';
-import { ReservedMeters } from './reserved-meters.tsx';
+import { HoldingLines, TailFirst } from './holding-lines.tsx';
 import { TaskTile } from './task-tile.tsx';
 
 const noteTones = {
@@ -75,12 +75,11 @@ export function NodeCard({ card, density, canKill }: { card: Card; density: Dens
         )}
       </div>
       {!card.isRoleBeside && <RoleLine node={node} />}
-      {node.meters.length > 0 && <ReservedMeters meters={node.meters} plan={card.meters} />}
       {node.notes.map((note) => (
         <NoteLine key={note.text} node={name} note={note} />
       ))}
-      <HoldingLines holdings={node.holdings} plan={card.volumes} />
-      <DetailLines details={node.details} />
+      {card.capacity && <CapacityBar plan={card.capacity} />}
+      <HoldingLines holdings={node.holdings} details={node.details} plan={card.volumes} />
       {card.tiles.map((placed) => (
         <TaskTile key={placed.tile.ref} placed={placed} origin={box} form={density.task} canKill={canKill} />
       ))}

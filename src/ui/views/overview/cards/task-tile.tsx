@@ -1,11 +1,10 @@
 /** One task or container: its name, its state and the button that kills it. */
+
 import { t } from '@lingui/core/macro';
 import { Check, CircleHelp, Hourglass, type LucideIcon, Minus, Plus, TriangleAlert, X } from 'lucide-react';
-import type { CSSProperties, JSX } from 'react';
+import type { JSX } from 'react';
 import { killContainer, killTask } from '../../../actions/quick-actions.ts';
 import { Tooltip } from '../../../components/tooltip.tsx';
-import { serviceIdentity } from '../../../look/identity.ts';
-import { useCluster } from '../../../state/cluster-store.ts';
 import type { Point } from '../../../state/geometry.ts';
 import { splitRef } from '../../../state/rows.ts';
 import type { PlacedTile } from '../layout/card-layout.ts';
@@ -13,6 +12,7 @@ import type { Density } from '../layout/density.ts';
 import type { Tile, TileLook } from '../model/tiles.ts';
 import { useTileHighlight } from '../parts/highlight.ts';
 import { markStyle } from '../parts/hue-mark.ts';
+import { useHueStyle } from '../parts/hue-style.ts';
 import { DetailLines } from './holding-lines.tsx';
 import { Probes, probesText } from './probes.tsx';
 
@@ -37,9 +37,8 @@ interface Props {
 
 export function TaskTile({ placed, origin, form, canKill }: Props): JSX.Element {
   const { tile, box, lines, state, image } = placed;
-  const theme = useCluster((world) => world.theme);
   const highlight = useTileHighlight(tile);
-  const { fill, edge, ink } = serviceIdentity(tile.hueIndex, theme);
+  const hue = useHueStyle(tile.hueIndex);
   const { name } = tile;
   const details = form === 'cell' ? undefined : tile.details;
   const hasButton = canKill && tile.canBeKilled && placed.hasButtonRoom;
@@ -59,9 +58,9 @@ export function TaskTile({ placed, origin, form, canKill }: Props): JSX.Element 
       data-outdated={tile.outdated || undefined}
       data-highlight={highlight}
       className="overview-tile overview-marked"
-      style={{ ...style, ...markStyle(tile.hueIndex), '--fill': fill, '--edge': edge, '--ink': ink } as CSSProperties}
+      style={{ ...style, ...markStyle(tile.hueIndex), ...hue }}
     >
-      {tile.generation === 'new' && form === 'tile' && tile.look !== 'failed' && (
+      {tile.generation === 'new' && !tile.version && form === 'tile' && tile.look !== 'failed' && (
         <span data-text={t`new`} className="overview-new" />
       )}
       {details && (

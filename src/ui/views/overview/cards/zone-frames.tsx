@@ -1,4 +1,4 @@
-/** Frames the nodes that share a label's value. A zone that spans several rows has a frame in each. */
+/** Frames the nodes that share a label's value. A zone that spans several rows or islands has a frame in each. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { Tooltip } from '../../../components/tooltip.tsx';
@@ -18,10 +18,14 @@ interface Props {
 export function ZoneFrames(props: Props): JSX.Element[] {
   const { model, rows, cards } = props.layout;
   return model.zones.flatMap((zone) =>
-    rows.flatMap((row) => {
-      const members = [...cards.values()].filter((card) => card.row === row && zone.hosts.includes(card.node.name));
-      return members[0] ? <Frame key={members[0].node.name} {...props} zone={zone} members={members} /> : [];
-    }),
+    rows.flatMap((row) =>
+      row.shores.flatMap(({ island }) => {
+        const members = [...cards.values()].filter(
+          (card) => card.row === row && card.node.island === island && zone.hosts.includes(card.node.name),
+        );
+        return members[0] ? <Frame key={members[0].node.name} {...props} zone={zone} members={members} /> : [];
+      }),
+    ),
   );
 }
 

@@ -1,4 +1,5 @@
 /** Lays out the inside of one node card: how its header wraps, and the grid of its tiles. */
+
 import { t } from '@lingui/core/macro';
 import { hueMark } from '../../../look/identity.ts';
 import type { Box } from '../../../state/geometry.ts';
@@ -7,6 +8,7 @@ import { wordsOf, wrapName } from '../../canvas/short-names.ts';
 import { type Holdings, namesRole, VOLUMES_NAMED } from '../model/holdings.ts';
 import type { NodeModel } from '../model/model.ts';
 import type { Tile } from '../model/tiles.ts';
+import { CAPACITY_LINES, type CapacityPlan, planCapacity } from './capacity-layout.ts';
 import { type Density, sharesWires } from './density.ts';
 
 interface FittedName {
@@ -38,19 +40,11 @@ export function powerWord(power: boolean, label: ButtonLabel): string {
   return power ? t({ message: 'Kill', context: 'node button' }) : t({ message: 'Start', context: 'node button' });
 }
 
-export interface MeterPlan {
-  /** Where the word Reserved stands. */
-  caption: 'beside' | 'above' | 'none';
-  /** Each meter has a line of its own. */
-  isStacked: boolean;
-  lines: number;
-}
-
 export interface VolumePlan {
   /** The volume takes two lines. */
   isLarge: boolean;
-  /** For each volume, the wording of its state that fits; empty if none does. */
-  states: string[];
+  /** For each volume, the wordings that fit. The state is empty if none does. */
+  texts: { name: string; state: string }[];
 }
 
 export interface CardPlan {
@@ -61,7 +55,7 @@ export interface CardPlan {
   isRoleBeside: boolean;
   /** The header has room for a second button. */
   hasButtonRoom: boolean;
-  meters: MeterPlan;
+  capacity: CapacityPlan | null;
   volumes: VolumePlan;
   statusLines: number;
   /** The most tiles in one row. */
@@ -96,6 +90,7 @@ export const MARK_WIDTH = 6;
 const ICON_WIDTH = 16;
 /** The width of the health checks' marks, with the space before them. */
 const PROBES_WIDTH = 60;
+const DIGIT_EM = 0.62;
 /** The width of a detail's icon and margins. */
 const DETAIL_FRAME = 24;
 
@@ -138,10 +133,10 @@ function planHeader(node: NodeModel, inner: number, density: Density, measure: M
     0,
   );
   const roleLines = isRoleBeside ? 0 : lineCount(node.role, inner - roleIcon, status, measure);
-  const meters = planMeters(node, inner, density, measure);
+  const capacity = node.capacity && planCapacity(node.capacity, inner, density.taskState, measure);
   const volumes = planVolumes(node.holdings, inner, density, measure);
   const { files, certificate } = node.holdings;
-  const volumeLines = volumes.isLarge ? 2 : volumes.states.length > VOLUMES_NAMED ? 1 : volumes.states.length;
+  const volumeLines = volumes.isLarge ? 2 : volumes.texts.length > VOLUMES_NAMED ? 1 : volumes.texts.length;
   const heldLines =
     volumeLines + files.length + node.details.length + (namesRole(certificate) ? 2 : Number(certificate !== null));
   return {
@@ -150,39 +145,31 @@ function planHeader(node: NodeModel, inner: number, density: Density, measure: M
     buttonLabel: hasWord ? 'beside' : fitsBelow ? 'below' : 'none',
     isRoleBeside,
     hasButtonRoom: (hasWord ? withWord : powerButton + 4) + powerButton + 4 <= free,
-    meters,
+    capacity,
     // One line is reserved for notes, so that tiles do not jump when a countdown appears.
-    statusLines: roleLines + meters.lines + Math.max(hasLowHeader ? 0 : 1, noteLines + heldLines),
+    statusLines: roleLines + Math.max(hasLowHeader ? 0 : 1, noteLines + heldLines + (capacity ? CAPACITY_LINES : 0)),
   };
 }
 
+/** A volume takes a second line before it loses its state, and loses its stack's prefix before that. */
 function planVolumes({ volumes }: Holdings, inner: number, density: Density, measure: Measure): VolumePlan {
   const { status, statusLine, task, isList } = density;
-  const isLarge = volumes.length === 1 && (task === 'tile' || isList === true);
-  const states = volumes.map(({ name, states: all }) => {
-    const taken = isLarge ? 2 * statusLine + 2 : status + 9 + measure(name.replace(/^[^_]+_/, '…_'), status, 400);
-    return all.find((state) => measure(state, status, 600) <= inner - taken) ?? '';
-  });
-  return { isLarge, states };
-}
-
-/** A meter's padding on both sides, and the gap before it. */
-const METER_FRAME = 6;
-const METER_GAP = 4;
-
-/** The caption gets a line of its own only where height is not scarce. */
-function planMeters({ meters }: NodeModel, inner: number, density: Density, measure: Measure): MeterPlan {
-  if (meters.length === 0) return { caption: 'none', isStacked: false, lines: 0 };
-  const { taskState: size, task } = density;
-  const width = meters.reduce(
-    (sum, { label, isNearlyFull }) => sum + measure(label, size, isNearlyFull ? 700 : 400) + METER_FRAME + METER_GAP,
-    -METER_GAP,
-  );
-  if (measure(t`Reserved`, size, 400) + METER_GAP + width <= inner)
-    return { caption: 'beside', isStacked: false, lines: 1 };
-  const isStacked = width > inner;
-  const lines = isStacked ? meters.length : 1;
-  return task === 'tile' ? { caption: 'above', isStacked, lines: lines + 1 } : { caption: 'none', isStacked, lines };
+  const plan = (isLarge: boolean): VolumePlan => {
+    const room = inner - (isLarge ? 2 * statusLine + 2 : status + 9);
+    const texts = volumes.map(({ name: whole, states }) => {
+      const short = whole.replace(/^[^_]+_(?=.)/, '');
+      const fits = (name: string, state: string): boolean => {
+        const [first, second] = [measure(name, status, 400), measure(state, status, 600)];
+        return (isLarge ? Math.max(first, second) : first + second) <= room;
+      };
+      const state = states.find((one) => fits(isLarge ? '' : short, one)) ?? '';
+      return { name: fits(whole, state) ? whole : short, state };
+    });
+    return { isLarge, texts };
+  };
+  const small = plan(false);
+  if (volumes.length !== 1) return small;
+  return task === 'tile' || isList || (volumes[0]!.isParted && !small.texts[0]!.state) ? plan(true) : small;
 }
 
 type Grid = Pick<CardPlan, 'columns' | 'rows' | 'spots' | 'wirePitch'>;
@@ -269,7 +256,9 @@ const markWidthOf = ({ hueIndex }: Tile): number => (hueMark(hueIndex) ? MARK_WI
 /** Returns the width of everything in a tile but its name. */
 function frameOf(tile: Tile, density: Density, hasButtonRoom = true): number {
   const end = hasButtonRoom ? density.killButton : tile.canBeKilled ? 2 : ICON_WIDTH;
-  return tileInset(density) + markWidthOf(tile) + end + 1;
+  // A chip has its version beside its name.
+  const version = tile.version && density.task === 'chip' ? tile.version.length * density.taskState * DIGIT_EM + 8 : 0;
+  return tileInset(density) + markWidthOf(tile) + version + end + 1;
 }
 
 /** Returns the narrowest width at which a tile shows its button, and its name on one line unless it exceeds `longestEm`. */
@@ -344,7 +333,7 @@ export function placeTiles(plan: CardPlan, x: number, y: number, density: Densit
     const { row, x: offset, width, name } = spots[index]!;
     const box = { x: x + offset, y: tops[row]!, w: width, h: rows[row]! };
     const room = width - tileInset(density) - markWidthOf(tile);
-    const hasLine = density.name === 'large' && !tile.states.includes(tile.image) && !tile.details;
+    const hasLine = density.name === 'large' && !tile.version && !tile.details;
     const image = hasLine && measure(tile.image, density.taskState, 400) <= room - 3 ? tile.image : '';
     const isChip = density.task === 'chip';
     const hasProbeRoom =
@@ -367,11 +356,17 @@ export function placeTiles(plan: CardPlan, x: number, y: number, density: Densit
 
 function stateThatFits(tile: Tile, name: FittedName, width: number, density: Density, measure: Measure): string {
   const { task, taskName, taskState, killButton, tileHeight } = density;
-  if (task === 'cell') return '';
+  if (task === 'cell' || tile.isPlain) return '';
   const isButtonBeside = tile.canBeKilled && name.hasButtonRoom && killButton > tileHeight * 0.7;
   const beside = task === 'chip' ? Math.max(...name.lines.map((line) => measure(line, taskName, 700))) + 6 : 0;
   const room = width - beside - (isButtonBeside ? killButton : 3);
-  return tile.states.find((state) => measure(state, taskState, 400) <= room) ?? '';
+  const { version, states, look } = tile;
+  const withVersion = look === 'running' ? states : states.map((state) => `${version} ${state}`);
+  // Trouble or an end matters more than the version.
+  const wordings = !version
+    ? states
+    : [...withVersion, ...(['failed', 'ailing', 'ended'].includes(look) ? states : []), version];
+  return wordings.find((state) => measure(state, taskState, 400) <= room) ?? '';
 }
 
 /** Counts the lines of a text that wraps between words. */

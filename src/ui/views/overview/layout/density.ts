@@ -19,11 +19,9 @@ export interface Density {
   killButton: number;
   statusLine: number;
   tileHeight: number;
-  /** Height of the Raft band above the managers. */
-  band: number;
   /** Between two network lines. */
   pitch: number;
-  /** The cards begin at a fixed place and fill the height, so that their buttons hold still whatever the swarm runs. */
+  /** For scarce height. The cards also keep their width and their left edge, whatever the swarm runs. */
   isPinned?: true;
   /** Each tile takes the whole width of its card. */
   isList?: true;
@@ -49,8 +47,7 @@ const large: Density = {
   powerButton: 36,
   killButton: 32,
   statusLine: 25,
-  tileHeight: 92,
-  band: 96,
+  tileHeight: 72,
   pitch: 28,
 };
 
@@ -68,8 +65,7 @@ const normal: Density = {
   powerButton: 28,
   killButton: 24,
   statusLine: 18,
-  tileHeight: 48,
-  band: 60,
+  tileHeight: 42,
   pitch: 18,
 };
 
@@ -85,8 +81,7 @@ const small: Density = {
   taskState: 12,
   powerButton: 26,
   statusLine: 16,
-  tileHeight: 40,
-  band: 54,
+  tileHeight: 36,
   pitch: 16,
 };
 
@@ -104,11 +99,10 @@ const chips: Density = {
   powerButton: 24,
   statusLine: 15,
   tileHeight: 24,
-  band: 48,
   pitch: 15,
 };
 
-const low: Density = { ...chips, name: 'low', isPinned: true, gap: 5, padding: 4, tileGap: 2, band: 26, pitch: 7 };
+const low: Density = { ...chips, name: 'low', isPinned: true, gap: 5, padding: 4, tileGap: 2, pitch: 7 };
 const list: Density = { ...low, name: 'list', isList: true };
 const tight: Density = { ...low, name: 'tight', hasLowHeader: true, squeezesNames: true, tileGap: 1, taskName: 12 };
 
@@ -153,18 +147,16 @@ export function densities(touch: boolean, height: number): Densities {
       cells: forTouch(asCells(chips)),
     };
   }
-  // The band of pinned cards depends on the height alone.
-  const band = Math.round(Math.max(low.band, Math.min(40, low.band + (height - 240) / 4)));
-  const tightest = { ...tight, band };
+  const tightest = tight;
   const packed: Density = { ...tightest, name: 'packed', isPacked: true };
   if (height < LOW_BELOW)
     return {
       roomy: [],
-      compact: [list, low].map((density) => ({ ...density, band })),
+      compact: [list, low],
       tightest,
       packed,
       cells: asCells(tightest),
     };
   const roomy = [...(height >= LARGE_FROM ? [large] : []), normal, small];
-  return { roomy, compact: [chips], tightest, packed, cells: asCells(chips) };
+  return { roomy, compact: [chips, low], tightest, packed, cells: asCells(chips) };
 }

@@ -4,10 +4,11 @@ import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { layoutOf, modelOf, testCluster, web } from '../../../../testing/fixtures/ui/overview.ts';
 import { taskOf } from '../../../../testing/fixtures/ui/snapshots.ts';
 import { type Box, overlaps } from '../../../state/geometry.ts';
+import { labelsOf } from '../labels/label.ts';
+import { standingLabels } from '../labels/standing-labels.ts';
 import { type Layout, layoutOverview } from './layout.ts';
-import { nameBoxes } from './network-names.ts';
 import { portWidthOf } from './ports.ts';
-import { CROSS_RADIUS, crossOn, raftRoute, wireOf } from './routes.ts';
+import { wireOf } from './routes.ts';
 
 const voting = [
   { name: 'vote_vote', replicas: 2, networks: ['vote_frontend', 'ingress'] },
@@ -58,15 +59,11 @@ describe('the layout of the Overview', () => {
     expectSound(layout);
   });
 
-  it.each([189, 239, 290, 350, 600])('keeps the cross of a broken Raft link below the title at %i px', (height) => {
-    for (const snapshot of Object.values(clusters))
-      for (const width of [390, 1138]) {
-        const layout = layoutOf(snapshot, { width, height });
-        if (!layout) continue;
-        for (const to of ['node2', 'node3']) {
-          const { y } = crossOn(layout, raftRoute(layout, 'node1', to)!);
-          expect(y - CROSS_RADIUS).toBeGreaterThan(layout.rows[0]!.band!.y + layout.density.label * 1.25 + 1);
-        }
+  it('leaves 110 px to the messages on up to seven nodes, whatever they run, and the cards hold still', () => {
+    for (let nodes = 1; nodes <= 7; nodes++)
+      for (const services of [[], web(nodes), web(6 * nodes), voting]) {
+        const { rows, height } = layoutOf(testCluster(nodes, 0, services), { width: 1160, height: 386 })!;
+        expect([rows[0]!.top, height]).toEqual([124, 386]);
       }
   });
 
@@ -171,12 +168,6 @@ describe('the layout of the Overview', () => {
   });
 });
 
-it("keeps a single manager's Raft band clear of the worker beside it", () => {
-  const { rows, cards } = layoutOf(testCluster(1, 3, web(2)), { width: 780 })!;
-  const band = rows[0]!.band!;
-  expect(band.x + band.w).toBeLessThanOrEqual(cards.get('node2')!.box.x);
-});
-
 it('gives host-mode ports a box of their own, beside the ports of the routing mesh', () => {
   const model = modelOf(testCluster(1, 2, web(2)));
   const nodes = model.nodes.map((node) => ({ ...node, ports: [80, 81], hostPorts: [81], hasMeshPort: true }));
@@ -201,7 +192,8 @@ it.each([1138, 705])('keeps network names apart and clear of many ports in %i pi
     const w = portWidthOf(portLabel, layout.density);
     return { x: port.x - w / 2, y: port.y - 8, w, h: 16 };
   });
-  const names = [...nameBoxes(layout, layout.rows[0]!, measure).values()];
+  const names = labelsOf(standingLabels(layout, measure), 'network');
+  expect(names).toHaveLength(3);
   for (const name of names)
     expect([...names, ...labels].filter((other) => other !== name && overlaps(name, other))).toEqual([]);
 });

@@ -1,16 +1,20 @@
 /** Computes the lines of a layout: the wires of tasks, the arcs between managers, the sessions, and the way that a request takes along them. */
+
 import type { RequestView } from '../../../../protocol/network-view.ts';
 import type { Box, Point } from '../../../state/geometry.ts';
 import { lengthOf, type Polyline, pointAlong } from '../../canvas/geometry.ts';
+import { LOST_AT } from '../../canvas/marks/mark.ts';
 import { COMPONENTS } from '../model/passage.ts';
 import { type PlacedTile, WIRE_PITCH } from './card-layout.ts';
 import { sharesWires } from './density.ts';
-import { type Card, CLIENT_TRUNK, type Layout } from './layout.ts';
+import type { Card, Layout } from './layout.ts';
+import { CLIENT_TRUNK } from './row-plan.ts';
 
 const ARC_SEGMENTS = 28;
 /** A session leaves its card this far from the right edge, beside the badge. */
 const SESSION_INSET = 16;
-const TITLE_LINE_HEIGHT = 1.25;
+/** The arcs leave this much of a lane to its title, and to half of a label. */
+const ABOVE_ARCS = 33;
 
 /** Returns the wire from a tile to a network's line, or null if its container is not on that network. */
 export function wireOf(layout: Layout, card: Card, { tile, box }: PlacedTile, network: string): Polyline | null {
@@ -50,28 +54,35 @@ export function trunkOf(layout: Layout, network: string): number {
   return layout.left - 5 - layout.model.networks.findIndex(({ id }) => id === network) * WIRE_PITCH;
 }
 
-/** Returns the way from one manager to another, the same in both directions; null if one of them is not in the Raft band. */
+/** Returns the way from one manager to another, the same in both directions; null if one of them is not a manager in the picture. */
 export function raftRoute(layout: Layout, from: string, to: string): Polyline | null {
   const [a, b] = [layout.cards.get(from), layout.cards.get(to)];
-  if (!a?.row.band || !b?.row.band || !a.node.isManager || !b.node.isManager || layout.openLeader) return null;
-  const [start, end] = [a, b].map(({ box }) => ({ x: box.x + box.w / 2, y: box.y })) as [Point, Point];
+  if (!a?.node.isManager || !b?.node.isManager || a === b || layout.openLeader) return null;
   if (a.row !== b.row) {
     const x = layout.right + 7;
-    const [over, under] = [start.y - 10, end.y - 10];
-    return [start, { x: start.x, y: over }, { x, y: over }, { x, y: under }, { x: end.x, y: under }, end];
+    const [out, back] = [a, b].map(({ box, row }): Polyline => {
+      const [middle, y] = [box.x + box.w / 2, Math.max(row.laneTop + 6, row.sessionLine - 12)];
+      return [
+        { x: middle, y: box.y },
+        { x: middle, y },
+        { x, y },
+      ];
+    });
+    return [...out!, ...back!.toReversed()];
   }
-  const { band } = a.row;
-  const { label, isPinned } = layout.density;
-  const widest = Math.max(a.box.w, band.w - a.box.w);
-  // The arcs stand on posts above the session line, unless the band is low.
-  const post = isPinned ? 0 : a.row.top - a.row.sessionLine + 3;
-  const rise =
-    (band.h - post - label - (isPinned ? 5 : 12)) * Math.min(1, 0.25 + (0.75 * Math.abs(end.x - start.x)) / widest);
-  const arc = Array.from({ length: ARC_SEGMENTS + 1 }, (_, index) => {
-    const share = index / ARC_SEGMENTS;
-    return { x: start.x + (end.x - start.x) * share, y: start.y - post - 4 * rise * share * (1 - share) };
+  // The arcs of one manager nest: the nearer the peer, the lower the arc, and the further out its feet.
+  const distance = (b.box.x - a.box.x) / a.box.w;
+  const radius = (b.box.x - a.box.x) / 2 - (a.box.w * 0.2) / distance;
+  const middle = (a.box.x + b.box.x + a.box.w) / 2;
+  const lane = a.row.top - a.row.laneTop;
+  const peers = [...layout.cards.values()].filter(({ row, node }) => row === a.row && node.isManager);
+  const widest = peers.at(-1)!.box.x - peers[0]!.box.x;
+  const highest = Math.max(lane - ABOVE_ARCS, lane * 0.4);
+  const rise = Math.min(highest * (0.5 + (0.5 * Math.abs(b.box.x - a.box.x)) / widest), Math.abs(radius) + 30);
+  return Array.from({ length: ARC_SEGMENTS + 1 }, (_, index) => {
+    const angle = (Math.PI * index) / ARC_SEGMENTS;
+    return { x: middle - radius * Math.cos(angle), y: a.row.top - rise * Math.sin(angle) };
   });
-  return post > 0 ? [start, ...arc, end] : arc;
 }
 
 /** Returns the way from a card up to the session line. */
@@ -105,18 +116,28 @@ export function componentFoot({ openLeader: box }: Layout, index: number): Point
   return box && { x: box.x + (box.w * (index + 0.5)) / COMPONENTS, y: box.y + box.h + 6 };
 }
 
-export const raftTitleBottom = ({ rows, density }: Layout): number =>
-  (rows[0]?.band?.y ?? 0) + (density.isPinned ? 1 : 4) + density.label * TITLE_LINE_HEIGHT;
+/** Returns the straight lines between the islands: upright within a row, and level between two rows. */
+export function riftsOf({ rows, left, right }: Layout): Polyline[] {
+  return rows.flatMap(({ shores, laneTop, bottom }, index) =>
+    shores.flatMap(({ island, box }, at): Polyline[] => {
+      const before = shores[at - 1]?.box;
+      if (before) return [[laneTop + 2, bottom + 10].map((y) => ({ x: (before.x + before.w + box.x) / 2, y }))];
+      const isNew = index > 0 && rows[index - 1]!.shores[0]!.island !== island;
+      return isNew ? [[left, right + 14].map((x) => ({ x, y: laneTop - 7 }))] : [];
+    }),
+  );
+}
 
-export const CROSS_RADIUS = 4;
-
-/** Returns the place for the cross of a broken Raft link: its middle, or the next point that is clear of the band's title. */
-export function crossOn(layout: Layout, line: Polyline): Point {
-  const clearFrom = raftTitleBottom(layout) + 2 + CROSS_RADIUS;
-  const length = lengthOf(line);
-  let travelled = length / 2;
-  while (travelled < length && pointAlong(line, travelled).y < clearFrom) travelled++;
-  return pointAlong(line, travelled);
+/** Returns the share of a line at which it first meets a rift, or else its middle. */
+export function breakOn(layout: Layout, line: Polyline): number {
+  const rifts = riftsOf(layout);
+  const length = rifts.length > 0 ? lengthOf(line) : 0;
+  for (let travelled = 0; travelled < length; travelled += 4) {
+    const { x, y } = pointAlong(line, travelled);
+    if (rifts.some(([from, to]) => x >= from!.x - 2 && x <= to!.x + 2 && y >= from!.y - 2 && y <= to!.y + 2))
+      return travelled / length;
+  }
+  return LOST_AT;
 }
 
 /** Returns the way from the Clients box to the point below a node's port. */
@@ -177,10 +198,15 @@ export function requestRoute(layout: Layout, request: RequestView): RequestRoute
   if (!destination || network === null) return finished(line, port);
   const [fromY, toY] = [at.row.lines.get(network), destination.row.lines.get(network)];
   if (fromY === undefined || toY === undefined) return null;
-  line.push({ x: line.at(-1)!.x, y: fromY });
+  const onLine = line.push({ x: line.at(-1)!.x, y: fromY });
   if (at.row !== destination.row) {
     const x = trunkOf(layout, network);
     line.push({ x, y: fromY }, { x, y: toY });
+  }
+  if (request.failure && at.node.island !== destination.node.island) {
+    const { box } = at.row.shores.find(({ island }) => island === at.node.island)!;
+    const x = at.row === destination.row && at.box.x < destination.box.x ? box.x + box.w : box.x;
+    return finished([...line.slice(0, onLine), { x, y: fromY }], port);
   }
   if (!receiver || !wire) return finished([...line, { x: destination.port.x, y: toY }], port);
   line.push(wire.at(-1)!);

@@ -1,24 +1,24 @@
-/** Decides the vertical distances in a row of cards, and shares out the height that is left over. */
-import type { CardPlan } from './card-layout.ts';
+/** Decides the vertical distances: the lanes for messages above the rows of cards, and the parts of each card. */
 import type { Density } from './density.ts';
 
 export interface Spacing {
-  /** Above the first row, and below the last client line. */
-  start: number;
-  foot: number;
-  band: number;
-  tileGap: number;
+  /** Added to each lane. */
+  extraLane: number;
   /** From the tiles to the network lines, between those, and from them to the card's lower edge. */
   aboveLines: number;
   pitch: number;
   belowLines: number;
-  /** From the card's lower edge to the client line. */
+  /** From the card's lower edge to the client line, and from the last of those to the picture's edge. */
   clientLine: number;
+  foot: number;
 }
 
 interface Content {
+  rows: number;
   networks: number;
   hasPorts: boolean;
+  /** The lanes may grow by this much. */
+  laneGrowth: number;
 }
 
 /** The client line meets the Clients box this far above the picture's lower edge. */
@@ -26,62 +26,34 @@ export const CLIENT_INSET = 22;
 export const PINNED_CLIENT_INSET = 11;
 /** From a zone's frame to its cards. */
 export const ZONE_MARGIN = 4;
-const MARGIN = 6;
-const PINNED_FOOT = 2;
-/** Pinned cards spend spare height on their lines and gaps up to these sizes. */
-const PINNED_MOST = { pitch: 16, extraGap: 3, extraClient: 6 } as const;
 
-export function spacingOf(density: Density, rows: readonly CardPlan[][], content: Content, spare: number): Spacing {
-  const perRow = spare / Math.max(1, rows.length);
-  return density.isPinned ? pinned(density, rows, content, perRow) : centred(density, rows.length, content, perRow);
-}
+/**
+ * Heights of a lane. A `full` one holds the labels of an election. `arcs` and `sessions` are for further rows with and
+ * without managers. A `squeezed` one holds one label, and is used only if the cards would otherwise not fit.
+ */
+export const LANE = { most: 280, ample: 150, full: 110, arcs: 56, sessions: 42, squeezed: 27 } as const;
 
-function centred(density: Density, rows: number, { networks, hasPorts }: Content, spare: number): Spacing {
-  const extraBand = Math.floor(Math.min(spare * 0.3, density.band * 0.5));
-  const extraPitch = Math.floor(Math.min((spare * 0.3) / Math.max(1, networks), density.pitch * 0.6));
-  const extraClient = Math.floor(Math.min(spare * 0.1, 16));
-  const rest = spare - extraBand - extraPitch * networks - extraClient;
-  const aboveLines = Math.floor(Math.min(rest, density.tileHeight * 2));
-  return {
-    start: MARGIN + Math.floor(((rest - aboveLines) * rows) / 2),
-    foot: hasPorts ? CLIENT_INSET : MARGIN,
-    band: density.band + extraBand,
-    tileGap: density.tileGap,
-    aboveLines,
-    pitch: density.pitch + extraPitch,
-    belowLines: hasPorts ? density.label + 2 : density.padding,
-    clientLine: hasPorts ? density.label + 12 + extraClient : 4,
-  };
-}
+/** The lane above a single row depends on the height alone, so that the nodes' buttons hold still whatever they run. */
+export const laneFor = (height: number): number =>
+  Math.round(Math.max(LANE.squeezed, Math.min(LANE.most, height * 0.32)));
 
-function pinned(
-  density: Density,
-  rows: readonly CardPlan[][],
-  { networks, hasPorts }: Content,
-  spare: number,
-): Spacing {
-  let rest = spare;
-  /** Adds up to `most` pixels to each of `count` distances, out of half of what is left. */
-  const spend = (count: number, most: number): number => {
-    const each = count === 0 ? 0 : Math.floor(Math.min(most, rest / 2 / count));
+/** Cards take only a little of the `spare` height. The rest lies between them and the client line, where requests travel. */
+export function spacingOf(density: Density, { rows, networks, hasPorts, laneGrowth }: Content, spare: number): Spacing {
+  const { isPinned, label, padding, pitch } = density;
+  let rest = spare / Math.max(1, rows);
+  /** Adds up to `most` pixels to each of `count` distances, out of `share` of what is left. */
+  const spend = (count: number, most: number, share = 0.5): number => {
+    const each = count === 0 ? 0 : Math.floor(Math.max(0, Math.min(most, (rest * share) / count)));
     rest -= each * count;
     return each;
   };
-  const extraPitch = spend(networks, PINNED_MOST.pitch - density.pitch);
-  const tileRows = Math.max(1, ...rows.flat().map((card) => card.rows.length));
-  // A wider gap would also widen a grid of several columns.
-  const isOneColumn = rows.flat().every(({ columns, node }) => columns === 1 || node.tiles.length < 2);
-  const extraGap = spend(isOneColumn ? tileRows + 1 : 0, PINNED_MOST.extraGap);
-  const extraFoot = spend(hasPorts ? 1 : 0, PINNED_CLIENT_INSET - PINNED_FOOT);
-  const extraClient = spend(hasPorts ? 2 : 0, PINNED_MOST.extraClient);
+  const ports = Number(hasPorts);
   return {
-    start: 1,
-    foot: PINNED_FOOT + extraFoot,
-    band: density.band,
-    tileGap: density.tileGap + extraGap,
-    aboveLines: 1 + Math.floor(rest),
-    pitch: density.pitch + extraPitch,
-    belowLines: hasPorts ? 7 + extraClient : density.padding,
-    clientLine: hasPorts ? 12 + extraClient : 0,
+    extraLane: spend(1, laneGrowth, 0.75),
+    pitch: pitch + spend(networks, 9, 0.7),
+    belowLines: !hasPorts ? padding : isPinned ? 7 + spend(1, 6) : label + 2,
+    aboveLines: 1 + spend(1, label),
+    foot: isPinned ? 2 + spend(ports, PINNED_CLIENT_INSET - 2) : hasPorts ? CLIENT_INSET : 6,
+    clientLine: hasPorts ? (isPinned ? 12 : label + 8) + spend(1, 16, 1) : 4,
   };
 }

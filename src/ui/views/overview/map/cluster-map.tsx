@@ -96,7 +96,7 @@ function inStage(shapes: ObjectShape[] | null, map: HTMLElement | null): ObjectS
 /** Describes the canvas briefly; the outline has the details. */
 function summaryOf({ leader, nodes, raft }: Scene): string {
   const count = nodes.length;
-  const down = nodes.filter(({ tone }) => tone === 'failed').length;
+  const down = nodes.filter(({ tone }) => tone === 'failed' || tone === 'down').length;
   return [
     plural(count, { one: 'Map of # node.', other: 'Map of # nodes.' }),
     leader ? t`${leader} is the leader.` : t`There is no leader.`,

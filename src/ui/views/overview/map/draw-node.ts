@@ -13,6 +13,7 @@ export function cardStyle({ tone }: MapNode, palette: Palette): { fill: string; 
   const fill = tone === 'failed' ? palette.dangerSoft : palette.node;
   if (tone === 'leader' || tone === 'candidate')
     return { fill, edge: { color: palette.accent, width: tone === 'leader' ? 3 : 2 } };
+  if (tone === 'down') return { fill, edge: { color: palette.danger, width: 2 } };
   if (tone === 'failed' || tone === 'unreachable')
     return { fill, edge: { color: palette.danger, width: 2, isDashed: true } };
   return { fill, edge: { color: palette.nodeEdge, width: 1, isDashed: tone === 'outside' } };

@@ -27,7 +27,7 @@ export function tileStyle({ look, hueIndex, outdated }: MapTile, { theme, palett
     case 'ailing':
       return { fill, edge: dashed(danger, 2), ink, speck: danger, isMarked };
     case 'starting':
-      return { fill: `${fill}38`, edge: { color: edge, width: 1.5 }, ink: t1, speck: palette.line2 };
+      return { fill: stage, edge: { color: edge, width: 1.5 }, ink: t1, speck: palette.line2 };
     case 'pending':
     case 'comes':
       return { fill: stage, edge: dashed(edge), ink: t1, speck: palette.line2 };
@@ -58,17 +58,17 @@ export function drawTile(frame: Frame, tile: MapTile, box: Box, style = tileStyl
   // Dashes would break up a small tile.
   const edge = h < 14 && style.edge.isDashed ? { color: style.edge.color, width: 1 } : style.edge;
   drawBox(frame, box, Math.min(7, h / 4), style.fill, edge);
-  if (tile.outdated && tile.look === 'running') drawStripes(frame, box, 9, { color: '#ffffff99', width: 3 });
+  if (tile.outdated && tile.look === 'running') drawBox(frame, box, Math.min(7, h / 4), '#ffffff99');
   if (style.isMarked) drawStripes(frame, { ...box, w: 7 }, 4, { color: style.ink, width: 1 });
   if (w >= 26) drawWords(frame, wholeTile(tile), box, style.ink);
 }
 
-function drawWords(frame: Frame, { label, initial, states, look }: Tile, box: Box, color: string): void {
+function drawWords(frame: Frame, { label, initial, states, look, isPlain }: Tile, box: Box, color: string): void {
   if (box.w === box.h) {
     drawText(frame, [initial], box, { color, weight: 700, align: 0.5 });
     return;
   }
-  const hasState = box.h >= 36;
+  const hasState = box.h >= 36 && !isPlain;
   const line = { x: box.x + 6, y: box.y + (hasState ? 4 : 0), w: box.w - 7, h: hasState ? 16 : box.h };
   const width = drawText(frame, [label, `…${label.slice(-8)}`, initial], line, { color, weight: 700 });
   if (look === 'failed') frame.ctx.fillRect(line.x, line.y + line.h / 2, width, 1);

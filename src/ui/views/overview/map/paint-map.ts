@@ -1,13 +1,11 @@
-/** Paints the lower canvas: the Raft band, the frames of zones, the session line and the cards. */
-import { t } from '@lingui/core/macro';
 import { overlaps } from '../../../state/geometry.ts';
 import { lengthOf, pointAlong } from '../../canvas/geometry.ts';
-import { drawCross, drawHeart } from './draw-glyphs.ts';
+import { drawCross } from './draw-glyphs.ts';
 import { drawNode } from './draw-node.ts';
 import { drawBox, drawLine, drawText, type Frame } from './frame.ts';
 import type { Place } from './node-positions.ts';
 import { raftArc, sessionDrop } from './routes.ts';
-import { cardBox, onScreen, type Scene, TRAY } from './scene.ts';
+import { cardBox, onScreen, type Scene } from './scene.ts';
 
 const backdropKey = ({ raft, leader, nodes }: Scene): string =>
   JSON.stringify([raft, leader, nodes.filter(({ session }) => session).length]);
@@ -48,22 +46,10 @@ function drawRaftBand(frame: Frame, fill: string): void {
   const band = onScreen(positions.band, view);
   drawBox(frame, band, 10, fill);
   const line = { x: band.x + 10, y: band.y + 2, w: band.w - 20, h: 16 };
-  const title = drawText(frame, raft.titles, line, {
+  drawText(frame, raft.titles, line, {
     color: raft.hasQuorum ? palette.t2 : palette.danger,
     weight: 600,
   });
-  let end = line.x + title;
-  // The legend leaves the right end to the tray.
-  const legend = (text: string, color: string): number | null => {
-    const x = end + 36;
-    const width = drawText(frame, [text], { ...line, x, w: line.x + line.w - TRAY.w - x }, { color });
-    if (width > 0) end = x + width;
-    return width > 0 ? x - 11 : null;
-  };
-  const heart = scene.leader !== null && legend(t`heartbeats in, tasks out`, palette.t2);
-  if (heart) drawHeart(frame, { x: heart, y: line.y + 8 }, 'sent');
-  const dot = raft.showsHeartbeats && legend(t`Raft heartbeat`, palette.accent);
-  if (dot) drawBox(frame, { x: dot - 3, y: line.y + 3, w: 10, h: 10 }, 5, palette.accent);
   for (const { from, to, broken } of raft.links) {
     const arc = raftArc(positions, view, from, to);
     if (!arc) continue;

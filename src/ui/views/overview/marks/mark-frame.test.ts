@@ -3,6 +3,7 @@ import type { RequestView } from '../../../../protocol/network-view.ts';
 import type { MessageView } from '../../../../protocol/snapshot.ts';
 import { layoutOf, testCluster, web } from '../../../../testing/fixtures/ui/overview.ts';
 import { messageOf } from '../../../../testing/fixtures/ui/snapshots.ts';
+import { standingLabels } from '../labels/standing-labels.ts';
 import { markFrame } from './mark-frame.ts';
 
 const cluster = testCluster(3, 2, web(5));
@@ -34,7 +35,8 @@ function frameOf(all: MessageView[], later = 0, changes: Partial<RequestView>[] 
   const recentMessages = all.filter(({ arrives, dropped }) => arrives <= at || dropped);
   const highlights = messages.map(({ id }) => ({ id, topic: 'assignment' }));
   const snapshot = { ...cluster, now: at, messages, recentMessages, highlights, recentRequests: requests };
-  const setting = { layout, measure: (text) => text.length * 7, theme: 'light', hasChosenRequest: false };
+  const measure = (text) => text.length * 7;
+  const setting = { layout, labels: standingLabels(layout, measure), measure, theme: 'light', hasChosenRequest: false };
   return markFrame(setting, { snapshot, now: at, speed: 1, isStill });
 }
 
@@ -79,7 +81,10 @@ describe('requests in the Overview', () => {
 
   it('go from the clients through the dialled port to the task that answered', () => {
     const { sprites, trails } = ended({});
-    expect(sprites).toMatchObject([{ text: '200 OK from web.4' }, { at: layout.cards.get('node4').tiles[0].box }]);
+    expect(sprites).toMatchObject([
+      { text: '200 OK from web.4' },
+      { at: { x: layout.cards.get('node4').tiles[0].box.x + 2 } },
+    ]);
     expect(trails[0].line[0]).toEqual(layout.clients);
     expect(trails[0].line).toContainEqual(layout.cards.get('node2').port);
   });
@@ -120,7 +125,7 @@ describe('a message that a follower relays', () => {
   it('goes straight from the leader to the agent, half of the way in each leg', () => {
     const frames = [100, 199, 200, 400].map((later) => frameOf([first, second], later).sprites);
     for (const sprites of frames)
-      expect(sprites).toMatchObject([{ text: 'new web.1 →', data: { from: 'node2', to: 'node4' } }]);
+      expect(sprites).toMatchObject([{ text: 'new web.1 → node4', data: { from: 'node2', to: 'node4' } }]);
     const places = frames.map(([{ at }]) => at.x);
     expect(places).toEqual(places.toSorted((a, b) => a - b));
     expect(places[2] - places[1]).toBeLessThan(3);

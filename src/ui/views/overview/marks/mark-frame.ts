@@ -2,22 +2,24 @@
 
 import { serviceIdentity } from '../../../look/identity.ts';
 import type { Theme } from '../../../look/palette.ts';
-import type { Box } from '../../../state/geometry.ts';
-import { lengthOf, type Measure, pointAlong } from '../../canvas/geometry.ts';
+import type { Box, Point } from '../../../state/geometry.ts';
+import { lengthOf, type Measure, type Polyline, pointAlong } from '../../canvas/geometry.ts';
 import { marksAt, nextChange } from '../../canvas/marks/mark.ts';
 import { isOnSession } from '../../canvas/marks/message-looks.ts';
 import { type MessageMark, messageMarks } from '../../canvas/marks/message-marks.ts';
 import { endingRequestMarks, type RequestMark, requestMarks } from '../../canvas/marks/request-marks.ts';
 import { type MarkFrame, type Moment, placed, type Sprite, type Trail } from '../../canvas/marks/sprite.ts';
+import type { StandingLabels } from '../labels/label.ts';
+import { placeTravelling, shrunk, type TravellingLabel } from '../labels/travelling-labels.ts';
 import { sharesWires } from '../layout/density.ts';
 import type { Layout } from '../layout/layout.ts';
-import { componentFoot, type RequestRoute, raftRoute, requestRoute, sessionRoute } from '../layout/routes.ts';
+import { breakOn, componentFoot, type RequestRoute, raftRoute, requestRoute, sessionRoute } from '../layout/routes.ts';
 import { COMPONENTS } from '../model/passage.ts';
-import { fitLabel, type Label, shrunk } from './fit-label.ts';
 import { outcomeText, requestText } from './request-text.ts';
 
 export interface Setting {
   layout: Layout;
+  labels: StandingLabels;
   measure: Measure;
   theme: Theme;
   /** The user has selected a request. At the moment of its end, it is shown alone. */
@@ -25,27 +27,34 @@ export interface Setting {
 }
 
 interface Parts {
-  sprite?: Label;
+  sprite?: TravellingLabel;
   trail?: Trail | false;
   extras?: Sprite[];
 }
 
+const ARROWHEAD = 9;
 const STEP_RADIUS = 9;
 /** With reduced motion, a request's label stands this far before the task's wire. */
 const STILL_LEAD = 48;
 
 export function markFrame(setting: Setting, moment: Moment): MarkFrame {
-  const { layout, hasChosenRequest } = setting;
+  const { layout, labels, measure, hasChosenRequest } = setting;
   const { snapshot, now, speed } = moment;
   const messages = messageMarks(snapshot, speed, 'sessions');
   const isFocused = messages.some(({ label }) => label) || isInstant(snapshot);
   const chosen = hasChosenRequest ? endingRequestMarks(snapshot) : [];
-  const requests = chosen.length > 0 ? chosen : requestMarks(snapshot, speed, layout.model.isCalmed || isFocused);
+  const isCalmed = layout.model.isCalmed || isFocused || (snapshot.story?.phase.is ?? 'recap') !== 'recap';
+  const requests = chosen.length > 0 ? chosen : requestMarks(snapshot, speed, isCalmed);
   // A message that will arrive gets its label before one that is lost does.
   const isLost = ({ message }: MessageMark): number => Number(message.dropped !== undefined);
   const shownMessages = marksAt(messages, now).sort((a, b) => isLost(a) - isLost(b));
+  // Of a message to several managers, one copy has the label.
+  const once = (mark: MessageMark): MessageMark => {
+    const first = shownMessages.find(({ from, label }) => from === mark.from && label === mark.label);
+    return mark.kind === 'vote' && first !== mark ? { ...mark, label: '' } : mark;
+  };
   const parts = [
-    ...shownMessages.map((mark) => faded(messageParts(mark, setting, moment), isFocused && mark.isRoutine)),
+    ...shownMessages.map((mark) => faded(messageParts(once(mark), setting, moment), isFocused && mark.isRoutine)),
     passageParts(setting, moment, shownMessages),
     ...marksAt(requests, now).map((mark) => faded(requestParts(mark, layout, moment), isFocused && !mark.isLabelled)),
   ];
@@ -53,12 +62,10 @@ export function markFrame(setting: Setting, moment: Moment): MarkFrame {
   const labelled = sprites.filter(({ text = '' }) => text.length > 1);
   // Two labels may run into each other at any time.
   const mayCollide = labelled.length > 1 && labelled.some(({ glide }) => glide);
-  const taken: Box[] = [];
+  const isInLane = ({ y, h }: Box): boolean => layout.rows.some(({ laneTop, top }) => y >= laneTop && y + h <= top);
   return {
     sprites: [
-      ...sprites.map((sprite) =>
-        labelled.includes(sprite) ? fitLabel(sprite, layout, setting.measure, taken) : sprite,
-      ),
+      ...placeTravelling(sprites, { labels, measure, size: layout.density.label, isInLane }),
       ...parts.flatMap(({ extras = [] }) => extras),
     ],
     trails: parts.flatMap(({ trail }) => trail || []),
@@ -81,7 +88,7 @@ const isInstant = ({ story }: Moment['snapshot']): boolean => INSTANTS.includes(
 
 function faded(parts: Parts, isFaded: boolean): Parts {
   const { sprite } = parts;
-  return sprite && isFaded ? { sprite: { ...shrunk(sprite), style: 'opacity: 0.25' } } : parts;
+  return sprite && isFaded ? { sprite: { ...shrunk(sprite), style: 'opacity: 0.25;' } } : parts;
 }
 
 function coloursOf(hueIndex: number | undefined, theme: Theme): string {
@@ -98,7 +105,8 @@ function messageParts(mark: MessageMark, { layout, theme }: Setting, moment: Mom
   const about = { layer: 'managers', from, to, drawing: isOnSession(kind) ? kind : undefined };
   const trail = { key, line, style, className: 'overview-way', data: { ...about, way: kind } };
   if (phase === 'trail') return { trail: { ...trail, className: 'overview-way passed', fades: mark } };
-  const place = placed(mark, line, moment);
+  const end = mark.isLost ? breakOn(layout, line) : mark.end;
+  const place = placed({ ...mark, start: phase === 'rests' ? end : mark.start, end }, line, moment);
   const { leftwards } = place.at;
   const data = {
     flight: kind,
@@ -108,8 +116,24 @@ function messageParts(mark: MessageMark, { layout, theme }: Setting, moment: Mom
   };
   const sprite = { key, className: 'overview-flight', data, style, ...place };
   if (phase === 'rests') return { sprite: shrunk({ ...sprite, text: '✕' }) };
-  const text = label && (leftwards ? `← ${label}` : `${label} →`);
-  return { sprite: { ...sprite, text }, trail: label !== '' && !message.dropped && trail };
+  // An arc shows its ends. The sessions share one line, and the way to another row is hard to follow.
+  const receiver =
+    isOnSession(kind) || (message.kind.endsWith('-reply') && layout.cards.get(from)?.row !== layout.cards.get(to)?.row)
+      ? layout.cards.get(to)?.title
+      : '';
+  const text = label && (leftwards ? `${receiver} ← ${label}` : `${label} → ${receiver}`).trim();
+  const arrow = { ...trail, line: withArrowhead(line) };
+  return {
+    sprite: { ...sprite, text, way: line },
+    trail: (label !== '' || kind === 'vote') && !message.dropped && arrow,
+  };
+}
+
+function withArrowhead(line: Polyline): Polyline {
+  const tip = line.at(-1)!;
+  const { x, y } = pointAlong(line, lengthOf(line) - ARROWHEAD);
+  const barb = (side: number): Point => ({ x: x + side * (tip.y - y), y: y - side * (tip.x - x) });
+  return [...line, barb(0.6), barb(-0.6), tip];
 }
 
 /** In the open leader, the task stands below the component that has it, until its assignment leaves. */
@@ -122,7 +146,16 @@ function passageParts({ layout, theme }: Setting, { snapshot }: Moment, marks: r
   if (!at || sent.some(({ newTasks }) => newTasks?.includes(task))) return {};
   const data = { flight: 'passage', layer: 'managers', from: leader, to: leader };
   const style = coloursOf(hueIndex, theme);
-  return { sprite: { key: `passage ${task}`, className: 'overview-flight', data, style, text: label, at } };
+  return {
+    sprite: {
+      key: `passage ${task}`,
+      className: 'overview-flight',
+      data,
+      style,
+      text: label,
+      at: { x: at.x, y: at.y + 5 },
+    },
+  };
 }
 
 function requestParts(mark: RequestMark, layout: Layout, moment: Moment): Parts {
@@ -142,7 +175,7 @@ function requestParts(mark: RequestMark, layout: Layout, moment: Moment): Parts 
   const label = isLabelled ? (isThere && !isStill && outcomeText(request, task)) || requestText(request, task) : '';
   const { kind, origin, entry, server } = request;
   const flight = origin.kind === 'container' && kind !== 'typed' ? 'internal' : 'request';
-  const sprite: Label = {
+  const sprite: TravellingLabel = {
     key,
     isOptional: kind !== 'typed' && !(isThere && request.endedAt === moment.now),
     className: isThere && hasFailed ? 'overview-flight failed' : 'overview-flight',
@@ -155,7 +188,7 @@ function requestParts(mark: RequestMark, layout: Layout, moment: Moment): Parts 
   return {
     sprite,
     trail: { key, line, className, data: ON_NETWORK },
-    extras: [...(isStill ? numberedSteps(key, route, layout) : []), ...(isThere ? ring(key, route, layout) : [])],
+    extras: [...(isStill ? numberedSteps(key, route, layout) : []), ...(isThere ? arrival(key, route) : [])],
   };
 }
 
@@ -181,10 +214,11 @@ function numberedSteps(key: string, { line, entry, target }: RequestRoute, { hei
   }));
 }
 
-/** Marks the task that got the request. */
-function ring(key: string, { target }: RequestRoute, { density }: Layout): Sprite[] {
+/** The request's dot rests on the corner of the task that got it. */
+function arrival(key: string, { target }: RequestRoute): Sprite[] {
   if (!target) return [];
-  const { box, hasProbeRoom } = target;
-  const className = hasProbeRoom && density.task === 'tile' ? 'overview-hit probed' : 'overview-hit';
-  return [{ key: `${key} hit`, className, data: ON_NETWORK, style: `width: ${box.w}px; height: ${box.h}px`, at: box }];
+  const { x, y, h } = target.box;
+  return [
+    { key: `${key} hit`, className: 'overview-flight overview-hit', data: ON_NETWORK, at: { x: x + 2, y: y + h - 2 } },
+  ];
 }

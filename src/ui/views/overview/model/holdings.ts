@@ -1,9 +1,11 @@
 /** The things that live on a node beside its tasks: volumes, secrets, configs and its certificate. */
+
 import { plural, t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../../../protocol/events.ts';
 import type { MachineView, Snapshot, VolumeContents, VolumeView } from '../../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../../look/identity.ts';
-import { nodeWithId } from '../../../state/rows.ts';
+import { nodeWithId, serviceWithId } from '../../../state/rows.ts';
+import type { Tile } from './tiles.ts';
 
 export interface HeldVolume {
   name: string;
@@ -50,6 +52,19 @@ export function holdingsOf(
     files: [...heldFiles('secret', machine, recent), ...heldFiles('config', machine, recent)],
     certificate: certificateOf(machine, snapshot, recent, showsCertificate),
   };
+}
+
+/** Volumes stand just above the tiles, so the tasks that mount them come first. */
+export function underTheirVolumes(tiles: Tile[], { volumes = [] }: MachineView, snapshot: Snapshot): Tile[] {
+  const named = volumes.filter(({ anonymous }) => !anonymous);
+  if (named.length === 0) return tiles;
+  const volumeOf = ({ container, serviceId }: Tile): number =>
+    named.findLastIndex(
+      ({ name, containers }) =>
+        containers.includes(container ?? '') ||
+        serviceWithId(snapshot, serviceId)?.mounts?.some(({ source }) => source === name),
+    );
+  return tiles.toSorted((a, b) => volumeOf(b) - volumeOf(a));
 }
 
 function heldVolume(volume: VolumeView, host: string, { findings = [], services, machines }: Snapshot): HeldVolume {

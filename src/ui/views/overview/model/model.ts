@@ -2,12 +2,12 @@
  * Selects and describes what the Overview shows of a snapshot. The model is plain data without running clocks, so it
  * stays equal from one heartbeat to the next and React has nothing to do.
  */
+
 import { t } from '@lingui/core/macro';
 import type { AskedDrawings, Drawing } from '../../../../course/format/page-parts.ts';
 import { isOutOfContact, isUnreachable } from '../../../../diagnosis/facts/actual-state.ts';
-import { hasNoRunningManager, workingQuorum } from '../../../../diagnosis/facts/working-quorum.ts';
 import type { Micros, TraceEvent } from '../../../../protocol/events.ts';
-import { raftBlockOf } from '../../../../protocol/reachability.ts';
+import { isOfSession } from '../../../../protocol/highlight.ts';
 import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { eventsUpTo, firstEventAt } from '../../../state/event-log.ts';
 import { openHostPorts } from '../../../state/host-ports.ts';
@@ -18,11 +18,15 @@ import { shortNames, withoutSharedPrefix } from '../../canvas/short-names.ts';
 import { GHOST_MICROS, hasEnded, isVisible, isWantedDown, replacementHost } from '../../canvas/task-states.ts';
 import { cutsOf, type OddLink } from '../../canvas/tools/cuts.ts';
 import { type Zone, zonesOf } from '../../canvas/zones.ts';
+import { type Capacity, capacityOf, waitingForRoom } from './capacity.ts';
 import { cardDetails, tileDetails, tokenDetails } from './details.ts';
-import { type Holdings, holdingsOf } from './holdings.ts';
+import { type Holdings, holdingsOf, underTheirVolumes } from './holdings.ts';
+import { type Island, islandsOf } from './islands.ts';
 import { type Loop, loopOf } from './loop.ts';
+import { type NamedMark, namedMarks } from './named-marks.ts';
 import { isAlive, type NodeStatus, type Note, nodeStatus } from './node-status.ts';
 import { type Passage, passageOf } from './passage.ts';
+import { type RaftModel, raftOf } from './raft-model.ts';
 import { type Rank, ranksOf } from './ranking.ts';
 import { imageText, transferOf } from './registry.ts';
 import { fatalSilence, type Session, sessionOf } from './sessions.ts';
@@ -46,8 +50,9 @@ export interface NodeModel extends NodeStatus {
   isReachable: boolean;
   /** Its overlay traffic can reach most other nodes. */
   isConnected: boolean;
-  /** Letter of its side of a network partition. */
-  partition: string | null;
+  /** The index of its side of a partition; -1 if there is none. */
+  island: number;
+  capacity: Capacity | null;
   tiles: Tile[];
   ports: number[];
   /** Those of `ports` that are published in host mode and bypass the routing mesh. */
@@ -66,24 +71,8 @@ export interface NetworkModel {
   position: number | 'ingress';
 }
 
-/** Two managers that exchange Raft messages, or would if they could. */
-export interface RaftLink {
-  from: string;
-  to: string;
-  broken: boolean;
-}
-
-export interface RaftModel {
-  /** Wordings of the group's state, longest first. */
-  titles: string[];
-  hasQuorum: boolean;
-  links: RaftLink[];
-  /** A leader is sending heartbeats that the picture can show. */
-  showsHeartbeats: boolean;
-}
-
 export interface OverviewModel {
-  /** Zone by zone, and managers first. */
+  /** Island by island, zone by zone, and managers first. */
   nodes: NodeModel[];
   /** Tasks without a node. */
   pending: Tile[];
@@ -99,6 +88,10 @@ export interface OverviewModel {
   loop: Loop | null;
   registry: string[] | null;
   zones: Zone[];
+  islands: Island[];
+  named: NamedMark[];
+  /** A labelled message is under way, so all else in the lane steps back. */
+  isSending: boolean;
   /** A mechanism is prominent, so routine traffic fades. */
   isCalmed: boolean;
 }
@@ -149,24 +142,27 @@ export function overviewModel(
     return at < 0 && !isManager ? zones.length : at;
   };
   const leader = dispatcherOf(snapshot);
-  // Passing badges would draw the eye from the loop, and suggest that the scheduler heeds limits.
-  const passing = asked.loop === undefined && asked.limit === undefined ? recent : [];
+  const topics = snapshot.highlights?.map(({ topic }) => topic) ?? [];
+  const isSending = topics.includes('vote') || (topics.some(isOfSession) && !topics.includes('decision'));
+  // Passing badges would draw the eye from a message or the loop, and suggest that the scheduler heeds limits.
+  const passing = asked.loop === undefined && asked.limit === undefined && !isSending ? recent : [];
   const ranks =
     asked.ranking === undefined ? ranksOf(snapshot, passing, looks, false) : ranksOf(snapshot, past(), looks, true);
   const tiles = tilesByMachine(snapshot, shown, looks, asked);
   const hostNames = withoutSharedPrefix(shown.machines.map(({ name }) => name));
-  const { letters, odd } = cutsOf(snapshot);
+  const { odd } = cutsOf(snapshot);
+  const islands = islandsOf(snapshot);
+  const waiting = waitingForRoom(snapshot);
   const members = new Set(snapshot.quorum?.members.map(({ machine }) => machine));
   const nodes = shown.machines
     .map((machine, index): NodeModel => {
       const { name, address, power } = machine;
       const status = nodeStatus(machine, nodeOfMachine(snapshot, name), snapshot);
-      const partition = letters.get(name) ?? null;
       const session = sessionOf(machine, status, leader, snapshot);
       if (session && asked['node-heartbeat'] !== undefined) session.missed ??= fatalSilence(name, snapshot, past());
       return {
         ...status,
-        notes: [...status.notes, ...linkNotes(name, partition, odd, snapshot.links)],
+        notes: [...status.notes, ...linkNotes(name, odd, snapshot.links)],
         name,
         shortName: hostNames[index]!,
         address,
@@ -182,13 +178,15 @@ export function overviewModel(
         transfer: asked.registry === undefined ? '' : transferOf(machine, snapshot, past()),
         power,
         isReachable: isAlive(machine) && machine.cable,
-        isConnected: !isOffOverlay(snapshot, machine),
-        partition,
-        tiles: tiles.get(name) ?? [],
+        // An island's networks end at its shore, and work within it.
+        isConnected: !isOffOverlay(islands.length > 0 ? { ...snapshot, links: [] } : snapshot, machine),
+        island: islands.findIndex(({ hosts }) => hosts.includes(name)),
+        capacity: capacityOf(machine, snapshot, waiting),
+        tiles: underTheirVolumes(tiles.get(name) ?? [], machine, snapshot),
         ...portsOf(machine, snapshot),
       };
     })
-    .sort((a, b) => zoneOf(a) - zoneOf(b) || Number(b.isManager) - Number(a.isManager));
+    .sort((a, b) => a.island - b.island || zoneOf(a) - zoneOf(b) || Number(b.isManager) - Number(a.isManager));
   const showsComponents = asked.leader !== undefined;
   const loop = asked.loop === undefined || showsComponents ? null : loopOf(snapshot, past(), asked.loop);
   return {
@@ -202,6 +200,9 @@ export function overviewModel(
     registry: asked.registry === undefined ? null : (snapshot.pushedImages ?? []).map(imageText),
     passage: showsComponents && leader ? passageOf(snapshot, events) : null,
     zones,
+    islands,
+    named: namedMarks(snapshot, events, asked),
+    isSending,
     isCalmed:
       nodes.some(({ rank, holdings }) => rank || holdings.certificate) ||
       CALMING.some((name) => asked[name] !== undefined),
@@ -232,7 +233,11 @@ function tilesByMachine(
   );
   const updating = new Set(
     tasks
-      .filter((task) => !isWantedDown(task) && task.image !== serviceWithId(snapshot, task.serviceId)?.image)
+      .filter(
+        (task) =>
+          !isWantedDown(task) || (!hasEnded(task.state) && nodeWithId(snapshot, task.nodeId)?.state === 'ready'),
+      )
+      .filter((task) => task.image !== serviceWithId(snapshot, task.serviceId)?.image)
       .map(({ serviceId }) => serviceId),
   );
   const successors = new Set(tasks.map(({ successor }) => successor));
@@ -296,19 +301,10 @@ function isScaledAway(task: TaskView, snapshot: Snapshot): boolean {
   return service?.mode === 'replicated' && !service.left;
 }
 
-function linkNotes(
-  name: string,
-  partition: string | null,
-  odd: readonly OddLink[],
-  all: Snapshot['links'] = [],
-): Note[] {
+function linkNotes(name: string, odd: readonly OddLink[], all: Snapshot['links'] = []): Note[] {
   const isCutLink = ({ from, to }: OddLink): boolean =>
     all.some((link) => link.cut && link.from === from && link.to === to);
   const notes: Note[] = [];
-  if (partition !== null) {
-    const hint = t`It can reach only the nodes in the same partition.`;
-    notes.push({ text: t`Partition ${partition}`, tone: 'danger', hint });
-  }
   for (const isCut of [true, false]) {
     const links = odd.filter(
       (link) => isCutLink(link) === isCut && (link.from === name || (link.both && link.to === name)),
@@ -377,58 +373,4 @@ function networksOf({ networks = [], network }: Snapshot): NetworkModel[] {
       .filter(({ ingress }) => ingress)
       .map(({ id, name }) => ({ ...named(id, name), position: 'ingress' as const })),
   ];
-}
-
-function raftOf(snapshot: Snapshot): RaftModel | null {
-  const { machines, stale } = snapshot;
-  const quorum = workingQuorum(snapshot);
-  if (!quorum) {
-    if (!hasNoRunningManager(snapshot)) return null;
-    return { titles: [t`Raft: no manager is running`], hasQuorum: false, links: [], showsHeartbeats: false };
-  }
-  if (stale) {
-    const isLost = stale.cause === 'lost-quorum';
-    const titles = [isLost ? t`Raft: quorum lost` : t`Raft: state unknown`];
-    return { titles, hasQuorum: false, links: [], showsHeartbeats: false };
-  }
-  const { members, needed, term, leader, staleLeader } = quorum;
-  // `quorum.leader` is set a moment after the vote, when the winner has committed its first entry.
-  const hasWon = (one: MachineView): boolean =>
-    one.name !== staleLeader && isAlive(one) && one.raft?.role === 'leader' && one.raft.term === term;
-  const hasLeader = leader !== null || machines.some(hasWon);
-  const total = members.length;
-  const up = members.filter(({ reachable }) => reachable).length;
-  const hasQuorum = up >= needed;
-  const isWatched = machines.some(({ known }) => known === 'node');
-  const counts = t`Raft: ${up} of ${total} managers, quorum ${needed}`;
-  let titles = isWatched ? [counts] : [t`Raft: ${up} of ${total} managers, quorum ${needed}, term ${term}`, counts];
-  if (!hasQuorum) titles = [t`Raft: quorum lost, ${up} of ${total} managers, ${needed} needed`];
-  else if (!hasLeader && staleLeader) titles = [t`Raft: no working leader, ${up} of ${total} managers`];
-  else if (!hasLeader) titles = [t`Raft: no leader, ${up} of ${total} managers, quorum ${needed}`];
-  else if (total === 1)
-    titles = [...(isWatched ? [] : [t`Raft: 1 of 1 manager, term ${term}`]), t`Raft: 1 of 1 manager`];
-  const links = raftLinks(snapshot);
-  return { titles, hasQuorum, links, showsHeartbeats: hasLeader && links.some(({ broken }) => !broken) };
-}
-
-/** Links every leader and candidate with all members, and every follower with the leader that it still believes in. */
-function raftLinks(snapshot: Snapshot): RaftLink[] {
-  const { machines, links: faults = [] } = snapshot;
-  const links = new Map<string, RaftLink>();
-  const isUp = (machine: MachineView): boolean =>
-    !machine.troubles?.paused && isAlive(machine) && machine.cable && machine.raft !== null;
-  const add = (a: string, b: string): void => {
-    const [from, to] = a < b ? [a, b] : [b, a];
-    const isCut = faults.some((link) => link.cut && [a, b].includes(link.from) && [a, b].includes(link.to));
-    const [one, other] = [machineNamed(snapshot, a), machineNamed(snapshot, b)];
-    const works = one && other && isUp(one) && isUp(other) && !raftBlockOf(one, other, faults);
-    if (a !== b) links.set(`${from} ${to}`, { from, to, broken: isCut || !works });
-  };
-  for (const machine of machines) {
-    const { name, raft } = machine;
-    if (!raft || !isAlive(machine)) continue;
-    if (raft.role !== 'follower') for (const member of raft.members) add(name, member);
-    else if (raft.leaderMachine !== undefined) add(raft.leaderMachine, name);
-  }
-  return [...links.values()];
 }

@@ -10,9 +10,17 @@ import type { ClosedPort } from '../../../../protocol/firewall.ts';
 import type { MachineView, NodeView, RaftView, Snapshot } from '../../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../../protocol/start.ts';
 import { spanText } from '../../../narration/time-text.ts';
-import { isNearlyFull, percentText, reservationsOf, reservedName, shareText } from '../../../state/reservations.ts';
+import {
+  isNearlyFull,
+  percentText,
+  type Reservation,
+  reservationsOf,
+  reservedName,
+  shareText,
+} from '../../../state/reservations.ts';
 
-export type NodeTone = 'leader' | 'candidate' | 'member' | 'failed' | 'unreachable' | 'outside' | 'laptop';
+/** `down`: the managers have marked it Down, but it is alive. */
+export type NodeTone = 'leader' | 'candidate' | 'member' | 'failed' | 'down' | 'unreachable' | 'outside' | 'laptop';
 
 export type Countdown = 'election' | 'down';
 
@@ -60,13 +68,13 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sna
   const isStale = quorum?.staleLeader === machine.name;
   const isSucceeded = isStale && quorum.leader !== null;
   const role = isSucceeded
-    ? { role: t`Old leader`, tone: node?.state === 'down' ? ('failed' as const) : ('member' as const) }
+    ? { role: t`Old leader`, tone: node?.state === 'down' ? ('down' as const) : ('member' as const) }
     : roleOf(snapshot.stale ? { ...machine, isLeader: false } : machine, node);
   return {
     ...role,
     hasTimer: raft?.role === 'follower' && raft.electionTimeout > 0,
     notes: [
-      ...(raft ? raftNotes(raft, snapshot.now) : []),
+      ...(raft ? raftNotes(raft, machine.name, snapshot.now) : []),
       ...(isStale && !isSucceeded ? [staleLeaderNote()] : []),
       ...membershipNotes(
         machine,
@@ -85,13 +93,15 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sna
 function metersOf(machine: MachineView, { tasks }: Snapshot): Meter[] {
   return reservationsOf(machine, tasks)
     .filter(({ reserved }) => reserved > 0)
-    .map((reservation) => ({
-      label: `${reservation.resource === 'cpu' ? 'CPU' : 'RAM'} ${percentText(reservation)}`,
-      fact: `${reservedName(reservation.resource)}: ${shareText(reservation)}`,
-      share: Math.min(1, reservation.reserved / reservation.capacity),
-      isNearlyFull: isNearlyFull(reservation),
-    }));
+    .map(meterOf);
 }
+
+export const meterOf = (reservation: Reservation): Meter => ({
+  label: `${reservation.resource === 'cpu' ? 'CPU' : 'RAM'} ${percentText(reservation)}`,
+  fact: `${reservedName(reservation.resource)}: ${shareText(reservation)}`,
+  share: Math.min(1, reservation.reserved / reservation.capacity),
+  isNearlyFull: isNearlyFull(reservation),
+});
 
 function roleOf(machine: MachineView, node: NodeView | undefined): Pick<NodeStatus, 'role' | 'tone'> {
   if (!machine.power) return { role: t`Powered off`, tone: 'failed' };
@@ -108,7 +118,8 @@ function roleOf(machine: MachineView, node: NodeView | undefined): Pick<NodeStat
   const role = machine.role ?? (machine.nodeId === null ? undefined : node?.role);
   if (!role) return { role: t`Joining`, tone: 'outside' };
   const isDown = node?.state === 'down' && !hasLeft(machine, node.id);
-  const tone = isDown ? 'failed' : isUnreachable(machine, node) ? 'unreachable' : 'member';
+  const downTone = machine.known === 'node' ? 'failed' : 'down';
+  const tone = isDown ? downTone : isUnreachable(machine, node) ? 'unreachable' : 'member';
   // A host that has missed its demotion keeps a manager's certificate until a leader issues another.
   const isDemoted = !machine.raft && node?.id === machine.nodeId && node.role === 'worker';
   return { role: role === 'manager' && !isDemoted ? t`Manager` : t`Worker`, tone };
@@ -124,7 +135,7 @@ function laptopNote(): Note {
   return { text: t`Run ${command} here to make machines for a swarm.`, tone: 'plain' };
 }
 
-function raftNotes(raft: RaftView, now: Micros): Note[] {
+function raftNotes(raft: RaftView, host: string, now: Micros): Note[] {
   if (raft.role === 'candidate') {
     const votes = raft.votesGranted.length;
     const needed = Math.floor(raft.members.length / 2) + 1;
@@ -137,7 +148,11 @@ function raftNotes(raft: RaftView, now: Micros): Note[] {
       },
     ];
   }
-  if (raft.role === 'leader' || now - raft.electionTimerStarted < raft.electionTimeoutBase * OVERDUE_SHARE) return [];
+  if (raft.role === 'leader') return [];
+  if (now - raft.electionTimerStarted < raft.electionTimeoutBase * OVERDUE_SHARE) {
+    const candidate = raft.leader === null && raft.votedFor !== host && raft.votedFor;
+    return candidate ? [{ text: t`Voted for ${candidate}`, tone: 'accent' }] : [];
+  }
   const hint = t`It gets no heartbeat from a leader. When its election timer runs out, it becomes a candidate.`;
   return [{ text: countdownText('election', 19_900_000), tone: 'accent', countdown: 'election', hint }];
 }

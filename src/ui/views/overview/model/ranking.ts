@@ -22,7 +22,7 @@ export interface Rank {
   /** The number of tasks that the node was given. */
   given: number;
   hueIndex?: number | undefined;
-  /** While decisions take their turns: the task that the node gets in this one. */
+  /** The task that the node gets in this turn of the decisions, or the one for which no node is suitable. */
   task?: string;
 }
 
@@ -50,9 +50,12 @@ export function ranksOf(
   if (!latest) return ranks;
   const { serviceId, serviceName } = latest.task;
   const service = looks.get(serviceName)?.label || serviceName;
-  const batch = turn
+  const together = turn
     ? [turn]
     : recent.filter(({ task, event }) => task.serviceId === serviceId && event.at === latest.event.at);
+  // Once the others run, the picture is about the task that found no node.
+  const isSettled = !isKept && !turn && together.every(({ task }) => task.nodeId === null || !isComing(task));
+  const batch = isSettled && latest.event.kind === 'scheduler.unfit' ? [latest] : together;
   const subject = { hueIndex: looks.get(serviceName)?.hueIndex, ...(turn && { task: taskLabel(turn.task, snapshot) }) };
   const placements = batch.flatMap(({ event }) => (event.kind === 'scheduler.decision' ? [event.data] : []));
   const isTieLost = ([, ...figures]: RankedNode, ranking: readonly RankedNode[]): boolean =>
@@ -75,9 +78,11 @@ export function ranksOf(
         ...(given > 0 && subject),
       });
     }
+  const unfit = latest.task.nodeId === null &&
+    latest.event.kind === 'scheduler.unfit' && { task: taskLabel(latest.task, snapshot) };
   // A host that has joined again is also rejected under its former entry.
   for (const rejected of batch.flatMap(({ event }) => event.data.refused ?? []))
-    if (!ranks.has(rejected[0])) ranks.set(rejected[0], rejection(rejected));
+    if (!ranks.has(rejected[0])) ranks.set(rejected[0], { ...rejection(rejected), ...unfit });
   return ranks;
 }
 

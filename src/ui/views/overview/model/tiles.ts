@@ -47,6 +47,10 @@ export interface Tile {
   look: TileLook;
   /** Wordings of its state, longest first. The layout takes the first that fits. */
   states: string[];
+  /** It simply runs, which needs no word. */
+  isPlain?: boolean;
+  /** During an update, the shortest name of its version. The tile always has room for it. */
+  version?: string;
   /** Without its registry and namespace. */
   image: string;
   /** Image, error and other facts for the tooltip. */
@@ -66,7 +70,7 @@ export interface Tile {
   details?: Detail[];
 }
 
-type State = Pick<Tile, 'look' | 'states'>;
+type State = Pick<Tile, 'look' | 'states' | 'isPlain'>;
 
 /** The colour and label that all tiles of a service share. */
 export type ServiceLook = Pick<Tile, 'hueIndex' | 'label'>;
@@ -98,6 +102,7 @@ export function taskTile(task: TaskView, context: TaskContext): Tile {
   const runs = container !== undefined && container === liveContainer(task, machine);
   const isOnlyListed = task.state === 'running' && stopCause(task, machine) !== null;
   const ports = context.nodeIsDown ? '' : openHostPorts(task, machine).map(portText).join(', ');
+  const outdated = service !== undefined && task.image !== service.image;
   return {
     ref: `task:${task.id}`,
     label: task.slot > 0 || !serviceLabel ? taskName({ ...task, serviceName: serviceLabel }) : serviceLabel,
@@ -113,7 +118,8 @@ export function taskTile(task: TaskView, context: TaskContext): Tile {
       task.err,
       isOnlyListed ? t`The managers still list it as Running.` : '',
     ].filter(Boolean),
-    outdated: service !== undefined && task.image !== service.image,
+    outdated,
+    ...(context.showsImage && { version: versionOf(task.image, outdated) }),
     unplaceable: isUnplaceable(task),
     container: container?.id ?? null,
     networks: runs ? context.networksOf(container.id) : reportedNetworks(task, context),
@@ -132,7 +138,7 @@ function reportedNetworks(task: TaskView, { machine, service, nodeIsDown, ingres
   return [...(service.networks ?? []).map(({ id }) => id), ...(usesMesh ? [ingress] : [])];
 }
 
-const isUnplaceable = ({ state, err }: TaskView): boolean => state === 'pending' && err !== '';
+export const isUnplaceable = ({ state, err }: TaskView): boolean => state === 'pending' && err !== '';
 
 export function slotOf(task: TaskView): string {
   return `${task.serviceId}.${hasSlot(task) ? task.slot : task.nodeId}`;
@@ -182,8 +188,13 @@ function taskState(task: TaskView, container: ContainerView | undefined, context
   // The agent cannot report while there is no leader, so a container may run before its task does.
   if (task.state !== 'running' && container?.state !== 'running') return { look: 'starting', states: [dockerState] };
   if (context.showsImage) return { look: 'running', states: imageNames(task.image) };
-  return { look: 'running', states: [container?.health === 'healthy' ? t`Healthy` : t`Running`] };
+  return runningState(container);
 }
+
+const runningState = (container: ContainerView | undefined): State =>
+  container?.health === 'healthy'
+    ? { look: 'running', states: [t`Healthy`] }
+    : { look: 'running', states: [t`Running`], isPlain: true };
 
 function problemOf({ state, health }: ContainerView): State | null {
   if (state === 'paused') return { look: 'ailing', states: [t`Paused`] };
@@ -198,6 +209,14 @@ export const shortImage = (image: string): string => image.slice(image.lastIndex
 function imageNames(image: string): string[] {
   const name = shortImage(image);
   return [name, name.slice(name.indexOf(':') + 1)];
+}
+
+const LONGEST_VERSION = 6;
+
+/** A tag without a number, such as `latest`, may be that of both images. */
+function versionOf(image: string, isOutdated: boolean): string {
+  const tag = imageNames(image).at(-1)!;
+  return tag.length <= LONGEST_VERSION && /\d/.test(tag) ? tag : isOutdated ? t`old` : t`new`;
 }
 
 /**
@@ -247,7 +266,5 @@ function containerState(container: ContainerView, { power, daemon }: MachineView
   if (takenPort) return { look: 'failed', states: [t`Port ${takenPort} taken`, t`Port taken`, t`Created`] };
   if (state === 'created') return { look: 'starting', states: [t`Created`] };
   if (state === 'restarting') return { look: 'starting', states: [t`Restarting`] };
-  return (
-    problemOf(container) ?? { look: 'running', states: [container.health === 'healthy' ? t`Healthy` : t`Running`] }
-  );
+  return problemOf(container) ?? runningState(container);
 }

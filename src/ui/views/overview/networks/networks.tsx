@@ -1,13 +1,14 @@
 /** The data plane: each overlay network as a named line with a wire to each member, the published ports, and the clients' line. */
+
 import { t } from '@lingui/core/macro';
 import { Lock } from 'lucide-react';
 import { type JSX, useContext } from 'react';
 import { Tooltip } from '../../../components/tooltip.tsx';
 import { networkColour } from '../../../look/network-colour.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { type Measure, pathOf } from '../../canvas/geometry.ts';
-import type { Card, Layout, Row } from '../layout/layout.ts';
-import { nameBoxes } from '../layout/network-names.ts';
+import { pathOf } from '../../canvas/geometry.ts';
+import { labelsOf, type StandingLabels } from '../labels/label.ts';
+import type { Card, Layout } from '../layout/layout.ts';
 import { clientRoute, trunkOf, wireOf } from '../layout/routes.ts';
 import type { NetworkModel } from '../model/model.ts';
 import { useHighlight } from '../parts/highlight.ts';
@@ -28,17 +29,24 @@ export function NetworkLine({ layout, network }: NetworkProps): JSX.Element {
   );
   const highlight = useHighlight(`network:${id}`);
   const cards = [...layout.cards.values()];
-  const heights = layout.rows.map(({ lines }) => lines.get(id) ?? 0);
-  const start = heights.length > 1 ? trunkOf(layout, id) : layout.left - 6;
-  // A host that is in no swarm has no overlay network, so the line passes behind it.
+  const { rows } = layout;
+  const start = rows.length > 1 ? trunkOf(layout, id) : layout.left - 6;
+  // A host that is in no swarm has no overlay network, so the line passes behind it. It ends at an island's shore.
   const lines = cards
     .map(({ node, box, row }, index) => {
-      const from = box.x === layout.left ? start : box.x - layout.density.gap;
-      const to = cards[index + 1]?.row === row ? box.x + box.w : layout.right;
-      return node.isInSwarm ? `M${from} ${row.lines.get(id)}H${to + 3}` : '';
+      const isJoined = cards[index - 1]?.node.island === node.island;
+      const from = box.x === layout.left ? start : box.x - (isJoined ? layout.density.gap : 3);
+      return node.isInSwarm ? `M${from} ${row.lines.get(id)}H${box.x + box.w + 3}` : '';
     })
     .join('');
-  const trunk = heights.length > 1 ? `M${start} ${heights[0]}V${heights.at(-1)}` : '';
+  const trunk = rows
+    .map((row, index) => {
+      const next = rows[index + 1];
+      return next && next.shores[0]!.island === row.shores[0]!.island
+        ? `M${start} ${row.lines.get(id)}V${next.lines.get(id)}`
+        : '';
+    })
+    .join('');
   const wiresOf = (card: Card) =>
     card.tiles.flatMap((placed) => [wireOf(layout, card, placed, id)].filter((wire) => wire !== null));
   const stubOf = ({ node, port, row }: Card): string =>
@@ -68,52 +76,57 @@ export function NetworkLine({ layout, network }: NetworkProps): JSX.Element {
   );
 }
 
-export function NetworkNames({ layout, row, measure }: { layout: Layout; row: Row; measure: Measure }): JSX.Element {
+export function NetworkNames({ layout, labels }: { layout: Layout; labels: StandingLabels }): JSX.Element {
   const theme = useCluster((state) => state.theme);
-  const spots = layout.hasNameColumn ? null : nameBoxes(layout, row, measure);
+  const { hasNameColumn, model } = layout;
   return (
     <>
-      {layout.model.networks.map(({ id, name, label, position, isEncrypted }) => {
-        const side = spots ? { left: spots.get(id)?.x } : { right: layout.width - layout.left + 14 };
-        const style = { ...side, top: row.lines.get(id), color: networkColour(position, theme) };
-        const isIngress = position === 'ingress';
-        return (
-          <Tooltip
-            key={id}
-            content={
-              !isIngress &&
-              t`Overlay network ${name}. The containers on this line can reach each other by name, as long as their nodes can reach each other.`
-            }
-          >
-            <span data-layer="network" data-ref={`network:${id}`} className="overview-network" style={style}>
-              {isIngress ? (
-                <Term
-                  explanation={t`The routing mesh: every node accepts a published port, and forwards each request over this network to one of the service's tasks.`}
-                >
-                  {label}
-                </Term>
-              ) : (
-                label
-              )}
-              {isEncrypted && (
-                <span className={spots ? undefined : 'absolute left-full ml-5 rounded-control bg-stage pr-1'}>
-                  <Lock
-                    aria-hidden="true"
-                    className="mx-[0.25em] inline size-[1em] align-[-0.12em]"
-                    strokeWidth={2.5}
-                  />
-                  {t`encrypted`}
-                </span>
-              )}
-              {isIngress && !spots && (
-                <span className="absolute top-full right-1 text-caption font-normal">
-                  {t({ message: 'network', context: 'under the name ingress' })}
-                </span>
-              )}
-            </span>
-          </Tooltip>
-        );
-      })}
+      {labelsOf(labels, 'network')
+        .sort((a, b) => a.y - b.y)
+        .map(({ of: id, x, y, h }) => {
+          const { name, label, position, isEncrypted } = model.networks.find((network) => network.id === id)!;
+          const row = layout.rows.findLastIndex(({ top }) => top < y);
+          const style = { left: Math.round(x), top: y + h / 2, color: networkColour(position, theme) };
+          const isIngress = position === 'ingress';
+          return (
+            <Tooltip
+              key={`${id} ${row}`}
+              content={
+                !isIngress &&
+                t`Overlay network ${name}. The containers on this line can reach each other by name, as long as their nodes can reach each other.`
+              }
+            >
+              <span data-layer="network" data-ref={`network:${id}`} className="overview-network" style={style}>
+                {isIngress ? (
+                  <Term
+                    explanation={t`The routing mesh: every node accepts a published port, and forwards each request over this network to one of the service's tasks.`}
+                  >
+                    {label}
+                  </Term>
+                ) : (
+                  label
+                )}
+                {isEncrypted && (
+                  <span
+                    className={!hasNameColumn ? undefined : 'absolute left-full ml-5 rounded-control bg-stage pr-1'}
+                  >
+                    <Lock
+                      aria-hidden="true"
+                      className="mx-[0.25em] inline size-[1em] align-[-0.12em]"
+                      strokeWidth={2.5}
+                    />
+                    {t`encrypted`}
+                  </span>
+                )}
+                {isIngress && hasNameColumn && (
+                  <span className="absolute top-full right-1 text-caption font-normal">
+                    {t({ message: 'network', context: 'under the name ingress' })}
+                  </span>
+                )}
+              </span>
+            </Tooltip>
+          );
+        })}
     </>
   );
 }

@@ -69,14 +69,10 @@ export function closeList(): void {
 export function withRoomBelow(layout: Layout, height: number): Layout | null {
   const last = layout.rows.at(-1);
   if (!last || layout.model.zones.length > 0 || layout.model.registry) return null;
-  const { padding, powerButton, statusLine } = layout.density;
   const top = layout.height - height;
   const lift = Math.max(0, last.bottom + LEAST.toList - top);
   const lowest = [...layout.cards.values()].filter(({ row }) => row === last);
-  const filled = Math.max(
-    ...lowest.map(({ statusLines }) => last.top + padding + powerButton + statusLines * statusLine),
-    ...lowest.flatMap(({ tiles }) => tiles.map(({ box }) => box.y + box.h)),
-  );
+  const filled = Math.max(...lowest.map(({ filledTo }) => filledTo));
   const linesLift = Math.max(0, Math.min(lift, Math.min(...last.lines.values()) - filled - LEAST.aboveLines));
   if (lift > linesLift && last.bottom - lift < Math.max(...last.lines.values()) - linesLift + LEAST.belowLines)
     return null;

@@ -17,6 +17,7 @@ import { useHiddenParts } from '../../../state/hidden-parts.ts';
 import { FilterControl } from '../../canvas/controls/filter-control.tsx';
 import { MAX_CARDS } from './service-groups.ts';
 import { ServiceList } from './service-list.tsx';
+import { STORY_SLOTS_HEIGHT, StorySlots } from './story-slots.tsx';
 import { VipMenu } from './vip-menu.tsx';
 
 const AddServiceForm = lazyWithRetry(() => import('./add-service-form.tsx'));
@@ -67,6 +68,8 @@ export const ServicesPanel = memo(function ServicesPanel({
     !useIsPhone() &&
     form !== 'detailed' &&
     (count === 1 || count <= Math.min(MOST_NUMBERED, room / NUMBERED_HEIGHT[form]));
+  const hasStorySlots = !isNumbered && count > 1 && height > 0 && form !== 'detailed';
+  const spare = Math.floor((room - count * (form === 'card' ? NUMBERED_HEIGHT.card : ROW_HEIGHT)) / STORY_SLOTS_HEIGHT);
   return (
     <section
       data-layer="tasks"
@@ -83,8 +86,11 @@ export const ServicesPanel = memo(function ServicesPanel({
       ) : (
         <ServiceList services={services} form={isTight ? 'line' : form} slots={isNumbered ? 'below' : 'edge'} />
       )}
+      {hasStorySlots && <StorySlots most={Math.max(isInStep ? 0 : 1, spare)} />}
       {hasAddButtons && !hidesAdd && (
-        <div className={`flex flex-none ${isCompact ? 'gap-1' : 'flex-col gap-1.5'} ${isLow ? 'mt-auto' : ''}`}>
+        <div
+          className={`flex flex-none ${isCompact ? 'gap-1' : 'flex-col gap-1.5'} ${isLow || hasStorySlots ? 'mt-auto' : ''}`}
+        >
           <AddButtons
             icon={Plus}
             isBrief={isCompact}

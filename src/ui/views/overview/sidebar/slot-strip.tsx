@@ -1,10 +1,11 @@
 /** A service's slots: filled while their task runs, and a gap otherwise. */
+
 import { t } from '@lingui/core/macro';
-import type { CSSProperties, JSX } from 'react';
+import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
-import { serviceIdentity } from '../../../look/identity.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
+import { useHueStyle } from '../parts/hue-style.ts';
 import { slotsOf } from './slots.ts';
 
 const MOST_NUMBERED = 10;
@@ -24,9 +25,8 @@ export function SlotStrip({ service, place, isInCard }: Props): JSX.Element | nu
   const inCard = isLarge ? '' : 'right-[calc(50%-34px)]! phone:right-[74px]!';
   const inRow = { edge: '', below: 'pr-1.5', beside: 'w-1/2! pr-1.5' }[place];
   const slots = useCluster(useShallow(({ snapshot }) => snapshot && slotsOf(snapshot, service)));
-  const theme = useCluster((state) => state.theme);
+  const hue = useHueStyle(service.hueIndex);
   if (!slots?.size) return null;
-  const { fill, edge, ink } = serviceIdentity(service.hueIndex, theme);
   const total = slots.size;
   const filled = [...slots.values()].filter((state) => state === 'running').length;
   return (
@@ -35,7 +35,7 @@ export function SlotStrip({ service, place, isInCard }: Props): JSX.Element | nu
       aria-label={t`Filled slots: ${filled} of ${total}`}
       data-large={isLarge || undefined}
       className={`overview-slots ${isInCard ? inCard : inRow}`}
-      style={{ '--fill': fill, '--edge': edge, '--ink': ink } as CSSProperties}
+      style={hue}
     >
       {[...slots].map(([slot, state]) => (
         <span key={slot} data-drawing="slot" data-state={state}>

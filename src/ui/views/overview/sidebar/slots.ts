@@ -43,3 +43,18 @@ function stateOf(task: TaskView, snapshot: Snapshot): SlotState {
   const container = liveContainer(task, machine);
   return (container ? isUp(container, task) : task.state === 'running') ? 'running' : 'starting';
 }
+
+/** Returns the services with slots that the running story names, or else those of which it has cost or brought a task. */
+export function storyServices(snapshot: Snapshot): ServiceView[] {
+  const { story, services, tasks } = snapshot;
+  if (!story || story.phase.is === 'recap' || tasks.length > MOST.tasks) return [];
+  const { phase, nodes, startedAt } = story;
+  const named =
+    'service' in phase ? [phase.service] : 'services' in phase ? phase.services.map(({ name }) => name) : null;
+  const isTouched = (task: TaskView): boolean =>
+    task.createdAt >= startedAt ||
+    task.desiredState === 'remove' ||
+    (nodes.includes(task.machine ?? '') && !isWantedDown(task) && stateOf(task, snapshot) === 'empty');
+  const names = new Set(named ?? tasks.filter(isTouched).map(({ serviceName }) => serviceName));
+  return services.filter((service) => names.has(service.name) && slotsOf(snapshot, service).size > 0);
+}

@@ -1,0 +1,33 @@
+/** A node's capacity as a vessel that its tasks' reservations fill. A task that does not fit sticks out of it. */
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import type { CapacityPlan, PlacedBlock } from '../layout/capacity-layout.ts';
+import { useHueStyle } from '../parts/hue-style.ts';
+import { LabelledMark } from '../parts/labelled-mark.tsx';
+
+export function CapacityBar({ plan: { capacity, text, width, blocks } }: { plan: CapacityPlan }): JSX.Element {
+  const task = capacity.unfit?.label;
+  const facts = [
+    ...capacity.meters.map(({ fact }) => `${fact}.`),
+    ...(task ? [t`${task} does not fit.`] : []),
+    t`The scheduler counts reservations, not what the tasks really use.`,
+  ];
+  return (
+    <LabelledMark label={facts.join(' ')} data-layer="tasks" className="overview-capacity">
+      {text}
+      <div style={{ width }}>
+        {blocks.map((block) => (
+          <Block key={block.task} {...block} />
+        ))}
+      </div>
+    </LabelledMark>
+  );
+}
+
+function Block({ x, w, label, hueIndex, isUnfit }: PlacedBlock): JSX.Element {
+  return (
+    <span data-unfit={isUnfit || undefined} style={{ left: x, width: w, ...useHueStyle(hueIndex) }}>
+      {label}
+    </span>
+  );
+}

@@ -1,0 +1,84 @@
+/** Places the labels of messages and requests in the room that the standing labels have left. */
+import type { Box, Point } from '../../../state/geometry.ts';
+import type { Measure, Polyline } from '../../canvas/geometry.ts';
+import { around, type Label, placeLabels, within } from '../../canvas/labels/place-labels.ts';
+import type { Sprite } from '../../canvas/marks/sprite.ts';
+import type { StandingLabels } from './label.ts';
+import { along } from './lane-labels.ts';
+
+export interface TravellingLabel extends Sprite {
+  /** The user has not asked for it, so it does not look far for room. */
+  isOptional?: boolean;
+  /** A message's label stays in the lanes. Without room where the message is, it takes another part of its way. */
+  way?: Polyline;
+}
+
+export interface LabelRoom {
+  labels: StandingLabels;
+  size: number;
+  measure: Measure;
+  isInLane: (place: Box) => boolean;
+}
+
+const HEIGHT = 22;
+const CROSS = 18;
+const KEY_WIDTH = 18;
+
+const centreOf = ({ x, y, w, h }: Box): Point => ({ x: x + w / 2, y: y + h / 2 });
+
+/** Earlier sprites choose first, and crosses last. A label without room shrinks to a dot, and such a cross is left out. */
+export function placeTravelling(sprites: readonly TravellingLabel[], room: LabelRoom): Sprite[] {
+  const { occupied, bounds } = room.labels;
+  const wishOf = (sprite: TravellingLabel, at: Point, isPassing = false): Label => ({
+    priority: Number(sprite.text !== '✕'),
+    places: placesOf(sprite, at, room, isPassing),
+  });
+  const places = placeLabels(
+    sprites.map((sprite) => wishOf(sprite, sprite.at)),
+    occupied,
+    bounds,
+  );
+  const isCrowded = sprites.filter(({ text = '' }) => text.length > 1).length > 1;
+  return sprites.flatMap((sprite, index): Sprite | [] => {
+    const place = places[index];
+    if (!place) return sprite.text?.startsWith('✕') ? [] : shrunk(sprite);
+    const { glide, way, style = '', ...rest } = sprite;
+    const alone = (at: Point, isPassing: boolean): Box =>
+      placeLabels([wishOf(sprite, at, isPassing)], occupied, bounds)[0] ?? boxAt(sprite, at, room);
+    // One that gives way to another message moves tick by tick.
+    const free = isCrowded && glide ? alone(sprite.at, false) : place;
+    const adjust = (point: Point): Point => centreOf(alone(point, !way));
+    const glides = glide && free.x === place.x && free.y === place.y;
+    return {
+      ...rest,
+      at: centreOf(place),
+      style: `${style} width: ${place.w}px`,
+      ...(glides && { glide: { ...glide, adjust } }),
+    };
+  });
+}
+
+function boxAt({ text = '', data }: Sprite, { x, y }: Point, { measure, size, labels }: LabelRoom): Box {
+  // An even width keeps a centred text on whole pixels.
+  const width = 2 * Math.ceil(measure(text, size, 700) / 2 + 9) + (data?.secret === undefined ? 0 : KEY_WIDTH);
+  const [w, h] = text === '✕' ? [CROSS, CROSS] : [width, HEIGHT];
+  return within({ x: x - w / 2, y: y - h / 2, w, h }, labels.bounds);
+}
+
+/** `isPassing`: a request in motion passes through its port, and does not swerve around it. */
+function* placesOf(sprite: TravellingLabel, at: Point, room: LabelRoom, isPassing: boolean): Generator<Box> {
+  const { text, way, isOptional } = sprite;
+  if (!text) return;
+  const box = boxAt(sprite, at, room);
+  if (isPassing) return yield* around(box, 0, 8);
+  if (text === '✕') return yield* around(box, 20, 20);
+  if (!way) return yield* isOptional ? around(box, 120, 8) : around(box, 160, 48);
+  for (const place of around(box, 80, 52)) if (room.isInLane(place)) yield place;
+  for (const place of along(way, 0.5, { ...box, text }))
+    if (room.isInLane(place)) yield within(place, room.labels.bounds);
+}
+
+export function shrunk(sprite: Sprite): Sprite {
+  const hasFailed = sprite.text?.startsWith('✕');
+  return hasFailed ? { ...sprite, text: '✕', className: 'overview-flight failed cross' } : { ...sprite, text: '' };
+}

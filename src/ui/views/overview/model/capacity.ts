@@ -1,0 +1,57 @@
+/** How reservations fill a node, task by task, and the waiting task that does not fit. */
+import type { MachineView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
+import { NO_SERVICE } from '../../../look/identity.ts';
+import { HOLDING, type Reservation, reservationsOf } from '../../../state/reservations.ts';
+import { nodeWithId, serviceWithId } from '../../../state/rows.ts';
+import { taskLabel } from '../../canvas/marks/message-looks.ts';
+import { isWantedDown } from '../../canvas/task-states.ts';
+import { type Meter, meterOf } from './node-status.ts';
+import { isUnplaceable } from './tiles.ts';
+
+export interface Block {
+  task: string;
+  label: string;
+  /** Of the node's capacity. */
+  share: number;
+  hueIndex: number;
+}
+
+export interface Capacity {
+  /** The blocks are of the first: the resource that keeps a task out, or else the fuller one. */
+  meters: Meter[];
+  blocks: Block[];
+  unfit: Block | null;
+}
+
+export const waitingForRoom = ({ tasks }: Snapshot): TaskView[] =>
+  tasks.filter((task) => isUnplaceable(task) && !isWantedDown(task) && task.err.includes('insufficient resources'));
+
+const amountOf = ({ reservations }: TaskView, { resource }: Reservation): number =>
+  (resource === 'cpu' ? reservations?.nanoCpus : reservations?.memoryBytes) ?? 0;
+
+export function capacityOf(machine: MachineView, snapshot: Snapshot, waiting: readonly TaskView[]): Capacity | null {
+  const node = nodeWithId(snapshot, machine.nodeId);
+  if (!node || node.state === 'down') return null;
+  // A global service's task waits for one node only.
+  const wanting = node.availability === 'active' ? waiting.filter(({ nodeId }) => (nodeId ?? node.id) === node.id) : [];
+  const resources = reservationsOf(machine, snapshot.tasks)
+    .map((one) => ({ ...one, unfit: wanting.find((task) => one.reserved + amountOf(task, one) > one.capacity) }))
+    .filter(({ reserved, unfit }) => reserved > 0 || unfit)
+    .sort((a, b) => Number(!a.unfit) - Number(!b.unfit) || b.reserved / b.capacity - a.reserved / a.capacity);
+  const [drawn] = resources;
+  if (!drawn) return null;
+  const blockOf = (task: TaskView): Block => ({
+    task: task.id,
+    label: taskLabel(task, snapshot),
+    share: amountOf(task, drawn) / drawn.capacity,
+    hueIndex: serviceWithId(snapshot, task.serviceId)?.hueIndex ?? NO_SERVICE,
+  });
+  const holding = snapshot.tasks.filter(
+    (task) => task.nodeId === node.id && HOLDING.includes(task.state) && amountOf(task, drawn) > 0,
+  );
+  return {
+    meters: resources.map(meterOf),
+    blocks: holding.sort((a, b) => a.createdAt - b.createdAt || a.slot - b.slot).map(blockOf),
+    unfit: drawn.unfit ? blockOf(drawn.unfit) : null,
+  };
+}

@@ -1,0 +1,29 @@
+/** The sides of a network partition. */
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { cutsOf } from '../../canvas/tools/cuts.ts';
+
+export interface Island {
+  hosts: string[];
+  /** Wordings of its count of managers, longest first. */
+  titles: readonly string[];
+  hasQuorum: boolean;
+}
+
+/** Empty unless the cluster is split. A host that is off or disconnected stays on the side that it would return to. */
+export function islandsOf(snapshot: Snapshot): Island[] {
+  const { partitions, letters } = cutsOf(snapshot);
+  if (partitions.length < 2) return [];
+  const cut = new Set(snapshot.links?.flatMap((link) => (link.cut ? `${link.from} ${link.to}` : [])));
+  const sides = partitions.map(({ machines, verdict, briefly, hasQuorum }): Island => {
+    return { hosts: [...machines], titles: [verdict, ...briefly], hasQuorum };
+  });
+  const inOrder = new Set<Island>();
+  for (const { name } of snapshot.machines) {
+    const isLinked = (host: string): boolean => !cut.has(`${name} ${host}`) || !cut.has(`${host} ${name}`);
+    let side = sides.find(({ hosts }) => (letters.has(name) ? hosts.includes(name) : hosts.some(isLinked)));
+    if (!side) sides.push((side = { hosts: [], titles: [], hasQuorum: false }));
+    if (!letters.has(name)) side.hosts.push(name);
+    inOrder.add(side);
+  }
+  return [...inOrder];
+}

@@ -1,0 +1,76 @@
+/** The state of the Raft group, and the links between its members. */
+import { t } from '@lingui/core/macro';
+import { hasNoRunningManager, workingQuorum } from '../../../../diagnosis/facts/working-quorum.ts';
+import { raftBlockOf } from '../../../../protocol/reachability.ts';
+import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
+import { machineNamed } from '../../../state/rows.ts';
+import { isAlive } from './node-status.ts';
+
+/** Two managers that exchange Raft messages, or would if they could. */
+export interface RaftLink {
+  from: string;
+  to: string;
+  broken: boolean;
+}
+
+export interface RaftModel {
+  /** Wordings of the group's state, longest first. */
+  titles: string[];
+  hasQuorum: boolean;
+  links: RaftLink[];
+  /** A single manager leads, so there is no group to draw. */
+  isLone: boolean;
+}
+
+export function raftOf(snapshot: Snapshot): RaftModel | null {
+  const { machines, stale } = snapshot;
+  const quorum = workingQuorum(snapshot);
+  if (!quorum) {
+    if (!hasNoRunningManager(snapshot)) return null;
+    return { titles: [t`Raft: no manager is running`], hasQuorum: false, links: [], isLone: false };
+  }
+  if (stale) {
+    const isLost = stale.cause === 'lost-quorum';
+    const titles = [isLost ? t`Raft: quorum lost` : t`Raft: state unknown`];
+    return { titles, hasQuorum: false, links: [], isLone: false };
+  }
+  const { members, needed, term, leader, staleLeader } = quorum;
+  // `quorum.leader` is set a moment after the vote, when the winner has committed its first entry.
+  const hasWon = (one: MachineView): boolean =>
+    one.name !== staleLeader && isAlive(one) && one.raft?.role === 'leader' && one.raft.term === term;
+  const hasLeader = leader !== null || machines.some(hasWon);
+  const total = members.length;
+  const up = members.filter(({ reachable }) => reachable).length;
+  const hasQuorum = up >= needed;
+  const isWatched = machines.some(({ known }) => known === 'node');
+  const counts = t`Raft: ${up} of ${total} managers, quorum ${needed}`;
+  let titles = isWatched ? [counts] : [t`Raft: ${up} of ${total} managers, quorum ${needed}, term ${term}`, counts];
+  if (!hasQuorum) titles = [t`Raft: quorum lost, ${up} of ${total} managers, ${needed} needed`];
+  else if (!hasLeader && staleLeader) titles = [t`Raft: no working leader, ${up} of ${total} managers`];
+  else if (!hasLeader) titles = [t`Raft: no leader, ${up} of ${total} managers, quorum ${needed}`];
+  else if (total === 1)
+    titles = [...(isWatched ? [] : [t`Raft: 1 of 1 manager, term ${term}`]), t`Raft: 1 of 1 manager`];
+  return { titles, hasQuorum, links: raftLinks(snapshot), isLone: total === 1 && hasQuorum && hasLeader };
+}
+
+/** Links every leader and candidate with all members, and every follower with the leader that it still believes in. */
+function raftLinks(snapshot: Snapshot): RaftLink[] {
+  const { machines, links: faults = [] } = snapshot;
+  const links = new Map<string, RaftLink>();
+  const isUp = (machine: MachineView): boolean =>
+    !machine.troubles?.paused && isAlive(machine) && machine.cable && machine.raft !== null;
+  const add = (a: string, b: string): void => {
+    const [from, to] = a < b ? [a, b] : [b, a];
+    const isCut = faults.some((link) => link.cut && [a, b].includes(link.from) && [a, b].includes(link.to));
+    const [one, other] = [machineNamed(snapshot, a), machineNamed(snapshot, b)];
+    const works = one && other && isUp(one) && isUp(other) && !raftBlockOf(one, other, faults);
+    if (a !== b) links.set(`${from} ${to}`, { from, to, broken: isCut || !works });
+  };
+  for (const machine of machines) {
+    const { name, raft } = machine;
+    if (!raft || !isAlive(machine)) continue;
+    if (raft.role !== 'follower') for (const member of raft.members) add(name, member);
+    else if (raft.leaderMachine !== undefined) add(raft.leaderMachine, name);
+  }
+  return [...links.values()];
+}
