@@ -166,7 +166,7 @@ test('tasks without a node, partitions and the filter show in the picture @long'
   await swarm.page.evaluate(() => window.swarmscope.fault('partition', 'node4', 'node5'));
   await swarm.advance(30);
   await expect(swarm.stage.getByRole('group', { name: '2 tasks without a node' })).toContainText('no suitable node');
-  await expect(swarm.card('node5')).toContainText('Partition B');
+  await expect(swarm.stage.locator('[data-island]').last()).toHaveAttribute('data-island', /node5/);
   expect((await swarm.tasksShown()).node5).toEqual([expect.stringMatching(/, Still running$/)]);
   await expectCleanLayout(picture(swarm), 'a partition and pending tasks');
 

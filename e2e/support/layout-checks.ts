@@ -25,10 +25,7 @@ export function layoutProblems(region: Locator, rules: LayoutRules = {}): Promis
     type Rect = { left: number; top: number; right: number; bottom: number };
     type Item = { element: Element; name: string; rect: Rect; isControl: boolean };
     const SLACK = 1;
-    // A narrow chapter shortens its label on purpose.
-    const skipped = ['[data-transient]', '.sr-only', '[inert]', '.xterm', '[data-chapter]', ignore]
-      .filter(Boolean)
-      .join(',');
+    const skipped = ['[data-transient]', '.sr-only', '[inert]', '.xterm', ignore].filter(Boolean).join(',');
     const isShown = (element: Element): boolean =>
       !element.closest(skipped) && element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
     const problems = new Set<string>();

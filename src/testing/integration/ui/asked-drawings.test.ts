@@ -53,13 +53,13 @@ test('a task shows its own values, volume and secret, and covers nothing', async
     `${CREATE} --constraint node.hostname==node2 --secret pass -e A=1 -e 'B={{.Node.Hostname}}' --mount 'src=v{{.Task.Slot}},dst=/v' nginx`,
   );
   expect(model.nodes[1]!.tiles.map(texts)).toEqual([
-    [],
     ['{{.Node.Hostname}} → node2', 'v{{.Task.Slot}} → v1', 'v1', 'pass'],
+    [],
   ]);
   expect(model.nodes.map(texts)).toEqual([['Raft log: pass'], [], []]);
   const measure = (text: string, size: number) => text.length * size * 0.56;
   const layout = layoutOverview(model, { width: 800, height: 400, touch: false, clients: 'left', measure })!;
-  const [plain, web] = layout.cards.get('node2')!.tiles.map(({ box }) => box);
+  const [web, plain] = layout.cards.get('node2')!.tiles.map(({ box }) => box);
   expect(overlaps(plain!, web!)).toBe(false);
   expect(web!.w).toBeGreaterThan(plain!.w);
   expect(layout.rows[0]!.end + REGISTRY.arrow + REGISTRY.bar).toBeLessThanOrEqual(layout.height);

@@ -38,7 +38,8 @@ test.each<Fault | string>([
     await swarm.wait(0.5);
     const snapshot = { ...swarm.world.snapshot(), ...swarm.world.recentTraffic(0) };
     const { nodes, leader } = modeller.describe(snapshot);
-    expect(nodes.map(marksOf)).toEqual(modelOf(snapshot).nodes.map(marksOf));
+    const cards = modelOf(snapshot).nodes.toSorted((a, b) => a.name.localeCompare(b.name));
+    expect(nodes.map(marksOf)).toEqual(cards.map(marksOf));
     for (const { from } of messageMarks(snapshot, 1, 'sessions').filter(({ kind }) => kind === 'assignment')) {
       expect(from).toBe(leader);
       assignments++;

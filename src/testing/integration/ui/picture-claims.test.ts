@@ -122,7 +122,8 @@ test('the side of a partition that has the quorum is not called cut off, even if
   const snapshot = await after('first-swarm', '!partition node1 node2; 40');
   const isCut = snapshot.machines.map((machine) => nodeProblems(snapshot, machine).includes('Cut off'));
   expect(isCut).toEqual([false, false, true, true, true]);
-  expect(modelOf(snapshot).nodes.map(({ isConnected }) => !isConnected)).toEqual(isCut);
+  const { nodes, islands } = modelOf(snapshot);
+  expect(nodes.map(({ island }) => !islands[island]!.hasQuorum)).toEqual(isCut);
 });
 
 test('the tasks without a node are titled with the states that they have', async () => {

@@ -1,7 +1,7 @@
 /** Points, boxes and polylines, in pixels from the picture's top left corner. */
 
 import { line as d3Line } from 'd3-shape';
-import { type Box, overlaps, type Point } from '../../state/geometry.ts';
+import type { Point } from '../../state/geometry.ts';
 
 export type Polyline = readonly Point[];
 
@@ -41,15 +41,6 @@ const svgLine = d3Line<Point>(
 /** Returns the `d` attribute of an SVG path. */
 export function pathOf(line: Polyline): string {
   return svgLine(line) ?? '';
-}
-
-/** Moves a box sideways to the nearest place within `width` at which it covers no obstacle. Without such a place it stays. */
-export function asideFrom(box: Box, obstacles: readonly Box[], width: number): Box {
-  const places = [box.x, ...obstacles.flatMap(({ x, w }) => [x - box.w - 1, x + w + 1])]
-    .filter((x) => x >= 0 && x + box.w <= width)
-    .sort((a, b) => Math.abs(a - box.x) - Math.abs(b - box.x))
-    .map((x) => ({ ...box, x }));
-  return places.find((place) => !obstacles.some((obstacle) => overlaps(place, obstacle))) ?? box;
 }
 
 function distance(a: Point, b: Point): number {

@@ -4,6 +4,7 @@ import type { JSX } from 'react';
 import type { CapacityPlan, PlacedBlock } from '../layout/capacity-layout.ts';
 import { useHueStyle } from '../parts/hue-style.ts';
 import { LabelledMark } from '../parts/labelled-mark.tsx';
+import './capacity-bar.css';
 
 export function CapacityBar({ plan: { capacity, text, width, blocks } }: { plan: CapacityPlan }): JSX.Element {
   const task = capacity.unfit?.label;

@@ -24,7 +24,7 @@ export function nodeLabels(layout: Layout, measure: Measure, flags: readonly Goa
       const w = measure(flag, FLAG.size, 400) + FLAG.frame;
       wishes.push({ kind: 'flag', of: node, places: above(card, flag, w, FLAG.height) });
     }
-    if (rank?.verdict === 'chosen' && rank.task && !layout.openLeader) {
+    if (rank?.isTurn && rank.task && !layout.openLeader) {
       const { task } = rank;
       const text = t`The scheduler picks ${node} for ${task}`;
       wishes.push({ kind: 'decision', of: node, places: above(card, text, measure(text, size, 700) + 18, size + 9) });
@@ -58,5 +58,8 @@ function badgePlaces({ node, box }: Card, { density }: Layout, measure: Measure)
 function rankWordings({ verdict, texts, task, given }: Rank): string[] {
   if (verdict === 'eligible') return texts;
   if (verdict === 'rejected') return [...(task ? [`${task}: ${texts[0]}`] : []), ...texts, ''];
-  return [...(task ? [task] : []), given].flatMap((gain) => [...texts, ''].map((text) => `${text} +${gain}`.trim()));
+  // A bare count beside the gain would read as a sum.
+  const reasons = texts.filter((text) => Number.isNaN(Number(text)));
+  const withGain = (gain: string | number): string[] => reasons.map((text) => `${text} +${gain}`);
+  return [...(task ? withGain(task) : []), ...withGain(given), `+${given}`];
 }

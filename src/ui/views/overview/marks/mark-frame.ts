@@ -58,7 +58,10 @@ export function markFrame(setting: Setting, moment: Moment): MarkFrame {
     passageParts(setting, moment, shownMessages),
     ...marksAt(requests, now).map((mark) => faded(requestParts(mark, layout, moment), isFocused && !mark.isLabelled)),
   ];
-  const sprites = parts.flatMap(({ sprite }) => sprite ?? []);
+  const all = parts.flatMap(({ sprite }) => sprite ?? []);
+  // A request that the user did not send has words only while nothing else has.
+  const speaking = all.find(({ text = '' }) => text.length > 1);
+  const sprites = all.map((sprite) => (sprite.isOptional && sprite !== speaking ? shrunk(sprite) : sprite));
   const labelled = sprites.filter(({ text = '' }) => text.length > 1);
   // Two labels may run into each other at any time.
   const mayCollide = labelled.length > 1 && labelled.some(({ glide }) => glide);

@@ -22,8 +22,10 @@ export interface Rank {
   /** The number of tasks that the node was given. */
   given: number;
   hueIndex?: number | undefined;
-  /** The task that the node gets in this turn of the decisions, or the one for which no node is suitable. */
+  /** The one task that the node gets, or the one for which no node is suitable. */
   task?: string;
+  /** This decision has its turn now. */
+  isTurn?: boolean;
 }
 
 const isComing = (task: TaskView): boolean => task.state !== 'running' && !hasEnded(task.state) && !isWantedDown(task);
@@ -56,7 +58,7 @@ export function ranksOf(
   // Once the others run, the picture is about the task that found no node.
   const isSettled = !isKept && !turn && together.every(({ task }) => task.nodeId === null || !isComing(task));
   const batch = isSettled && latest.event.kind === 'scheduler.unfit' ? [latest] : together;
-  const subject = { hueIndex: looks.get(serviceName)?.hueIndex, ...(turn && { task: taskLabel(turn.task, snapshot) }) };
+  const subject = { hueIndex: looks.get(serviceName)?.hueIndex, isTurn: turn !== undefined };
   const placements = batch.flatMap(({ event }) => (event.kind === 'scheduler.decision' ? [event.data] : []));
   const isTieLost = ([, ...figures]: RankedNode, ranking: readonly RankedNode[]): boolean =>
     ranking.some(([host, ...own]) => own.join() === figures.join() && !placements.some(({ node }) => node === host));
@@ -76,6 +78,12 @@ export function ranksOf(
         description: texts[0]!,
         given,
         ...(given > 0 && subject),
+        ...(given === 1 && {
+          task: taskLabel(
+            batch.find(({ event }) => event.kind === 'scheduler.decision' && event.data.node === host)!.task,
+            snapshot,
+          ),
+        }),
       });
     }
   const unfit = latest.task.nodeId === null &&

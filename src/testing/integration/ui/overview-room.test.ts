@@ -1,0 +1,106 @@
+/** The Overview at moments of the real engine: what it says by position and size, and that every needed label finds a place. */
+import { expect, test } from 'vitest';
+import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { overlaps } from '../../../ui/state/geometry.ts';
+import { labelsOf } from '../../../ui/views/overview/labels/label.ts';
+import { standingLabels } from '../../../ui/views/overview/labels/standing-labels.ts';
+import { layoutOverview } from '../../../ui/views/overview/layout/layout.ts';
+import { riftsOf } from '../../../ui/views/overview/layout/routes.ts';
+import { markFrame } from '../../../ui/views/overview/marks/mark-frame.ts';
+import { overviewModel, serviceLooks } from '../../../ui/views/overview/model/model.ts';
+import { storyServices } from '../../../ui/views/overview/sidebar/slots.ts';
+import { after } from '../../fixtures/ui/after-moves.ts';
+import { layoutOf, modelOf } from '../../fixtures/ui/overview.ts';
+import { cluster, Viewer } from '../../fixtures/worker/viewer.ts';
+
+const measure = (text, size) => text.length * size * 0.54;
+const SIZES = [
+  [1160, 386],
+  [1180, 242],
+  [790, 300],
+  [1680, 620],
+  [390, 470],
+];
+const kill = (machine) => ({ kind: 'power-off', machine });
+
+test.each([
+  ['five managers lose the leader', cluster(5, 2), kill('node1')],
+  ['twelve nodes lose the leader', cluster(3, 9), kill('node1')],
+  ['the voting app loses its database', scenarioNamed('voting-app'), kill('node3')],
+  ['the leader is cut off', cluster(3, 2), { kind: 'partition', machines: ['node1', 'node4'] }],
+])('when %s, each message, network and island has its label, and no message is on a card', async (_, start, fault) => {
+  const viewer = await Viewer.of(start);
+  viewer.setTime({ playing: false });
+  await viewer.fault(fault);
+  const faults = new Set();
+  let messages = 0;
+  for (let stop = 0; stop < 30 && viewer.story?.phase.is !== 'recap'; stop++) {
+    await viewer.call({ call: 'step-beat', direction: 'next' });
+    const { snapshot } = viewer;
+    const { events } = await viewer.call({ call: 'events' });
+    const model = overviewModel(snapshot, snapshot, serviceLooks(snapshot), events);
+    for (const [width, height] of SIZES) {
+      const layout = layoutOverview(model, { width, height, touch: width < 500, clients: 'left', measure });
+      const labels = standingLabels(layout, measure);
+      const check = (holds, what) => holds || faults.add(`${what} at ${width}x${height}, ${snapshot.story?.phase.is}`);
+      const count = (kind) => labelsOf(labels, kind).length;
+      check(count('network') === model.networks.length * layout.rows.length, 'network names');
+      check(count('island') === model.islands.length, 'island titles');
+      check(count('restore') === Math.min(1, model.islands.length), 'the button');
+      check(count('badge') === model.nodes.filter(({ rank, session }) => rank || session?.missed).length, 'badges');
+      check(height !== 386 || layout.rows[0].top >= 110, 'the lane');
+      const setting = { layout, labels, measure, theme: 'light', hasChosenRequest: false };
+      const { sprites } = markFrame(setting, { snapshot, now: snapshot.now, speed: 1, isStill: false });
+      const labelled = sprites.filter(({ text, data }) => text?.length > 1 && data.layer === 'managers');
+      check(!model.isSending || labelled.length > 0, 'the message');
+      for (const { at } of labelled)
+        for (const { box } of layout.cards.values())
+          check(!overlaps(box, { x: at.x, y: at.y - 11, w: 1, h: 22 }), 'a card');
+      messages += labelled.length;
+    }
+  }
+  expect([...faults]).toEqual([]);
+  expect(messages).toBeGreaterThan(0);
+});
+
+test('a partition makes two islands, on which a living node does not look dead and a dead one stays', async () => {
+  const split = '!partition node1 node4; 60';
+  const layout = layoutOf(await after('first-swarm', split));
+  expect([...layout.cards.keys()]).toEqual(['node1', 'node4', 'node2', 'node3', 'node5']);
+  expect(riftsOf(layout)).toHaveLength(1);
+  expect(layout.model.islands.map(({ titles }) => titles[1])).toEqual(['1 of 3: no quorum', '2 of 3: quorum']);
+  expect(layout.cards.get('node4').node).toMatchObject({ tone: 'down', isConnected: true });
+  const { nodes } = modelOf(await after('first-swarm', `${split}; !power-off node4; 1`));
+  expect(nodes[1]).toMatchObject({ name: 'node4', tone: 'failed', island: 0 });
+});
+
+test('reservations fill a node to scale, and the waiting task sticks out', async () => {
+  const create =
+    'node1: docker service create -d --name big --replicas 7 --reserve-cpu 0.75 --reserve-memory 10G nginx; 9';
+  const { width, blocks } = layoutOf(await after('1+2', create)).cards.get('node2').capacity;
+  expect(blocks.map(({ x, w }) => x + w > width)).toEqual([false, false, true]);
+  expect(blocks[0].w / width).toBeCloseTo(10 / 23.54);
+});
+
+test('a running task has no word, except for its version during an update', async () => {
+  const statesOf = (snapshot, height) =>
+    [...layoutOf(snapshot, { height }).cards.values()].flatMap(({ tiles }) =>
+      tiles.flatMap(({ tile, state }) => (tile.look === 'running' ? state.slice(-4) : [])),
+    );
+  expect(new Set(statesOf(await after('first-swarm', '1'), 386))).toEqual(new Set(['']));
+  const updating = await after('first-swarm', 'node1: docker service update -d --image nginx:1.27 web; 12');
+  for (const height of [386, 190]) expect(new Set(statesOf(updating, height))).toEqual(new Set(['1.26', '1.27']));
+});
+
+test('a single manager has no Raft band, and a volume stands over the task that mounts it', async () => {
+  const { rows, cards } = layoutOf(await after('blog', '1'));
+  expect(rows[0].band).toBeNull();
+  expect(cards.get('node2').tiles.map(({ tile }) => tile.label)).toEqual(['db.1', 'app.1']);
+});
+
+test("a story's services are those that lose a task", async () => {
+  const viewer = await Viewer.of(scenarioNamed('voting-app'));
+  await viewer.kill('node3');
+  await viewer.phase('heartbeats');
+  expect(storyServices(viewer.snapshot).map(({ name }) => name)).toEqual(['db', 'result']);
+});
