@@ -1,4 +1,5 @@
 /** The labels that are about one node: its badge, the scheduler's choice of it, and a lesson's flag. They stay above its card. */
+
 import { t } from '@lingui/core/macro';
 import type { GoalFlag } from '../../../../course/goals/goal-flags.ts';
 import type { Measure } from '../../canvas/geometry.ts';
@@ -6,6 +7,7 @@ import { around } from '../../canvas/labels/place-labels.ts';
 import type { Card, Layout } from '../layout/layout.ts';
 import type { NodeModel } from '../model/model.ts';
 import type { Rank } from '../model/ranking.ts';
+import type { Session } from '../model/sessions.ts';
 import type { Wish, Wording } from './label.ts';
 
 const FLAG = { size: 12, frame: 28, height: 16 } as const;
@@ -13,6 +15,13 @@ const FLAG = { size: 12, frame: 28, height: 16 } as const;
 /** Missed heartbeats take the badge of a node that was not chosen. */
 export const shownRank = ({ rank, session }: NodeModel): Rank | null =>
   rank?.verdict === 'chosen' || !session?.missed ? rank : null;
+
+type Missed = NonNullable<Session['missed']>;
+
+const tallyText = ({ count, limit }: Missed): string => `${count}/${limit}`;
+
+/** A narrow card has room for one heart and a tally. */
+export const heartsBeside = (text: string, missed: Missed): number => (text === tallyText(missed) ? 1 : missed.limit);
 
 export function nodeLabels(layout: Layout, measure: Measure, flags: readonly GoalFlag[]): Wish[] {
   const size = layout.density.label;
@@ -45,11 +54,11 @@ function badgePlaces({ node, box }: Card, { density }: Layout, measure: Measure)
   const rank = shownRank(node);
   const missed = node.session?.missed;
   const count = missed?.count ?? 0;
-  const texts = rank ? rankWordings(rank) : missed ? [t`${count} missed`, ''] : [];
-  const icons = rank ? Number(rank.verdict === 'rejected') : (missed?.limit ?? 0);
+  const texts = rank ? rankWordings(rank) : missed ? [t`${count} missed`, '', tallyText(missed)] : [];
   const h = size + (isPinned ? 3 : 5);
   const y = box.y + Math.min(padding - 1, Math.floor(h / 2)) - h;
   return texts.flatMap((text) => {
+    const icons = rank ? Number(rank.verdict === 'rejected') : heartsBeside(text, missed!);
     const w = measure(text, size, 600) + size + icons * (size + 3);
     return w <= box.w ? { text, x: box.x + (box.w - w) / 2, y, w, h } : [];
   });

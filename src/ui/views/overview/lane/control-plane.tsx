@@ -5,7 +5,7 @@ import { Ban, Heart, HeartOff } from 'lucide-react';
 import type { JSX } from 'react';
 import { pathOf } from '../../canvas/geometry.ts';
 import { boxStyle, labelsOf, type PlacedLabel, type StandingLabels } from '../labels/label.ts';
-import { shownRank } from '../labels/node-labels.ts';
+import { heartsBeside, shownRank } from '../labels/node-labels.ts';
 import type { Card, Layout } from '../layout/layout.ts';
 import { sessionRoute, sessionStub } from '../layout/routes.ts';
 import type { Rank } from '../model/ranking.ts';
@@ -110,7 +110,7 @@ function MissedHeartbeats({ place, count, limit }: Placed & Required<Session>['m
   const label = t`${node} has missed ${count} of ${limit} heartbeats`;
   return (
     <LabelledMark label={label} data-drawing="node-heartbeat" className="overview-badge" style={boxStyle(place)}>
-      {[...Array(limit).keys()].map((beat) =>
+      {[...Array(heartsBeside(place.text, { count, limit })).keys()].map((beat) =>
         beat < count ? <HeartOff key={beat} strokeWidth={3} /> : <Heart key={beat} className="text-t3" />,
       )}
       {place.text}

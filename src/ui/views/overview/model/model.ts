@@ -143,7 +143,8 @@ export function overviewModel(
   };
   const leader = dispatcherOf(snapshot);
   const topics = snapshot.highlights?.map(({ topic }) => topic) ?? [];
-  const isSending = topics.includes('vote') || (topics.some(isOfSession) && !topics.includes('decision'));
+  const isSending =
+    topics.includes('vote') || (leader !== null && topics.some(isOfSession) && !topics.includes('decision'));
   // Passing badges would draw the eye from a message or the loop, and suggest that the scheduler heeds limits.
   const passing = asked.loop === undefined && asked.limit === undefined && !isSending ? recent : [];
   const ranks =
