@@ -7,7 +7,7 @@ import { createCluster } from '../../images/clusters.ts';
 import { Replayer } from '../../sandbox/simulation/recording.ts';
 import { waitedFor } from '../../worker/playback/idle-wait.ts';
 import { LiveInvariants } from '../../worker/playback/live-invariants.ts';
-import { limitIn } from '../../worker/playback/pacer.ts';
+import { limitsIn } from '../../worker/playback/pace-limit.ts';
 import { optionsOfSeed } from '../simulation/options.ts';
 import { runSeeds, simulate } from './run-seeds.ts';
 
@@ -83,7 +83,7 @@ describe('profile by-hand: the user delivers the messages', () => {
     expect(overwrites).toBeGreaterThan(80);
   });
 
-  it('the page neither reports a violation nor changes the speed during a hold', { tags: ['long'] }, () => {
+  it('during a hold, the page reports no violation and slows time only for a message', { tags: ['long'] }, () => {
     let withTwoLeaders = 0;
     // The page cannot replay the seeds that send entries one by one.
     for (const seed of [1, 2, 3, 7, 8, 9, 10, 14, 15, 16]) {
@@ -94,7 +94,9 @@ describe('profile by-hand: the user delivers the messages', () => {
         replayer.playTo(at);
         const snapshot = replayer.world.snapshot();
         expect(checks.look(snapshot).filter(({ state }) => state === 'broken')).toEqual([]);
-        if (snapshot.raftHold) expect([waitedFor(snapshot), limitIn(snapshot, false).mood]).toEqual([null, 'calm']);
+        const limits = limitsIn(snapshot, { watchPackets: false, shownMessages: 'raft' });
+        if (snapshot.raftHold)
+          expect([waitedFor(snapshot), limits.filter(({ highlight }) => !highlight)]).toEqual([null, []]);
         if (snapshot.machines.filter(({ raft }) => raft?.role === 'leader').length > 1) withTwoLeaders++;
       }
     }
