@@ -69,7 +69,7 @@ function verdictOf(
     return { verdict: t`no daemon is running`, briefly: [], hasQuorum: false };
   const noManager = {
     verdict: t`no working manager: containers keep running, nothing can change`,
-    briefly: [t`no working manager`, t`no manager`],
+    briefly: [t`no working manager`, t`no quorum`],
     hasQuorum: false,
   };
   if (!quorum || quorum.members.length === 0)
