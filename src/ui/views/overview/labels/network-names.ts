@@ -1,7 +1,9 @@
 /** The places for each network's name: to the left of its line, or else on it. */
+
 import { t } from '@lingui/core/macro';
 import type { Measure } from '../../canvas/geometry.ts';
 import type { Layout, Row } from '../layout/layout.ts';
+import { VIP_WIDTH, vipX } from '../layout/ports.ts';
 import { wireOf } from '../layout/routes.ts';
 import type { NetworkModel } from '../model/model.ts';
 import type { Wish, Wording } from './label.ts';
@@ -36,8 +38,11 @@ function* placesOf(network: NetworkModel, row: Row, layout: Layout, measure: Mea
   const along = Array.from({ length: (right - left - w) / STEP }, (_, index) => left + (index + 1) * STEP).filter((x) =>
     row.shores.some(({ box }) => x >= box.x && x + w <= box.x + box.w),
   );
-  const clearOfWires = along.filter((x) => wires.every((wire) => wire < x - STEP || wire > x + w + STEP));
-  for (const x of clearOfWires) yield { text, x, y: y - h / 2, w, h };
+  const isClear = (x: number, others: number[], by: number): boolean =>
+    others.every((other) => other < x - by || other > x + w + by);
+  const clearOfVips = along.filter((x) => isClear(x, cards.map(vipX), VIP_WIDTH / 2));
+  const clearOfWires = clearOfVips.filter((x) => isClear(x, wires, STEP));
+  for (const x of [...clearOfWires, ...clearOfVips]) yield { text, x, y: y - h / 2, w, h };
   // Between dense lines, a name may have to stand a little off its own.
   for (const shift of [0, 2, -2, -5]) for (const x of along) yield { text, x, y: y - h / 2 + shift, w, h };
 }

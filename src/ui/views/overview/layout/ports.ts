@@ -10,6 +10,10 @@ const FRAME = 16;
 
 export const portWidthOf = (label: string, density: Density): number => label.length * density.label * MONO_EM + FRAME;
 
+/** An open list of backends hangs from this tag on its network's line. */
+export const VIP_WIDTH = 32;
+export const vipX = ({ box }: Card): number => box.x + box.w - 20;
+
 /** Places the boxes of a node's ports on the lower edge of its card, which begins at `corner`. `keptFree` pixels of the edge stay empty if possible. */
 export function placePorts(
   { ports, hostPorts }: NodeModel,

@@ -1,4 +1,5 @@
 /** The open list of backends, at the picture's lower edge, and the line by which it hangs from its node's port or VIP. */
+
 import { t } from '@lingui/core/macro';
 import { ChevronsUpDown, X } from 'lucide-react';
 import type { JSX } from 'react';
@@ -11,6 +12,7 @@ import { addressText, BackendStrip } from '../../canvas/backends/backend-strip.t
 import { stripHeight } from '../../canvas/backends/strip-size.ts';
 import { type ListId, subjectOf } from '../../canvas/backends/subject.ts';
 import type { Layout } from '../layout/layout.ts';
+import { VIP_WIDTH, vipX } from '../layout/ports.ts';
 import { closeList } from './open-backends.ts';
 
 const MOST_NODES = 48;
@@ -35,7 +37,7 @@ export default function NodeBackends({ list, layout, left, width, inset }: Props
   const card = layout?.cards.get(list.machine);
   const height = stripHeight(width) + 1;
   const isPort = layout?.model.networks.find(({ id }) => id === list.network)?.position === 'ingress';
-  const x = !card ? left : isPort ? card.port.x : card.box.x + card.box.w - 20;
+  const x = !card ? left : isPort ? card.port.x : vipX(card);
   const y = (isPort ? card?.port.y : card?.row.lines.get(list.network)) ?? 0;
   // From an upper row, the line passes the lower ones on their right.
   const isLowest = !layout || card?.row === layout.rows.at(-1);
@@ -65,7 +67,7 @@ export default function NodeBackends({ list, layout, left, width, inset }: Props
           />
           {!isPort && (
             <g transform={`translate(${x} ${y})`}>
-              <rect x={-16} y={-8} width={32} height={17} rx={6} fill="var(--inverse)" />
+              <rect x={-VIP_WIDTH / 2} y={-8} width={VIP_WIDTH} height={17} rx={6} fill="var(--inverse)" />
               <text y={5} textAnchor="middle" className="fill-on-inverse text-caption font-bold">
                 VIP
               </text>
