@@ -45,6 +45,15 @@ test('the terminal takes the rows of its output, and gives them back to a story'
   await expect.poll(() => pictureHeight(swarm)).toBe(full);
 });
 
+test("Compose's progress display gets its rows beforehand @long", async ({ swarm }) => {
+  await swarm.open();
+  await swarm.run('node1', 'echo "services: { a: &a { image: nginx:1.26 }, b: *a, c: *a, d: *a }" > compose.yaml');
+  await swarm.terminal('node1').enter('docker compose up -d');
+  await expect.poll(() => rows(swarm)).toBeGreaterThanOrEqual(14);
+  await swarm.advance(30);
+  await swarm.terminal('node1').expectText(/(Container .* Started.*\n.*){4}/);
+});
+
 test('every kind of story takes the room of a chosen Work @long', async ({ swarm }) => {
   await swarm.page.addInitScript(() => localStorage.setItem('swarmscope.layout', 'work'));
   await swarm.open();

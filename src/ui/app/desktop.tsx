@@ -4,29 +4,34 @@ import { t } from '@lingui/core/macro';
 import { type CSSProperties, Suspense } from 'react';
 import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { Splitter } from '../components/splitter.tsx';
+import { SCROLLING } from '../state/breakpoints.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
 import { shownLayout, useDock } from '../state/dock.ts';
 import { useFailureTest } from '../state/failure-test.ts';
 import { useGuide } from '../state/guide.ts';
 import { useHiddenParts } from '../state/hidden-parts.ts';
-import { useWindowHeight } from '../state/hooks.ts';
+import { useMedia, useWindowHeight } from '../state/hooks.ts';
 import { useSidePanel } from '../state/side-panel.ts';
 import { ColumnLoading } from './column-loading.tsx';
 import { Dock } from './dock.tsx';
-import { hasCompactCaption, LEAST_PICTURE } from './dock-height.ts';
+import { hasCompactCaption, LEAST_PICTURE, SCROLLING_PAGE } from './dock-height.ts';
 import { ComparePanel, LessonPanel, SidePanel } from './lazy-parts.ts';
 import { TopBar } from './top-bar/top-bar.tsx';
 import { ViewOrComparison } from './view-area.tsx';
 
-/** In less, the picture scrolls instead of shrinking further. */
-const viewHeightLimit = { '--least-picture': `${LEAST_PICTURE}px` } as CSSProperties;
+/** In less than its least height, the picture scrolls instead of shrinking further. */
+const heights = { '--page': `${SCROLLING_PAGE}px`, '--least-picture': `${LEAST_PICTURE}px` } as CSSProperties;
 
 export function Desktop() {
   const windowHeight = useWindowHeight();
+  const pageHeight = useMedia(SCROLLING) ? SCROLLING_PAGE : windowHeight;
   const layout = useDock(shownLayout);
   return (
-    <div className="flex h-dvh flex-col overflow-hidden">
+    <div
+      className="flex h-dvh flex-col overflow-hidden scrolling:h-(--page) scrolling:flex-none scrolling:overflow-clip"
+      style={heights}
+    >
       <ErrorBoundary>
         <TopBar />
       </ErrorBoundary>
@@ -35,15 +40,14 @@ export function Desktop() {
         <div data-control="cluster" className="flex min-w-0 flex-1 flex-col">
           <main
             className="flex min-h-0 flex-1"
-            style={viewHeightLimit}
             data-layout={layout}
-            data-low-caption={hasCompactCaption(layout, windowHeight) || undefined}
+            data-low-caption={hasCompactCaption(layout, pageHeight) || undefined}
           >
             <ErrorBoundary>
               <ViewOrComparison />
             </ErrorBoundary>
           </main>
-          <Dock />
+          <Dock pageHeight={pageHeight} />
         </div>
         <InspectorColumn />
       </div>
@@ -60,22 +64,24 @@ function GuideColumn() {
   return (
     <aside
       aria-label={t`Guide`}
-      className={`flex flex-none flex-col bg-chrome ${isAlone ? 'absolute inset-0 z-10 px-[max(0px,50%-320px)] pt-4 pb-[max(1rem,100dvh-640px)]' : 'w-[clamp(300px,27vw,440px)] border-r border-line'}`}
+      className={`flex flex-none flex-col bg-chrome ${isAlone ? 'absolute inset-0 z-10 px-[max(0px,50%-320px)] pt-4 scrolling:pt-0 pb-[max(1rem,100dvh-640px)]' : 'w-[clamp(300px,27vw,440px)] border-r border-line narrow:w-[clamp(240px,38vw,300px)]'}`}
     >
-      <Suspense fallback={null}>
-        {isComparing && (
-          <ErrorBoundary>
-            <ComparePanel />
-          </ErrorBoundary>
-        )}
-      </Suspense>
-      <Suspense fallback={<ColumnLoading />}>
-        {hasLesson && (
-          <ErrorBoundary>
-            <LessonPanel />
-          </ErrorBoundary>
-        )}
-      </Suspense>
+      <div className="flex min-h-0 flex-1 flex-col scrolling:sticky scrolling:top-0 scrolling:max-h-[max(240px,100dvh-36px)]">
+        <Suspense fallback={null}>
+          {isComparing && (
+            <ErrorBoundary>
+              <ComparePanel />
+            </ErrorBoundary>
+          )}
+        </Suspense>
+        <Suspense fallback={<ColumnLoading />}>
+          {hasLesson && (
+            <ErrorBoundary>
+              <LessonPanel />
+            </ErrorBoundary>
+          )}
+        </Suspense>
+      </div>
     </aside>
   );
 }
@@ -95,7 +101,8 @@ function InspectorColumn() {
       aria-label={t`Inspector`}
       data-control="cluster"
       style={{ width }}
-      className="relative flex max-w-[42vw] flex-none flex-col border-l border-line bg-chrome"
+      // A narrow window has no room for a third column.
+      className={`relative flex max-w-[42vw] flex-none flex-col border-l border-line bg-chrome ${hasLesson ? 'inset-y-0 right-0 narrow:absolute narrow:z-10 narrow:shadow-overlay' : ''}`}
     >
       <Splitter
         name={t`Width of the inspector`}

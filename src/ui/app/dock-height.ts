@@ -1,5 +1,5 @@
-/** Divides a window's height between the picture and the area below it. When room runs out, that area gives way. */
-import { type Layout, SHORT_WINDOW, timelineHeight } from '../state/dock.ts';
+/** Divides the page's height between the picture and the area below it. When room runs out, that area gives way. */
+import { type DockState, type Layout, SHORT_WINDOW, timelineHeight, WATCH_ROWS } from '../state/dock.ts';
 
 export const TABS_HEIGHT = 32;
 const ROW = 17;
@@ -13,43 +13,53 @@ const TINY_WINDOW = 520;
 /** No view can be read in less. */
 export const LEAST_PICTURE = 180;
 
+/** The height of a page that scrolls. At 200 % zoom, the caption and the picture about fill the window. */
+export const SCROLLING_PAGE = 540;
+/** The second rows of the caption and the time bar. */
+const WRAPPED_BARS = 80;
+
 export interface DockSituation {
   layout: Layout;
-  windowHeight: number;
+  pageHeight: number;
   /** The height chosen with the divider. */
   chosen: number | null;
   /** The rows that the output or a lesson's step needs. They come between the heights of Watch and Work. */
   neededRows?: number | null;
   timelineOpen: boolean;
+  hasWrappedBars?: boolean;
 }
 
-export const hasCompactCaption = (layout: Layout, windowHeight: number): boolean =>
-  windowHeight < (layout === 'work' ? SHORT_WINDOW : TINY_WINDOW);
+export const hasCompactCaption = (layout: Layout, pageHeight: number): boolean =>
+  pageHeight < (layout === 'work' ? SHORT_WINDOW : TINY_WINDOW);
 
 /** Returns the height of the tabs and their content, in pixels. */
 export function dockHeight(situation: DockSituation): number {
-  const { layout, windowHeight, chosen, neededRows, timelineOpen } = situation;
-  const usual = { work: Math.max(rows(14), windowHeight * 0.42), watch: Math.max(92, windowHeight * 0.2 - 20) };
+  const { layout, pageHeight, chosen, neededRows, timelineOpen } = situation;
+  const usual = { work: Math.max(rows(14), pageHeight * 0.42), watch: Math.max(92, pageHeight * 0.2 - 20) };
   const wanted = neededRows ? Math.min(usual.work, Math.max(usual.watch, rows(neededRows))) : usual[layout];
-  const share = Math.min(340, windowHeight * (layout === 'work' ? 0.36 : 0.55));
+  const share = Math.min(340, pageHeight * (layout === 'work' ? 0.36 : 0.55));
   // The divider may take more from the picture than a layout does.
   const picture = chosen === null || timelineOpen ? Math.max(LEAST_PICTURE + 10, share) : LEAST_PICTURE;
   return Math.round(Math.max(rows(2), Math.min(chosen ?? wanted, roomBelowCaption(situation) - picture)));
 }
 
-/** On a phone the tabs are taller, and the command wraps. */
-export const phoneDockHeight = (neededRows: number): number => rows(neededRows + 3);
-
-/** Returns the range of the divider, and the height from which its position counts as Work. */
-export function dividerRange(windowHeight: number): { min: number; max: number; work: number } {
-  const heightOf = (layout: Layout, chosen: number | null): number =>
-    dockHeight({ layout, windowHeight, chosen, timelineOpen: false });
-  const work = (heightOf('watch', null) + heightOf('work', null)) / 2;
-  return { min: rows(2), max: heightOf('work', windowHeight), work };
+/** Returns the most that a phone's terminal needs. Its tabs are taller, and outside a lesson they have a row of suggestions. */
+export function phoneDockHeight({ tab, layout, height, step, rows: needed }: DockState): number | undefined {
+  if (tab !== 'terminal' || height !== null || (layout === 'work' && needed === null)) return undefined;
+  return rows((needed ?? WATCH_ROWS) + (step ? 3 : 5));
 }
 
-function roomBelowCaption({ layout, windowHeight, timelineOpen }: DockSituation): number {
-  const size = hasCompactCaption(layout, windowHeight) ? 'compact' : 'full';
-  const topBar = windowHeight < TINY_WINDOW ? TOP_BAR.low : TOP_BAR.full;
-  return windowHeight - topBar - TIME_BAR[size] - CAPTION[size] - (timelineOpen ? timelineHeight(windowHeight) : 0);
+/** Returns the range of the divider, and the height from which its position counts as Work. */
+export function dividerRange(pageHeight: number): { min: number; max: number; work: number } {
+  const heightOf = (layout: Layout, chosen: number | null): number =>
+    dockHeight({ layout, pageHeight, chosen, timelineOpen: false });
+  const work = (heightOf('watch', null) + heightOf('work', null)) / 2;
+  return { min: rows(2), max: heightOf('work', pageHeight), work };
+}
+
+function roomBelowCaption({ layout, pageHeight, timelineOpen, hasWrappedBars }: DockSituation): number {
+  const size = hasCompactCaption(layout, pageHeight) ? 'compact' : 'full';
+  const topBar = pageHeight < TINY_WINDOW ? TOP_BAR.low : TOP_BAR.full;
+  const bars = topBar + TIME_BAR[size] + CAPTION[size] + (hasWrappedBars ? WRAPPED_BARS : 0);
+  return pageHeight - bars - (timelineOpen ? timelineHeight(pageHeight) : 0);
 }

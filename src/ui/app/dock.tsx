@@ -7,23 +7,28 @@ import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { Splitter } from '../components/splitter.tsx';
 import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
 import { TimeBar } from '../features/timeline/scrubber.tsx';
+import { NARROW } from '../state/breakpoints.ts';
 import { chooseLayout, type Layout, SHORT_WINDOW, shownLayout, showTab, useDock } from '../state/dock.ts';
-import { useWindowHeight } from '../state/hooks.ts';
+import { useGuide } from '../state/guide.ts';
+import { useMedia } from '../state/hooks.ts';
 import { dividerRange, dockHeight, hasCompactCaption, TABS_HEIGHT } from './dock-height.ts';
 
-export function Dock(): JSX.Element {
-  const windowHeight = useWindowHeight();
+export function Dock({ pageHeight }: { pageHeight: number }): JSX.Element {
+  const hasLesson = useGuide((state) => state.lesson !== null);
+  const hasWrappedBars = useMedia(NARROW) && hasLesson;
   const layout = useDock(shownLayout);
   const timelineOpen = useDock((state) => state.timelineOpen);
   const chosen = useDock((state) => (state.layout === layout ? state.height : null));
   const neededRows = useDock((state) => (state.tab === 'terminal' ? state.rows : null));
-  const folded = useDock((state) => state.terminalFolded) || (timelineOpen && windowHeight < SHORT_WINDOW);
-  const height = folded ? TABS_HEIGHT : dockHeight({ layout, windowHeight, chosen, neededRows, timelineOpen });
-  const { min, max, work } = dividerRange(windowHeight);
+  const folded = useDock((state) => state.terminalFolded) || (timelineOpen && pageHeight < SHORT_WINDOW);
+  const height = folded
+    ? TABS_HEIGHT
+    : dockHeight({ layout, pageHeight, chosen, neededRows, timelineOpen, hasWrappedBars });
+  const { min, max, work } = dividerRange(pageHeight);
   return (
     <div className="flex-none">
       <ErrorBoundary>
-        <TimeBar isLow={hasCompactCaption(layout, windowHeight)} />
+        <TimeBar isLow={hasCompactCaption(layout, pageHeight)} />
       </ErrorBoundary>
       <div style={{ height }}>
         <ErrorBoundary>
@@ -63,9 +68,14 @@ function LayoutButton({ layout }: { layout: Layout }): JSX.Element {
     chooseLayout(layout === 'work' ? 'watch' : 'work');
   };
   return (
-    <Button variant="quiet" size="small" className="ml-1 inline-grid! border border-line2" onClick={change}>
+    <Button
+      variant="quiet"
+      size="small"
+      className="ml-1 inline-grid! min-w-0 narrow:shrink! border border-line2"
+      onClick={change}
+    >
       {Object.entries(labels).map(([when, label]) => (
-        <span key={when} className={`col-start-1 row-start-1 ${when === layout ? '' : 'invisible'}`}>
+        <span key={when} className={`col-start-1 row-start-1 truncate ${when === layout ? '' : 'invisible'}`}>
           {label}
         </span>
       ))}

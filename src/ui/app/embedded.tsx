@@ -14,6 +14,7 @@ import { useIsPhone } from '../state/breakpoints.ts';
 import { useCapability } from '../state/capabilities.ts';
 import { useAfterFirstPaint } from '../state/first-paint.ts';
 import { startEmbedControl } from './embed-control.ts';
+import { FullScreenButton } from './full-screen-button.tsx';
 import { ViewTabs } from './top-bar/view-tabs.tsx';
 import { ViewArea } from './view-area.tsx';
 import { Wall } from './wall.tsx';
@@ -73,6 +74,7 @@ export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
           </section>
         )}
         {!has('time') && <StorySteps />}
+        <FullScreenButton />
         <FullPageLink />
       </footer>
     </div>

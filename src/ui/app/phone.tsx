@@ -37,18 +37,24 @@ export function Phone() {
   const isAlone = useHiddenParts(({ hidden }) => hidden.includes('cluster'));
   const sheet = useSheet(terminalOpen);
   const shown = isAlone ? 'lesson' : sheet;
-  const stepRows = useDock((state) => (state.tab === 'terminal' && state.step ? state.rows : null));
+  const maxHeight = useDock(phoneDockHeight);
   const hasLesson = useGuide((state) => state.lesson !== null);
   const isReading = hasLesson && shown === 'lesson';
   // While a lesson's text is open, the picture gets the room of the caption and of a terminal that the step does not need.
   const needsTerminal = useDock((state) => !state.terminalFolded) || !isReading;
   const needsCaption = useStories((state) => state.stepByStep) || !(isReading || (hasLesson && terminalOpen));
   return (
-    <div data-reading={needsCaption ? undefined : ''} className="group/page flex h-dvh flex-col overflow-hidden">
+    <div
+      data-reading={needsCaption ? undefined : ''}
+      className="group/page flex h-dvh flex-col overflow-hidden scrolling:relative scrolling:h-auto scrolling:flex-none"
+    >
       <ErrorBoundary>
         <PhoneTopBar />
       </ErrorBoundary>
-      <main data-control="cluster" className="flex min-h-0 flex-1 flex-col">
+      <main
+        data-control="cluster"
+        className={`flex min-h-0 flex-1 flex-col scrolling:h-100 scrolling:flex-none ${isAlone ? 'scrolling:absolute scrolling:w-full' : ''}`}
+      >
         <ErrorBoundary>
           <ViewOrComparison />
         </ErrorBoundary>
@@ -63,8 +69,10 @@ export function Phone() {
         </div>
         <div
           hidden={!needsTerminal}
-          className={tab === 'browser' ? 'h-[50dvh]' : terminalOpen ? 'h-[40dvh]' : 'h-12'}
-          style={{ maxHeight: stepRows ? phoneDockHeight(stepRows) : undefined }}
+          className={
+            tab === 'browser' ? 'h-[50dvh] scrolling:h-80' : terminalOpen ? 'h-[40dvh] scrolling:h-60' : 'h-12'
+          }
+          style={{ maxHeight }}
         >
           <ErrorBoundary>
             <TerminalPanel folded={!terminalOpen} onFold={onFold} />
@@ -121,7 +129,7 @@ function Sheet({ shown, isReading, isAlone, isAboveTerminal }: SheetProps) {
   return (
     <aside
       aria-label={shown === 'inspector' ? t`Inspector` : t`Guide`}
-      className={`flex flex-none flex-col border-t border-line bg-chrome ${isReading ? readingHeight : isUp ? 'h-[48dvh]' : 'h-[28dvh]'}`}
+      className={`flex flex-none flex-col border-t border-line bg-chrome ${isReading ? `${readingHeight} scrolling:static scrolling:max-h-none!` : isUp ? 'h-[48dvh] scrolling:h-100' : 'h-[28dvh] scrolling:h-60'}`}
     >
       <button
         type="button"

@@ -15,7 +15,7 @@ interface Press {
   control: Element | null;
   name: string | undefined;
   /** All controls of that moment. If one of them is under the pointer later, it has moved there or was uncovered. */
-  controls: WeakSet<Element>;
+  controls: Set<Element | string>;
 }
 
 /** Listens on the whole page. Returns a function that stops it. */
@@ -60,8 +60,16 @@ export function guardSecondClicks(): () => void {
 
 function pressOf(event: PointerEvent): Press {
   const control = event.target instanceof Element ? event.target.closest(CONTROL) : null;
-  return { event, control, name: nameOf(control), controls: new WeakSet(document.querySelectorAll(CONTROL)) };
+  return {
+    event,
+    control,
+    name: nameOf(control),
+    controls: new Set([...document.querySelectorAll(CONTROL)].map(keyOf)),
+  };
 }
+
+/** A label outlasts its element, which a new arrangement may render anew. */
+const keyOf = (control: Element): Element | string => control.getAttribute('data-ref') ?? control.ariaLabel ?? control;
 
 const nameOf = (control: Element | null): string | undefined =>
   control?.getAttribute('data-ref') ??
@@ -72,9 +80,10 @@ const isNear = (a: PointerEvent, b: PointerEvent): boolean =>
   Math.hypot(a.clientX - b.clientX, a.clientY - b.clientY) <= (b.pointerType === 'mouse' ? SLOP.mouse : SLOP.touch);
 
 function hasShifted(first: Press, { control }: Press): boolean {
-  if (control === first.control) return false;
-  if (first.control?.isConnected) return hasLeft(first);
-  return first.control !== null && control !== null && first.controls.has(control);
+  if (!first.control || (control && keyOf(control) === keyOf(first.control))) return false;
+  if (first.control.isConnected && !first.control.matches(':disabled, [aria-disabled="true"]')) return hasLeft(first);
+  // A control that has done its job may hand over to a new one, as Kill does to Start. Only a double click misses that one.
+  return control !== null && first.controls.has(keyOf(control));
 }
 
 /** A control that was rendered anew under the same name is still the same to the user. */

@@ -5,7 +5,7 @@
  */
 
 import { create } from 'zustand';
-import { WIDE } from './breakpoints.ts';
+import { isPhoneNow, SCROLLING, WIDE } from './breakpoints.ts';
 import { readSetting, writeSetting } from './settings.ts';
 
 /** Watch gives the room to the picture. Work shares it with the terminal. */
@@ -49,7 +49,7 @@ const LAYOUT_SETTING = 'swarmscope.layout';
 const HEIGHT_SETTING = 'swarmscope.dock-height';
 
 /** Output of this many rows fits into Watch. */
-const WATCH_ROWS = 4;
+export const WATCH_ROWS = 4;
 /** A step keeps this many during a story, because its text may refer to the command's output. */
 const STEP_STORY_ROWS = 5;
 
@@ -96,6 +96,7 @@ export function setStepLayout(step: StepLayout | null): void {
   const { layout, rows } = step;
   const height = layout === choice.layout ? choice.height : null;
   arrange({ step, layout, rows, height, terminalFolded: layout === 'watch' });
+  revealPicture();
 }
 
 /** A step's rows are counted for its own commands, and not for those that the learner adds. */
@@ -114,6 +115,7 @@ export function noteOutputRows(needed: number): void {
 /** Gives the terminal's rows back to the picture. */
 export function makeRoomForStory(): void {
   const { layout, height, step } = useDock.getState();
+  revealPicture();
   if (height !== null) return;
   if (choice.layout === 'work' && choice.height === null) remember('watch', null);
   if (layout === 'watch') arrange({});
@@ -127,6 +129,18 @@ export function showTerminal(host?: string | null): void {
   const staysOpen = sideBySide && matchMedia(WIDE).matches;
   showTab(staysOpen ? tab : 'terminal');
   useDock.setState({ sheet: 'terminal', ...(host && { terminalHost: host }) });
+  reveal('#terminal', 'nearest');
+}
+
+/** In a single column, a learner would lose their place in the lesson's text. */
+function revealPicture(): void {
+  if (!(useDock.getState().step && isPhoneNow())) reveal('main', 'start');
+}
+
+/** On a page that scrolls, brings a part into the window once it has been laid out. */
+function reveal(selector: string, block: ScrollLogicalPosition): void {
+  if (matchMedia(SCROLLING).matches)
+    requestAnimationFrame(() => document.querySelector(selector)?.scrollIntoView({ block }));
 }
 
 export const timelineHeight = (windowHeight: number): number => Math.min(200, Math.max(160, windowHeight * 0.22));

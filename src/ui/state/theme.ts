@@ -14,7 +14,8 @@ export function startTheme(): void {
   };
   const system = matchMedia('(prefers-color-scheme: light)');
   const wanted = (): Theme => {
-    const saved = readSetting(setting);
+    // Our hues must suit the background that the system forces.
+    const saved = matchMedia('(forced-colors: active)').matches ? null : readSetting(setting);
     if (saved === 'light' || saved === 'dark') return saved;
     return system.matches ? 'light' : 'dark';
   };

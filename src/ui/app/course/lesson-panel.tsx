@@ -35,7 +35,7 @@ export default function LessonPanel(): JSX.Element {
   const [number, total] = [stepIndex + 1, lesson.steps.length];
   return (
     <section aria-label={t`Lesson`} data-lesson={lesson.id} className="flex min-h-0 flex-1 flex-col">
-      <header className="flex flex-none items-center gap-1 px-5 pt-2 pb-1.5 phone:px-3.5 phone:py-0">
+      <header className="flex flex-none items-center gap-1 px-5 pt-2 pb-1.5 narrow:px-3.5 phone:py-0 scrolling:py-0.5">
         <div className="min-w-0 flex-1 text-small">
           <h2 className="truncate font-semibold">{lesson.title}</h2>
           <p className="flex whitespace-pre text-t2">
@@ -67,7 +67,7 @@ export default function LessonPanel(): JSX.Element {
         />
         <CloseButton aria-label={t`Leave the lesson`} onClick={leaveLesson} className="-mr-2" />
       </header>
-      <div aria-hidden="true" className="mx-5 flex flex-none gap-1 phone:mx-3.5">
+      <div aria-hidden="true" data-progress="" className="mx-5 flex flex-none gap-1 narrow:mx-3.5">
         {[...lesson.steps.keys()].map((index) => (
           <span key={index} className={`h-1 flex-1 rounded-full ${index <= stepIndex ? 'bg-accent' : 'bg-line'}`} />
         ))}

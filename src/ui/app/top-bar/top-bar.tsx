@@ -14,6 +14,7 @@ import { openDialog } from '../../state/dialog.ts';
 import { firstPaint } from '../../state/first-paint.ts';
 import { useMedia } from '../../state/hooks.ts';
 import ToolsMenu from '../../views/canvas/tools/tools-menu.tsx';
+import { FullScreenButton } from '../full-screen-button.tsx';
 import { IntroOffer } from './intro-offer.tsx';
 import { MoreMenu } from './more-menu.tsx';
 import { ViewTabs } from './view-tabs.tsx';
@@ -26,7 +27,7 @@ export function TopBar() {
   const hasScenarios = useCapability('scenarios');
   const isTight = useMedia(TIGHT);
   return (
-    <header className="grid h-11 flex-none grid-cols-[minmax(0,1fr)_auto_minmax(max-content,1fr)] items-center gap-2 border-b border-line bg-chrome pr-2 pl-5 low:h-9">
+    <header className="grid h-11 flex-none grid-cols-[minmax(0,1fr)_auto_minmax(max-content,1fr)] items-center gap-2 border-b border-line bg-chrome pr-2 pl-5 narrow:grid-cols-[minmax(0,1fr)_auto_auto] narrow:gap-1 narrow:pl-2 low:h-9">
       <div className="flex min-w-0 items-center gap-1">
         <h1 translate="no" className="mr-2 flex items-center gap-2 text-[17px] font-bold tracking-[-0.01em]">
           <Logo />
@@ -56,7 +57,8 @@ export function PhoneTopBar() {
         {hasScenarios && <IntroOffer />}
         <Actions iconsOnly />
       </div>
-      <div data-control="views" className="h-11">
+      {/* The picture needs the room of a row that would hold only one tab. */}
+      <div data-control="views" className="h-11 in-data-[hidden~=views]:hidden">
         <ViewTabs />
       </div>
     </header>
@@ -103,6 +105,7 @@ function Actions({ iconsOnly }: { iconsOnly: boolean }) {
           <SimulateButton />
         </Suspense>
       )}
+      <FullScreenButton />
       <MoreMenu iconOnly={iconsOnly} hasTeach={!hasRoomForTeach} />
     </div>
   );

@@ -12,7 +12,7 @@ import { ChallengeNotice } from '../../player/assigned-ui/challenge-notice.tsx';
 import { isDiagnosing } from '../../player/play/incident-state.ts';
 import { awaitsAnswer, useLesson, visitOf, workOf } from '../../player/store/lesson-store.ts';
 import { InlineText } from '../../player/text/lesson-text.tsx';
-import { PHONE } from '../../state/breakpoints.ts';
+import { PHONE, SCROLLING } from '../../state/breakpoints.ts';
 import { showTab, useDock } from '../../state/dock.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useMedia } from '../../state/hooks.ts';
@@ -26,7 +26,7 @@ import { Goals } from './step-goals.tsx';
 import { Revealed, StepScroller } from './step-scroller.tsx';
 import { StepWorth } from './test-score.tsx';
 
-export const padding = 'px-5 phone:px-3.5';
+export const padding = 'px-5 narrow:px-3.5';
 
 export function LessonStep({ step }: { step: Step }): JSX.Element {
   const heading = useRef<HTMLHeadingElement>(null);
@@ -40,7 +40,7 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
   // Keyboard and screen reader users continue at the title of the new step, unless they have entered it during the setup.
   useEffect(() => {
     const isInside = heading.current?.parentElement?.contains(document.activeElement);
-    if (!isBeginning && !isInside) heading.current?.focus({ preventScroll: true });
+    if (!isBeginning && !isInside) heading.current?.focus({ preventScroll: !matchMedia(SCROLLING).matches });
   }, [isBeginning]);
   const blocks = blocksOf(step);
   const questionEnd = blocks.findIndex(({ kind }) => kind === 'question') + 1 || blocks.length;
@@ -49,7 +49,8 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
   const rest = isAsking ? [] : render(blocks.slice(questionEnd));
   const goals = isAsking ? undefined : step.goals;
   // On a phone, several goals with their notes would leave no room for the text.
-  const isInline = useMedia(PHONE) && (step.kind === 'challenge' || (goals?.length ?? 0) > 1);
+  const isCrowded = useMedia(PHONE) && (step.kind === 'challenge' || (goals?.length ?? 0) > 1);
+  const isInline = useMedia(SCROLLING) || isCrowded;
   return (
     <>
       <StepScroller className={`space-y-2.5 pt-3 pb-2.5 text-large wrap-anywhere phone:pt-2 ${padding}`}>

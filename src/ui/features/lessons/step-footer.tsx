@@ -37,7 +37,7 @@ export function StepFooter({ step, className }: { step: Step; className: string 
   const buttons = (
     <div
       data-busy={isBusy || undefined}
-      className={`flex flex-none flex-wrap items-center gap-1.5 py-2.5 phone:gap-1 phone:py-1.5 ${className}`}
+      className={`flex flex-none flex-wrap items-center gap-1.5 py-2.5 phone:gap-1 phone:py-1.5 scrolling:py-1 ${className}`}
     >
       <Button ref={back} disabled={stepIndex === 0 || isBusy} onClick={() => enterStep(stepIndex - 1)}>
         {t`Back`}

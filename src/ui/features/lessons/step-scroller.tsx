@@ -2,11 +2,14 @@
 import { t } from '@lingui/core/macro';
 import { ChevronDown } from 'lucide-react';
 import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
+import { SCROLLING } from '../../state/breakpoints.ts';
 
 /** Less hidden content than this, in pixels, is only padding. */
 const SLACK = 12;
 
-const behavior = (): ScrollBehavior => (matchMedia('(prefers-reduced-motion: reduce)').matches ? 'instant' : 'smooth');
+/** The page's own scrolling would go on after the step has ended, and carry the next title out of sight. */
+const behavior = (): ScrollBehavior =>
+  matchMedia(`(prefers-reduced-motion: reduce), ${SCROLLING}`).matches ? 'instant' : 'smooth';
 
 export function StepScroller({ className, children }: { className: string; children: ReactNode }): JSX.Element {
   const scroller = useRef<HTMLDivElement>(null);

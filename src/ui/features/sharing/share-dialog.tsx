@@ -141,7 +141,7 @@ function FoldedQrCode({ address }: { address: string }) {
 function Frame({ address }: { address: string }) {
   const isPlaying = useCluster((state) => state.time.playing);
   const source = address.replace('#', isPlaying ? '?embed=time&play#' : '?embed=time#').replaceAll('&', '&amp;');
-  const code = `<iframe src="${source}" title="A Docker Swarm" width="960" height="600" style="border:0"></iframe>`;
+  const code = `<iframe src="${source}" title="A Docker Swarm" width="960" height="600" style="border:0" allow="fullscreen"></iframe>`;
   return (
     <details className="mt-2">
       <summary className="cursor-pointer py-0.5 text-t2">{t`Embed in a slide or web page`}</summary>

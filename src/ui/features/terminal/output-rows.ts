@@ -1,10 +1,12 @@
 /** Tells the dock how many rows the latest command takes, with its output and the next prompt. */
 import type { IMarker, Terminal } from '@xterm/xterm';
 import { noteOutputRows, useDock } from '../../state/dock.ts';
-import { onCommandRun } from '../../state/worker-client.ts';
+import { isRunningScript, onCommandRun } from '../../state/worker-client.ts';
 
 /** The rows for a program that takes the whole screen, such as `watch`. */
 const FULL_SCREEN = 24;
+/** Compose cuts its progress display to the terminal's height, so its output never shows how many rows it needs. */
+const FITS_ITSELF = /\bdocker[ -]compose\b[^|;&]* (up|down|create|start|stop|restart|kill|rm|pull|push)\b/;
 
 /** Output can arrive just before the snapshot with its story. The terminal must not grow only to shrink again. */
 const STORY_LAG_MS = 120;
@@ -32,12 +34,14 @@ export function reportOutputRows(terminal: Terminal, host: string): { markComman
   };
   // xterm parses its input later, so the mark waits in the same queue.
   const markCommand = (): void => terminal.write('', mark);
-  const stopMarking = onCommandRun((on) => {
+  const stopMarking = onCommandRun((on, line) => {
     clearTimeout(timer);
     report();
     forget();
     arrangement = useDock.getState().arrangement;
-    if (on === host) markCommand();
+    if (on !== host) return;
+    markCommand();
+    if (FITS_ITSELF.test(line) && !isRunningScript()) noteOutputRows(FULL_SCREEN);
   });
   const stop = (): void => {
     stopMarking();

@@ -7,13 +7,14 @@ import { lookAt, stopAt } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { Menu } from '../../components/menu.tsx';
+import { NARROW } from '../../state/breakpoints.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { type ClusterState, isPast, useCluster } from '../../state/cluster-store.ts';
 import { SHORT_WINDOW, shownLayout, timelineHeight, useDock } from '../../state/dock.ts';
 import { useDrawings } from '../../state/drawings.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
-import { useWindowHeight } from '../../state/hooks.ts';
+import { useMedia, useWindowHeight } from '../../state/hooks.ts';
 import { useSidePanel } from '../../state/side-panel.ts';
 import { SpeedMenu } from './speed-menu.tsx';
 import { Track } from './track.tsx';
@@ -33,7 +34,7 @@ export function TimeBar({ phone = false, isLow = false }: Pick<ScrubberProps, 'p
   return (
     <section aria-label={t`Time`} data-tour="time" className="flex-none border-t border-line bg-chrome">
       <Scrubber phone={phone} isLow={isLow} mayGrow={!phone && !(isWorking && windowHeight < SHORT_WINDOW)}>
-        <PanelButtons phone={phone} />
+        <PanelButtons />
       </Scrubber>
       {timelineOpen && (
         <div className="border-t border-line" style={{ height: phone ? PHONE_TIMELINE : timelineHeight(windowHeight) }}>
@@ -72,7 +73,7 @@ export function Scrubber({ phone = false, isLow = false, mayGrow = !phone, child
   const needsRoom = useGuide(({ lesson, stage }) => stage !== null || (phone && lesson !== null));
   const height = isLow || hidesCaption || needsRoom || !hasVirtualTime ? 'low' : phone ? 'thin' : 'tall';
   const hasTwoRows = height === 'thin';
-  const row = hasTwoRows ? 'flex-wrap px-1' : phone ? 'h-12 px-1' : 'gap-1 px-2';
+  const row = hasTwoRows ? 'flex-wrap px-1' : phone ? 'h-12 px-1' : 'gap-x-1 px-2 narrow:flex-wrap';
   const status = hasTwoRows ? 'w-0 flex-1' : phone ? 'w-32 flex-none' : 'w-46 flex-none @max-[560px]:w-32';
   return (
     <div className={`@container flex items-center ${row} ${hasLargeStrip ? 'mt-6' : ''}`}>
@@ -89,7 +90,11 @@ export function Scrubber({ phone = false, isLow = false, mayGrow = !phone, child
       <Track
         height={height}
         hasLargeStrip={hasLargeStrip}
-        className={hasTwoRows ? '-order-1 mx-2 w-full' : 'mx-1.5 min-w-10 flex-1'}
+        className={
+          hasTwoRows
+            ? '-order-1 mx-2 w-full'
+            : `mx-1.5 min-w-10 flex-1 ${phone ? '' : 'narrow:@max-[504px]:-order-1 narrow:@max-[504px]:basis-full'}`
+        }
       />
       {!(phone && hasVirtualTime) && <BackToNow />}
       {children}
@@ -129,7 +134,8 @@ function LiveNote({ showsPast }: { showsPast: boolean }) {
   return <span className="w-22 flex-none text-center text-small text-t2">{text}</span>;
 }
 
-function PanelButtons({ phone }: { phone: boolean }) {
+function PanelButtons() {
+  const iconsOnly = useMedia(NARROW);
   const timelineOpen = useDock((state) => state.timelineOpen);
   const eventsOpen = useSidePanel((state) => state.eventsOpen);
   const isInspecting = useCluster((state) => state.isInspecting);
@@ -147,7 +153,7 @@ function PanelButtons({ phone }: { phone: boolean }) {
         data-control="history"
         aria-expanded={timelineOpen}
         onClick={() => useDock.setState({ timelineOpen: !timelineOpen })}
-        {...(phone ? { icon: ChartNoAxesGantt, 'aria-label': timeline } : { children: timeline })}
+        {...(iconsOnly ? { icon: ChartNoAxesGantt, 'aria-label': timeline } : { children: timeline })}
       />
       <Button
         variant="quiet"
@@ -155,7 +161,7 @@ function PanelButtons({ phone }: { phone: boolean }) {
         data-control="history"
         aria-expanded={showsEvents}
         onClick={toggleEvents}
-        {...(phone ? { icon: List, 'aria-label': events } : { children: events })}
+        {...(iconsOnly ? { icon: List, 'aria-label': events } : { children: events })}
       />
     </>
   );
