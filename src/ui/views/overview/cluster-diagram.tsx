@@ -17,6 +17,7 @@ import type { Measure } from '../canvas/geometry.ts';
 import { GoalFlagText } from '../canvas/goals/goal-flag-text.tsx';
 import { useMarkLayer } from '../canvas/marks/mark-layer.ts';
 import type { Moment } from '../canvas/marks/sprite.ts';
+import { useActionInSight } from './action-in-sight.ts';
 import { NodeCard } from './cards/node-card.tsx';
 import { RegistryBar } from './cards/registry-bar.tsx';
 import { TaskTile } from './cards/task-tile.tsx';
@@ -59,6 +60,7 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
   );
   useMarkLayer(compose, markers, trails);
   useEffect(allowFewerSnapshots, []);
+  useActionInSight(root, layout);
   useTileMotion(root, layout, reducedMotion);
 
   const cards = [...layout.cards.values()];

@@ -114,7 +114,10 @@ export function layoutOverview(model: OverviewModel, space: Space): Layout | nul
   const packing = packed && model.nodes.some(({ tiles }) => tiles.length >= PACKS_FROM) ? [packed] : [];
   const scrollingLeast = (): Layout | undefined =>
     [tightest, ...packing]
-      .flatMap((density) => attempt([density], SCROLLS.nodes, space.touch ? LANE.arcs : LANE.squeezed, false) ?? [])
+      .flatMap(
+        (density) =>
+          attempt([density], SCROLLS.nodes, space.clients === 'below' ? LANE.arcs : LANE.squeezed, false) ?? [],
+      )
       .sort((a, b) => a.height - b.height)[0];
   const tiles = model.nodes.reduce((sum, node) => sum + node.tiles.length, 0);
   const mayScroll = model.nodes.length <= SCROLLS.nodes;

@@ -61,7 +61,7 @@ export function raftRoute(layout: Layout, from: string, to: string): Polyline | 
   if (a.row !== b.row) {
     const x = layout.right + 7;
     const [out, back] = [a, b].map(({ box, row }): Polyline => {
-      const [middle, y] = [box.x + box.w / 2, Math.max(row.laneTop + 6, row.sessionLine - 12)];
+      const [middle, y] = [box.x + box.w / 2, row.sessionLine - Math.round((row.top - row.laneTop) / 8)];
       return [
         { x: middle, y: box.y },
         { x: middle, y },

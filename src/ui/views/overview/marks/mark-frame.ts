@@ -119,17 +119,21 @@ function messageParts(mark: MessageMark, { layout, theme }: Setting, moment: Mom
   };
   const sprite = { key, className: 'overview-flight', data, style, ...place };
   if (phase === 'rests') return { sprite: shrunk({ ...sprite, text: '✕' }) };
-  // An arc shows its ends. The sessions share one line, and the way to another row is hard to follow.
-  const receiver =
-    isOnSession(kind) || (message.kind.endsWith('-reply') && layout.cards.get(from)?.row !== layout.cards.get(to)?.row)
-      ? layout.cards.get(to)?.title
-      : '';
-  const text = label && (leftwards ? `${receiver} ← ${label}` : `${label} → ${receiver}`).trim();
+  const text = label && messageText(mark, layout, leftwards);
   const arrow = { ...trail, line: withArrowhead(line) };
   return {
     sprite: { ...sprite, text, way: line },
     trail: (label !== '' || kind === 'vote') && !message.dropped && arrow,
   };
+}
+
+/** An arc shows its ends. The sessions share one line, and the way to another row is hard to follow, so these name theirs. */
+function messageText({ kind, label, from, to, message }: MessageMark, { cards }: Layout, leftwards: boolean): string {
+  const [sender, receiver] = [cards.get(from)!, cards.get(to)!];
+  const isToAll = kind === 'vote' && message.kind.endsWith('-request');
+  if (sender.row !== receiver.row) return `${sender.title}: ${label}${isToAll ? '' : ` → ${receiver.title}`}`;
+  const end = isOnSession(kind) ? receiver.title : '';
+  return (leftwards ? `${end} ← ${label}` : `${label} → ${end}`).trim();
 }
 
 function withArrowhead(line: Polyline): Polyline {

@@ -119,7 +119,7 @@ export function taskTile(task: TaskView, context: TaskContext): Tile {
       isOnlyListed ? t`The managers still list it as Running.` : '',
     ].filter(Boolean),
     outdated,
-    ...(context.showsImage && { version: versionOf(task.image, outdated) }),
+    ...(context.showsImage && machine && { version: versionOf(task.image, outdated) }),
     unplaceable: isUnplaceable(task),
     container: container?.id ?? null,
     networks: runs ? context.networksOf(container.id) : reportedNetworks(task, context),

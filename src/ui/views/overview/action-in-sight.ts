@@ -1,0 +1,41 @@
+/** When the user stops at a moment, a picture that scrolls shows where the story happens. While time plays, it holds still. */
+import { type RefObject, useEffect, useRef } from 'react';
+import type { Micros } from '../../../protocol/events.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { onTick } from '../../state/ui-tick.ts';
+import type { Layout } from './layout/layout.ts';
+
+/** Most telling first. */
+const SIGNS = [
+  '.overview-decision',
+  '.overview-flight[data-layer="managers"]:not(:empty, .cross)',
+  '.overview-badge[data-verdict="chosen"]',
+  '.overview-badge[data-drawing="node-heartbeat"]',
+  '.overview-tile:is([data-look="starting"], [data-look="pending"])',
+  '.overview-card[data-tone="candidate"]',
+];
+
+export function useActionInSight(root: RefObject<HTMLElement | null>, layout: Layout): void {
+  const shownAt = useRef<Micros | null>(null);
+  useEffect(() => {
+    if (layout.rows.length < 2) return;
+    return onTick(() => {
+      const { snapshot, time } = useCluster.getState();
+      const { story, now = 0 } = snapshot ?? {};
+      if (time.playing || !story || story.phase.is === 'recap' || shownAt.current === now || !root.current) return;
+      shownAt.current = now;
+      showRow(root.current, layout, [...SIGNS, ...story.nodes.map((name) => `[data-node="${CSS.escape(name)}"]`)]);
+    });
+  }, [root, layout]);
+}
+
+/** Only the picture scrolls, never the page or its host. */
+function showRow(picture: HTMLElement, { rows }: Layout, signs: readonly string[]): void {
+  const sign = signs.map((selector) => picture.querySelector(selector)).find(Boolean);
+  const scroller = picture.closest<HTMLElement>('.overflow-y-auto');
+  if (!sign || !scroller) return;
+  const y = sign.getBoundingClientRect().top - picture.getBoundingClientRect().top;
+  const { laneTop, bottom } = rows.findLast((row) => row.laneTop <= y + 1) ?? rows[0]!;
+  const inSight = scroller.clientHeight - (Number.parseFloat(scroller.style.scrollPaddingBottom) || 0);
+  scroller.scrollTop = Math.min(laneTop, Math.max(scroller.scrollTop, bottom - inSight));
+}
