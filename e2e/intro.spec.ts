@@ -118,7 +118,7 @@ test('on a phone, nothing covers the Raft title or the ports @long', async ({ sw
   await solveUntil(6);
   const title = await boxOf(swarm.raftTitle);
   const flag = await boxOf(swarm.stage.getByRole('region', { name: 'Still missing' }).locator('span'));
-  expect(flag.y).toBeGreaterThanOrEqual(title.y + title.height - 1);
+  expect(flag.y >= title.y + title.height - 1 || flag.x + flag.width <= title.x).toBe(true);
 
   await solveUntil(9);
   const port = await boxOf(swarm.stage.locator('[data-ports=node5]'));

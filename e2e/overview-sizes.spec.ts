@@ -142,3 +142,12 @@ test.describe('on a touch screen', () => {
     await expect(tooltip).toContainText('the quorum');
   });
 });
+
+test('on a phone, a step brings the row of its decision into sight @long', async ({ swarm }) => {
+  await swarm.page.setViewportSize(phoneSize);
+  await swarm.open('./?paused&start=3+9');
+  await swarm.run('node1', 'docker service create -d --name web --constraint node.hostname==node12 nginx');
+  const decision = swarm.stage.getByText('The scheduler picks node12 for web.1');
+  await swarm.nextUntilDrawn(decision);
+  await expect(decision).toBeInViewport({ ratio: 1 });
+});

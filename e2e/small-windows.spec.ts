@@ -26,8 +26,7 @@ for (const { id, leastText, ...size } of [
     await column.open(id);
     for (const step of courseLessons().find((lesson) => lesson.id === id)!.steps) {
       await expect(column.step).toHaveText(step.title);
-      // In a single column, a step's spotlight scrolls the page to its object.
-      if (size.width >= 640 || !step.spotlight) await expect(column.step).toBeInViewport();
+      await expect(column.step).toBeInViewport();
       await advanceWhile('[data-busy]');
       expect((await region.locator('[data-step-text]').boundingBox())!.height).toBeGreaterThanOrEqual(leastText);
       for (const index of step.predict ? rightAnswers(step.predict) : [])

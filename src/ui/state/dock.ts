@@ -30,6 +30,8 @@ export interface DockState {
   step: StepLayout | null;
   /** Counts the times that the room was divided anew. Output from before then asks for no more rows. */
   arrangement: number;
+  /** A command has printed something since then. */
+  hasOutput: boolean;
   /** Only the tabs are shown. */
   terminalFolded: boolean;
   terminalHost: string | null;
@@ -61,6 +63,7 @@ export const useDock = create<DockState>()(() => ({
   rows: null,
   step: null,
   arrangement: 0,
+  hasOutput: false,
   terminalFolded: false,
   terminalHost: null,
   tab: 'terminal',
@@ -75,7 +78,7 @@ export const shownLayout = ({ layout, tab, terminalFolded }: DockState): Layout 
   terminalFolded ? 'watch' : tab === 'terminal' ? layout : 'work';
 
 function arrange(change: Partial<DockState>): void {
-  useDock.setState(({ arrangement }) => ({ ...change, arrangement: arrangement + 1 }));
+  useDock.setState(({ arrangement }) => ({ ...change, arrangement: arrangement + 1, hasOutput: false }));
 }
 
 function remember(layout: Layout, height: number | null): void {
@@ -106,7 +109,8 @@ export function releaseStepRows(): void {
 
 /** The terminal grows to show a command with its output, up to the height of Work. */
 export function noteOutputRows(needed: number): void {
-  const { layout, height, rows, step } = useDock.getState();
+  const { layout, height, rows, step, hasOutput } = useDock.getState();
+  if (!hasOutput) useDock.setState({ hasOutput: true });
   if (height !== null || (step?.holdsRows && rows === step.rows)) return;
   if (needed > (rows ?? (layout === 'work' ? Infinity : WATCH_ROWS)))
     useDock.setState({ layout: 'work', rows: needed });

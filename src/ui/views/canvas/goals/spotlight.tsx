@@ -8,6 +8,9 @@ import { namedObject } from '../../../state/named-object.ts';
 import { useSpotlight } from '../../../state/spotlight.ts';
 import { measureIn, objectElements, useObjectBoxes } from '../objects/object-boxes.ts';
 
+/** `container` keeps a page that scrolls at the step's text, in the browsers that know it. */
+const WITHIN_PICTURE = { block: 'nearest', inline: 'nearest', container: 'nearest' } as const;
+
 export default function Spotlight(): JSX.Element | null {
   const names = useSpotlight((state) => state.names);
   const pointed = useSpotlight((state) => state.pointed);
@@ -30,7 +33,7 @@ export default function Spotlight(): JSX.Element | null {
   // In a picture that scrolls, the first of the objects comes into view.
   const [first] = lit.keys();
   useEffect(() => {
-    if (first) objectElements().get(first)?.element.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    if (first) objectElements().get(first)?.element.scrollIntoView(WITHIN_PICTURE);
   }, [first]);
   if (lit.size === 0) return null;
   const outlines = [...lit].map(([ref, box]) => <Outline key={ref} object={ref} box={box} />);

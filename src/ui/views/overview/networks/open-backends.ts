@@ -25,7 +25,7 @@ const useDismissal = create(() => ({ sessionNumber: -1, flow: 0 }));
 
 export function useWantedList(): { list: ListId | null; isAsked: boolean } {
   const subject = useDrawings(({ backends, gossip }) => backends || (gossip ?? backends));
-  const isWork = useDock((state) => shownLayout(state) === 'work');
+  const isTyping = useDock((state) => state.hasOutput || shownLayout(state) === 'work');
   const dismissal = useDismissal();
   const stepBeganAt = useGuide((state) => state.stepBeganAt ?? 0);
   const list = useCluster(
@@ -33,7 +33,7 @@ export function useWantedList(): { list: ListId | null; isAsked: boolean } {
       if (!snapshot) return null;
       if (subject !== undefined) return findList(snapshot, subject);
       const after = sessionNumber === dismissal.sessionNumber ? dismissal.flow : 0;
-      const service = isWork && repeatedlyCalled(snapshot, after, stepBeganAt);
+      const service = isTyping && repeatedlyCalled(snapshot, after, stepBeganAt);
       return service ? findList(snapshot, service) : null;
     }),
   );

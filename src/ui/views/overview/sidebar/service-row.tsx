@@ -133,7 +133,7 @@ export const ServiceRow = memo(function ServiceRow({ service, label, form, isFai
 
 function CardLabel({ name, image }: { name: string; image: string }): JSX.Element {
   return (
-    <span className="flex min-w-0 grow items-baseline justify-between gap-2">
+    <span className="flex min-w-0 grow items-baseline justify-between gap-x-2 phone:flex-wrap">
       <span className="min-w-0 text-lens leading-tight font-bold wrap-anywhere">
         <BreakableName name={name} />
       </span>{' '}
