@@ -17,6 +17,7 @@ const MIN_WIDTH = 0.003;
 export default memo(function ChapterList({ chapters }: { chapters: readonly Chapter[] }): JSX.Element {
   const current = useCluster(({ snapshot }) => chapterAt(chapters, snapshot?.now ?? 0));
   const stuck = useCluster(stuckStepOf);
+  const isCounting = useCluster(({ snapshot }) => snapshot?.story?.phase.is === 'heartbeats');
   const [list, size] = useElementSize<HTMLOListElement>();
   const row = { ...size, measure: useMeasure() };
   return (
@@ -39,7 +40,11 @@ export default memo(function ChapterList({ chapters }: { chapters: readonly Chap
           );
         }
         if (!story || width < MIN_WIDTH) return null;
-        const labels = stepLabels(story.step, story.nodes);
+        // After an election, one chapter has both the wait and its end, which it must not claim early.
+        const labels = stepLabels(
+          isCurrent && isCounting && story.step === 'down' ? 'heartbeats' : story.step,
+          story.nodes,
+        );
         const span = durationOf(chapters, index);
         const duration = span === null ? '' : durationText(span);
         return (

@@ -1,5 +1,5 @@
 /** When the user stops at a moment, a picture that scrolls shows where the story happens. While time plays, it holds still. */
-import { type RefObject, useEffect, useRef } from 'react';
+import { type RefObject, useEffect } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { onTick } from '../../state/ui-tick.ts';
@@ -16,16 +16,18 @@ const SIGNS = [
 ];
 
 export function useActionInSight(root: RefObject<HTMLElement | null>, layout: Layout): void {
-  const shownAt = useRef<Micros | null>(null);
   useEffect(() => {
     if (layout.rows.length < 2) return;
-    return onTick(() => {
+    let shownAt: Micros | null = null;
+    const show = (): void => {
       const { snapshot, time } = useCluster.getState();
       const { story, now = 0 } = snapshot ?? {};
-      if (time.playing || !story || story.phase.is === 'recap' || shownAt.current === now || !root.current) return;
-      shownAt.current = now;
+      if (time.playing || !story || story.phase.is === 'recap' || shownAt === now || !root.current) return;
+      shownAt = now;
       showRow(root.current, layout, [...SIGNS, ...story.nodes.map((name) => `[data-node="${CSS.escape(name)}"]`)]);
-    });
+    };
+    show();
+    return onTick(show);
   }, [root, layout]);
 }
 

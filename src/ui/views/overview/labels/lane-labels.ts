@@ -69,14 +69,14 @@ function markNames(layout: Layout, measure: Measure): Wish[] {
   const isBeside = (host: string): boolean => layout.cards.get(host)?.row === layout.cards.get(leader)?.row;
   const link = raft?.links.find(({ from, to, broken }) => !broken && isBeside(from) && isBeside(to));
   const agent = nodes.findLast(({ session }) => session?.state === 'open');
-  const texts = { heartbeat: t`Raft heartbeat`, entries: t`log entry`, 'node-heartbeat': t`heartbeats in, tasks out` };
-  return named.flatMap((mark): Wish | [] => {
+  return named.flatMap(({ mark, text }): Wish | [] => {
     const isOfRaft = mark !== 'node-heartbeat';
     const line = isOfRaft
       ? link && raftRoute(layout, link.from, link.to)
       : agent && sessionRoute(layout, leader, agent.name);
     if (!line) return [];
-    const label = { text: texts[mark], w: measure(texts[mark], size, 400) + size + 12, h: size + 3 };
-    return { kind: 'mark', of: mark, places: isOfRaft ? along(line, 0.5, label) : along(line, 0.8, label, label.h) };
+    const label = { text, w: measure(text, size, 400) + size + 12, h: size + 3 };
+    const places = [...along(line, isOfRaft ? 0.5 : 0.8, label, label.h - 4)];
+    return { kind: 'mark', of: mark, places: places.map((place) => ({ ...place, x: Math.max(layout.left, place.x) })) };
   });
 }

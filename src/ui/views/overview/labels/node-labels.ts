@@ -64,11 +64,17 @@ function badgePlaces({ node, box }: Card, { density }: Layout, measure: Measure)
   });
 }
 
-function rankWordings({ verdict, texts, task, given }: Rank): string[] {
+function rankWordings({ verdict, texts, task, given, lacks: service }: Rank): string[] {
   if (verdict === 'eligible') return texts;
   if (verdict === 'rejected') return [...(task ? [`${task}: ${texts[0]}`] : []), ...texts, ''];
-  // A bare count beside the gain would read as a sum.
-  const reasons = texts.filter((text) => Number.isNaN(Number(text)));
-  const withGain = (gain: string | number): string[] => reasons.map((text) => `${text} +${gain}`);
-  return [...(task ? withGain(task) : []), ...withGain(given), `+${given}`];
+  const gain = task ?? given;
+  // A count of 0 would seem to deny the tiles below it.
+  const reason = service ? t`no other ${service}` : texts[0];
+  return [
+    t`${reason}: gets ${gain}`,
+    ...(service ? [] : [`${reason} +${given}`]),
+    t`gets ${gain}`,
+    `+${gain}`,
+    `+${given}`,
+  ];
 }

@@ -362,10 +362,10 @@ function stateThatFits(tile: Tile, name: FittedName, width: number, density: Den
   const room = width - beside - (isButtonBeside ? killButton : 3);
   const { version, states, look } = tile;
   const withVersion = look === 'running' ? states : states.map((state) => `${version} ${state}`);
-  // Trouble or an end matters more than the version.
-  const wordings = !version
-    ? states
-    : [...withVersion, ...(['failed', 'ailing', 'ended'].includes(look) ? states : []), version];
+  // Where no state fits, the two tasks of one slot still say which is which.
+  const isChanging = look === 'starting' || look === 'pending';
+  const generation = isChanging && tile.generation ? [tile.generation === 'old' ? t`old` : t`new`] : [];
+  const wordings = version ? [...withVersion, ...states, ...generation, version] : [...states, ...generation];
   return wordings.find((state) => measure(state, taskState, 400) <= room) ?? '';
 }
 

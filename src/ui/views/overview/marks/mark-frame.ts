@@ -182,12 +182,15 @@ function requestParts(mark: RequestMark, layout: Layout, moment: Moment): Parts 
   const label = isLabelled ? (isThere && !isStill && outcomeText(request, task)) || requestText(request, task) : '';
   const { kind, origin, entry, server } = request;
   const flight = origin.kind === 'container' && kind !== 'typed' ? 'internal' : 'request';
+  // Of several ports, only one may fail.
+  const port =
+    request.failure && (layout.cards.get(entry ?? '')?.node.ports.length ?? 0) > 1 ? `:${request.target.port} ` : '';
   const sprite: TravellingLabel = {
     key,
     isOptional: kind !== 'typed' && !(isThere && request.endedAt === moment.now),
     className: isThere && hasFailed ? 'overview-flight failed' : 'overview-flight',
     data: { flight, layer: 'network', from: entry ?? '', to: server?.container ?? '' },
-    text: isThere && hasFailed ? `✕ ${outcomeText(request, task)}`.trim() : label,
+    text: isThere && hasFailed ? `✕ ${port}${outcomeText(request, task)}`.trim() : label,
     ...place,
   };
   if (!isLabelled) return { sprite: sprite.text === '✕' ? shrunk(sprite) : sprite };

@@ -1,9 +1,14 @@
 /** The picture has no legend. A mark is named while it is new, and whenever a lesson asks for it. */
+import { t } from '@lingui/core/macro';
 import type { AskedDrawings } from '../../../../course/format/page-parts.ts';
 import type { Micros, TraceEvent } from '../../../../protocol/events.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import type { ServiceChange } from '../../../../protocol/story.ts';
 
-export type NamedMark = 'heartbeat' | 'entries' | 'node-heartbeat';
+export interface NamedMark {
+  mark: 'heartbeat' | 'entries' | 'node-heartbeat';
+  text: string;
+}
 
 /** A scenario takes a part of this time to form, before anyone sees it. */
 const NEW_FOR: Micros = 35_000_000;
@@ -15,10 +20,16 @@ export function namedMarks(snapshot: Snapshot, events: readonly TraceEvent[], as
     phase === 'recap' && now < (events.find(({ kind }) => kind === first)?.at ?? -NEW_FOR) + NEW_FOR;
   const named: NamedMark[] = [];
   if ((quorum?.members.length ?? 0) > 1) {
-    if (phase === 'storing' || phase === 'stored') named.push('entries');
-    else if (isNew('raft.member.add')) named.push('heartbeat');
+    if (story && 'services' in story.phase) named.push({ mark: 'entries', text: entryText(story.phase.services) });
+    else if (isNew('raft.member.add')) named.push({ mark: 'heartbeat', text: t`Raft heartbeat` });
   }
   if ((asked.session ?? asked['node-heartbeat']) !== undefined || (nodes.length > 1 && isNew('node.joined')))
-    named.push('node-heartbeat');
+    named.push({ mark: 'node-heartbeat', text: t`heartbeats in, tasks out` });
   return named;
+}
+
+function entryText([change, ...others]: readonly ServiceChange[]): string {
+  if (!change || change.to === null || others.length > 0) return t`log entry`;
+  const { name: service, to: count } = change;
+  return t`log entry: ${count} × ${service} desired`;
 }

@@ -137,7 +137,8 @@ function laptopNote(): Note {
 
 function raftNotes(raft: RaftView, host: string, now: Micros): Note[] {
   if (raft.role === 'candidate') {
-    const votes = raft.votesGranted.length;
+    // Its own vote is listed only once it is on the disk.
+    const votes = new Set([host, ...raft.votesGranted]).size;
     const needed = Math.floor(raft.members.length / 2) + 1;
     const hint = t`A candidate needs the votes of a majority of all managers, including its own.`;
     return [

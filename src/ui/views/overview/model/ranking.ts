@@ -26,6 +26,8 @@ export interface Rank {
   task?: string;
   /** This decision has its turn now. */
   isTurn?: boolean;
+  /** The service, if the node has no other task of it that should run. */
+  lacks?: string;
 }
 
 const isComing = (task: TaskView): boolean => task.state !== 'running' && !hasEnded(task.state) && !isWantedDown(task);
@@ -77,6 +79,7 @@ export function ranksOf(
         texts,
         description: texts[0]!,
         given,
+        ...(ranked[2] === 0 && rule !== 'allTasks' && rule !== 'tie' && { lacks: service }),
         ...(given > 0 && subject),
         ...(given === 1 && {
           task: taskLabel(
@@ -107,7 +110,7 @@ function rankTexts([, failures, count, total]: RankedNode, rule: DecidingRule, s
   const own = [
     plural(count, { one: `# task of ${service}`, other: `# tasks of ${service}` }),
     `${count} × ${service}`,
-    plural(count, { one: '# task', other: '# tasks' }),
+    count === total ? plural(count, { one: '# task', other: '# tasks' }) : `${count} × ${service}`,
     String(count),
   ];
   return rule === 'allTasks' ? [t`${count} × ${service}, ${total} in total`, t`${total} in total`] : own;
