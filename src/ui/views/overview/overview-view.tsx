@@ -26,6 +26,8 @@ const NodeBackends = lazyWithRetry(() => import('./networks/node-backends.tsx'))
 
 /** Below this width the sidebar moves under the picture. */
 const STACKED_BELOW = 720;
+/** In free play, nothing else keeps the services in sight, so a small cluster has its sidebar for longer. */
+const SMALL = { nodes: 5, stackedBelow: 700 } as const;
 /** Kept free when the picture scrolls, so that a scrollbar covers nothing. */
 const SCROLLBAR = 10;
 /** Kept free under a stacked picture, so that the Clients box is in sight if possible. */
@@ -50,9 +52,11 @@ export function Overview(): JSX.Element {
   const hasLongNames = useHasLongNames();
   const showsFile = useDrawings(({ file }) => file !== undefined);
   const isLow = height < LOW_BELOW;
-  const isStacked = width < STACKED_BELOW;
+  const isStaged = useGuide((state) => state.stage !== null);
+  const isSmall = model !== 'too large' && (model?.nodes.length ?? 0) <= SMALL.nodes;
+  const isStacked = width < (isSmall && !isPhone && !hasLesson && !isStaged ? SMALL.stackedBelow : STACKED_BELOW);
   // Nobody scrolls during a talk, so the services join the bar.
-  const hasServiceBar = useGuide((state) => state.stage !== null) && isStacked && !isPhone;
+  const hasServiceBar = isStaged && isStacked && !isPhone;
   // In a low picture the bar would hide a quarter of it. A lesson's text points at the bar.
   const barHeight = isStacked && (hasLesson || hasServiceBar || !isLow) ? CLIENTS_HEIGHT : 0;
   const serviceHeight = hasLesson ? SERVICE_HEIGHT[isPhone ? 'phone' : 'desktop'] : 0;

@@ -59,7 +59,11 @@ function restoreButton(layout: Layout, measure: Measure): Wish[] {
   const text = t`Restore all links`;
   const [w, h] = [measure(text, BUTTON.size, 400) + BUTTON.frame, BUTTON.height];
   const place = { text, x: (start.x + end.x - w) / 2, y: end.y - (start.y === end.y ? h / 2 : 0), w, h };
-  return [{ kind: 'restore', of: '', places: around(place, 80, 240) }];
+  function* clearOfNetworks(): Generator<Wording> {
+    for (const one of around(place, 160, 280))
+      if (layout.rows.every(({ top, bottom }) => one.y + h <= top || one.y >= bottom - 4)) yield one;
+  }
+  return [{ kind: 'restore', of: '', places: clearOfNetworks() }];
 }
 
 function markNames(layout: Layout, measure: Measure): Wish[] {
@@ -67,16 +71,18 @@ function markNames(layout: Layout, measure: Measure): Wish[] {
   if (!leader || isSending || layout.openLeader) return [];
   const size = layout.density.label;
   const isBeside = (host: string): boolean => layout.cards.get(host)?.row === layout.cards.get(leader)?.row;
-  const link = raft?.links.find(({ from, to, broken }) => !broken && isBeside(from) && isBeside(to));
+  // The highest arc is furthest from the sessions, whose hearts are not Raft's.
+  const [arc] = (raft?.links ?? [])
+    .filter(({ from, to, broken }) => !broken && isBeside(from) && isBeside(to))
+    .map(({ from, to }) => raftRoute(layout, from, to) ?? [])
+    .sort((a, b) => lengthOf(b) - lengthOf(a));
   const agent = nodes.findLast(({ session }) => session?.state === 'open');
   return named.flatMap(({ mark, text }): Wish | [] => {
     const isOfRaft = mark !== 'node-heartbeat';
-    const line = isOfRaft
-      ? link && raftRoute(layout, link.from, link.to)
-      : agent && sessionRoute(layout, leader, agent.name);
-    if (!line) return [];
+    const line = isOfRaft ? arc : agent && sessionRoute(layout, leader, agent.name);
+    if (!line?.length) return [];
     const label = { text, w: measure(text, size, 400) + size + 12, h: size + 3 };
-    const places = [...along(line, isOfRaft ? 0.5 : 0.8, label, label.h - 4)];
+    const places = [...along(line, isOfRaft ? 0.5 : 0.8, label, isOfRaft ? 4 : label.h)];
     return { kind: 'mark', of: mark, places: places.map((place) => ({ ...place, x: Math.max(layout.left, place.x) })) };
   });
 }

@@ -24,7 +24,7 @@ export function RaftBands({ layout, labels }: Props): JSX.Element | null {
         ({ band }) => band && <div key={band.y} className={`absolute rounded-area ${tone}`} style={boxStyle(band)} />,
       )}
       {title && (
-        <div className="absolute font-semibold whitespace-nowrap" style={boxStyle(title)}>
+        <div className={`absolute z-2 rounded-control font-semibold whitespace-nowrap ${tone}`} style={boxStyle(title)}>
           <Term
             data-raft-title
             className={raft.hasQuorum ? 'text-t2' : 'text-danger'}

@@ -90,6 +90,8 @@ export const MARK_WIDTH = 6;
 const ICON_WIDTH = 16;
 /** The width of the health checks' marks, with the space before them. */
 const PROBES_WIDTH = 60;
+/** On a tile of two lines, they reach about this far to both sides of its lower edge. */
+export const PROBES_OVERHANG = 8;
 const DIGIT_EM = 0.62;
 /** The width of a detail's icon and margins. */
 const DETAIL_FRAME = 24;
@@ -313,7 +315,7 @@ export function fitName(
   const height =
     task === 'chip'
       ? Math.max(tileHeight, lines.length * line + (isPacked ? 0 : 2))
-      : tileHeight + (lines.length - 1) * line;
+      : tileHeight + (lines.length - 1) * line + (tile.probes ? PROBES_OVERHANG : 0);
   return { lines, hasButtonRoom, height: height + (tile.details?.length ?? 0) * density.statusLine };
 }
 
@@ -361,7 +363,9 @@ function stateThatFits(tile: Tile, name: FittedName, width: number, density: Den
   const beside = task === 'chip' ? Math.max(...name.lines.map((line) => measure(line, taskName, 700))) + 6 : 0;
   const room = width - beside - (isButtonBeside ? killButton : 3);
   const { version, states, look } = tile;
-  const withVersion = look === 'running' ? states : states.map((state) => `${version} ${state}`);
+  // A task may have failed by its image's name, and not by its tag.
+  const named = look === 'failed' ? tile.image : version;
+  const withVersion = look === 'running' ? states : states.map((state) => `${named} ${state}`);
   // Where no state fits, the two tasks of one slot still say which is which.
   const isChanging = look === 'starting' || look === 'pending';
   const generation = isChanging && tile.generation ? [tile.generation === 'old' ? t`old` : t`new`] : [];

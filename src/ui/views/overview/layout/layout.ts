@@ -7,7 +7,7 @@
 import type { Box, Point } from '../../../state/geometry.ts';
 import type { Measure } from '../../canvas/geometry.ts';
 import type { OverviewModel } from '../model/model.ts';
-import { type CardPlan, gridHeightOf, type PlacedTile, placeTiles } from './card-layout.ts';
+import { type CardPlan, gridHeightOf, type PlacedTile, PROBES_OVERHANG, placeTiles } from './card-layout.ts';
 import { type Density, densities } from './density.ts';
 import { placePorts } from './ports.ts';
 import { CLIENT_TRUNK, planRows, RIGHT_MARGIN, type RowPlan } from './row-plan.ts';
@@ -205,7 +205,12 @@ function place(model: OverviewModel, space: Space, plan: RowPlan, lane: number, 
         box: { x, y: top, w: cardWidth, h: bottom - top },
         row,
         tiles,
-        filledTo: Math.max(tilesTopOf(card), ...tiles.map(({ box }) => box.y + box.h)),
+        filledTo: Math.max(
+          tilesTopOf(card),
+          ...tiles.map(
+            ({ box, hasProbeRoom }) => box.y + box.h + (hasProbeRoom && density.task === 'tile' ? PROBES_OVERHANG : 0),
+          ),
+        ),
         ...placePorts(card.node, { x, y: bottom }, cardWidth, density, besidePorts),
       });
     }

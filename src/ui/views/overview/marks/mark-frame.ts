@@ -61,7 +61,10 @@ export function markFrame(setting: Setting, moment: Moment): MarkFrame {
   const all = parts.flatMap(({ sprite }) => sprite ?? []);
   // A request that the user did not send has words only while nothing else has.
   const speaking = all.find(({ text = '' }) => text.length > 1);
-  const sprites = all.map((sprite) => (sprite.isOptional && sprite !== speaking ? shrunk(sprite) : sprite));
+  const isRepeated = (one: TravellingLabel): boolean => !one.way && one !== all.find(({ text }) => text === one.text);
+  const sprites = all.map((sprite) =>
+    (sprite.isOptional && sprite !== speaking) || isRepeated(sprite) ? shrunk(sprite) : sprite,
+  );
   const labelled = sprites.filter(({ text = '' }) => text.length > 1);
   // Two labels may run into each other at any time.
   const mayCollide = labelled.length > 1 && labelled.some(({ glide }) => glide);
