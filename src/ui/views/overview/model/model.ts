@@ -261,7 +261,8 @@ function tilesByMachine(
       ingress: snapshot.networks?.find(({ ingress }) => ingress)?.id,
       networksOf,
     });
-    if (task.successor || successors.has(task.id)) tile.generation = task.successor ? 'old' : 'new';
+    if (task.successor || (successors.has(task.id) && !isWantedDown(task)))
+      tile.generation = task.successor ? 'old' : 'new';
     add(task.machine, tile, task);
   }
 

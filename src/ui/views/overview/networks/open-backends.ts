@@ -12,7 +12,7 @@ import { callsOf } from '../../canvas/backends/calls.ts';
 import { findList, type ListId, subjectOf } from '../../canvas/backends/subject.ts';
 import type { Card, Layout } from '../layout/layout.ts';
 
-/** Two typed requests to one load balancer within this time open its list unasked. No timer closes it, since that could move the cards. */
+/** Two typed requests that one load balancer spreads within this time open its list unasked. No timer closes it, since that could move the cards. */
 const REPEATED_WITHIN: Micros = 60_000_000;
 /** The least distances above and below the network lines, and from a card's lower edge to the client line and to the list. */
 const LEAST = { aboveLines: 9, belowLines: 12, toClients: 15, toList: 20 } as const;
@@ -42,9 +42,10 @@ export function useWantedList(): { list: ListId | null; isAsked: boolean } {
 
 function repeatedlyCalled(snapshot: Snapshot, after: number, since: Micros): string | undefined {
   const calls = callsOf(snapshot).filter(({ flow, at, isNested }) => flow > after && at >= since && !isNested);
-  return calls.findLast(
-    (call, index) => call.balancer === calls[index - 1]?.balancer && call.at - calls[index - 1]!.at < REPEATED_WITHIN,
-  )?.service;
+  return calls.findLast(({ balancer, task, at }, index) => {
+    const before = calls[index - 1];
+    return balancer === before?.balancer && task !== before.task && at - before.at < REPEATED_WITHIN;
+  })?.service;
 }
 
 export function togglePort(machine: string, port: number, shown: ListId | null): void {
