@@ -7,7 +7,7 @@ import type { StandingLabels } from './label.ts';
 import { along } from './lane-labels.ts';
 
 export interface TravellingLabel extends Sprite {
-  /** The user has not asked for it, so it does not look far for room. */
+  /** The picture can do without it, so it does not look far for room. */
   isOptional?: boolean;
   /** A message's label stays in the lanes. Without room where the message is, it takes another part of its way. */
   way?: Polyline;
@@ -72,7 +72,7 @@ function* placesOf(sprite: TravellingLabel, at: Point, room: LabelRoom, isPassin
   const box = boxAt(sprite, at, room);
   if (isPassing) return yield* around(box, 0, 8);
   if (text === '✕') return yield* around(box, 20, 20);
-  if (!way) return yield* isOptional ? around(box, 120, 8) : around(box, 160, 48);
+  if (!way) return yield* isOptional ? around(box, 96, 8) : around(box, 80, 48);
   for (const place of around(box, 80, 52)) if (room.isInLane(place)) yield place;
   for (const place of along(way, 0.5, { ...box, text }))
     if (room.isInLane(place)) yield within(place, room.labels.bounds);

@@ -358,11 +358,13 @@ export function placeTiles(plan: CardPlan, x: number, y: number, density: Densit
 
 function stateThatFits(tile: Tile, name: FittedName, width: number, density: Density, measure: Measure): string {
   const { task, taskName, taskState, killButton, tileHeight } = density;
-  if (task === 'cell' || tile.isPlain) return '';
+  if (task === 'cell') return '';
   const isButtonBeside = tile.canBeKilled && name.hasButtonRoom && killButton > tileHeight * 0.7;
   const beside = task === 'chip' ? Math.max(...name.lines.map((line) => measure(line, taskName, 700))) + 6 : 0;
   const room = width - beside - (isButtonBeside ? killButton : 3);
-  const { version, states, look } = tile;
+  const { version, look, isPlain } = tile;
+  // A chip has no room for the badge that tells a replacement from a task that has moved.
+  const states = !isPlain ? tile.states : task === 'chip' && tile.generation === 'new' ? [t`new`] : [];
   // A task may have failed by its image's name, and not by its tag.
   const named = look === 'failed' ? tile.image : version;
   const withVersion = look === 'running' ? states : states.map((state) => `${named} ${state}`);

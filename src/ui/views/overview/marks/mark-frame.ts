@@ -59,7 +59,7 @@ export function markFrame(setting: Setting, moment: Moment): MarkFrame {
     ...marksAt(requests, now).map((mark) => faded(requestParts(mark, layout, moment), isFocused && !mark.isLabelled)),
   ];
   const all = parts.flatMap(({ sprite }) => sprite ?? []);
-  // A request that the user did not send has words only while nothing else has.
+  // Apart from the outcome of the user's own, a request has words only while nothing else has.
   const speaking = all.find(({ text = '' }) => text.length > 1);
   const isRepeated = (one: TravellingLabel): boolean => !one.way && one !== all.find(({ text }) => text === one.text);
   const sprites = all.map((sprite) =>
@@ -190,7 +190,7 @@ function requestParts(mark: RequestMark, layout: Layout, moment: Moment): Parts 
     request.failure && (layout.cards.get(entry ?? '')?.node.ports.length ?? 0) > 1 ? `:${request.target.port} ` : '';
   const sprite: TravellingLabel = {
     key,
-    isOptional: kind !== 'typed' && !(isThere && request.endedAt === moment.now),
+    isOptional: !isThere || (kind !== 'typed' && request.endedAt !== moment.now),
     className: isThere && hasFailed ? 'overview-flight failed' : 'overview-flight',
     data: { flight, layer: 'network', from: entry ?? '', to: server?.container ?? '' },
     text: isThere && hasFailed ? `✕ ${port}${outcomeText(request, task)}`.trim() : label,

@@ -5,32 +5,32 @@
 
 import { t } from '@lingui/core/macro';
 import type { AskedDrawings, Drawing } from '../../../../course/format/page-parts.ts';
-import { isOutOfContact, isUnreachable } from '../../../../diagnosis/facts/actual-state.ts';
+import { isOutOfContact } from '../../../../diagnosis/facts/actual-state.ts';
 import type { Micros, TraceEvent } from '../../../../protocol/events.ts';
 import { isOfSession } from '../../../../protocol/highlight.ts';
-import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
+import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
 import { eventsUpTo, firstEventAt } from '../../../state/event-log.ts';
 import { openHostPorts } from '../../../state/host-ports.ts';
-import { machineNamed, nodeOfMachine, nodeWithId, serviceWithId, taskWithId } from '../../../state/rows.ts';
+import { nodeOfMachine, nodeWithId } from '../../../state/rows.ts';
 import { dispatcherOf } from '../../canvas/dispatcher-of.ts';
 import { isOffOverlay } from '../../canvas/node-problems.ts';
 import { shortNames, withoutSharedPrefix } from '../../canvas/short-names.ts';
-import { GHOST_MICROS, hasEnded, isVisible, isWantedDown, replacementHost } from '../../canvas/task-states.ts';
 import { cutsOf, type OddLink } from '../../canvas/tools/cuts.ts';
 import { type Zone, zonesOf } from '../../canvas/zones.ts';
 import { type Capacity, capacityOf, waitingForRoom } from './capacity.ts';
-import { cardDetails, tileDetails, tokenDetails } from './details.ts';
+import { cardDetails, tokenDetails } from './details.ts';
 import { type Holdings, holdingsOf, underTheirVolumes } from './holdings.ts';
 import { type Island, islandsOf } from './islands.ts';
 import { type Loop, loopOf } from './loop.ts';
 import { type NamedMark, namedMarks } from './named-marks.ts';
 import { isAlive, type NodeStatus, type Note, nodeStatus } from './node-status.ts';
+import { type Shown, tilesByMachine } from './node-tiles.ts';
 import { type Passage, passageOf } from './passage.ts';
 import { type RaftModel, raftOf } from './raft-model.ts';
 import { type Rank, ranksOf } from './ranking.ts';
 import { imageText, transferOf } from './registry.ts';
 import { fatalSilence, type Session, sessionOf } from './sessions.ts';
-import { containerTile, type Detail, type ServiceLook, slotOf, type Tile, taskTile } from './tiles.ts';
+import type { Detail, ServiceLook, Tile } from './tiles.ts';
 
 export interface NodeModel extends NodeStatus {
   name: string;
@@ -111,9 +111,6 @@ const CALMING: readonly Drawing[] = [
   'volume',
   'secret',
 ];
-
-/** The rows that pass the filter. */
-export type Shown = Pick<Snapshot, 'machines' | 'tasks'>;
 
 /** Returns the colour and short name of each service, by its name. */
 export function serviceLooks({ services }: Snapshot): Map<string, ServiceLook> {
@@ -208,99 +205,6 @@ export function overviewModel(
       nodes.some(({ rank, holdings }) => rank || holdings.certificate) ||
       CALMING.some((name) => asked[name] !== undefined),
   };
-}
-
-function tilesByMachine(
-  snapshot: Snapshot,
-  shown: Shown,
-  looks: ReadonlyMap<string, ServiceLook>,
-  asked: AskedDrawings,
-): Map<string | null, Tile[]> {
-  const endpoints = new Map(snapshot.network?.endpoints.map((endpoint) => [endpoint.container, endpoint]));
-  const networksOf = (container: string): string[] =>
-    endpoints.get(container)?.interfaces.flatMap(({ kind, network }) => (kind === 'overlay' ? [network] : [])) ?? [];
-  const tiles = new Map<string | null, Tile[]>();
-  const add = (machine: string | null, tile: Tile, task?: TaskView): void => {
-    const host = machineNamed(snapshot, machine);
-    const details = host ? tileDetails(asked, host, tile, task) : [];
-    if (details.length > 0) tile.details = details;
-    if (!tiles.get(machine)?.push(tile)) tiles.set(machine, [tile]);
-  };
-
-  const isKept = ({ successor, containerId }: TaskView): boolean =>
-    asked.replaced !== undefined && successor !== null && containerId !== null;
-  const tasks = currentTasks(shown.tasks, snapshot.now, isKept).filter(
-    (task) => isKept(task) || !isScaledAway(task, snapshot),
-  );
-  const updating = new Set(
-    tasks
-      .filter(
-        (task) =>
-          !isWantedDown(task) || (!hasEnded(task.state) && nodeWithId(snapshot, task.nodeId)?.state === 'ready'),
-      )
-      .filter((task) => task.image !== serviceWithId(snapshot, task.serviceId)?.image)
-      .map(({ serviceId }) => serviceId),
-  );
-  const successors = new Set(tasks.map(({ successor }) => successor));
-  for (const task of tasks) {
-    const machine = machineNamed(snapshot, task.machine);
-    // A task on a node that was deleted is neither on a card nor waiting for one.
-    if (!machine && (task.nodeId !== null || isWantedDown(task))) continue;
-    const replacedOn = replacementHost(snapshot, task);
-    const node = nodeWithId(snapshot, task.nodeId);
-    const tile = taskTile(task, {
-      service: serviceWithId(snapshot, task.serviceId),
-      serviceLabel: looks.get(task.serviceName)?.label ?? task.serviceName,
-      machine,
-      nodeIsDown: node?.state === 'down',
-      nodeIsUnreachable: isUnreachable(machine, node),
-      isOutOfContact: machine !== undefined && isOutOfContact(machine, snapshot),
-      replacedOn: replacedOn === task.machine ? null : replacedOn,
-      awaitsSuccessor: taskWithId(snapshot, task.successor)?.state !== 'running',
-      showsImage: updating.has(task.serviceId),
-      ingress: snapshot.networks?.find(({ ingress }) => ingress)?.id,
-      networksOf,
-    });
-    if (task.successor || (successors.has(task.id) && !isWantedDown(task)))
-      tile.generation = task.successor ? 'old' : 'new';
-    add(task.machine, tile, task);
-  }
-
-  if (shown.tasks !== snapshot.tasks) return tiles;
-  for (const machine of shown.machines) {
-    for (const container of machine.containers) {
-      if (!isUnaccounted(container, snapshot)) continue;
-      // A container that has outlived its task no longer belongs to the service.
-      const isStray = Boolean(taskWithId(snapshot, container.taskId)?.machine);
-      const tile = containerTile(container, machine, networksOf, (name) => (isStray ? undefined : looks.get(name)));
-      const note = t`Its task has ended. It was started again, and the swarm does not manage it.`;
-      add(machine.name, isStray ? { ...tile, states: [t`Unmanaged`], facts: [...tile.facts, note] } : tile);
-    }
-  }
-  return tiles;
-}
-
-/** The task of a node that was removed names no host any more, and a container can be started again after its task has ended. */
-function isUnaccounted({ taskId, state, isRerun }: ContainerView, snapshot: Snapshot): boolean {
-  if (taskId === null || state !== 'running') return taskId === null;
-  const task = taskWithId(snapshot, taskId);
-  return isRerun || !task?.machine || task.state === 'complete' || task.state === 'failed';
-}
-
-/** Returns the tasks worth a tile, oldest first: the live ones, and for a while the last one that ended in each slot. */
-function currentTasks(tasks: readonly TaskView[], now: Micros, isKept: (task: TaskView) => boolean): TaskView[] {
-  const visible = tasks
-    .filter((task) => isVisible(task, now) || isKept(task))
-    .sort((a, b) => a.createdAt - b.createdAt || a.slot - b.slot);
-  const lastEnded = new Map(visible.filter(({ state }) => hasEnded(state)).map((task) => [slotOf(task), task]));
-  return visible.filter((task) => !hasEnded(task.state) || lastEnded.get(slotOf(task)) === task);
-}
-
-/** Scaling down leaves a slot's earlier failures in the task history. They stay on a card only while the service is short of a task. */
-function isScaledAway(task: TaskView, snapshot: Snapshot): boolean {
-  if (!hasEnded(task.state) || !isWantedDown(task) || snapshot.now < task.since + GHOST_MICROS) return false;
-  const service = serviceWithId(snapshot, task.serviceId);
-  return service?.mode === 'replicated' && !service.left;
 }
 
 function linkNotes(name: string, odd: readonly OddLink[], all: Snapshot['links'] = []): Note[] {
