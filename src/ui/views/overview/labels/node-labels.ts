@@ -69,7 +69,7 @@ function rankWordings({ verdict, texts, task, given, lacks: service }: Rank): st
   if (verdict === 'rejected') return [...(task ? [`${task}: ${texts[0]}`] : []), ...texts, ''];
   const gain = task ?? given;
   // A count of 0 would seem to deny the tiles below it.
-  const reason = service ? t`no other ${service}` : texts[0];
+  const reason = service ? t`no other ${service}` : texts[0]!;
   return [
     t`${reason}: gets ${gain}`,
     ...(service ? [] : [`${reason} +${given}`]),

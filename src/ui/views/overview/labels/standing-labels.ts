@@ -10,6 +10,9 @@ import { laneLabels } from './lane-labels.ts';
 import { networkNames } from './network-names.ts';
 import { nodeLabels } from './node-labels.ts';
 
+/** A port's button is this high, even where its label is lower. */
+const PORT_BUTTON = 24;
+
 export function standingLabels(layout: Layout, measure: Measure, flags: readonly GoalFlag[] = []): StandingLabels {
   const wishes = [
     ...networkNames(layout, measure),
@@ -27,7 +30,7 @@ export function standingLabels(layout: Layout, measure: Measure, flags: readonly
 }
 
 function objectsOf({ cards, density, tray, openLeader, rows, left, right }: Layout): Obstacle[] {
-  const h = density.label + (density.isPinned ? 4 : 9);
+  const h = Math.max(PORT_BUTTON, density.label + 9);
   const portBox = ({ x, y }: Point, text: string): Obstacle[] => {
     const w = portWidthOf(text, density);
     return text ? [{ x: x - w / 2, y: y - h / 2, w, h }] : [];

@@ -112,13 +112,16 @@ export function layoutOverview(model: OverviewModel, space: Space): Layout | nul
     return null;
   };
   const packing = packed && model.nodes.some(({ tiles }) => tiles.length >= PACKS_FROM) ? [packed] : [];
-  const scrollingLeast = (): Layout | undefined =>
+  const lowest = (leastLane: number): Layout | undefined =>
     [tightest, ...packing]
-      .flatMap(
-        (density) =>
-          attempt([density], SCROLLS.nodes, space.clients === 'below' ? LANE.arcs : LANE.squeezed, false) ?? [],
-      )
+      .flatMap((density) => attempt([density], SCROLLS.nodes, leastLane, false) ?? [])
       .sort((a, b) => a.height - b.height)[0];
+  const scrollingLeast = (): Layout | undefined => {
+    const squeezed = lowest(LANE.squeezed);
+    // Rows that have to be scrolled through anyway may as well have their lanes.
+    const isLong = squeezed && squeezed.rows.length > 1 && (space.touch || squeezed.height > space.height + LANE.arcs);
+    return isLong ? lowest(LANE.arcs) : squeezed;
+  };
   const tiles = model.nodes.reduce((sum, node) => sum + node.tiles.length, 0);
   const mayScroll = model.nodes.length <= SCROLLS.nodes;
   return (
@@ -162,7 +165,8 @@ function place(model: OverviewModel, space: Space, plan: RowPlan, lane: number, 
   for (const plans of plan.rows) {
     const managers = plans.filter(({ node }) => node.isManager);
     const hasOpenLeader = model.isLeaderOpen && plans.some(({ node }) => node.name === model.leader);
-    const least = rows.length === 0 ? lane : Math.min(lane, managers.length > 0 ? LANE.arcs : LANE.sessions);
+    const aboveWorkers = lane > LANE.squeezed ? LANE.sessions : LANE.badges;
+    const least = rows.length === 0 ? lane : Math.min(lane, managers.length > 0 ? LANE.arcs : aboveWorkers);
     const laneHeight = Math.max(least + spacing.extraLane, hasOpenLeader ? leaderHeight(density) + 18 : 0);
     const top = y + laneHeight;
     const tilesTopOf = ({ statusLines }: CardPlan): number =>

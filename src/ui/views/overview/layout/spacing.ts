@@ -30,8 +30,9 @@ export const ZONE_MARGIN = 4;
 /**
  * Heights of a lane. A `full` one holds the labels of an election. `arcs` and `sessions` are for further rows with and
  * without managers. A `squeezed` one holds one label, and is used only if the cards would otherwise not fit.
+ * Further rows of workers then have room only for their `badges`.
  */
-export const LANE = { most: 280, ample: 150, full: 110, arcs: 56, sessions: 42, squeezed: 27 } as const;
+export const LANE = { most: 280, ample: 150, full: 110, arcs: 56, sessions: 42, squeezed: 27, badges: 12 } as const;
 
 /** The lane above a single row depends on the height alone, so that the nodes' buttons hold still whatever they run. */
 export const laneFor = (height: number): number =>
