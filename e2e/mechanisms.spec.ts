@@ -102,8 +102,8 @@ test('with reduced motion, a drain shows its stop order, and a Pending task each
   await swarm.run('node1', 'docker service create -d --name db --constraint node.labels.disk==ssd redis');
   await swarm.advance(1);
   await expect(swarm.drawn('ranking', '[data-verdict="rejected"]')).toHaveText([
-    ...Array(4).fill('fails disk==ssd'),
-    'Drain',
+    ...Array(4).fill('db.1: fails disk==ssd'),
+    'db.1: Drain',
   ]);
 });
 

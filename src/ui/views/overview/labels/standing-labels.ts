@@ -26,7 +26,11 @@ export function standingLabels(layout: Layout, measure: Measure, flags: readonly
     const { kind, of } = wishes[index]!;
     return place ? { ...place, kind, of } : [];
   });
-  return { all, occupied: [...objects, ...all.filter(({ kind }) => kind !== 'cross')], bounds };
+  // In the column of names, the word "network" stands under "ingress".
+  const column = layout.hasNameColumn
+    ? layout.rows.map(({ top, bottom }) => ({ x: 0, y: top, w: layout.left - 12, h: bottom - top }))
+    : [];
+  return { all, occupied: [...objects, ...column, ...all.filter(({ kind }) => kind !== 'cross')], bounds };
 }
 
 function objectsOf({ cards, density, tray, openLeader, rows, left, right }: Layout): Obstacle[] {
