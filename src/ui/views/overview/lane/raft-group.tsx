@@ -4,7 +4,7 @@ import type { JSX } from 'react';
 import { pathOf } from '../../canvas/geometry.ts';
 import { boxStyle, labelsOf, type StandingLabels } from '../labels/label.ts';
 import type { Layout } from '../layout/layout.ts';
-import { raftRoute } from '../layout/routes.ts';
+import { raftRoute, sharesItsWay } from '../layout/routes.ts';
 import { Term } from '../parts/term.tsx';
 
 interface Props {
@@ -43,7 +43,7 @@ export function RaftArcs({ layout, labels }: Props): JSX.Element {
     <g data-layer="managers">
       {layout.model.raft?.links.map(({ from, to, broken }) => {
         const line = raftRoute(layout, from, to);
-        if (!line) return null;
+        if (!line || (broken && sharesItsWay(layout, from, to))) return null;
         const link = `${from} ${to}`;
         const cross = labelsOf(labels, 'cross').find(({ of }) => of === link);
         return (

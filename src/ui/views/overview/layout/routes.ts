@@ -85,6 +85,12 @@ export function raftRoute(layout: Layout, from: string, to: string): Polyline | 
   });
 }
 
+/** All ways between the rows of one island run along one line, where a broken one would make the others look broken too. */
+export function sharesItsWay({ cards }: Layout, from: string, to: string): boolean {
+  const [a, b] = [cards.get(from), cards.get(to)];
+  return a?.row !== b?.row && a?.node.island === b?.node.island;
+}
+
 /** Returns the way from a card up to the session line. */
 export function sessionStub({ box, row }: Card): Polyline {
   const x = Math.round(box.x + box.w - SESSION_INSET);

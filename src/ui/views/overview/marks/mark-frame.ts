@@ -13,7 +13,15 @@ import type { StandingLabels } from '../labels/label.ts';
 import { placeTravelling, shrunk, type TravellingLabel } from '../labels/travelling-labels.ts';
 import { sharesWires } from '../layout/density.ts';
 import type { Layout } from '../layout/layout.ts';
-import { breakOn, componentFoot, type RequestRoute, raftRoute, requestRoute, sessionRoute } from '../layout/routes.ts';
+import {
+  breakOn,
+  componentFoot,
+  type RequestRoute,
+  raftRoute,
+  requestRoute,
+  sessionRoute,
+  sharesItsWay,
+} from '../layout/routes.ts';
 import { COMPONENTS } from '../model/passage.ts';
 import { outcomeText, requestText } from './request-text.ts';
 
@@ -47,7 +55,11 @@ export function markFrame(setting: Setting, moment: Moment): MarkFrame {
   const requests = chosen.length > 0 ? chosen : requestMarks(snapshot, speed, isCalmed);
   // A message that will arrive gets its label before one that is lost does.
   const isLost = ({ message }: MessageMark): number => Number(message.dropped !== undefined);
-  const shownMessages = marksAt(messages, now).sort((a, b) => isLost(a) - isLost(b));
+  // A cross on the shared line of the sessions would seem to stop the message that is being followed.
+  const isInTheWay = (mark: MessageMark): boolean => layout.model.isSending && mark.isLost && mark.kind !== 'vote';
+  const shownMessages = marksAt(messages, now)
+    .filter((mark) => !isInTheWay(mark))
+    .sort((a, b) => isLost(a) - isLost(b));
   // Of a message to several managers, one copy has the label.
   const once = (mark: MessageMark): MessageMark => {
     const first = shownMessages.find(({ from, label }) => from === mark.from && label === mark.label);
@@ -106,7 +118,7 @@ function coloursOf(hueIndex: number | undefined, theme: Theme): string {
 function messageParts(mark: MessageMark, { layout, theme }: Setting, moment: Moment): Parts {
   const { key, kind, phase, label, from, to, message } = mark;
   const line = (isOnSession(kind) ? sessionRoute : raftRoute)(layout, from, to);
-  if (!line) return {};
+  if (!line || (mark.isLost && sharesItsWay(layout, from, to))) return {};
   const style = coloursOf(mark.hueIndex, theme);
   const about = { layer: 'managers', from, to, drawing: isOnSession(kind) ? kind : undefined };
   const trail = { key, line, style, className: 'overview-way', data: { ...about, way: kind } };
@@ -131,10 +143,15 @@ function messageParts(mark: MessageMark, { layout, theme }: Setting, moment: Mom
 }
 
 /** An arc shows its ends. The sessions share one line, and the way to another row is hard to follow, so these name theirs. */
-function messageText({ kind, label, from, to, message }: MessageMark, { cards }: Layout, leftwards: boolean): string {
+function messageText(
+  { kind, label, from, to, message }: MessageMark,
+  { cards, model: { leader } }: Layout,
+  leftwards: boolean,
+): string {
   const [sender, receiver] = [cards.get(from)!, cards.get(to)!];
   const isToAll = kind === 'vote' && message.kind.endsWith('-request');
   if (sender.row !== receiver.row) return `${sender.title}: ${label}${isToAll ? '' : ` → ${receiver.title}`}`;
+  if (isOnSession(kind) && to === leader) return `${sender.title}: ${label}`;
   const end = isOnSession(kind) ? receiver.title : '';
   return (leftwards ? `${end} ← ${label}` : `${label} → ${end}`).trim();
 }

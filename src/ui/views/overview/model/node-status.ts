@@ -235,7 +235,9 @@ function livenessNotes(machine: MachineView, node: NodeView, snapshot: Snapshot)
     const hint = t`Every node must register with a new leader. Until then, docker node ls lists it as Unknown.`;
     return [{ text: t`Unknown: reconnecting`, tone: 'plain', hint }];
   }
-  return node.silence ? [downCountdown()] : [];
+  if (node.silence) return [downCountdown()];
+  const isMissing = node.state === 'unknown' && isAlive(machine) && isOutOfContact(machine, snapshot);
+  return isMissing ? [{ text: t`Unknown: no contact`, tone: 'danger' }] : [];
 }
 
 function faultNotes({ cable, troubles = {}, closedPorts, filteredPorts = [] }: MachineView): Note[] {

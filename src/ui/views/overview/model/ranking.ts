@@ -72,6 +72,22 @@ export function ranksOf(
       const rule = decidingRule(placement);
       const texts = rankTexts(ranked, rule, service);
       const figure = texts[2];
+      // The count includes the picks of earlier turns, which are not on the card yet.
+      const pick =
+        turn &&
+        given === 0 &&
+        recent.findLast(
+          ({ event, task }) =>
+            event.id < turn.event.id &&
+            event.kind === 'scheduler.decision' &&
+            event.data.node === host &&
+            task.nodeId === null &&
+            isComing(task),
+        );
+      if (pick) {
+        const gain = taskLabel(pick.task, snapshot);
+        texts.splice(0, texts.length, t`gets ${gain}`, `+${gain}`);
+      }
       if (given === 1 && rule === 'tie' && isTieLost(ranked, placement.ranking!) && figure)
         texts.unshift(t`${figure}, wins the tie`);
       ranks.set(host, {
