@@ -54,6 +54,8 @@ test('the status line stops counting a follower as soon as it is killed @long', 
 test('a manager can be selected, has a context menu, and its links can be cut @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('./?lens=raft');
+  // A heartbeat, which opens its own card, has to leave the middle of the link.
+  await swarm.advance(0.15);
   await page.locator('[data-link="node1 node3"]').click();
   await expect(page.getByRole('slider', { name: 'Delay' })).toBeVisible();
   await page.keyboard.press('Escape');
