@@ -1,7 +1,7 @@
 /** Places the labels of messages and requests in the room that the standing labels have left. */
-import type { Box, Point } from '../../../state/geometry.ts';
+import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
 import type { Measure, Polyline } from '../../canvas/geometry.ts';
-import { around, type Label, placeLabels, within } from '../../canvas/labels/place-labels.ts';
+import { around, type Label, type Obstacle, placeLabels, within } from '../../canvas/labels/place-labels.ts';
 import type { Sprite } from '../../canvas/marks/sprite.ts';
 import type { StandingLabels } from './label.ts';
 import { along } from './lane-labels.ts';
@@ -17,7 +17,7 @@ export interface LabelRoom {
   labels: StandingLabels;
   size: number;
   measure: Measure;
-  isInLane: (place: Box) => boolean;
+  lanes: readonly Box[];
 }
 
 const HEIGHT = 22;
@@ -26,16 +26,26 @@ const KEY_WIDTH = 18;
 
 const centreOf = ({ x, y, w, h }: Box): Point => ({ x: x + w / 2, y: y + h / 2 });
 
+const arrowheadAt = (node: string): string => `arrowhead at ${node}`;
+
+/** Assignments share a line. A label above the arrowhead of another would seem to go there. */
+function aboveArrowhead({ way, text, data }: TravellingLabel): Obstacle | [] {
+  if (!way || !text || data?.flight !== 'assignment') return [];
+  const [corner, tip] = [way.at(-2)!, way.at(-1)!];
+  return { x: tip.x - 4, y: corner.y - HEIGHT, w: 8, h: tip.y - corner.y + HEIGHT, of: arrowheadAt(data.to ?? '') };
+}
+
 /** Earlier sprites choose first, and crosses last. A label without room shrinks to a dot, and such a cross is left out. */
 export function placeTravelling(sprites: readonly TravellingLabel[], room: LabelRoom): Sprite[] {
   const { occupied, bounds } = room.labels;
   const wishOf = (sprite: TravellingLabel, at: Point, isPassing = false): Label => ({
     priority: Number(sprite.text !== '✕'),
+    about: [arrowheadAt(sprite.data?.to ?? '')],
     places: placesOf(sprite, at, room, isPassing),
   });
   const places = placeLabels(
     sprites.map((sprite) => wishOf(sprite, sprite.at)),
-    occupied,
+    [...occupied, ...sprites.flatMap(aboveArrowhead)],
     bounds,
   );
   const isCrowded = sprites.filter(({ text = '' }) => text.length > 1).length > 1;
@@ -73,9 +83,10 @@ function* placesOf(sprite: TravellingLabel, at: Point, room: LabelRoom, isPassin
   if (isPassing) return yield* around(box, 0, 8);
   if (text === '✕') return yield* around(box, 20, 20);
   if (!way) return yield* isOptional ? around(box, 96, 8) : around(box, 80, 48);
-  for (const place of around(box, 80, 52)) if (room.isInLane(place)) yield place;
+  const lanes = room.lanes.filter(({ h }) => h >= box.h);
+  for (const place of around(box, 80, 52)) if (lanes.some((lane) => within(place, lane).y === place.y)) yield place;
   for (const place of along(way, 0.5, { ...box, text }))
-    if (room.isInLane(place)) yield within(place, room.labels.bounds);
+    for (const lane of lanes) if (overlaps(lane, place)) yield within(place, lane);
 }
 
 export function shrunk(sprite: Sprite): Sprite {

@@ -153,3 +153,15 @@ describe('a message that a follower relays', () => {
     });
   });
 });
+
+it("keeps an assignment's label away from the arrowhead of another", () => {
+  const assignments = ['node5', 'node3'].map((to, index) =>
+    messageOf('dispatcher.assignments', 'node2', to, now, now + 400, { newTasks: [cluster.tasks[index].id] }),
+  );
+  for (let later = 0; later < 400; later += 20) {
+    const { sprites, trails } = frameOf(assignments, later);
+    expect(sprites[0].text).toBe('new web.1 → node5');
+    const [{ at }, { sessionLine }] = [sprites[0], layout.rows[0]];
+    expect(Math.abs(at.x - trails[1].line.at(-1).x) > 60 || at.y < sessionLine - 30).toBe(true);
+  }
+});

@@ -80,10 +80,10 @@ export function markFrame(setting: Setting, moment: Moment): MarkFrame {
   const labelled = sprites.filter(({ text = '' }) => text.length > 1);
   // Two labels may run into each other at any time.
   const mayCollide = labelled.length > 1 && labelled.some(({ glide }) => glide);
-  const isInLane = ({ y, h }: Box): boolean => layout.rows.some(({ laneTop, top }) => y >= laneTop && y + h <= top);
+  const lanes = layout.rows.map(({ laneTop, top }): Box => ({ ...labels.bounds, y: laneTop, h: top - laneTop }));
   return {
     sprites: [
-      ...placeTravelling(sprites, { labels, measure, size: layout.density.label, isInLane }),
+      ...placeTravelling(sprites, { labels, measure, size: layout.density.label, lanes }),
       ...parts.flatMap(({ extras = [] }) => extras),
     ],
     trails: parts.flatMap(({ trail }) => trail || []),
