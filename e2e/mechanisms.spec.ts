@@ -24,13 +24,15 @@ test('a dead worker misses heartbeats, and the leader sends a new task to the no
   await expect(swarm.drawn('slot', '[data-state="empty"]')).toHaveText([String(slot)]);
 
   const assignment = swarm.drawn('assignment', '[data-flight]');
-  await swarm.nextUntilDrawn(swarm.drawn('ranking', '[data-verdict="chosen"]').filter({ hasText: `+web.${slot}` }));
-  await swarm.nextUntilDrawn(assignment);
+  await swarm.nextUntilDrawn(swarm.stage.getByText(new RegExp(`The scheduler picks node. for web.${slot}`)));
   const decidedAt = (await swarm.snapshot()).now / 1e6;
+  await swarm.nextUntilDrawn(assignment);
   const { machine } = (await swarm.snapshot()).tasks.find((task) => task.slot === slot && !task.successor);
   await expect(swarm.drawn('assignment', `[data-flight][data-from="node1"][data-to="${machine}"]`)).toContainText(
     `new web.${slot}`,
   );
+  await expect(swarm.drawn('ranking'), 'the badges give way to the message').toHaveCount(0);
+  await swarm.advance(0.5);
   const winner = swarm.drawn('ranking', '[data-verdict="chosen"]');
   await expect(winner).toHaveAttribute('data-of', machine);
   await expect(swarm.drawn('ranking', '[data-of="node1"]')).toHaveText('2 tasks of web');
