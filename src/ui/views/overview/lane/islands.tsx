@@ -1,4 +1,4 @@
-/** A partition: the ground of each side with its count of managers, the rifts between the sides, and the button that mends them. */
+/** A partition: the area of each side with its count of managers, the cuts between the sides, and the button that restores the links. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { Button } from '../../../components/button.tsx';
