@@ -182,6 +182,7 @@ describe('the quorum is lost', () => {
       is: 'quorum',
       quorum: { reachable: 0, total: 1, needed: 1 },
       containers: 4,
+      failsRequests: true,
     });
     await viewer.fault({ kind: 'power-on', machine: 'node1' });
     expect((await viewer.recap()).outcome).toMatchObject({ returned: [{ name: 'node1', role: 'leader' }] });
