@@ -2,7 +2,8 @@
 import type { SnapshotPace } from '../../protocol/worker-messages.ts';
 import { useCluster } from './cluster-store.ts';
 
-const CALM: SnapshotPace = { routineMs: 100, clockMs: 400 };
+/** The clients' requests bring the time every 500 ms, so the clock needs a snapshot of its own only if they stop. */
+const CALM: SnapshotPace = { routineMs: 100, clockMs: 600 };
 const HIDDEN: SnapshotPace = { routineMs: 2000, clockMs: 2000 };
 
 let selfMovingViews = 0;

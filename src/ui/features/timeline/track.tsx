@@ -28,7 +28,7 @@ const RequestStrip = lazyAfter(Promise.resolve(), () => import('./request-strip.
 const SECOND: Micros = 1_000_000;
 /** A pointer that moves less than this many pixels has clicked, not dragged. */
 const CLICK_SLACK = 4;
-/** A mark is moved when it is this far from its place. */
+/** The playhead is moved when it is this far from its place. */
 const STEP_PIXELS = 2;
 
 function readMilestones(): Milestone[] {
@@ -159,16 +159,16 @@ function followTime(slider: HTMLElement, chapters: readonly Chapter[], width: nu
     const ahead = state.time.rate * TICK_MS.most * 1000;
     const [map, later] = [new TrackMap(chapters, end), new TrackMap(chapters, Math.max(end, shown + ahead))];
     const xOf = (at: Micros): number => Math.round(map.shareOf(at) * width);
-    let drift = later.shareOf(shown + ahead) - map.shareOf(shown);
     // A custom property on the track would restyle everything inside it.
     for (const mark of track.querySelectorAll<HTMLElement>('[data-at], .track-playhead')) {
       const { at, until } = mark.dataset;
       const [left, right] = [xOf(Number(at ?? shown)), until ? width - xOf(Number(until)) : 0];
-      if (at) drift = Math.max(drift, map.shareOf(Number(at)) - later.shareOf(Number(at)));
       if (!isNew(mark, `${left} ${right}`)) continue;
       if (until) Object.assign(mark.style, { left: `${left}px`, right: `${right}px` });
       else mark.style.transform = `translateX(${left}px)`;
     }
+    // Only the playhead asks for ticks of its own. The other marks merely drift as the axis grows.
+    const drift = later.shareOf(shown + ahead) - map.shareOf(shown);
     if (drift * width > STEP_PIXELS) tickAfter((ahead * STEP_PIXELS) / (drift * width));
     const [max, now] = [String(Math.floor(end / SECOND)), String(Math.floor(shown / SECOND))];
     if (isNew(slider, `${max} ${now}`))
