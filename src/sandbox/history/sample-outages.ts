@@ -7,8 +7,8 @@ import type { Finding } from '../../protocol/finding.ts';
 import { concernsStories, diagnose } from '../simulation/world-diagnosis.ts';
 import type { Branch } from './time-travel.ts';
 
-/** The least virtual time between two samples. The snapshot of a large cluster costs more. */
-const PERIOD = { usual: 1_000_000, sparse: 5_000_000 } as const;
+/** The least virtual time between two samples. The snapshot of a large cluster costs more. All are below `BLIND_AFTER`. */
+const PERIOD = { usual: 1_000_000, large: 5_000_000, chronic: 10_000_000 } as const;
 /** Tasks that have been failing for this long are taken to go on so, as in a crash loop. Their events are then no news. */
 const CHRONIC_AFTER: Micros = 60_000_000;
 const OF_TASKS = /^(task\.|container\.|store\.)/;
@@ -37,7 +37,7 @@ export function sampleOutages(branch: Branch): void {
   const isChronic = outages.spans.some(
     ({ kind, from, to }) => kind === 'tasks' && to === null && world.now - from > CHRONIC_AFTER,
   );
-  if (waited < PERIOD.sparse && ((isChronic && !isWider) || world.isLarge)) return;
+  if (waited < (world.isLarge ? PERIOD.large : isChronic && !isWider ? PERIOD.chronic : PERIOD.usual)) return;
   noteOutages(branch, diagnose(world, world.snapshot()).findings);
 }
 
