@@ -42,6 +42,13 @@ test('a release and a weekly workflow run every shard of the long tests', () => 
   });
 });
 
+test('each file of unit tests is in exactly one shard', { tags: ['long'] }, () => {
+  const list = ['node_modules/vitest/vitest.mjs', 'list', '--filesOnly'];
+  const filesOf = (args) => execFileSync(process.execPath, [...list, ...args], { encoding: 'utf8' }).match(/src\/.+/g);
+  const shards = Object.values(SHARDS).filter(({ runner }) => runner === 'unit');
+  expect(shards.flatMap(({ args }) => filesOf(args)).sort()).toEqual(filesOf([]).sort());
+});
+
 test('git keeps the line endings with core.autocrlf=true', (context) => {
   skipUnless(context, hasProgram('git'), 'needs git');
   const cwd = mkdtempSync(join(tmpdir(), 'swarmscope-'));

@@ -1,6 +1,7 @@
 // Decides which unit tests share a process. Loading and optimising the engine takes longer than most files' tests.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
+import { parseArgs } from 'node:util';
 import { root } from '../ensure.mjs';
 
 /** A file that does this would disturb those after it, so it gets a process of its own. */
@@ -20,9 +21,15 @@ const isolated = readdirSync(join(root, 'src'), { recursive: true, encoding: 'ut
   .map((file) => `src/${file.replaceAll(sep, '/')}`)
   .filter((file) => /\.test\.tsx?$/.test(file) && needsOwnProcess(file));
 
+/** Vitest does not hand `--exclude` to its projects. `test:fast` and the shard `units` rely on it. */
+const { exclude: excluded = [] } = parseArgs({
+  options: { exclude: { type: 'string', multiple: true } },
+  strict: false,
+}).values;
+
 /** @type {import('vitest/config').TestProjectConfiguration[]} */
 export const projects = [
   { name: 'common', include: ['src/**/*.test.{ts,tsx}'], exclude: [SERVERS, ...isolated], isolate: false },
   { name: 'isolated', include: isolated },
   { name: 'servers', include: [SERVERS], exclude: isolated, isolate: false },
-].map((test) => ({ extends: true, test }));
+].map(({ exclude = [], ...test }) => ({ extends: true, test: { ...test, exclude: [...exclude, ...excluded] } }));
