@@ -151,15 +151,17 @@ test('a tab reloaded before its first autosave does not restore the previous clu
   expect((await swarm.snapshot()).machines).toHaveLength(3);
 });
 
-test('a cluster chosen from the list is not called the last one @long', async ({ swarm, page }) => {
+test('a replaced cluster is in sight in the list, and is not called the last one @long', async ({ swarm, page }) => {
+  await page.setViewportSize({ width: 1366, height: 650 });
   await swarm.open('./?start=1+2');
   await swarm.run('node1', 'docker service create -q -d --name mine nginx:1.26');
   await swarm.open('./?start=3+2');
   await swarm.scenarioButton.click();
-  await page
+  const replaced = page
     .getByRole('region', { name: 'Autosaved clusters' })
-    .getByRole('button', { name: /^1 manager, 2 workers/ })
-    .click();
+    .getByRole('button', { name: /^1 manager, 2 workers/ });
+  await expect(replaced).toBeInViewport();
+  await replaced.click();
   await expect(page.getByRole('complementary', { name: 'Autosave' })).toContainText('Restored an autosaved cluster');
 });
 

@@ -11,7 +11,6 @@ import SavedClusterList from '../../features/sharing/autosave/saved-cluster-list
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog, openDialog, useDialog } from '../../state/dialog.ts';
-import { useOpening } from '../../state/opening.ts';
 import { loadScenario, send } from '../../state/worker-client.ts';
 import { FormingDialog } from './forming-dialog.tsx';
 import { ImportForm } from './import-form.tsx';
@@ -36,13 +35,12 @@ export default function NewClusterDialog(): JSX.Element {
   const current = useCluster((state) => state.start?.name);
   const isImporting = useDialog((state) => state.dialog === 'import');
   const canReplace = useCapability('scenarios');
-  const [failure, setFailure] = useState(() => useOpening.getState().scenarioFailure);
+  const [failure, setFailure] = useState(() => useDialog.getState().failure);
   const [chosenTitle, setChosenTitle] = useState('');
   const isCancelled = useRef(false);
   const close = (): void => {
     cancelImport();
     closeDialog();
-    useOpening.setState({ scenarioFailure: '' });
   };
   const create = (start: Start): void => {
     setChosenTitle(start.title);
@@ -80,7 +78,7 @@ export default function NewClusterDialog(): JSX.Element {
           <span className="text-small text-t2">{t`Import a Compose file or a real swarm: from text, files, a folder or an address.`}</span>
         </button>
         <p className="mb-2 text-t2">{t`Choose a scenario. It replaces the cluster that is running now.`}</p>
-        <ul aria-label={t`Scenarios`} className="grid gap-2 xs:grid-cols-2 desktop:grid-cols-3 xl:grid-cols-6">
+        <ul aria-label={t`Scenarios`} className="grid gap-2 xs:grid-cols-2 desktop:max-xl:grid-cols-3 xl:grid-cols-6">
           {scenarios.map((start) => (
             <li key={start.name} className="flex">
               <button
