@@ -117,7 +117,13 @@ test('the URL of a merged lesson opens its successor, with clients in a swarm th
   expect((await swarm.snapshot()).network?.loads).toMatchObject([{ ambient: true, running: true }]);
 });
 
-test('an unknown lesson in the URL opens the list of lessons @long', async ({ swarm }) => {
-  await swarm.openRunning('?lesson=nonsense');
-  await expect(swarm.page.getByRole('dialog', { name: 'Learn' })).toBeVisible();
-});
+for (const [kind, message] of Object.entries({ lesson: 'has no lesson “nonsense”', homework: 'has not received' }))
+  test(`an unknown ${kind} in the URL is reported in the list of lessons @long`, async ({ swarm, page }) => {
+    await swarm.openRunning(`?${kind}=nonsense`);
+    const dialog = page.getByRole('dialog', { name: 'Learn' });
+    await expect(dialog.getByText(message)).toBeInViewport();
+    await page.keyboard.press('Escape');
+    await page.getByRole('button', { name: 'Learn' }).click();
+    await expect(dialog).toBeVisible();
+    await expect(dialog.getByText(message)).toHaveCount(0);
+  });

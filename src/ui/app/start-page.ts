@@ -14,7 +14,6 @@ import { makeRoomForStory, useDock } from '../state/dock.ts';
 import { deferFirstCluster } from '../state/first-cluster.ts';
 import { firstPaint } from '../state/first-paint.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
-import { useOpening } from '../state/opening.ts';
 import { forgetPreviews, startPreviews } from '../state/preview-state.ts';
 import { forgetTerminals, startTerminals } from '../state/terminal-sessions.ts';
 import { startPresentationMode, startTheme } from '../state/theme.ts';
@@ -50,10 +49,7 @@ export function startPage(): void {
     useDock.setState({ terminalHost: null });
   });
   if (!isComparisonFrame()) startFollowingLiveHost();
-  if (scenarioFailure) {
-    openDialog('starts');
-    useOpening.setState({ scenarioFailure });
-  }
+  if (scenarioFailure) openDialog('starts', scenarioFailure);
   // The last cluster is restored first, so that it stays if the stack cannot be imported.
   if (!isComparisonFrame() && /[?&]stack=/.test(location.search)) void firstPaint.then(() => openDialog('import'));
   if (!isComparisonFrame()) startSharing();

@@ -30,9 +30,16 @@ export type FormRequest =
   | { kind: 'rollout' | 'attach'; service: string }
   | { kind: 'move'; object: ObjectRef; to: string | null };
 
-export const useDialog = create<{ dialog: DialogId | null; form?: FormRequest }>()(() => ({ dialog: null }));
+interface DialogState {
+  dialog: DialogId | null;
+  form?: FormRequest;
+  /** The error that the dialog opens with, such as an unknown name in the page's address. */
+  failure: string;
+}
 
-export const openDialog = (dialog: DialogId): void => useDialog.setState({ dialog });
+export const useDialog = create<DialogState>()(() => ({ dialog: null, failure: '' }));
+
+export const openDialog = (dialog: DialogId, failure = ''): void => useDialog.setState({ dialog, failure });
 
 export const openForm = (form: FormRequest): void => useDialog.setState({ dialog: 'form', form });
 

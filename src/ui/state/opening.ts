@@ -30,8 +30,6 @@ interface OpeningState {
   rescuedFiles: readonly SavedFile[];
   /** Why a session could not be opened. */
   sessionFailure: string;
-  /** An error for the scenario chooser to show, such as an unknown scenario in the URL. */
-  scenarioFailure: string;
 }
 
 export const useOpening = create<OpeningState>()(() => ({
@@ -44,7 +42,6 @@ export const useOpening = create<OpeningState>()(() => ({
   keptCluster: null,
   rescuedFiles: [],
   sessionFailure: '',
-  scenarioFailure: '',
 }));
 
 /** Returns true while the page shows the progress of saved work that it opens. */

@@ -16,7 +16,7 @@ import { openAssignmentFile } from '../../player/homework/received-assignment.ts
 import { beginIncident } from '../../player/play/lesson-state.ts';
 import { levelNames } from '../../player/store/incident-levels.ts';
 import { useLesson } from '../../player/store/lesson-store.ts';
-import { closeDialog, openDialog } from '../../state/dialog.ts';
+import { closeDialog, openDialog, useDialog } from '../../state/dialog.ts';
 import { beginTour } from '../../state/tour-state.ts';
 
 function jumpTo(id: string): void {
@@ -27,7 +27,7 @@ function jumpTo(id: string): void {
 
 export default function ChooserDialog() {
   const progress = useLesson((state) => state.progress);
-  const [failure, setFailure] = useState<string | null>(null);
+  const [failure, setFailure] = useState<string | null>(() => useDialog.getState().failure || null);
   return (
     <Dialog title={t`Learn`} onClose={() => closeDialog()} width="w-[1180px]">
       <HomeworkSection />

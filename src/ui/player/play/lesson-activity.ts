@@ -1,4 +1,5 @@
 /** Connects the lesson with the page's activity: saves its position with its cluster, and runs it from such a record. */
+import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import type { SavedView } from '../../../protocol/autosave.ts';
 import { fieldsOf } from '../../../protocol/untrusted.ts';
@@ -24,8 +25,8 @@ export async function runLesson(activity: ActivityOf<'lesson' | 'homework'>, vie
   // The cluster of a user's own lesson may fail to form, and the page then needs one to return to.
   if (useUserLessons.getState().lessons.some(({ id }) => id === activity.lesson)) void anyCluster();
   if (lesson) return beginLessonAt(lesson, activity.step ?? 0);
-  // The address names a lesson that does not exist.
-  openDialog('lessons');
+  const id = activity.lesson;
+  openDialog('lessons', t`This version of Swarmscope has no lesson “${id}”.`);
   await leaveActivity({ isFailure: true });
 }
 
@@ -35,7 +36,8 @@ async function openHomework({ assignment, student, item }: ActivityOf<'homework'
   const standing = homework && homework.id === student && standingOf(homework).items.find(({ id }) => id === item);
   if (standing) return takeItem(homework, standing);
   if (homework) showHomework(assignment);
-  else openDialog('lessons');
+  else
+    openDialog('lessons', t`This browser has not received that assignment. Open the link or file from your teacher.`);
   await leaveActivity({ isFailure: true });
 }
 
