@@ -32,4 +32,7 @@ export const projects = [
   { name: 'common', include: ['src/**/*.test.{ts,tsx}'], exclude: [SERVERS, ...isolated], isolate: false },
   { name: 'isolated', include: isolated },
   { name: 'servers', include: [SERVERS], exclude: isolated, isolate: false },
-].map(({ exclude = [], ...test }) => ({ extends: true, test: { ...test, exclude: [...exclude, ...excluded] } }));
+].map(({ exclude = [], ...test }) => ({
+  extends: true,
+  test: { ...test, exclude: [...exclude, ...excluded.map(String)] },
+}));
