@@ -27,7 +27,10 @@ export function layoutProblems(region: Locator, rules: LayoutRules = {}): Promis
     const SLACK = 1;
     const skipped = ['[data-transient]', '.sr-only', '[inert]', '.xterm', ignore].filter(Boolean).join(',');
     const isShown = (element: Element): boolean =>
-      !element.closest(skipped) && element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
+      !element.closest(skipped) &&
+      // This is `sr-only` at some widths only.
+      getComputedStyle(element).clipPath !== 'inset(50%)' &&
+      element.checkVisibility({ opacityProperty: true, visibilityProperty: true });
     const problems = new Set<string>();
     const items: Item[] = [];
 
