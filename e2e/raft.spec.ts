@@ -54,8 +54,10 @@ test('the status line stops counting a follower as soon as it is killed @long', 
 test('a manager can be selected, has a context menu, and its links can be cut @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('./?lens=raft');
-  // A heartbeat, which opens its own card, has to leave the middle of the link.
-  await swarm.advance(0.15);
+  // A heartbeat opens its own card, so none may be on the link.
+  const dots = page.locator('#stage [data-message]');
+  for (let step = 0; step < 10 && (await dots.count()) > 0; step++) await swarm.advance(0.1);
+  await expect(dots).toHaveCount(0);
   await page.locator('[data-link="node1 node3"]').click();
   await expect(page.getByRole('slider', { name: 'Delay' })).toBeVisible();
   await page.keyboard.press('Escape');
