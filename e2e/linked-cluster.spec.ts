@@ -36,6 +36,23 @@ for (const leaves of [false, true])
     expect((await swarm.run('node1', 'docker node ls')).screen).toContain('Leader');
   });
 
+test('a lesson that begins before the engine has arrived returns to the default cluster @long', async ({
+  swarm,
+  page,
+}) => {
+  const release = await swarm.holdBack(/\/worker-(?!client)[^/]*\.js$/);
+  await page.goto('./', { waitUntil: 'domcontentloaded' });
+  await page.getByRole('button', { name: 'Learn' }).click();
+  await page.getByRole('button', { name: /^Create a swarm/ }).click();
+  const leave = page.getByRole('button', { name: 'Leave the lesson' });
+  await expect(leave).toBeVisible();
+  release();
+  await expect(swarm.card('node1')).not.toContainText('Leader');
+  await expect(page.getByText('Setting up the cluster')).toBeHidden();
+  await leave.click();
+  await expect(swarm.card('node1')).toContainText('Leader');
+});
+
 test('a script that does not wait for a linked lesson gets the default cluster @long', async ({ swarm, page }) => {
   const release = await swarm.holdBack(LESSON_CODE);
   await page.goto('./?lesson=init-and-join', { waitUntil: 'domcontentloaded' });

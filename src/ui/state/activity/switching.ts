@@ -5,6 +5,7 @@
 import type { SavedView } from '../../../protocol/autosave.ts';
 import { useCluster } from '../cluster-store.ts';
 import { anyCluster } from '../first-cluster.ts';
+import { storeUntil } from '../first-paint.ts';
 import { useOpening } from '../opening.ts';
 import { overridePresentationMode } from '../settings.ts';
 import { call } from '../worker-client.ts';
@@ -56,9 +57,16 @@ export function switchTo(record: ActivityRecord, more: Partial<ActivityState> = 
   const turn = last + 1;
   const { kind } = record.activity;
   useActivity.setState({ ...record, phase: 'requested', hidesCluster: false, title: '', details: {}, ...more, turn });
+  if (left.kind === 'free' && useCluster.getState().isRecorded && isAutosaved()) void awaitHome();
   if (kind !== left.kind) overridePresentationMode(PRESENTATION_MODE[kind] ?? null);
   const ended = Promise.all([...endings].map((ending) => ending(left, isClusterGone)));
   return { isWanted: () => get().turn === turn, ended };
+}
+
+/** The recorded first cluster gets its autosave entry only when the engine takes over. */
+async function awaitHome(): Promise<void> {
+  await storeUntil(() => !useCluster.getState().isRecorded);
+  if (get().activity.kind !== 'free') useActivity.setState({ home: get().home ?? useCluster.getState().entry });
 }
 
 const homeOf = ({ activity, cluster, home }: ActivityRecord): string | null =>
