@@ -23,8 +23,9 @@ async function doHomework(
   const homework = new HomeworkPage(swarm);
   await swarm.openRunning(link);
   await homework.enterName(name);
+  // The assignment's list opens again by itself.
   await swarm.page.reload();
-  await homework.openFromLearn(TITLE);
+  await expect(homework.button('Another student')).toBeVisible();
   await homework.take(TITLE);
   await expect(homework.lesson.region).toContainText('This prediction earns no points.');
   await homework.lesson.answer([answer]);
