@@ -188,6 +188,17 @@ test('axe finds nothing serious in the dialog and on both sides @long', async ({
   expect(await serious()).toEqual([]);
 });
 
+test('an unknown comparison in the URL is reported in the list of comparisons @long', async ({ swarm, page }) => {
+  await swarm.openRunning('?compare=nonsense');
+  const dialog = page.getByRole('dialog', { name: 'Compare side by side' });
+  const message = dialog.getByText('There is no comparison “nonsense”.');
+  await expect(message).toBeInViewport();
+  await page.keyboard.press('Escape');
+  await swarm.more('Compare side by side');
+  await expect(dialog).toBeVisible();
+  await expect(message).toHaveCount(0);
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 

@@ -81,6 +81,12 @@ for (const query of ['lesson=nonsense', 'scene=nonsense', 'talk=nonsense', 'scen
     await expect(swarm.card('node5')).toBeVisible();
   });
 
+test('an unknown lesson leaves the scenario that the address names @long', async ({ swarm, page }) => {
+  await swarm.openRunning('./?start=microservices&lesson=nonsense');
+  await expect(page.getByText('has no lesson “nonsense”')).toBeVisible();
+  expect((await swarm.snapshot()).services.length).toBeGreaterThan(1);
+});
+
 test('the default cluster is shown if the code of a lesson does not arrive @long', async ({ swarm, page }) => {
   await page.route(LESSON_CODE, (route) => route.abort());
   await swarm.openRunning('./?lesson=init-and-join');

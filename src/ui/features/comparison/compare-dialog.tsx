@@ -11,11 +11,12 @@ import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { compare, compareBranch, useComparison } from '../../state/comparison.ts';
 import type { Comparison } from '../../state/comparison-plan.ts';
-import { closeDialog } from '../../state/dialog.ts';
+import { closeDialog, useDialog } from '../../state/dialog.ts';
 import { comparisons, settingText, withSetting } from './presets.ts';
 
 export default function CompareDialog() {
   const failure = useComparison((state) => state.failure);
+  const linkFailure = useDialog((state) => state.failure);
   const isPreparing = useComparison((state) => state.isPreparing);
   const branches = useCluster((state) => state.branches);
   const branch = useCluster((state) => state.branch);
@@ -23,7 +24,7 @@ export default function CompareDialog() {
   const others = branches.filter(({ id }) => id !== branch);
   return (
     <Dialog title={t`Compare side by side`} onClose={closeDialog} width="w-[560px]">
-      <Alert message={failure} className="mb-3 border-l-2 border-danger pl-3 font-semibold" />
+      <Alert message={failure || linkFailure} className="mb-3 border-l-2 border-danger pl-3 font-semibold" />
       <p className="mb-3 text-t2">{t`Two clusters run on one clock. Your actions apply to both, and their differences are marked.`}</p>
       {others.length > 0 && (
         <Choices

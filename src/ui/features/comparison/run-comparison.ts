@@ -1,4 +1,5 @@
 /** Runs a comparison from its record: continues the autosaved one, or else starts it anew. */
+import { t } from '@lingui/core/macro';
 import type { ActivityOf } from '../../state/activity/record.ts';
 import { leaveActivity } from '../../state/activity/switching.ts';
 import { compare, resumeComparison } from '../../state/comparison.ts';
@@ -14,6 +15,7 @@ export async function runComparison(activity: ActivityOf<'comparison'>, isRestor
     if (!(await compare(plan))) openDialog('compare');
     return;
   }
-  openDialog('compare');
+  const id = activity.preset;
+  openDialog('compare', id && !plan ? t`There is no comparison “${id}”.` : '');
   await leaveActivity({ keepsCluster: isRestored, isFailure: true });
 }
