@@ -6,6 +6,8 @@ import { type SwarmPage, test } from './support/swarm-page.ts';
 
 test.use({ viewport: { width: 1366, height: 650 } });
 
+type Point = { x: number; y: number };
+
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
 const choose = (page: Page, name: string) => page.getByRole('menuitem', { name, exact: true }).click();
 const serviceOf = async (swarm: SwarmPage, name: string) =>
@@ -21,7 +23,7 @@ async function submit(page: Page, name: string): Promise<void> {
   await expect(page.getByRole('dialog')).toBeHidden();
 }
 
-async function centreOf(element: Locator): Promise<{ x: number; y: number }> {
+async function centreOf(element: Locator): Promise<Point> {
   const { x, y, width, height } = (await element.boundingBox())!;
   return { x: x + width / 2, y: y + height / 2 };
 }
@@ -165,10 +167,13 @@ test.describe('on a phone', () => {
     await swarm.openFullyLoaded();
     const { x, y } = await centreOf(button(page, 'web.1, Running'));
     const input = await page.context().newCDPSession(page);
-    await input.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x, y }] });
-    for (const by of [40, 80, 130])
-      await input.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x: x + by, y }] });
-    await input.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    const began = Date.now() / 1000 - 1;
+    const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', seconds: number, ...touchPoints: Point[]) =>
+      input.send('Input.dispatchTouchEvent', { type, touchPoints, timestamp: began + seconds });
+    await touch('touchStart', 0, { x, y });
+    for (const by of [40, 80, 130]) await touch('touchMove', by / 400, { x: x + by, y });
+    // The finger rests before it lifts. After a flick, Chromium sends no click for the next tap.
+    await touch('touchEnd', 1);
     await expect(button(page, 'Drain node1')).toBeVisible();
     await submit(page, 'Close');
     await page.locator('[data-cable=node2]').first().tap();
