@@ -115,3 +115,42 @@ test('text that is typed or echoed does not count as output @long', async ({ swa
   await terminal.press('Enter');
   await lesson.advanceUntilDone();
 });
+
+const PASSING_STATE = `---
+title: In order
+cluster: { managers: 1, workers: 2, services: [{ name: web, image: nginx, replicas: 1 }] }
+---
+
+## Challenge
+
+Scale web, and then power off node2.
+
+\`\`\`goals
+- say: web was scaled while node2 was on
+  check: { ever: { all: [{ machine: node2, power: true }, { service: web, desired: 2 }] } }
+- say: node2 is off
+  check: { machine: node2, power: false }
+\`\`\`
+
+\`\`\`solution
+node1: docker service scale -d web=2
+!power-off node2
+\`\`\`
+`;
+
+test('on a slow page, a goal sees the state between two actions of Show me @long', async ({ swarm, page }) => {
+  // The worker sends the next snapshot only when it hears that the last one is drawn.
+  await page.addInitScript(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (message) {
+      if (message.type === 'drawn') setTimeout(() => postMessage.call(this, message), 2000);
+      else postMessage.call(this, message);
+    };
+  });
+  const column = new LessonColumn(swarm);
+  await column.openOwn(PASSING_STATE);
+  await swarm.terminal('node1').waitForPrompt();
+  await column.button('Show me').click();
+  await expect(swarm.card('node2')).toContainText('Powered off');
+  await expect(column.next).toBeEnabled();
+});

@@ -128,12 +128,11 @@ export function interruptHosts(moves: readonly Move[]): void {
 
 /** Carries out actions in order, each after the previous command has finished. `pauseMs` precedes each move of a hold. */
 export async function performAll(moves: readonly Move[], isWanted: () => boolean, pauseMs = 0): Promise<void> {
-  for (const move of moves) {
-    if (move.kind === 'fault' && (await latestSnapshot()).raftHold) {
-      // The goals must see every position.
-      await catchUp();
-      await new Promise((resolve) => setTimeout(resolve, pauseMs));
-    }
+  for (const [index, move] of moves.entries()) {
+    const isHeld = move.kind === 'fault' && (await latestSnapshot()).raftHold;
+    // The goals must see the result of every action, which the next one may take back.
+    if (index > 0 || isHeld) await catchUp();
+    if (isHeld) await new Promise((resolve) => setTimeout(resolve, pauseMs));
     if (!isWanted()) return;
     const ended = perform(move);
     await (move.kind === 'command' ? Promise.race([ended, new Promise((end) => setTimeout(end, PROMPT_MS))]) : ended);
