@@ -25,7 +25,7 @@ test('a moment exports as images, events, a script, an asciicast and a handout',
   expect(svg.name).toMatch(/^swarmscope-first-swarm-\d+s\.svg$/);
   expect(svg.text).toContain('>node1<');
   expect(svg.text).toContain('Leader');
-  expect(svg.text.includes('data:font/woff2;base64,'), 'the fonts are embedded').toBe(true);
+  expect(/Atkinson[^{}]*data:font\/woff2;base64,/.test(svg.text), 'the fonts are embedded').toBe(true);
   expect(
     await page.evaluate(
       (text) => new DOMParser().parseFromString(text, 'image/svg+xml').querySelector('parsererror') === null,

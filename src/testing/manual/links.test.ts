@@ -41,6 +41,7 @@ test('every address in the site is relative, and leads to one of its files and a
   const results = manualPassages().map(({ address }) => ['search.json', address.replace('docs/', '')]);
   const leadsSomewhere = (name, href) => {
     if (isExternal(href)) return !href.includes('localhost');
+    if (href.startsWith('data:font/')) return true;
     if (href === 'search.js' || /^\.\.\/(\?|favicon\.svg$|$)/.test(href)) return true;
     const [path, anchor] = href.split('#');
     return anchor ? site.get(path || name)?.includes(` id="${anchor}"`) : site.has(path);

@@ -16,7 +16,12 @@ export function styles(name = 'manual.css', furtherRules = []) {
   /** @type {Map<string, string | Buffer>} */
   const files = new Map();
   const tokens = read('ui/look/tokens.css');
-  const others = ['ui/look/fallback-fonts.css', 'ui/look/fonts.css', 'tooling/manual/manual.css'].map(read);
+  const others = [
+    'ui/look/fallback-fonts.css',
+    'ui/look/fonts.css',
+    'ui/look/symbol-fonts.css',
+    'tooling/manual/manual.css',
+  ].map(read);
   const sheet = [tokens, lightRules(tokens), ...others, ...furtherRules].join('\n');
   const local = sheet.replaceAll(/@fontsource-variable\/[^"]+/g, (font) => {
     files.set(basename(font), readFileSync(join(root, 'node_modules', font)));

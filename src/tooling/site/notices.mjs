@@ -9,6 +9,7 @@ export const NOTICES_FILE = 'third-party-notices.txt';
 export const STYLE_PACKAGES = [
   '@fontsource-variable/atkinson-hyperlegible-next',
   '@fontsource-variable/jetbrains-mono',
+  'dejavu-fonts-ttf',
   'tailwindcss',
 ];
 

@@ -99,5 +99,6 @@ export function currentPalette(theme: Theme): Palette {
 
 /** Font families, as in `tokens.css`. */
 export const fontUi =
-  '"Atkinson Hyperlegible Next Variable", "Fallback Arial", "Fallback DejaVu", system-ui, sans-serif';
-export const fontMono = '"JetBrains Mono Variable", "Fallback Mono", ui-monospace, "DejaVu Sans Mono", monospace';
+  '"Atkinson Hyperlegible Next Variable", "Symbols", "Fallback Arial", "Fallback DejaVu", system-ui, sans-serif';
+export const fontMono =
+  '"JetBrains Mono Variable", "Symbols Mono", "Symbols", "Fallback Mono", ui-monospace, "DejaVu Sans Mono", monospace';
