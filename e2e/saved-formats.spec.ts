@@ -6,10 +6,12 @@ import {
   observedFacts,
   progressSamples,
   type SavedSample,
+  type ShownFacts,
   savedSamples,
+  shownFacts,
 } from '../src/testing/saved-work/saved-samples.ts';
 import { ActivityPage } from './support/activity-page.ts';
-import { test } from './support/swarm-page.ts';
+import { type SwarmPage, test } from './support/swarm-page.ts';
 
 /** Writes a dump of localStorage and IndexedDB from an empty page, so that the app is not running meanwhile. */
 async function restoreStorage(page, dump) {
@@ -65,6 +67,11 @@ async function expectOpenLesson(page: Page, facts: SavedSample['facts']): Promis
   for (const phrase of facts.lessonSays ?? []) await expect(lesson).toContainText(phrase);
 }
 
+async function expectShown(swarm: SwarmPage, { says = [], ...state }: ShownFacts): Promise<void> {
+  for (const phrase of says) await expect(swarm.page.getByText(phrase).first()).toBeVisible();
+  await expect.poll(async () => shownFacts(await swarm.snapshot())).toMatchObject(state);
+}
+
 const openers = {
   link: (swarm, { text }) => swarm.openRunning(`./${text}`),
   async embed(swarm, { text }) {
@@ -106,9 +113,9 @@ const openers = {
   },
 };
 
-/** The unit tests replay every sample. The page adds only the way in, except for the browser's storage, which it reads itself. */
+/** The unit tests replay every sample. The page adds only the way in, except for the browser's storage and a lab sheet, which it reads itself. */
 const isShort = (sample) =>
-  sample.kind === 'storage' || sample === savedSamples.find(({ kind }) => kind === sample.kind);
+  sample.kind === 'storage' || sample.shown?.says || sample === savedSamples.find(({ kind }) => kind === sample.kind);
 
 for (const sample of savedSamples) {
   test(`${sample.fixture} opens at the state that was saved${isShort(sample) ? '' : ' @long'}`, async ({
@@ -126,8 +133,13 @@ for (const sample of savedSamples) {
       facts.branches ?? 1,
     );
     if (facts.branchEnds) expect(await branchEnds(page)).toEqual(facts.branchEnds);
+    if (sample.shown) await expectShown(swarm, sample.shown);
     const observed = await observedFacts(sample, await swarm.snapshot(), (host, command) => swarm.run(host, command));
     expect(observed).toEqual(expectedFacts(sample));
+    for (const { press, ...shown } of sample.afterwards ?? []) {
+      await page.getByRole('button', { name: new RegExp(press) }).click();
+      await expectShown(swarm, shown);
+    }
   });
 }
 

@@ -14,6 +14,7 @@ import {
   progressSamples,
   type SavedSample,
   savedSamples,
+  shownFacts,
 } from './saved-samples.ts';
 
 test.each(['saved-v1', 'saved-v2'])('%s has samples of every kind', (folder) => {
@@ -28,7 +29,7 @@ test('there is a sample of a progress file', () => {
 function momentOf({ kind, text }: SavedSample) {
   if (kind === 'storage') return { copy: JSON.parse(text).localStorage['swarmscope.kept'] };
   if (kind === 'session') return { file: text };
-  return { link: kind === 'lesson' ? readLessonFile(text, 'own-a').moment! : text.split('#s=')[1]! };
+  return { link: kind === 'lesson' ? readLessonFile(text, 'own-a').moment! : /#s=([^&]+)/.exec(text)![1] };
 }
 
 /** Connects to a session whose store holds the autosaves of a dump of the browser's storage. */
@@ -59,6 +60,8 @@ describe.each(savedSamples)('$fixture', (sample) => {
     const opened = await call({ call: 'open', moment: momentOf(sample) });
     expect(opened).toMatchObject({ failure: null, lens: sample.facts.lens });
     const { snapshot } = await call({ call: 'snapshot' });
+    const { says: _, ...shown } = sample.shown ?? {};
+    expect(shownFacts(snapshot)).toMatchObject(shown);
     const run = async (host, command) => (await call({ call: 'run', host, command })).result;
     const both = [await observedFacts(sample, snapshot, run), expectedFacts(sample)];
     const [observed, expected] = engine === 'this' ? both : both.map(withoutLaterIds);

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { RunResult } from '../../protocol/worker-messages.ts';
 
-const FOLDERS = ['saved-v1', 'saved-v2', 'saved-a6967708', 'saved-2dd8a4c0'];
+const FOLDERS = ['saved-v1', 'saved-v2', 'saved-a6967708', 'saved-2dd8a4c0', 'saved-f9d5e415'];
 
 /** The state of the cluster as a user sees it. */
 export interface ClusterFacts {
@@ -31,6 +31,21 @@ interface RaftFacts {
   held: string[] | null;
 }
 
+/** Further facts, of which a sample has those that it is about. */
+export interface ShownFacts {
+  /** Phrases on the page. */
+  says?: string[];
+  /** Each service with its desired replicas. */
+  services?: string[];
+  /** The hosts that are powered off. */
+  off?: string[];
+  isCommitRuleOff?: boolean;
+  /** The index, term and leader of each, and `kept` or who replaced it. */
+  unsafeCommits?: string[];
+  /** Each manager with its term, last index and commit index. */
+  logs?: string[];
+}
+
 interface SavedItem {
   /** The item's folder and file name. */
   fixture: string;
@@ -42,6 +57,9 @@ interface SavedItem {
 export interface SavedSample extends SavedItem {
   kind: 'link' | 'embed' | 'session' | 'lesson' | 'storage';
   ask: { host: string };
+  shown?: ShownFacts;
+  /** The buttons to press in turn, by a pattern for their names, and what each leads to. */
+  afterwards?: (ShownFacts & { press: string })[];
   facts: ClusterFacts & {
     lens: string;
     bookmarks: string[];
@@ -100,6 +118,25 @@ function raftFacts({ machines, messages, raftHold }: Snapshot): RaftFacts {
     .filter(({ isPending }) => isPending)
     .map(({ kind, from, to, term }) => `${kind} from ${from} to ${to} in term ${term}`);
   return { managers, held: raftHold ? held : null };
+}
+
+export function shownFacts({
+  services,
+  machines,
+  raftHold,
+  unsafeCommits,
+}: Snapshot): Required<Omit<ShownFacts, 'says'>> {
+  return {
+    services: services.map(({ name, desired }) => `${name} ${desired}`),
+    off: machines.flatMap(({ name, power }) => (power ? [] : name)),
+    isCommitRuleOff: raftHold?.isCommitRuleOff ?? false,
+    unsafeCommits: (unsafeCommits ?? []).map(
+      ({ index, term, leader, replacedBy = 'kept' }) => `${index} ${term} ${leader} ${replacedBy}`,
+    ),
+    logs: machines.flatMap(({ name, raft }) =>
+      raft ? `${name} ${raft.term} ${raft.lastIndex} ${raft.commitIndex}` : [],
+    ),
+  };
 }
 
 /** Collects the same facts from an opened sample. `snapshot` must be taken first, because commands take virtual time. */
