@@ -47,7 +47,7 @@ function* mapChanges(text: YamlText, map: YAMLMap.Parsed, have: Mapping, want: M
   const added = [...want].filter(
     ([key, value]) => !keys.includes(key) && !(mayInherit && isSame(have.get(key), value)),
   );
-  if (added.length > 0) yield text.insert(map, keys.length, new Map(added));
+  if (added.length > 0) yield text.insert(map, text.placeForKeys(map), new Map(added));
   for (const [at, key] of keys.entries()) if (key === '<<' ? !mayInherit : !want.has(key)) yield text.remove(map, at);
 }
 

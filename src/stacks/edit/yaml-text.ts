@@ -1,4 +1,4 @@
-/** Splices entries of a YAML text in the text's own style. Each public method returns the whole new text. */
+/** Splices entries of a YAML text in the text's own style. Each splice returns the whole new text. */
 import {
   type Alias,
   isCollection,
@@ -10,6 +10,7 @@ import {
   type YAMLSeq,
 } from 'yaml';
 import { isMapping, type Value } from '../../cli/compose/value.ts';
+import { privateLines } from './private-lines.ts';
 
 export type Collection = YAMLMap.Parsed | YAMLSeq.Parsed;
 
@@ -25,6 +26,21 @@ export class YamlText {
     this.#indent = /^( +)[^\s-]/m.exec(code)?.[1]?.length ?? 2;
     this.#indentsLists = !/^( *)\S.*:\s*\n\1- /m.test(code);
     this.#isJson = /^\s*\{\s*"/.test(code);
+  }
+
+  /** Returns the last position for new keys whose diff needs no private line, or else the mapping's end. */
+  placeForKeys(map: YAMLMap.Parsed): number {
+    const { items, flow } = map;
+    if (flow) return items.length;
+    const hidden = privateLines(this.#text);
+    const lineAt = (offset: number): number => this.#text.slice(0, offset).split('\n').length - 1;
+    const merge = items.findLastIndex(({ key }) => String(key) === '<<');
+    for (let at = items.length; at > merge; at--) {
+      const next = at === 0 ? lineAt(this.#span(map, 0)[0]) : lineAt(this.#span(map, at - 1)[1]) + 1;
+      // A last line without a line break would get one, and so be quoted.
+      if (!(hidden[next] ?? hidden.at(-1))) return at;
+    }
+    return items.length;
   }
 
   /** Inserts the entries of a mapping or list before the entry `at`. */

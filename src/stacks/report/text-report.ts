@@ -2,6 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { listOf } from '../../diagnosis/words/wording.ts';
 import type { Acceptance, Coverage, FailureReport, FilePlace, Premise, Problem } from '../../protocol/failure-test.ts';
+import { hasMaskedContext } from '../edit/hunks.ts';
 
 export const paragraphs = (all: string[][]): string =>
   all
@@ -61,6 +62,9 @@ function problemLines(problem: Problem, report: FailureReport): string[] {
     whyNoFix,
     ...distinct(remedies).map(forWhom),
     price ? t`Price: ${price}` : '',
+    fix?.changes.some(({ diff }) => hasMaskedContext(diff))
+      ? t`*** stands for a line that may be private. \`git apply\` needs that line, so use \`patch -p0\`.`
+      : '',
   ];
   const heading = severity === 'error' ? `✗ ${t`Error: ${title}`}` : `! ${t`Risk: ${title}`}`;
   return [`${heading} [${id}]`, ...distinct(lines).map((line) => `    ${line}`)];
