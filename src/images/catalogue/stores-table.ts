@@ -66,6 +66,8 @@ export interface StoreImage {
   cache?: RegExp;
   /** Without such a setting it is a cache. */
   lasting?: RegExp;
+  /** With such a setting and none of `lasting`, it is a cache even if its folder is mounted. */
+  volatile?: RegExp;
   copy?: RegExp;
   /** The first that matches counts. `named` has the keys that hold the cluster's name. */
   clusters?: readonly { when: RegExp; needs: 'majority' | 'one'; name?: string; named?: readonly string[] }[];
@@ -123,6 +125,7 @@ const REDIS: StoreImage = {
   files: /\.conf$/,
   noFolder: SENTINEL,
   lasting: /(appendonly|\w+_AOF_ENABLED)=yes|(save|\w+_RDB_POLICY)=\d.*/,
+  volatile: /save=|\w+_AOF_ENABLED=no|maxmemory_policy=allkeys.*/,
   copy: /(replicaof|slaveof)=(?!no\b).+|\w+_REPLICATION_MODE=(slave|replica)/,
   clusters: [
     { when: SENTINEL, needs: 'majority', name: 'sentinel' },
@@ -418,6 +421,25 @@ export const OTHER_DEFAULTS: readonly { family: string; when: RegExp; folders: r
     { family: 'mongodb', when: /configsvr=|clusterrole=configsvr/, folders: ['/data/configdb', '/data/db'] },
     { family: 'influxdb', when: /@tag=[01]\b.*/, folders: ['/var/lib/influxdb/data'], volume: '/var/lib/influxdb' },
   ];
+
+/**
+ * The `VOLUME`s for data, by repository, of the images for which `entries.ts` has none. Those of Kafka, ZooKeeper, ClickHouse,
+ * Bitnami and Percona's MySQL were checked against public copies of their Dockerfiles. The others are unverified.
+ */
+export const IMAGE_VOLUMES: readonly (readonly [RegExp, readonly string[]])[] = [
+  [/(confluentinc\/cp-(server|(enterprise-)?kafka)|apache\/kafka)$/, ['/var/lib/kafka/data']],
+  [/confluentinc\/cp-zookeeper$/, ['/var/lib/zookeeper/data', '/var/lib/zookeeper/log']],
+  [/^clickhouse$|(clickhouse|yandex)\/clickhouse-server$/, ['/var/lib/clickhouse']],
+  [/bitnami\/postgresql$/, ['/bitnami/postgresql']],
+  [/bitnami\/minio$/, ['/bitnami/minio/data']],
+  [/bitnami\/influxdb$/, ['/bitnami/influxdb']],
+  [/bitnami\/couchdb$/, ['/bitnami/couchdb']],
+  [/^percona$|percona\/percona-(server|xtradb-cluster)$/, ['/var/lib/mysql']],
+  [/percona\/percona-server-mongodb$|mongodb\/mongodb-\w+-server$/, ['/data/db']],
+  [/(ankane\/pgvector|tensorchord\/pgvecto-rs)$/, [POSTGRES_DATA]],
+  [/^influxdb$/, ['/var/lib/influxdb']],
+  [/apache\/couchdb$/, ['/opt/couchdb/data']],
+];
 
 /** Repositories whose layout is known. Anybody else's `zookeeper` may keep its data elsewhere. */
 export const KNOWN_MAKER: RegExp =

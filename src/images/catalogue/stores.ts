@@ -14,7 +14,7 @@ import {
   valuesOf,
   variableSettings,
 } from './stores-settings.ts';
-import { KNOWN_MAKER, OTHER_DEFAULTS, STORE_IMAGES, type StoreImage } from './stores-table.ts';
+import { IMAGE_VOLUMES, KNOWN_MAKER, OTHER_DEFAULTS, STORE_IMAGES, type StoreImage } from './stores-table.ts';
 
 export interface Store {
   family: string;
@@ -24,10 +24,16 @@ export interface Store {
   mountAt: string | null;
   /** Set if its latest writes are in a transaction log that has a folder of its own. */
   logFolder?: string;
+  /** The volumes that the real image declares for its data, where the simulated one may lack them. */
+  imageVolumes?: readonly string[];
   isUngraded?: true;
+  /** Results have been scored while its folder was unknown. */
+  isFolderUngraded?: true;
   isExclusive: boolean;
   /** Nothing says that its data is meant to last. */
   isCache: boolean;
+  /** Its settings say that it is a cache, whatever is mounted. */
+  isVolatile?: true;
   /** It is a follower that copies a primary. */
   isCopy: boolean;
   /** Set for a member of a cluster with failover. Members have the same family and name, also across services. */
@@ -55,15 +61,19 @@ export function storeOf(container: Container, readFiles: () => MountedTexts | nu
   const known = knownStore(container, readFiles);
   const { data, exclusive, cluster } = behaviourOf(container.Config.Labels ?? {});
   if ((data ?? exclusive ?? cluster) === undefined) return known;
-  const { logFolder, ...base } = known ?? DEFINED;
+  const { logFolder, isVolatile, ...base } = known ?? DEFINED;
   return {
     ...base,
     ...(!data && logFolder && { logFolder }),
+    ...(!data && isVolatile && { isVolatile }),
     ...(data && (data === 'none' ? NOWHERE : { folder: data, mountAt: data, isCache: false })),
     ...(exclusive !== undefined && { isExclusive: exclusive }),
     ...(cluster && { family: DEFINED.family, cluster: { name: cluster, needs: 'majority' } }),
   };
 }
+
+/** The entry point of `apache/kafka`, which only installs certificates. */
+const JAVA_WRAPPER = '/__cacert_entrypoint.sh';
 
 const PATTERNS = STORE_IMAGES.map(({ image }) => new RegExp(`(^|/)(${image.source})$`));
 
@@ -75,7 +85,8 @@ function knownStore(container: Container, readFiles: () => MountedTexts | null):
   if (!image) return null;
   const listed = readFiles();
   const files: MountedTexts = listed ?? new Map();
-  const start = serverStart(image, [...(Entrypoint ?? []), ...(Cmd ?? [])], files);
+  const unwrapped = Entrypoint?.join() === JAVA_WRAPPER ? serverStart(image, Cmd ?? [], files) : null;
+  const start = unwrapped ?? serverStart(image, [...(Entrypoint ?? []), ...(Cmd ?? [])], files);
   if (!start) return null;
   const texts = configurationOf(image, start, files);
   const flags = [...flagSettings(start.words), ...drivesOf(start)];
@@ -99,13 +110,18 @@ function knownStore(container: Container, readFiles: () => MountedTexts | null):
   const place = isInDoubt || has(image.noFolder) ? NOWHERE : placeOf(image, container, settings, given);
   const usualLog = KNOWN_MAKER.test(repository) && !has(image.log?.unless) ? image.log?.folder : undefined;
   const logFolder = (valuesOf(settings, image.log?.moves)[0] ?? usualLog ?? '').replace(/\/+$/, '');
+  const isCache = has(image.cache) || (image.lasting !== undefined && !has(image.lasting));
+  const imageVolumes = IMAGE_VOLUMES.find(([pattern]) => pattern.test(repository))?.[1];
   return {
     family: image.family,
     ...place,
     ...(place.folder && PLAIN_PATH.test(logFolder) && !isWithin(logFolder, place.folder) && { logFolder }),
+    ...(unwrapped && { isFolderUngraded: true }),
     ...(image.isUngraded && { isUngraded: true }),
     isExclusive: true,
-    isCache: has(image.cache) || (image.lasting !== undefined && !has(image.lasting)),
+    isCache,
+    ...(isCache && has(image.cache ?? image.volatile) && { isVolatile: true }),
+    ...(imageVolumes && { imageVolumes }),
     isCopy: has(image.copy),
     cluster: cluster
       ? { name: cluster.name ?? valuesOf(settings, cluster.named)[0] ?? '', needs: cluster.needs }

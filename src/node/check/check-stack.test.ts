@@ -120,12 +120,16 @@ test.each([
   'zookeeper-without-its-log',
   'timescale-ha-wrong-folder',
   'proxy-blind',
+  'several-redis-primaries',
+  'kafka-parent-folder',
 ])('a result in which %s has survived keeps its score', async (id) => {
   // A goal allows no acceptance, so shared storage takes the place of the pin.
   const { stack } = verdicts.find((one) => one.id === id);
   const unpinned = stack.replace(/.*(node\.hostname|x-swarmscope|accept).*\n/g, '');
   const { port } = await openStack(
-    unpinned.replace(/data:\n$/, 'data: { driver_opts: { type: nfs, o: addr=nas, device: ":/a" } }'),
+    unpinned === stack
+      ? stack
+      : unpinned.replace(/data:\n$/, 'data: { driver_opts: { type: nfs, o: addr=nas, device: ":/a" } }'),
   );
   const { verdict } = await port.call({ call: 'try', check: { failureTest: 'survives' } });
   expect(verdict).toMatchObject({ holds: true });

@@ -48,13 +48,15 @@ export interface Criteria {
   // Data
   /** Databases and other stores are recognised. */
   readsStores: boolean;
-  /** That includes those with `Store.isUngraded`. */
+  /** That includes those with `Store.isUngraded`, and the folders of those with `isFolderUngraded`. */
   knowsUngradedStores: boolean;
-  /** Callers expect all replicas of this store to hold the same data. */
-  isOneDatabase(store: { family: string; isCache?: boolean }): boolean;
+  /** Callers expect all replicas of this store to hold the same data, given that its data folder is mounted. */
+  isOneDatabase(store: { family: string; isVolatile?: true }): boolean;
   /** A mount's path says whether it holds data, or only settings or a cache. */
   judgesMountsByPath: boolean;
   checksTransactionLogs: boolean;
+  /** A volume that the real image declares hides a mount of its parent folder. */
+  knowsImageVolumes: boolean;
   checksOutdatedMounts: boolean;
   /** The members of a clustered store must not stop together. */
   checksJointStops: boolean;
@@ -85,9 +87,10 @@ export const CURRENT: Criteria = {
   checksContainerRules: true,
   readsStores: true,
   knowsUngradedStores: true,
-  isOneDatabase: ({ family, isCache }) => !isCache && !COLLECTORS.includes(family),
+  isOneDatabase: ({ family, isVolatile }) => !isVolatile && !COLLECTORS.includes(family),
   judgesMountsByPath: true,
   checksTransactionLogs: true,
+  knowsImageVolumes: true,
   checksOutdatedMounts: true,
   checksJointStops: true,
 };
@@ -99,6 +102,7 @@ const SURVIVES: Criteria = {
   knowsUngradedStores: false,
   isOneDatabase: ({ family }) => ['postgres', 'mysql', 'mssql', 'mongodb'].includes(family),
   checksTransactionLogs: false,
+  knowsImageVolumes: false,
   checksOutdatedMounts: false,
   checksJointStops: false,
 };

@@ -5,7 +5,7 @@ import { isWithin } from '../../protocol/host-files.ts';
 import type { Trial } from '../../sandbox/copy/trial.ts';
 import type { Criteria } from './criteria.ts';
 import { type LiveTask, placeOf, standingsOf } from './standing.ts';
-import { inspect, judgedStore, storeIn } from './subjects.ts';
+import { inspect, judgedStore, type Subject, storeIn } from './subjects.ts';
 
 export interface Marker {
   serviceId: string;
@@ -26,6 +26,8 @@ export interface Marker {
   folder?: string;
   /** It holds a known server's transaction log, and not its other data. */
   isLog?: true;
+  /** Only this container sees it, because the real image has a volume there that the simulated one lacks. */
+  onlyIn?: string;
 }
 
 export interface LostMarker extends Marker {
@@ -75,7 +77,7 @@ export function writeMarkers(trial: Trial, criteria: Criteria, isGiven: (path: s
 }
 
 function markersOf(trial: Trial, task: LiveTask, criteria: Criteria, isGiven: (path: string) => boolean): Marker[] {
-  const { readsSettings, judgesMountsByPath, checksTransactionLogs } = criteria;
+  const { readsSettings, judgesMountsByPath, checksTransactionLogs, knowsImageVolumes } = criteria;
   const details = inspect(trial, task);
   if (!details || (readsSettings && behaviourOf(details.Config.Labels ?? {}).data === 'none')) return [];
   const { machine: node } = task;
@@ -83,9 +85,14 @@ function markersOf(trial: Trial, task: LiveTask, criteria: Criteria, isGiven: (p
   const sharedPaths = trial.world.start.provisions?.sharedPaths ?? [];
   const store = judgedStore(trial, task, criteria);
   const [folder, mounts] = [store?.folder, details.Mounts ?? []];
-  const home = folder ? mountOf(folder, details) : undefined;
+  const hidingVolume = (path: string): Pick<Marker, 'target' | 'onlyIn'> | undefined => {
+    const target = knowsImageVolumes ? store?.imageVolumes?.find((one) => isWithin(path, one)) : undefined;
+    const mount = mountOf(path, details);
+    return target && mount && !isWithin(mount.Destination, target) ? { target, onlyIn: task.container.id } : undefined;
+  };
+  const home = folder && !hidingVolume(folder) ? mountOf(folder, details) : undefined;
   const log = checksTransactionLogs ? store?.logFolder : undefined;
-  const logHome = log ? mountOf(log, details) : undefined;
+  const logHome = log && !hidingVolume(log) ? mountOf(log, details) : undefined;
   // A mount for data below the data folder suggests that the server was told to use it.
   const mustLast =
     folder &&
@@ -122,7 +129,16 @@ function markersOf(trial: Trial, task: LiveTask, criteria: Criteria, isGiven: (p
     home?.Type === 'tmpfs' || volumes.some(({ name, mounts: kind }) => name === home?.Name && kind === 'tmpfs');
   if (mustLast && (!home || isInMemory)) {
     const target = home?.Destination ?? store?.mountAt ?? folder;
-    candidates.push({ ...common, kind: 'container', source: '', target, isExclusive: false, isShared: false, folder });
+    candidates.push({
+      ...common,
+      kind: 'container',
+      source: '',
+      target,
+      isExclusive: false,
+      isShared: false,
+      folder,
+      ...hidingVolume(folder),
+    });
   }
   if (mustLast && log && !logHome)
     candidates.push({
@@ -133,6 +149,7 @@ function markersOf(trial: Trial, task: LiveTask, criteria: Criteria, isGiven: (p
       isExclusive: false,
       isShared: false,
       isLog: true,
+      ...hidingVolume(log),
     });
   const declared = candidates.filter(({ kind }) => kind !== 'anonymous');
   // The image's own volumes hold nothing that the author wants to keep, if they lie outside those that the file names.
@@ -140,6 +157,14 @@ function markersOf(trial: Trial, task: LiveTask, criteria: Criteria, isGiven: (p
     (one) =>
       declared.length === 0 || one.folder || one.isLog || declared.some(({ target }) => isWithin(one.target, target)),
   );
+}
+
+/** Returns the host's folder that holds a marker, through a bind mount or a volume with `o: bind`. */
+export function hostFolderOf({ kind, source }: Marker, { spec }: Subject): string | undefined {
+  if (kind === 'bind') return source;
+  const mount = spec.TaskTemplate.ContainerSpec?.Mounts?.find(({ Source }) => Source === source);
+  const { o = '', device } = mount?.VolumeOptions?.DriverConfig?.Options ?? {};
+  return /\br?bind\b/.test(o) ? device : undefined;
 }
 
 /** Returns the innermost mount that holds a folder. */
@@ -170,6 +195,7 @@ export function missingMarkers(
 }
 
 export function seesMarker(trial: Trial, node: string, container: string, marker: Marker): boolean {
+  if (marker.onlyIn) return marker.onlyIn === container;
   const path = `${marker.target}/${fileOf(marker)}`;
   return trial.read(node, 'HEAD', `/containers/${container}/archive`, { path })?.status === 200;
 }

@@ -18,6 +18,7 @@ export interface Evidence extends Observation {
   writerPairs: readonly [Writer, Writer][];
   /** Computed on demand, because it reads the whole trace. */
   findings(): readonly Finding[];
+  loggedError(serviceId: string): string | undefined;
 }
 
 export type Explanation = Pick<Failure, 'cause' | 'finding'> & Prevention;

@@ -46,7 +46,7 @@ const WAYS = [
     is: 'data-lost',
     about: 'a host folder under /usr/local',
     fragile: stack('db', 'image: redis:7', 'volumes: ["/usr/local/redis:/data"]'),
-    remedy: /^Pin/,
+    remedy: /shared storage.*pin/,
     line: 4,
     cured: stack('db', 'image: redis:7', 'volumes: ["data:/data"]') + NFS,
   },

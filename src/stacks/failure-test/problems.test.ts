@@ -329,3 +329,58 @@ testEvery(3, [
   expect(fix).toBeNull();
   expect(cases[0].remedy).toMatch(advice);
 });
+
+const bound = (source) => ({ ...postgres, volumes: [`${source}:/var/lib/postgresql/data`] });
+
+testEvery(5, [
+  ['a database', file({ db: bound('/srv/pg') })],
+  ['a folder that looks shared', file({ db: bound('/mnt/pool/pg') })],
+  ['two replicas', file({ db: { ...bound('/srv/pg'), deploy: { replicas: 2 } } })],
+  ['an unknown program', file({ app: { image: 'acme/app:1', volumes: ['/srv/code:/app'] } })],
+  ['a volume that binds', file({ db: postgres }, { driver_opts: { type: 'none', o: 'bind', device: '/srv/pg' } })],
+])('no diff pins a service because of a bind mount: %s', async (_, text) => {
+  const { problems } = (await testStack(text)).report;
+  expect(problems[0].cases[0].remedy).not.toBe('');
+  expect(JSON.stringify(problems.map(({ fix }) => fix))).not.toContain('node.hostname');
+});
+
+testEvery(6, [
+  ['confluentinc/cp-zookeeper:7.6.0', '/var/lib/zookeeper', '/var/lib/zookeeper/log', {}],
+  ['confluentinc/cp-server:7.6.0', '/var/lib/kafka', '/var/lib/kafka/data', {}],
+  ['apache/kafka:3.9.0', '/var/lib/kafka', '/var/lib/kafka/data', { KAFKA_LOG_DIRS: '/var/lib/kafka/data/1' }],
+  ['bitnamilegacy/postgresql:16', '/bitnami', '/bitnami/postgresql', {}],
+  ['clickhouse/clickhouse-server:24', '/var/lib', '/var/lib/clickhouse', {}],
+  ['percona/percona-server-mongodb:7.0', '/data', '/data/db', {}],
+])("the image's own volume hides a mount: %s at %s", async (image, parent, folder, environment) => {
+  const db = { image, environment, volumes: [`data:${parent}`], deploy: on('node4') };
+  const [{ id, fix }] = (await testStack(file({ db }))).report.problems;
+  expect(id).toBe('data-outside-mount');
+  expect(fix.changes[0].diff).toContain(`:${folder}\n`);
+});
+
+testEvery(5, [
+  [{ image: 'redis:7' }, true],
+  [{ image: 'valkey/valkey:8', deploy: { replicas: 5, placement: { max_replicas_per_node: 1 } } }, true],
+  [{ command: 'redis-server --save ""' }, false],
+  [{ command: 'redis-server --maxmemory-policy allkeys-lru' }, false],
+  [{ ports: [{ target: 6379, published: 6379, mode: 'host' }] }, false],
+  [{ volumes: [] }, false],
+])('a Redis on each node with %j has separate databases: %s', async (settings, isSplit) => {
+  const db = { image: 'redis:7', ports: ['6379:6379'], volumes: ['data:/data'], deploy: { mode: 'global' } };
+  const { report } = await testStack(file({ db: { ...db, ...settings } }));
+  expect(idsOf(report).includes('separate-databases')).toBe(isSplit);
+});
+
+const blog = shared('blog-calls-itself');
+
+testEvery(4, [
+  [/log says.*for user/, blog.replace('localhost', 'db').replace('DB_PASSWORD: example', 'DB_PASSWORD: hunter2')],
+  [/WORDPRESS_DB_HOST.*localhost/, blog.replace('localhost', '"127.0.0.1:3306"')],
+  [/Unknown database/, blog.replace('localhost', 'db, WORDPRESS_DB_NAME: other')],
+  [/127\.0\.0\.1:3000/, file({ web: { ...slowNginx, volumes: ['./web.conf:/etc/nginx/conf.d/default.conf'] } })],
+])('names the cause of a server error: %s', async (cause, text) => {
+  const files = { 's.yml': text, 'web.conf': 'server { listen 80; location / { proxy_pass http://localhost:3000; } }' };
+  const { problems } = (await testStack(undefined, { files })).report;
+  expect(problems[0].cases[0].cause).toMatch(cause);
+  expect(JSON.stringify(problems)).not.toContain('hunter2');
+});

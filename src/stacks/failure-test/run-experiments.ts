@@ -12,6 +12,7 @@ import type { Baseline } from './baseline.ts';
 import { missingMarkers } from './data-markers.ts';
 import type { Evidence } from './evidence.ts';
 import { failuresOf } from './failures/failures.ts';
+import { loggedError } from './failures/own-errors.ts';
 import { type Observation, observer, STEP } from './observe.ts';
 import type { Plan } from './plan.ts';
 import { summaryOf } from './report.ts';
@@ -85,6 +86,7 @@ async function runRound(plans: readonly Plan[], baseline: Baseline, outcomes: Ma
         writerPairs: writers.pairs.filter(([{ serviceId }]) => judges(serviceId)),
         lostMarkers: missingMarkers(trial, own, (id) => baseline.subjects.get(id)?.cluster?.serviceIds),
         findings: () => diagnose(world, snapshot).findings,
+        loggedError: (serviceId) => loggedError(trial, serviceId),
       };
       const experiment = experimentOf(evidence, earlier.now);
       outcomes.set(plan, { experiment, script: { inputs: trial.inputs, until: earlier.now } });

@@ -2,6 +2,7 @@
 
 import { SourcePositions } from '../../cli/compose/source-positions.ts';
 import { outlineOf } from '../../cli/compose/stack-references.ts';
+import { isMapping, type Value } from '../../cli/compose/value.ts';
 import type { FilePlace } from '../../protocol/failure-test.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
@@ -38,11 +39,12 @@ export class StackPlaces {
   }
 
   /** Returns a key of a service as the last file that has it spells it, with its variables. */
-  written(service: string, key: string): unknown {
-    const path = ['services', withoutStack(service, this.#stack), key];
-    const child = (node: unknown, part: string): unknown => (node instanceof Map ? node.get(part) : undefined);
+  written(service: string, key: string): Value | undefined {
+    const path = [withoutStack(service, this.#stack), key];
+    const child = (node: Value | undefined, part: string): Value | undefined =>
+      isMapping(node) ? node.get(part) : undefined;
     return Object.values(this.texts)
-      .map((text) => path.reduce(child, outlineOf(text)))
+      .map((text) => path.reduce(child, outlineOf(text).get('services')))
       .findLast((value) => value !== undefined);
   }
 

@@ -43,7 +43,9 @@ export function storeIn(trial: Trial, task: LiveTask): Store | null {
 /** Returns the task's store if these criteria know it. */
 export function judgedStore(trial: Trial, task: LiveTask, criteria: Criteria): Store | null {
   const store = criteria.readsStores ? storeIn(trial, task) : null;
-  return store?.isUngraded && !criteria.knowsUngradedStores ? null : store;
+  if (!store || criteria.knowsUngradedStores) return store;
+  if (store.isUngraded) return null;
+  return store.isFolderUngraded ? { ...store, folder: null, mountAt: null } : store;
 }
 
 /** Returns the image without the digest that Docker has added. */

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Baseline } from '../baseline.ts';
-import type { LostMarker } from '../data-markers.ts';
+import { hostFolderOf, type LostMarker } from '../data-markers.ts';
 import { type Evidence, failure, findingAbout } from '../evidence.ts';
 import type { Subject } from '../subjects.ts';
 import type { Writer } from '../writers.ts';
@@ -92,12 +92,14 @@ const weightOf = (marker: LostMarker, baseline: Baseline): number =>
 export function splitDatabases(evidence: Evidence): Failure[] {
   const { services, markers, criteria } = evidence.baseline;
   return services.flatMap((subject) => {
-    const { id, name, store, cluster, spec } = subject;
+    const { id, name, store, cluster, spec, service } = subject;
     const folders = markers.filter(
       ({ serviceId, isExclusive, isShared }) => serviceId === id && isExclusive && !isShared,
     );
+    const isNodeCache =
+      store?.isCache && service.ports.length > 0 && service.ports.every(({ mode }) => mode === 'host');
     // A template gives each task an identity of its own, which is done on purpose.
-    const isDeliberate = cluster || store?.isCopy || JSON.stringify(spec.TaskTemplate).includes('{{');
+    const isDeliberate = cluster || isNodeCache || store?.isCopy || JSON.stringify(spec.TaskTemplate).includes('{{');
     if (new Set(folders.map(({ node }) => node)).size < 2 || isDeliberate || !criteria.isOneDatabase(store!)) return [];
     return failure(subject, evidence, {
       is: 'data-lost',
@@ -138,6 +140,7 @@ function whyLost(
       cause: sentences(
         t`No volume is named for ${target}, so every new task gets an empty one.`,
         beside && t`The volume at ${beside} does not hold it.`,
+        marker.onlyIn && t`The image declares a volume of its own there, which hides a mount of a parent folder.`,
       ),
       remedy: store ? serviceForEach() : t`Mount a named volume at ${target}.`,
     };
@@ -155,6 +158,7 @@ function whyLost(
       remedy: t`Give the volume a new name, and copy the data into it.`,
     };
   if (store?.isExclusive && store.folder && !cluster && live.length > 1) return separateDatabases(name);
+  const hostFolder = live.length === 1 && hostFolderOf(marker, subject);
   const isOnManagers = service.constraints?.some((one) => /node\.role\s*==\s*manager/i.test(one));
   return {
     problem: isCertain(marker, baseline) ? 'data-left-behind' : 'host-folder',
@@ -166,9 +170,11 @@ function whyLost(
             t`Each node has a separate folder ${source}.`,
             !holdsData(marker) && t`That does no harm if it is only read.`,
           ),
-    remedy: store
-      ? serviceForEach()
-      : t`If the tasks may use the same files at once, put them on shared storage. If they must not, as in a database, give each a service and a node of its own.`,
+    remedy: hostFolder
+      ? t`Unless ${hostFolder} is shared storage on your nodes, pin the service to the node that has its data.`
+      : store
+        ? serviceForEach()
+        : t`If the tasks may use the same files at once, put them on shared storage. If they must not, as in a database, give each a service and a node of its own.`,
     restsOn: [
       ...guessedStorage(subject, baseline, marker),
       ...(service.isConstrained ? guessedLabels(subject, baseline) : []),

@@ -1,5 +1,6 @@
 /** Names the assumptions on which a failure rests, each with the option that changes it. */
 import { t } from '@lingui/core/macro';
+import { goText } from '../../../cli/compose/value.ts';
 import type { Premise } from '../../../protocol/failure-test.ts';
 import type { Assumption, AssumptionKind } from '../../../protocol/import.ts';
 import { quoted } from '../../recreate/swarm-commands.ts';
@@ -42,8 +43,7 @@ export const isGuessedPath = (path: string, subject: Subject, baseline: Baseline
 /** Returns true if this key of the service uses a variable whose value was made up. */
 export function isGuessed(key: string, subject: Subject, baseline: Baseline): boolean {
   const written = baseline.places.written(subject.service.name, key) ?? '';
-  const text = JSON.stringify(written, (_, value) => (value instanceof Map ? [...value] : value));
-  const used: readonly string[] = text.match(/(?<=\$\{?)\w+/g) ?? [];
+  const used: readonly string[] = goText(written).match(/(?<=\$\{?)\w+/g) ?? [];
   return guessesFor(subject, baseline, ['variable']).some(({ name }) => used.includes(name));
 }
 

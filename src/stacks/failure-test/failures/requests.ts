@@ -1,5 +1,6 @@
 /** The failures in which requests fail although every service runs. */
 import { t } from '@lingui/core/macro';
+import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
@@ -9,6 +10,7 @@ import { REQUEST_PATIENCE } from '../observe.ts';
 import { hasRulesOnlyOnContainers, isTraefik, type Route, routeText } from '../routes.ts';
 import { standingsOf } from '../standing.ts';
 import type { Subject } from '../subjects.ts';
+import { callToItself } from './own-errors.ts';
 import { guessedLabels, guessedSettings, hasGuessedConfiguration } from './premises.ts';
 
 export function brokenRoute(route: Route, evidence: Evidence): Failure {
@@ -42,10 +44,12 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
   const [fullName, name] = [(route.misses ? entry : subject).service.name, subject.name];
   const [target, status] = [finding?.figures.target ?? '', erring?.lastStatus];
   const isStale = !plan.isBaseline && caller !== undefined && finding?.figures.reason === 'no such address';
+  const log = erring && evidence.loggedError(subject.id);
+  const loop = erring && plan.isBaseline && !route.misses ? callToItself(subject, snapshot) : null;
   const otherwise = route.misses
     ? t`The labels of ${name} ask for that route, but ${proxy} answers 404 or not at all.`
     : status
-      ? t`${name} answers with status ${status}.`
+      ? sentences(t`${name} answers with status ${status}.`, loop?.cause, log && t`Its log says: “${log}”`)
       : t`The diagnosis finds no cause.`;
   const guessing = plan.isBaseline ? [...new Set([subject, entry])] : [];
   const restsOn = guessing.flatMap((one) => guessedSettings(one, baseline));
@@ -60,8 +64,9 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
     cause: isStale ? t`${name} still calls ${target}, which no task has any more.` : (explanation?.cause ?? otherwise),
     remedy: isStale
       ? t`Let ${name} look the name up again, or call the service by its own name, whose virtual IP outlives its tasks.`
-      : explanation?.remedy || t`Check the settings of ${name}, and read \`docker service logs ${fullName}\`.`,
-    setting: route.misses ? ['deploy', 'labels'] : caller || erring ? [] : ['ports'],
+      : (explanation ?? loop)?.remedy ||
+        t`Check the settings of ${name}, and read \`docker service logs ${fullName}\`.`,
+    setting: route.misses ? ['deploy', 'labels'] : caller || erring ? (loop?.setting ?? []) : ['ports'],
     restsOn,
     ...(route.misses &&
       route.status === 404 &&

@@ -4,6 +4,7 @@ import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import type { ProblemId } from '../../../protocol/stack-problems.ts';
 import type { Edit } from '../../edit/edit-stack.ts';
 import type { Baseline } from '../baseline.ts';
+import { hostFolderOf } from '../data-markers.ts';
 import { hasGuessedConfiguration, isGuessed } from '../failures/premises.ts';
 import { versionAdvice } from '../failures/store-settings.ts';
 import { isBehindTraefik } from '../routes.ts';
@@ -74,17 +75,23 @@ function pin(one: Patient, node = one.home): Option {
   );
 }
 
+/** A host folder may be shared storage on the user's nodes, where a pin would only cost the failover. */
+function pinToVolume(one: Patient, node = one.home): Option {
+  const own = one.baseline.markers.filter(({ serviceId }) => serviceId === one.id);
+  const data = own.some(({ folder }) => folder) ? own.filter(({ folder, isLog }) => folder || isLog) : own;
+  return data.some((marker) => !marker.isShared && !hostFolderOf(marker, one)) && pin(one, node);
+}
+
 function oneReplica(one: Patient): Option {
   const { live, cluster, store, service } = one;
   if (live.length < 2 || cluster || store?.isCopy || service.mode !== 'replicated') return false;
-  const isLocal = one.baseline.markers.some(({ serviceId, isShared }) => serviceId === one.id && !isShared);
   return together(
     {
       words: t`Run one replica.`,
       price: [t`Only the data of one replica stays in use.`],
       edits: [{ path: at(one, 'deploy.replicas'), set: 1 }],
     },
-    (isLocal && pin(one, live[0]!.machine)) || stopFirst(one),
+    pinToVolume(one, live[0]!.machine) || stopFirst(one),
   );
 }
 
@@ -279,8 +286,8 @@ const CHANGES: { readonly [Id in ProblemId]?: (one: Patient) => Option[] } = {
       ? together(namedVolume(one), pin(one) || stopFirst(one), fixedHostname(one))
       : Boolean(one.store) && namedVolume(one) && together(oneReplica(one), namedVolume(one)),
   ],
-  'data-left-behind': (one) => [together(pin(one), fixedHostname(one))],
-  'data-folder-changes': (one) => [fixedHostname(one), together(fixedHostname(one), pin(one))],
+  'data-left-behind': (one) => [together(pinToVolume(one), fixedHostname(one))],
+  'data-folder-changes': (one) => [fixedHostname(one), together(fixedHostname(one), pinToVolume(one))],
   'not-restarted': (one) => [noAttemptLimit(one), together(alwaysRestart(one), noAttemptLimit(one))],
   'needless-pin': (one) => [unpin(one)],
   'stale-address': (one) => [virtualIps(one)],
@@ -288,7 +295,6 @@ const CHANGES: { readonly [Id in ProblemId]?: (one: Patient) => Option[] } = {
   'update-stuck': (one) => [stopFirst(one), rollBack(one) && together(stopFirst(one), rollBack(one))],
   'update-loses-requests': smoothUpdates,
   'broken-release': (one) => [oneAtATime(one), together(rollBack(one), noFailureRatio(one)), noFailureRatio(one)],
-  'host-folder': (one) => [pin(one)],
   'slow-restart': (one) => [shortDelay(one)],
   'no-rollback': (one) => [together(rollBack(one), noFailureRatio(one))],
 };

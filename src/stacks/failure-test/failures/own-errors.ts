@@ -1,0 +1,48 @@
+/** Says why a program fails when no connection to another service does. */
+import { t } from '@lingui/core/macro';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { SECOND, type Trial } from '../../../sandbox/copy/trial.ts';
+import type { Explanation } from '../evidence.ts';
+import { standingsOf } from '../standing.ts';
+import type { Subject } from '../subjects.ts';
+
+/** An older line may be from the program's start, and have nothing to do with the requests. */
+const LAST_LINES = 4;
+const ERROR_LINE = /error|exception|warning|fail|refused|denied/i;
+
+/** Returns the error that a task of the service has just logged. Asking for a log is an input, so it is done on a copy. */
+export function loggedError(trial: Trial, serviceId: string): string | undefined {
+  const copy = trial.freeze()();
+  const { world } = copy;
+  const query = { stdout: '1', stderr: '1', tail: String(LAST_LINES) };
+  for (const { machine, container } of standingsOf(world.snapshot()).get(serviceId)?.live ?? [])
+    copy.write(machine, 'GET', `/containers/${container.id}/logs`, query);
+  world.advance(world.now + SECOND / 10);
+  return world
+    .takeReplies()
+    .flatMap((reply) => ('chunk' in reply && 'text' in reply.chunk ? reply.chunk.text.trim() : []))
+    .findLast((line) => ERROR_LINE.test(line));
+}
+
+/** Other variables with such a value, such as `SITE_URL`, may well mean the user's own machine. */
+const BACKEND = /(^|_)(DB|DATA(BASE|SOURCE)|PG|POSTGRES|MYSQL|MARIADB|MONGO|REDIS|CACHE|AMQP|BROKER|BACKEND|UPSTREAM)/i;
+const LOOPBACK = /(^|\/\/|@)(localhost|127\.0\.0\.1)([:/]|$)/;
+
+/** Names a variable that looks for another service in the program's own container. Its value may hold a password. */
+export function callToItself(
+  { spec, store, service }: Subject,
+  { networks }: Snapshot,
+): Omit<Explanation, 'finding'> | null {
+  const host = networks?.find(({ name }) => name === 'host');
+  if (store || service.networks?.some(({ id }) => id === host?.id)) return null;
+  const [variable] = (spec.TaskTemplate.ContainerSpec?.Env ?? []).flatMap((entry) => {
+    const [name = '', value = ''] = entry.split(/=(.*)/s);
+    return BACKEND.test(name) && LOOPBACK.test(value) ? name : [];
+  });
+  if (!variable) return null;
+  return {
+    cause: t`${variable} points to localhost, which in a container is that container itself.`,
+    remedy: t`In ${variable}, use the name of the service that it should reach.`,
+    setting: ['environment'],
+  };
+}
