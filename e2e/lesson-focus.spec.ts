@@ -1,5 +1,6 @@
 /** A lesson's step speaks alone, and leaves the picture the room that its text and its terminal do not need. */
 import { expect } from '@playwright/test';
+import { CONTROL_LABELS } from '../src/course/steps/control-labels.ts';
 import { LessonColumn } from './support/lesson-column.ts';
 import { test } from './support/swarm-page.ts';
 import { TerminalPane } from './support/terminal-pane.ts';
@@ -144,4 +145,32 @@ test.describe('on a phone', () => {
     await page.getByRole('button', { name: 'Ctrl+C' }).tap();
     await terminal.waitForPrompt();
   });
+});
+
+test('a step that says "Click Add" shows Add @long', async ({ swarm, page }) => {
+  await new LessonColumn(swarm).openOwn(lesson(' Click Add.'));
+  await expect(page.getByRole('button', { name: 'Tools' })).toBeHidden();
+  await page.getByRole('button', { name: 'Add', exact: true }).click();
+  await expect(page.getByRole('menu')).toBeVisible();
+});
+
+test('a lesson can name each button that it can hide @long', async ({ swarm, page }) => {
+  await swarm.open();
+  // The buttons of these parts are named after a command, a scenario or an outage.
+  const { suggestions: _, scenario: __, ...labelled } = CONTROL_LABELS;
+  for (const view of ['Overview', 'Application', 'Raft', 'Network'] as const) {
+    await swarm.view(view).click();
+    await swarm.painted();
+    for (const [part, labels] of Object.entries(labelled)) {
+      const known = new RegExp(
+        `^(${Object.keys(labels)
+          .join('|')
+          .replace(/\{\w+\}/g, '')})`,
+      );
+      for (const button of await page
+        .locator(`button:is([data-control=${part}], [data-control=${part}] *):visible`)
+        .all())
+        await expect(button).toHaveAccessibleName(known);
+    }
+  }
 });

@@ -2,8 +2,9 @@
 import { plainText, textsOf } from '../format/blocks.ts';
 import { blocksOf, buttonsOf, type Lesson, type Step } from '../format/lesson.ts';
 import { PAGE_PARTS, type PagePart } from '../format/page-parts.ts';
+import { CONTROL_LABELS } from './control-labels.ts';
 
-/** Labels match with their capital letter, so that the same words in a sentence do not. */
+/** Descriptions of the parts, and the labels that released lessons rely on. Those match only with their capital letter. */
 const NAMES: Readonly<Record<PagePart, readonly RegExp[]>> = {
   tasks: [/task|container|service|repli[ck]|stack|dienst/i],
   managers: [/manager|worker|leader|follower|raft|quorum|crown|krone|\belect|\bwahl/i],
@@ -42,6 +43,23 @@ const NAMES: Readonly<Record<PagePart, readonly RegExp[]>> = {
   cluster: [],
 };
 
+const PRESS = '[Cc]lick|[Pp]ress|[Tt]ap|[Hh]it|[Kk]lick|[Dd]rück|[Tt]ippe';
+const USE = `${PRESS}|[Cc]hoose|[Ss]elect|[Oo]pen|[Uu]s(e|ing)|[Uu]n[dt]er|[Ww]ähle|[Öö]ffne|([Bb]en|[Nn])utze|Menü`;
+
+/** Many labels are everyday words, as in "Add a label", so one counts only where the text treats it as a control. */
+function mentionsOf(part: PagePart): RegExp[] {
+  const labels = Object.entries(CONTROL_LABELS[part] ?? {}).flat();
+  if (labels.length === 0) return [];
+  const label = `(?<!\\p{L})(${labels.map((one) => one.replace(/[?…:].*/, '')).join('|')})(?!\\p{L})`;
+  return [
+    new RegExp(`(\\*\\*|["'“„‘»])(\\+ )?${label}`, 'u'),
+    new RegExp(`(?<!\\p{L})(${USE})(e|en|ing)?[ :][^.!?\\n]{0,60}${label}`, 'u'),
+    new RegExp(`(${PRESS})e? (on |auf )?${label}|${label}[ -](button|menu|menü|knopf|schaltfläche|[>→›])`, 'iu'),
+  ];
+}
+
+const PATTERNS = PAGE_PARTS.map((part) => ({ part, patterns: [...NAMES[part], ...mentionsOf(part)] }));
+
 /** The text tells the learner to cause a fault, which needs a control unless the step has a button for it. */
 const FAULT_VERBS = /(^|[.,:] |\b(then|now|and) )(kill|(turn|switch|power)\b[^.]*\b(on|off))\b|\b(schalte|beende)\b/im;
 
@@ -53,7 +71,14 @@ export function hasKnownLanguage({ steps }: Lesson): boolean {
 /** `networks` are the names of the cluster's networks. Any other name that is not a host's counts as a service or task. */
 export function namedParts(step: Step, networks: readonly string[]): PagePart[] {
   const text = textOf(step);
-  const named = PAGE_PARTS.filter((part) => NAMES[part].some((words) => words.test(text)));
+  const marked = blocksOf(step)
+    .flatMap(textsOf)
+    .flat()
+    .flatMap((one) => (one.kind === 'code' || one.kind === 'emphasis' ? `"${one.text}"` : []))
+    .join('\n');
+  const named = PATTERNS.flatMap(({ part, patterns }) =>
+    patterns.some((words) => words.test(text) || words.test(marked)) ? part : [],
+  );
   const hasFaultButton = buttonsOf(step).some(({ kind }) => kind === 'fault');
   if (!hasFaultButton && step.kind !== 'recap' && FAULT_VERBS.test(text)) named.push('faults');
   const bold = [...text.matchAll(/\*\*([^*]+)\*\*/g)].map(([, name]) => name!);

@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { readCatalog } from '../../content/locales/catalog.ts';
 import { courseFiles } from '../../testing/lessons/course-files.ts';
 import { readAttempts, readMarkdownLesson } from '../format/markdown/read-markdown.ts';
 import { LAYERS, PAGE_PARTS } from '../format/page-parts.ts';
+import { CONTROL_LABELS } from './control-labels.ts';
 import { hiddenParts } from './step-parts.ts';
 
 const block = (name: string, text: string): string => `\n\n\`\`\`${name}\n${text}\n\`\`\``;
@@ -31,6 +33,15 @@ describe('a step shows', () => {
     ['Öffne die Zeitleiste und warte.', 'history'],
     ['Use the power button.', 'faults'],
     ['See the picture. Then turn node1 off.', 'faults'],
+    ['Click Add, and read the list.', 'add'],
+    ['In the picture, click add.', 'add'],
+    ['**Add** is on the left.', 'add'],
+    ['The Add menu is on the left.', 'add'],
+    ['Klicke links auf Hinzufügen und warte.', 'add'],
+    ['Add service is on the left.', 'add'],
+    ['“Share” makes the link.', 'share'],
+    ['`Next moment` skips the wait.', 'history'],
+    ['Press Kill on the left.', 'faults'],
     ['Read the caption.', 'caption'],
     ['Press **Why?** beside the text.', 'caption'],
     ['Press **Kill the leader**.', 'kill-leader'],
@@ -41,6 +52,11 @@ describe('a step shows', () => {
     ['Find the boxes of **web**.', 'tasks'],
     [PLAIN + block('hints', '- say: The Raft view helps.'), 'views'],
   ])('what its text names: %s', (step, part) => expect(shown(step)).toContain(part));
+
+  test.each(['Add the numbers.', 'Click the node. Share your idea.', 'Open the Address field.'])(
+    'no control for a mere word: %s',
+    (step) => expect(shown(step)).toEqual([]),
+  );
 
   test('the controls for a goal, unless it has a button for that', () => {
     expect(shown(PLAIN + POWERED_OFF)).toContain('faults');
@@ -85,4 +101,14 @@ test('the tests of the course hide the cluster beside a question, and only there
     for (const lesson of readAttempts(source, id))
       for (const [index, { predict, title }] of lesson.steps.entries())
         expect(hiddenParts(lesson, index).includes('cluster'), `${id}: ${title}`).toBe(predict !== undefined);
+});
+
+test("the controls' labels are the page's own, and each shows its control", () => {
+  const entries = Object.values(readCatalog('src/content/locales/de.po')).filter(({ obsolete }) => !obsolete);
+  for (const [part, labels] of Object.entries(CONTROL_LABELS))
+    for (const [english, german] of Object.entries(labels)) {
+      const translations = entries.flatMap(({ message, translation }) => (message === english ? translation : []));
+      expect(translations, english).toContain(german);
+      for (const label of [english, german]) expect(shown(`${PLAIN} Click ${label}`), label).toContain(part);
+    }
 });
