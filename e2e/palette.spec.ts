@@ -71,11 +71,15 @@ test('an answer opens its step in another tab, and an action is found despite a 
 });
 
 for (const lesson of ['test-consensus', 'incident-7-medium'])
-  test(`${lesson} allows only the glossary and docker's help @long`, async ({ swarm, page }) => {
+  test(`${lesson} allows only docker's help @long`, async ({ swarm, page }) => {
     await swarm.open(`./?lesson=${lesson}`);
     await page.getByRole('button', { name: 'Search', exact: true }).click();
     await page.getByRole('combobox').fill('what is a quorum');
-    await expect(page.getByRole('option').first()).toContainText('The majority of managers');
-    await expect(page.getByText('Lessons and the manual are not searched')).toBeVisible();
-    await expect(page.getByRole('option', { name: /^(Lesson|Manual)/ })).toHaveCount(0);
+    await expect(page.getByText('the manual are not searched')).toBeVisible();
+    await expect(page.getByRole('option', { name: /^(Glossary|Lesson|Manual)/ })).toHaveCount(0);
+    await page.getByRole('combobox').fill('glossary');
+    await page.getByRole('option', { name: /Glossary/ }).click();
+    const glossary = page.getByRole('dialog', { name: 'Glossary' });
+    await expect(glossary).toContainText('The glossary is not available');
+    await expect(glossary.getByRole('definition')).toHaveCount(0);
   });

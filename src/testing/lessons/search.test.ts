@@ -57,9 +57,9 @@ describe('the search', () => {
     expect(search.corrected('Drian node17')).toBe('drain node17');
   });
 
-  it("offers only the glossary and docker's own help in graded work", () => {
+  it("offers only docker's own help in graded work", () => {
     const kinds = search.find('drain a node', SCOPES.graded).map(({ passage }) => passage.kind);
-    expect(new Set(kinds)).toEqual(new Set(['term', 'command']));
+    expect(new Set(kinds)).toEqual(new Set(['command']));
     expect(shown('--availability').join()).toContain('docker node update --availability');
     expect(shown('--availability', SCOPES.graded).join()).not.toContain('docker node update --availability');
   });

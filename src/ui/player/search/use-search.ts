@@ -36,7 +36,9 @@ export function useSearch(query: string): Answers {
     const failure = t`The search could not be loaded. Check the connection, and type again.`;
     if (!search) return { search, hits: [], notice: hasFailed ? failure : t`Loading…` };
     const scope = isGraded ? SCOPES.graded : { ...SCOPES.course, ...(!hasManual() && { manual: 0 }) };
-    const notice = isGraded ? t`Lessons and the manual are not searched during a test, an incident or homework.` : '';
+    const notice = isGraded
+      ? t`The glossary, the lessons and the manual are not searched during a test, an incident or homework.`
+      : '';
     return { search, hits: search.find(wanted, scope), notice };
   }, [search, wanted, hasFailed, isGraded]);
 }

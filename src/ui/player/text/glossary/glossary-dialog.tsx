@@ -6,9 +6,17 @@ import { searchGlossary } from '../../../../course/glossary/search.ts';
 import { Dialog } from '../../../components/dialog.tsx';
 import { ScrollRegion } from '../../../components/scroll-region.tsx';
 import { closeDialog } from '../../../state/dialog.ts';
+import { useRemedies } from '../../../state/findings.ts';
 
 export default function GlossaryDialog() {
   const [query, setQuery] = useState('');
+  const isGraded = useRemedies((state) => state.isGraded);
+  if (isGraded)
+    return (
+      <Dialog title={t`Glossary`} onClose={() => closeDialog()}>
+        <p>{t`The glossary is not available during a test, an incident or homework.`}</p>
+      </Dialog>
+    );
   const entries = searchGlossary(query);
   const count = entries.length;
   return (

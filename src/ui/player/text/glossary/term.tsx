@@ -5,9 +5,11 @@ import { type KeyboardEvent, type ReactNode, useState } from 'react';
 import { glossary, isTermId } from '../../../../course/glossary/glossary.ts';
 import { AnchoredPopover } from '../../../components/popover.tsx';
 import { openDialog } from '../../../state/dialog.ts';
+import { useRemedies } from '../../../state/findings.ts';
 
 export function Term({ id, children }: { id: string; children?: ReactNode }) {
   const [anchor, setAnchor] = useState<HTMLElement | null>(null);
+  const isGraded = useRemedies((state) => state.isGraded);
   if (!isTermId(id)) return children;
   const { name, definition } = glossary[id];
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
@@ -40,13 +42,15 @@ export function Term({ id, children }: { id: string; children?: ReactNode }) {
           <div className="w-72 max-w-full text-lens">
             <p className="font-[650]">{name}</p>
             <p className="mt-1">{definition}</p>
-            <button
-              type="button"
-              onClick={openGlossary}
-              className="mt-1 min-h-6 text-body text-accent underline phone:min-h-11"
-            >
-              {t`Open the glossary`}
-            </button>
+            {!isGraded && (
+              <button
+                type="button"
+                onClick={openGlossary}
+                className="mt-1 min-h-6 text-body text-accent underline phone:min-h-11"
+              >
+                {t`Open the glossary`}
+              </button>
+            )}
           </div>
         </AnchoredPopover>
       )}
