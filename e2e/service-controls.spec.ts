@@ -143,3 +143,32 @@ test('replies with status 404 are not called OK @long', async ({ swarm }) => {
   await swarm.advance(5);
   await expect(clients(swarm.page)).toContainText(/\d\d replies, 0 failed/);
 });
+
+for (const [place, opener, name] of [
+  ['the inspector', /^web\b(?!\.)/, /^Roll back$/],
+  ['the form', /^Roll back web/, /^Roll back the last update$/],
+] as const)
+  test(`a double click in ${place} rolls back once @long`, async ({ swarm, page }) => {
+    await swarm.open();
+    await swarm.run('node1', 'docker service update -d --image nginx:9.9 web');
+    await swarm.advance(30);
+    await page.getByRole('button', { name: opener }).first().click();
+    await page.getByRole('button', { name }).first().dblclick({ delay: 40 });
+    await swarm.terminal('node1').expectText('docker service rollback');
+    await swarm.advance(90);
+    expect((await swarm.snapshot()).services).toMatchObject([{ image: 'nginx:1.26', running: 6 }]);
+  });
+
+test('a double click in the inspector scales twice, and drains once @long', async ({ swarm, page }) => {
+  await swarm.open();
+  await page
+    .getByRole('button', { name: /^web\b(?!\.)/ })
+    .first()
+    .click();
+  await button(page, 'Scale up').dblclick();
+  await swarm.terminal('node1').expectText('web=8');
+  await swarm.selectButton('node4, ').click();
+  await button(page, 'Drain').dblclick({ delay: 200 });
+  await swarm.advance(10);
+  expect((await swarm.snapshot()).nodes.find(({ machine }) => machine === 'node4')?.availability).toBe('drain');
+});

@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { ObjectRef } from '../../protocol/events.ts';
 import { Button, type ButtonSize } from '../components/button.tsx';
+import { singlePress } from '../components/single-press.ts';
 import { type ClusterState, useCluster } from '../state/cluster-store.ts';
 import { actionsFor, subjectOf } from './actions.ts';
 import { performAction } from './perform.ts';
@@ -39,6 +40,7 @@ export function ActionButtons({ reference, size, className = 'px-5 pt-3 phone:px
           aria-disabled={disabled ? true : undefined}
           shortcut={action.key}
           tooltip={disabled ?? (action.key && label)}
+          {...(!action.isRepeatable && singlePress)}
           onClick={() => performAction(action, reference)}
           className="aria-disabled:border-line aria-disabled:text-t3"
         >

@@ -44,6 +44,8 @@ export interface Action {
   isOffered?(subject: Subject): boolean;
   /** A rare action appears in the menu and the palette, but gets no button. */
   isRare?: true;
+  /** A double click on its button performs it twice. Others would undo themselves, or fail. */
+  isRepeatable?: true;
   /** The menu of a node's cable offers it. */
   isOfCable?: true;
   /** Returns why the action is not possible now, or null. */
@@ -302,13 +304,19 @@ const notScalable = ({ mode }: ServiceView): string | null =>
 export const rollbackEffects = ({ name }: ServiceView): Effect[] => onManager(`docker service rollback -d ${name}`);
 
 const serviceActions: readonly Action[] = [
-  serviceAction('scale-up', t`Scale up`, ({ id }) => [{ type: 'scale', service: id, by: 1 }], notScalable),
-  serviceAction(
-    'scale-down',
-    t`Scale down`,
-    ({ id }) => [{ type: 'scale', service: id, by: -1 }],
-    (service) => notScalable(service) ?? (service.desired === 0 ? t`The service has no replicas` : null),
-  ),
+  {
+    isRepeatable: true,
+    ...serviceAction('scale-up', t`Scale up`, ({ id }) => [{ type: 'scale', service: id, by: 1 }], notScalable),
+  },
+  {
+    isRepeatable: true,
+    ...serviceAction(
+      'scale-down',
+      t`Scale down`,
+      ({ id }) => [{ type: 'scale', service: id, by: -1 }],
+      (service) => notScalable(service) ?? (service.desired === 0 ? t`The service has no replicas` : null),
+    ),
+  },
   serviceAction('replace', t`Force update`, ({ name }) => onManager(`docker service update -d --force ${name}`)),
   serviceAction('rollout', t`Roll out a new version…`, ({ id }) => [
     { type: 'form', form: { kind: 'rollout', service: id } },

@@ -8,6 +8,7 @@ import type { Finding, FindingCode, Severity } from '../../protocol/finding.ts';
 import { Button } from '../components/button.tsx';
 import { copyText } from '../components/copy-text.ts';
 import { SEVERITY_ICONS } from '../components/severity-icons.ts';
+import { singlePress } from '../components/single-press.ts';
 import { WithCode } from '../components/with-code.tsx';
 import { spanText } from '../narration/time-text.ts';
 import { onlyShell, useCapability } from '../state/capabilities.ts';
@@ -119,6 +120,7 @@ function Command({ command, host }: { command: string; host: string | undefined 
     <>
       <button
         type="button"
+        {...singlePress}
         onClick={run}
         translate="no"
         className="min-h-6 max-w-full rounded-control border border-line2 bg-stage px-2 py-0.5 text-left font-mono text-caption hover:bg-raise phone:min-h-11"

@@ -5,6 +5,7 @@ import { useMemo, useState } from 'react';
 import { Button, CloseButton } from '../../components/button.tsx';
 import { Checkbox } from '../../components/fields.tsx';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
+import { singlePress } from '../../components/single-press.ts';
 import { leaveActivity } from '../../state/activity/switching.ts';
 import { makeMove, selectBoth, setBoth, useComparison } from '../../state/comparison.ts';
 import { type Difference, differences } from './differences.ts';
@@ -55,6 +56,7 @@ function Moves() {
         <Button
           key={move.label}
           size="small"
+          {...singlePress}
           disabled={busy === move.label}
           onClick={() => {
             setBusy(move.label);

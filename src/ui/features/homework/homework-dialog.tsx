@@ -7,7 +7,7 @@ import { BadLesson } from '../../../course/format/markdown/mistake.ts';
 import { Alert } from '../../components/alert.tsx';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
-import { singlePress } from '../../player/controls/single-press.ts';
+import { singlePress } from '../../components/single-press.ts';
 import { itemsOf, type Standing, standingOf } from '../../player/homework/homework-items.ts';
 import { type Homework, homeworkOf, useHomework } from '../../player/homework/homework-store.ts';
 import { originText, pointsText } from '../../player/homework/homework-texts.ts';

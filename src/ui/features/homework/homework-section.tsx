@@ -4,7 +4,7 @@ import { t } from '@lingui/core/macro';
 import { Trash2 } from 'lucide-react';
 import { type JSX, useId, useState } from 'react';
 import { Button } from '../../components/button.tsx';
-import { singlePress } from '../../player/controls/single-press.ts';
+import { singlePress } from '../../components/single-press.ts';
 import { standingOf } from '../../player/homework/homework-items.ts';
 import { type Homework, idsOf, removeHomework, useHomework } from '../../player/homework/homework-store.ts';
 import { originText, pointsText } from '../../player/homework/homework-texts.ts';

@@ -4,7 +4,7 @@ import { t } from '@lingui/core/macro';
 import { RotateCcw } from 'lucide-react';
 import type { JSX } from 'react';
 import { Button } from '../../components/button.tsx';
-import { singlePress } from '../../player/controls/single-press.ts';
+import { singlePress } from '../../components/single-press.ts';
 import { type ChallengeNotice as Notice, useChallenge } from '../../player/homework/graded-challenge.ts';
 import { beginStepAgain } from '../../player/play/lesson-state.ts';
 import { stepOf, useLesson } from '../../player/store/lesson-store.ts';

@@ -5,7 +5,7 @@ import { flushSync } from 'react-dom';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
-import { singlePress } from '../../player/controls/single-press.ts';
+import { singlePress } from '../../components/single-press.ts';
 import { openChallenge } from '../../player/homework/graded-challenge.ts';
 import { hintLabel } from '../../player/play/incident-state.ts';
 import { showNextClue } from '../../player/play/lesson-record.ts';

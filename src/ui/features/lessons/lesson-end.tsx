@@ -9,7 +9,7 @@ import type { Lesson } from '../../../course/format/lesson.ts';
 import { scoreOf } from '../../../course/grading/score.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import { Button } from '../../components/button.tsx';
-import { singlePress } from '../../player/controls/single-press.ts';
+import { singlePress } from '../../components/single-press.ts';
 import { useRunningHomework } from '../../player/homework/assigned-work.ts';
 import { beginIncident, beginLesson, enterStep, goToStep } from '../../player/play/lesson-state.ts';
 import { openLesson } from '../../player/play/open-lesson.ts';

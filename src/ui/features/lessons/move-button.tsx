@@ -6,6 +6,7 @@ import { type JSX, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { type Move, moveLabel, withRoles } from '../../../course/format/move.ts';
 import { fadedCommand, formOf } from '../../../course/steps/fading.ts';
 import { Button } from '../../components/button.tsx';
+import { singlePress } from '../../components/single-press.ts';
 import { failureOf, interruptHosts, type Outcome, perform } from '../../player/play/lesson-moves.ts';
 import { releaseTime } from '../../player/play/step-scene.ts';
 import { type LessonState, stepOf, useLesson, visitOf } from '../../player/store/lesson-store.ts';
@@ -84,6 +85,7 @@ export function MoveButton({ move: written }: { move: Move }): JSX.Element {
         disabled={isBusy}
         aria-busy={phase === 'running'}
         aria-describedby={failure ? failureId : undefined}
+        {...singlePress}
         onClick={() => void press()}
         aria-label={host === null ? undefined : t`Run on ${host}: ${command}`}
         className="flex w-full items-start gap-2 rounded-control border border-line2 bg-stage px-2.5 py-1.5 text-left enabled:hover:border-accent enabled:hover:bg-accent-soft disabled:opacity-60 phone:min-h-11 phone:items-center"

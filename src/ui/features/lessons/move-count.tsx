@@ -5,7 +5,7 @@ import type { JSX } from 'react';
 import { type Step, solutionOf } from '../../../course/format/lesson.ts';
 import { foulText } from '../../../course/format/puzzle-rules.ts';
 import { Button } from '../../components/button.tsx';
-import { singlePress } from '../../player/controls/single-press.ts';
+import { singlePress } from '../../components/single-press.ts';
 import { beginStepAgain } from '../../player/play/lesson-state.ts';
 import { useLesson, visitOf } from '../../player/store/lesson-store.ts';
 

@@ -7,7 +7,7 @@ import { type Prediction, rightAnswers } from '../../../course/format/lesson.ts'
 import { readInline } from '../../../course/format/markdown/read-inline.ts';
 import { isRight } from '../../../course/grading/score.ts';
 import { Button } from '../../components/button.tsx';
-import { singlePress } from '../../player/controls/single-press.ts';
+import { singlePress } from '../../components/single-press.ts';
 import { InlineText, LessonText } from '../../player/text/lesson-text.tsx';
 
 export interface QuestionCardProps {

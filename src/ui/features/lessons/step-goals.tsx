@@ -6,7 +6,7 @@ import { type JSX, useId } from 'react';
 import { isInvariant } from '../../../course/format/check.ts';
 import type { Goal } from '../../../course/format/lesson.ts';
 import { Button } from '../../components/button.tsx';
-import { singlePress } from '../../player/controls/single-press.ts';
+import { singlePress } from '../../components/single-press.ts';
 import { skipTime } from '../../player/play/lesson-moves.ts';
 import { beginStepAgain } from '../../player/play/lesson-state.ts';
 import { stepOf, useLesson, visitOf } from '../../player/store/lesson-store.ts';

@@ -2,6 +2,7 @@
 
 import type { JSX } from 'react';
 import { typingHost } from '../../../actions/actions.ts';
+import { singlePress } from '../../../components/single-press.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { showTerminal, useDock } from '../../../state/dock.ts';
 import { typeCommand } from '../../../state/terminal-sessions.ts';
@@ -9,7 +10,7 @@ import { typeCommand } from '../../../state/terminal-sessions.ts';
 /** A command that a click types in the terminal. */
 export function CommandButton({ command }: { command: string }): JSX.Element {
   return (
-    <button type="button" onClick={() => typeOn(command)} className={`${stepLook} font-semibold`}>
+    <button type="button" {...singlePress} onClick={() => typeOn(command)} className={`${stepLook} font-semibold`}>
       {command}
     </button>
   );
