@@ -157,9 +157,7 @@ test('a replaced cluster is in sight in the list, and is not called the last one
   await swarm.run('node1', 'docker service create -q -d --name mine nginx:1.26');
   await swarm.open('./?start=3+2');
   await swarm.scenarioButton.click();
-  const replaced = page
-    .getByRole('region', { name: 'Autosaved clusters' })
-    .getByRole('button', { name: /^1 manager, 2 workers/ });
+  const replaced = page.getByRole('region', { name: 'My work' }).getByRole('button', { name: /^1 manager, 2 workers/ });
   await expect(replaced).toBeInViewport();
   await replaced.click();
   await expect(page.getByRole('complementary', { name: 'Autosave' })).toContainText('Restored an autosaved cluster');
@@ -180,7 +178,7 @@ test('a URL that names a scenario wins, except on a reload @long', async ({ swar
   await swarm.scenarioButton.click();
   await page
     .getByRole('dialog')
-    .getByRole('button', { name: /just now|minutes? ago/ })
+    .getByRole('button', { name: /^A first swarm.*--name api/ })
     .click();
   await expect.poll(async () => (await swarm.snapshot()).services.map(({ name }) => name)).toContain('api');
 });

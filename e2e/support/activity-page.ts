@@ -91,7 +91,7 @@ export class ActivityPage {
   }
 
   async leave(): Promise<void> {
-    await this.page.getByRole('button', { name: /^(Leave the lesson|End the comparison|End)$/ }).click();
+    await this.page.getByRole('button', { name: /^(Leave the (lesson|sheet)|End the comparison|End)$/ }).click();
     await this.settle();
   }
 

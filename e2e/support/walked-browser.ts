@@ -4,6 +4,7 @@ import {
   ASSIGNMENT,
   type Control,
   type Pick,
+  SHEET,
   type Shown,
   type ShownCluster,
   type WalkedPage,
@@ -44,7 +45,10 @@ export class WalkedBrowser extends ActivityPage implements WalkedPage {
       if (kind === 'talk')
         return has('[aria-label="Presenter"]') && has('section[aria-label="Slide"], #stage [data-ref]');
       if (kind === 'comparison' && !document.querySelector('iframe')?.contentWindow?.swarmscope) return false;
-      return has('[aria-keyshortcuts="Ctrl+Z"]') && (kind === 'free' || kind === 'comparison' || has('[data-lesson]'));
+      return (
+        has('[aria-keyshortcuts="Ctrl+Z"]') &&
+        (kind === 'free' || kind === 'comparison' || has('[data-lesson], [aria-label="Lab sheet"]'))
+      );
     });
     await this.#swarm.painted();
   }
@@ -55,6 +59,32 @@ export class WalkedBrowser extends ActivityPage implements WalkedPage {
 
   stored(): Promise<Record<string, string>> {
     return this.page.evaluate(() => ({ ...localStorage }));
+  }
+
+  autosaves(): ReturnType<WalkedPage['autosaves']> {
+    return this.page.evaluate(async () => {
+      const answer = (request) =>
+        new Promise((resolve) => request.addEventListener('success', () => resolve(request.result)));
+      const database = await answer(indexedDB.open('swarmscope'));
+      return answer(database.transaction('heads').objectStore('heads').getAll()).finally(() => database.close());
+    });
+  }
+
+  async openTab(address: string): Promise<WalkedBrowser> {
+    const tab = new WalkedBrowser(new SwarmPage(await this.page.context().newPage()));
+    const headers = { 'Access-Control-Allow-Origin': '*' };
+    if (address.includes('sheet='))
+      await tab.page.route(SHEET.address, (route) => route.fulfill({ body: SHEET.text, headers }));
+    await tab.#swarm.openRunning(address);
+    await tab.settle();
+    return tab;
+  }
+
+  async closeTab(): Promise<void> {
+    if (this.page.isClosed()) return;
+    await this.saved();
+    expect(this.#swarm.errors).toEqual([]);
+    await this.page.close();
   }
 
   async openElsewhere(address: string): Promise<ShownCluster> {

@@ -1,6 +1,7 @@
 /** Autosave as the page sees it: summaries of the entries, and the view state that is saved with them. */
 
 import type { Micros } from './events.ts';
+import type { UserAction } from './undo.ts';
 import { fieldsOf } from './untrusted.ts';
 
 /** A named point in time. */
@@ -22,6 +23,8 @@ export interface SavedFile {
 export interface SavedView {
   lens?: string;
   marks?: readonly SavedBookmark[];
+  /** The title of the activity. */
+  title?: string;
   lesson?: string;
   attempt?: number | undefined;
   step?: number;
@@ -30,17 +33,26 @@ export interface SavedView {
   [more: string]: unknown;
 }
 
+/** Unix times in milliseconds, or 0 for never. */
+export interface WorkTimes {
+  /** The last change of the work in a cluster. A copy takes it over. */
+  readonly changedAt: number;
+  /** The user's last action in this entry: a change, or choosing it in the page. Following a link is none. */
+  readonly actedAt: number;
+}
+
+export const NO_WORK: WorkTimes = { changedAt: 0, actedAt: 0 };
+
 /** An entry of the autosave store. */
-export interface AutosaveSummary {
+export interface AutosaveSummary extends WorkTimes {
   id: string;
   title: string;
   at: Micros;
-  /** Commands, faults and other inputs. */
-  inputs: number;
-  /** How many files its shells have, apart from those of a fresh host. */
-  files: number;
-  /** How many bookmarks it has. */
-  marks: number;
+  view: SavedView;
+  /** The action that Undo would take back. */
+  lastAction: UserAction | null;
+  /** The store has refused it, so it lasts only as long as this tab. */
+  isUnsaved: boolean;
   /** Unix time in milliseconds. */
   savedAt: number;
   /** Another tab has it open. */
@@ -57,7 +69,7 @@ export function studentOf(view: SavedView | undefined): string | null {
   return typeof student === 'string' ? student : null;
 }
 
-/** False only for a cluster that its scenario makes again. */
-export function hasWork({ inputs, files, marks, aside }: AutosaveSummary): boolean {
-  return inputs !== 0 || files > 0 || marks > 0 || aside !== null;
+/** False for a cluster that its scenario, lesson or link makes again, and for a copy that was only looked at. */
+export function hasWork({ changedAt, actedAt, aside }: AutosaveSummary): boolean {
+  return (changedAt > 0 && actedAt > 0) || aside !== null;
 }

@@ -246,11 +246,13 @@ interface Calls {
     /** How the replay compares with what was saved. Absent if nothing was opened. */
     replay?: ReplayReport;
   };
+  /** Says whether nothing has been done in the cluster of a link or file, without opening it. */
+  'is-unused'(call: { moment: { link: string } | { file: string } }): { isUnused: boolean };
   /**
-   * Turns autosave on. `kept` is false if this browser has no store. `id` is the entry that was written last.
+   * Turns autosave on. `kept` is false for a served cluster.
    * `besideNewer` is true if the default database belongs to a newer version.
    */
-  keep(): { kept: boolean; id: string | null; besideNewer: boolean };
+  keep(): { kept: boolean; besideNewer: boolean };
   /** Leaves the cluster's autosave entry as it is, and continues in a new one. */
   'keep-copy'(): void;
   /** Lists the autosave entries, exports one as text, or deletes one. */
@@ -264,8 +266,8 @@ export type PageCall<Kind extends CallKind = CallKind> = { [K in Kind]: Tagged<K
 export type PageCallResult<Kind extends CallKind = CallKind> = { [K in Kind]: Tagged<K, AnswerOf<K>> }[Kind];
 
 /**
- * The source of a session. `kept` opens the first of these autosave entries that no other tab has, and `copy` opens a
- * copy of one that another tab has.
+ * The source of a session. `kept` opens the first of these autosave entries that no other tab has, and `copy` opens
+ * an entry even if another tab has it, and then as a copy.
  */
 export type SessionSource = { link: string } | { file: string } | { kept: readonly string[] } | { copy: string };
 
@@ -322,6 +324,10 @@ export type PageMessage =
     }
   /** The page's view state, to be saved with the cluster of this autosave entry and no other. */
   | { type: 'view'; entry: string; view: SavedView }
+  /** The user has chosen this entry's cluster, or has changed something that is saved with it, such as a lesson's step. */
+  | { type: 'acted'; entry: string; isChange: boolean }
+  /** While on, changes are made by a lesson or scene, and do not count as the user's work. */
+  | { type: 'scripted'; isOn: boolean }
   /** The page may be about to close, so a save that was put off is due now. */
   | { type: 'save-now' }
   | { type: 'failure-test-stop' }
@@ -415,8 +421,8 @@ export type WorkerMessage =
   | { type: 'failure-test-progress'; progress: FailureTestProgress }
   /** The cluster continues in this autosave entry. */
   | { type: 'entry'; id: string }
-  /** This autosave entry has been written. */
-  | { type: 'kept'; id: string }
+  /** This autosave entry has been written. `actedAt` is 0 until the user acts in this tab. With `hasUnsaved`, others are not. */
+  | { type: 'kept'; id: string; actedAt: number; hasUnsaved: boolean }
   /** Autosave has failed. `isFull`: the browser's storage has no room. A later `kept` means that it works again. */
   | { type: 'kept-failed'; why: string; isFull?: boolean }
   /** The recording is full. From now on, autosave keeps only the files up to date. */

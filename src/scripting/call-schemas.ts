@@ -266,6 +266,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
     otherwise: v.optional(start),
     clients: v.optional(flag),
   },
+  'is-unused': { moment: v.union([only({ link: text }), only({ file: text })]) },
   keep: {},
   'keep-copy': {},
   undo: { floor: v.optional(whole()) },

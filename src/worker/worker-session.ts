@@ -8,7 +8,8 @@ import { requiredCode, waitForRequiredCode } from '../lib/required-code.ts';
 import { retrying } from '../lib/retry.ts';
 import type { ComparisonMessage, PageMessage, PingMessage, WorkerMessage } from '../protocol/worker-messages.ts';
 import { createMessageTurn } from '../sandbox/simulation/message-turn.ts';
-import { openAutosave } from './autosave/autosave.ts';
+import { Autosaver } from './autosave/autosave.ts';
+import { IndexedStore } from './autosave/autosave-store.ts';
 import { needsPrograms } from './needs-programs.ts';
 import { Session } from './session/session.ts';
 
@@ -34,8 +35,7 @@ const session = new Session({
   loadCommands,
   loadPrograms,
   // It comes with the engine, because the first input waits for it.
-  loadAutosave: async () => ({ openAutosave }),
-  unixTime: () => Date.now(),
+  createAutosave: (host) => new Autosaver(new IndexedStore(), Date.now, host, navigator.locks),
 });
 
 const page = session.attach((message) => {

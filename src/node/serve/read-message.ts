@@ -31,6 +31,8 @@ const MESSAGES: Readonly<Record<PageMessage['type'], v.ObjectEntries>> = {
     stepByStep: toggle,
     pauseAt: v.nullish(finite),
   },
+  acted: { entry: v.string(), isChange: v.boolean() },
+  scripted: { isOn: v.boolean() },
   'save-now': {},
   view: { entry: text, view },
   'open-stop': {},

@@ -9,14 +9,14 @@ import type { OpenedSession } from './replay-session.ts';
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 export const positionSchema = v.object({ at: v.pipe(v.number(), v.minValue(0)), executed: count, inputs: count });
 
-const action = v.variant('kind', [
+export const actionSchema = v.variant('kind', [
   v.object({ kind: v.literal('command'), host: v.string(), command: v.string() }),
   v.object({ kind: v.literal('fault'), fault: v.object({ kind: v.custom(isFaultKind) }) }),
   v.object({ kind: v.literal('add-node'), role: v.picklist(['manager', 'worker']) }),
   v.object({ kind: v.literal('clients'), perSecond: v.number() }),
   v.object({ kind: v.literal('request'), method: v.string(), path: v.string() }),
 ]);
-const logged = v.object({ action, after: count, serial: count, position: positionSchema });
+const logged = v.object({ action: actionSchema, after: count, serial: count, position: positionSchema });
 
 const logSchema = v.object({
   done: v.array(logged),

@@ -6,7 +6,6 @@ import { talkOfScene } from '../../course/talks/talk.ts';
 import { actionName } from '../../ui/actions/action-name.ts';
 import { click } from '../../ui/actions/clicker.ts';
 import { reverse, reversible, startOver } from '../../ui/actions/undo.ts';
-import { startAutosave } from '../../ui/app/autosave.ts';
 import { startPage } from '../../ui/app/start-page.ts';
 import { comparisons } from '../../ui/features/comparison/presets.ts';
 import { sceneWithId, shippedTalks } from '../../ui/features/presenting/catalogue.ts';
@@ -20,7 +19,7 @@ import { beginStepAgain, enterStep, goToStep, nextStep } from '../../ui/player/p
 import { continueLesson } from '../../ui/player/play/open-lesson.ts';
 import { takeItem } from '../../ui/player/play/take-item.ts';
 import { awaitsAnswer, canContinue, isGraded, stepOf, useLesson, visitOf } from '../../ui/player/store/lesson-store.ts';
-import { useActivity } from '../../ui/state/activity/activity.ts';
+import { activityUntil, useActivity } from '../../ui/state/activity/activity.ts';
 import { leaveActivity } from '../../ui/state/activity/switching.ts';
 import { useCluster } from '../../ui/state/cluster-store.ts';
 import { compare, compareBranch, useComparison } from '../../ui/state/comparison.ts';
@@ -31,7 +30,6 @@ import { call } from '../../ui/state/worker-client.ts';
 
 startPage();
 markViewMounted();
-const autosave = firstPaint.then(startAutosave);
 
 export const { swarmscope } = window;
 
@@ -44,7 +42,7 @@ export async function receiveHomework(text) {
 }
 
 export async function isSettled() {
-  await autosave;
+  await firstPaint;
   const { now, eventCount } = await call({ call: 'moment' });
   const { snapshot, crash } = useCluster.getState();
   if (crash) throw new Error(crash.message);
@@ -89,6 +87,9 @@ async function pressButtons(state) {
   }
 }
 
+/** A lesson's opening ends only after its own commands, which need time to pass. */
+const begun = (opening) => Promise.race([opening, activityUntil(({ phase }) => phase !== 'ready')]);
+
 /** Each returns false if the page would not offer it now. */
 export function press(control, pick) {
   const state = useLesson.getState();
@@ -101,8 +102,8 @@ export function press(control, pick) {
   const presses = {
     undo: () => reversible('undo') !== null && reverse('undo'),
     redo: () => reversible('redo') !== null && reverse('redo'),
-    'start a lesson': () => continueLesson(pick(LESSONS.filter((id) => id !== lesson?.id))),
-    'start homework': () => takeItem(homework, pick(standingOf(homework).items)),
+    'start a lesson': () => begun(continueLesson(pick(LESSONS.filter((id) => id !== lesson?.id)))),
+    'start homework': () => begun(takeItem(homework, pick(standingOf(homework).items))),
     'start a talk': () => beginTalk(pick([shippedTalks()[0], talkOfScene(sceneWithId('leader-dies'))])),
     'start a comparison': () => (others.length > 0 ? compareBranch(pick(others).id) : compare(pick(comparisons))),
     'start over': startOver,

@@ -1,10 +1,12 @@
 /** Walks at random through the page's activities. Without a browser, a reload is quick enough to follow thousands of moves. */
+
 import { setTimeout as sleep } from 'node:timers/promises';
 import { build } from 'vite';
-import { beforeAll, expect, test, vi } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { englishMacros } from '../../tooling/english-macros.mjs';
+import { BareProfile } from '../fixtures/worker/bare-profile.ts';
 import { BareTab } from '../fixtures/worker/bare-tab.ts';
-import { ASSIGNMENT, longSeeds, type ShownCluster, Walk, type WalkedPage } from './walk.ts';
+import { ASSIGNMENT, longSeeds, SHEET, type ShownCluster, Walk, type WalkedPage } from './walk.ts';
 
 let code = '';
 
@@ -23,8 +25,6 @@ beforeAll(async () => {
     },
   });
   code = output[0].code;
-  vi.stubGlobal('navigator', {});
-  return () => vi.unstubAllGlobals();
 });
 
 /** The tab brings its own worker. */
@@ -50,6 +50,7 @@ class WalkedTab extends BareTab implements WalkedPage {
   }
 
   async press(control, pick) {
+    this.click();
     return (await this.page.press(control, pick)) !== false;
   }
 
@@ -97,7 +98,20 @@ class WalkedTab extends BareTab implements WalkedPage {
   }
 
   async stored() {
-    return { ...this.localStorage };
+    return { ...this.profile.items };
+  }
+
+  async autosaves() {
+    return [...this.profile.disk.heads.values()];
+  }
+
+  openTab(address) {
+    return open(new URL(address, 'http://localhost/').href, this.profile);
+  }
+
+  async closeTab() {
+    await this.announceReload();
+    this.close();
   }
 
   async openElsewhere(address) {
@@ -108,17 +122,18 @@ class WalkedTab extends BareTab implements WalkedPage {
   }
 }
 
-async function open(address) {
-  const tab = new WalkedTab(code, address);
+async function open(address, profile = new BareProfile(false, {})) {
+  const tab = new WalkedTab(code, address, profile);
   tab.load('navigate');
   await tab.settle();
   return tab;
 }
 
+/** Odd seeds have no Web Locks, as on plain HTTP. */
 async function walk(seed, moves) {
-  const tab = await open('http://localhost/');
+  const tab = await open('http://localhost/', new BareProfile(seed % 2 === 0, { [SHEET.address]: SHEET.text }));
   await tab.page.receiveHomework(ASSIGNMENT);
-  await new Walk(tab, seed).walk(moves).finally(() => tab.close());
+  await new Walk(tab, seed).walk(moves);
 }
 
 test('a reload shows the same after each of 12 random moves', () => walk(1, 12));

@@ -1,11 +1,13 @@
 /**
- * A seeded walk through activities, actions, Undo, Back, Forward and Share. After every move, a reload must show the same
- * activity, position and state, and no file or answer may be lost. It drives a real browser or a page without one.
+ * A seeded walk through activities, actions, Undo, Back, Forward, Share, links and tabs. After every move, a reload must
+ * show the same activity, position and state, and no file or answer may be lost. It drives a real browser or a page
+ * without one.
  */
-import { deepStrictEqual, ok } from 'node:assert';
+import { deepStrictEqual, match, ok } from 'node:assert';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { Random, seedStream } from '../../engine/kernel/random.ts';
+import type { WorkTimes } from '../../protocol/autosave.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 
 export interface ShownCluster {
@@ -34,16 +36,32 @@ export interface Shown {
 
 export const ASSIGNMENT = '---\nassignment: walk\ntitle: Walk\nlessons: [test-why, leader-dies]\n---\n';
 
+export const SHEET = {
+  address: 'https://teacher.test/walk.md',
+  text: '# Walked lab\n\n```bash\ndocker node ls\n```\n',
+};
+
+/** Each link with the title of what it names. */
+const LINKS: readonly [address: string, title: RegExp][] = [
+  ['./', /^/],
+  ['./?start=1+2', /^(Swarmscope)?$/],
+  ['./?lesson=leader-dies', /^The leader dies/],
+  ['./?lesson=leader-dies&step=1', /^The leader dies/],
+  ['./?lesson=create-and-scale&step=2', /^Create and scale/],
+  [`./?sheet=${SHEET.address}`, /^Walked lab/],
+  ['./?scene=leader-dies', /^The leader fails/],
+];
+
 /** How often each control is tried, by the kinds of activity that have it. */
 const CONTROLS = {
-  undo: [4, 'free lesson homework comparison'],
-  redo: [3, 'free lesson homework comparison'],
-  'start a lesson': [2, 'free lesson homework comparison'],
-  'start homework': [1, 'free lesson homework comparison'],
-  'start a talk': [1, 'free lesson homework comparison'],
-  'start a comparison': [1, 'free lesson homework comparison'],
+  undo: [4, 'free lesson homework sheet comparison'],
+  redo: [3, 'free lesson homework sheet comparison'],
+  'start a lesson': [2, 'free lesson homework sheet comparison'],
+  'start homework': [1, 'free lesson homework sheet comparison'],
+  'start a talk': [1, 'free lesson homework sheet comparison'],
+  'start a comparison': [1, 'free lesson homework sheet comparison'],
   'start over': [1, 'free'],
-  leave: [2, 'lesson homework talk comparison'],
+  leave: [2, 'lesson homework sheet talk comparison'],
   'next step': [8, 'lesson homework'],
   'previous step': [3, 'lesson homework'],
   'any step': [2, 'lesson'],
@@ -72,6 +90,11 @@ export interface WalkedPage {
   go(direction: 'back' | 'forward'): Promise<void>;
   /** Returns the stored progress and homework. */
   stored(): Promise<Record<string, string>>;
+  /** Returns the heads of the stored entries. */
+  autosaves(): Promise<(WorkTimes & { shells: { files: object } })[]>;
+  /** Opens another tab of the same profile. */
+  openTab(address: string): Promise<WalkedPage>;
+  closeTab(): Promise<void>;
   /** Opens a link in a browser of its own. */
   openElsewhere(address: string): Promise<ShownCluster>;
 }
@@ -90,7 +113,7 @@ async function eventually<Seen>(look: () => Promise<Seen>, isWanted: (seen: Seen
 }
 
 export class Walk {
-  readonly #page: WalkedPage;
+  #page: WalkedPage;
   readonly #rng: Random;
   readonly #log: string[] = [];
   /** The last state seen in each entry of the browser's history. */
@@ -98,7 +121,7 @@ export class Walk {
   #shown!: Shown;
   /** The state of free play before the current activity. */
   #home: Shown | null = null;
-  #notes = 0;
+  readonly #notes: string[] = [];
   #answers: string[] = [];
 
   constructor(page: WalkedPage, seed: number) {
@@ -113,6 +136,8 @@ export class Walk {
     } catch (error) {
       const last = this.#log.slice(-10).join('\n');
       throw new Error(`Move ${this.#log.length} has failed:\n${last}\n${(error as Error).message}`, { cause: error });
+    } finally {
+      await this.#page.closeTab();
     }
   }
 
@@ -130,6 +155,7 @@ export class Walk {
     await this.#page.reload();
     await this.#expect(this.#shown, []);
     await this.#expectAnswersKept();
+    await this.#expectNotesListed();
   }
 
   #moves(): [weight: number, name: string, move: Move][] {
@@ -138,12 +164,15 @@ export class Walk {
     const ofCluster: [number, string, Move][] = [
       [3, 'fault', () => this.#fault()],
       [2, 'command', () => this.#run(`docker service scale -d web=${this.#rng.int(7)}`)],
-      [1, 'write a file', () => this.#run(`echo text > note-${++this.#notes}`)],
+      [1, 'write a file', () => this.#writeNote()],
       [2, 'advance', () => this.#page.script('time.advance', 1 + this.#rng.int(20))],
       [2, 'rewind', () => this.#rewind()],
       [1, 'share', () => this.#share()],
+      [2, 'second tab', () => this.#useSecondTab()],
+      [2, 'close and come back', () => this.#comeBack()],
     ];
     return [
+      [2, 'close and follow a link', () => this.#replaceTab(...this.#pick(LINKS))],
       [3, 'back', () => this.#go('back')],
       [3, 'forward', () => this.#go('forward')],
       ...(isSlide ? [] : ofCluster),
@@ -230,9 +259,65 @@ export class Walk {
     return this.#page.script('fault', power ? 'power-off' : 'power-on', name);
   }
 
-  async #run(command: string): Promise<unknown> {
-    const host = ((await this.#page.script('snapshot')) as Snapshot).machines.find(({ power }) => power);
-    return host !== undefined && this.#page.script('run', host.name, command);
+  async #run(command: string, page = this.#page): Promise<unknown> {
+    const host = ((await page.script('snapshot')) as Snapshot).machines.find(({ power }) => power);
+    return host !== undefined && page.script('run', host.name, command);
+  }
+
+  async #writeNote(page = this.#page): Promise<boolean> {
+    const note = `note-${this.#notes.length}.txt`;
+    if ((await this.#run(`echo text > ${note}`, page)) === false) return false;
+    this.#notes.push(note);
+    return true;
+  }
+
+  /** Every file that any tab has written is in an entry of My work. */
+  async #expectNotesListed(): Promise<void> {
+    const listed = (await this.#page.autosaves()).filter(({ changedAt, actedAt }) => changedAt > 0 && actedAt > 0);
+    const files = JSON.stringify(listed.map(({ shells }) => shells.files));
+    deepStrictEqual(
+      this.#notes.filter((note) => !files.includes(note)),
+      [],
+    );
+  }
+
+  /** Another tab may work in any cluster that this one has left, so the walk forgets what those looked like. */
+  async #openTab(address: string, title: RegExp): Promise<WalkedPage> {
+    this.#log.push(`${this.#log.pop()} ${address}`);
+    this.#entries.clear();
+    this.#home = null;
+    const tab = await this.#page.openTab(address);
+    match((await tab.describe()).title, title);
+    return tab;
+  }
+
+  async #replaceTab(address: string, title = /^/): Promise<void> {
+    await this.#page.closeTab();
+    this.#page = await this.#openTab(address, title);
+  }
+
+  /** Both tabs work, in either order. */
+  async #useSecondTab(): Promise<void> {
+    const second = await this.#openTab(...this.#pick<[string, RegExp]>([['./', /^/], this.#pick(LINKS)]));
+    const tabs = [this.#page, second];
+    for (const tab of this.#pick([tabs, tabs.toReversed()])) await this.#writeNote(tab);
+    await second.closeTab();
+  }
+
+  /** The last work returns by the plain address or by its own link, whatever another tab has shown since. */
+  async #comeBack(): Promise<boolean> {
+    const { kind, address } = this.#shown;
+    if (kind === 'talk' || !(await this.#writeNote())) return false;
+    await (await this.#openTab(...this.#pick(LINKS))).closeTab();
+    const link = ['lesson', 'sheet'].includes(kind) ? address.replace(/&step=\d+/, '') : '';
+    await this.#replaceTab(`./${this.#pick(['', link])}`);
+    const shown = await this.#page.describe();
+    deepStrictEqual([shown.kind, shown.position], [kind, this.#shown.position]);
+    ok(
+      shown.cluster.notes.some((path) => path.endsWith(this.#notes.at(-1)!)),
+      'the last work is not back',
+    );
+    return true;
   }
 
   #rewind(): Promise<unknown> {
@@ -249,7 +334,8 @@ export class Walk {
     this.#home = null;
     // Other entries may have given answers in the same lesson, or worked in the same cluster.
     const isResumed =
-      wanted.kind === 'lesson' && [...this.#entries].some(([at, { title }]) => at !== next && title === wanted.title);
+      ['lesson', 'homework'].includes(wanted.kind) &&
+      [...this.#entries].some(([at, { title }]) => at !== next && title === wanted.title);
     const isShared = isResumed || ['free', 'talk'].includes(wanted.kind) || wanted.title.startsWith('Branch');
     const moved: (keyof Shown)[] = isResumed ? ['address', 'position'] : [];
     await this.#expect(wanted, ['answers', 'canContinue', ...moved, ...(isShared ? SHARED : [])]);

@@ -1,10 +1,12 @@
 /** Named timestamps on any branch. They are dropped when another cluster is loaded. */
+
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { SavedBookmark } from '../../protocol/autosave.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { timeText } from '../narration/time-text.ts';
 import { useCluster, type ViewId } from '../state/cluster-store.ts';
+import { noteUserWork } from '../state/stored-work.ts';
 import { lookAt, showBranch } from './time-control.ts';
 
 export interface Bookmark {
@@ -46,6 +48,7 @@ export function addBookmark(): number {
   const bookmark = { id: last, name: defaultName(at), at, branch, view };
   const list = [...bookmarksOf(useBookmarks.getState(), sessionNumber), bookmark].sort((a, b) => a.at - b.at);
   useBookmarks.setState({ list, sessionNumber });
+  noteUserWork();
   return last;
 }
 
@@ -64,10 +67,12 @@ export function exportBookmarks(): SavedBookmark[] {
 
 export function renameBookmark(id: number, name: string): void {
   useBookmarks.setState(({ list }) => ({ list: list.map((one) => (one.id === id ? { ...one, name } : one)) }));
+  noteUserWork();
 }
 
 export function removeBookmark(id: number): void {
   useBookmarks.setState(({ list }) => ({ list: list.filter((one) => one.id !== id) }));
+  noteUserWork();
 }
 
 /** Switches to the bookmark's branch and time. */

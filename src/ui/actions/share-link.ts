@@ -1,6 +1,8 @@
 /** Link sharing: creates a link to the moment that is shown, and opens sessions from the URL, a link or a file. */
 
+import { parseJson } from '../../lib/parse-json.ts';
 import type { SharedItem } from '../../protocol/import.ts';
+import { fieldsOf } from '../../protocol/untrusted.ts';
 import type { SessionSource } from '../../protocol/worker-messages.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { closeDialog, openDialog, useDialog } from '../state/dialog.ts';
@@ -15,9 +17,11 @@ import { embeddedIn, linkedView } from './requested-view.ts';
 /** Chat and mail programs truncate longer URLs; browsers accept far longer ones. */
 export const longestLink = 16_000;
 
+export type SharedSession = { link: string } | { file: string };
+
 interface SheetSharing {
   add(shared: Shared): Promise<Shared>;
-  open(sheet: unknown): Promise<void>;
+  open(session: SharedSession, sheet: unknown): Promise<boolean>;
 }
 
 let sheets: SheetSharing | undefined;
@@ -27,13 +31,11 @@ export function setSheetSharing(sharing: SheetSharing): void {
   sheets = sharing;
 }
 
-/** Opens the lab sheet that came with a session which has just opened, if there is one. An embedded page has no room for it. */
-export async function openSheetOf(source: SessionSource, hash = location.hash): Promise<void> {
-  const isLinked = 'link' in source && source.link === sessionInUrl(hash);
-  const sheet = isLinked
-    ? sheetInUrl(hash)
-    : 'file' in source && source.file.includes('"swarmscopeSheet"') && JSON.parse(source.file).sheet;
-  if (sheet && embeddedIn(location.search) === null) await sheets?.open(sheet);
+/** Returns the lab sheet that comes with a session, if there is one. An embedded page has no room for it. */
+function sheetOf(session: SharedSession): unknown {
+  if (embeddedIn(location.search) !== null) return null;
+  if ('link' in session) return session.link === sessionInUrl(location.hash) && sheetInUrl(location.hash);
+  return session.file.includes('"swarmscopeSheet"') && fieldsOf(parseJson(session.file)).sheet;
 }
 
 /** Called once before the page connects to the worker, which may already have opened the session in the URL. */
@@ -80,11 +82,16 @@ export function openLinkedAssignment(): void {
   if (assignmentInUrl(location) && embeddedIn(location.search) === null) openDialog('assignment-link');
 }
 
-/** Replays a session. Returns true if it is shown; otherwise a dialog or a notice explains why not. */
-export async function openSession(moment: SessionSource): Promise<boolean> {
-  const { hash } = location;
-  const { failure, kept: outcome, cancelled } = await call({ call: 'open', moment });
-  if (failure === null && !cancelled) void openSheetOf(moment, hash);
+/** Opens a session, with its lab sheet. Returns true if it is shown; otherwise a dialog or a notice explains why not. */
+export function openSession(moment: SessionSource): Promise<boolean> {
+  if ('kept' in moment || 'copy' in moment) return replaySession(moment);
+  const sheet = sheetOf(moment);
+  return sheet && sheets ? sheets.open(moment, sheet) : replaySession(moment);
+}
+
+/** Opens only the cluster of a session. */
+export async function replaySession(moment: SessionSource): Promise<boolean> {
+  const { failure, kept: outcome } = await call({ call: 'open', moment });
   return failure === null && (outcome === undefined || outcome.is === 'here');
 }
 

@@ -9,7 +9,6 @@ import { goTo } from '../state/activity/switching.ts';
 import { type ClusterState, useCluster } from '../state/cluster-store.ts';
 import { storeUntil } from '../state/first-paint.ts';
 import { useGuide } from '../state/guide.ts';
-import { useOpening } from '../state/opening.ts';
 import { printNote } from '../state/terminal-sessions.ts';
 import { call, hasOwnWorker, loadScenario } from '../state/worker-client.ts';
 import { refuse, shownTerminal } from './effects.ts';
@@ -23,7 +22,7 @@ const actionsKey = ({ actions }: ClusterState): string => `${actions.changedAt} 
 
 /** Returns null if the cluster that was replaced cannot be opened again. */
 export function replacementOf(before: ClusterState, now: ClusterState): Replacement | null {
-  if (before.entry === null || !isAutosaved() || useOpening.getState().autosaveNotice?.is === 'failed') return null;
+  if (before.entry === null || !isAutosaved()) return null;
   const isRestart = !now.isOpened && JSON.stringify(before.start) === JSON.stringify(now.start);
   return { cluster: before.entry, isRestart, actions: actionsKey(before) };
 }

@@ -102,7 +102,8 @@ function Overlays() {
   const hasMenu = useCluster((state) => state.menu !== null);
   const presenting = useIsPresenting();
   const hasRestoreNotice = useOpening(
-    (state) => (state.autosaveNotice ?? state.replay ?? state.cancelled) !== null || state.wasUnattended,
+    (state) =>
+      (state.saveFailure ?? state.autosaveNotice ?? state.replay ?? state.cancelled) !== null || state.wasUnattended,
   );
   const hasRescuedText = useEditors((state) => state.rescued.length > 0);
   const isImported = useCluster((state) => state.start?.imported !== undefined);

@@ -1,6 +1,6 @@
 /**
  * Autosave: asks the worker to save this tab's cluster, and sends it the view, the bookmarks and the activity to save with
- * it. `first-record.ts` decides at startup what to restore.
+ * it. `what-opens.ts` decides at startup what to restore.
  */
 
 import type { SavedView } from '../../protocol/autosave.ts';
@@ -13,32 +13,29 @@ import { storeUntil } from '../state/first-paint.ts';
 import { useOpening } from '../state/opening.ts';
 import { askForPersistentStorage } from '../state/persistent-storage.ts';
 import { call, onCommandRun, onMessage, send } from '../state/worker-client.ts';
+import { reportAuthorship } from './activities/authorship.ts';
 
-/** The entry that the worker has written last. */
-let written: string | null = null;
+/** The entry that the worker has written last, and the time of the user's last action in it in this tab. */
+let written = { id: '', actedAt: 0 };
 let lastSent = '';
 let remembered = '';
 
-/** Called once. It begins with the first cluster, so that no input comes before it. */
+/** Called once, before the page connects to the worker. Saving begins with the first cluster, so that no input comes before it. */
 export async function startAutosave(): Promise<void> {
-  await storeUntil(() => useCluster.getState().snapshot !== null);
-  onMessage('kept', ({ id }) => {
-    written = id;
+  reportAuthorship();
+  onMessage('kept', ({ id, actedAt, hasUnsaved }) => {
+    written = { id, actedAt };
     update();
-    if (useOpening.getState().autosaveNotice?.is === 'failed') useOpening.setState({ autosaveNotice: null });
+    if (!hasUnsaved) useOpening.setState({ saveFailure: null });
   });
-  onMessage('kept-failed', ({ why, isFull }) => {
-    if (useOpening.getState().autosaveNotice?.is !== 'aside')
-      useOpening.setState({ autosaveNotice: { is: 'failed', why, isFull } });
-  });
+  onMessage('kept-failed', ({ why, isFull }) => useOpening.setState({ saveFailure: { why, isFull } }));
   onMessage('history-full', () => useOpening.setState({ autosaveNotice: { is: 'history full' } }));
+  await storeUntil(() => useCluster.getState().snapshot !== null);
   useCluster.subscribe(({ view }, before) => view !== before.view && update());
   for (const store of [useActivity, useBookmarks, useClusterOwner]) store.subscribe(update);
   update();
-  const { kept: isSaved, id, besideNewer } = await call({ call: 'keep' });
+  const { kept: isSaved, besideNewer } = await call({ call: 'keep' });
   if (!isSaved) return;
-  written ??= id;
-  update();
   addEventListener('beforeunload', () => send({ type: 'save-now' }));
   onCommandRun(() => void askForPersistentStorage());
   if (besideNewer) useOpening.setState({ autosaveNotice: { is: 'beside newer' } });
@@ -52,7 +49,7 @@ function update(): void {
   const text = JSON.stringify([cluster, view]);
   if (text !== lastSent) send({ type: 'view', entry: cluster, view });
   lastSent = text;
-  if (cluster === written) remember(cluster, activity.kind);
+  if (cluster === written.id) remember(activity.kind);
 }
 
 /** A talk returns only through its own entry of the browser's history, so its cluster is saved as one of free play. */
@@ -60,17 +57,19 @@ function currentView(): SavedView {
   const state = useActivity.getState();
   const { student } = useClusterOwner.getState();
   const record = state.activity.kind === 'talk' ? undefined : recordOf(state);
-  return { lens: useCluster.getState().view, marks: exportBookmarks(), student, record, ...state.details };
+  const title = record && state.activity.kind !== 'free' ? state.title : undefined;
+  return { title, lens: useCluster.getState().view, marks: exportBookmarks(), student, record, ...state.details };
 }
 
-/** Stores the cluster's id, so that a new tab finds it. */
-function remember(id: string, kind: string): void {
-  if (remembered === `${id} ${kind}`) return;
-  remembered = `${id} ${kind}`;
+/** Stores the cluster's id, so that a new tab finds it. One that was only looked at takes no other's place. */
+function remember(kind: string): void {
+  const { id, actedAt } = written;
+  if (remembered === `${id} ${actedAt} ${kind}`) return;
+  remembered = `${id} ${actedAt} ${kind}`;
+  const keys = kind === 'talk' ? [] : kind === 'free' ? [LAST_CLUSTER_KEY, HOME_CLUSTER_KEY] : [LAST_CLUSTER_KEY];
   try {
     sessionStorage.setItem(LAST_CLUSTER_KEY, id);
-    if (kind !== 'talk') localStorage.setItem(LAST_CLUSTER_KEY, id);
-    if (kind === 'free') localStorage.setItem(HOME_CLUSTER_KEY, id);
+    for (const key of keys) if (actedAt > 0 || localStorage.getItem(key) === null) localStorage.setItem(key, id);
   } catch {
     // Storage may be forbidden or full: then this cluster is found in the list only.
   }

@@ -6,11 +6,11 @@
 import { t } from '@lingui/core/macro';
 import { defaultScenario, scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { NoEngineMessage, PageMessage, WorkerMessage } from '../../protocol/worker-messages.ts';
-import { type FirstRecord, firstRecord } from '../state/activity/first-record.ts';
+import { firstRecord } from '../state/activity/first-record.ts';
 import { type Activity, FREE_PLAY } from '../state/activity/record.ts';
+import type { Opening } from '../state/activity/what-opens.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
 import { requestedScenario } from '../state/requested-scenario.ts';
-import { sessionInUrl } from '../state/requested-session.ts';
 import { connectServed, servedSession } from '../state/server-connection.ts';
 import type { WorkerConnection } from '../state/worker-client.ts';
 
@@ -31,9 +31,7 @@ interface Booted {
   /** The error in the scenario that the URL asks for; empty if there is none. */
   scenarioFailure: string;
   /** The activity to begin with. */
-  first: FirstRecord;
-  /** The worker has been asked for saved work. */
-  isOpening: boolean;
+  first: Opening;
 }
 
 function boot(): Booted {
@@ -56,16 +54,13 @@ function boot(): Booted {
       early,
       onBroken: () => {},
       scenarioFailure: '',
-      first: { record: FREE_PLAY, clusters: [], followsAutosave: false },
-      isOpening: false,
+      first: { record: FREE_PLAY, from: null, followsAutosave: false },
     };
   }
   const served = servedSession();
   const { start, failure } = served === null ? requestedScenario(location.search) : { start: null, failure: '' };
-  const session = sessionInUrl(location.hash);
   const first = firstRecord();
-  const kept = first.clusters;
-  const from = kept.length > 0 ? { kept } : session !== null ? { link: session } : null;
+  const { from } = first;
   // The worker would otherwise play for as long as the page takes to load.
   const paused = new URLSearchParams(location.search).has('paused');
   const load: PageMessage | null = start && {
@@ -95,7 +90,6 @@ function boot(): Booted {
     },
     scenarioFailure: failure,
     first,
-    isOpening: load !== null && from !== null,
   };
 }
 

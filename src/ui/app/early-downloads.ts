@@ -20,7 +20,7 @@ function download(rel: 'modulepreload' | 'prefetch', files: string[]): Promise<u
 }
 
 async function downloadInStages(): Promise<void> {
-  const { kind } = activityInAddress(location.search);
+  const { kind } = activityInAddress(location.search, location.hash);
   const activity = kind === 'lesson' ? lesson : kind === 'talk' ? talk : null;
   await download('modulepreload', page);
   const activityCode = download('modulepreload', activity ?? []);

@@ -30,6 +30,7 @@ export const dialogs: Record<DialogId, ComponentType> = {
   form: lazyDialog(prefetched(() => import('../features/forms/form-dialog.tsx'))),
   starts: NewClusterDialog,
   import: NewClusterDialog,
+  'my-work': lazyDialog(prefetched(() => import('../features/sharing/autosave/my-work.tsx'))),
   assumptions: lazyDialog(prefetched(() => import('./new-cluster/assumptions-dialog.tsx'))),
   help: lazyDialog(prefetched(() => import('./top-bar/help-dialog.tsx'))),
   palette: lazyDialog(prefetched(() => import('./palette/palette-dialog.tsx'))),

@@ -33,7 +33,7 @@ declare global {
 }
 
 export function startPage(): void {
-  const { link, cluster, loadCluster, early, onBroken, scenarioFailure, isOpening } = booted;
+  const { link, cluster, loadCluster, early, onBroken, scenarioFailure } = booted;
   if (cluster === 'linked') deferFirstCluster(loadCluster);
   startTheme();
   startPresentationMode();
@@ -53,8 +53,11 @@ export function startPage(): void {
   // The last cluster is restored first, so that it stays if the stack cannot be imported.
   if (!isComparisonFrame() && /[?&]stack=/.test(location.search)) void firstPaint.then(() => openDialog('import'));
   if (!isComparisonFrame()) startSharing();
-  if (!isComparisonFrame()) startActivities(booted.first, isOpening);
+  if (!isComparisonFrame()) startActivities(booted.first);
   if (!isComparisonFrame()) applyRequestedView(location.search);
+  // The call fails only if the simulation has crashed, which has its own dialog.
+  if (!isComparisonFrame() && isAutosaved())
+    startAutosave().catch((error) => console.debug('Autosave did not start:', error));
   const first = cluster === 'recorded' && readFirstSnapshot();
   if (first) showFirstSnapshot(first);
   if (cluster === 'recorded') loadCluster();
@@ -62,9 +65,6 @@ export function startPage(): void {
   // The worker may have failed already, and a cluster that is shown clears the report.
   onBroken((message) => useCluster.getState().crashed(message, ''));
   if (!isComparisonFrame()) startPace();
-  // The call fails only if the simulation has crashed, which has its own dialog.
-  if (!isComparisonFrame() && isAutosaved())
-    startAutosave().catch((error) => console.debug('Autosave did not start:', error));
   pauseWhenUnattended();
   window.swarmscope = createSwarmscope();
 }

@@ -8,8 +8,9 @@ import { create } from 'zustand';
 import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { CompareWith } from '../../protocol/worker-messages.ts';
+import { unlessAborted } from './abortable.ts';
 import { settleActivity, useActivity } from './activity/activity.ts';
-import { continueInCopy, enterActivity, leaveActivity, onActivityEnd } from './activity/switching.ts';
+import { atActivityEnd, continueInCopy, duringActivity, enterActivity, leaveActivity } from './activity/switching.ts';
 import { type ClusterState, isPast, useCluster } from './cluster-store.ts';
 import type { Comparison, Move } from './comparison-plan.ts';
 import { splitRef } from './rows.ts';
@@ -73,9 +74,6 @@ const set = useComparison.setState;
 
 type Plan = Omit<Comparison, 'id'> & { id?: string };
 
-/** The worker's preparation of the latest comparison. It never rejects. */
-let preparing: Promise<boolean> = Promise.resolve(false);
-
 /** Starts a comparison as the page's activity. Resolves to false and sets `failure` if it cannot. */
 export async function compare(plan: Plan): Promise<boolean> {
   if (!hasOwnWorker()) {
@@ -83,31 +81,35 @@ export async function compare(plan: Plan): Promise<boolean> {
     return false;
   }
   const isOfBranches = 'branch' in plan.with;
-  const { isWanted, ended } = enterActivity({ kind: 'comparison', preset: plan.id ?? '', plan }, plan.title);
+  const { ended } = enterActivity({ kind: 'comparison', preset: plan.id ?? '', plan }, plan.title);
+  atActivityEnd(endComparison);
   set({ isPreparing: true });
-  await ended;
-  // Both branches belong to the cluster that is shown.
-  if (isOfBranches && isWanted()) await continueInCopy();
-  if (!isWanted()) return false;
-  if (await connect(plan, plan.with, !isOfBranches)) return true;
-  if (isWanted()) await leaveActivity({ isFailure: true });
-  return false;
+  const isStarted = await duringActivity(async (signal) => {
+    await unlessAborted(signal, ended);
+    // Both branches belong to the cluster that is shown.
+    if (isOfBranches) await unlessAborted(signal, continueInCopy());
+    if (await unlessAborted(signal, connect(plan, plan.with, !isOfBranches))) return true;
+    await leaveActivity({ isFailure: true });
+    return false;
+  });
+  return isStarted ?? false;
 }
 
 /** Continues the comparison that was saved with the cluster. Resolves to false if its other side is gone. */
 export async function resumeComparison(plan: Plan, both: boolean): Promise<boolean> {
-  const { turn } = useActivity.getState();
+  const { signal } = useActivity.getState();
+  atActivityEnd(endComparison);
   useActivity.setState({ title: plan.title });
   const isResumed = await connect(plan, 'branch' in plan.with ? plan.with : { autosaved: true }, both);
-  return isResumed || turn !== useActivity.getState().turn;
+  return isResumed || signal.aborted;
 }
 
 function connect(plan: Plan, other: CompareWith, both: boolean): Promise<boolean> {
-  const { turn } = useActivity.getState();
+  const { signal } = useActivity.getState();
   const prepare = async (): Promise<boolean> => {
     await call({ call: 'compare', with: other });
     await call({ call: 'compare-both', on: both });
-    if (turn !== useActivity.getState().turn) return false;
+    if (signal.aborted) return false;
     const { port1, port2 } = new MessageChannel();
     openComparisonPort(port2);
     window.swarmscopeBeside = { port: port1, left: useCluster, attach };
@@ -118,9 +120,10 @@ function connect(plan: Plan, other: CompareWith, both: boolean): Promise<boolean
     return true;
   };
   set({ isPreparing: true, failure: '' });
-  preparing = prepare()
+  const preparing = prepare()
     .catch((error: Error) => Boolean(set({ failure: error.message })))
     .finally(() => set({ isPreparing: false }));
+  atActivityEnd(() => preparing);
   return preparing;
 }
 
@@ -147,8 +150,7 @@ useComparison.subscribe(({ active, both }, before) => {
   settleActivity({ activity: { kind: 'comparison', preset: active.id ?? '', plan: active, both } });
 });
 
-onActivityEnd((left) => {
-  if (left.kind !== 'comparison') return undefined;
+function endComparison(): undefined {
   forget();
   set({ isPreparing: false });
   // The sides part only once their entry is closed. A talk's slide has no cluster, and leaves it open.
@@ -157,8 +159,7 @@ onActivityEnd((left) => {
     stop();
     if (activity.kind !== 'comparison' && !useCluster.getState().crash) void call({ call: 'compare-end' });
   });
-  return preparing;
-});
+}
 
 function forget(): void {
   delete window.swarmscopeBeside;

@@ -6,6 +6,7 @@ export type DialogId =
   | 'form'
   | 'help'
   | 'starts'
+  | 'my-work'
   | 'import'
   | 'palette'
   | 'share'

@@ -2,9 +2,11 @@
  * A linked lesson or scene loads the page's first cluster itself. The default scenario is its fallback, and starts only
  * if something needs a cluster before that, or if the link leads nowhere.
  */
+
 import type { PageCall } from '../../protocol/worker-messages.ts';
 import { useCluster } from './cluster-store.ts';
 import { storeUntil } from './first-paint.ts';
+import { requestedScenario } from './requested-scenario.ts';
 
 /** Null once any cluster has been requested. */
 let loadFallback: (() => void) | null = null;
@@ -15,10 +17,14 @@ export function deferFirstCluster(load: () => void): void {
 
 export const isFirstClusterDeferred = (): boolean => loadFallback !== null;
 
-/** Makes sure that the worker will have a cluster for the call that is about to be sent. */
-export function provideClusterFor({ call }: PageCall): void {
-  if (call !== 'load') loadFallback?.();
+/** Makes sure that the worker will have a cluster for the call that is about to be sent, and returns the call to send. */
+export function provideClusterFor(request: PageCall): PageCall {
+  if (!loadFallback || request.call === 'kept') return request;
+  if (request.call !== 'load' && request.call !== 'open') loadFallback();
   loadFallback = null;
+  return request.call === 'open'
+    ? { ...request, otherwise: requestedScenario(location.search).start, clients: true }
+    : request;
 }
 
 /** Resolves once the page has a cluster, which is the fallback unless another has been requested. */

@@ -2,7 +2,9 @@
  * Signals the first paint of a cluster. Everything that it does not need (pointer input, terminals, inspector, lanes)
  * loads afterwards.
  */
+
 import { useEffect, useState } from 'react';
+import { unlessAborted } from './abortable.ts';
 import { useCluster } from './cluster-store.ts';
 
 let resolveViewMounted: () => void = () => {};
@@ -17,8 +19,13 @@ export function markViewMounted(): void {
 
 export const nextFrame = (): Promise<void> => new Promise((resolve) => requestAnimationFrame(() => resolve()));
 
-/** Waits until the store satisfies a condition. */
-export function storeUntil(condition: () => boolean): Promise<void> {
+/** Waits until the store satisfies a condition. Rejects if the signal has been aborted. */
+export function storeUntil(condition: () => boolean, signal?: AbortSignal): Promise<void> {
+  if (signal)
+    return unlessAborted(
+      signal,
+      storeUntil(() => signal.aborted || condition()),
+    );
   return new Promise((resolve) => {
     if (condition()) {
       resolve();

@@ -5,14 +5,16 @@ import type { ReplayReport } from '../../protocol/replay.ts';
 import type { AutosaveOutcome, OpeningWorld, SessionSource } from '../../protocol/worker-messages.ts';
 
 /** A notice about autosaved sessions. */
-export type AutosaveNotice =
-  | AutosaveOutcome
-  | { is: 'failed'; why: string; isFull?: boolean }
-  | { is: 'history full' }
-  | { is: 'beside newer' }
-  | { is: 'new version' };
+export type AutosaveNotice = AutosaveOutcome | { is: 'history full' } | { is: 'beside newer' } | { is: 'new version' };
+
+export interface SaveFailure {
+  why: string;
+  isFull?: boolean;
+}
 
 interface OpeningState {
+  /** Set until all of this tab's work has been saved, whichever cluster is shown. */
+  saveFailure: SaveFailure | null;
   /** Another session is loading. */
   opening: OpeningWorld | null;
   /** The worker keeps trying to download code that it needs. */
@@ -33,6 +35,7 @@ interface OpeningState {
 }
 
 export const useOpening = create<OpeningState>()(() => ({
+  saveFailure: null,
   opening: null,
   isWaitingForCode: false,
   autosaveNotice: null,

@@ -118,7 +118,7 @@ export function send(message: PageMessage): void {
 /** Makes a call and resolves to its result. Rejects if the worker reports a failure. */
 export function call<Kind extends PageCall['call']>(request: PageCall<Kind>): Promise<PageCallResult<Kind>> {
   return new Promise((resolve, reject) => {
-    provideClusterFor(request as PageCall);
+    const sent = provideClusterFor(request as PageCall);
     lastCall += 1;
     const { sessionNumber } = useCluster.getState();
     pending.set(lastCall, {
@@ -127,7 +127,7 @@ export function call<Kind extends PageCall['call']>(request: PageCall<Kind>): Pr
       resolve: (result) => resolve(result as PageCallResult<Kind>),
       reject,
     });
-    send({ type: 'call', id: lastCall, call: request as PageCall });
+    send({ type: 'call', id: lastCall, call: sent });
   });
 }
 

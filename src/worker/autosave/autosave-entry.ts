@@ -6,22 +6,26 @@
 
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
-import type { SavedView } from '../../protocol/autosave.ts';
+import { type AutosaveSummary, NO_WORK, type SavedView, studentOf, type WorkTimes } from '../../protocol/autosave.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Start } from '../../protocol/start.ts';
+import type { UserAction } from '../../protocol/undo.ts';
 import { fieldsOf } from '../../protocol/untrusted.ts';
 import type { ActionLog } from '../../sandbox/history/action-log.ts';
-import { positionSchema } from '../../sandbox/replay/saved-actions.ts';
+import { actionSchema, positionSchema } from '../../sandbox/replay/saved-actions.ts';
 import { readSavedFiles } from '../../sandbox/saved/read-saved-files.ts';
-import type { SavedFiles } from '../../sandbox/saved/saved-files.ts';
+import { withBookmarks } from '../../sandbox/saved/saved-bookmarks.ts';
+import { listSavedFiles, type SavedFiles } from '../../sandbox/saved/saved-files.ts';
 import { InvalidSessionError, type SavedSession } from '../../sandbox/saved/saved-session.ts';
 import { readSessionFile } from '../../sandbox/saved/session-file.ts';
 import type { Position, RecordedInput } from '../../sandbox/simulation/recording.ts';
 import type { SavedShell } from '../../shell/saved-shell.ts';
 
 /** The position of a saved run, and everything else that is not an input. */
-export interface AutosaveHead extends Pick<SavedSession, 'outcome' | 'branches' | 'branch'> {
+export interface AutosaveHead extends Pick<SavedSession, 'outcome' | 'branches' | 'branch'>, Partial<WorkTimes> {
   id: string;
+  /** Differs with every write. Earlier releases stored neither this nor the `WorkTimes`. */
+  revision?: string;
   /** The saved format. Only format 2 has an outcome and branches. */
   form: 1 | 2;
   title: string;
@@ -46,7 +50,7 @@ export interface AutosaveHead extends Pick<SavedSession, 'outcome' | 'branches' 
   /** Unix time in milliseconds. */
   savedAt: number;
   /** Why the last attempt to open it failed. */
-  aside?: string;
+  aside?: string | undefined;
 }
 
 /** The second cluster of a comparison, up to its live end. */
@@ -75,6 +79,11 @@ export interface AutosaveBatch {
   start?: Start;
   from: number;
   inputs: RecordedInput[];
+}
+
+export interface StoredEntry {
+  head: AutosaveHead;
+  batches: readonly AutosaveBatch[];
 }
 
 const statesSchema = v.record(
@@ -143,4 +152,42 @@ export function readSavedShells(value: unknown): SavedShells {
 export function readPlayhead({ shown, playhead }: AutosaveHead): Position | Pick<Position, 'at'> | null {
   if (v.is(positionSchema, playhead)) return playhead;
   return typeof shown === 'number' ? { at: shown } : null;
+}
+
+/** Throws `InvalidSessionError`. */
+export function restoreEntry({ head: stored, batches }: StoredEntry): { session: SavedSession; head: AutosaveHead } {
+  const head = { ...stored, ...workTimesOf(stored), shells: readSavedShells(stored.shells) };
+  const marks = head.view?.marks;
+  const session = withBookmarks(sessionOf(head, batches), Array.isArray(marks) ? marks : [], head.branch ?? 1);
+  return { session: { ...session, files: head.shells.files }, head };
+}
+
+/** For an entry of an earlier release, anything that its scenario would not make again counts as work. */
+export function workTimesOf(head: AutosaveHead): WorkTimes {
+  const { changedAt, actedAt, userInputs = head.inputs, view, shells } = head;
+  if (typeof changedAt === 'number' && typeof actedAt === 'number') return { changedAt, actedAt };
+  const hasWork =
+    userInputs !== 0 ||
+    view?.marks?.length ||
+    view?.step ||
+    view?.sheet ||
+    listSavedFiles(readSavedShells(shells).files).length;
+  const savedAt = Number(head.savedAt) || 1;
+  return hasWork ? { changedAt: savedAt, actedAt: savedAt } : NO_WORK;
+}
+
+export function summaryOf(head: AutosaveHead): Omit<AutosaveSummary, 'elsewhere' | 'isUnsaved'> {
+  const { id, title, at, savedAt, aside, view, actions, branch = 1 } = head;
+  const { action } = fieldsOf([fieldsOf(actions?.[branch - 1]).done].flat().at(-1));
+  return {
+    ...workTimesOf(head),
+    id,
+    title: String(title),
+    at: Number(at),
+    savedAt: Number(savedAt),
+    view: fieldsOf(view),
+    lastAction: v.is(actionSchema, action) ? (action as UserAction) : null,
+    aside: aside ?? null,
+    student: studentOf(view),
+  };
 }

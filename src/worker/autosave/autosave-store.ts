@@ -1,31 +1,118 @@
 /**
- * Stores autosave entries in IndexedDB. A database that a newer version has upgraded is left alone, and a fallback
- * database is used instead.
+ * Stores autosave entries in IndexedDB. A connection that fails, or that the browser closes, is opened again by the next
+ * request. A database that a newer version has upgraded is left alone, and a fallback database is used instead.
  */
-import type { AutosaveBatch, AutosaveHead } from './autosave-entry.ts';
+import { t } from '@lingui/core/macro';
+import type { AutosaveBatch, AutosaveHead, StoredEntry } from './autosave-entry.ts';
 
 const NAME = 'swarmscope';
 const VERSION = 1;
 
+/** A browser may never answer the request for its database, and commands must not wait for ever. */
+const PATIENCE_MS = 10_000;
+
+export interface EntryUpdate {
+  head: AutosaveHead;
+  /** Batch 0 replaces all others. */
+  batch?: AutosaveBatch;
+}
+
+/** Every method rejects while IndexedDB is unavailable. */
 export interface AutosaveStore {
-  /** True if the default database belongs to a newer version, so a fallback is used. */
-  readonly usesFallbackStore: boolean;
-  /** Writes both in one transaction, and resolves when it has committed. */
-  put(head: AutosaveHead, batch: AutosaveBatch | null): Promise<void>;
+  /** Resolves to true if the default database belongs to a newer version. */
+  usesFallback(): Promise<boolean>;
+  /** Reads the head and writes what `decide` returns, in one transaction. Resolves to that when it has committed. */
+  update(id: string, decide: (stored: AutosaveHead | undefined) => EntryUpdate | null): Promise<EntryUpdate | null>;
   heads(): Promise<AutosaveHead[]>;
-  read(id: string): Promise<{ head: AutosaveHead; batches: AutosaveBatch[] } | null>;
+  read(id: string): Promise<StoredEntry | null>;
   drop(id: string): Promise<void>;
 }
 
-/** Rejects where IndexedDB is unavailable (private windows, pages opened from a file). */
-export async function openAutosaveStore(): Promise<AutosaveStore> {
-  try {
-    return storeOn(await open(NAME), false);
-  } catch (error) {
-    if (!(error instanceof DOMException) || error.name !== 'VersionError') throw error;
-    return storeOn(await open(`${NAME}-${VERSION}`), true);
+type Work<Result> = (heads: IDBObjectStore, batches: IDBObjectStore) => Promise<Result>;
+
+const batchesOf = (id: string): IDBKeyRange => IDBKeyRange.bound([id, 0], [id, Number.MAX_SAFE_INTEGER]);
+
+export class IndexedStore implements AutosaveStore {
+  #connection: Promise<IDBDatabase> | null = null;
+
+  async usesFallback(): Promise<boolean> {
+    return (await this.#connect()).name !== NAME;
+  }
+
+  update(...[id, decide]: Parameters<AutosaveStore['update']>): Promise<EntryUpdate | null> {
+    return this.#transact('readwrite', async (heads, batches) => {
+      const update = decide(await answer<AutosaveHead | undefined>(heads.get(id)));
+      if (update?.batch?.number === 0) batches.delete(batchesOf(id));
+      if (update?.batch) batches.put(update.batch);
+      if (update) heads.put(update.head);
+      heads.transaction.commit();
+      return update;
+    });
+  }
+
+  heads(): Promise<AutosaveHead[]> {
+    return this.#transact('readonly', (heads) => answer(heads.getAll()));
+  }
+
+  read(id: string): Promise<StoredEntry | null> {
+    return this.#transact('readonly', async (heads, batches) => {
+      const [head, all] = await Promise.all([
+        answer<AutosaveHead | undefined>(heads.get(id)),
+        answer<AutosaveBatch[]>(batches.getAll(batchesOf(id))),
+      ]);
+      return head ? { head, batches: all } : null;
+    });
+  }
+
+  drop(id: string): Promise<void> {
+    return this.#transact('readwrite', async (heads, batches) => {
+      heads.delete(id);
+      batches.delete(batchesOf(id));
+    });
+  }
+
+  /** A browser need not announce that it has closed a connection, so a failure is tried once more on a new one. */
+  async #transact<Result>(mode: IDBTransactionMode, work: Work<Result>): Promise<Result> {
+    const connection = this.#connect();
+    const database = await connection;
+    try {
+      return await transact(database, mode, work);
+    } catch (error) {
+      if (isNamed(error, 'QuotaExceededError')) throw error;
+      database.close();
+      if (this.#connection === connection) this.#connection = null;
+      return transact(await this.#connect(), mode, work);
+    }
+  }
+
+  /** After the deadline, requests fail at once until the browser has answered. */
+  #connect(): Promise<IDBDatabase> {
+    this.#connection ??= new Promise((resolve, reject) => {
+      let isLate = false;
+      const deadline = setTimeout(() => {
+        isLate = true;
+        reject(new Error(t`its storage does not answer`));
+      }, PATIENCE_MS);
+      const onOpen = (database: IDBDatabase): void => {
+        if (isLate) this.#connection = Promise.resolve(database);
+        resolve(database);
+      };
+      const onError = (error: unknown): void => {
+        this.#connection = null;
+        reject(error);
+      };
+      void open(NAME)
+        .catch((error: unknown) =>
+          isNamed(error, 'VersionError') ? open(`${NAME}-${VERSION}`) : Promise.reject(error),
+        )
+        .then(onOpen, onError)
+        .finally(() => clearTimeout(deadline));
+    });
+    return this.#connection;
   }
 }
+
+const isNamed = (error: unknown, name: string): boolean => error instanceof DOMException && error.name === name;
 
 function open(name: string): Promise<IDBDatabase> {
   return new Promise((resolve, reject) => {
@@ -35,7 +122,7 @@ function open(name: string): Promise<IDBDatabase> {
       request.result.createObjectStore('batches', { keyPath: ['id', 'number'] });
     };
     request.onsuccess = () => {
-      // A newer version in another tab may upgrade the database. This tab then continues without autosave.
+      // A newer version in another tab may upgrade the database.
       request.result.onversionchange = () => request.result.close();
       resolve(request.result);
     };
@@ -43,55 +130,26 @@ function open(name: string): Promise<IDBDatabase> {
   });
 }
 
-function storeOn(database: IDBDatabase, usesFallbackStore: boolean): AutosaveStore {
-  const inBoth = (mode: IDBTransactionMode) => {
+/** Resolves when the transaction has committed. If `work` throws, none of its writes count. */
+function transact<Result>(database: IDBDatabase, mode: IDBTransactionMode, work: Work<Result>): Promise<Result> {
+  return new Promise((resolve, reject) => {
     const transaction = database.transaction(['heads', 'batches'], mode);
-    return {
-      heads: transaction.objectStore('heads'),
-      batches: transaction.objectStore('batches'),
-      done: ended(transaction),
-    };
-  };
-  const batchesOf = (id: string) => IDBKeyRange.bound([id, 0], [id, Number.MAX_SAFE_INTEGER]);
-  return {
-    usesFallbackStore,
-    async put(head, batch) {
-      const { heads, batches, done } = inBoth('readwrite');
-      if (batch) batches.put(batch);
-      heads.put(head);
-      heads.transaction.commit();
-      await done;
-    },
-    async heads() {
-      return answer<AutosaveHead[]>(inBoth('readonly').heads.getAll());
-    },
-    async read(id) {
-      const { heads, batches } = inBoth('readonly');
-      const [head, all] = await Promise.all([
-        answer<AutosaveHead | undefined>(heads.get(id)),
-        answer<AutosaveBatch[]>(batches.getAll(batchesOf(id))),
-      ]);
-      return head ? { head, batches: all } : null;
-    },
-    async drop(id) {
-      const { heads, batches, done } = inBoth('readwrite');
-      heads.delete(id);
-      batches.delete(batchesOf(id));
-      await done;
-    },
-  };
+    const result = work(transaction.objectStore('heads'), transaction.objectStore('batches'));
+    transaction.oncomplete = () => resolve(result);
+    transaction.onabort = () => reject(transaction.error ?? new Error('the store gave up'));
+    result
+      .catch((error: unknown) => {
+        reject(error);
+        transaction.abort();
+      })
+      // Aborting throws if the browser has done so already.
+      .catch(reject);
+  });
 }
 
 function answer<Value>(request: IDBRequest): Promise<Value> {
   return new Promise((resolve, reject) => {
     request.onsuccess = () => resolve(request.result as Value);
     request.onerror = () => reject(request.error);
-  });
-}
-
-function ended(transaction: IDBTransaction): Promise<void> {
-  return new Promise((resolve, reject) => {
-    transaction.oncomplete = () => resolve();
-    transaction.onabort = () => reject(transaction.error ?? new Error('the store gave up'));
   });
 }

@@ -1,17 +1,17 @@
 /**
  * Autosave: decides what to save and when. An input is saved before it is acknowledged to the page, and the progress of
- * time is saved periodically. `autosave-writer.ts` does the writing.
+ * time is saved periodically. `tab-entries.ts` does the writing.
  */
-import type { SavedView } from '../../protocol/autosave.ts';
-import type { ReplayReport } from '../../protocol/replay.ts';
-import type { WorkerMessage } from '../../protocol/worker-messages.ts';
+import { NO_WORK, type SavedView, type WorkTimes } from '../../protocol/autosave.ts';
 import { quickOutcomeOf } from '../../sandbox/saved/outcome.ts';
 import { saveBranches } from '../../sandbox/saved/saved-branches.ts';
 import type { SavedSession } from '../../sandbox/saved/saved-session.ts';
-import type { Autosave, AutosaveSource, RestoredEntry, SavedPace } from './autosave-api.ts';
+import { type Autosave, type AutosaveHost, type AutosaveSource, newEntryId, type SavedPace } from './autosave-api.ts';
 import type { SavedShells, SavedSide } from './autosave-entry.ts';
-import { type AutosaveStore, openAutosaveStore } from './autosave-store.ts';
-import { type AutosaveState, AutosaveWriter } from './autosave-writer.ts';
+import type { AutosaveStore } from './autosave-store.ts';
+import type { AutosaveState } from './entry-writer.ts';
+import { TabEntries } from './tab-entries.ts';
+import { filesStamp } from './user-work.ts';
 
 /** The wall-clock interval between saves while time runs. */
 const EVERY_MS = 500;
@@ -23,100 +23,131 @@ const RETRY_MS = 10_000;
 /** The number of characters saved per terminal. */
 const MAX_SCREEN = 20_000;
 
-/** Rejects where IndexedDB is unavailable (private windows, pages opened from a file). */
-export async function openAutosave(unixNow: () => number, post: (message: WorkerMessage) => void): Promise<Autosave> {
-  return new Autosaver(await openAutosaveStore(), unixNow, post);
-}
-
-export class Autosaver extends AutosaveWriter implements Autosave {
-  readonly #post: (message: WorkerMessage) => void;
+export class Autosaver extends TabEntries implements Autosave {
+  readonly #unixNow: () => number;
+  readonly #host: AutosaveHost;
+  #world: AutosaveSource | null = null;
+  #isScripted = false;
   #hasFailed = false;
   #retryAt = 0;
   /** The least time between two saves of progress, given what the last one has cost. */
   #restMs = 0;
   /** The simulation whose recording is full. */
   #overflowed: AutosaveSource | null = null;
-  #announcedId: string | null = null;
+  #announced = '';
   /** The state at the last save. */
-  #last = { wall: 0, executed: -1, playing: false, speed: 0, files: '', shown: '', view: {} as SavedView };
+  #last = {
+    wall: 0,
+    executed: -1,
+    playing: false,
+    speed: 0,
+    files: '',
+    shown: '',
+    view: {} as SavedView,
+    times: NO_WORK,
+  };
 
-  constructor(store: AutosaveStore, unixNow: () => number, post: (message: WorkerMessage) => void) {
-    super(store, unixNow);
-    this.#post = post;
+  constructor(store: AutosaveStore, unixNow: () => number, host: AutosaveHost, locks: LockManager | undefined) {
+    super(store, locks);
+    this.#unixNow = unixNow;
+    this.#host = host;
   }
 
-  get writtenId(): string | null {
-    return this.#announcedId;
-  }
-
-  get usesFallbackStore(): boolean {
-    return this.store.usesFallbackStore;
-  }
-
-  async drop(id: string): Promise<void> {
-    await this.store.drop(id);
+  override async drop(id: string): Promise<void> {
+    await super.drop(id);
     this.#retryAt = 0;
   }
 
-  own(restored: RestoredEntry, match: ReplayReport['match']): void {
-    this.continueEntry(restored, match).catch((error: unknown) => this.#fail(error, this.#last.wall));
+  setScripted(world: AutosaveSource | null, isScripted: boolean): void {
+    world?.work.observe(this.#unixNow(), this.#isScripted);
+    this.#isScripted = isScripted;
   }
 
-  async leave(world: AutosaveSource | null, pace: SavedPace, wall: number): Promise<void> {
-    await Promise.all([world && this.#save(world, pace, wall), this.unlock()]);
+  noteAction(world: AutosaveSource, isChange: boolean): void {
+    world.work.note(this.#unixNow(), isChange);
+  }
+
+  timesOfShared(hasWork: boolean): WorkTimes {
+    return hasWork && !this.#isScripted ? { changedAt: this.#unixNow(), actedAt: 0 } : NO_WORK;
+  }
+
+  leave(world: AutosaveSource | null, pace: SavedPace, wall: number): void {
+    if (world) void this.#save(world, pace, wall);
+    this.leaveEntry();
+  }
+
+  continueInCopy(world: AutosaveSource, pace: SavedPace, wall: number): void {
+    this.leave(world, pace, wall);
+    this.onMoved(newEntryId(), world.work.times.changedAt);
   }
 
   saveInputs(world: AutosaveSource, pace: SavedPace, wall: number): Promise<void> | null {
     const { inputs, complete } = world.travel.branch.recording;
-    if (wall < this.#retryAt) return null;
-    const hasInputs = complete ? this.hasAll(world.entry, inputs) : this.#overflowed === world;
+    if (this.current?.isUnsaved) return wall < this.#retryAt ? null : this.#save(world, pace, wall);
+    const stored = this.current?.storedInputs;
+    const hasInputs = complete
+      ? inputs.length === stored?.length && inputs.at(-1) === stored.at(-1)
+      : this.#overflowed === world;
     if (hasInputs && this.#last.files === stampOf(world)) return null;
     return this.#save(world, pace, wall);
   }
 
   saveProgress(world: AutosaveSource, pace: SavedPace, wall: number, isUrgent: boolean): number {
-    if (wall < this.#retryAt) return 0;
-    const { playing, speed, view, executed, shown, files } = this.#last;
-    // A change of play state, speed or view is saved at once.
-    if (playing === pace.playing && speed === pace.speed && view === world.view) {
-      const waitMs = isUrgent ? 0 : this.#last.wall + Math.max(playing ? EVERY_MS : 0, this.#restMs) - wall;
-      if (playing && waitMs > 0) return waitMs;
-      if (world.travel.branch.world.executed === executed && playheadOf(world) === shown && files === stampOf(world))
-        return 0;
-      if (waitMs > 0) return waitMs;
-    }
-    void this.#save(world, pace, wall);
-    return 0;
+    const retryMs = this.#hasFailed && !isUrgent ? Math.max(0, this.#retryAt - wall) : 0;
+    if (retryMs > 0 && this.current?.isUnsaved) return retryMs;
+    // Even without a change here, another tab may have saved its own position in the entry.
+    const waitMs = isUrgent || (this.#hasFailed && retryMs === 0) ? 0 : this.#dueInMs(world, pace, wall);
+    if (waitMs === 0) void this.#save(world, pace, wall);
+    return waitMs || retryMs;
   }
 
-  #save(world: AutosaveSource, pace: SavedPace, wall: number): Promise<void> {
-    const { entry, view } = world;
+  /** Returns null if there is nothing to save. */
+  #dueInMs(world: AutosaveSource, pace: SavedPace, wall: number): number | null {
+    const { playing, speed, view, times, executed, shown, files } = this.#last;
+    // An action, and a change of play state, speed or view, is saved at once.
+    if (playing !== pace.playing || speed !== pace.speed || view !== world.view || times !== world.work.times) return 0;
+    const waitMs = Math.max(0, this.#last.wall + Math.max(playing ? EVERY_MS : 0, this.#restMs) - wall);
+    if (playing && waitMs > 0) return waitMs;
+    const isSame = world.travel.branch.world.executed === executed && playheadOf(world) === shown;
+    return isSame && files === stampOf(world) ? null : waitMs;
+  }
+
+  async #save(world: AutosaveSource, pace: SavedPace, wall: number): Promise<void> {
+    const { view, work } = world;
     const { branch } = world.travel;
     const { executed } = branch.world;
     const stamp = stampOf(world);
     const { playing, speed } = pace;
-    this.#last = { playing, speed, wall, executed, files: this.#last.files, shown: playheadOf(world), view };
-    const { complete } = branch.recording;
-    const saved = complete ? this.save(entry, this.#stateOf(world, pace)) : this.#saveOverflowed(world);
-    return saved.then(
-      () => {
-        this.#last.files = stamp;
-        this.#hasFailed = false;
-        if (complete) this.#announce(entry);
-      },
-      (error: unknown) => this.#fail(error, wall),
-    );
+    work.observe(this.#unixNow(), this.#isScripted);
+    const { times } = work;
+    this.#world = world;
+    this.#last = { playing, speed, wall, executed, files: this.#last.files, shown: playheadOf(world), view, times };
+    if (this.#hasFailed && wall >= this.#retryAt) {
+      this.#retryAt = wall + RETRY_MS;
+      this.saveLeftEntries();
+    }
+    const saved = branch.recording.complete
+      ? this.save(world.entry, this.#stateOf(world, pace))
+      : this.#saveOverflowed(world);
+    const entry = this.current;
+    await saved;
+    if (entry?.isUnsaved) return;
+    this.#last.files = stamp;
+    if (entry) this.#announce(entry.id, world.work.hasActed ? times.actedAt : 0);
   }
 
   #stateOf(world: AutosaveSource, { playing, speed }: SavedPace): AutosaveState {
-    const startedAt = this.unixNow();
+    const startedAt = this.#unixNow();
     const { start, travel, view } = world;
     const { shown, isPast, position } = travel;
     const { session, shells, actions } = sideOf(world);
     const { swarmscope: _, ...run } = session;
     const otherSide = otherSideOf(world);
-    const state = {
+    const state: AutosaveState = {
       ...run,
+      ...world.work.times,
+      form: 2,
+      savedAt: startedAt,
       title: start.title,
       shown: isPast ? shown.now : null,
       ...(isPast && { playhead: position }),
@@ -127,7 +158,7 @@ export class Autosaver extends AutosaveWriter implements Autosave {
       actions,
       ...(otherSide && { otherSide }),
     };
-    this.#restMs = Math.min(MAX_EVERY_MS, (this.unixNow() - startedAt) / TIME_SHARE);
+    this.#restMs = Math.min(MAX_EVERY_MS, (this.#unixNow() - startedAt) / TIME_SHARE);
     return state;
   }
 
@@ -135,31 +166,37 @@ export class Autosaver extends AutosaveWriter implements Autosave {
   #saveOverflowed(world: AutosaveSource): Promise<void> {
     if (this.#overflowed !== world) {
       this.#overflowed = world;
-      this.#announcedId = null;
-      this.#post({ type: 'history-full' });
+      this.#host.post({ type: 'history-full' });
     }
-    return this.saveShells(world.entry, shellsOf(world));
+    return this.amend({ ...world.work.times, shells: shellsOf(world), savedAt: this.#unixNow() });
   }
 
-  #announce(id: string): void {
-    if (id === this.#announcedId) return;
-    this.#announcedId = id;
-    this.#post({ type: 'kept', id });
+  #announce(id: string, actedAt: number): void {
+    const message = { type: 'kept', id, actedAt, hasUnsaved: this.hasUnsaved } as const;
+    this.#hasFailed = message.hasUnsaved;
+    if (JSON.stringify(message) !== this.#announced) this.#host.post(message);
+    this.#announced = JSON.stringify(message);
   }
 
-  /**
-   * Handles a failed write (the store is full or gone). The page is notified once, and again when a later attempt
-   * succeeds.
-   */
-  #fail(error: unknown, wall: number): void {
-    this.#retryAt = wall + RETRY_MS;
-    this.#last.executed = -1;
+  /** A copy is not listed beside its original until the user acts in it. */
+  protected onMoved(id: string, sharedUpTo: number): void {
+    const world = this.#world!;
+    world.entry = id;
+    if (world.work.times.changedAt === sharedUpTo) world.work.forgetActions();
+    this.#host.post({ type: 'entry', id });
+  }
+
+  /** The page is notified once, and again when everything has been saved. */
+  protected onFailure(error: unknown): void {
+    this.#retryAt = this.#last.wall + RETRY_MS;
+    // A paused cluster has no tick that would schedule the next attempt.
+    this.#host.wake();
     if (this.#hasFailed) return;
     this.#hasFailed = true;
-    this.#announcedId = null;
+    this.#announced = '';
     // Some browsers give a storage error a name and no message.
     const { name, message } = error instanceof Error ? error : new Error(String(error));
-    this.#post({ type: 'kept-failed', why: message || name, isFull: name === 'QuotaExceededError' });
+    this.#host.post({ type: 'kept-failed', why: message || name, isFull: name === 'QuotaExceededError' });
   }
 }
 
@@ -206,16 +243,5 @@ function endOf(text: string): string {
 function stampOf(world: AutosaveSource): string {
   const other = world.otherSide && 'travel' in world.otherSide ? world.otherSide : null;
   const ofOther = other ? `${other.travel.branch.recording.inputs.length} ${stampOf(other)}` : '';
-  let count = 0;
-  let times = 0;
-  let size = 0;
-  for (const { files, directories } of Object.values(world.files)) {
-    for (const { modifiedMs, text } of Object.values(files)) {
-      count++;
-      times += modifiedMs;
-      size += text.length;
-    }
-    count += Object.keys(directories).length;
-  }
-  return `${count} ${times} ${size} ${ofOther}`;
+  return `${filesStamp(world.files)} ${ofOther}`;
 }

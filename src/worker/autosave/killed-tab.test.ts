@@ -2,13 +2,9 @@
  * Kills a tab at random points of one session: during a command, a write or a reopening. Everything that was
  * acknowledged must survive. `e2e/autosave.spec.ts` does the same to real tabs, a few times.
  */
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { testEvery } from '../../testing/fixtures/sample.ts';
 import { Disk, random, start, Tab } from '../../testing/fixtures/worker/fake-tab.ts';
-
-// Without Web Locks, every entry is available to the next tab.
-beforeAll(() => void vi.stubGlobal('navigator', {}));
-afterAll(() => vi.unstubAllGlobals());
 
 testEvery(2, [15, 50])('nothing that was acknowledged is lost in %i kills', async (kills) => {
   const disk = new Disk();

@@ -1,9 +1,6 @@
 /** Autosave loses nothing while its store opens, or while an entry passes from one tab to the next. */
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 import { Disk, start, Tab } from '../../testing/fixtures/worker/fake-tab.ts';
-
-beforeEach(() => void vi.stubGlobal('navigator', {}));
-afterEach(() => vi.unstubAllGlobals());
 
 const CREATE = { call: 'run', host: 'node1', command: 'docker config create note /etc/hostname' } as const;
 
@@ -14,9 +11,9 @@ async function savingTab(disk: Disk): Promise<Tab> {
   return tab;
 }
 
-async function savedConfigs(disk: Disk): Promise<string> {
-  const tab = new Tab(disk);
-  await tab.call({ call: 'open', moment: { kept: [...disk.heads.keys()] }, otherwise: start });
+async function savedConfigs(disk: Disk, locks?: object, kept = [...disk.heads.keys()]): Promise<string> {
+  const tab = new Tab(disk, locks);
+  await tab.call({ call: 'open', moment: { kept }, otherwise: start });
   const { result } = await tab.call({ ...CREATE, command: 'docker config ls --format "{{.Name}}"' });
   return result.screen;
 }
@@ -37,14 +34,6 @@ test('a command is acknowledged only once the store has opened and saved it', as
   expect(await savedConfigs(disk)).toBe('note');
 });
 
-test('a store that never opens is reported, and commands go on', async () => {
-  const disk = new Disk();
-  disk.opening = new Promise(() => {});
-  const tab = await savingTab(disk);
-  expect((await tab.call(CREATE)).result.exit).toBe(0);
-  expect(tab.received.map(({ type }) => type)).toContain('kept-failed');
-});
-
 test('an entry includes what its last tab wrote before it gave up the lock', async () => {
   const disk = new Disk();
   const leaving = await savingTab(disk);
@@ -53,8 +42,7 @@ test('an entry includes what its last tab wrote before it gave up the lock', asy
     await leaving.call(CREATE);
     return hold({ name });
   };
-  vi.stubGlobal('navigator', { locks: { request } });
-  expect(await savedConfigs(disk)).toBe('note');
+  expect(await savedConfigs(disk, { request })).toBe('note');
 });
 
 test('a free entry opens on a computer that is too busy to grant its lock in time', async () => {
@@ -64,6 +52,58 @@ test('a free entry opens on a computer that is too busy to grant its lock in tim
     if (signal) throw new DOMException('', 'TimeoutError');
     return hold({ name });
   };
-  vi.stubGlobal('navigator', { locks: { request, query: async () => ({}) } });
-  expect(await savedConfigs(disk)).toBe('note');
+  expect(await savedConfigs(disk, { request, query: async () => ({}) })).toBe('note');
+});
+
+const create = (tab: Tab, name: string) => tab.call({ ...CREATE, command: CREATE.command.replace('note', name) });
+
+async function twoTabsOnOneEntry(): Promise<[Disk, Tab, Tab]> {
+  const disk = new Disk();
+  const [first, second] = [await savingTab(disk), new Tab(disk)];
+  await first.call(CREATE);
+  await second.call({ call: 'open', moment: { kept: [first.id!] } });
+  return [disk, first, second];
+}
+
+test('without locks, a tab that only looks takes the entry from nobody', async () => {
+  const [disk, first, second] = await twoTabsOnOneEntry();
+  const id = first.id!;
+  await create(first, 'one');
+  await second.call({ call: 'advance', seconds: 5 });
+  expect((await second.call({ call: 'kept', ask: 'list' })).list).toMatchObject([{ id }]);
+  expect(first.id).toBe(id);
+  expect(await savedConfigs(disk, undefined, [id])).toBe('note\none');
+});
+
+test('without locks, two tabs that work in one entry end with one each', async () => {
+  const [disk, first, second] = await twoTabsOnOneEntry();
+  await create(second, 'two');
+  await create(first, 'one');
+  expect(await savedConfigs(disk, undefined, [first.id!])).toBe('note\none');
+  expect(await savedConfigs(disk, undefined, [second.id!])).toBe('note\ntwo');
+});
+
+test('an entry that another tab has deleted is written whole again', async () => {
+  const disk = new Disk();
+  const tab = await savingTab(disk);
+  await tab.call(CREATE);
+  await new Tab(disk).call({ call: 'kept', ask: { drop: tab.id! } });
+  await create(tab, 'one');
+  expect(await savedConfigs(disk)).toBe('note\none');
+});
+
+test('a cluster that the store refuses is listed and opened from memory, and saved later', async () => {
+  const disk = new Disk();
+  disk.isFull = true;
+  const tab = await savingTab(disk);
+  await tab.call(CREATE);
+  await tab.call({ call: 'load', start, paused: true });
+  const [{ id, isUnsaved }] = (await tab.call({ call: 'kept', ask: 'list' })).list;
+  expect(isUnsaved).toBe(true);
+  await tab.call({ call: 'open', moment: { kept: [id] } });
+  await create(tab, 'one');
+  await tab.call({ call: 'load', start, paused: true });
+  disk.isFull = false;
+  while (!tab.received.some(({ hasUnsaved }) => hasUnsaved === false)) await tab.step();
+  expect(await savedConfigs(disk, undefined, [id])).toBe('note\none');
 });

@@ -2,19 +2,11 @@
  * Checks the contents of links, files and autosaves, and that nothing is lost when a cluster cannot be opened or saved.
  */
 
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { SessionSource } from '../../protocol/worker-messages.ts';
 import { SessionRecording } from '../../sandbox/simulation/recording.ts';
 import { Disk, start, Tab } from '../../testing/fixtures/worker/fake-tab.ts';
-
-// Every lock is free.
-const locks = {
-  request: async (_name: string, _options: unknown, hold: () => Promise<void>) => hold(),
-  query: async () => ({ held: [] }),
-};
-beforeAll(() => void vi.stubGlobal('navigator', { locks }));
-afterAll(() => vi.unstubAllGlobals());
 
 const note = { host: 'node1', path: '/home/docker/note', text: 'remember\n' };
 
@@ -157,7 +149,9 @@ describe('an autosaved cluster', () => {
     const { tab, opened } = await reopen(disk, { kept: [id] });
     expect(opened).toMatchObject({ kept: { is: 'aside', id }, rescued: [note] });
     await run(tab, 'docker ps');
-    expect((await tab.call({ call: 'kept', ask: 'list' })).list).toMatchObject([{ id, files: 1 }]);
+    expect((await tab.call({ call: 'kept', ask: 'list' })).list).toContainEqual(
+      expect.objectContaining({ id, aside: expect.any(String) }),
+    );
   });
 
   test('that an earlier release set aside is tried again', async () => {
@@ -182,7 +176,7 @@ describe('an autosaved cluster', () => {
     }
     expect([...disk.heads.keys()]).toEqual(expect.arrayContaining(withWork));
     expect(disk.heads.size).toBe(withWork.length + 12);
-    expect((await tab.call({ call: 'kept', ask: 'list' })).list).toHaveLength(withWork.length - 1);
+    expect((await tab.call({ call: 'kept', ask: 'list' })).list).toHaveLength(withWork.length);
   });
 
   test('still gets its files saved when its recording is full', async () => {

@@ -4,7 +4,7 @@
  * then.
  */
 import { t } from '@lingui/core/macro';
-import type { SavedView } from '../../protocol/autosave.ts';
+import { NO_WORK, type SavedView, type WorkTimes } from '../../protocol/autosave.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
@@ -17,6 +17,7 @@ import type { World } from '../../sandbox/simulation/world.ts';
 import { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
 import { newEntryId } from '../autosave/autosave-api.ts';
 import type { SavedShells, SavedSide } from '../autosave/autosave-entry.ts';
+import { UserWork } from '../autosave/user-work.ts';
 import type { SessionPlatform } from '../platform.ts';
 import type { Buttons } from '../terminals/buttons.ts';
 import type { HostTerminal } from '../terminals/host-terminal.ts';
@@ -45,9 +46,10 @@ export interface WorldHost {
   crash(error: unknown): void;
 }
 
-/** What saved work brings along besides its history. Only an autosave has more than `shells`. */
+/** What saved work brings along besides its history. Only an autosave has more than `shells` and `times`. */
 export interface Restored {
   shells: SavedShells;
+  times?: WorkTimes;
   entry?: string;
   view?: SavedView;
   otherSide?: SavedSide;
@@ -56,6 +58,7 @@ export interface Restored {
 export class LoadedWorld {
   /** The id of its autosave entry. */
   entry: string;
+  readonly work: UserWork;
   /** The page's state that is saved with it. */
   view: SavedView;
   /** The other side of a comparison: running, or as it was autosaved until the page resumes it. */
@@ -97,6 +100,7 @@ export class LoadedWorld {
     this.entry = restored?.entry ?? newEntryId();
     this.view = restored?.view ?? {};
     this.otherSide = restored?.otherSide ?? null;
+    this.work = new UserWork(this, restored?.times ?? NO_WORK);
     this.actions = new ActionTracker(this.travel);
     this.driver = new WorldDriver(this.travel.branch.world, {
       turn: () => platform.turn(),

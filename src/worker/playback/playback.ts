@@ -489,7 +489,7 @@ export class Playback {
     const { travel, driver, start, terminals, editors, entry } = this.loaded;
     const snapshot = this.#withTraffic(this.snapshot());
     page.begin(driver, snapshot, travel.shown.executed, this.#host.platform.wallNow());
-    const isAutosaved = this.#host.platform.loadAutosave !== undefined;
+    const isAutosaved = this.#host.platform.createAutosave !== undefined;
     page.post({ type: 'world', snapshot, time: this.#timeState, start, ...(isAutosaved && { entry, isOpened }) });
     page.showHistory(travel.branch);
     if (travel.views().length > 1) page.post(branches(travel, 0));

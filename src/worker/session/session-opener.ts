@@ -1,19 +1,24 @@
 /** Opens saved work in a session: a share link, a session file or an autosave. */
+
 import { t } from '@lingui/core/macro';
 import { requiredCode } from '../../lib/required-code.ts';
 import { CallError } from '../../protocol/call-error.ts';
+import { fieldsOf } from '../../protocol/untrusted.ts';
 import type { AnswerOf, AutosaveOutcome, PageCall } from '../../protocol/worker-messages.ts';
+import { countUserInputs } from '../../sandbox/history/ambient-clients.ts';
 import { type OpenedSession, replaySavedSession } from '../../sandbox/replay/replay-session.ts';
 import { ReplayCancelled } from '../../sandbox/replay/slices.ts';
 import { bookmarksOf, delayBookmarks } from '../../sandbox/saved/saved-bookmarks.ts';
 import { listSavedFiles, type SavedFiles } from '../../sandbox/saved/saved-files.ts';
-import { InvalidSessionError, positionOf } from '../../sandbox/saved/saved-session.ts';
+import { InvalidSessionError, positionOf, type SavedSession } from '../../sandbox/saved/saved-session.ts';
 import type { Position } from '../../sandbox/simulation/recording.ts';
 import { continuesEntry, type RestoredEntry, UnreadableEntryError } from '../autosave/autosave-api.ts';
 import type { Restored } from '../playback/loaded-world.ts';
 import type { SessionContext } from './session-context.ts';
 
 type OpenCall = PageCall<'open'>;
+type EntrySource = Extract<OpenCall['moment'], { kept: unknown } | { copy: unknown }>;
+type SharedSource = Exclude<OpenCall['moment'], EntrySource>;
 type Opened = AnswerOf<'open'>;
 
 /**
@@ -24,7 +29,7 @@ export async function openSavedWork(
   host: SessionContext,
   { moment, otherwise, clients = false }: OpenCall,
 ): Promise<Opened> {
-  const opened = await ('kept' in moment ? openAutosave(host, moment.kept) : openShared(host, moment));
+  const opened = await ('kept' in moment || 'copy' in moment ? openAutosave(host, moment) : openShared(host, moment));
   const isOpened = opened.failure === null && (!opened.kept || opened.kept.is === 'here');
   if (isOpened) return opened;
   const keepsCluster = host.hasWorld();
@@ -34,23 +39,36 @@ export async function openSavedWork(
 
 const loadReaders = () => requiredCode(() => import('../sharing/readers.ts'));
 
-async function openShared(host: SessionContext, from: Exclude<OpenCall['moment'], { kept: unknown }>): Promise<Opened> {
-  const { decodeLink, readSavedFiles, readSessionFile, restoreActions } = await loadReaders();
+/** Throws `InvalidSessionError`. */
+async function readShared(from: SharedSource): Promise<SavedSession> {
+  const { decodeLink, readSessionFile } = await loadReaders();
+  return 'link' in from ? decodeLink(from.link) : readSessionFile(from.file);
+}
+
+const hasWork = ({ inputs, files }: SavedSession): boolean =>
+  countUserInputs(inputs) + Object.keys(fieldsOf(files)).length > 0;
+
+/** A damaged session counts as used, so that it is opened and its damage is reported. */
+export function isUnused(from: SharedSource): Promise<boolean> {
+  return readShared(from).then(
+    (session) => !hasWork(session),
+    (error: unknown) => (error instanceof InvalidSessionError ? false : Promise.reject(error)),
+  );
+}
+
+async function openShared(host: SessionContext, from: SharedSource): Promise<Opened> {
+  const { readSavedFiles, restoreActions } = await loadReaders();
   let files: SavedFiles | null = null;
   try {
-    const moment =
-      'link' in from
-        ? await decodeLink(from.link)
-        : 'file' in from
-          ? readSessionFile(from.file)
-          : await host.autosave.copyOf(from.copy);
+    const moment = await readShared(from);
     files = readSavedFiles(moment.files);
     const opened = await host.replays.watch('session', (report) => replaySavedSession(moment, host.platform, report));
     restoreActions(opened, undefined);
     // With branches, a session also holds what came after the position that was shown.
     const end = moment.branches?.[opened.travel.branch.id - 1];
     const isPast = end && (moment.at < end.at || moment.executed < end.executed || end.inputs.length > 0);
-    const hash = enter(host, opened, { shells: { files, screens: {} } }, isPast ? positionOf(moment) : null);
+    const times = host.autosave.current?.timesOfShared(hasWork(moment));
+    const hash = enter(host, opened, { shells: { files, screens: {} }, times }, isPast ? positionOf(moment) : null);
     const marks = delayBookmarks(bookmarksOf(moment), opened.delay);
     return { failure: null, lens: moment.lens ?? null, hash, marks, replay: opened.report };
   } catch (error) {
@@ -63,16 +81,17 @@ async function openShared(host: SessionContext, from: Exclude<OpenCall['moment']
 }
 
 /** Continues the first available of these autosave entries. */
-async function openAutosave(host: SessionContext, ids: readonly string[]): Promise<Opened> {
+async function openAutosave(host: SessionContext, from: EntrySource): Promise<Opened> {
+  const ids = 'kept' in from ? from.kept : [from.copy];
   const { pacer, autosave } = host;
   const shown = host.hasWorld() && !host.hasCrashed() ? host.current().loaded : null;
   if (shown && shown.entry === ids[0])
     return outcome({ is: 'here', title: shown.start.title, at: shown.travel.shown.now, view: shown.view });
-  const entries = await autosave.open();
+  const entries = autosave.open();
   if (!entries) return outcome({ is: 'none', elsewhere: null });
   let restored: RestoredEntry | null = null;
   try {
-    const taken = await entries.take(ids);
+    const taken = await entries.take(ids, 'copy' in from);
     restored = taken.restored;
     if (!restored) return outcome({ is: 'none', elsewhere: taken.missed });
     const { session: moment, head } = restored;
@@ -81,9 +100,10 @@ async function openAutosave(host: SessionContext, ids: readonly string[]): Promi
     restoreActions(opened, head.actions);
     const { match } = opened.report;
     const view = { ...head.view, marks: delayBookmarks(bookmarksOf(moment), opened.delay) };
-    const { shells, otherSide } = head;
-    const entry = continuesEntry(match) ? restored.id : undefined;
-    const hash = enter(host, opened, { shells, entry, view, otherSide }, readPlayhead(head));
+    const { shells, otherSide, changedAt = 0, actedAt = 0 } = head;
+    const entry = continuesEntry(match) && !restored.isCopy ? restored.id : undefined;
+    const times = { changedAt, actedAt: entry ? actedAt : 0 };
+    const hash = enter(host, opened, { shells, times, entry, view, otherSide }, readPlayhead(head));
     entries.own(restored, match);
     pacer.playing = head.playing && head.shown === null;
     pacer.speed = head.speed;
@@ -96,7 +116,8 @@ async function openAutosave(host: SessionContext, ids: readonly string[]): Promi
     const why = error.message;
     // The mark also keeps a cancelled entry in which only time has passed from being dropped as unused.
     const rescued = listSavedFiles(await entries.markUnreadable(id, why));
-    if (error instanceof ReplayCancelled) return { ...outcome({ is: 'stopped' }), cancelled: { kept: [id] } };
+    if (error instanceof ReplayCancelled)
+      return { ...outcome({ is: 'stopped' }), cancelled: 'copy' in from ? from : { kept: [id] } };
     return { ...outcome({ is: 'aside', id, why }), rescued };
   } finally {
     entries.release();

@@ -27,7 +27,6 @@ import { startAmbientClients } from '../../sandbox/history/ambient-clients.ts';
 import { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import { listSavedFiles } from '../../sandbox/saved/saved-files.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
-import { newEntryId } from '../autosave/autosave-api.ts';
 import { LazyAutosave } from '../autosave/lazy-autosave.ts';
 import type { SessionPlatform } from '../platform.ts';
 import { Breakpoints } from '../playback/breakpoints.ts';
@@ -43,7 +42,7 @@ import { ReplayMonitor } from './replay-monitor.ts';
 import type { SessionContext } from './session-context.ts';
 import { SessionFailureTest } from './session-failure-test.ts';
 import { SessionInputs } from './session-inputs.ts';
-import { openSavedWork, replayOtherSide } from './session-opener.ts';
+import { isUnused, openSavedWork, replayOtherSide } from './session-opener.ts';
 import { redo, undo, undoState } from './undo.ts';
 
 /** A page's connection to a session. */
@@ -104,7 +103,7 @@ export class Session {
     this.#leader = leader;
     this.#pacer = leader ? leader.#pacer : new Pacer();
     const post = (message: WorkerMessage): void => this.#postAll(message);
-    const autosave = new LazyAutosave(platform, post);
+    const autosave = new LazyAutosave(platform, { post, wake: () => this.#wake() });
     this.#former = new ClusterFormer(platform, post);
     this.#context = {
       platform,
@@ -137,8 +136,8 @@ export class Session {
   }
 
   #saveInputs(): Promise<void> | null {
-    const { current, opening } = this.#context.autosave;
-    if (opening) return opening.then(() => this.#saveInputs() ?? undefined);
+    // The state of a crashed simulation may be broken, so its last save stands.
+    const current = this.#crashed ? null : this.#context.autosave.current;
     return (this.#playback && current?.saveInputs(this.#loaded, this.#pacer, this.#platform.wallNow())) ?? null;
   }
 
@@ -190,7 +189,9 @@ export class Session {
   }
 
   #receive(page: PageView, message: Exclude<PageMessage, { type: 'open-stop' }>): void {
-    if (this.#crashed && !(message.type === 'call' && ['load', 'open', 'mask'].includes(message.call.call))) {
+    if (message.type === 'scripted')
+      return this.#context.autosave.open()?.setScripted(this.#playback?.loaded ?? null, message.isOn);
+    if (this.#crashed && !(message.type === 'call' && ['load', 'open', 'mask', 'kept'].includes(message.call.call))) {
       if (message.type === 'call')
         page.post({ type: 'failed', id: message.id, message: t`the simulation has stopped` });
       return;
@@ -220,15 +221,17 @@ export class Session {
     for (const page of this.#pages) page.post(message);
   }
 
-  #handle(page: PageView, message: Exclude<PageMessage, { type: 'call' | 'open-stop' }>): void {
+  #handle(page: PageView, message: Exclude<PageMessage, { type: 'call' | 'open-stop' | 'scripted' }>): void {
     if (message.type === 'time') {
       page.timeRequest = message.timeRequest ?? page.timeRequest;
       this.#setTime(message);
     } else if (message.type === 'view') {
       if (this.#playback?.loaded.entry === message.entry) this.#loaded.view = message.view;
-    } else if (message.type === 'save-now') {
-      if (this.#playback) this.#saveProgress(this.#loaded, this.#platform.wallNow(), true);
-    } else if (message.type === 'failure-test-stop') this.#failureTest.stop();
+    } else if (message.type === 'acted') {
+      if (this.#playback?.loaded.entry === message.entry)
+        this.#context.autosave.open()?.noteAction(this.#loaded, message.isChange);
+    } else if (message.type === 'save-now') this.#saveNow();
+    else if (message.type === 'failure-test-stop') this.#failureTest.stop();
     else if (message.type === 'drawn') [page.drawn, page.pace] = [message.sequence, message.pace];
     else if (message.type === 'channel-close') page.network?.closeChannel(message.channel);
     else if (message.type === 'editor-close') this.#playback?.loaded.editors.close(message.editor, message.exit);
@@ -390,13 +393,14 @@ export class Session {
       this.#context.replays.cancelOpening();
       return this.#exclusive(() => openSavedWork(this.#context, call));
     },
+    'is-unused': async ({ moment }) => ({ isUnused: await isUnused(moment) }),
     keep: () => this.#context.autosave.enable(),
-    'keep-copy': () => {
-      this.#leaveEntry();
-      this.#loaded.entry = newEntryId();
-      this.#postAll({ type: 'entry', id: this.#loaded.entry });
+    'keep-copy': () =>
+      this.#context.autosave.open()?.continueInCopy(this.#loaded, this.#pacer, this.#platform.wallNow()),
+    kept: ({ ask }) => {
+      this.#saveNow();
+      return this.#context.autosave.answer(ask);
     },
-    kept: ({ ask }) => this.#context.autosave.answer(ask),
   };
 
   get #current(): Playback {
@@ -445,7 +449,7 @@ export class Session {
   /** The state of a crashed simulation may be broken, so its last save stands. */
   #leaveEntry(): void {
     const { current } = this.#context.autosave;
-    if (this.#playback) void current?.leave(this.#crashed ? null : this.#loaded, this.#pacer, this.#platform.wallNow());
+    if (this.#playback) current?.leave(this.#crashed ? null : this.#loaded, this.#pacer, this.#platform.wallNow());
   }
 
   /** A scenario that cannot be formed must not stop the cluster that it was to replace or to be compared with. */
@@ -515,6 +519,10 @@ export class Session {
     const spent = this.#platform.wallNow() - startedAt;
     // While paused, only a message from a page (`drawn` included) causes a tick.
     if (this.#pacer.playing && !this.#leader && !this.#tickIsSet) this.#setTick(Math.max(0, FRAME_MS - spent));
+  }
+
+  #saveNow(): void {
+    if (this.#playback && !this.#crashed) this.#saveProgress(this.#loaded, this.#platform.wallNow(), true);
   }
 
   /** While paused, no later tick would make up for a save that is put off. */

@@ -1,20 +1,30 @@
 /** Follows what changes the activity from outside: loading the page, Back and Forward, a pasted link and another cluster. */
+
 import type { SavedView } from '../../../protocol/autosave.ts';
 import type { PageCallResult } from '../../../protocol/worker-messages.ts';
-import { openLinkedAssignment, openSession, openSheetOf } from '../../actions/share-link.ts';
+import { openLinkedAssignment, openSession } from '../../actions/share-link.ts';
 import { replacementOf } from '../../actions/undo.ts';
 import { useHasMissingPart } from '../../components/lazy.tsx';
+import { unlessAborted } from '../../state/abortable.ts';
 import { type ActivityState, settleActivity, useActivity } from '../../state/activity/activity.ts';
-import { enterHistory, leaveHistoryEntry, ownsHistoryEntry } from '../../state/activity/browser-history.ts';
-import { type FirstRecord, recordInHistory } from '../../state/activity/first-record.ts';
+import {
+  enterHistory,
+  type HistoryMove,
+  leaveHistoryEntry,
+  ownsHistoryEntry,
+} from '../../state/activity/browser-history.ts';
+import { recordInHistory } from '../../state/activity/first-record.ts';
 import { FREE_PLAY, type Replacement, recordIn } from '../../state/activity/record.ts';
-import { goTo, runActivity, type Switch, setRunner, switchTo } from '../../state/activity/switching.ts';
+import { duringActivity, goTo, runActivity, setRunner, transition } from '../../state/activity/switching.ts';
 import { startTabTitle } from '../../state/activity/tab-title.ts';
+import { namesFile, type Opening } from '../../state/activity/what-opens.ts';
 import { type ClusterState, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { storeUntil } from '../../state/first-paint.ts';
+import { useOpening } from '../../state/opening.ts';
 import { sessionInUrl } from '../../state/requested-session.ts';
 import { servedSession } from '../../state/server-connection.ts';
+import { noteUserWork } from '../../state/stored-work.ts';
 import { onSession } from '../../state/worker-client.ts';
 import { reopenHomework, runRecord } from './run-activity.ts';
 import { startSharingSheets } from './shared-sheets.ts';
@@ -27,8 +37,8 @@ const viewIn = ({ kept }: Opened): SavedView | null => (kept?.is === 'here' ? ke
 /** Undo goes back through this many clusters. */
 const MAX_REPLACED = 10;
 
-/** Called once, before the page connects to the worker. `isOpening` says that the worker has been asked for saved work. */
-export function startActivities(first: FirstRecord, isOpening: boolean): void {
+/** Called once, before the page connects to the worker. */
+export function startActivities(first: Opening): void {
   setRunner(runRecord);
   startTabTitle();
   startSharingSheets();
@@ -38,36 +48,38 @@ export function startActivities(first: FirstRecord, isOpening: boolean): void {
   });
   useActivity.subscribe(({ phase }, { phase: earlier, activity }) => {
     const isArriving = phase === 'ready' && earlier !== 'ready';
-    if (isArriving && activity.kind === 'free' && activity.homework) void reopenHomework(activity.homework);
+    if (isArriving && activity.kind === 'free' && activity.homework && !namesFile(location))
+      void reopenHomework(activity.homework);
   });
   useHasMissingPart.subscribe(() => useActivity.setState({ hidesCluster: false }));
   useCluster.subscribe((state, before) => state.sessionNumber !== before.sessionNumber && onCluster(state, before));
   onSession(onOpened);
   addEventListener('popstate', onPopState);
   addEventListener('hashchange', onHashChange);
-  void begin(first, isOpening);
+  void begin(first);
 }
 
-async function begin({ record, clusters, followsAutosave }: FirstRecord, isOpening: boolean): Promise<void> {
+/** `boot.ts` has asked the worker for the saved work already. */
+function begin({ record, from, followsAutosave }: Opening): Promise<void> {
   const isFree = record.activity.kind === 'free';
-  let turn = switchTo(record, { hidesCluster: !isFree && servedSession() === null });
   // Until the autosave has opened, a reload has to look for it again.
-  if (!followsAutosave) enterHistory('revisit');
-  const opened = isOpening ? await nextOpened() : null;
-  if (!turn.isWanted()) return;
-  const view = opened && viewIn(opened);
-  if (followsAutosave) {
-    if (view) turn = switchToSaved(view);
-    enterHistory('revisit');
-  }
-  if (view || !isFree) return runActivity(view, turn);
-  // The autosave that has failed began with the session in the address. A cancelled one would take nearly as long again.
-  const link = clusters.length > 0 && opened?.kept?.is !== 'stopped' ? sessionInUrl(location.hash) : null;
-  if (link !== null) await openSession({ link });
-  else if (opened?.failure === null && !opened.kept && !opened.cancelled)
-    void openSheetOf({ link: sessionInUrl(location.hash) ?? '' });
-  await storeUntil(() => useCluster.getState().snapshot !== null);
-  if (turn.isWanted()) settleActivity();
+  transition(record, {
+    hidesCluster: !isFree && servedSession() === null,
+    move: followsAutosave ? undefined : 'revisit',
+  });
+  return duringActivity(async (signal) => {
+    const opened = from && (await unlessAborted(signal, nextOpened()));
+    const view = opened && viewIn(opened);
+    if (view && namesFile(location)) useOpening.setState({ autosaveNotice: null });
+    if (followsAutosave && view) return continueSaved(view, 'revisit');
+    if (followsAutosave) enterHistory('revisit');
+    if (view || !isFree) return runActivity(view);
+    // The autosave that has failed began with the session in the address. A cancelled one would take nearly as long again.
+    const link = opened?.kept && opened.kept.is !== 'stopped' ? sessionInUrl(location.hash) : null;
+    if (link !== null) await openSession({ link });
+    await storeUntil(() => useCluster.getState().snapshot !== null, signal);
+    settleActivity();
+  });
 }
 
 function nextOpened(): Promise<Opened> {
@@ -79,9 +91,11 @@ function nextOpened(): Promise<Opened> {
   });
 }
 
-function switchToSaved(view: SavedView): Switch {
-  const record = { ...recordIn(view), cluster: useCluster.getState().entry };
-  return switchTo(record, { hidesCluster: record.activity.kind !== 'free' }, true);
+/** Continues the activity that was saved with the cluster that has just opened. */
+function continueSaved(view: SavedView, move: HistoryMove, home = recordIn(view).home): Promise<void> {
+  const record = { ...recordIn(view), cluster: useCluster.getState().entry, home };
+  transition(record, { move, hidesCluster: record.activity.kind !== 'free', isClusterGone: true });
+  return runActivity(view);
 }
 
 function onPopState(): void {
@@ -109,14 +123,14 @@ function onHashChange(): void {
 }
 
 /** A cluster of saved work is shown, and the rest of what was saved with it is still to come. */
-let arriving: { left: ActivityState; replacement: Replacement | null; turn: Switch } | null = null;
+let arriving: { left: ActivityState; replacement: Replacement | null; signal: AbortSignal } | null = null;
 
 /** The user or a script has loaded another cluster. That ends the activity, except for a talk, whose speaker may show any. */
 function onCluster(state: ClusterState, before: ClusterState): void {
   const left = get();
   if (left.phase !== 'ready' || left.activity.kind === 'talk') return;
   const replacement = left.activity.kind === 'free' ? replacementOf(before, state) : null;
-  arriving = { left, replacement, turn: switchTo(FREE_PLAY, {}, true) };
+  arriving = { left, replacement, signal: transition(FREE_PLAY, { isClusterGone: true }).signal };
   if (!state.isOpened) arrive(null);
 }
 
@@ -124,24 +138,22 @@ function onOpened(opened: Opened): void {
   const view = viewIn(opened);
   const left = get();
   if (!arriving && view && left.phase === 'ready' && recordIn(view).activity.kind !== 'free')
-    arriving = { left, replacement: null, turn: switchTo(FREE_PLAY, {}, true) };
+    arriving = { left, replacement: null, signal: transition(FREE_PLAY, { isClusterGone: true }).signal };
   if (arriving) arrive(view);
   else if (!ownsHistoryEntry() && left.phase === 'ready') enterHistory('revisit');
 }
 
 function arrive(view: SavedView | null): void {
-  const { left, replacement, turn } = arriving!;
+  const { left, replacement, signal } = arriving!;
   arriving = null;
-  if (!turn.isWanted()) return;
+  if (signal.aborted) return;
   const wasFree = left.activity.kind === 'free';
   // A pasted link has its own entry already.
   const isLink = !ownsHistoryEntry();
-  if (view && recordIn(view).activity.kind !== 'free') {
-    const resumed = switchToSaved(view);
-    useActivity.setState({ home: wasFree ? left.cluster : left.home });
-    enterHistory(isLink ? 'revisit' : 'push');
-    return void runActivity(view, resumed);
-  }
+  if (view && recordIn(view).activity.kind !== 'free')
+    return void continueSaved(view, isLink ? 'revisit' : 'push', wasFree ? left.cluster : left.home);
+  // No scenario makes an imported stack again.
+  if (!view && useCluster.getState().start?.imported) noteUserWork();
   if (replacement) useActivity.setState({ replaced: [...left.replaced, replacement].slice(-MAX_REPLACED) });
   settleActivity();
   enterHistory(isLink ? 'revisit' : wasFree ? 'replace' : 'push');

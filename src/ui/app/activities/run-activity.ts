@@ -1,49 +1,55 @@
 /** Loads the code of an activity and runs it from its record. */
+
 import { retrying } from '../../../lib/retry.ts';
 import { openSession } from '../../actions/share-link.ts';
 import { useHasMissingPart } from '../../components/lazy.tsx';
-import { settleActivity, useActivity } from '../../state/activity/activity.ts';
-import type { Runner } from '../../state/activity/switching.ts';
+import { unlessAborted } from '../../state/abortable.ts';
+import { settleActivity } from '../../state/activity/activity.ts';
+import { recordIn } from '../../state/activity/record.ts';
+import { continueInCopy, duringActivity, type Runner } from '../../state/activity/switching.ts';
 import { useDock } from '../../state/dock.ts';
 import { anyCluster, isFirstClusterDeferred } from '../../state/first-cluster.ts';
 import { requestedScenario } from '../../state/requested-scenario.ts';
-import { sessionInUrl } from '../../state/requested-session.ts';
+import { sessionInUrl, sheetInUrl } from '../../state/requested-session.ts';
 import { loadScenario } from '../../state/worker-client.ts';
 
 /**
  * Resolves when the code has arrived and a cluster is shown, unless the activity is to load the first one. After a failed
  * download, the page's notice offers a reload.
  */
-async function loaded<Module>(load: () => Promise<Module>): Promise<Module | null> {
+async function loaded<Module>(signal: AbortSignal, load: () => Promise<Module>): Promise<Module | null> {
   const module = await retrying(load).catch(() => null);
   if (!module) useHasMissingPart.setState(true);
   if (!module || !isFirstClusterDeferred()) await anyCluster();
+  signal.throwIfAborted();
   return module;
 }
 
-export const runRecord: Runner = async ({ activity }, view, isWanted) => {
+export const runRecord: Runner = async ({ activity }, view, signal) => {
   switch (activity.kind) {
     case 'free':
-      if (!view) await openAddress();
-      if (isWanted()) settleActivity();
-      return;
+      if (!view) await unlessAborted(signal, openAddress());
+      // Free play must not overwrite the work of another activity.
+      else if (recordIn(view).activity.kind !== 'free') await unlessAborted(signal, continueInCopy());
+      return settleActivity();
     case 'lesson':
     case 'homework': {
       useDock.setState({ sheet: 'lesson', sheetUp: true });
-      const code = await loaded(() => import('../../player/play/lesson-activity.ts'));
-      return isWanted() ? code?.runLesson(activity, view) : undefined;
+      const code = await loaded(signal, () => import('../../player/play/lesson-activity.ts'));
+      return code?.runLesson(activity, view, signal);
     }
     case 'sheet': {
-      const code = await loaded(() => import('../../player/sheet/sheet-activity.ts'));
-      return isWanted() ? code?.runSheet(activity, view, isWanted) : undefined;
+      if (!view && sheetInUrl(location.hash)) return unlessAborted(signal, anyCluster()).then(openAddress);
+      const code = await loaded(signal, () => import('../../player/sheet/sheet-activity.ts'));
+      return code?.runSheet(activity, view, signal);
     }
     case 'talk': {
-      const code = await loaded(() => import('../../features/presenting/presenter-state.ts'));
-      return isWanted() ? code?.runTalk(activity, view !== null) : undefined;
+      const code = await loaded(signal, () => import('../../features/presenting/presenter-state.ts'));
+      return code?.runTalk(activity, view !== null);
     }
     case 'comparison': {
-      const code = await loaded(() => import('../../features/comparison/run-comparison.ts'));
-      return isWanted() ? code?.runComparison(activity, view !== null) : undefined;
+      const code = await loaded(signal, () => import('../../features/comparison/run-comparison.ts'));
+      return code?.runComparison(activity, view !== null);
     }
   }
 };
@@ -56,8 +62,9 @@ async function openAddress(): Promise<void> {
 }
 
 /** Free play has become ready with the list of this assignment open. */
-export async function reopenHomework(assignment: string): Promise<void> {
-  const { turn } = useActivity.getState();
-  const code = await loaded(() => import('../../player/homework/open-assignment.ts'));
-  if (turn === useActivity.getState().turn) code?.showHomework(assignment);
+export function reopenHomework(assignment: string): Promise<void> {
+  return duringActivity(async (signal) => {
+    const code = await loaded(signal, () => import('../../player/homework/open-assignment.ts'));
+    code?.showHomework(assignment);
+  });
 }

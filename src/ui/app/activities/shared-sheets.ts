@@ -1,7 +1,7 @@
 /** Lets a shared session take the open lab sheet along. The worker knows only the session, and the sheet's code loads on demand. */
 import { retrying } from '../../../lib/retry.ts';
 import { setSheetSharing } from '../../actions/share-link.ts';
-import { activityReady, useActivity } from '../../state/activity/activity.ts';
+import { useActivity } from '../../state/activity/activity.ts';
 
 const load = () => retrying(() => import('../../player/sheet/shared-sheet.ts'));
 
@@ -9,10 +9,6 @@ export function startSharingSheets(): void {
   setSheetSharing({
     add: async (shared) =>
       useActivity.getState().activity.kind === 'sheet' ? (await load()).withSheet(shared) : shared,
-    async open(sheet) {
-      await activityReady();
-      const { turn } = useActivity.getState();
-      await (await load()).openSharedSheet(sheet, () => useActivity.getState().turn === turn);
-    },
+    open: async (session, sheet) => (await load()).openSharedSheet(session, sheet),
   });
 }

@@ -11,6 +11,7 @@ import { LessonEnd } from '../../features/lessons/lesson-end.tsx';
 import { LessonStep } from '../../features/lessons/lesson-step.tsx';
 import { LinkedLessonNote } from '../../features/lessons/linked-lesson-note.tsx';
 import { StepStrip } from '../../features/lessons/step-strip.tsx';
+import { ResumedNote } from '../../player/controls/resumed-note.tsx';
 import { useRunningHomework } from '../../player/homework/assigned-work.ts';
 import { chapterOf } from '../../player/store/lesson-lookup.ts';
 import { useLesson } from '../../player/store/lesson-store.ts';
@@ -75,6 +76,7 @@ export default function LessonPanel(): JSX.Element {
         <CloseButton aria-label={t`Leave the lesson`} onClick={() => void leaveActivity()} className="-mr-2" />
       </header>
       <StepStrip lesson={lesson} />
+      <ResumedNote />
       {homework ? <AssignmentNotes homework={homework} /> : <LinkedLessonNote />}
       {step ? (
         <LessonStep key={`${lesson.id} ${stepIndex} ${sessionNumber}`} step={step} />

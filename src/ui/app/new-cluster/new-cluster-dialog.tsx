@@ -7,7 +7,8 @@ import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import type { Start } from '../../../protocol/start.ts';
 import { Alert } from '../../components/alert.tsx';
 import { Dialog } from '../../components/dialog.tsx';
-import SavedClusterList from '../../features/sharing/autosave/saved-cluster-list.tsx';
+import { WorkList } from '../../features/sharing/autosave/my-work.tsx';
+import { isAutosaved } from '../../state/activity/first-record.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog, openDialog, useDialog } from '../../state/dialog.ts';
@@ -95,7 +96,12 @@ export default function NewClusterDialog(): JSX.Element {
           ))}
         </ul>
         <SizeForm onCreate={create} />
-        <SavedClusterList onOpened={close} />
+        {isAutosaved() && (
+          <section aria-labelledby="my-work" className="mt-4">
+            <h3 id="my-work" className="mb-1 font-[650]">{t`My work`}</h3>
+            <WorkList />
+          </section>
+        )}
       </Dialog>
       <FormingDialog title={chosenTitle || t`New cluster`} onCancel={cancel} />
     </>

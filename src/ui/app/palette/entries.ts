@@ -21,6 +21,7 @@ import { namesOf } from '../../narration/event-subjects.ts';
 import { weightOf } from '../../narration/event-weight.ts';
 import { sentenceText } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
+import { isAutosaved } from '../../state/activity/first-record.ts';
 import { leaveActivity } from '../../state/activity/switching.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -133,6 +134,7 @@ function showing(): Entry[] {
     { ...show(t`Smaller terminal text`, () => changeTerminalTextSize(-1)), keywords: KEYWORDS.textSize },
     show(t`Presentation mode`, () => changeSettings({ presentationMode: !useSettings.getState().presentationMode })),
     show(t`Learn: all lessons`, () => openDialog('lessons')),
+    ...(isAutosaved() ? [{ ...show(t`My work`, () => openDialog('my-work')), keywords: 'autosave saved' }] : []),
     ...(hasCapability('scenarios')
       ? [
           show(t`Teach: present, assign, grade, make a lesson`, () => openDialog('teach')),

@@ -8,6 +8,7 @@ import {
   Columns2,
   Ellipsis,
   FlaskConical,
+  FolderClock,
   GraduationCap,
   Info,
   Languages,
@@ -24,6 +25,7 @@ import { canTestFailures } from '../../actions/can-test.ts';
 import { chooseLanguage, languageName, otherLanguages } from '../../actions/language.ts';
 import { canStartOver, reverse, reversible, startOver } from '../../actions/undo.ts';
 import { Menu, type MenuItem, type MenuSection } from '../../components/menu.tsx';
+import { isAutosaved } from '../../state/activity/first-record.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -57,6 +59,7 @@ function sections(hasTeach: boolean): MenuSection[] {
           ? [{ label: t`Redo`, icon: Redo2, onAction: () => void reverse('redo') }]
           : []),
         { label: t`Search`, icon: Search, shortcut: 'Ctrl+K', onAction: () => openDialog('palette') },
+        ...(isAutosaved() ? [{ label: t`My work`, icon: FolderClock, onAction: () => openDialog('my-work') }] : []),
         ...(hasTeach ? ifSimulated({ label: t`Teach`, icon: GraduationCap, onAction: () => openDialog('teach') }) : []),
         {
           label: t`Quorum and swarm settings`,

@@ -1,4 +1,5 @@
 /** Opens the assignment, lesson or lab sheet that the page's URL holds or names, and reports a failure. */
+
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
 import { Button } from '../../components/button.tsx';
@@ -8,6 +9,7 @@ import { readLinked } from '../../player/homework/assignment-transfer.ts';
 import { openAssignment } from '../../player/homework/open-assignment.ts';
 import { openAssignmentFile, whyNoAssignments } from '../../player/homework/received-assignment.ts';
 import { openIfSheet } from '../../player/sheet/received-sheet.ts';
+import { resumeUnfetched } from '../../player/sheet/sheet-activity.ts';
 import { closeDialog, openDialog } from '../../state/dialog.ts';
 import { assignmentInUrl, urlWithoutAssignment } from '../../state/requested-session.ts';
 import { openFromAddress } from './linked-lesson.ts';
@@ -43,16 +45,20 @@ export default function AssignmentLinkDialog(): JSX.Element {
     if (!linked) return closeDialog();
     if (refusal) return;
     const request = new AbortController();
-    readLinked(linked, location.href, request.signal).then(
-      (read) => {
-        if (request.signal.aborted) return;
-        close();
-        if ('sheet' in read) openIfSheet(read.sheet, read.address);
-        else if ('address' in linked) openFromAddress(read.assignment, read.origin);
-        else openAssignment(read.assignment, read.origin);
-      },
-      (error: Error) => request.signal.aborted || setFailure(error.message),
-    );
+    readLinked(linked, location.href, request.signal)
+      .then(
+        (read) => {
+          if (request.signal.aborted) return;
+          close();
+          if ('sheet' in read) openIfSheet(read.sheet, read.address);
+          else if ('address' in linked) openFromAddress(read.assignment, read.origin);
+          else openAssignment(read.assignment, read.origin);
+        },
+        async (error: Error) => {
+          if (!('address' in linked && (await resumeUnfetched(linked.address, request.signal, close)))) throw error;
+        },
+      )
+      .catch((error: Error) => request.signal.aborted || setFailure(error.message));
     return () => request.abort();
   }, [linked, refusal]);
   const openFile = async (file: Blob, name: string): Promise<void> => {

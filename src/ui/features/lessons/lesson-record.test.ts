@@ -21,7 +21,7 @@ const result = (id = 'own-quiz') => state().progress.results?.[id];
 /** Does to the store what beginning a lesson does. */
 function begin(id = 'own-quiz'): Lesson {
   const lesson = lessonWithId(id)!;
-  useLesson.setState({ ...notStarted, lesson, busy: 'beginning' });
+  useLesson.setState({ ...notStarted, lesson, startsOver: true, busy: 'beginning' });
   useLesson.setState({ busy: null });
   return lesson;
 }

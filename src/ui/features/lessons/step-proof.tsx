@@ -1,4 +1,5 @@
 /** After a challenge, causes the failure that its goals tried on a copy, so that the learner sees the solution survive it. */
+
 import { t } from '@lingui/core/macro';
 import { Zap } from 'lucide-react';
 import { type JSX, useState } from 'react';
@@ -8,26 +9,25 @@ import { proofOf } from '../../../course/goals/proof.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { latestSnapshot, performAll } from '../../player/play/lesson-moves.ts';
-import { useLesson } from '../../player/store/lesson-store.ts';
+import { duringActivity } from '../../state/activity/switching.ts';
 
 export function Proof({ goals }: { goals: readonly Goal[] }): JSX.Element | null {
   const [wasShown, setShown] = useState(false);
   const moves = proofOf(goals);
   if (moves.length === 0 || wasShown) return null;
-  const show = async (): Promise<void> => {
+  const show = async (signal: AbortSignal): Promise<void> => {
     setShown(true);
-    const { lesson } = useLesson.getState();
     const snapshot = await latestSnapshot();
     setPlaying(true);
     await performAll(
       moves.map((move) => withRoles(move, snapshot)),
-      () => useLesson.getState().lesson === lesson,
+      signal,
     );
   };
   return (
     <div className="mt-1 flex items-center gap-2">
       <p className="flex-1 text-small text-t2">{t`Your solution survived a failure on a copy of the cluster.`}</p>
-      <Button size="small" icon={Zap} onClick={() => void show()}>{t`Watch it`}</Button>
+      <Button size="small" icon={Zap} onClick={() => void duringActivity(show)}>{t`Watch it`}</Button>
     </div>
   );
 }

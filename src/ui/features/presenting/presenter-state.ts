@@ -14,7 +14,7 @@ import { playNextCaption, showPreviousCaption } from '../../actions/step-by-step
 import { setPlaying } from '../../actions/time-control.ts';
 import { isPresenting, prepareActivity, settleActivity, useActivity } from '../../state/activity/activity.ts';
 import type { ActivityOf, TalkSource } from '../../state/activity/record.ts';
-import { enterActivity, onActivityEnd } from '../../state/activity/switching.ts';
+import { atActivityEnd, enterActivity } from '../../state/activity/switching.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { useDock } from '../../state/dock.ts';
@@ -26,6 +26,7 @@ import { stopTyping, useProjectedTerminal } from '../../state/projected-terminal
 import { useRaftPanel } from '../../state/raft-panel.ts';
 import { useSettings } from '../../state/settings.ts';
 import { useSpotlight } from '../../state/spotlight.ts';
+import { noteUserWork } from '../../state/stored-work.ts';
 import { useStories } from '../../state/stories.ts';
 import { call } from '../../state/worker-client.ts';
 import { sceneWithId, shippedTalks } from './catalogue.ts';
@@ -79,7 +80,6 @@ let runs: Promise<void> = Promise.resolve();
 let stepBegan = 0;
 /** The virtual time at which the scene waits. */
 let waitsAt = Number.POSITIVE_INFINITY;
-let stopListening: (() => void)[] = [];
 
 export function startPresenting(): void {
   const { ended } = enterActivity({ kind: 'talk', source: null }, t`Presenter`, isPresenting());
@@ -91,11 +91,14 @@ export function startPresenting(): void {
 
 function listen(): void {
   closeDialog();
-  document.addEventListener('keydown', onKey, true);
-  stopListening = [
-    () => document.removeEventListener('keydown', onKey, true),
+  const { signal } = useActivity.getState();
+  document.addEventListener('keydown', onKey, { capture: true, signal });
+  const subscriptions = [
     onClicker('scene', onClick),
-    onOtherAction(onSpeakerActs),
+    onOtherAction((fault) => {
+      onSpeakerActs(fault);
+      if (get().status === 'improvising') noteUserWork();
+    }),
     usePresenter.subscribe(hideParts),
     useSettings.subscribe(hideParts),
     usePresenter.subscribe(saveTalk),
@@ -111,12 +114,12 @@ function listen(): void {
       else if (isWaiting && (state.snapshot?.now ?? 0) > waitsAt) improvise();
     }),
   ];
+  for (const stop of subscriptions) signal.addEventListener('abort', () => stop());
+  atActivityEnd(endTalk);
 }
 
-onActivityEnd((left) => {
-  if (left.kind !== 'talk') return undefined;
+function endTalk(): Promise<void> {
   abandon.abort();
-  for (const stop of stopListening.splice(0)) stop();
   useGuide.setState({ stage: null });
   useSpotlight.setState({ names: [] });
   useHiddenParts.setState({ hidden: [] });
@@ -124,7 +127,7 @@ onActivityEnd((left) => {
   set(begun);
   useProjectedTerminal.setState({ stepHosts: null });
   return runs;
-});
+}
 
 function sourceOf(talk: Talk): TalkSource {
   if (TALK_IDS.some((id) => id === talk.id)) return { talk: talk.id };
@@ -145,7 +148,7 @@ function saveTalk({ talk, positions, at, status }: PresenterState): void {
   const cluster = isImprovised || (status !== 'loading' && entry === useActivity.getState().home) ? entry : null;
   const position = talk && { source: sourceOf(talk), stop: positions[at]!.stop, at, isImprovised };
   const change = { activity: { kind: 'talk', source: null, ...position }, cluster } as const;
-  useActivity.setState({ title: talk?.title ?? t`Presenter`, ...change });
+  useActivity.setState({ title: talk?.title ?? t`Presenter`, isScripted: talk !== null && !isImprovised, ...change });
   if (status === 'loading') prepareActivity();
   else settleActivity(change);
 }

@@ -5,7 +5,7 @@ import type { ChosenFile } from '../../components/chosen-files.ts';
 import { readFiles } from '../../components/read-files.ts';
 import { openIfSheet, textOf } from '../../player/sheet/received-sheet.ts';
 import { newSheet } from '../../player/sheet/saved-sheet.ts';
-import { beginSheet, reportSheetFailure } from '../../player/sheet/sheet-activity.ts';
+import { openSheet, reportSheetFailure } from '../../player/sheet/sheet-activity.ts';
 import { useSheet } from '../../player/sheet/sheet-store.ts';
 import { closeDialog, openDialog, useDialog } from '../../state/dialog.ts';
 
@@ -31,7 +31,7 @@ export async function openSheetFolder(chosen: readonly ChosenFile[]): Promise<vo
     const texts = Object.keys(files).filter((path) => /\.(md|markdown)$/i.test(path));
     const path = texts.length === 1 ? texts[0] : texts.find((one) => /^readme\.md$/i.test(one));
     if (!path) throw new Error(t`This folder has no README.md. Open the sheet first, and then drop its folder.`);
-    await beginSheet(newSheet(files[path]!, '', { name, files }));
+    await openSheet(newSheet(files[path]!, '', { name, files }));
   } catch (error) {
     reportSheetFailure(error as Error);
   }

@@ -14,13 +14,13 @@ export function useReadingPosition(ref: RefObject<HTMLElement | null>): void {
   useLayoutEffect(() => {
     const text = ref.current!;
     const blocks = text.children as HTMLCollectionOf<HTMLElement>;
-    const { activity, turn } = useActivity.getState();
+    const { activity, signal } = useActivity.getState();
     if (activity.kind !== 'sheet') return;
     let { at = 0 } = activity;
     const first = blocks[Math.floor(at)];
     if (first && at > 0) text.scrollTop = first.offsetTop + (at % 1) * first.offsetHeight;
     const save = (): void => {
-      if (useActivity.getState().turn === turn) useActivity.setState({ activity: { ...activity, at } });
+      if (!signal.aborted) useActivity.setState({ activity: { ...activity, at } });
     };
     const saveSoon = throttled(save, SAVE_MS);
     const onScroll = (): void => {

@@ -13,7 +13,7 @@ import { readFiles } from '../../components/read-files.ts';
 import { Labelled, lineField } from '../../player/controls/editor-fields.tsx';
 import { Failure } from '../../player/controls/file-controls.tsx';
 import type { SavedSheet } from '../../player/sheet/saved-sheet.ts';
-import { beginSheet } from '../../player/sheet/sheet-activity.ts';
+import { restartSheet } from '../../player/sheet/sheet-activity.ts';
 import { useSheet } from '../../player/sheet/sheet-store.ts';
 import { useDock } from '../../state/dock.ts';
 
@@ -63,7 +63,7 @@ function SetupForm({ saved, setup, chosen }: Props & { chosen: readonly ChosenFi
     const hosts = names.split(/[\s,]+/).filter(Boolean);
     const isChanged = start !== setup.start || hosts.join() !== setup.hosts.join();
     const document = { ...saved.document, folder, ...(isChanged && { setup: { start, hosts } }) };
-    beginSheet({ ...saved, document }).catch(({ message }: Error) => setFailure(message));
+    restartSheet({ ...saved, document }).catch(({ message }: Error) => setFailure(message));
   };
   const examples = Object.entries(exampleProjects).map(([name, files]) => ({
     label: name,

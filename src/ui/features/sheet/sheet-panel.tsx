@@ -1,11 +1,13 @@
 /** The column of a lab sheet: its title, its contents and tools, and one scrolling text. */
+
 import { t } from '@lingui/core/macro';
 import { ChevronDown, Ellipsis } from 'lucide-react';
 import { type JSX, useRef, useState } from 'react';
 import { lessonDraft } from '../../../course/sheets/lesson-draft.ts';
 import { Button, CloseButton } from '../../components/button.tsx';
 import { Menu, type MenuSection } from '../../components/menu.tsx';
-import { beginSheet, reportSheetFailure } from '../../player/sheet/sheet-activity.ts';
+import { ResumedNote } from '../../player/controls/resumed-note.tsx';
+import { reportSheetFailure, restartSheet } from '../../player/sheet/sheet-activity.ts';
 import { type SheetState, titleOf, useSheet } from '../../player/sheet/sheet-store.ts';
 import { leaveActivity } from '../../state/activity/switching.ts';
 import { useDock } from '../../state/dock.ts';
@@ -64,8 +66,8 @@ function OpenSheet({ saved, sheet, onBrowse, onDraft }: Props & NonNullable<Shee
     },
     {
       label: t`Start over`,
-      description: t`The browser's Back button returns to this cluster`,
-      onAction: () => void beginSheet(saved).catch(reportSheetFailure),
+      description: t`This cluster stays in My work`,
+      onAction: () => void restartSheet(saved).catch(reportSheetFailure),
     },
     { label: t`Presentation mode`, onAction: () => changeSettings({ presentationMode: true }) },
     {
@@ -93,6 +95,7 @@ function OpenSheet({ saved, sheet, onBrowse, onDraft }: Props & NonNullable<Shee
         />
         <CloseButton aria-label={t`Leave the sheet`} onClick={() => void leaveActivity()} />
       </header>
+      <ResumedNote />
       <article
         ref={text}
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll it.

@@ -2,6 +2,7 @@
  * Runs the graded challenges of an assignment. Each starts from a prepared cluster, and is solved only when the replay
  * of its recording says so, because the teacher's page will do the same.
  */
+
 import { create } from 'zustand';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { studentSeed } from '../../../course/grading/assignment.ts';
@@ -11,6 +12,7 @@ import { addWork } from '../../../course/grading/score.ts';
 import { isIncident, STEPS } from '../../../course/incidents/incident.ts';
 import type { ChallengeRecording, ChallengeReplay } from '../../../protocol/challenge.ts';
 import type { Micros } from '../../../protocol/events.ts';
+import { unlessAborted } from '../../state/abortable.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { call, onCommandRun } from '../../state/worker-client.ts';
 import { type AssignedItem, type LessonState, updateVisit, useLesson } from '../store/lesson-store.ts';
@@ -54,16 +56,16 @@ export function openChallenge(state = useLesson.getState()): AssignedChallenge |
 /** Replaces the current cluster by that of the challenge. Returns false, with a notice, if that fails. */
 export async function openPreparedCluster(
   { assigned, lesson, step }: AssignedChallenge,
-  isWanted: () => boolean,
+  signal: AbortSignal,
 ): Promise<boolean> {
   const seed = studentSeed(assigned.assignment, homeworkOf(useHomework.getState(), assigned.assignment)?.name ?? '');
   const open = async (): Promise<string | null> => {
     const challenge = challengeOf(lesson, step);
-    const { file } = await call({ call: 'prepare-challenge', challenge, seed });
-    return isWanted() ? (await call({ call: 'open', moment: { file } })).failure : null;
+    const { file } = await unlessAborted(signal, call({ call: 'prepare-challenge', challenge, seed }));
+    return (await call({ call: 'open', moment: { file } })).failure;
   };
-  const why = await open().catch(reasonOf);
-  if (why !== null && isWanted()) notify({ is: 'failed', why });
+  const why = await unlessAborted(signal, open().catch(reasonOf));
+  if (why !== null) notify({ is: 'failed', why });
   return why === null;
 }
 

@@ -85,13 +85,13 @@ export async function copyFiles(): Promise<void> {
 }
 
 /** Turns to the files of a lesson that is about to open at a step. If that is a step back, they will stay out of its way. */
-export function openFiles(owner: FileOwner, step: number, cluster: 'new' | 'restored'): void {
+export function openFiles(owner: FileOwner, step: number, cluster: 'new' | 'repeated' | 'restored'): void {
   void copyFiles();
   const same = current && isSameOwner(current.owner, owner) ? current : null;
   const stored = readFiles(owner);
   const storedStep = same?.step ?? stored?.step ?? step;
-  const isNew = cluster === 'new';
-  const isRepeated = same !== null && useLesson.getState().lesson !== null;
+  const isNew = cluster !== 'restored';
+  const isRepeated = same !== null && cluster === 'repeated';
   current = {
     owner,
     files: same?.files.then((known) => latestFiles(owner, known)) ?? Promise.resolve(stored?.files ?? []),

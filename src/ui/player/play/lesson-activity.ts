@@ -1,8 +1,10 @@
 /** Connects the lesson with the page's activity: saves its position with its cluster, and runs it from such a record. */
+
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import type { SavedView } from '../../../protocol/autosave.ts';
 import { fieldsOf } from '../../../protocol/untrusted.ts';
+import { useActivity } from '../../state/activity/activity.ts';
 import type { ActivityOf } from '../../state/activity/record.ts';
 import { leaveActivity } from '../../state/activity/switching.ts';
 import { openDialog } from '../../state/dialog.ts';
@@ -13,18 +15,25 @@ import { showHomework } from '../homework/open-assignment.ts';
 import { lessonToResume, lessonWithId } from '../store/lesson-lookup.ts';
 import { useUserLessons } from '../store/user-lessons.ts';
 import { resumeIncident } from './incident-state.ts';
-import { beginLesson, beginLessonAt, resumeLesson } from './lesson-state.ts';
+import { beginLesson, resumeLesson } from './lesson-state.ts';
+import { openAsked } from './open-lesson.ts';
 import { itemToResume, takeItem } from './take-item.ts';
 
 /** `view` was saved with the cluster that is shown. Without it, the lesson builds its cluster. */
-export async function runLesson(activity: ActivityOf<'lesson' | 'homework'>, view: SavedView | null): Promise<void> {
+export async function runLesson(
+  activity: ActivityOf<'lesson' | 'homework'>,
+  view: SavedView | null,
+  signal: AbortSignal,
+): Promise<void> {
   const isSaved = activity.kind === 'lesson' ? typeof view?.lesson === 'string' : view?.assigned !== undefined;
-  if (view && isSaved) return resume(view);
+  if (view && isSaved) return resume(view, signal);
+  const { resumed } = useActivity.getState();
+  if (resumed) return void (await resumed.begin());
   if (activity.kind === 'homework') return openHomework(activity);
   const lesson = lessonWithId(activity.lesson);
   // The cluster of a user's own lesson may fail to form, and the page then needs one to return to.
   if (useUserLessons.getState().lessons.some(({ id }) => id === activity.lesson)) void anyCluster();
-  if (lesson) return beginLessonAt(lesson, activity.step ?? 0);
+  if (lesson) return openAsked(lesson, { step: activity.step });
   const id = activity.lesson;
   openDialog('lessons', t`This version of Swarmscope has no lesson “${id}”.`);
   await leaveActivity({ isFailure: true });
@@ -44,14 +53,16 @@ async function openHomework({ assignment, student, item }: ActivityOf<'homework'
 const reviewSchema = v.object({ branch: v.number(), wasPlaying: v.boolean() });
 
 /** If the lesson is gone, or belongs to another student or attempt, its cluster stays for free play. */
-async function resume(view: SavedView): Promise<void> {
+async function resume(view: SavedView, signal: AbortSignal): Promise<void> {
   const { attempt, drift, history, histories, shownStep, review, skipped } = view;
   const step = typeof view.step === 'number' ? view.step : 0;
   const item = view.assigned ? itemToResume(view.assigned) : undefined;
   const lesson = typeof view.lesson === 'string' ? lessonToResume(view.lesson, attempt, step) : item?.lesson;
-  if (!lesson) return leaveActivity({ keepsCluster: true, isFailure: true });
-  if (item && view.isSettingUp) return beginLesson(lesson, step, item.assigned);
-  const isResumed = await resumeLesson(lesson, item?.assigned ?? null, {
+  if (!lesson)
+    return void (await (useActivity.getState().resumed?.begin() ??
+      leaveActivity({ keepsCluster: true, isFailure: true })));
+  if (item && view.isSettingUp) return beginLesson(lesson, { stepIndex: step, assigned: item.assigned });
+  const position = {
     step,
     drift,
     // Earlier releases saved a history only for the furthest step, and only while Raft messages were held.
@@ -59,6 +70,7 @@ async function resume(view: SavedView): Promise<void> {
     shownStep: typeof shownStep === 'number' ? shownStep : step,
     review: v.is(reviewSchema, review) ? review : null,
     skipped: v.is(v.array(v.number()), skipped) ? skipped : [],
-  });
-  if (isResumed) resumeIncident(view.incident);
+  };
+  await resumeLesson(lesson, item?.assigned ?? null, position, signal);
+  resumeIncident(view.incident);
 }

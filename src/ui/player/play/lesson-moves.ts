@@ -21,12 +21,12 @@ export async function latestSnapshot(): Promise<Snapshot> {
 }
 
 /** Runs a lesson's setup at fixed virtual times, so that every run of the lesson is the same. */
-export async function runSetup(setup: readonly string[], isWanted: () => boolean): Promise<void> {
+export async function runSetup(setup: readonly string[], signal: AbortSignal): Promise<void> {
   setPlaying(false);
   const { now } = await latestSnapshot();
   await advance(((Math.floor(now / 1e6) + 1) * 1e6 - now) / 1e6);
   for (const text of setup) {
-    if (!isWanted()) return;
+    signal.throwIfAborted();
     const move = text.includes('{{') ? withRoles(moveOf(text), await latestSnapshot()) : moveOf(text);
     await performQuietly(move);
   }
@@ -127,13 +127,13 @@ export function interruptHosts(moves: readonly Move[]): void {
 }
 
 /** Carries out actions in order, each after the previous command has finished. `pauseMs` precedes each move of a hold. */
-export async function performAll(moves: readonly Move[], isWanted: () => boolean, pauseMs = 0): Promise<void> {
+export async function performAll(moves: readonly Move[], signal: AbortSignal, pauseMs = 0): Promise<void> {
   for (const [index, move] of moves.entries()) {
     const isHeld = move.kind === 'fault' && (await latestSnapshot()).raftHold;
     // The goals must see the result of every action, which the next one may take back.
     if (index > 0 || isHeld) await catchUp();
     if (isHeld) await new Promise((resolve) => setTimeout(resolve, pauseMs));
-    if (!isWanted()) return;
+    signal.throwIfAborted();
     const ended = perform(move);
     await (move.kind === 'command' ? Promise.race([ended, new Promise((end) => setTimeout(end, PROMPT_MS))]) : ended);
   }

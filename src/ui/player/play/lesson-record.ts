@@ -7,6 +7,7 @@ import type { Lesson } from '../../../course/format/lesson.ts';
 import { addWork, helpIn, isRight, type StepWork, scoreOf } from '../../../course/grading/score.ts';
 import { layoutOf } from '../../../course/grading/work.ts';
 import type { AskedQuestion } from '../../../course/steps/answer-order.ts';
+import { noteUserWork } from '../../state/stored-work.ts';
 import { noteAssignedWork } from '../homework/assigned-work.ts';
 import {
   type LessonState,
@@ -75,6 +76,7 @@ export function forgetResult(id: string): void {
 
 function noteWork(index: number, change: StepWork): void {
   const { assigned, lesson } = get();
+  noteUserWork();
   if (assigned && lesson) return noteAssignedWork(assigned, lesson, index, change);
   const before = helpIn(get().work);
   const work = addWork(get().work, { [index]: change });
@@ -97,10 +99,11 @@ function updateResult(change: (result: LessonResult) => Partial<LessonResult>): 
   saveProgress({ results: { ...progress.results, [lesson.id]: { ...result, ...change(result) } } });
 }
 
-/** A lesson without attempts of its own starts afresh from its first step. In any other case the saved work continues. */
-function loadWork(lesson: Lesson, { progress, busy, stepIndex }: LessonState): void {
-  const result = progress.results?.[lesson.id];
-  const startsOver = result !== undefined && busy === 'beginning' && stepIndex === 0;
+/** A lesson without attempts of its own starts afresh if the learner asks for that. In any other case the saved work continues. */
+function loadWork(lesson: Lesson, state: LessonState): void {
+  const result = state.progress.results?.[lesson.id];
+  const isNewAttempt = lesson.attempt !== undefined && state.busy === 'beginning' && state.stepIndex === 0;
+  const startsOver = result !== undefined && (state.startsOver || isNewAttempt);
   const attempt = lesson.attempt ?? (result?.attempt ?? 0) + (startsOver ? 1 : 0);
   useLesson.setState({ attempt, work: { ...savedWork(result, lesson, attempt) } });
   if (startsOver) updateResult(() => ({}));

@@ -1,16 +1,17 @@
 /** Begins and leaves lessons, and moves between their steps. */
 
 import { readDrift } from '../../../course/dead-ends/drift.ts';
-import { type Lesson, solutionOf } from '../../../course/format/lesson.ts';
+import { type Lesson, type Step, solutionOf } from '../../../course/format/lesson.ts';
 import { type Move, moveOf, withRoles } from '../../../course/format/move.ts';
 import { INCIDENTS, incident, isIncident, STEPS } from '../../../course/incidents/incident.ts';
 import { isPuzzle } from '../../../course/outline.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { openSession } from '../../actions/share-link.ts';
 import { setPlaying } from '../../actions/time-control.ts';
-import { useActivity } from '../../state/activity/activity.ts';
+import { abortable, unlessAborted } from '../../state/abortable.ts';
+import { forgetResumption, hasLesson, useActivity } from '../../state/activity/activity.ts';
 import { enterHistory } from '../../state/activity/browser-history.ts';
-import { enterActivity, leaveActivity, onActivityEnd } from '../../state/activity/switching.ts';
+import { atActivityEnd, duringActivity, enterActivity, leaveActivity } from '../../state/activity/switching.ts';
 import { useClusterOwner } from '../../state/cluster-owner.ts';
 import { onNewSession, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
@@ -19,6 +20,7 @@ import { storeUntil } from '../../state/first-paint.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useOpening } from '../../state/opening.ts';
 import { holdForSetup } from '../../state/setup-hold.ts';
+import { asScripted, noteUserWork } from '../../state/stored-work.ts';
 import { terminalHistories } from '../../state/terminal-sessions.ts';
 import { call, fetchEventsSince, loadScenario, revealWithheld, send } from '../../state/worker-client.ts';
 import {
@@ -51,7 +53,7 @@ import { interruptHosts, latestSnapshot, performAll, runSetup } from './lesson-m
 import { noteCompletion, noteSolutionShown } from './lesson-record.ts';
 import { type RestoreReason, useObstacle } from './obstacle-store.ts';
 import { hasDrifted, resumeDrift, stopWatchingObstacles, watchObstacles } from './obstacle-watch.ts';
-import { activityOf, startSavingLesson } from './saved-lesson.ts';
+import { activityOf, keepSavingLesson } from './saved-lesson.ts';
 import { startStepFocus } from './step-focus.ts';
 import { showPlace } from './step-places.ts';
 import { wouldComplete } from './step-rehearsal.ts';
@@ -72,63 +74,63 @@ const set = useLesson.setState;
 
 const shownEventCount = (): number => useCluster.getState().snapshot?.eventCount ?? 0;
 
-/** Counts the asynchronous jobs that were started. Only the latest continues. */
-let jobs = 0;
+let job = new AbortController();
 
-/** Cancels the running job, and returns a function that tells whether the new one is still wanted. */
-function startJob(): () => boolean {
-  const mine = ++jobs;
-  return () => mine === jobs;
+/** Ends the lesson's running job, and runs another. That ends with the next one, or with the activity. */
+function runJob<Value>(work: (signal: AbortSignal) => Promise<Value>): Promise<Value | undefined> {
+  job.abort();
+  job = new AbortController();
+  const signal = AbortSignal.any([job.signal, useActivity.getState().signal]);
+  return abortable(signal, () => work(signal));
 }
 
+type Beginning = Partial<Pick<LessonState, 'assigned' | 'skipped' | 'stepIndex' | 'startsOver'>>;
+
 /** Loads the lesson's cluster and starts a step, after playing the solutions of those before it. */
-export function beginLesson(
-  lesson: Lesson,
-  firstStep = 0,
-  assigned: AssignedItem | null = null,
-  skipped: readonly number[] = [],
-): Promise<void> {
-  openFiles({ lesson: lesson.id, student: assigned?.student ?? practisingStudent(lesson.id) }, firstStep, 'new');
-  return keepingFiles(() => setUpLesson({ lesson, assigned, skipped, stepIndex: firstStep }));
+export function beginLesson(lesson: Lesson, beginning: Beginning = { startsOver: true }): Promise<void> {
+  const next = { ...notStarted, ...beginning, lesson };
+  const { assigned, stepIndex } = next;
+  const isRepeated = get().lesson?.id === lesson.id && get().assigned?.item === assigned?.item;
+  const { ended } = enterActivity(activityOf(lesson, next), lesson.title, isRepeated);
+  joinActivity();
+  const student = assigned?.student ?? practisingStudent(lesson.id);
+  openFiles({ lesson: lesson.id, student }, stepIndex, isRepeated ? 'repeated' : 'new');
+  set({ ...next, reached: stepIndex, busy: 'beginning' });
+  useGuide.setState({ editingLesson: false });
+  closeDialog();
+  useDock.setState({ sheet: 'lesson', sheetUp: true, tab: 'terminal' });
+  const begin = async (signal: AbortSignal): Promise<void> => {
+    await unlessAborted(signal, ended);
+    await beginInNewCluster(lesson, stepIndex, signal);
+  };
+  return asScripted(() => keepingFiles(() => runJob(begin)));
+}
+
+/** Lets the lesson live and end with the current activity. */
+function joinActivity(): void {
+  keepSavingLesson();
+  atActivityEnd((isClusterGone) => {
+    const { lesson } = get();
+    if (lesson && isPuzzle(lesson.id) && visitOf(get(), 0).isDone) noteCompletion(lesson);
+    const saving = lesson && !isClusterGone ? [recordUnsolved(), copyFiles(), returnFiles()] : [];
+    endLesson();
+    return Promise.all([...saving, recordingsStored()]);
+  });
 }
 
 const stepsBetween = (from: number, to: number): number[] => [...Array(to).keys()].slice(from);
 
-/** Begins at a linked step. Those before it count as skipped, unless the learner has been there. Graded work starts at its first. */
+/** Begins at a linked step. Those before it count as skipped, unless the learner has been there. */
 export function beginLessonAt(lesson: Lesson, wanted: number): Promise<void> {
   const { id, steps } = lesson;
   const { progress } = get();
-  const index = isGraded({ lesson, assigned: null }) ? 0 : Math.min(wanted, steps.length - 1);
+  const index = Math.min(wanted, steps.length - 1);
   const earned = statusOf(id, progress) === 'done' ? index : stepToContinue(id, steps.length, progress);
-  return beginLesson(lesson, index, null, stepsBetween(earned, index));
+  return beginLesson(lesson, { stepIndex: index, skipped: stepsBetween(earned, index) });
 }
 
-/** The lesson is switching the activity itself, and has done what its end would do. */
-let isEntering = false;
-
-async function setUpLesson(
-  next: Pick<LessonState, 'assigned' | 'skipped' | 'stepIndex'> & { lesson: Lesson },
-): Promise<void> {
-  const { lesson, stepIndex } = next;
-  const isRepeated = get().lesson?.id === lesson.id && get().assigned?.item === next.assigned?.item;
-  void recordUnsolved();
-  stopWatching();
-  isEntering = true;
-  const { ended } = enterActivity(activityOf(lesson, next), lesson.title, isRepeated);
-  isEntering = false;
-  set({ ...notStarted, ...next, reached: stepIndex, busy: 'beginning' });
-  clearScene();
-  useGuide.setState({ editingLesson: false });
-  closeDialog();
-  useDock.setState({ sheet: 'lesson', sheetUp: true, tab: 'terminal' });
-  await beginInNewCluster(lesson, stepIndex, ended);
-}
-
-async function beginInNewCluster(lesson: Lesson, index: number, after?: Promise<unknown>): Promise<void> {
-  const isWanted = startJob();
-  await after;
-  const starts = await buildCluster(lesson, index, isWanted);
-  if (!isWanted()) return;
+async function beginInNewCluster(lesson: Lesson, index: number, signal: AbortSignal): Promise<void> {
+  const starts = await buildCluster(lesson, index, signal);
   if (starts) noteNewCluster(starts);
   set({ busy: null });
   if (starts) await showStep(index);
@@ -137,6 +139,8 @@ async function beginInNewCluster(lesson: Lesson, index: number, after?: Promise<
 /** The earlier steps get their places in this cluster, and their buttons name the hosts that had the roles there. */
 function noteNewCluster(starts: readonly Snapshot[]): void {
   noteGivenFiles();
+  // Any cluster but the lesson's first carries on the learner's work.
+  if (useActivity.getState().cluster !== null) noteUserWork();
   for (const [index, start] of starts.entries()) updateVisit(index, { start, history: historyFrom(start) });
 }
 
@@ -157,7 +161,7 @@ export function goToStep(index: number): void {
     const { watched, visits, review } = notStarted;
     set({ watched, visits, review, stepIndex: index, reached: index, skipped: passed, busy: 'beginning' });
     clearScene();
-    return beginInNewCluster(lesson, index);
+    return runJob((signal) => beginInNewCluster(lesson, index, signal));
   });
 }
 
@@ -165,20 +169,18 @@ export function goToStep(index: number): void {
  * Builds the cluster anew, as the furthest step expects it, and begins that step again. The learner's answers, hints and
  * score stay, and so do their files.
  */
-export const restoreCluster = (): Promise<void> => keepingFiles(() => rebuildStep('asked'));
+export const restoreCluster = (): Promise<void> => keepingFiles(() => runJob((signal) => rebuildStep('asked', signal)));
 
-/** Returns false if something else has started meanwhile. */
-async function rebuildStep(reason: RestoreReason): Promise<boolean> {
+/** Returns false if the cluster could not be built. */
+async function rebuildStep(reason: RestoreReason, signal: AbortSignal): Promise<boolean> {
   const { lesson, reached } = get();
   if (!lesson) return false;
   void recordUnsolved();
-  const isWanted = startJob();
   stopWatching();
   clearScene();
   set({ stepIndex: reached, review: null, busy: 'beginning' });
   useObstacle.setState({ restored: reason });
-  const starts = await buildCluster(lesson, reached, isWanted);
-  if (!isWanted()) return false;
+  const starts = await buildCluster(lesson, reached, signal);
   if (!starts) {
     useObstacle.setState({ restored: null });
     updateVisit(reached, { start: null });
@@ -190,7 +192,8 @@ async function rebuildStep(reason: RestoreReason): Promise<boolean> {
   set({ busy: null });
   useObstacle.setState({ restored: reason });
   void showStep(reached);
-  return playOpening();
+  await playOpening(signal);
+  return true;
 }
 
 function stopWatching(): void {
@@ -202,38 +205,37 @@ function stopWatching(): void {
  * Replaces the cluster by the one that a step begins with. Returns the cluster at the start of each step that was played
  * for that, or null if a graded challenge could not be prepared.
  */
-async function buildCluster(lesson: Lesson, index: number, isWanted: () => boolean): Promise<Snapshot[] | null> {
+async function buildCluster(lesson: Lesson, index: number, signal: AbortSignal): Promise<Snapshot[] | null> {
   const challenge = challengeAt(get(), index);
-  await recordingsStored();
-  if (!isWanted()) return [];
-  if (challenge) return (await openPreparedCluster(challenge, isWanted)) ? [] : null;
+  await unlessAborted(signal, recordingsStored());
+  if (challenge) return (await openPreparedCluster(challenge, signal)) ? [] : null;
   try {
-    return await playUpTo(lesson, index, isWanted);
+    return await playUpTo(lesson, index, signal);
   } catch (error) {
     // Time stands still for as long as a lesson is being set up.
-    if (isWanted()) void leaveActivity({ isFailure: true });
+    signal.throwIfAborted();
+    void leaveActivity({ isFailure: true });
     throw error;
   }
 }
 
 /** Loads the lesson's cluster, and plays its setup and the first `steps` steps. Returns the cluster at each one's start. */
-async function playUpTo(lesson: Lesson, steps: number, isWanted: () => boolean): Promise<Snapshot[]> {
+async function playUpTo(lesson: Lesson, steps: number, signal: AbortSignal): Promise<Snapshot[]> {
   const starts: Snapshot[] = [];
-  await loadLessonCluster(lesson, isWanted);
-  if (!isWanted()) return starts;
+  await unlessAborted(signal, loadLessonCluster(lesson, signal));
   useCluster.getState().setView(lesson.lens ?? 'cluster');
-  if (lesson.setup) await runSetup(lesson.setup, isWanted);
-  for (const step of lesson.steps.slice(0, steps)) if (isWanted()) starts.push(await replayStep(step, isWanted));
+  if (lesson.setup) await unlessAborted(signal, runSetup(lesson.setup, signal));
+  for (const step of lesson.steps.slice(0, steps)) starts.push(await replayStep(step, signal));
   const { eventCount } = await latestSnapshot();
   // The page's snapshot lags behind, and the setup must not count towards the first step's goals.
-  await storeUntil(() => !isWanted() || shownEventCount() >= eventCount);
+  await storeUntil(() => shownEventCount() >= eventCount, signal);
   return starts;
 }
 
 /** If the lesson's saved session cannot be opened, the page shows the reason, and the lesson can still be read beside the default scenario. */
-async function loadLessonCluster({ start, moment }: Lesson, isWanted: () => boolean): Promise<void> {
+async function loadLessonCluster({ start, moment }: Lesson, signal: AbortSignal): Promise<void> {
   if (moment !== undefined) {
-    if ((await openSession({ link: moment })) || !isWanted()) return;
+    if (await unlessAborted(signal, openSession({ link: moment }))) return;
     if (useOpening.getState().cancelled) return void leaveActivity({ isFailure: true });
   }
   await loadScenario(start, { clients: true, paused: true });
@@ -265,28 +267,29 @@ async function savedVisits(
 
 /**
  * Continues a lesson in a restored cluster, which already contains the effect of the step's own actions. The lesson may
- * have become shorter since it was saved. Returns false if something else has started meanwhile.
+ * have become shorter since it was saved.
  */
 export async function resumeLesson(
   lesson: Lesson,
   assigned: AssignedItem | null,
   saved: SavedPosition,
-): Promise<boolean> {
-  const isWanted = startJob();
+  signal: AbortSignal,
+): Promise<void> {
   const { length } = lesson.steps;
   const index = saved.step === length ? length : Math.max(0, Math.min(Math.trunc(saved.step), length - 1));
-  const visits = new Map(await savedVisits(saved.histories, index));
+  const visits = new Map(await unlessAborted(signal, savedVisits(saved.histories, index)));
   const own = visits.get(index);
-  if (own?.start) await fetchEventsSince(own.start.eventCount);
+  if (own?.start) await unlessAborted(signal, fetchEventsSince(own.start.eventCount));
   const { snapshot, view } = useCluster.getState();
-  if (!isWanted() || !snapshot) return false;
+  if (!snapshot) return;
+  joinActivity();
   const stepIndex = Math.max(0, Math.min(Math.trunc(saved.shownStep), index));
   const { review, skipped } = saved;
   openFiles({ lesson: lesson.id, student: assigned?.student ?? practisingStudent(lesson.id) }, index, 'restored');
   set({ ...notStarted, lesson, assigned, stepIndex, reached: index, review, skipped });
   for (const [step, visit] of visits) updateVisit(step, visit);
   // The cluster may have been saved while it was waiting for them.
-  void returnFiles();
+  void asScripted(returnFiles);
   hideFault();
   const isLost = lesson.steps[index]?.puzzle && !own;
   if (!isLost) {
@@ -300,7 +303,6 @@ export async function resumeLesson(
   useActivity.setState({ title: lesson.title, phase: 'preparing' });
   if (isLost) void restoreCluster();
   else set({ busy: null });
-  return true;
 }
 
 /** Starts a random incident, or the one with the given number, optionally of one level. */
@@ -315,21 +317,12 @@ export async function abandonLesson(): Promise<void> {
   await leaveActivity({ keepsCluster: true, isFailure: true });
 }
 
-onActivityEnd((left, isClusterGone) => {
-  if (isEntering || (left.kind !== 'lesson' && left.kind !== 'homework')) return undefined;
-  const { lesson } = get();
-  if (lesson && isPuzzle(lesson.id) && visitOf(get(), 0).isDone) noteCompletion(lesson);
-  const saving = lesson && !isClusterGone ? [recordUnsolved(), copyFiles(), returnFiles()] : [];
-  endLesson();
-  return Promise.all([...saving, recordingsStored()]);
-});
-
 function endLesson(): void {
-  startJob();
   stopWatching();
   releaseTimeInFreePlay();
   clearScene();
-  void revealWithheld();
+  // The same incident may be about to begin again.
+  if (!hasLesson() || useActivity.getState().phase === 'ready') void revealWithheld();
   set(notStarted);
   useDock.setState({ ...(useDock.getState().sheet === 'lesson' && { sheet: 'inspector' }) });
 }
@@ -350,14 +343,14 @@ function revisit(index: number): void {
   // Graded work stays where it is, and so do the jobs that it runs.
   if (isGraded(get())) return;
   if (get().busy !== 'beginning') set({ busy: null });
-  void showPlace(startJob());
+  void runJob(showPlace);
 }
 
 function enterChallenge(lesson: Lesson, index: number): Promise<void> {
   stopWatching();
   setPlaying(false);
   set({ stepIndex: index, reached: index, watched: notStarted.watched, busy: 'beginning' });
-  return beginInNewCluster(lesson, index);
+  return runJob((signal) => beginInNewCluster(lesson, index, signal));
 }
 
 /** Shows a step. One that was opened before keeps its answer and its goals, and does not repeat its own actions. */
@@ -372,15 +365,16 @@ async function showStep(index: number): Promise<void> {
   showScene(settingsOf(lesson, index, visitOf(get()).start ?? snapshot));
   if (!isNew) return;
   noteProgress(lesson, index);
-  await playOpening();
+  await (step.run ? runJob : duringActivity)(playOpening);
 }
 
 /** Remembers the step at which the lesson continues: the first that was skipped, or else the furthest. */
 function noteProgress({ id }: Lesson, index: number): void {
-  const { lesson, progress, assigned, skipped } = get();
+  const { lesson, progress, assigned, skipped, startsOver } = get();
   // A puzzle on the side must not take the learner's place in the course.
   if (isIncident(lesson!) || isPuzzle(id) || assigned) return;
-  const earlier = index > 0 && !isGraded(get()) ? stepToContinue(id, lesson!.steps.length, progress) : 0;
+  const earlier =
+    (index > 0 || !startsOver) && !isGraded(get()) ? stepToContinue(id, lesson!.steps.length, progress) : 0;
   saveProgress({ steps: { ...progress.steps, [id]: Math.max(earlier, skipped[0] ?? index) }, last: id });
 }
 
@@ -399,20 +393,19 @@ function startVisit(index: number, saved?: Partial<Visit>): void {
   if (!get().review) watchGoals();
 }
 
-/** Runs the step's own actions, and then lets time pass as the step asks. Returns false if it was interrupted. */
-async function playOpening(): Promise<boolean> {
+/** Runs the step's own actions, and then lets time pass as the step asks. */
+async function playOpening(signal: AbortSignal): Promise<void> {
   const step = stepOf(get());
-  if (!step) return false;
+  if (!step) return;
   runTime(step.time);
   // The cluster of a graded challenge has been prepared with these actions.
   if (step.run && !challengeAt(get(), get().stepIndex)) {
-    if (!(await playMoves(step.run.map(moveOf), 'running'))) return false;
-    await noteOpened();
+    await playMoves(step.run.map(moveOf), 'running', signal);
+    await unlessAborted(signal, noteOpened());
     // On a phone, a command has put the terminal in front of a text that has not been read yet.
     useDock.setState({ sheet: 'lesson' });
   }
   if (step.time === 'paused') holdTime();
-  return true;
 }
 
 /** Undo stops after the step's own actions. */
@@ -426,28 +419,27 @@ async function noteOpened(): Promise<void> {
 /** The real time before each move that Show me makes while messages are held. */
 const SHOWN_MOVE_MS = 1500;
 
-/** Returns false if something else has started meanwhile. */
-async function playMoves(moves: readonly Move[], busy: 'running' | 'showing'): Promise<boolean> {
-  const isWanted = startJob();
+async function playMoves(moves: readonly Move[], busy: 'running' | 'showing', signal: AbortSignal): Promise<void> {
   const { start } = visitOf(get());
   set({ busy });
   const resolved = start ? moves.map((move) => withRoles(move, start)) : moves;
   if (busy === 'showing') interruptHosts(resolved);
   try {
-    await performAll(resolved, isWanted, busy === 'showing' ? SHOWN_MOVE_MS : 0);
+    await unlessAborted(signal, performAll(resolved, signal, busy === 'showing' ? SHOWN_MOVE_MS : 0));
   } finally {
-    if (isWanted()) set({ busy: null });
+    if (!signal.aborted) set({ busy: null });
   }
   // The actions may have created the step's page, or changed it.
   const { browserRequest } = get();
-  if (isWanted() && stepOf(get())?.url && browserRequest) set({ browserRequest: { ...browserRequest } });
-  return isWanted();
+  if (stepOf(get())?.url && browserRequest) set({ browserRequest: { ...browserRequest } });
 }
 
 /** Goes to the next step, or completes the lesson. */
 export function nextStep(): void {
   const { lesson, stepIndex } = get();
   if (!lesson) return;
+  noteUserWork();
+  forgetResumption();
   useDock.setState({ sheet: 'lesson', sheetUp: true });
   if (stepIndex + 1 < lesson.steps.length) return enterStep(stepIndex + 1);
   const { length } = lesson.steps;
@@ -457,21 +449,21 @@ export function nextStep(): void {
   noteCompletion(lesson);
   if (get().reached < length) return startVisit(length);
   set({ stepIndex: length });
-  void showPlace(startJob());
+  void runJob(showPlace);
 }
 
 /**
  * Returns the cluster to the start of the step. The failed attempt stays behind on its own branch. If the step cannot be
  * solved from there either, the cluster is restored. A graded challenge is prepared again.
  */
-export const beginStepAgain = (): Promise<void> => keepingFiles(rewindStep);
+export const beginStepAgain = (): Promise<void> => keepingFiles(() => runJob(rewindStep));
 
-async function rewindStep(): Promise<void> {
-  const isWanted = startJob();
+async function rewindStep(signal: AbortSignal): Promise<void> {
   const { lesson, stepIndex } = get();
   const step = stepOf(get());
   if (!lesson || !step) return;
-  if (challengeAt(get(), stepIndex) || get().watched.foul === 'before-start') return void (await rebuildStep('asked'));
+  if (challengeAt(get(), stepIndex) || get().watched.foul === 'before-start')
+    return void (await rebuildStep('asked', signal));
   const beganAfter = visitOf(get()).start?.eventCount ?? 0;
   stopWatchingGoals();
   set({ busy: 'running' });
@@ -481,44 +473,43 @@ async function rewindStep(): Promise<void> {
   if (shownEventCount() > beganAfter) {
     await call({ call: 'look', target: { before: beganAfter + 1 }, startsOver: true });
     const { eventCount } = await latestSnapshot();
-    await storeUntil(() => !isWanted() || shownEventCount() <= eventCount);
+    await storeUntil(() => shownEventCount() <= eventCount, signal);
   }
-  if (!isWanted()) return;
   startVisit(stepIndex);
   const moves = [...(step.run ?? []).map(moveOf), ...solutionOf(step)];
   // A step without actions fails every rehearsal, which then says nothing about the cluster.
-  const isStuck = !isIncident(lesson) && (moves.length > 0 || hasDrifted()) && !(await wouldComplete(moves));
-  if (!isWanted()) return;
-  if (isStuck) return void (await rebuildStep('restart'));
+  const isStuck =
+    !isIncident(lesson) && (moves.length > 0 || hasDrifted()) && !(await unlessAborted(signal, wouldComplete(moves)));
+  if (isStuck) return void (await rebuildStep('restart', signal));
   set({ busy: null });
-  if (step.run) await playOpening();
+  if (step.run) await playOpening(signal);
   else holdTime();
 }
 
 /** Plays the step's solution, as the learner would. If it would not work from here, the cluster is restored first. */
-export const showSolution = (): Promise<void> => keepingFiles(playSolution);
-
-async function playSolution(): Promise<void> {
+export async function showSolution(): Promise<void> {
   const { lesson, busy } = get();
   const step = stepOf(get());
   if (!lesson || !step || busy || visitOf(get()).hasRunSolution) return;
-  const isWanted = startJob();
+  await keepingFiles(() => runJob((signal) => playSolution(lesson, step, signal)));
+}
+
+async function playSolution(lesson: Lesson, step: Step, signal: AbortSignal): Promise<void> {
   set({ busy: 'showing' });
-  await recordUnsolved();
-  if (!isWanted()) return;
+  await unlessAborted(signal, recordUnsolved());
   noteSolutionShown();
   const { moves, foul } = get().watched;
   // A puzzle's solution is shown from its first move.
-  const works = step.puzzle ? moves === 0 && !foul : isIncident(lesson) || (await wouldComplete(solutionOf(step)));
-  if (!isWanted() || !(works || (await rebuildStep(step.puzzle ? 'asked' : 'solution')))) return;
+  const works = step.puzzle
+    ? moves === 0 && !foul
+    : isIncident(lesson) || (await unlessAborted(signal, wouldComplete(solutionOf(step))));
+  if (!works && !(await rebuildStep(step.puzzle ? 'asked' : 'solution', signal))) return;
   updateVisit(get().stepIndex, { hasRunSolution: true });
   playUnlessHeld();
-  await playMoves(solutionOf(step), 'showing');
+  await playMoves(solutionOf(step), 'showing', signal);
 }
 
 startStepFocus();
-
-startSavingLesson();
 
 useLesson.subscribe(({ busy }) => holdForSetup(busy === 'beginning'));
 

@@ -1,40 +1,68 @@
-/** Opens a lesson from the Learn dialog. */
+/** Opens a lesson from a link or from the Learn dialog. */
+
+import type { Lesson } from '../../../course/format/lesson.ts';
 import { firstOpenStep } from '../../../course/grading/score.ts';
-import { isAutosaved } from '../../state/activity/first-record.ts';
-import { requestActivity } from '../../state/activity/switching.ts';
+import { isIncident } from '../../../course/incidents/incident.ts';
+import { isPuzzle } from '../../../course/outline.ts';
+import { unlessAborted } from '../../state/abortable.ts';
+import { duringActivity, resumeWork } from '../../state/activity/switching.ts';
+import { workOn } from '../../state/activity/work-on.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { useDock } from '../../state/dock.ts';
-import { leftClusterOf } from '../store/left-clusters.ts';
+import { useGuide } from '../../state/guide.ts';
+import { storedWork } from '../../state/stored-work.ts';
 import { lessonWithId } from '../store/lesson-lookup.ts';
-import { saveProgress, useLesson } from '../store/lesson-store.ts';
+import { isGraded, saveProgress, useLesson } from '../store/lesson-store.ts';
 import { savedWork } from '../store/results.ts';
 import { statusOf, stepToContinue } from '../store/standing.ts';
 import { copyFiles } from './learner-files.ts';
-import { beginLesson } from './lesson-state.ts';
+import { beginLesson, beginLessonAt } from './lesson-state.ts';
 
 export function openLesson(id: string): void {
   const lesson = lessonWithId(id);
   if (lesson) void beginLesson(lesson);
 }
 
-/** Opens a lesson where it was left, if possible in the same cluster. An attempt skips no step whose points are still to be earned. */
-export function continueLesson(id: string): void {
+/** Opens a lesson where it was left. One that is finished begins afresh. */
+export async function continueLesson(id: string): Promise<void> {
   const lesson = lessonWithId(id);
-  if (!lesson) return;
+  if (lesson) await openAsked(lesson, { repeats: true });
+}
+
+/**
+ * Resumes the learner's work on a lesson, or else builds the cluster of the step to which they have got. `step` asks for
+ * another one, except in graded work. Only with `repeats` does a finished lesson lose its answers.
+ */
+export function openAsked(lesson: Lesson, asked: { step?: number; repeats?: boolean }): Promise<void> {
+  return duringActivity(async (signal) => {
+    const { id, attempt } = lesson;
+    const step = isGraded({ lesson, assigned: null }) ? undefined : asked.step;
+    const stored = await unlessAborted(signal, storedWork());
+    const stepIndex = earnedStep(lesson);
+    const startsOver = asked.repeats === true && statusOf(id, useLesson.getState().progress) === 'done';
+    const begin = (): Promise<void> =>
+      step === undefined ? beginLesson(lesson, { stepIndex, startsOver }) : beginLessonAt(lesson, step);
+    const work = workOn({ kind: 'lesson', lesson: id, step }, stored);
+    // Progress that was imported from another browser may be further on than any cluster here.
+    const isBehind =
+      step === undefined && !stored.some(({ view }) => view.lesson === id && (view.step ?? 0) >= stepIndex);
+    if (!work || isBehind || (asked.repeats && work.view.step === lesson.steps.length)) return begin();
+    closeDialog();
+    useGuide.setState({ editingLesson: false });
+    // The lesson's cluster may have gone on in free play, and got more files there.
+    void copyFiles();
+    if (!isIncident(lesson) && !isPuzzle(id)) saveProgress({ last: id });
+    await resumeWork(work, { begin, startOver: attempt === undefined ? () => beginLesson(lesson) : undefined });
+  });
+}
+
+/** An attempt skips no step whose points are still to be earned. */
+function earnedStep(lesson: Lesson): number {
   const { progress } = useLesson.getState();
-  const { attempt, steps } = lesson;
+  const { id, attempt, steps } = lesson;
   const limit =
     attempt === undefined ? steps.length : firstOpenStep(lesson, savedWork(progress.results?.[id], lesson, attempt));
-  const step = Math.min(stepToContinue(id, steps.length, progress), limit);
-  const left = leftClusterOf(id);
-  // Imported progress may be further on.
-  const isResumable = left && left.step >= step && statusOf(id, progress) !== 'done' && isAutosaved();
-  if (!isResumable) return void beginLesson(lesson, step);
-  closeDialog();
-  // The lesson's cluster may have gone on in free play, and got more files there.
-  void copyFiles();
-  saveProgress({ last: id });
-  void requestActivity({ kind: 'lesson', lesson: id, step }, left.cluster);
+  return Math.min(stepToContinue(id, steps.length, progress), limit);
 }
 
 /** Returns the id of the lesson that is open and not yet finished, unless it is taken for an assignment. */

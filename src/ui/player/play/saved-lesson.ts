@@ -1,17 +1,11 @@
 /** Keeps the lesson's position in the page's activity, which saves it with the cluster. `lesson-activity.ts` reads it back. */
 import type { Lesson } from '../../../course/format/lesson.ts';
 import type { SavedView } from '../../../protocol/autosave.ts';
-import { type ActivityState, prepareActivity, settleActivity, useActivity } from '../../state/activity/activity.ts';
-import { isAutosaved } from '../../state/activity/first-record.ts';
+import { prepareActivity, settleActivity, useActivity } from '../../state/activity/activity.ts';
 import type { Activity } from '../../state/activity/record.ts';
-import { noteLeftCluster } from '../store/left-clusters.ts';
 import { isGraded, type LessonState, useLesson } from '../store/lesson-store.ts';
-import { useUserLessons } from '../store/user-lessons.ts';
 import { useIncident } from './incident-store.ts';
 import { useObstacle } from './obstacle-store.ts';
-
-/** A lesson that is ending must not write itself into the record of the lab sheet that follows it. */
-const isLessonActive = (): boolean => ['lesson', 'homework'].includes(useActivity.getState().activity.kind);
 
 export function activityOf(
   lesson: Lesson,
@@ -31,6 +25,7 @@ function detailsOf(lesson: Lesson, { assigned, reached, stepIndex, visits, revie
   return {
     ...(assigned ? { assigned, isSettingUp } : { lesson: lesson.id, attempt: lesson.attempt }),
     step: reached,
+    isFinished: reached === lesson.steps.length,
     shownStep: stepIndex,
     review,
     skipped,
@@ -44,24 +39,15 @@ function save(): void {
   const state = useLesson.getState();
   const { lesson, busy } = state;
   const { phase, activity: known, details: saved } = useActivity.getState();
-  if (!lesson || !isLessonActive() || phase === 'requested') return;
+  if (!lesson || phase === 'requested') return;
   if (busy === 'beginning') return prepareActivity();
   const [activity, details] = [activityOf(lesson, state), detailsOf(lesson, state)];
   if (phase !== 'ready' || JSON.stringify([activity, details]) !== JSON.stringify([known, saved]))
     settleActivity({ activity, details });
 }
 
-/** The user's own lessons are left out, because they may be edited or taken by several students. */
-function noteCluster({ phase, cluster }: ActivityState): void {
-  const state = useLesson.getState();
-  const { lesson, reached } = state;
-  if (!lesson || !isLessonActive() || phase !== 'ready' || cluster === null || !isAutosaved() || isGraded(state))
-    return;
-  if (useUserLessons.getState().lessons.some(({ id }) => id === lesson.id)) return;
-  noteLeftCluster(lesson.id, reached < lesson.steps.length ? { cluster, step: reached } : undefined);
-}
-
-export function startSavingLesson(): void {
-  for (const store of [useLesson, useObstacle, useIncident]) store.subscribe(save);
-  useActivity.subscribe(noteCluster);
+/** Saves the lesson until its activity ends, so that it cannot write itself into the record of the next. */
+export function keepSavingLesson(): void {
+  const { signal } = useActivity.getState();
+  for (const store of [useLesson, useObstacle, useIncident]) signal.addEventListener('abort', store.subscribe(save));
 }

@@ -2,7 +2,9 @@
  * Makes each step a place in the cluster's history. An earlier step shows the moment at which the next one began. Whatever
  * the learner tries there happens on another branch, and the furthest step returns to its own.
  */
+
 import { lookAt, showBranch } from '../../actions/time-control.ts';
+import { unlessAborted } from '../../state/abortable.ts';
 import { useCluster, wantedTime } from '../../state/cluster-store.ts';
 import { storeUntil } from '../../state/first-paint.ts';
 import { call } from '../../state/worker-client.ts';
@@ -19,7 +21,7 @@ export function placeOf(state: LessonState, index = state.stepIndex): Moment | n
 }
 
 /** Shows the cluster of the step that is open. */
-export async function showPlace(isWanted: () => boolean): Promise<void> {
+export async function showPlace(signal: AbortSignal): Promise<void> {
   const place = placeOf(get());
   if (!place && !get().review) return;
   const cluster = useCluster.getState();
@@ -27,21 +29,18 @@ export async function showPlace(isWanted: () => boolean): Promise<void> {
   useLesson.setState({ review });
   stopWatchingGoals();
   // This pauses, and shows the branch's newest moment.
-  await showBranch(review.branch);
-  if (!isWanted()) return;
+  await unlessAborted(signal, showBranch(review.branch));
   holdTime(Number.POSITIVE_INFINITY);
   if (place) {
-    await lookAt({ at: place.now, upTo: place.eventCount });
-    if (isWanted()) holdTime(place.eventCount);
-    return;
+    await unlessAborted(signal, lookAt({ at: place.now, upTo: place.eventCount }));
+    return holdTime(place.eventCount);
   }
   const { now, eventCount } = await call({ call: 'moment' });
   await storeUntil(() => {
     const { snapshot, branch, time } = useCluster.getState();
     const isThere = snapshot !== null && snapshot.now >= now && snapshot.eventCount >= eventCount;
-    return !isWanted() || (isThere && branch === review.branch && time.newest === null);
-  });
-  if (!isWanted()) return;
+    return isThere && branch === review.branch && time.newest === null;
+  }, signal);
   useLesson.setState({ review: null });
   watchGoals();
   if (review.wasPlaying) playUnlessHeld();

@@ -1,9 +1,11 @@
 /** Plays a step that the learner has already done, so that a lesson can continue after it. */
+
 import { type Step, solutionOf } from '../../../course/format/lesson.ts';
 import { moveOf, withRoles } from '../../../course/format/move.ts';
 import { StepWatch } from '../../../course/goals/step-watch.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { setPlaying } from '../../actions/time-control.ts';
+import { unlessAborted } from '../../state/abortable.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { eventsAfter } from '../../state/event-log.ts';
 import { catchUp, latestSnapshot, performQuietly } from './lesson-moves.ts';
@@ -14,13 +16,13 @@ const TIMEOUT_SECONDS = 90;
 const SLICE_SECONDS = 2;
 
 /** Returns the cluster at the step's start. */
-export async function replayStep(step: Step, isWanted: () => boolean): Promise<Snapshot> {
+export async function replayStep(step: Step, signal: AbortSignal): Promise<Snapshot> {
   setPlaying(false);
-  const start = await latestSnapshot();
+  const start = await unlessAborted(signal, latestSnapshot());
   const watch = new StepWatch(step, start);
   let lastEvent = start.eventCount;
   const observe = async (): Promise<void> => {
-    await catchUp();
+    await unlessAborted(signal, catchUp());
     const { snapshot, events } = useCluster.getState();
     if (!snapshot) return;
     const fresh = eventsAfter(events.list, lastEvent).filter(({ id }) => id <= snapshot.eventCount);
@@ -28,7 +30,6 @@ export async function replayStep(step: Step, isWanted: () => boolean): Promise<S
     watch.observe(snapshot, fresh);
   };
   for (const written of [...(step.run ?? []).map(moveOf), ...solutionOf(step)]) {
-    if (!isWanted()) return start;
     const move = withRoles(written, start);
     const output = await performQuietly(move);
     if (move.kind === 'command') {
@@ -37,10 +38,10 @@ export async function replayStep(step: Step, isWanted: () => boolean): Promise<S
     }
     await observe();
   }
-  for (let passed = 0; passed < TIMEOUT_SECONDS && !watch.state.done && isWanted(); passed += SLICE_SECONDS) {
+  for (let passed = 0; passed < TIMEOUT_SECONDS && !watch.state.done; passed += SLICE_SECONDS) {
     await performQuietly({ kind: 'wait', seconds: SLICE_SECONDS });
     await observe();
-    await runTrials(watch);
+    await unlessAborted(signal, runTrials(watch));
   }
   return start;
 }

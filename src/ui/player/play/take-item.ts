@@ -1,8 +1,14 @@
 /** Begins and resumes the items of an assignment. */
+
 import * as v from 'valibot';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import type { GradedItem } from '../../../course/grading/grade.ts';
 import { isSameLayout, layoutOf } from '../../../course/grading/work.ts';
+import { unlessAborted } from '../../state/abortable.ts';
+import { duringActivity, resumeWork } from '../../state/activity/switching.ts';
+import { workOn } from '../../state/activity/work-on.ts';
+import { closeDialog } from '../../state/dialog.ts';
+import { storedWork } from '../../state/stored-work.ts';
 import { type ItemStanding, readableItems } from '../homework/homework-items.ts';
 import { type Homework, homeworkOf, useHomework } from '../homework/homework-store.ts';
 import { type AssignedItem, useLesson } from '../store/lesson-store.ts';
@@ -13,8 +19,18 @@ export function assignedItem({ assignment, id: student }: Homework, { id, lesson
 }
 
 /** Continues an item where it was left. A finished one is shown from its start, with its answers. */
-export function takeItem(homework: Homework, item: ItemStanding): void {
-  void beginLesson(item.lesson, item.step < item.lesson.steps.length ? item.step : 0, assignedItem(homework, item));
+export function takeItem(homework: Homework, item: ItemStanding): Promise<void> {
+  const assigned = assignedItem(homework, item);
+  const isUnfinished = item.step < item.lesson.steps.length;
+  const begin = (): Promise<void> => beginLesson(item.lesson, { assigned, stepIndex: isUnfinished ? item.step : 0 });
+  return duringActivity(async (signal) => {
+    const work = workOn({ kind: 'homework', ...assigned }, await unlessAborted(signal, storedWork()));
+    if (!isUnfinished || work?.view.step !== item.step || !itemToResume(work.view.assigned)) return begin();
+    const resuming = resumeWork(work, { begin });
+    // Closed only now, the list stays part of the entry to which Back returns.
+    closeDialog();
+    await resuming;
+  });
 }
 
 /** Returns nothing if another student is at work now, or if the item is gone or has other steps. */

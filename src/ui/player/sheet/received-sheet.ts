@@ -5,8 +5,7 @@ import { isSheet } from '../../../course/sheets/is-sheet.ts';
 import { decodeTextOrNull } from '../../../lib/decode-text.ts';
 import { activityReady } from '../../state/activity/activity.ts';
 import { newSheet } from './saved-sheet.ts';
-import { beginSheet, reportSheetFailure } from './sheet-activity.ts';
-import { useSheet } from './sheet-store.ts';
+import { openSheet, reportSheetFailure } from './sheet-activity.ts';
 
 /** Rejects with a message for the user. */
 export async function textOf(file: Blob): Promise<string> {
@@ -18,14 +17,12 @@ export async function textOf(file: Blob): Promise<string> {
   return text;
 }
 
-/** Returns false if the text is in one of our own formats. A student who follows the same link again keeps their place. */
+/** Returns false if the text is in one of our own formats. */
 export function openIfSheet(text: string, address = '', name = address): boolean {
   if (!isSheet(text, name)) return false;
-  // An autosaved sheet may still be opening.
-  void activityReady().then(() => {
-    const shown = useSheet.getState().open?.saved;
-    const isShown = address !== '' && shown?.address === address && shown.document.source === text;
-    return isShown ? undefined : beginSheet(newSheet(text, address)).catch(reportSheetFailure);
-  });
+  // The cluster to return to may still be opening.
+  void activityReady()
+    .then(() => openSheet(newSheet(text, address)))
+    .catch(reportSheetFailure);
   return true;
 }

@@ -1,9 +1,20 @@
 /** Adds the open lab sheet to a shared session, and opens the sheet that came with one. */
+
 import { t } from '@lingui/core/macro';
+import { sha256 } from '../../../lib/sha256.ts';
 import { compress, decompress } from '../../../sandbox/saved/link-packing.ts';
+import { replaySession, type SharedSession } from '../../actions/share-link.ts';
+import { unlessAborted } from '../../state/abortable.ts';
+import { recordOf, useActivity } from '../../state/activity/activity.ts';
+import { enterHistory } from '../../state/activity/browser-history.ts';
+import { duringActivity, enterActivity, goTo, leaveActivity } from '../../state/activity/switching.ts';
+import { workOn } from '../../state/activity/work-on.ts';
+import { useOpening } from '../../state/opening.ts';
+import { storedWork } from '../../state/stored-work.ts';
+import { call } from '../../state/worker-client.ts';
 import { forSharing, readSavedSheet } from './saved-sheet.ts';
-import { adoptSheet, reportSheetFailure } from './sheet-activity.ts';
-import { useSheet } from './sheet-store.ts';
+import { type Open, parseSheet, reportSheetFailure, resumeSheet, showSheet, workOnSheet } from './sheet-activity.ts';
+import { titleOf, useSheet } from './sheet-store.ts';
 
 /** Room for the largest sheet and folder. */
 const MAX_BYTES = 20_000_000;
@@ -16,14 +27,49 @@ export async function withSheet<Shared extends { address: string; file: string }
   return { ...shared, address, file: JSON.stringify({ ...JSON.parse(shared.file), sheet }) };
 }
 
-/** A link holds the sheet as packed text, and a file as an object. */
-export async function openSharedSheet(shared: unknown, isWanted: () => boolean): Promise<void> {
-  try {
-    const saved = readSavedSheet(typeof shared === 'string' ? await unpack(shared) : shared);
-    if (isWanted()) adoptSheet(saved);
-  } catch (error) {
-    reportSheetFailure(error as Error);
-  }
+/**
+ * A link holds the sheet as packed text, and a file as an object. Work that began from the same link or file resumes. If
+ * its cluster is unused, it names only the sheet, and any work on that resumes. Resolves to true if the sheet is shown.
+ */
+export async function openSharedSheet(session: SharedSession, shared: unknown): Promise<boolean> {
+  await duringActivity(async (signal) => {
+    const open = await unlessAborted(
+      signal,
+      readShared(shared).catch((error: Error) => error),
+    );
+    if (open instanceof Error) return openWithoutSheet(session, open);
+    const { address } = open.saved;
+    const moment = sha256(JSON.stringify([session, shared]));
+    const stored = await unlessAborted(signal, storedWork());
+    const onSheet = workOnSheet(open, stored);
+    const isUnused = onSheet && (await unlessAborted(signal, call({ call: 'is-unused', moment: session }))).isUnused;
+    const work = isUnused ? onSheet : workOn({ kind: 'sheet', address, moment }, stored);
+    const begin = (): Promise<void> => beginAt(session, open, moment);
+    return work ? resumeSheet(work, open.saved, begin) : begin();
+  });
+  return useSheet.getState().open !== null && !useOpening.getState().sessionFailure && !useSheet.getState().failure;
+}
+
+const readShared = async (shared: unknown): Promise<Open> =>
+  parseSheet(readSavedSheet(typeof shared === 'string' ? await unpack(shared) : shared));
+
+async function openWithoutSheet(session: SharedSession, failure: Error): Promise<void> {
+  if (useActivity.getState().phase === 'requested') await leaveActivity({ isFailure: true });
+  if (await replaySession(session)) reportSheetFailure(failure);
+}
+
+/** If the session does not open, the page returns to where it was. */
+function beginAt(session: SharedSession, open: Open, moment: string): Promise<void> {
+  const before = useActivity.getState();
+  const { ended } = enterActivity({ kind: 'sheet', address: open.saved.address, moment }, titleOf(open.sheet));
+  return duringActivity(async (signal) => {
+    await unlessAborted(signal, ended);
+    if (!(await unlessAborted(signal, replaySession(session))))
+      return before.phase === 'ready' ? goTo(recordOf(before), 'replace') : leaveActivity({ isFailure: true });
+    // The address drops the link, so that it can be followed again.
+    enterHistory('replace');
+    showSheet(open);
+  });
 }
 
 function unpack(packed: string): Promise<unknown> {

@@ -1,25 +1,37 @@
 /** Begins and resumes a lab sheet as the page's activity. A sheet that cannot be read leaves the cluster alone. */
+
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { MAX_LESSON } from '../../../course/format/lesson-schema.ts';
 import { readSheet } from '../../../course/sheets/read-sheet.ts';
 import { setupProblem, startOf } from '../../../course/sheets/sheet-start.ts';
-import type { SavedView } from '../../../protocol/autosave.ts';
+import type { AutosaveSummary, SavedView } from '../../../protocol/autosave.ts';
 import { fetchText, fileAddress } from '../../actions/fetch-text.ts';
+import { unlessAborted } from '../../state/abortable.ts';
 import { settleActivity, useActivity } from '../../state/activity/activity.ts';
 import type { ActivityOf } from '../../state/activity/record.ts';
-import { enterActivity, leaveActivity } from '../../state/activity/switching.ts';
+import {
+  atActivityEnd,
+  duringActivity,
+  enterActivity,
+  leaveActivity,
+  resumeWork,
+} from '../../state/activity/switching.ts';
+import { workOn } from '../../state/activity/work-on.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog, openDialog } from '../../state/dialog.ts';
 import { useDock } from '../../state/dock.ts';
+import { noteUserWork, storedWork } from '../../state/stored-work.ts';
 import { loadScenario } from '../../state/worker-client.ts';
+import { revisedSheet } from './revised-sheet.ts';
 import { newSheet, readSavedSheet, type SavedSheet } from './saved-sheet.ts';
 import { NO_SHEET, type SheetState, savedDetails, titleOf, useSheet } from './sheet-store.ts';
 
-type Open = NonNullable<SheetState['open']>;
+export type Open = NonNullable<SheetState['open']>;
 
-function read(saved: SavedSheet): Open {
+/** Throws an error with a message for the user. */
+export function parseSheet(saved: SavedSheet): Open {
   if (!hasCapability('scenarios'))
     throw new Error(t`This page watches a real swarm. Lab sheets open only in the simulator.`);
   const problem = saved.document.setup && setupProblem(saved.document.setup);
@@ -27,7 +39,8 @@ function read(saved: SavedSheet): Open {
   return { saved, sheet: readSheet(saved.document) };
 }
 
-function show(open: Open, ends: SheetState['ends'] = {}): void {
+export function showSheet(open: Open, ends: SheetState['ends'] = {}): void {
+  atActivityEnd(() => void useSheet.setState(NO_SHEET));
   useSheet.setState({ ...NO_SHEET, open, ends, failure: '' });
   useDock.setState({ sheet: 'lesson', sheetUp: true });
   useActivity.setState({ title: titleOf(open.sheet) });
@@ -39,43 +52,86 @@ export function reportSheetFailure({ message }: Pick<Error, 'message'>): void {
   openDialog('sheet');
 }
 
+export const workOnSheet = ({ saved, sheet }: Open, stored: readonly AutosaveSummary[]): AutosaveSummary | null =>
+  workOn({ kind: 'sheet', address: saved.address, text: saved.document.source, title: titleOf(sheet) }, stored);
+
+/** Resumes the user's work on a sheet, or else starts it. Rejects with a message for the user. */
+export function openSheet(saved: SavedSheet): Promise<void> {
+  return duringActivity(async (signal) => {
+    const work = workOnSheet(parseSheet(saved), await unlessAborted(signal, storedWork()));
+    return work ? resumeSheet(work, saved, () => beginSheet(saved)) : beginSheet(saved);
+  });
+}
+
+/** `latest` is the sheet as its teacher has it now. `start` opens that instead. */
+export async function resumeSheet(
+  work: AutosaveSummary,
+  latest: SavedSheet,
+  start: () => Promise<unknown>,
+): Promise<void> {
+  const begin = (): Promise<unknown> => start().catch(reportSheetFailure);
+  const resumed = { begin, startOver: begin };
+  closeDialog();
+  await resumeWork(work, resumed);
+  const { open, ends } = useSheet.getState();
+  if (!open || useActivity.getState().resumed !== resumed) return;
+  const revised = revisedSheet(open.saved.document, ends, latest.document);
+  useSheet.setState({ open: parseSheet({ ...open.saved, document: revised.document }), ends: revised.ends });
+  if (latest.document.source === open.saved.document.source) return;
+  const title = titleOf(useSheet.getState().open!.sheet);
+  useActivity.setState({
+    title,
+    resumed: { ...resumed, note: t`The sheet has changed. Your cluster is as you left it.` },
+  });
+}
+
+/** Starts the open sheet again, with the user's corrections, hosts and files. */
+export async function restartSheet(saved: SavedSheet): Promise<void> {
+  const { activity } = useActivity.getState();
+  const { corrections, setup, folder } = saved.document;
+  await beginSheet(saved, activity.kind === 'sheet' ? activity.moment : undefined);
+  if (setup || folder || Object.keys(corrections).length > 0) noteUserWork();
+}
+
 /** Starts a sheet on new hosts, in a new entry of the browser's history. Rejects with a message for the user. */
-export async function beginSheet(saved: SavedSheet): Promise<void> {
+async function beginSheet(saved: SavedSheet, moment?: string): Promise<void> {
   // The values of another cluster, such as a container's id, would be wrong in this one.
-  const open = read({ ...saved, document: { ...saved.document, values: {} } });
+  const open = parseSheet({ ...saved, document: { ...saved.document, values: {} } });
   const title = titleOf(open.sheet);
   const start = { ...startOf(open.sheet, saved.document), title };
   closeDialog();
-  const { isWanted, ended } = enterActivity({ kind: 'sheet', address: saved.address }, title);
-  await ended;
-  if (!isWanted()) return;
-  try {
-    await loadScenario(start);
-  } catch (error) {
-    if (isWanted()) await leaveActivity({ isFailure: true });
-    throw error;
-  }
-  if (!isWanted()) return;
-  useCluster.getState().setView('cluster');
-  show(open);
+  const { ended } = enterActivity({ kind: 'sheet', address: saved.address, moment }, title);
+  await duringActivity(async (signal) => {
+    await unlessAborted(signal, ended);
+    try {
+      await unlessAborted(signal, loadScenario(start));
+    } catch (error) {
+      if (!signal.aborted) await leaveActivity({ isFailure: true });
+      throw error;
+    }
+    useCluster.getState().setView('cluster');
+    showSheet(open);
+  });
 }
 
-/** Puts a sheet beside the cluster with which it was shared, and which has just opened in free play. */
-export function adoptSheet(saved: SavedSheet): void {
-  const open = read(saved);
-  const home = useActivity.getState().replaced.at(-1)?.cluster ?? null;
-  enterActivity({ kind: 'sheet', address: saved.address }, titleOf(open.sheet), true);
-  useActivity.setState({ home });
-  show(open);
-}
-
-export async function fetchSheet(address: string): Promise<SavedSheet> {
-  const { text, source } = await fetchText(
-    fileAddress(address, location.href, 'README.md'),
-    MAX_LESSON,
-    new AbortController().signal,
-  );
+export async function fetchSheet(address: string, signal = new AbortController().signal): Promise<SavedSheet> {
+  const { text, source } = await fetchText(fileAddress(address, location.href, 'README.md'), MAX_LESSON, signal);
   return newSheet(text, source.href);
+}
+
+/** Opens the user's own copy of a sheet that cannot be fetched. Resolves to false if there is none. */
+export async function resumeUnfetched(address: string, signal: AbortSignal, onFound?: () => void): Promise<boolean> {
+  const { href } = fileAddress(address, location.href, 'README.md');
+  const work = workOn({ kind: 'sheet', address: href }, await unlessAborted(signal, storedWork()));
+  if (!work) return false;
+  onFound?.();
+  const begin = (): Promise<void> => beginSheet(readSavedSheet(work.view.sheet)).catch(reportSheetFailure);
+  void resumeWork(work, {
+    begin,
+    startOver: begin,
+    note: t`The sheet could not be fetched, so this is your saved copy.`,
+  });
+  return true;
 }
 
 const endsSchema = v.record(v.string(), v.optional(v.object({ failure: v.string(), serial: v.number() })));
@@ -84,19 +140,23 @@ const endsSchema = v.record(v.string(), v.optional(v.object({ failure: v.string(
 export async function runSheet(
   { address }: ActivityOf<'sheet'>,
   view: SavedView | null,
-  isWanted: () => boolean,
+  signal: AbortSignal,
 ): Promise<void> {
   try {
     if (view?.sheet)
-      return show(read(readSavedSheet(view.sheet)), v.is(endsSchema, view.sheetEnds) ? view.sheetEnds : {});
+      return showSheet(parseSheet(readSavedSheet(view.sheet)), v.is(endsSchema, view.sheetEnds) ? view.sheetEnds : {});
+    const { resumed } = useActivity.getState();
+    if (resumed) return void (await resumed.begin());
     if (!address)
       throw new Error(
         t`This address does not contain the lab sheet. Open its file, or ask for a link made with Share.`,
       );
-    const saved = await fetchSheet(address);
-    if (isWanted()) await beginSheet(saved);
+    const saved = await unlessAborted(signal, fetchSheet(address, signal)).catch(async (error: unknown) =>
+      (await resumeUnfetched(address, signal)) ? null : Promise.reject(error),
+    );
+    if (saved) await openSheet(saved);
   } catch (error) {
-    reportSheetFailure(error as Error);
-    if (isWanted()) await leaveActivity({ keepsCluster: view !== null, isFailure: true });
+    if (error !== signal.reason) reportSheetFailure(error as Error);
+    if (!signal.aborted) await leaveActivity({ keepsCluster: view !== null, isFailure: true });
   }
 }

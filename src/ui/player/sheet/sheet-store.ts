@@ -6,7 +6,7 @@ import type { Sheet, SheetDocument } from '../../../course/sheets/sheet.ts';
 import type { PartVerdict } from '../../../protocol/sheet-trial.ts';
 import type { ChosenFile } from '../../components/chosen-files.ts';
 import { useActivity } from '../../state/activity/activity.ts';
-import { onActivityEnd } from '../../state/activity/switching.ts';
+import { noteUserWork } from '../../state/stored-work.ts';
 import type { SavedSheet } from './saved-sheet.ts';
 
 export interface PartEnd {
@@ -54,6 +54,7 @@ function changeDocument(change: (document: SheetDocument) => Partial<SheetDocume
   const document = { ...open.saved.document, ...changed };
   const sheet = changed.corrections ? readSheet(document) : open.sheet;
   useSheet.setState({ open: { saved: { ...open.saved, document }, sheet } });
+  noteUserWork();
 }
 
 /** With null, the part is again what the sheet says. */
@@ -83,5 +84,3 @@ useSheet.subscribe((state, before) => {
   if (isChanged && state.open && activity.kind === 'sheet' && phase === 'ready')
     useActivity.setState({ details: savedDetails(state) });
 });
-
-onActivityEnd(() => void useSheet.setState(NO_SHEET));

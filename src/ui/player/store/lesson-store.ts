@@ -45,6 +45,8 @@ export interface LessonState {
   skipped: readonly number[];
   /** Set while an earlier step shows its own moment: the branch and the playback to which the furthest step returns. */
   review: { branch: number; wasPlaying: boolean } | null;
+  /** The learner has asked to take it afresh, so their earlier answers and place no longer count. */
+  startsOver: boolean;
   /** The attempt at this lesson, counted from 0. */
   attempt: number;
   /** The answers and the help of this attempt. `lesson-record.ts` loads and saves them. */
@@ -68,6 +70,7 @@ export const notStarted: Omit<LessonState, 'progress'> = {
   visits: {},
   skipped: [],
   review: null,
+  startsOver: false,
   attempt: 0,
   work: {},
   watched: { goals: [], broken: [], failedRequests: 0, done: false, hint: null },

@@ -21,18 +21,40 @@ export interface ActivityState extends ActivityRecord {
   title: string;
   /** Further data that the activity saves with its cluster. */
   details: SavedView;
-  /** Counts the switches. */
-  turn: number;
+  /** The activity is changing its cluster by itself, as it also does while it is `preparing`. */
+  isScripted: boolean;
+  resumed: Resumption | null;
+  /** Aborted when the activity ends. */
+  signal: AbortSignal;
 }
 
-export const useActivity = create<ActivityState>()(() => ({
-  ...FREE_PLAY,
+/** Saved work has been opened in place of what a link or a title names. */
+export interface Resumption {
+  /** Opens what was named, if the work turns out to be unusable. */
+  begin(): Promise<unknown>;
+  /** Absent for homework and tests, whose answers stand. */
+  startOver?(): Promise<unknown>;
+  /** Replaces the usual sentence. */
+  note?: string;
+}
+
+/** The state with which every activity begins, besides its record. */
+export const BEGINNING: Omit<ActivityState, keyof ActivityRecord | 'signal'> = {
   phase: 'requested',
   hidesCluster: false,
   title: '',
   details: {},
-  turn: 0,
+  isScripted: false,
+  resumed: null,
+};
+
+export const useActivity = create<ActivityState>()(() => ({
+  ...FREE_PLAY,
+  ...BEGINNING,
+  signal: new AbortController().signal,
 }));
+
+export const forgetResumption = (): void => useActivity.setState({ resumed: null });
 
 export const recordOf = ({ activity, cluster, home, replaced, undone }: ActivityRecord): ActivityRecord => ({
   activity,
@@ -45,8 +67,7 @@ export const recordOf = ({ activity, cluster, home, replaced, undone }: Activity
 const isLesson = ({ activity }: ActivityState): boolean => ['lesson', 'homework', 'sheet'].includes(activity.kind);
 const isTalk = ({ activity }: ActivityState): boolean => activity.kind === 'talk';
 
-/** Returns true while a lesson leads the page, also as homework, or a lab sheet does. */
-/** The figure of a lesson's page is drawn as in the lesson. */
+/** Returns true while a lesson leads the page, also as homework, or a lab sheet does. The figure of a lesson's page is drawn as in the lesson. */
 export const useHasLesson = (): boolean => useActivity(isLesson) || isLessonFigure;
 export const hasLesson = (): boolean => isLesson(useActivity.getState());
 

@@ -1,5 +1,5 @@
 /** Names an activity in the page's address, and reads it back. */
-import { lessonInUrl, parameterIn, sessionInUrl } from '../requested-session.ts';
+import { lessonInUrl, parameterIn, sessionInUrl, sheetInUrl } from '../requested-session.ts';
 import type { Activity } from './record.ts';
 
 const OF_ACTIVITY = ['step', 'homework', 'sheet', 'talk', 'scene', 'stop', 'compare'];
@@ -12,11 +12,14 @@ function indexIn(search: string, name: string): number | undefined {
   return Number.isSafeInteger(number) && number > 0 ? number - 1 : undefined;
 }
 
-export function activityInAddress(search: string): Activity {
+export function activityInAddress(search: string, hash: string): Activity {
   const wanted = new URLSearchParams(search);
   const named = (name: string): string => parameterIn(search, name) ?? '';
   // An embedded page has no room for a lesson or a comparison.
   const hasRoom = !wanted.has('embed');
+  // A fragment may have been pasted after the address of another activity.
+  if (hasRoom && hash.startsWith('#a=')) return { kind: 'free' };
+  if (hasRoom && sheetInUrl(hash)) return { kind: 'sheet', address: '' };
   const lesson = lessonInUrl(search);
   if (hasRoom && lesson) return { kind: 'lesson', lesson, step: indexIn(search, 'step') };
   if (hasRoom && wanted.has('homework')) return { kind: 'homework', assignment: named('homework') };

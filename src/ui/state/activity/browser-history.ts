@@ -7,20 +7,26 @@ import type { ActivityRecord } from './record.ts';
 /** `push` adds an entry, and `replace` takes the current one. `revisit` does so too, and keeps the address of its cluster. */
 export type HistoryMove = 'push' | 'replace' | 'revisit';
 
-/** The turn of the activity that the current entry belongs to. */
-let owner: number | null = null;
+/** The signal of the activity that the current entry belongs to. */
+let owner: AbortSignal | null = null;
+/** The browser has moved to an entry that no activity has taken yet. */
+let isLeft = false;
 let written = '';
 
 /** Gives the current activity an entry, which follows it from now on. */
 export function enterHistory(move: HistoryMove): void {
-  owner = useActivity.getState().turn;
+  // A pasted link has its entry already.
+  const isPasted = move === 'push' && isLeft;
+  owner = useActivity.getState().signal;
+  isLeft = false;
   written = '';
-  write(recordOf(useActivity.getState()), move);
+  write(recordOf(useActivity.getState()), isPasted ? 'replace' : move);
 }
 
 /** The browser has moved to another entry. A link's new entry gets `record` until its cluster has opened. */
 export function leaveHistoryEntry(record?: ActivityRecord): void {
   owner = null;
+  isLeft = true;
   if (record && hasHistory()) history.replaceState({ record }, '');
 }
 
@@ -43,5 +49,5 @@ function write(record: ActivityRecord, move: HistoryMove): void {
 }
 
 useActivity.subscribe((state) => {
-  if (state.turn === owner) write(recordOf(state), 'revisit');
+  if (state.signal === owner) write(recordOf(state), 'revisit');
 });

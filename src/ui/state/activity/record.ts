@@ -13,7 +13,13 @@ export type Activity =
   /** An address names only the assignment. */
   | { kind: 'homework'; assignment: string; student?: string; item?: string; lesson?: string }
   /** `address` is empty for a file or pasted text, which only the autosave has. `at` counts the blocks that have been read. */
-  | { kind: 'sheet'; address: string; at?: number }
+  | {
+      kind: 'sheet';
+      address: string;
+      at?: number;
+      /** The digest of the shared link or file from which it began. */
+      moment?: string;
+    }
   /** With `isImprovised`, the cluster is the speaker's and not the scene's. */
   | { kind: 'talk'; source: TalkSource | null; stop?: number; at?: number; isImprovised?: boolean }
   /** An address names only the id of a preset. */

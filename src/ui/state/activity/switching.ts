@@ -1,18 +1,21 @@
 /**
- * Switches between activities. The one that is left keeps its cluster in its own autosave entry, so that Back, Forward
- * and leaving can reopen it. Nothing of one activity is ever saved with the cluster of another.
+ * Switches between activities. Every switch is a `transition`, which aborts the signal of the activity that is left. That
+ * one keeps its cluster in its own autosave entry, so that Back, Forward and leaving can reopen it. Nothing of one
+ * activity is ever saved with the cluster of another.
  */
-import type { SavedView } from '../../../protocol/autosave.ts';
+
+import type { AutosaveSummary, SavedView } from '../../../protocol/autosave.ts';
+import { abortable, unlessAborted } from '../abortable.ts';
 import { useCluster } from '../cluster-store.ts';
 import { anyCluster } from '../first-cluster.ts';
 import { storeUntil } from '../first-paint.ts';
 import { useOpening } from '../opening.ts';
 import { overridePresentationMode } from '../settings.ts';
 import { call } from '../worker-client.ts';
-import { type ActivityState, settleActivity, useActivity } from './activity.ts';
+import { type ActivityState, BEGINNING, settleActivity, useActivity } from './activity.ts';
 import { enterHistory, type HistoryMove } from './browser-history.ts';
 import { isAutosaved } from './first-record.ts';
-import { type Activity, type ActivityRecord, FREE_PLAY } from './record.ts';
+import { type Activity, type ActivityRecord, FREE_PLAY, recordIn } from './record.ts';
 
 const get = useActivity.getState;
 
@@ -20,7 +23,7 @@ const get = useActivity.getState;
  * Runs an activity from its record. `view` was saved with the cluster that is shown. If it is null, the activity has to
  * build its cluster.
  */
-export type Runner = (record: ActivityRecord, view: SavedView | null, isWanted: () => boolean) => Promise<void>;
+export type Runner = (record: ActivityRecord, view: SavedView | null, signal: AbortSignal) => Promise<void>;
 
 let run: Runner = async () => {};
 
@@ -29,13 +32,14 @@ export function setRunner(runner: Runner): void {
   run = runner;
 }
 
-/** Ends an activity's own work. The cluster is not replaced before the result has settled. */
-type Ending = (left: Activity, isClusterGone: boolean) => Promise<unknown> | undefined;
+/** The cluster is not replaced before the result has settled. */
+type Ending = (isClusterGone: boolean) => Promise<unknown> | undefined;
 
-const endings = new Set<Ending>();
+let life = { controller: new AbortController(), endings: [] as Ending[] };
 
-export function onActivityEnd(ending: Ending): void {
-  endings.add(ending);
+/** Runs once, when the current activity ends and its signal has been aborted. */
+export function atActivityEnd(ending: Ending): void {
+  life.endings.push(ending);
 }
 
 const PRESENTATION_MODE: Partial<Record<Activity['kind'], boolean>> = {
@@ -45,22 +49,41 @@ const PRESENTATION_MODE: Partial<Record<Activity['kind'], boolean>> = {
   sheet: false,
 };
 
-export interface Switch {
-  /** Returns false once another switch has followed. */
-  isWanted(): boolean;
+interface TransitionOptions extends Partial<typeof BEGINNING> {
+  /** Without it, the activity gets no entry in the browser's history yet. */
+  move?: HistoryMove;
+  /** Another cluster has already replaced that of the activity that is left. */
+  isClusterGone?: boolean;
+}
+
+export interface Transition {
+  signal: AbortSignal;
+  /** Resolves when the activity that was left needs its cluster no longer. */
   ended: Promise<unknown>;
 }
 
-/** Makes `record` the current one, without an entry in the browser's history. */
-export function switchTo(record: ActivityRecord, more: Partial<ActivityState> = {}, isClusterGone = false): Switch {
-  const { activity: left, turn: last } = get();
-  const turn = last + 1;
+/** Ends the current activity, and makes `record` the current one. */
+export function transition(
+  record: ActivityRecord,
+  { move, isClusterGone = false, ...state }: TransitionOptions,
+): Transition {
+  const [left, { controller, endings }] = [get().activity, life];
   const { kind } = record.activity;
-  useActivity.setState({ ...record, phase: 'requested', hidesCluster: false, title: '', details: {}, ...more, turn });
+  life = { controller: new AbortController(), endings: [] };
+  const { signal } = life.controller;
+  controller.abort();
+  useActivity.setState({ ...record, ...BEGINNING, ...state, signal });
   if (left.kind === 'free' && useCluster.getState().isRecorded && isAutosaved()) void awaitHome();
   if (kind !== left.kind) overridePresentationMode(PRESENTATION_MODE[kind] ?? null);
-  const ended = Promise.all([...endings].map((ending) => ending(left, isClusterGone)));
-  return { isWanted: () => get().turn === turn, ended };
+  const ended = Promise.all(endings.map((ending) => ending(isClusterGone)));
+  if (move) enterHistory(move);
+  return { signal, ended };
+}
+
+/** Runs work that ends with the current activity. */
+export function duringActivity<Value>(work: (signal: AbortSignal) => Promise<Value>): Promise<Value | undefined> {
+  const { signal } = get();
+  return abortable(signal, () => work(signal));
 }
 
 /** The recorded first cluster gets its autosave entry only when the engine takes over. */
@@ -73,18 +96,26 @@ const homeOf = ({ activity, cluster, home }: ActivityRecord): string | null =>
   activity.kind === 'free' ? cluster : home;
 
 /** Begins an activity that the caller runs. It becomes a new entry of the browser's history, unless it repeats the current one. */
-export function enterActivity(activity: Activity, title: string, isRepeated = false): Switch {
+export function enterActivity(activity: Activity, title: string, isRepeated = false): Transition {
   const before = get();
   const wasRequested = before.phase === 'requested' && before.activity.kind === activity.kind;
   const record = { ...FREE_PLAY, activity, home: isAutosaved() ? homeOf(before) : null };
-  const entered = switchTo(record, { title, phase: 'preparing', hidesCluster: wasRequested && before.hidesCluster });
-  enterHistory(wasRequested ? 'revisit' : isRepeated ? 'replace' : 'push');
-  return entered;
+  const move = wasRequested ? 'revisit' : isRepeated ? 'replace' : 'push';
+  return transition(record, { move, title, phase: 'preparing', hidesCluster: wasRequested && before.hidesCluster });
 }
 
-/** Begins an activity whose code may not have loaded yet, or continues it in the autosave entry `cluster`. */
-export function requestActivity(activity: Activity, cluster: string | null = null): Promise<void> {
-  return goTo({ ...FREE_PLAY, activity, cluster, home: homeOf(get()) }, 'push');
+/** Begins an activity whose code may not have loaded yet. */
+export function requestActivity(activity: Activity): Promise<void> {
+  return goTo({ ...FREE_PLAY, activity, home: homeOf(get()) }, 'push');
+}
+
+/** Continues saved work in place of what was asked for. If it does not open, its activity turns to `resumed.begin`. */
+export function resumeWork({ id, view }: AutosaveSummary, resumed: ActivityState['resumed']): Promise<void> {
+  const before = get();
+  const { activity } = recordIn(view);
+  const isSame = before.cluster === id || (before.phase !== 'ready' && before.activity.kind === activity.kind);
+  const record = { ...FREE_PLAY, activity, cluster: id, home: homeOf(before) };
+  return goTo(record, isSame ? 'replace' : 'push', { resumed, hidesCluster: before.hidesCluster });
 }
 
 /** Returns to free play with the cluster from before the activity, or with the current one if there was none. */
@@ -95,24 +126,24 @@ export async function leaveActivity({ keepsCluster = false, isFailure = false } 
 }
 
 /** Opens a record's cluster and continues its activity there. */
-export async function goTo(record: ActivityRecord, move: HistoryMove): Promise<void> {
+export function goTo(record: ActivityRecord, move: HistoryMove, state: Partial<typeof BEGINNING> = {}): Promise<void> {
   const isFree = record.activity.kind === 'free';
-  const { isWanted, ended } = switchTo(record, { hidesCluster: !isFree && move === 'revisit' });
-  enterHistory(move);
-  await Promise.all([ended, anyCluster()]);
-  if (!isWanted()) return;
-  // An activity that has failed to start may not have replaced the user's cluster.
-  if (isFree && move === 'replace' && record.cluster === useCluster.getState().entry) return settleActivity();
-  const view = record.cluster !== null && isAutosaved() ? await reopen(record.cluster) : null;
-  if (!isWanted()) return;
-  if (view || !isFree || move === 'revisit') return run(record, view, isWanted);
-  await continueInCopy();
-  if (isWanted()) settleActivity();
+  const cluster = isAutosaved() ? record.cluster : null;
+  const { ended } = transition(record, { move, hidesCluster: !isFree && move === 'revisit', ...state });
+  return duringActivity(async (signal) => {
+    await unlessAborted(signal, Promise.all([ended, cluster ?? anyCluster()]));
+    // An activity that has failed to start may not have replaced the user's cluster.
+    if (isFree && move === 'replace' && record.cluster === useCluster.getState().entry) return settleActivity();
+    const view = cluster === null ? null : await unlessAborted(signal, reopen(cluster));
+    if (view || !isFree || move === 'revisit') return run(record, view, signal);
+    await unlessAborted(signal, continueInCopy());
+    settleActivity();
+  });
 }
 
 /** Returns null if the entry is gone. Any other reason is shown in a notice. */
 async function reopen(cluster: string): Promise<SavedView | null> {
-  const { kept } = await call({ call: 'open', moment: { kept: [cluster] } });
+  const { kept } = await call({ call: 'open', moment: { copy: cluster } });
   if (kept?.is !== 'here') return null;
   // The user has gone back to it, so it needs no introduction.
   useOpening.setState({ autosaveNotice: null });
@@ -126,5 +157,5 @@ export async function continueInCopy(): Promise<void> {
 }
 
 /** Continues an activity in the cluster that has just opened, or builds its cluster if `view` is null. */
-export const runActivity = (view: SavedView | null, { isWanted }: Pick<Switch, 'isWanted'>): Promise<void> =>
-  run(get(), view, isWanted);
+export const runActivity = (view: SavedView | null): Promise<void> =>
+  duringActivity((signal) => run(get(), view, signal));

@@ -16,7 +16,8 @@ import { loadScenario } from '../../../state/worker-client.ts';
 import { takeNewVersion } from '../offline/offline.ts';
 import { CancelledNotice, ReplayNotice } from '../replay-notices.tsx';
 import { RescuedFiles } from '../rescued-files.tsx';
-import { downloadSavedCluster } from './saved-clusters.ts';
+import { downloadWork } from './download-work.ts';
+import { NotSavedNotice } from './not-saved-notice.tsx';
 
 /** The notice of a restored cluster closes by itself after this time. */
 const SHOWN_MS = 20_000;
@@ -24,7 +25,8 @@ const SHOWN_MS = 20_000;
 const close = (): void => useOpening.setState({ autosaveNotice: null });
 
 export default function RestoreNotice(): JSX.Element {
-  // The notices are obsolete once another cluster is loaded.
+  const saveFailure = useOpening((state) => state.saveFailure);
+  // The other notices are obsolete once another cluster is loaded.
   useEffect(
     () =>
       useCluster.subscribe((state, before) => {
@@ -39,6 +41,7 @@ export default function RestoreNotice(): JSX.Element {
       <CancelledNotice />
       <AutosaveCard />
       <UnattendedCard />
+      {saveFailure && <NotSavedNotice {...saveFailure} />}
     </>
   );
 }
@@ -105,12 +108,6 @@ function noticeText(notice: AutosaveNotice, isChosen: boolean): string | null {
         ? t`That cluster cannot be opened, but it has not been deleted. ${reason}`
         : t`Your last cluster cannot be opened, but it has not been deleted. ${reason}`;
     }
-    case 'failed': {
-      if (notice.isFull)
-        return t`Autosave is paused because this browser's storage is full. Free some disk space or delete autosaved clusters in the scenario list. Until then, use Share to save your work.`;
-      const reason = notice.why;
-      return t`This browser cannot autosave the cluster (${reason}). Use Share to save it before you reload.`;
-    }
     case 'history full':
       return t`This cluster's history is full, so it can no longer be shared, undone or saved. A reload goes back to this moment. Your files are still saved.`;
     case 'beside newer':
@@ -139,8 +136,7 @@ function Buttons({ notice }: { notice: AutosaveNotice }) {
   }
   if (notice.is === 'history full')
     return <Button onClick={() => void startOver({ keepsFiles: true })}>{t`Start over with my files`}</Button>;
-  if (notice.is === 'aside')
-    return <Button onClick={() => void downloadSavedCluster(notice.id)}>{t`Download it`}</Button>;
+  if (notice.is === 'aside') return <Button onClick={() => void downloadWork(notice.id)}>{t`Download it`}</Button>;
   if (notice.is === 'new version') return <Button onClick={() => void takeNewVersion()}>{t`Reload`}</Button>;
   return null;
 }

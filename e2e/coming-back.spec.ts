@@ -1,0 +1,239 @@
+/** A student returns in the same profile: by a link, in a second tab, on plain HTTP and with storage that fails. */
+import { expect } from '@playwright/test';
+import { HomeworkPage } from './support/homework-page.ts';
+import { test as base } from './support/swarm-page.ts';
+import {
+  labSheet,
+  PLAIN_HTTP,
+  packedAssignment,
+  type StudentTab,
+  TEACHER,
+  UsedProfile,
+} from './support/used-profile.ts';
+
+const test = base.extend<{ profile: UsedProfile }>({ profile: ({ context }, use) => use(new UsedProfile(context)) });
+
+test.use({ viewport: { width: 1366, height: 650 } });
+
+const LESSON = './?lesson=leader-dies';
+const SHEET = `./?lesson=${TEACHER}lab.md`;
+
+async function workInLesson(profile: UsedProfile): Promise<StudentTab> {
+  const tab = await profile.open(LESSON);
+  await tab.lesson.next.click();
+  await tab.create('mine');
+  return tab;
+}
+
+async function expectLessonResumed(tab: StudentTab): Promise<void> {
+  await expect(tab.lesson.region).toContainText('Step 2 of');
+  expect(await tab.configs()).toEqual(['mine']);
+}
+
+async function expectSheetResumed(tab: StudentTab): Promise<void> {
+  await expect(tab.ticks).toHaveCount(1);
+  await expect(tab.button('Start over')).toBeVisible();
+  expect(await tab.configs()).toEqual(['first']);
+}
+
+test("a teacher's link wins over the last lesson, whose own link resumes it", async ({ profile }) => {
+  await (await workInLesson(profile)).close();
+  const linked = await profile.open(SHEET);
+  await expect(linked.sheet).toContainText('Lab A');
+  await linked.close();
+  await expectLessonResumed(await profile.open(LESSON));
+});
+
+test('a packed assignment opens after one from an address @long', async ({ profile }) => {
+  const first = await profile.open(`./?lesson=${TEACHER}one.md`);
+  await new HomeworkPage(first.swarm).enterName('Student');
+  await first.close();
+  const { page } = await profile.open(`./${packedAssignment('two')}`);
+  await expect(page.getByRole('dialog', { name: 'Homework two' })).toBeVisible();
+});
+
+test("a lesson's link resumes it in a second tab, and Start over lasts and deletes nothing @long", async ({
+  profile,
+}) => {
+  const first = await workInLesson(profile);
+  const second = await profile.open(LESSON);
+  await expectLessonResumed(second);
+  await first.close();
+  await second.button('Start over').click();
+  await expect(second.lesson.region).toContainText('Step 1 of');
+  await second.close();
+  const third = await profile.open(LESSON);
+  expect(await third.configs()).toEqual([]);
+  await (await third.myWork()).getByRole('button', { name: /^The leader dies.*step 2/ }).click();
+  await expectLessonResumed(third);
+});
+
+for (const step of [1, 4])
+  test(`step=${step} opens that step, and keeps the progress and the work @long`, async ({ profile }) => {
+    await (await workInLesson(profile)).close();
+    const linked = await profile.open(`${LESSON}&step=${step}`);
+    await expect(linked.lesson.region).toContainText(`Step ${step} of`);
+    const { steps } = await linked.page.evaluate(() => JSON.parse(localStorage['swarmscope.lessons']));
+    expect(steps).toEqual({ 'leader-dies': 1 });
+    await linked.close();
+    await expectLessonResumed(await profile.open(LESSON));
+  });
+
+test('Continue returns to the cluster of an item of homework @long', async ({ profile }) => {
+  const first = await profile.open(`./${packedAssignment('one')}`);
+  const homework = new HomeworkPage(first.swarm);
+  await homework.enterName('Student');
+  await homework.take('The leader dies');
+  await first.lesson.next.click();
+  await first.create('mine');
+  await first.leave();
+  await first.close();
+  const again = await profile.open(`./${packedAssignment('one')}`);
+  await again.button('Continue').click();
+  await expectLessonResumed(again);
+});
+
+const waysBack: Record<string, (tab: StudentTab, profile: UsedProfile) => Promise<string>> = {
+  'its own address': async ({ page }) => page.url(),
+  'its link after leaving it': (tab) =>
+    tab
+      .button('Leave the sheet')
+      .click()
+      .then(() => SHEET),
+  async 'its address after the file has gone'({ page }, { files }) {
+    delete files['lab.md'];
+    return page.url();
+  },
+};
+
+for (const [way, addressOf] of Object.entries(waysBack))
+  test(`a sheet resumes by ${way} @long`, async ({ profile }) => {
+    const tab = await profile.open(SHEET);
+    await tab.runBlock('first');
+    const address = await addressOf(tab, profile);
+    await tab.close();
+    await expectSheetResumed(await profile.open(address));
+  });
+
+test('a sheet that its teacher has changed resumes with the new text, and its ticks follow @long', async ({
+  profile,
+}) => {
+  const tab = await profile.open(SHEET);
+  await tab.runBlock('first');
+  await tab.close();
+  profile.files['lab.md'] = labSheet('Lab A', 'added', 'first', 'second');
+  const again = await profile.open(SHEET);
+  await expect(again.sheet).toContainText('Create added');
+  await expectSheetResumed(again);
+  await expect(again.sheet.locator('[data-kind=command]').nth(1).getByRole('img', { name: 'Done' })).toBeVisible();
+});
+
+for (const prepared of [[], ['prepared']])
+  test(`a sheet resumes by a Share link with ${prepared.length} changes, and starts over from it @long`, async ({
+    profile,
+    browser,
+  }) => {
+    const elsewhere = await browser.newContext();
+    const teacher = await new UsedProfile(elsewhere).open(SHEET);
+    await expect(teacher.sheet).toBeVisible();
+    for (const name of prepared) await teacher.create(name);
+    const { address } = await teacher.page.evaluate(() => window.swarmscope.share());
+    await elsewhere.close();
+    // A link with an unused cluster names only the sheet, however the student has got that.
+    const tab = await profile.open(prepared.length > 0 ? address : SHEET);
+    await tab.runBlock('first');
+    await tab.close();
+    const again = await profile.open(address);
+    await expect(again.ticks).toHaveCount(1);
+    expect(await again.configs()).toEqual([...prepared, 'first']);
+    await again.button('Start over').click();
+    await expect.poll(() => again.configs()).toEqual(prepared);
+    await expect(again.sheet).toContainText('Lab A');
+  });
+
+test('two tabs on plain HTTP each keep their work @long', async ({ profile }) => {
+  const first = await profile.open(PLAIN_HTTP);
+  expect(await first.page.evaluate(() => 'locks' in navigator)).toBe(false);
+  await first.create('both');
+  const second = await profile.open(PLAIN_HTTP);
+  for (const round of [1, 2]) {
+    await first.create(`first${round}`);
+    await second.create(`second${round}`);
+  }
+  for (const [name, tab] of Object.entries({ first, second })) {
+    await tab.reload();
+    expect(await tab.configs()).toEqual(['both', `${name}1`, `${name}2`]);
+  }
+});
+
+for (const address of ['./', './?start=voting-app', LESSON, SHEET])
+  test(`a second tab that only shows ${address} does not become the last cluster @long`, async ({ profile }) => {
+    const first = await profile.open();
+    await first.create('mine');
+    const second = await profile.open(address);
+    if (address === SHEET) await expect(second.sheet).toBeVisible();
+    await second.swarm.advance(5);
+    await second.close();
+    await first.close();
+    const again = await profile.open();
+    expect(await again.configs()).toEqual(['mine']);
+    await expect(await again.myWork()).toHaveCount(1);
+  });
+
+test('with full storage, a lesson keeps your cluster and the warning, until both are saved @long', async ({
+  profile,
+}) => {
+  const tab = await profile.open();
+  await tab.saved();
+  const [worker] = tab.page.workers();
+  await worker.evaluate(`{
+    const { put } = IDBObjectStore.prototype;
+    self.isFull = true;
+    IDBObjectStore.prototype.put = function (value) {
+      if (self.isFull) throw new DOMException('', 'QuotaExceededError');
+      return put.call(this, value);
+    };
+  }`);
+  await tab.create('mine');
+  await tab.start('Learn', 'The leader dies');
+  await tab.leave();
+  expect(await tab.configs()).toEqual(['mine']);
+  await tab.start('Learn', 'The leader dies');
+  const warning = tab.page.getByRole('complementary', { name: 'Not saved' });
+  await warning.getByRole('button', { name: 'Dismiss' }).click();
+  await expect(warning).toHaveText('Not saved');
+  await worker.evaluate('self.isFull = false');
+  await expect(warning).toBeHidden();
+  await tab.reload();
+  await tab.leave();
+  expect(await tab.configs()).toEqual(['mine']);
+});
+
+test('saving goes on after the browser has closed and emptied its database @long', async ({
+  profile,
+  context,
+  baseURL,
+}) => {
+  const tab = await profile.open();
+  await tab.create('before');
+  const browser = await context.newCDPSession(tab.page);
+  await browser.send('Storage.clearDataForOrigin', { origin: new URL(baseURL).origin, storageTypes: 'indexeddb' });
+  await tab.create('after');
+  await tab.reload();
+  expect(await tab.configs()).toEqual(['before', 'after']);
+});
+
+test('My work tells its rows apart, in the order of the last action @long', async ({ profile }) => {
+  const own = await profile.open();
+  await own.create('early');
+  await (await workInLesson(profile)).close();
+  const lab = await profile.open(SHEET);
+  await lab.runBlock('first');
+  await own.create('late');
+  await lab.swarm.advance(5);
+  await expect(await lab.myWork()).toHaveText([
+    /Cluster.*config create late.*another tab/,
+    /^Lab A.*Lab sheet.*config create first/,
+    /^The leader dies.*Lesson, step 2/,
+  ]);
+});

@@ -1,0 +1,26 @@
+/** Tells autosave who is acting, so that a tab in which the user only follows a link does not become their latest work. */
+import { useActivity } from '../../state/activity/activity.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { send } from '../../state/worker-client.ts';
+
+export function reportAuthorship(): void {
+  let hasInteracted = false;
+  /** The user has asked for the activity that is opening. */
+  let isChosen = false;
+  let wasScripted = false;
+  const onInteraction = (): void => {
+    hasInteracted = true;
+  };
+  for (const type of ['pointerdown', 'click', 'keydown', 'drop', 'popstate'])
+    addEventListener(type, onInteraction, { capture: true, once: true });
+  useActivity.subscribe(({ signal, phase, isScripted, cluster }, before) => {
+    if (signal !== before.signal) isChosen = hasInteracted;
+    // The last action of an abandoned setup may still be running.
+    const isOn = isScripted || phase === 'preparing' || (phase === 'requested' && wasScripted);
+    if (isOn !== wasScripted) send({ type: 'scripted', isOn });
+    wasScripted = isOn;
+    if (!isChosen || phase !== 'ready' || cluster === null || cluster !== useCluster.getState().entry) return;
+    isChosen = false;
+    send({ type: 'acted', entry: cluster, isChange: false });
+  });
+}

@@ -1,0 +1,71 @@
+/** My work: the saved clusters, lessons, lab sheets and homework, in the order of the user's last action. */
+
+import { t } from '@lingui/core/macro';
+import { type JSX, useEffect, useState } from 'react';
+import { type AutosaveSummary, hasWork } from '../../../../protocol/autosave.ts';
+import { openSession } from '../../../actions/share-link.ts';
+import { Alert } from '../../../components/alert.tsx';
+import { Button } from '../../../components/button.tsx';
+import { Dialog } from '../../../components/dialog.tsx';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { closeDialog } from '../../../state/dialog.ts';
+import { useOpening } from '../../../state/opening.ts';
+import { storedWork } from '../../../state/stored-work.ts';
+import { call } from '../../../state/worker-client.ts';
+import { WorkRow } from './work-row.tsx';
+
+const SHOWN_AT_FIRST = 8;
+
+export default function MyWorkDialog(): JSX.Element {
+  return (
+    <Dialog title={t`My work`} onClose={closeDialog} width="w-[760px]">
+      <WorkList />
+    </Dialog>
+  );
+}
+
+export function WorkList(): JSX.Element {
+  const [all, setAll] = useState<AutosaveSummary[] | null>(null);
+  const [failure, setFailure] = useState('');
+  const [showsAll, setShowsAll] = useState(false);
+  const current = useCluster((state) => state.entry);
+  const report = ({ message }: Error): void => setFailure(message);
+  const refresh = (): Promise<void> => storedWork().then((work) => setAll(work.filter(hasWork)), report);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the list is read again when another cluster is shown.
+  useEffect(() => void refresh(), [current]);
+  const alert = <Alert message={failure} className="mb-2 font-semibold text-danger" />;
+  if (failure && !all?.length) return alert;
+  if (!all) return <p className="text-t2">{t`Loading`}</p>;
+  if (all.length === 0)
+    return (
+      <p className="text-t2">{t`Nothing yet. The clusters, lessons, lab sheets and homework that you work on are saved here.`}</p>
+    );
+  const shown = showsAll ? all : all.slice(0, SHOWN_AT_FIRST);
+  const open = async (id: string): Promise<void> => {
+    const isOpen = id === current || (await openSession({ copy: id }));
+    // Any other failure is explained behind this dialog.
+    if (isOpen || useOpening.getState().autosaveNotice?.is !== 'none') return closeDialog();
+    setFailure(t`That cluster is no longer saved in this browser.`);
+    await refresh();
+  };
+  return (
+    <>
+      {alert}
+      <ul className="border-t border-line">
+        {shown.map((work) => (
+          <WorkRow
+            key={work.id}
+            work={work}
+            isOpen={work.id === current}
+            onOpen={() => void open(work.id).catch(report)}
+            onDelete={() => void call({ call: 'kept', ask: { drop: work.id } }).then(refresh, report)}
+          />
+        ))}
+      </ul>
+      {shown.length < all.length && (
+        <Button className="mt-2" onClick={() => setShowsAll(true)}>{t`Show older work`}</Button>
+      )}
+      <p className="mt-1 text-small text-t2">{t`A download is a backup with all private values. To pass a cluster on, open it and use Share.`}</p>
+    </>
+  );
+}

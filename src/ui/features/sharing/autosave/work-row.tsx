@@ -1,0 +1,100 @@
+/** One row of My work: what it is, how far the user has got, and when they last acted in it. */
+import { t } from '@lingui/core/macro';
+import { BookOpen, Boxes, Columns2, Download, FileText, GraduationCap, Trash2 } from 'lucide-react';
+import type { JSX } from 'react';
+import { i18n } from '#i18n';
+import type { AutosaveSummary } from '../../../../protocol/autosave.ts';
+import { actionName } from '../../../actions/action-name.ts';
+import { Button } from '../../../components/button.tsx';
+import { timeText } from '../../../narration/time-text.ts';
+import { type Activity, recordIn } from '../../../state/activity/record.ts';
+import { downloadWork } from './download-work.ts';
+
+const ICONS = {
+  free: Boxes,
+  talk: Boxes,
+  lesson: BookOpen,
+  homework: GraduationCap,
+  sheet: FileText,
+  comparison: Columns2,
+};
+
+interface Props {
+  work: AutosaveSummary;
+  /** This tab shows it. */
+  isOpen: boolean;
+  onOpen(): void;
+  onDelete(): void;
+}
+
+export function WorkRow({ work, isOpen, onOpen, onDelete }: Props): JSX.Element {
+  const { activity } = recordIn(work.view);
+  const Icon = ICONS[activity.kind];
+  // Earlier releases saved only the id of a lesson.
+  const title = String(work.view.title || ('lesson' in activity && activity.lesson) || work.title);
+  // In a lesson, the last action may be the fault that the student has to find.
+  const action = activity.kind === 'lesson' || activity.kind === 'homework' ? null : work.lastAction;
+  const remark = remarkOn(work, isOpen);
+  return (
+    <li className="flex items-center border-b border-line">
+      <button
+        type="button"
+        onClick={onOpen}
+        aria-current={isOpen ? 'true' : undefined}
+        className="flex min-w-0 flex-1 items-center gap-3 px-2 py-[7px] text-left hover:bg-raise"
+      >
+        <Icon size={18} aria-hidden="true" className={`flex-none ${isOpen ? 'text-accent' : 'text-t2'}`} />
+        <span className="flex min-w-0 flex-1 flex-col text-small text-t2">
+          <span className="text-body font-semibold text-t1 wrap-anywhere">{title}</span>
+          <span>{[kindText(activity, work), whenText(work.actedAt || work.savedAt), ranText(work)].join(' · ')}</span>
+          {action && (
+            <span translate="no" className="truncate font-mono text-caption">
+              {actionName(action)}
+            </span>
+          )}
+          {remark && <span>{remark}</span>}
+          {work.isUnsaved && <span className="font-semibold text-danger">{t`Not saved`}</span>}
+        </span>
+      </button>
+      <Button
+        variant="quiet"
+        icon={Download}
+        aria-label={t`Download ${title}`}
+        onClick={() => void downloadWork(work.id)}
+      />
+      <Button
+        variant="quiet"
+        icon={Trash2}
+        aria-label={t`Delete ${title}`}
+        disabled={isOpen || work.elsewhere}
+        onClick={onDelete}
+      />
+    </li>
+  );
+}
+
+function kindText({ kind }: Activity, { view }: AutosaveSummary): string {
+  const number = (view.step ?? 0) + 1;
+  if (kind === 'lesson') return view.isFinished ? t`Lesson, finished` : t`Lesson, step ${number}`;
+  if (kind === 'homework') return view.isFinished ? t`Homework, finished` : t`Homework, step ${number}`;
+  return kind === 'sheet' ? t`Lab sheet` : kind === 'comparison' ? t`Comparison` : t`Cluster`;
+}
+
+function ranText({ at }: AutosaveSummary): string {
+  const time = timeText(at, 0);
+  return t`ran for ${time}`;
+}
+
+function remarkOn({ aside, elsewhere }: AutosaveSummary, isOpen: boolean): string | null {
+  if (isOpen) return t`Open in this tab`;
+  if (aside !== null) return t`It did not open last time. Select it to try again.`;
+  return elsewhere ? t`It is open in another tab, so this opens a copy.` : null;
+}
+
+/** Older work gets its date and time, because "7 days ago" would fit everything from one class. */
+function whenText(at: number): string {
+  const minutes = Math.round((Date.now() - at) / 60_000);
+  if (minutes < 1) return t`just now`;
+  if (minutes < 60) return new Intl.RelativeTimeFormat(i18n.locale).format(-minutes, 'minute');
+  return new Date(at).toLocaleString(i18n.locale, { dateStyle: 'medium', timeStyle: 'short' });
+}

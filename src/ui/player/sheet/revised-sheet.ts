@@ -1,0 +1,40 @@
+/** Carries a user's corrections and ticks over to a new version of their sheet, in which the blocks may have moved. */
+import { diffArrays } from 'diff';
+import { readSheet } from '../../../course/sheets/read-sheet.ts';
+import type { Part, SheetBlock, SheetDocument } from '../../../course/sheets/sheet.ts';
+
+type ByPart<Row> = Readonly<Record<string, Row>>;
+
+/** What belonged to a block whose text has changed is dropped, so that the new text shows and is not ticked. */
+export function revisedSheet<End>(
+  own: SheetDocument,
+  ends: ByPart<End>,
+  { source, corrections }: SheetDocument,
+): { document: SheetDocument; ends: ByPart<End> } {
+  const [before, now] = [partsOf(own.source), partsOf(source)];
+  const ids: [old: string, now: string][] = [];
+  for (const { added, removed, count } of diffArrays(before.map(textOf), now.map(textOf))) {
+    const [olds, news] = [before.splice(0, added ? 0 : count), now.splice(0, removed ? 0 : count)];
+    if (!added && !removed) for (const [index, { id }] of olds.entries()) ids.push([id, news[index]!.id]);
+  }
+  const moved = <Row>(rows: ByPart<Row>): ByPart<Row> =>
+    Object.fromEntries(ids.filter(([old]) => old in rows).map(([old, id]) => [id, rows[old]!]));
+  return {
+    document: { ...own, source, corrections: { ...corrections, ...moved(own.corrections) } },
+    ends: moved(ends),
+  };
+}
+
+const textOf = ({ text }: Part): string => text;
+
+const partsOf = (source: string): Part[] => readSheet({ source, corrections: {}, values: {} }).blocks.flatMap(partsIn);
+
+/** Includes the commands within sentences. */
+function partsIn(block: SheetBlock): readonly Part[] {
+  if (block.kind === 'code') return block.parts;
+  if (block.kind === 'quote') return block.blocks.flatMap(partsIn);
+  if (block.kind === 'list') return block.items.flat().flatMap(partsIn);
+  const text =
+    block.kind === 'paragraph' ? block.text : block.kind === 'table' ? [block.head, ...block.rows].flat(2) : [];
+  return text.flatMap((inline) => (inline.kind === 'command' ? inline.part : []));
+}

@@ -1,0 +1,55 @@
+/**
+ * Decides what a page load opens, before anything is restored. Reload, Back and Forward restore their entry of the
+ * browser's history. Otherwise a link always wins, and only a plain address continues the last work. If the link names a
+ * lesson or a sheet, `workOn` picks the user's work on it, as soon as it is known which one that is.
+ */
+import { assignmentInUrl, sessionInUrl } from '../requested-session.ts';
+import { activityInAddress } from './address.ts';
+import { type ActivityRecord, FREE_PLAY } from './record.ts';
+
+export interface Visit {
+  search: string;
+  hash: string;
+  /** The record that this entry of the browser's history has from an earlier load. */
+  known: ActivityRecord | null;
+}
+
+/** Ids of autosave entries. */
+export interface RecentWork {
+  /** This tab's, after a reload. Only an earlier release leaves a tab with one and without a record. */
+  own: string | null;
+  /** The one in which the user has acted last. */
+  last: string | null;
+  /** The same among those of free play. */
+  home: string | null;
+}
+
+export const NO_RECENT_WORK: RecentWork = { own: null, last: null, home: null };
+
+export interface Opening {
+  record: ActivityRecord;
+  /** The saved work to open first. */
+  from: { kept: string[] } | { copy: string } | { link: string } | null;
+  /** The activity is the one that was saved with the cluster, and `record` applies only if none opens. */
+  followsAutosave: boolean;
+}
+
+/** Returns true if the address names an assignment, a lesson's file or a stack, which a dialog reads over free play. */
+export const namesFile = (address: Pick<Visit, 'search' | 'hash'>): boolean =>
+  assignmentInUrl(address) !== null || /[?&]stack=/.test(address.search);
+
+export function whatOpens(visit: Visit, { own, last, home }: RecentWork): Opening {
+  const { search, hash, known } = visit;
+  const activity = known?.activity ?? activityInAddress(search, hash);
+  // A sheet opens its link's cluster itself, unless the user has work on it.
+  const link = activity.kind === 'sheet' ? null : sessionInUrl(hash);
+  const record = known ?? { ...FREE_PLAY, activity, home: activity.kind === 'free' ? null : home };
+  const named: Opening = { record, from: link === null ? null : { link }, followsAutosave: false };
+  if (known) return known.cluster ? { ...named, from: { copy: known.cluster } } : named;
+  const namesCluster = activity.kind !== 'free' || link !== null || /[?&](start=|simulate\b)/.test(search);
+  if (namesFile(visit)) return namesCluster || !home ? named : { ...named, from: { copy: home } };
+  const kept = [...new Set([activity.kind === 'talk' ? null : own, namesCluster ? null : last])].flatMap(
+    (id) => id ?? [],
+  );
+  return kept.length > 0 ? { record, from: { kept }, followsAutosave: true } : named;
+}

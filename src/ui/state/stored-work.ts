@@ -1,0 +1,28 @@
+/** Reads the work that this browser has saved, and tells autosave which changes are the user's. */
+import type { AutosaveSummary } from '../../protocol/autosave.ts';
+import { useActivity } from './activity/activity.ts';
+import { isAutosaved, LAST_CLUSTER_KEY } from './activity/first-record.ts';
+import { isAbsent } from './cluster-owner.ts';
+import { useCluster } from './cluster-store.ts';
+import { readSetting } from './settings.ts';
+import { call, send } from './worker-client.ts';
+
+/** The one with the latest action comes first. Other students' work is left out. */
+export async function storedWork(): Promise<AutosaveSummary[]> {
+  // A first visit has none, and can show a lesson's text before the engine has arrived.
+  if (!isAutosaved() || (useCluster.getState().entry ?? readSetting(LAST_CLUSTER_KEY)) === null) return [];
+  return (await call({ call: 'kept', ask: 'list' })).list.filter(({ student }) => !isAbsent(student));
+}
+
+/** The user has done something that is no input of the cluster, such as answering a question. */
+export function noteUserWork(): void {
+  const { entry } = useCluster.getState();
+  if (entry !== null && isAutosaved()) send({ type: 'acted', entry, isChange: true });
+}
+
+/** Runs the actions with which an activity opens. They do not count as the user's work. */
+export async function asScripted(actions: () => Promise<unknown>): Promise<void> {
+  const { signal } = useActivity.getState();
+  useActivity.setState({ isScripted: true });
+  await actions().finally(() => signal.aborted || useActivity.setState({ isScripted: false }));
+}

@@ -1,0 +1,230 @@
+/**
+ * The autosave entries as one tab sees them: the stored ones, and its own that the store has refused. Those stay in
+ * memory, where they can be listed and opened, until a write succeeds. Each cluster that is loaded gets its own entry.
+ */
+import { type AutosaveSummary, hasWork } from '../../protocol/autosave.ts';
+import type { ReplayReport } from '../../protocol/replay.ts';
+import { markedStart } from '../../sandbox/saved/marked-start.ts';
+import { InvalidSessionError } from '../../sandbox/saved/saved-session.ts';
+import { continuesEntry, type RestoredEntry, UnreadableEntryError } from './autosave-api.ts';
+import { readSavedShells, restoreEntry, type SavedShells, type StoredEntry, summaryOf } from './autosave-entry.ts';
+import type { AutosaveStore } from './autosave-store.ts';
+import { lockEntry, lockedEntries } from './entry-locks.ts';
+import { type AutosaveState, EntryWriter } from './entry-writer.ts';
+
+/** The browser's history can lead back to a cluster in which only time has passed, so this many of them are kept. */
+const KEPT_UNUSED = 12;
+
+export abstract class TabEntries {
+  readonly #store: AutosaveStore;
+  readonly #locks: LockManager | undefined;
+  /** The entry of the cluster that is shown. */
+  protected current: EntryWriter | null = null;
+  /** An entry that is being replayed. Until it is owned, this tab still writes to its previous entry. */
+  #taken: EntryWriter | null = null;
+  /** Those two, and the ones that have been left but are not saved yet. */
+  readonly #held = new Set<EntryWriter>();
+  /** Serialises writes. It never rejects. */
+  #writing: Promise<void> = Promise.resolve();
+
+  constructor(store: AutosaveStore, locks: LockManager | undefined) {
+    this.#locks = locks;
+    this.#store = store;
+  }
+
+  /** Reports that the store could not be read or written. */
+  protected abstract onFailure(error: unknown): void;
+
+  /** The current entry has got a new id, because another tab has worked under the old one. That has this tab's work up to `sharedUpTo`. */
+  protected abstract onMoved(id: string, sharedUpTo: number): void;
+
+  protected get hasUnsaved(): boolean {
+    return [...this.#held].some(({ isUnsaved }) => isUnsaved);
+  }
+
+  usesFallbackStore(): Promise<boolean> {
+    return this.#orElse(this.#store.usesFallback(), false);
+  }
+
+  async take(
+    ids: readonly string[],
+    orCopy: boolean,
+  ): Promise<{ restored: RestoredEntry | null; missed: string | null }> {
+    let missed: string | null = null;
+    await this.#writing;
+    for (const id of ids) {
+      this.#taken = this.#unsavedEntry(id) ?? null;
+      const unlock = this.#taken ? null : await lockEntry(this.#locks, id);
+      // The tab that had the lock may have written until now.
+      const found = await this.#read(id);
+      if (!found) {
+        unlock?.();
+        continue;
+      }
+      if (unlock) this.#taken = this.#hold(new EntryWriter(id, { ...found, unlock }));
+      if (this.#taken || orCopy) return { restored: { id, isCopy: !this.#taken, ...readable(found) }, missed };
+      missed ??= id;
+    }
+    return { restored: null, missed };
+  }
+
+  own({ id, session, head }: RestoredEntry, match: ReplayReport['match']): void {
+    const entry = this.#taken;
+    if (!entry) return;
+    const { aside, ...original } = head;
+    if (!continuesEntry(match)) return void (aside !== undefined && this.#setAside(id, undefined));
+    // An adapted replay has another start and other inputs, which replace the stored ones.
+    // So has work of an earlier engine, whose start has been marked.
+    const isStored = !entry.isUnsaved && match === 'exact' && markedStart(session) === session.start;
+    entry.storedInputs = isStored ? session.inputs : null;
+    entry.state ??= { ...original, start: session.start, inputs: session.inputs };
+    this.current = entry;
+  }
+
+  release(): void {
+    const entry = this.#taken;
+    this.#taken = null;
+    if (entry) void this.#queue(async () => this.#letGo(entry));
+  }
+
+  /** Lets other tabs, and this one, open the current entry once its writes have committed. */
+  protected leaveEntry(): void {
+    const entry = this.current;
+    this.current = null;
+    if (entry) void this.#queue(async () => this.#letGo(entry));
+  }
+
+  /** Makes `id` the current entry, and resolves when the write has committed or its failure has been reported. */
+  protected save(id: string, state: AutosaveState): Promise<void> {
+    if (this.current?.id !== id) {
+      this.current = this.#hold(new EntryWriter(id));
+      void this.#queue(() => this.#dropUnusedEntries(id));
+    }
+    const entry = this.current;
+    return this.#queue(() => this.#write(entry, state));
+  }
+
+  /** Saves a change of the current entry, whose position stays as it was saved last. */
+  protected amend(change: Partial<AutosaveState>): Promise<void> {
+    const entry = this.current;
+    return this.#queue(async () => entry?.state && this.#write(entry, { ...entry.state, ...change }));
+  }
+
+  /** Tries again to save the entries that have been left. */
+  protected saveLeftEntries(): void {
+    for (const entry of this.#held)
+      void this.#queue(async () => {
+        if (!entry.isUnsaved || !this.#held.has(entry) || this.#isInUse(entry)) return;
+        await this.#write(entry, entry.state!);
+        this.#letGo(entry);
+      });
+  }
+
+  async markUnreadable(id: string, why: string): Promise<SavedShells['files']> {
+    await this.#setAside(id, why);
+    return readSavedShells((await this.#read(id))?.head.shells).files;
+  }
+
+  async list(): Promise<AutosaveSummary[]> {
+    await this.#writing;
+    return (await this.#all()).filter(({ actedAt, aside }) => actedAt > 0 || aside !== null);
+  }
+
+  /** An invalid entry is exported raw. */
+  async text(id: string): Promise<string | null> {
+    const found = await this.#read(id);
+    if (!found) return null;
+    try {
+      return JSON.stringify({ ...restoreEntry(found).session, sheet: found.head.view?.sheet });
+    } catch (error) {
+      if (!(error instanceof InvalidSessionError)) throw error;
+      return JSON.stringify(found);
+    }
+  }
+
+  drop(id: string): Promise<void> {
+    return this.#queue(() => this.#drop(id));
+  }
+
+  async #write(entry: EntryWriter, state: AutosaveState): Promise<void> {
+    if (await entry.write(this.#store, this.#locks, state)) return;
+    const sharedUpTo = entry.move();
+    if (entry === this.current) this.onMoved(entry.id, sharedUpTo);
+    await entry.write(this.#store, this.#locks, state.changedAt === sharedUpTo ? { ...state, actedAt: 0 } : state);
+  }
+
+  #setAside(id: string, aside: string | undefined): Promise<void> {
+    return this.#queue(() => this.#store.update(id, (stored) => (stored ? { head: { ...stored, aside } } : null)));
+  }
+
+  #queue(work: () => Promise<unknown>): Promise<void> {
+    this.#writing = this.#orElse(this.#writing.then(work), null).then(() => {});
+    return this.#writing;
+  }
+
+  #orElse<Value>(request: Promise<Value>, fallback: Value): Promise<Value> {
+    return request.catch((error: unknown) => {
+      this.onFailure(error);
+      return fallback;
+    });
+  }
+
+  #hold(entry: EntryWriter): EntryWriter {
+    this.#held.add(entry);
+    return entry;
+  }
+
+  #isInUse(entry: EntryWriter): boolean {
+    return entry === this.current || entry === this.#taken;
+  }
+
+  #letGo(entry: EntryWriter): void {
+    if (entry.isUnsaved || this.#isInUse(entry)) return;
+    this.#held.delete(entry);
+    entry.unlock();
+  }
+
+  #unsavedEntry(id: string): EntryWriter | undefined {
+    return [...this.#held].find((entry) => entry.id === id && entry.isUnsaved);
+  }
+
+  async #read(id: string): Promise<StoredEntry | null> {
+    return structuredClone(this.#unsavedEntry(id)?.unsaved) ?? this.#orElse(this.#store.read(id), null);
+  }
+
+  /** The one with the latest action first. */
+  async #all(): Promise<AutosaveSummary[]> {
+    const [stored, locked] = await Promise.all([this.#orElse(this.#store.heads(), []), lockedEntries(this.#locks)]);
+    const heads = new Map(stored.map((head) => [head.id, head]));
+    for (const { id, unsaved } of this.#held) {
+      locked.delete(id);
+      if (unsaved) heads.set(id, unsaved.head);
+    }
+    return [...heads]
+      .map(([id, head]) => ({ ...summaryOf(head), elsewhere: locked.has(id), isUnsaved: !!this.#unsavedEntry(id) }))
+      .sort((a, b) => b.actedAt - a.actedAt);
+  }
+
+  #drop(id: string): Promise<void> {
+    const entry = this.#unsavedEntry(id);
+    if (entry) {
+      entry.isUnsaved = false;
+      this.#letGo(entry);
+    }
+    return this.#store.drop(id);
+  }
+
+  /** Drops older entries without user work, which their scenario can recreate. Only the user deletes other entries. */
+  async #dropUnusedEntries(begun: string): Promise<void> {
+    const unused = (await this.#all()).filter((entry) => entry.id !== begun && !entry.elsewhere && !hasWork(entry));
+    for (const { id } of unused.sort((a, b) => b.savedAt - a.savedAt).slice(KEPT_UNUSED)) await this.#drop(id);
+  }
+}
+
+function readable(found: StoredEntry): ReturnType<typeof restoreEntry> {
+  try {
+    return restoreEntry(found);
+  } catch (error) {
+    throw error instanceof InvalidSessionError ? new UnreadableEntryError(found.head.id, error.message) : error;
+  }
+}
