@@ -423,8 +423,8 @@ export const OTHER_DEFAULTS: readonly { family: string; when: RegExp; folders: r
   ];
 
 /**
- * The `VOLUME`s for data, by repository, of the images for which `entries.ts` has none. Those of Kafka, ZooKeeper, ClickHouse,
- * Bitnami and Percona's MySQL were checked against public copies of their Dockerfiles. The others are unverified.
+ * The `VOLUME`s for data, by repository, of the images for which `entries.ts` has none. They were checked
+ * against public copies of their Dockerfiles.
  */
 export const IMAGE_VOLUMES: readonly (readonly [RegExp, readonly string[]])[] = [
   [/(confluentinc\/cp-(server|(enterprise-)?kafka)|apache\/kafka)$/, ['/var/lib/kafka/data']],
@@ -435,10 +435,6 @@ export const IMAGE_VOLUMES: readonly (readonly [RegExp, readonly string[]])[] = 
   [/bitnami\/influxdb$/, ['/bitnami/influxdb']],
   [/bitnami\/couchdb$/, ['/bitnami/couchdb']],
   [/^percona$|percona\/percona-(server|xtradb-cluster)$/, ['/var/lib/mysql']],
-  [/percona\/percona-server-mongodb$|mongodb\/mongodb-\w+-server$/, ['/data/db']],
-  [/(ankane\/pgvector|tensorchord\/pgvecto-rs)$/, [POSTGRES_DATA]],
-  [/^influxdb$/, ['/var/lib/influxdb']],
-  [/apache\/couchdb$/, ['/opt/couchdb/data']],
 ];
 
 /** Repositories whose layout is known. Anybody else's `zookeeper` may keep its data elsewhere. */
