@@ -1,4 +1,5 @@
 /** Work saved by earlier releases opens in the page as a user opens it: links, embeds, session, lesson and progress files, and browser storage. */
+
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import {
@@ -12,6 +13,7 @@ import {
 } from '../src/testing/saved-work/saved-samples.ts';
 import { ActivityPage } from './support/activity-page.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';
+import { UsedProfile } from './support/used-profile.ts';
 
 /** Writes a dump of localStorage and IndexedDB from an empty page, so that the app is not running meanwhile. */
 async function restoreStorage(page, dump) {
@@ -186,4 +188,23 @@ test('an autosave with activities opens at its step, over a cluster that can sti
   await expect(activities.undo).toHaveAccessibleName('Undo: kill node3');
   await expect(activities.redo).toHaveAccessibleName('Redo: kill node4');
   expect((await swarm.run('node1', 'cat note.txt')).screen).toBe('mine');
+});
+
+test('autosaves with the times of their work are listed, and resume by their links @long', async ({
+  page,
+  context,
+}) => {
+  await restoreStorage(page, JSON.parse(readFileSync('src/testing/testdata/saved-activities/my-work.json', 'utf8')));
+  const tab = await new UsedProfile(context).open('./?lesson=leader-dies');
+  expect(await tab.configs()).toEqual(['mine']);
+  await expect(await tab.myWork()).toHaveText([/^Lab A/, /^The leader dies/, /^Voting app/]);
+});
+
+test("a lesson's link resumes an autosave without those times @long", async ({ page, context }) => {
+  const sample = JSON.parse(readFileSync('src/testing/testdata/saved-activities/lesson-over-free-play.json', 'utf8'));
+  await restoreStorage(page, sample);
+  const { last } = JSON.parse(sample.localStorage['swarmscope.lessons']);
+  const tab = await new UsedProfile(context).open(`./?lesson=${last}`);
+  await expect(tab.lesson.region).toContainText('This is the cluster at the end of this step');
+  await expect(await tab.myWork()).toHaveText([/Lesson, step/, /Cluster.*kill node3/]);
 });

@@ -31,6 +31,7 @@ import {
   dialogs,
   ImportNotice,
   loadRemainingParts,
+  NotSavedNotice,
   PlatformLink,
   Presenter,
   RescuedTexts,
@@ -71,7 +72,7 @@ export function App() {
       clearTimeout(timer);
     };
   }, []);
-  // The layout shrinks to leave room for the overlays that can be in the flow: the bars of a talk and of a student's run.
+  // The layout shrinks to leave room for the overlays that can be in the flow: the bars of a talk, of a student's run and of unsaved work.
   return (
     <div className="flex h-dvh flex-col">
       <Suspense fallback={null}>
@@ -102,9 +103,9 @@ function Overlays() {
   const hasMenu = useCluster((state) => state.menu !== null);
   const presenting = useIsPresenting();
   const hasRestoreNotice = useOpening(
-    (state) =>
-      (state.saveFailure ?? state.autosaveNotice ?? state.replay ?? state.cancelled) !== null || state.wasUnattended,
+    (state) => (state.autosaveNotice ?? state.replay ?? state.cancelled) !== null || state.wasUnattended,
   );
+  const saveFailure = useOpening((state) => state.saveFailure);
   const hasRescuedText = useEditors((state) => state.rescued.length > 0);
   const isImported = useCluster((state) => state.start?.imported !== undefined);
   const watchingRun = useGuide((state) => state.watchingRun);
@@ -148,6 +149,7 @@ function Overlays() {
           <WatchedRunBar />
         </ErrorBoundary>
       )}
+      <Suspense fallback={null}>{saveFailure && <NotSavedNotice {...saveFailure} />}</Suspense>
       {hasTour && (
         <ErrorBoundary>
           <Tour />

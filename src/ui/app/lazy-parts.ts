@@ -58,6 +58,9 @@ export const ActionMenu = lazyWithRetry(loadMenu);
 export const ImportNotice = lazyWithRetry(prefetched(() => import('./new-cluster/import-notice.tsx')));
 export const CrashDialog = lazyWithRetry(prefetched(() => import('./crash-dialog.tsx')));
 export const ComparePanel = lazyWithRetry(prefetched(() => import('../features/comparison/compare-panel.tsx')));
+export const NotSavedNotice = lazyWithRetry(
+  prefetched(() => import('../features/sharing/autosave/not-saved-notice.tsx')),
+);
 export const RestoreNotice = lazyWithRetry(prefetched(() => import('../features/sharing/autosave/restore-notice.tsx')));
 export const RescuedTexts = lazyWithRetry(prefetched(() => import('../features/terminal/editor/rescued-texts.tsx')));
 export const Tour = lazyWithRetry(prefetched(() => import('../features/tour/tour.tsx')));

@@ -1,39 +1,39 @@
-/** Warns until all of this tab's work has been saved. Dismissing it only folds the explanation away. */
+/** A bar that covers nothing, and warns until all of this tab's work has been saved. Dismissing it only folds the explanation away. */
 import { t } from '@lingui/core/macro';
 import { TriangleAlert } from 'lucide-react';
 import { type JSX, useState } from 'react';
 import { Button, CloseButton } from '../../../components/button.tsx';
-import { noticeCard } from '../../../components/notice-card.ts';
 import { openDialog } from '../../../state/dialog.ts';
 import type { SaveFailure } from '../../../state/opening.ts';
 
-export function NotSavedNotice({ why: reason, isFull }: SaveFailure): JSX.Element {
+export default function NotSavedNotice({ why: reason, isFull }: SaveFailure): JSX.Element {
   const [isFolded, setFolded] = useState(false);
-  if (isFolded)
-    return (
-      <aside
-        aria-label={t`Not saved`}
-        className="pointer-events-auto rounded-control bg-chrome shadow-overlay phone:mb-28"
-      >
-        <Button
-          size="small"
-          icon={TriangleAlert}
-          className="text-danger!"
-          onClick={() => setFolded(false)}
-        >{t`Not saved`}</Button>
-      </aside>
-    );
   return (
-    <aside aria-label={t`Not saved`} className={`${noticeCard} flex-wrap items-center`}>
-      <p role="status" className="max-w-[64ch]">
-        <strong className="block text-danger">{t`Not saved`}</strong>
-        {isFull
-          ? t`This browser's storage is full. Free some disk space, or delete something in My work.`
-          : t`This browser cannot save your work (${reason}).`}{' '}
-        {t`This tab keeps your work until you close or reload it. You can download it from My work.`}
-      </p>
-      <Button onClick={() => openDialog('my-work')}>{t`My work`}</Button>
-      <CloseButton aria-label={t`Dismiss`} onClick={() => setFolded(true)} className="ml-auto" />
+    <aside
+      aria-label={t`Not saved`}
+      className="flex flex-none items-center gap-x-3 border-t border-line bg-danger-soft pr-1 pl-3 text-small phone:flex-wrap"
+    >
+      <button
+        type="button"
+        aria-expanded={!isFolded}
+        onClick={() => setFolded(!isFolded)}
+        className="flex min-h-6 flex-none items-center gap-1.5 font-semibold text-danger phone:flex-1"
+      >
+        <TriangleAlert size={14} aria-hidden="true" />
+        {t`Not saved`}
+      </button>
+      {!isFolded && (
+        <>
+          <p role="status" className="min-w-0 flex-1 py-1 phone:order-last phone:basis-full">
+            {isFull
+              ? t`This browser's storage is full. Free some disk space, or delete something in My work.`
+              : t`This browser cannot save your work (${reason}).`}{' '}
+            {t`This tab keeps your work until you close or reload it. You can download it from My work.`}
+          </p>
+          <Button size="small" onClick={() => openDialog('my-work')}>{t`My work`}</Button>
+          <CloseButton aria-label={t`Dismiss`} onClick={() => setFolded(true)} />
+        </>
+      )}
     </aside>
   );
 }

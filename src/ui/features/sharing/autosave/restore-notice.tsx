@@ -17,7 +17,6 @@ import { takeNewVersion } from '../offline/offline.ts';
 import { CancelledNotice, ReplayNotice } from '../replay-notices.tsx';
 import { RescuedFiles } from '../rescued-files.tsx';
 import { downloadWork } from './download-work.ts';
-import { NotSavedNotice } from './not-saved-notice.tsx';
 
 /** The notice of a restored cluster closes by itself after this time. */
 const SHOWN_MS = 20_000;
@@ -25,8 +24,7 @@ const SHOWN_MS = 20_000;
 const close = (): void => useOpening.setState({ autosaveNotice: null });
 
 export default function RestoreNotice(): JSX.Element {
-  const saveFailure = useOpening((state) => state.saveFailure);
-  // The other notices are obsolete once another cluster is loaded.
+  // The notices are obsolete once another cluster is loaded.
   useEffect(
     () =>
       useCluster.subscribe((state, before) => {
@@ -41,7 +39,6 @@ export default function RestoreNotice(): JSX.Element {
       <CancelledNotice />
       <AutosaveCard />
       <UnattendedCard />
-      {saveFailure && <NotSavedNotice {...saveFailure} />}
     </>
   );
 }
