@@ -51,7 +51,7 @@ import { requestsBetween } from './network/flows/request-tally.ts';
 import { GOSSIP_EVENTS, type GossipTimer } from './network/gossip/network-db.ts';
 import { ProbePause } from './network/gossip/probe-pause.ts';
 import { registerContainerReplies } from './network/process-sockets.ts';
-import { peek } from './peek.ts';
+import { type PeekOptions, peek } from './peek.ts';
 import { sharedEndpointsOf } from './prebuilt-gossip.ts';
 import { complete, type Progress } from './progress.ts';
 import { countMove, finishMove } from './raft-moves.ts';
@@ -424,8 +424,8 @@ export class Cluster {
   }
 
   /** Answers a read without changing anything; null if it has to be sent with `request`. */
-  peek(host: string, request: ApiRequest): Peeked | null {
-    return peek(this, host, request);
+  peek(host: string, request: ApiRequest, options?: PeekOptions): Peeked | null {
+    return peek(this, host, request, options);
   }
 
   /** Takes a client's report about a command for this host's daemon. Returns false if it changes nothing. */

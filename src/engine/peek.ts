@@ -11,8 +11,8 @@ import type { Hardware } from './hardware/hardware.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { ANSWER_TIME, type Machine } from './machine.ts';
 import { type ControlApi, isRead } from './manager/controlapi/control-api.ts';
-import { NO_LEADER } from './manager/controlapi/control-errors.ts';
-import type { ControlRequest, ControlResult } from './manager/controlapi/control-request.ts';
+import { DEADLINE, NO_LEADER } from './manager/controlapi/control-errors.ts';
+import type { ControlError, ControlRequest, ControlResult } from './manager/controlapi/control-request.ts';
 
 interface PeekedCluster {
   readonly kernel: Kernel;
@@ -20,11 +20,21 @@ interface PeekedCluster {
   readonly machines: readonly Machine[];
 }
 
+export interface PeekOptions {
+  /** A read that would have to wait for a leader or a link fails at once instead. */
+  failsWithoutLeader?: boolean;
+}
+
 /**
  * Returns null if only running the request can tell its answer: it writes, streams, or has to wait for a leader or a link.
  * Simplified: the answer takes the links' delay, without jitter, loss or simulated messages.
  */
-export function peek(cluster: PeekedCluster, host: string, request: ApiRequest): Peeked | null {
+export function peek(
+  cluster: PeekedCluster,
+  host: string,
+  request: ApiRequest,
+  options: PeekOptions = {},
+): Peeked | null {
   if (request.method !== 'GET' && request.method !== 'HEAD') return null;
   const machine = cluster.machines.find(({ name }) => name === host);
   if (!machine?.answers) return { response: null, takes: 0 };
@@ -60,7 +70,7 @@ export function peek(cluster: PeekedCluster, host: string, request: ApiRequest):
   let takes: Micros = 0;
   scratch.handle(0, request);
   for (let question = questions.shift(); question; question = questions.shift()) {
-    const answer = askLeader(cluster, machine, question.request);
+    const answer = askLeader(cluster, machine, question.request, options);
     if (!answer) return null;
     takes += answer.takes + ANSWER_TIME;
     scratch.controlDone(question.token, answer.result);
@@ -74,17 +84,21 @@ function askLeader(
   { kernel, hardware, machines }: PeekedCluster,
   asker: Machine,
   request: ControlRequest,
+  { failsWithoutLeader }: PeekOptions,
 ): { result: ControlResult; takes: Micros } | null {
   const { manager } = asker.swarm;
   if (!manager || !isRead(request)) return null;
+  const failure = (error: ControlError, isAtOnce = false): { result: ControlResult; takes: Micros } | null =>
+    isAtOnce || failsWithoutLeader ? { result: { ok: false, error }, takes: 0 } : null;
   const name = manager.isLeading ? asker.name : manager.raftNode.leaderMachine();
-  if (name === null) return manager.raftNode.lostQuorum ? { result: { ok: false, error: NO_LEADER }, takes: 0 } : null;
+  if (name === null) return failure(NO_LEADER, manager.raftNode.lostQuorum);
   const leader = machines.find((machine) => machine.name === name)?.swarm.manager;
   const api = leader?.isLeading ? leader.subsystem<ControlApi>('controlapi') : undefined;
-  if (!api || kernel.isFrozen(name)) return null;
+  if (!api) return failure(NO_LEADER);
+  if (kernel.isFrozen(name)) return failure(DEADLINE);
   if (name === asker.name) return { result: api.read(request), takes: 0 };
   const [there, back] = [hardware.link(asker.name, name), hardware.link(name, asker.name)];
   const isBlocked = hardware.blocked(asker.name, name, MANAGER_PORT, 'tcp') !== null || back.cut;
-  if (isBlocked || [there, back].some(({ clogged, loss }) => clogged || loss >= 1)) return null;
+  if (isBlocked || [there, back].some(({ clogged, loss }) => clogged || loss >= 1)) return failure(DEADLINE);
   return { result: api.read(request), takes: there.delay + back.delay };
 }

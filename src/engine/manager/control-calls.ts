@@ -8,7 +8,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import { seconds } from '../kernel/time.ts';
 import type { ControlApi } from './controlapi/control-api.ts';
 import { isRead } from './controlapi/control-api.ts';
-import { NO_LEADER } from './controlapi/control-errors.ts';
+import { DEADLINE, NO_LEADER } from './controlapi/control-errors.ts';
 import type { ControlError, ControlRequest, ControlResult } from './controlapi/control-request.ts';
 import type { ManagerView } from './manager-context.ts';
 import type { ManagerState } from './manager-state.ts';
@@ -19,7 +19,6 @@ import type { ManagerMessages } from './messages.ts';
 const REQUEST_TIMEOUT: Micros = seconds(20);
 /** How often a call looks for a leader while there is none. `swarmkit: raft.go LeaderConn` */
 const LEADER_POLL: Micros = seconds(1);
-const DEADLINE: ControlError = { code: 'DeadlineExceeded', message: 'context deadline exceeded', wrapped: true };
 const LOST_LEADERSHIP: ControlError = {
   code: 'Unknown',
   message: 'raft: failed to process the request: node lost leader status',

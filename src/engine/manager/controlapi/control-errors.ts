@@ -35,3 +35,5 @@ export const NO_LEADER: ControlError = {
     "The swarm does not have a leader. It's possible that too few managers are online. Make sure more than half of the managers are online.",
   wrapped: true,
 };
+
+export const DEADLINE: ControlError = { code: 'DeadlineExceeded', message: 'context deadline exceeded', wrapped: true };
