@@ -22,6 +22,7 @@ import type { PastRequest, RequestHistory } from './request-history.ts';
 import type { PartVerdict } from './sheet-trial.ts';
 import type { Snapshot, SnapshotDelta } from './snapshot.ts';
 import type { Start } from './start.ts';
+import type { LiveReads, TerminalWaits } from './terminal-time.ts';
 import type { UndoState, UserAction } from './undo.ts';
 import type { Verdict } from './verdict.ts';
 
@@ -285,10 +286,10 @@ export type PageMessage =
   | { type: 'call'; id: number; call: PageCall }
   /** Opens the terminal of a host (one session per host). */
   | { type: 'terminal-open'; host: string; columns: number; rows: number; greeting?: string }
-  | { type: 'terminal-input'; host: string; data: string }
+  | { type: 'terminal-input'; host: string; data: string; live?: LiveReads }
   | { type: 'terminal-resize'; host: string; columns: number; rows: number }
   /** Types a command into the host's prompt and presses Enter (buttons print what they stand for). */
-  | { type: 'terminal-type'; host: string; command: string }
+  | { type: 'terminal-type'; host: string; command: string; live?: LiveReads }
   /** Presses Ctrl-C if a command is running. */
   | { type: 'terminal-interrupt'; host: string }
   /** Prints a remark; with `isCommand`, the command that a button stands for, after a prompt and without running it. */
@@ -380,7 +381,15 @@ export type WorkerMessage =
    * The world's courses, and which one is shown. Of the events that the page knows, those after `keep` belong to another branch;
    * `events` are this one's (the newest, if there are very many).
    */
-  | { type: 'branches'; branches: BranchView[]; current: number; keep: EventId; events: TraceEvent[] }
+  | {
+      type: 'branches';
+      branches: BranchView[];
+      current: number;
+      keep: EventId;
+      events: TraceEvent[];
+      /** The current branch is new, and not due to a change by the user. */
+      isQuiet?: true;
+    }
   /** All outages of the branch that is shown, also those after the moment that is shown. A new `world` has none. */
   | { type: 'outages'; outages: readonly OutageSpan[] }
   /** The beats of the whole branch that is shown. They follow the first `keep` of those that the page has. */
@@ -400,6 +409,7 @@ export type WorkerMessage =
   | { type: 'terminal-output'; host: string; data: string }
   /** The line at a host's prompt became destructive, so that a preview is offered, or stopped being so. */
   | { type: 'terminal-line'; host: string; isDestructive: boolean }
+  | { type: 'terminal-waits'; waits: TerminalWaits }
   /** The preview that was requested with Alt-P. */
   | { type: 'preview'; preview: Preview }
   /** A program has opened a text in an editor; it waits until that is closed. */

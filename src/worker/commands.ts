@@ -10,6 +10,7 @@ export { CommandRunner } from '../sandbox/commands/command-runner.ts';
 export { makeFit } from '../sandbox/what-if/make-fit.ts';
 export { previewCommand } from '../sandbox/what-if/preview.ts';
 export { Buttons } from './terminals/buttons.ts';
+export { TerminalRoutes } from './terminals/terminal-routes.ts';
 export { TerminalSessions } from './terminals/terminal-sessions.ts';
 
 /** Loads the remaining commands ahead of their first use. */

@@ -8,14 +8,15 @@ const MAX_ADVANCE_SECONDS = 86_400;
 
 const sized = { host: text, columns: terminalSize, rows: terminalSize };
 const toggle = v.optional(flag);
+const live = v.optional(v.picklist(['connections', 'all']));
 
 const MESSAGES: Readonly<Record<PageMessage['type'], v.ObjectEntries>> = {
   call: { id: finite, call: v.unknown() },
   'terminal-open': sized,
   'terminal-resize': sized,
-  'terminal-input': { host: text, data: text },
+  'terminal-input': { host: text, data: text, live },
   'terminal-interrupt': { host: text },
-  'terminal-type': { host: text, command: text },
+  'terminal-type': { host: text, command: text, live },
   'terminal-note': { host: text, text, isCommand: toggle },
   'terminal-drop': { host: text, files: v.array(v.object({ name: text, text })) },
   'terminal-move': { host: text, from: text, note: text },

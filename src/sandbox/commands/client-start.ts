@@ -15,6 +15,9 @@ const START_TIME: Micros = 50_000;
 const SWARM_PATH = /^\/(services|nodes|networks|secrets|configs|swarm)\//;
 const SWARM_COMMAND = /^docker (service|stack|node|network|secret|config|swarm) /;
 
+/** `command` has no arguments, as in `docker service ls`. */
+export const writesSwarm = (command: string): boolean => SWARM_COMMAND.test(command) && !onlyReads(command);
+
 export class ClientStart {
   /** Set to repeat the commands of a release whose clients took no time. */
   isInstant = false;
@@ -56,7 +59,6 @@ export class ClientStart {
     const { world } = this.#driver;
     const writtenAt = this.#writtenAt.get(world);
     if (this.isInstant || writtenAt === undefined) return 0;
-    const writes = SWARM_COMMAND.test(command) && !onlyReads(command);
-    return this.#isTypedSince && !writes ? 0 : Math.max(0, writtenAt + START_TIME - world.now) / 1000;
+    return this.#isTypedSince && !writesSwarm(command) ? 0 : Math.max(0, writtenAt + START_TIME - world.now) / 1000;
   }
 }

@@ -6,6 +6,7 @@
 import { completeDocker, completeDockerCompose, docker, dockerCompose } from '../../cli/docker/docker.ts';
 import { editors } from '../../cli/editor/lazy-editors.ts';
 import { completeDockerMachine, dockerMachine } from '../../cli/machine/docker-machine.ts';
+import { cached } from '../../lib/cached.ts';
 import type { ApiClient, ApiRequest } from '../../protocol/api.ts';
 import type { Fault, NewMachine } from '../../protocol/faults.ts';
 import { defaultLink, type Snapshot } from '../../protocol/snapshot.ts';
@@ -30,6 +31,7 @@ import { withExamples, withoutExamples } from './example-disk.ts';
 import { git } from './git-command.ts';
 import { help, undo } from './help-command.ts';
 import { FilesWithNamespaces } from './namespace-files.ts';
+import type { ShellRoute } from './shell-route.ts';
 
 /** Programs on top of the shell's own. */
 export const programs: ReadonlyMap<string, Program> = new Map([
@@ -82,6 +84,8 @@ export class CommandRunner {
   readonly #savedDisks = new Map<string, { revision: number; disk: MemoryFilesData | null }>();
   /** One list shared by all hosts. Hosts that are created later are appended. */
   readonly #machines: Machine[] = [];
+  /** The same list, as the shells of each route see it. */
+  readonly #routedMachines = new Map<ShellRoute, Machine[]>();
   /** The machines of the last snapshot that `#adoptMachines` has seen. */
   #adopted: Snapshot['machines'] | null = null;
   /** Called when a program has changed a node's power or daemon. */
@@ -150,7 +154,9 @@ export class CommandRunner {
     this.#bindSources.set(name, files.bindSources);
     if (!kept) this.#fillDisk(disk, clock.now());
     const former = this.#hosts.has(name) ? this.#machines.findIndex((machine) => machine.name === name) : -1;
-    this.#machines[former < 0 ? this.#machines.length : former] = this.#machine(name, address);
+    const index = former < 0 ? this.#machines.length : former;
+    this.#machines[index] = this.#machine(name, address);
+    for (const [route, list] of this.#routedMachines) list[index] = this.#machine(name, address, route);
     this.#shells.delete(name);
     this.#savedDisks.delete(name);
     const machines = (): Machine[] => {
@@ -284,9 +290,24 @@ export class CommandRunner {
    * Creates a separate shell on a host, so that terminals do not share variables. It starts as a copy of `like`, if
    * given.
    */
-  createShell(host: string, like?: Shell): Shell | null {
+  createShell(host: string, like?: Shell, route?: ShellRoute): Shell | null {
     const context = this.host(host);
-    return context ? new Shell(context, programs, like) : null;
+    return context ? new Shell(route ? this.#routed(context, route) : context, programs, like) : null;
+  }
+
+  #routed(context: HostContext, route: ShellRoute): HostContext {
+    const { name, api, network, clock } = context;
+    return {
+      ...context,
+      api: route.client(name, api),
+      network: route.network(name, network),
+      clock: route.clock(name, clock),
+      startClient: (command, signal) =>
+        route.startClient(command, signal, () => this.clientStart.wait(command, signal)),
+      machines: cached(this.#routedMachines, route, () =>
+        this.#machines.map((machine) => this.#machine(machine.name, machine.address, route)),
+      ),
+    };
   }
 
   /** Returns the same hosts in another simulation, with copies of their files, and optionally of the scripts' shells. */
@@ -298,18 +319,19 @@ export class CommandRunner {
   }
 
   /** Describes a node for `docker-machine`. */
-  #machine(name: string, address: string): Machine {
+  #machine(name: string, address: string, route?: ShellRoute): Machine {
     const { driver } = this;
     const act = (fault: Fault): string | null => {
       const result = driver.fault(fault);
       this.onFault();
       return result.ok ? null : result.error.message;
     };
-    const view = () => driver.world.snapshot().machines.find((one) => one.name === name);
+    const api = this.#client(name, false);
+    const view = () => driver.shown.snapshot().machines.find((one) => one.name === name);
     return {
       name,
       address,
-      api: this.#client(name, false),
+      api: route?.client(name, api) ?? api,
       exists: () => view() !== undefined,
       state: () => {
         const { power = false, daemon = 'stopped', cable = false } = view() ?? {};
@@ -319,14 +341,14 @@ export class CommandRunner {
       inject: act,
       setFirewall: (firewall) => driver.changeHostFiles(name, { kind: 'firewall', firewall }),
       deleteBridge: (device) => driver.changeHostFiles(name, { kind: 'bridge-delete', device }),
-      nfsServer: () => driver.world.hostFiles(name)?.nfs ?? null,
+      nfsServer: () => driver.shown.hostFiles(name)?.nfs ?? null,
       setNfsServer: (server) => {
         for (const { path } of server.exports) this.#bindSources.get(name)?.share(path);
         driver.changeHostFiles(name, { kind: 'nfs-server', server });
       },
-      network: () => networkOf(driver.world.snapshot(), name),
+      network: () => networkOf(driver.shown.snapshot(), name),
       events: () => {
-        const { world } = driver;
+        const world = driver.shown;
         return [...world.events()]
           .filter((event) => event.machine === name)
           .map((event) => ({ event, unixMs: world.epochMs + (event.at + world.clockAhead(name)) / 1000 }));
@@ -334,9 +356,9 @@ export class CommandRunner {
       startDaemon: (engine) =>
         act({ kind: view()?.daemon === 'running' ? 'daemon-restart' : 'daemon-start', machine: name, engine }),
       files: () => this.#hosts.get(name)!.files,
-      run: (commandLine, streams) => this.#newShell(name).execute(commandLine, streams),
+      run: (commandLine, streams) => this.#newShell(name, route).execute(commandLine, streams),
       logIn: (write, { columns, rows }, edit) => {
-        const session = new TerminalSession(this.#newShell(name), completers, write, columns, rows);
+        const session = new TerminalSession(this.#newShell(name, route), completers, write, columns, rows);
         session.openEditor = edit;
         session.onCommand = (command) => this.onRemoteCommand(name, command);
         const left = new Promise<number>((resolve) => {
@@ -347,8 +369,8 @@ export class CommandRunner {
     };
   }
 
-  #newShell(host: string): Shell {
-    const shell = this.createShell(host);
+  #newShell(host: string, route?: ShellRoute): Shell {
+    const shell = this.createShell(host, undefined, route);
     if (!shell) throw new Error(`no host is named ${host}`);
     return shell;
   }
@@ -356,17 +378,19 @@ export class CommandRunner {
   /**
    * Starts a command in the host's shell for scripts, which keeps its variables and directory from one command to the
    * next. After `limitSeconds` of virtual time it gets Ctrl-C, and it is left behind if that does not end it.
+   * `ownShell` replaces the shell for scripts.
    */
   start(
     host: string,
     command: string,
     columns: number,
     limitSeconds?: number,
+    ownShell?: Shell,
   ): { ended: Promise<CommandResult>; interrupt(): void } | null {
     this.#adoptMachines();
-    const shell = this.#shells.get(host) ?? this.createShell(host);
+    const shell = ownShell ?? this.#shells.get(host) ?? this.createShell(host);
     if (!shell) return null;
-    this.#shells.set(host, shell);
+    if (!ownShell) this.#shells.set(host, shell);
     const { driver } = this;
     const output = new CommandOutput(columns);
     const source = new CancelSource();

@@ -11,7 +11,7 @@ export class FilesWithNamespaces extends SharedFiles {
 
   constructor(data: MemoryFilesData, now: () => number, driver: WorldDriver, host: string) {
     super(data, now, driver, host);
-    this.#names = () => (driver.world.hostNetwork(host).namespaces ?? []).map(({ name }) => name).sort();
+    this.#names = () => (driver.shown.hostNetwork(host).namespaces ?? []).map(({ name }) => name).sort();
   }
 
   override read(path: string): string | null {

@@ -55,7 +55,7 @@ export class SharedFiles extends MemoryFiles {
     const file = this.#swarmFiles(path).find((one) => one.path === path);
     if (!file) return this.#plain.read(path);
     if (file.text !== null) return file.text;
-    const { now, executed, lastEventId } = this.#driver.world;
+    const { now, executed, lastEventId } = this.#driver.shown;
     const copy = `${this.#host}-${file.part}-${now}-${executed}-${lastEventId}`;
     this.#driver.changeHostFiles(this.#host, { kind: 'swarm-copy', part: file.part, copy });
     return `${COPY_MARK}${copy}\n`;
@@ -118,21 +118,21 @@ export class SharedFiles extends MemoryFiles {
     const own = this.#plain.modifiedAt(path);
     if (own !== null) return own;
     const inVolumes = this.#volumeFiles(path);
-    const { now } = this.#driver.world;
+    const { now } = this.#driver.shown;
     const age = (now - (inVolumes.get(path)?.writtenAt ?? now)) / 1000;
     return this.#swarmFiles(path).length + inVolumes.size > 0 ? this.#now() - age : null;
   }
 
   #inVolume(path: string): ReturnType<typeof volumeFolderOf> {
     const place = volumeFolderOf(path);
-    return place && this.#driver.world.hostFiles(this.#host)?.volumes().includes(place.volume) ? place : null;
+    return place && this.#driver.shown.hostFiles(this.#host)?.volumes().includes(place.volume) ? place : null;
   }
 
   /** The mount points of volumes and their files, at or below a path. */
   #volumeFiles(path: string): Map<string, SharedFile> {
     const found = new Map<string, SharedFile>();
     if (!isWithin(path, VOLUMES_DIRECTORY) && !isWithin(VOLUMES_DIRECTORY, path)) return found;
-    const { world } = this.#driver;
+    const world = this.#driver.shown;
     const view = world.hostFiles(this.#host);
     for (const volume of view?.volumes() ?? []) {
       const root = volumePath(volume);
@@ -147,7 +147,7 @@ export class SharedFiles extends MemoryFiles {
   /** The swarm's files at or below a path, with absolute paths. */
   #swarmFiles(path: string): SwarmFile[] {
     if (!isWithin(path, SWARM_DIRECTORY) && !isWithin(SWARM_DIRECTORY, path)) return [];
-    return this.#driver.world
+    return this.#driver.shown
       .swarmFiles(this.#host)
       .map((file) => ({ ...file, path: `${SWARM_DIRECTORY}/${file.path}` }))
       .filter((file) => isWithin(file.path, path));

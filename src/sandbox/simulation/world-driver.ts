@@ -46,6 +46,8 @@ export interface WorldDriverOptions {
   loadPrograms?(): Promise<unknown> | null;
   /** Called before an input. It may replace the simulation (see `rebind`). */
   beforeInput?(): void;
+  /** Returns the moment that the user sees, which may be earlier than the programs' simulation. */
+  shown?(): World;
   /** Receives every input. */
   onInput?(input: SessionInput): void;
   /** Called after each slice of time. */
@@ -108,6 +110,11 @@ export class WorldDriver {
   /** The simulation that the programs run in. */
   get world(): World {
     return this.#world;
+  }
+
+  /** The simulation that programs look at. An input continues from it. */
+  get shown(): World {
+    return this.#options.shown?.() ?? this.#world;
   }
 
   /**
@@ -206,7 +213,7 @@ export class WorldDriver {
       facts: () =>
         origin === 'outside'
           ? { interfaces: [], nameserver: '', listening: [] }
-          : this.world.hostNetwork(origin.machine),
+          : this.shown.hostNetwork(origin.machine),
     };
   }
 
@@ -455,14 +462,14 @@ export class WorldDriver {
   }
 }
 
-type ApiStream = ReturnType<ApiClient['stream']>;
+export type ApiStream = ReturnType<ApiClient['stream']>;
 
 export function isRead({ method }: { method: string }): boolean {
   return method === 'GET' || method === 'HEAD';
 }
 
 /** Stands for a stream that is not open yet. */
-function laterStream(opening: Promise<ApiStream>): ApiStream {
+export function laterStream(opening: Promise<ApiStream>): ApiStream {
   const whenOpen = (use: (stream: ApiStream) => void): void => void opening.then(use);
   return {
     response: opening.then(({ response }) => response),

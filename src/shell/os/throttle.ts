@@ -14,6 +14,9 @@ const SLOW_SLICE_MS = 1000;
 const MIN_PAUSE_MS = 10;
 const PAUSE_PER_SLICE_MS = 40;
 
+/** The length of a rest at full speed. */
+export const REST_MS = 1;
+
 const NOTE = 'swarmscope: this command computes without a pause, so it is slowed down.\n';
 
 export class Throttle {
@@ -45,5 +48,5 @@ export class Throttle {
 
 /** Yields to the simulation after `slices` of work. */
 export function rest({ clock, throttle }: HostContext, signal?: CancelSignal, slices = 1): Promise<void> {
-  return clock.sleep(1 + (throttle?.charge(slices, clock.now()) ?? 0), signal);
+  return clock.sleep(REST_MS + (throttle?.charge(slices, clock.now()) ?? 0), signal);
 }

@@ -17,7 +17,6 @@ import { useRemedies } from '../state/findings.ts';
 import { machineNamed } from '../state/rows.ts';
 import { typeCommand } from '../state/terminal-sessions.ts';
 import { typingHost } from './actions.ts';
-import { perform } from './effects.ts';
 import { ManualLink } from './manual-link.tsx';
 import { openWhy } from './open-why.ts';
 
@@ -134,13 +133,11 @@ function Command({ command, host }: { command: string; host: string | undefined 
 }
 
 function runInTerminal(wanted: string | undefined, command: string): void {
-  const { snapshot, time } = useCluster.getState();
+  const { snapshot } = useCluster.getState();
   const host = wanted ?? (snapshot && typingHost(snapshot, useDock.getState().terminalHost, command));
   if (!host) return;
   showTerminal(host);
-  // A typed command would wait for a paused clock, while a button's command advances it as far as it needs.
-  if (time.playing) typeCommand(host, command);
-  else void perform({ type: 'command', host, command });
+  typeCommand(host, command);
 }
 
 /** Most embedded pages have no terminal, and a watched swarm has one on a single host. */

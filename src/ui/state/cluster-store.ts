@@ -11,6 +11,7 @@ import type { EventId, Micros, ObjectRef, TraceEvent } from '../../protocol/even
 import { NO_OUTAGES, type OutageSpan } from '../../protocol/outage-span.ts';
 import type { Snapshot, SnapshotDelta } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
+import type { TerminalWaits } from '../../protocol/terminal-time.ts';
 import { NOTHING_TO_UNDO, type UndoState } from '../../protocol/undo.ts';
 import type { BranchView, TimeState } from '../../protocol/worker-messages.ts';
 import type { Theme } from '../look/palette.ts';
@@ -68,6 +69,9 @@ interface ClusterData {
   /** The session's branches. An action at an earlier moment adds one. */
   branches: readonly BranchView[];
   branch: number;
+  /** The branches that show no way back to their parent. */
+  quietBranches: readonly number[];
+  terminalWaits: TerminalWaits;
   /** Those of the whole branch. They name the fault, so read them through `outagesShown`. */
   outages: readonly OutageSpan[];
   /** Those of the whole branch, to be read through `beatsShown`. */
@@ -100,6 +104,8 @@ const newSession = {
   withheld: null,
   branches: [],
   branch: 1,
+  quietBranches: [],
+  terminalWaits: {},
   outages: NO_OUTAGES,
   beats: NO_BEATS,
   stopped: null,
@@ -173,6 +179,7 @@ const actions = {
     if (!get().withheld) replaceEvents(get().events, keep, events);
     set((state) => ({ branches, branch, eventsVersion: state.eventsVersion + 1 }));
   },
+  quietBranch: (): void => set(({ quietBranches, branch }) => ({ quietBranches: [...quietBranches, branch] })),
   setStops: (stops: readonly string[]): void => set({ stops }),
   stoppedAt: (condition: string, event: TraceEvent): void =>
     set({ stopped: { condition, event }, selection: `event:${event.id}`, isInspecting: true }),

@@ -4,8 +4,10 @@
  */
 
 import { t } from '@lingui/core/macro';
-import { hasLesson, isPresenting } from './activity/activity.ts';
+import type { LiveReads } from '../../protocol/terminal-time.ts';
+import { hasLesson, isPresenting, useActivity } from './activity/activity.ts';
 import { useDock } from './dock.ts';
+import { useGuide } from './guide.ts';
 import { onCommandRun, onTerminalOutput, send } from './worker-client.ts';
 
 /** Receives a host's output; in practice an xterm. */
@@ -119,8 +121,13 @@ function withinCap(history: string): string {
 /** Alt-P as terminals send it. It previews the effect of the current line. */
 export const PREVIEW_KEY = '\x1bp';
 
+/** A lesson's goals count the requests that the cluster has seen. */
+function liveReads(): { live?: LiveReads } {
+  return ['lesson', 'homework'].includes(useActivity.getState().activity.kind) ? { live: 'connections' } : {};
+}
+
 export function sendInput(host: string, data: string): void {
-  send({ type: 'terminal-input', host, data });
+  send({ type: 'terminal-input', host, data, ...liveReads() });
 }
 
 /**
@@ -148,7 +155,8 @@ export function resizeTerminal(host: string, columns: number, rows: number): voi
 /** Types a command at the host's prompt and presses Enter. */
 export function typeCommand(host: string, command: string): void {
   ensureSession(host);
-  send({ type: 'terminal-type', host, command });
+  const isOfScene = useGuide.getState().stage === 'scene';
+  send({ type: 'terminal-type', host, command, ...(isOfScene ? { live: 'all' } : liveReads()) });
 }
 
 /** Prints `note` in the terminal of `to`, and takes the unfinished line and the keyboard focus along from `from`. */

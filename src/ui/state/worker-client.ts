@@ -232,6 +232,10 @@ function receive(message: WorkerMessage): void {
       return;
     case 'branches':
       store.showBranch(message.branches, message.current, message.keep, message.events);
+      if (message.isQuiet) store.quietBranch();
+      return;
+    case 'terminal-waits':
+      useCluster.setState({ terminalWaits: message.waits });
       return;
     case 'beats':
       useCluster.setState(({ beats }) => ({ beats: [...beats.slice(0, message.keep), ...message.beats] }));

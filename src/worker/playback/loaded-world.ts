@@ -21,6 +21,7 @@ import type { SessionPlatform } from '../platform.ts';
 import type { Buttons } from '../terminals/buttons.ts';
 import type { HostTerminal } from '../terminals/host-terminal.ts';
 import { OpenEditors } from '../terminals/open-editors.ts';
+import type { TerminalRoutes } from '../terminals/terminal-routes.ts';
 import type { TerminalSessions } from '../terminals/terminal-sessions.ts';
 import { ActionTracker } from './action-tracker.ts';
 import { LiveInvariants } from './live-invariants.ts';
@@ -71,6 +72,7 @@ export class LoadedWorld {
   readonly editors: OpenEditors;
   /** Null until the command code has loaded. */
   terminals: TerminalSessions | null = null;
+  routes: TerminalRoutes | null = null;
   buttons: Buttons | null = null;
   /** Restored files and screens, held until there are shells to take them over. */
   restoredShells: SavedShells | null;
@@ -102,6 +104,7 @@ export class LoadedWorld {
       turn: () => platform.turn(),
       loadPrograms: () => platform.loadPrograms?.() ?? null,
       beforeInput: () => this.beforeInput(),
+      shown: () => this.travel.shown,
       onInput: (input) => {
         // Restoring a backup sets a Raft log back on purpose.
         if (input.kind === 'files' && input.change.kind === 'swarm-replace') this.checks = new LiveInvariants();
@@ -168,7 +171,7 @@ export class LoadedWorld {
   }
 
   async #load(): Promise<CommandRunner> {
-    const { Buttons, CommandRunner, TerminalSessions } = await this.#session.platform.loadCommands();
+    const { Buttons, CommandRunner, TerminalRoutes, TerminalSessions } = await this.#session.platform.loadCommands();
     const session = this.#session;
     const described = new Map(this.start.hosts.map((host) => [host.name, host]));
     const runner = new CommandRunner(
@@ -177,10 +180,16 @@ export class LoadedWorld {
       this.start.files,
       this.restoredShells?.files,
     );
-    const terminals = new TerminalSessions(runner, {
-      hasPower: (host) => this.#snapshot.machines.find(({ name }) => name === host)?.power ?? false,
+    const terminals: TerminalSessions = new TerminalSessions(runner, {
+      // Rewinding must not end a shell, so power at the live end is enough.
+      hasPower: (host) =>
+        [this.driver.world, this.travel.shown].some((world) =>
+          world.snapshot().machines.some(({ name, power }) => name === host && power),
+        ),
+      routeOf: (host) => routes.of(host),
       onOutput: () => session.wake(),
       onCommand: (host, command) => {
+        routes.of(host).beginLine();
         this.actions.announce({ kind: 'command', host, command });
         this.noteCommand(host, command);
         session.pacer.noteCommand();
@@ -190,6 +199,9 @@ export class LoadedWorld {
       onDestructive: (host, isDestructive) => session.post({ type: 'terminal-line', host, isDestructive }),
       onPreview: (typed) => session.onPreview(this, typed),
     });
+    const { pacer, platform, wake, crash } = session;
+    const routes = new TerminalRoutes({ travel: this.travel, pacer, platform, wake, crash }, runner, terminals);
+    this.routes = routes;
     runner.onFault = () => terminals.powerMayHaveChanged();
     runner.onRemoteCommand = (host, command) => this.actions.announce({ kind: 'command', host, command });
     this.#runner = runner;
@@ -219,7 +231,10 @@ export class LoadedWorld {
     }
     if (message.type === 'terminal-move') this.terminals.move(message.from, message.host, message.note);
     const isSized = message.type === 'terminal-open' || message.type === 'terminal-resize';
-    actOn(this.terminals.open(message.host, isSized ? message : undefined), message);
+    const terminal = this.terminals.open(message.host, isSized ? message : undefined);
+    if (terminal && (message.type === 'terminal-input' || message.type === 'terminal-type'))
+      this.routes?.noteTyping(message.host, message.live);
+    actOn(terminal, message);
     if (message.type === 'terminal-open' && message.greeting) this.terminals.greet(message.host, message.greeting);
   }
 

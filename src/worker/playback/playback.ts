@@ -396,7 +396,7 @@ export class Playback {
     terminals?.powerMayHaveChanged();
     if (isAnnounced) terminals?.noteAll(t`rewound to ${(world.now / 1e6).toFixed(1)} s; this is now branch ${id}`);
     this.#movedInTime();
-    this.#showBranch(lastEventId);
+    this.#showBranch(lastEventId, !isAnnounced);
   }
 
   /** Shows the live end of another branch. Throws `CallError` if there is no such branch. */
@@ -426,7 +426,7 @@ export class Playback {
     terminals?.powerMayHaveChanged();
     this.#host.pacer.playing = true;
     this.#movedInTime();
-    this.#showBranch(travel.lastCommonEvent(before, branch));
+    this.#showBranch(travel.lastCommonEvent(before, branch), true);
     this.publish();
   }
 
@@ -447,8 +447,8 @@ export class Playback {
     this.#showBranch(resumedAfter);
   }
 
-  #showBranch(lastCommon: EventId): void {
-    for (const page of this.#host.pages) page.post(branches(this.loaded.travel, page.leaveBranch(lastCommon)));
+  #showBranch(lastCommon: EventId, isQuiet = false): void {
+    for (const page of this.#host.pages) page.post(branches(this.loaded.travel, page.leaveBranch(lastCommon), isQuiet));
   }
 
   #movedInTime(): void {
@@ -486,7 +486,7 @@ export class Playback {
 
   /** Sends a page its first snapshot of this simulation. */
   show(page: PageView, isOpened = false): void {
-    const { travel, driver, start, terminals, editors, entry } = this.loaded;
+    const { travel, driver, start, terminals, routes, editors, entry } = this.loaded;
     const snapshot = this.#withTraffic(this.snapshot());
     page.begin(driver, snapshot, travel.shown.executed, this.#host.platform.wallNow());
     const isAutosaved = this.#host.platform.loadAutosave !== undefined;
@@ -494,6 +494,7 @@ export class Playback {
     page.showHistory(travel.branch);
     if (travel.views().length > 1) page.post(branches(travel, 0));
     for (const [host, data] of terminals?.screens() ?? []) page.post({ type: 'terminal-output', host, data });
+    if (routes) page.post({ type: 'terminal-waits', waits: routes.waits });
     for (const document of editors.documents()) page.post({ type: 'editor-open', document });
   }
 
@@ -599,9 +600,11 @@ export class Playback {
     return this.#host.pacer.state(shown.now, isPast ? branch.world.now : null);
   }
 
-  /** Sends terminal output to the pages, in order, once the inputs that caused it are saved. */
+  /** Sends the terminals' waits to the pages, and their output, in order, once the inputs that caused it are saved. */
   flushTerminals(): void {
-    const output = this.loaded.terminals?.take() ?? [];
+    const { routes, terminals } = this.loaded;
+    if (routes?.follow()) this.#host.post({ type: 'terminal-waits', waits: routes.waits });
+    const output = terminals?.take() ?? [];
     if (output.length === 0) return;
     const post = (): void => {
       if (this.loaded.isGone) return;
@@ -618,9 +621,16 @@ export class Playback {
 }
 
 /** Describes the branches for a page that already has the events up to `keep`. */
-function branches(travel: TimeTravel, keep: EventId): WorkerMessage {
+function branches(travel: TimeTravel, keep: EventId, isQuiet = false): WorkerMessage {
   const events = [...travel.branch.world.events()].filter(({ id }) => id > keep).slice(-MAX_BRANCH_EVENTS);
-  return { type: 'branches', branches: travel.views(), current: travel.branch.id, keep, events };
+  return {
+    type: 'branches',
+    branches: travel.views(),
+    current: travel.branch.id,
+    keep,
+    events,
+    ...(isQuiet && { isQuiet }),
+  };
 }
 
 /** Finds the last command, click or fault up to an event. */

@@ -81,12 +81,13 @@ export class SessionInputs {
     const loaded = other.#loaded;
     if (!loaded.hasHost(host)) return;
     const runner = await loaded.commands();
-    loaded.beforeInput();
+    const shell = timeout === undefined ? loaded.routes?.beginMirroredLine(host) : undefined;
+    if (!shell) loaded.beforeInput();
     loaded.actions.announce({ kind: 'command', host, command });
     const ended =
       timeout !== undefined && !this.#context.pacer.playing
         ? other.#context.exclusive(() => runner.run(host, command, DEFAULT_COLUMNS, timeout))
-        : runner.start(host, command, DEFAULT_COLUMNS, timeout)!.ended;
+        : runner.start(host, command, DEFAULT_COLUMNS, timeout, shell)!.ended;
     other.#context.wake();
     const { exit, screen } = await ended;
     this.#context.post({ type: 'ran-beside', host, command, exit, screen: screen.join('\n') });

@@ -715,14 +715,14 @@ describe('rewinding', () => {
     expect(onProgress.events[0]!.id).toBe(onProgress.keep + 1);
   });
 
-  test('a command typed in the past runs there, and ends the command that ran at the live end', async () => {
+  test('a change typed in the past runs there, and ends the command that ran at the live end', async () => {
     const { page, from } = await atThirty();
     page.time({ playing: true });
     page.session.receive({ type: 'terminal-type', host: 'node1', command: 'docker events' });
     await page.wall(500);
     await page.call({ call: 'look', target: { at: from + 5e6 } });
     page.session.receive({ type: 'terminal-open', host: 'node2', columns: 100, rows: 30 });
-    page.session.receive({ type: 'terminal-type', host: 'node2', command: 'docker node ls' });
+    page.session.receive({ type: 'terminal-type', host: 'node2', command: 'docker volume create v; docker node ls' });
     page.time({ playing: true });
     await page.wall(1500);
     expect(page.of('branches').at(-1)!.current).toBe(2);

@@ -7,6 +7,7 @@ import { isDestructive } from '../../cli/docker/destructive.ts';
 import { utf8Bytes } from '../../lib/base64.ts';
 import type { CancelSignal } from '../../protocol/api.ts';
 import { type CommandRunner, completers, type TypedCommand } from '../../sandbox/commands/command-runner.ts';
+import type { ShellRoute } from '../../sandbox/commands/shell-route.ts';
 import { whyNotWritable } from '../../shell/os/memory-files.ts';
 import { parentOf, resolvePath } from '../../shell/os/paths.ts';
 import type { EditedText } from '../../shell/process.ts';
@@ -22,6 +23,8 @@ export interface TerminalSize {
 /** The terminals' callbacks into their simulation. */
 export interface TerminalContext {
   hasPower(host: string): boolean;
+  /** Without it, all commands run at the live end. */
+  routeOf?(host: string): ShellRoute;
   /** There is output for `take`. */
   onOutput(): void;
   /** A command line is run. */
@@ -237,7 +240,7 @@ export class HostTerminal {
   }
 
   #begin(saved?: SavedShell): void {
-    const shell = this.#runner.createShell(this.host);
+    const shell = this.#runner.createShell(this.host, undefined, this.#context.routeOf?.(this.host));
     if (!shell) throw new Error(`no host is named ${this.host}`);
     if (saved) restoreShell(shell, saved);
     shell.history.push(...this.#history);

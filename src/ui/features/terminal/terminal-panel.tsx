@@ -20,6 +20,7 @@ import { DockTabs } from './dock-tabs.tsx';
 import { useEditorOf } from './editor/open-editors.ts';
 import { SuggestedCommands } from './suggested-commands.tsx';
 import { useTerminalHost } from './terminal-host.ts';
+import { WaitNotice } from './wait-notice.tsx';
 
 const browserWindow = () => import('./browser/browser-window.tsx');
 const BrowserWindow = lazyWithRetry(browserWindow);
@@ -123,10 +124,11 @@ export function TerminalPanel({
         {/* A covered terminal keeps its size, because it counts its columns. */}
         <div
           data-theme="dark"
-          className={`absolute inset-y-0 left-0 bg-stage text-t1 ${isBeside ? 'w-1/2' : 'w-full'} ${isCovered ? 'invisible' : ''}`}
+          className={`absolute inset-y-0 left-0 flex flex-col bg-stage text-t1 ${isBeside ? 'w-1/2' : 'w-full'} ${isCovered ? 'invisible' : ''}`}
         >
           {isRecorded && <p className="px-4 font-mono text-small text-t2">{t`Loading the simulator`}</p>}
-          {host && <TerminalBody host={host} />}
+          <div className="relative min-h-0 flex-1">{host && <TerminalBody host={host} />}</div>
+          {host && <WaitNotice host={host} />}
           <PreviewOfLine host={host} />
           {editor?.host === host && tab !== 'editor' && <EditorNotice program={editor.program} />}
         </div>

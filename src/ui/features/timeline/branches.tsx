@@ -43,7 +43,7 @@ function BranchTree({ close }: { close: () => void }) {
   };
   return (
     <div className="w-[340px] max-w-full">
-      <p className="mb-2 text-small text-t2">{t`An action at an earlier moment starts a new branch. Every branch is kept.`}</p>
+      <p className="mb-2 text-small text-t2">{t`A change at an earlier moment starts a new branch. Every branch is kept.`}</p>
       <ul className="max-h-[240px] overflow-y-auto">
         {branches.map((branch, index) => {
           const { id } = branch;

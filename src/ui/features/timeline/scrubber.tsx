@@ -20,6 +20,7 @@ import { useSidePanel } from '../../state/side-panel.ts';
 import { SpeedMenu } from './speed-menu.tsx';
 import { Track } from './track.tsx';
 import { Clock, PlayButton, Transport } from './transport.tsx';
+import { WayBack } from './way-back.tsx';
 
 export const loadTimeline = () => import('./timeline-panel.tsx');
 const TimelinePanel = lazyWithRetry(loadTimeline);
@@ -78,29 +79,32 @@ export function Scrubber({ phone = false, isLow = false, mayGrow = !phone, child
   const row = hasTwoRows ? 'flex-wrap px-1' : phone ? 'h-12 px-1' : 'gap-x-1 px-2 narrow:flex-wrap';
   const status = hasTwoRows ? 'w-0 flex-1' : phone ? 'w-32 flex-none' : 'w-46 flex-none @max-[560px]:w-32';
   return (
-    <div className={`@container flex items-center ${row} ${hasLargeStrip ? 'mt-6' : ''}`}>
-      {hasVirtualTime && (phone && !hasTwoRows ? <PlayButton /> : <Transport />)}
-      <div className={`flex items-center ${hasVirtualTime ? status : ''}`}>
-        <Clock
-          saysLoading={phone}
-          mostDecimals={phone ? 2 : 3}
-          className={phone ? 'mx-1 text-small!' : 'mx-1 text-body!'}
+    <>
+      <WayBack />
+      <div className={`@container flex items-center ${row} ${hasLargeStrip ? 'mt-6' : ''}`}>
+        {hasVirtualTime && (phone && !hasTwoRows ? <PlayButton /> : <Transport />)}
+        <div className={`flex items-center ${hasVirtualTime ? status : ''}`}>
+          <Clock
+            saysLoading={phone}
+            mostDecimals={phone ? 2 : 3}
+            className={phone ? 'mx-1 text-small!' : 'mx-1 text-body!'}
+          />
+          <Pace phone={phone} />
+          <Breakpoints />
+        </div>
+        <Track
+          height={height}
+          hasLargeStrip={hasLargeStrip}
+          className={
+            hasTwoRows
+              ? '-order-1 mx-2 w-full'
+              : `mx-1.5 min-w-10 flex-1 ${phone ? '' : 'narrow:@max-[504px]:-order-1 narrow:@max-[504px]:basis-full'}`
+          }
         />
-        <Pace phone={phone} />
-        <Breakpoints />
+        {!(phone && hasVirtualTime) && <BackToNow />}
+        {children}
       </div>
-      <Track
-        height={height}
-        hasLargeStrip={hasLargeStrip}
-        className={
-          hasTwoRows
-            ? '-order-1 mx-2 w-full'
-            : `mx-1.5 min-w-10 flex-1 ${phone ? '' : 'narrow:@max-[504px]:-order-1 narrow:@max-[504px]:basis-full'}`
-        }
-      />
-      {!(phone && hasVirtualTime) && <BackToNow />}
-      {children}
-    </div>
+    </>
   );
 }
 
@@ -121,7 +125,7 @@ function BackToNow(): ReactNode {
       icon={ChevronsRight}
       aria-label={t`Back to now`}
       shortcut="n"
-      tooltip={hasVirtualTime ? t`You are viewing the past. Any action here starts a new branch.` : t`Back to now`}
+      tooltip={hasVirtualTime ? t`You are viewing the past. A change here starts a new branch.` : t`Back to now`}
       className={`gap-0.5! px-1.5! ${showsPast ? '' : 'invisible'}`}
       onClick={() => void lookAt('now')}
     >

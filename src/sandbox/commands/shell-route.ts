@@ -1,0 +1,13 @@
+import type { ApiClient, CancelSignal, VirtualClock } from '../../protocol/api.ts';
+import type { NetworkClient } from '../../protocol/network-call.ts';
+
+/**
+ * Stands between a shell and the simulation, also on the hosts that the shell logs in to. Each method gets what leads
+ * to the live end, and returns what the shell uses instead.
+ */
+export interface ShellRoute {
+  client(host: string, live: ApiClient): ApiClient;
+  network(host: string, live: NetworkClient): NetworkClient;
+  clock(host: string, live: VirtualClock): VirtualClock;
+  startClient(command: string, signal: CancelSignal, live: () => Promise<void> | null): Promise<void> | null;
+}

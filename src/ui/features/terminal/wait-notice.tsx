@@ -1,0 +1,47 @@
+/** Says why a terminal's command does not go on, and offers what it needs. */
+
+import { t } from '@lingui/core/macro';
+import { ChevronsRight, Play } from 'lucide-react';
+import type { JSX, ReactNode } from 'react';
+import type { TerminalWait } from '../../../protocol/terminal-time.ts';
+import { lookAt, setPlaying } from '../../actions/time-control.ts';
+import { Button } from '../../components/button.tsx';
+import { isPhoneNow } from '../../state/breakpoints.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { requestTerminalFocus } from '../../state/terminal-sessions.ts';
+
+export function WaitNotice({ host }: { host: string }): JSX.Element {
+  const wait = useCluster(({ terminalWaits }) => terminalWaits[host]);
+  return (
+    <div role="status" className="flex-none desktop:absolute desktop:right-4 desktop:bottom-0.5 desktop:z-[5]">
+      {wait && (
+        <div className="flex min-h-7 items-center justify-between gap-3 rounded-control border border-line2 bg-chrome pr-px pl-3 text-small">
+          <Reason wait={wait} />
+        </div>
+      )}
+    </div>
+  );
+}
+
+function Reason({ wait }: { wait: TerminalWait }): ReactNode {
+  const isHeld = useCluster(({ snapshot }) => Boolean(snapshot?.raftHold));
+  // Playing would only let the command time out.
+  if (isHeld) return <span className="pr-3">{t`This command is waiting, because Raft messages are held.`}</span>;
+  const isPaused = wait === 'paused';
+  const goOn = (): void => {
+    if (isPaused) setPlaying(true);
+    else void lookAt('now');
+    // The button disappears. On a phone, the focus would open the keyboard.
+    if (!isPhoneNow()) requestTerminalFocus();
+  };
+  return (
+    <>
+      {isPaused
+        ? t`This command is waiting, because time is paused.`
+        : t`This command is waiting, because you are viewing the past.`}
+      <Button variant="inverse" size="small" icon={isPaused ? Play : ChevronsRight} onClick={goOn}>
+        {isPaused ? t`Play to continue` : t`Back to now`}
+      </Button>
+    </>
+  );
+}

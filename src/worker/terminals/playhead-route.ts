@@ -1,0 +1,248 @@
+/**
+ * Connects a terminal's shell to the moment that is shown. While time is paused or the past is shown, reads are answered
+ * from that moment and are no inputs. Everything else goes to the live end, which starts a branch in the past.
+ * The choice is made for each request, so it holds for any pipeline, loop or remote shell.
+ */
+import { t } from '@lingui/core/macro';
+import type { ApiChunk, ApiClient, ApiRequest, CancelSignal, Peeked, VirtualClock } from '../../protocol/api.ts';
+import type { CommandReporter } from '../../protocol/command-report.ts';
+import type { Micros } from '../../protocol/events.ts';
+import type { ClientConnection, ConnectCall, NetworkClient } from '../../protocol/network-call.ts';
+import type { LiveReads, TerminalWait } from '../../protocol/terminal-time.ts';
+import { writesSwarm } from '../../sandbox/commands/client-start.ts';
+import type { ShellRoute } from '../../sandbox/commands/shell-route.ts';
+import { MomentCopies } from '../../sandbox/copy/moment-copies.ts';
+import type { TrialPlatform } from '../../sandbox/copy/trial.ts';
+import type { TimeTravel } from '../../sandbox/history/time-travel.ts';
+import { type ApiStream, isRead } from '../../sandbox/simulation/world-driver.ts';
+import { REST_MS } from '../../shell/os/throttle.ts';
+import { CommandWaits } from './command-waits.ts';
+import { answered, openAfter, replayed } from './prepared-streams.ts';
+
+export interface Playhead {
+  readonly travel: Pick<TimeTravel, 'shown' | 'isPast'>;
+  readonly pacer: { readonly isMeantToPlay: boolean; readonly watchPackets: boolean };
+  readonly platform: TrialPlatform;
+  /** Schedules a tick. */
+  wake(): void;
+  /** Prints a remark about the running command. */
+  note(text: string): void;
+  crash(error: unknown): void;
+}
+
+export class PlayheadRoute implements ShellRoute {
+  readonly #playhead: Playhead;
+  readonly #copies: MomentCopies;
+  readonly #waits: CommandWaits;
+  /** The time of the last keys. A command that has outlasted it runs in time, even if that passes in steps. */
+  #typedAt: Micros | null = null;
+  #liveReads: LiveReads | undefined;
+  /** The signal of the current `docker` command if it writes. Its reads only prepare that, so they wait for a leader. */
+  #writer: CancelSignal | null = null;
+  /** The line has got an answer that the cluster never gave, so the caption must not explain its failure. */
+  #isOffRecord = false;
+  /** The time that the line's connections have taken on copies. Its clock includes that, for `time` and `ab`. */
+  #copiedMs = 0;
+
+  constructor(playhead: Playhead) {
+    this.#playhead = playhead;
+    this.#copies = new MomentCopies(playhead.platform, playhead.crash);
+    // While the live end plays, ticks come anyway.
+    this.#waits = new CommandWaits(() => playhead.pacer.isMeantToPlay || playhead.wake());
+  }
+
+  /** Called before the shell gets keys or a command. */
+  noteTyping(liveReads?: LiveReads): void {
+    this.#typedAt = this.#playhead.travel.shown.now;
+    this.#liveReads = liveReads;
+  }
+
+  /** Called on each tick. */
+  follow(): void {
+    this.#copies.keepOnly(this.#playhead.travel.shown);
+    this.#waits.check();
+  }
+
+  /** Why the running command cannot go on, or null if it can. */
+  get wait(): TerminalWait | null {
+    const { pacer, travel } = this.#playhead;
+    if (this.#liveReads === 'all' || this.#waits.has('copy')) return null;
+    if (pacer.isMeantToPlay) return travel.isPast && this.#waits.has('live end') ? 'past' : null;
+    return this.#waits.has('live end') || this.#waits.has('playhead') ? 'paused' : null;
+  }
+
+  /** Called when the user has entered a line. */
+  beginLine(): void {
+    this.#waits.forget();
+    this.#copiedMs = 0;
+    this.#isOffRecord = false;
+  }
+
+  get #readsMoment(): boolean {
+    const { pacer, travel } = this.#playhead;
+    if (this.#liveReads === 'all') return false;
+    return travel.isPast || (!pacer.isMeantToPlay && travel.shown.now === this.#typedAt);
+  }
+
+  // --- the daemon ---------------------------------------------------------------------------------------------------------
+
+  startClient(command: string, signal: CancelSignal, live: () => Promise<void> | null): Promise<void> | null {
+    this.#writer = writesSwarm(command) ? signal : null;
+    // The last write of the live end has not happened yet in the past.
+    const starting = this.#playhead.travel.isPast ? null : live();
+    return starting && this.#waits.on('live end', starting);
+  }
+
+  client(host: string, live: ApiClient): ApiClient {
+    return {
+      request: (request) => {
+        if (!this.#isForMoment(host, request)) return this.#waits.on('live end', live.request(request));
+        const { response, done } = this.#read(host, request, () => {}, live);
+        return Promise.race([response, done.then(() => response)]);
+      },
+      stream: (request, onChunk) =>
+        this.#isForMoment(host, request)
+          ? this.#read(host, request, onChunk, live)
+          : this.#awaited(live.stream(request, onChunk)),
+      reporter: live.reporter && this.#reporter(live.reporter),
+    };
+  }
+
+  #isForMoment(host: string, request: ApiRequest): boolean {
+    if (!this.#readsMoment || !isRead(request)) return false;
+    const { isPast, shown } = this.#playhead.travel;
+    // A change that fails before its write, as with a mistyped name, starts no branch.
+    return !this.#writer || this.#writer.aborted || (isPast && shown.peek(host, request) !== null);
+  }
+
+  #read(host: string, request: ApiRequest, onChunk: (chunk: ApiChunk) => void, live: ApiClient): ApiStream {
+    const { shown } = this.#playhead.travel;
+    const atLiveEnd = (): ApiStream => this.#atLiveEnd(() => live.stream(request, onChunk));
+    if (isEndless(request)) return atLiveEnd();
+    const peeked = shown.peek(host, request) ?? this.#withoutWaiting(host, request);
+    if (peeked) return answered(peeked.response);
+    const read = this.#onCopy(this.#copies.read(shown, host, request));
+    return openAfter(read, (copied) => (copied ? replayed(copied, onChunk) : atLiveEnd()));
+  }
+
+  /** Simplified: Docker would wait for a leader, and so answer for a later moment. */
+  #withoutWaiting(host: string, request: ApiRequest): Peeked | null {
+    const peeked = this.#playhead.travel.shown.peek(host, request, { failsWithoutLeader: true });
+    if ((peeked?.response?.status ?? 0) < 500) return peeked;
+    if (!this.#isOffRecord)
+      this.#playhead.note(
+        t`${host} reaches no leader at this moment. With time running, Docker would wait up to 20 s.`,
+      );
+    this.#isOffRecord = true;
+    return peeked;
+  }
+
+  /** Opens a stream once the live end is shown, because opening it in the past would start a branch. */
+  #atLiveEnd(open: () => ApiStream): ApiStream {
+    const { travel } = this.#playhead;
+    if (!travel.isPast) return this.#awaited(open());
+    const reached = this.#waits.until(() => !travel.isPast);
+    return this.#awaited(openAfter(reached, open));
+  }
+
+  #awaited(stream: ApiStream): ApiStream {
+    void this.#waits.on('live end', stream.done);
+    return stream;
+  }
+
+  #onCopy<Result>(result: Promise<Result>): Promise<Result> {
+    this.#isOffRecord = true;
+    return this.#waits.on('copy', result);
+  }
+
+  /** Reports go to the live end, which knows nothing of what is asked in the past. */
+  #reporter(live: CommandReporter): CommandReporter {
+    const isReported = (): boolean => !this.#playhead.travel.isPast && !(this.#isOffRecord && this.#readsMoment);
+    return {
+      ...live,
+      ended: (command, line, error) => {
+        if (writesSwarm(command)) this.#writer = null;
+        if (isReported()) live.ended(command, line, error);
+      },
+      beginLine: (line) => {
+        const end = live.beginLine(line);
+        return (error) => isReported() && end(error);
+      },
+    };
+  }
+
+  // --- the network --------------------------------------------------------------------------------------------------------
+
+  network(host: string, live: NetworkClient): NetworkClient {
+    const { travel } = this.#playhead;
+    return {
+      facts: live.facts,
+      lookUp: (name) =>
+        this.#connectsOnCopy
+          ? this.#onCopy(this.#copies.lookUp(travel.shown, host, name))
+          : this.#waits.on('live end', live.lookUp(name)),
+      connect: (call, onPushed) => {
+        if (!this.#connectsOnCopy || !onlyAsks(call)) return this.#awaitedConnection(live.connect(call, onPushed));
+        const connection = this.#copies.connect(travel.shown, host, call);
+        const began = this.#copiedMs;
+        void connection.result.then(({ tookMs }) => {
+          this.#copiedMs = Math.max(this.#copiedMs, began + tookMs);
+        });
+        void this.#onCopy(Promise.race([connection.result, connection.closed]));
+        return connection;
+      },
+    };
+  }
+
+  /** The Network view draws a request's hops, and whoever pauses there wants to step through them. */
+  get #connectsOnCopy(): boolean {
+    const { pacer, travel } = this.#playhead;
+    return this.#readsMoment && (travel.isPast || !(pacer.watchPackets || this.#liveReads));
+  }
+
+  #awaitedConnection(connection: ClientConnection): ClientConnection {
+    void this.#waits.on('live end', connection.closed);
+    return connection;
+  }
+
+  // --- the clock ----------------------------------------------------------------------------------------------------------
+
+  clock(host: string, live: VirtualClock): VirtualClock {
+    const { travel } = this.#playhead;
+    return {
+      ...live,
+      now: () => {
+        if (!this.#readsMoment) return live.now();
+        const { shown } = travel;
+        return shown.epochMs + (shown.now + shown.clockAhead(host)) / 1000 + this.#copiedMs;
+      },
+      sleep: (ms, signal) => this.#sleep(ms, signal, live),
+    };
+  }
+
+  #sleep(ms: number, signal: CancelSignal | undefined, live: VirtualClock): Promise<void> {
+    const { travel, platform } = this.#playhead;
+    // A shell that computes rests only to let other work in. Its throttle lengthens the rests of an endless loop.
+    if (this.#readsMoment && ms <= REST_MS) return platform.turn();
+    if (!travel.isPast) return this.#waits.on('live end', live.sleep(ms, signal));
+    const end = travel.shown.now + ms * 1000;
+    const passed = this.#waits.until(() => travel.shown.now >= end || !travel.isPast, signal);
+    return this.#waits.on('playhead', passed).then(() => {
+      const left = (end - travel.shown.now) / 1000;
+      return left > 0 && !signal?.aborted ? this.#sleep(Math.min(ms, left), signal, live) : undefined;
+    });
+  }
+}
+
+/** Returns true for a read that goes on reporting what happens. */
+function isEndless({ path, query = {} }: ApiRequest): boolean {
+  const isOn = (value: unknown): boolean => value === '1' || value === 'true';
+  if (path.endsWith('/stats')) return isOn(query.stream ?? '1');
+  return path.endsWith('/events') ? !query.until : isOn(query.follow);
+}
+
+/** A text protocol's command may write, and a connection that is held for pushed data needs time. */
+function onlyAsks({ request, hold }: ConnectCall): boolean {
+  if (hold && !request.keepAlive) return false;
+  return request.protocol === 'http' ? isRead(request) : request.body === '';
+}

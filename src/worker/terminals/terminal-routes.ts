@@ -1,0 +1,63 @@
+/** Keeps the routes of a simulation's terminals in step with the playhead, and collects their waits for the pages. */
+import { cached } from '../../lib/cached.ts';
+import { deepEqual } from '../../lib/deep-equal.ts';
+import type { LiveReads, TerminalWaits } from '../../protocol/terminal-time.ts';
+import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
+import type { Shell } from '../../shell/shell.ts';
+import { type Playhead, PlayheadRoute } from './playhead-route.ts';
+import type { TerminalSessions } from './terminal-sessions.ts';
+
+export class TerminalRoutes {
+  waits: TerminalWaits = {};
+  readonly #playhead: Omit<Playhead, 'note'>;
+  readonly #runner: CommandRunner;
+  readonly #terminals: TerminalSessions;
+  readonly #routes = new Map<string, PlayheadRoute>();
+  readonly #mirrorShells = new Map<string, Shell>();
+  /** A host that is off at the live end may have got a shell in the past. */
+  #hasTypedInPast = false;
+
+  constructor(playhead: Omit<Playhead, 'note'>, runner: CommandRunner, terminals: TerminalSessions) {
+    this.#playhead = playhead;
+    this.#runner = runner;
+    this.#terminals = terminals;
+  }
+
+  of(host: string): PlayheadRoute {
+    const note = (text: string): void => {
+      if (this.#terminals.running(host) !== null) this.#terminals.open(host)?.note(text);
+    };
+    return cached(this.#routes, host, () => new PlayheadRoute({ ...this.#playhead, note }));
+  }
+
+  /** Called before a terminal gets keys or a command. */
+  noteTyping(host: string, liveReads?: LiveReads): void {
+    this.of(host).noteTyping(liveReads);
+    if (!this.#playhead.travel.isPast) return;
+    this.#hasTypedInPast = true;
+    this.#terminals.powerMayHaveChanged();
+  }
+
+  /** Returns the shell for a line that has just been entered on the other side of a comparison. */
+  beginMirroredLine(host: string): Shell {
+    const route = this.of(host);
+    route.noteTyping();
+    route.beginLine();
+    this.#runner.clientStart.noteTyping();
+    return cached(this.#mirrorShells, host, () => this.#runner.createShell(host, undefined, route)!);
+  }
+
+  /** Called whenever the playhead may have moved. Returns true if `waits` has changed. */
+  follow(): boolean {
+    if (this.#hasTypedInPast && !this.#playhead.travel.isPast) {
+      this.#hasTypedInPast = false;
+      this.#terminals.powerMayHaveChanged();
+    }
+    for (const route of this.#routes.values()) route.follow();
+    const before = this.waits;
+    this.waits = Object.fromEntries(
+      [...this.#routes].flatMap(([host, { wait }]) => (wait && this.#terminals.running(host) ? [[host, wait]] : [])),
+    );
+    return !deepEqual(before, this.waits);
+  }
+}
