@@ -54,7 +54,7 @@ test('a suggestion in Step by step and a command from the search answer @long', 
   await page.keyboard.type('docker network inspect -f is-{{.Driver}} bridge');
   await page
     .getByRole('option', { name: /docker network inspect -f/ })
-    .first()
+    .filter({ hasText: 'Run' })
     .click();
   await terminal.expectText('is-bridge');
   expect(await now(swarm)).toBe(before);
