@@ -276,6 +276,17 @@ test('commands that are typed while time runs are confirmed, with their output @
   await expect(homework.dialog).toContainText('Points: 3 of 3');
 });
 
+test('the output of a read while time is paused is confirmed @long', async ({ swarm }) => {
+  const looking = lessonFile('title: Looking', challenge('{ printed: MANAGER STATUS }'));
+  const homework = await begin(swarm, assignmentFile({ looking }), 'Looking');
+  const terminal = await swarm.openTerminal('node1');
+  await swarm.timeBar.getByRole('button', { name: 'Pause' }).click();
+  await terminal.enter('docker node ls');
+  await expect(homework.lesson.next).toBeEnabled();
+  await homework.finish();
+  await expect(homework.dialog).toContainText('Points: 3 of 3');
+});
+
 test('two tabs and two students share a browser, and a changed assignment keeps what still fits @long', async ({
   swarm,
 }) => {
