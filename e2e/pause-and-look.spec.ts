@@ -149,3 +149,27 @@ test("a paused lesson's goals see a button's output, and a request after Play @l
   await button(waitNotice(swarm.page), 'Play to continue').click();
   await expect(lesson.next).toBeEnabled();
 });
+
+const PAUSED_BY_THE_PAGE: Record<string, (swarm: SwarmPage) => Promise<unknown>> = {
+  "a lesson's step": (swarm) =>
+    new LessonColumn(swarm).openOwn(LESSON.replace('## List\n', '## List\n\n```step\ntime: paused\n```\n')),
+  async 'a scene'(swarm) {
+    await swarm.openRunning('./?scene=leader-dies');
+    await expect(swarm.page.locator('[aria-label="Presenter"]')).toHaveAttribute('aria-busy', 'false');
+    await swarm.page.keyboard.press('t');
+  },
+};
+
+for (const [pauser, open] of Object.entries(PAUSED_BY_THE_PAGE))
+  test(`time that ${pauser} has paused stands during a read, and runs for a change @long`, async ({ swarm }) => {
+    await open(swarm);
+    const terminal = swarm.terminal('node1');
+    await terminal.waitForPrompt();
+    const before = await now(swarm);
+    await terminal.enter('docker service ls');
+    await terminal.expectText('replicated');
+    await terminal.waitForPrompt();
+    expect(await now(swarm)).toBe(before);
+    await terminal.enter('docker service scale web=2');
+    await expect.poll(() => now(swarm)).toBeGreaterThan(before + 1e6);
+  });

@@ -13,7 +13,7 @@ import { Button, type ButtonProps } from '../../components/button.tsx';
 import { useHasLesson } from '../../state/activity/activity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
-import { onCommandRun } from '../../state/worker-client.ts';
+import { onCommandNeedsTime } from '../../state/paused-commands.ts';
 import { FittedText } from './fitted-text.tsx';
 
 export default function HoldCaption(): JSX.Element {
@@ -22,7 +22,7 @@ export default function HoldCaption(): JSX.Element {
   const hasMoves = useHiddenParts(({ hidden }) => !hidden.includes('moves'));
   const isFree = !useHasLesson();
   const next = useCluster(({ snapshot, time }) => nextMoveText(count, snapshot?.machines ?? [], time.playing));
-  useEffect(() => onCommandRun(letCommandRun), []);
+  useEffect(() => onCommandNeedsTime(letCommandRun), []);
   const text =
     isRaftView && hasMoves
       ? say(t`You are the network.`, next)

@@ -22,6 +22,7 @@ import { showDrawings } from '../../state/drawings.ts';
 import { anyCluster } from '../../state/first-cluster.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
+import { onCommandNeedsTime } from '../../state/paused-commands.ts';
 import { stopTyping, useProjectedTerminal } from '../../state/projected-terminal.ts';
 import { useRaftPanel } from '../../state/raft-panel.ts';
 import { useSettings } from '../../state/settings.ts';
@@ -96,9 +97,11 @@ function listen(): void {
   const subscriptions = [
     onClicker('scene', onClick),
     onOtherAction((fault) => {
-      onSpeakerActs(fault);
+      if (fault || useCluster.getState().time.playing) onSpeakerActs(fault);
+      else improvise();
       if (get().status === 'improvising') noteUserWork();
     }),
+    onCommandNeedsTime(() => get().status === 'improvising' && onSpeakerActs()),
     usePresenter.subscribe(hideParts),
     useSettings.subscribe(hideParts),
     usePresenter.subscribe(saveTalk),

@@ -1,6 +1,7 @@
 /** Commands to run with one click: as many as fit on the line. */
 
 import { t } from '@lingui/core/macro';
+import { singlePress } from '../../components/single-press.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { showTerminal } from '../../state/dock.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
@@ -43,6 +44,7 @@ export function SuggestedCommands({ host, className }: { host: string; className
           // biome-ignore lint/suspicious/noArrayIndexKey: a chip keeps the focus when running it changes its command.
           key={position}
           type="button"
+          {...singlePress}
           onClick={() => run(command)}
           translate="no"
           className="h-6 flex-none rounded-full border border-line2 px-2.5 font-mono text-caption whitespace-nowrap text-t2 hover:bg-raise hover:text-t1 phone:h-11 phone:rounded-control"

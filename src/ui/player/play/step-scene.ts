@@ -10,9 +10,9 @@ import { setStepLayout } from '../../state/dock.ts';
 import { showDrawings } from '../../state/drawings.ts';
 import { eventsAfter } from '../../state/event-log.ts';
 import { useGuide } from '../../state/guide.ts';
+import { onCommandNeedsTime } from '../../state/paused-commands.ts';
 import { useSpotlight } from '../../state/spotlight.ts';
 import { useStories } from '../../state/stories.ts';
-import { onCommandRun } from '../../state/worker-client.ts';
 import { useLesson } from '../store/lesson-store.ts';
 import { openStepPanels } from './step-panels.ts';
 import type { StepSettings } from './step-settings.ts';
@@ -87,7 +87,7 @@ function setStepping(isWanted: boolean): void {
   setStepByStep(isWanted);
 }
 
-onCommandRun(releaseTime);
+onCommandNeedsTime(releaseTime);
 
 useCluster.subscribe(({ events, eventsVersion, snapshot }, before) => {
   if (heldAfter === null || !snapshot || eventsVersion === before.eventsVersion) return;

@@ -1,0 +1,28 @@
+/** A lesson, a scene and a hold of Raft messages pause time themselves, and let it run only for a command that needs it. */
+import { useCluster, wantedTime } from './cluster-store.ts';
+import { onCommandRun } from './worker-client.ts';
+
+/** Listens for a command that is entered in paused time and then waits or changes something. Returns a function that unsubscribes. */
+export function onCommandNeedsTime(listener: () => void): () => void {
+  let entered: { host: string; serial: number } | null = null;
+  const check = (): void => {
+    const state = useCluster.getState();
+    if (wantedTime(state).playing) entered = null;
+    if (!entered || (!state.terminalWaits[entered.host] && state.actions.changedAt !== entered.serial)) return;
+    entered = null;
+    listener();
+  };
+  const stops = [
+    onCommandRun((host) => {
+      entered = { host, serial: useCluster.getState().actions.serial };
+      check();
+    }),
+    useCluster.subscribe(({ sessionNumber }, before) => {
+      if (sessionNumber !== before.sessionNumber) entered = null;
+      if (entered) check();
+    }),
+  ];
+  return () => {
+    for (const stop of stops) stop();
+  };
+}
