@@ -237,3 +237,66 @@ test('My work tells its rows apart, in the order of the last action @long', asyn
     /^The leader dies.*Lesson, step 2/,
   ]);
 });
+
+test("a teacher's corrected lesson resumes, and one with other steps says where the work is @long", async ({
+  profile,
+}) => {
+  const link = `./?lesson=${TEACHER}own.md`;
+  const text = '---\nswarmscopeLesson: 2\ntitle: Own\nstart: 1+2\n---\n\n## One\n\nRead.\n\n## Two\n\nTpyo.\n';
+  profile.files['own.md'] = text;
+  const first = await profile.open(link);
+  await first.lesson.next.click();
+  await first.create('mine');
+  await first.close();
+  profile.files['own.md'] = text.replace('Tpyo', 'Typo');
+  const second = await profile.open(link);
+  await expectLessonResumed(second);
+  await expect(second.lesson.region).toContainText('Typo');
+  await second.close();
+  profile.files['own.md'] += '\n## Three\n\nMore.\n';
+  const third = await profile.open(link);
+  await expect(third.lesson.region).toContainText(/Step 1 of 3.*My work/);
+  await third.close();
+  delete profile.files['own.md'];
+  const fourth = await profile.open(link);
+  await fourth.button('My work').click();
+  await fourth.page.getByRole('button', { name: /^Own.*step 2/ }).click();
+  await expectLessonResumed(fourth);
+});
+
+test("a reload fetches a sheet's correction @long", async ({ profile }) => {
+  const tab = await profile.open(SHEET);
+  await tab.runBlock('first');
+  profile.files['lab.md'] = labSheet('Lab A', 'first', 'corrected');
+  await tab.reload();
+  await expect(tab.sheet).toContainText(/The sheet has changed.*Create corrected/s);
+  await expect(tab.ticks).toHaveCount(1);
+});
+
+test('leaving the only cluster adds no second row to My work @long', async ({ profile }) => {
+  const tab = await workInLesson(profile);
+  await tab.leave();
+  await expect(await tab.myWork()).toHaveCount(1);
+});
+
+test('with blocked storage, a lesson keeps your cluster, and leaving the page needs a confirmation @long', async ({
+  profile,
+  context,
+}) => {
+  const block = (...names: string[]): string =>
+    `for (const name of ${JSON.stringify(names)}) Object.defineProperty(self, name, { get() { throw new DOMException('Denied', 'SecurityError'); } });`;
+  await context.addInitScript(block('localStorage', 'sessionStorage'));
+  await context.route(/\/worker-(?!client)[^/]*\.js$/, async (route) => {
+    const response = await route.fetch();
+    await route.fulfill({ response, body: block('indexedDB') + (await response.text()) });
+  });
+  const tab = await profile.open();
+  await tab.create('mine');
+  await tab.start('Learn', 'The leader dies');
+  await expect(tab.page.getByRole('complementary', { name: 'Not saved' })).toContainText('Denied');
+  const asked = tab.page.waitForEvent('dialog', { timeout: 20_000 });
+  await tab.page.close({ runBeforeUnload: true });
+  await (await asked).dismiss();
+  await tab.leave();
+  expect(await tab.configs()).toEqual(['mine']);
+});

@@ -1,7 +1,9 @@
 /** Commands while time is paused or the past is shown. The rules are tested in `playhead-route.test.ts`. */
+
 import { expect, type Locator, type Page } from '@playwright/test';
 import { LessonColumn } from './support/lesson-column.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';
+import { TEACHER, UsedProfile } from './support/used-profile.ts';
 
 test.use({ viewport: { width: 1366, height: 650 } });
 
@@ -173,3 +175,14 @@ for (const [pauser, open] of Object.entries(PAUSED_BY_THE_PAGE))
     await terminal.enter('docker service scale web=2');
     await expect.poll(() => now(swarm)).toBeGreaterThan(before + 1e6);
   });
+
+test("a sheet's button starts paused time only if its command needs that @long", async ({ context }) => {
+  const profile = new UsedProfile(context);
+  profile.files['lab.md'] += '\nList them:\n\n```bash\ndocker config ls\n```\n';
+  const tab = await profile.open(`./?sheet=${TEACHER}lab.md`);
+  const before = await now(tab.swarm);
+  await tab.runBlock('config ls');
+  expect(await now(tab.swarm)).toBe(before);
+  await tab.runBlock('first');
+  await expect(button(tab.page, 'Pause')).toBeVisible();
+});

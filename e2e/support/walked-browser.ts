@@ -73,8 +73,8 @@ export class WalkedBrowser extends ActivityPage implements WalkedPage {
   async openTab(address: string): Promise<WalkedBrowser> {
     const tab = new WalkedBrowser(new SwarmPage(await this.page.context().newPage()));
     const headers = { 'Access-Control-Allow-Origin': '*' };
-    if (address.includes('sheet='))
-      await tab.page.route(SHEET.address, (route) => route.fulfill({ body: SHEET.text, headers }));
+
+    await tab.page.route(SHEET.address, (route) => route.fulfill({ body: SHEET.text, headers }));
     await tab.#swarm.openRunning(address);
     await tab.settle();
     return tab;

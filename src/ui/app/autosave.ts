@@ -36,7 +36,10 @@ export async function startAutosave(): Promise<void> {
   update();
   const { kept: isSaved, besideNewer } = await call({ call: 'keep' });
   if (!isSaved) return;
-  addEventListener('beforeunload', () => send({ type: 'save-now' }));
+  addEventListener('beforeunload', (event) => {
+    send({ type: 'save-now' });
+    if (useOpening.getState().saveFailure) event.preventDefault();
+  });
   onCommandRun(() => void askForPersistentStorage());
   if (besideNewer) useOpening.setState({ autosaveNotice: { is: 'beside newer' } });
 }

@@ -3,7 +3,7 @@ import { useCluster, wantedTime } from './cluster-store.ts';
 import { onCommandRun } from './worker-client.ts';
 
 /** Listens for a command that is entered in paused time and then waits or changes something. Returns a function that unsubscribes. */
-export function onCommandNeedsTime(listener: () => void): () => void {
+export function onCommandNeedsTime(listener: () => void, signal?: AbortSignal): () => void {
   let entered: { host: string; serial: number } | null = null;
   const check = (): void => {
     const state = useCluster.getState();
@@ -22,7 +22,9 @@ export function onCommandNeedsTime(listener: () => void): () => void {
       if (entered) check();
     }),
   ];
-  return () => {
+  const stopAll = (): void => {
     for (const stop of stops) stop();
   };
+  signal?.addEventListener('abort', stopAll);
+  return stopAll;
 }

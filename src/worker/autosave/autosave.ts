@@ -78,7 +78,9 @@ export class Autosaver extends TabEntries implements Autosave {
 
   continueInCopy(world: AutosaveSource, pace: SavedPace, wall: number): void {
     this.leave(world, pace, wall);
-    this.onMoved(newEntryId(), world.work.times.changedAt);
+    // The work stays listed under the activity that it was done in.
+    world.work.times = NO_WORK;
+    this.onMoved(newEntryId(), 0);
   }
 
   saveInputs(world: AutosaveSource, pace: SavedPace, wall: number): Promise<void> | null {

@@ -10,7 +10,8 @@ import { openAssignment } from '../../player/homework/open-assignment.ts';
 import { openAssignmentFile, whyNoAssignments } from '../../player/homework/received-assignment.ts';
 import { openIfSheet } from '../../player/sheet/received-sheet.ts';
 import { resumeUnfetched } from '../../player/sheet/sheet-activity.ts';
-import { closeDialog, openDialog } from '../../state/dialog.ts';
+import { isAutosaved } from '../../state/activity/first-record.ts';
+import { closeDialog, type DialogId, openDialog } from '../../state/dialog.ts';
 import { assignmentInUrl, urlWithoutAssignment } from '../../state/requested-session.ts';
 import { openFromAddress } from './linked-lesson.ts';
 
@@ -24,9 +25,9 @@ function close(): void {
   closeDialog();
 }
 
-function askForSheet(): void {
+function turnTo(dialog: DialogId): void {
   forgetLink();
-  openDialog('sheet');
+  openDialog(dialog);
 }
 
 export default function AssignmentLinkDialog(): JSX.Element {
@@ -51,7 +52,7 @@ export default function AssignmentLinkDialog(): JSX.Element {
           if (request.signal.aborted) return;
           close();
           if ('sheet' in read) openIfSheet(read.sheet, read.address);
-          else if ('address' in linked) openFromAddress(read.assignment, read.origin);
+          else if ('address' in linked) void openFromAddress(read.assignment, read.origin);
           else openAssignment(read.assignment, read.origin);
         },
         async (error: Error) => {
@@ -77,7 +78,8 @@ export default function AssignmentLinkDialog(): JSX.Element {
         <div className="flex flex-wrap gap-2">
           {isAddress && <Button onClick={readUrl}>{t`Try again`}</Button>}
           <OpenButton onFile={openFile}>{t`Open an assignment file`}</OpenButton>
-          {isAddress && <Button onClick={askForSheet}>{t`Open a lab sheet`}</Button>}
+          {isAddress && <Button onClick={() => turnTo('sheet')}>{t`Open a lab sheet`}</Button>}
+          {isAutosaved() && <Button onClick={() => turnTo('my-work')}>{t`My work`}</Button>}
         </div>
       )}
     </Dialog>

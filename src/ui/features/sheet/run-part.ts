@@ -1,4 +1,5 @@
 /** Carries out a part of a sheet: types its commands one after the other, as a paste would run them, or saves its file. */
+
 import { t } from '@lingui/core/macro';
 import { flatten } from '../../../course/sheets/command-shapes.ts';
 import { commandsOf } from '../../../course/sheets/commands.ts';
@@ -7,8 +8,10 @@ import type { Part } from '../../../course/sheets/sheet.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { catchUp, failureOf, latestSnapshot, runInTerminal } from '../../player/play/lesson-moves.ts';
 import { notePart, type PartRun, useSheet } from '../../player/sheet/sheet-store.ts';
+import { useActivity } from '../../state/activity/activity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { showTerminal } from '../../state/dock.ts';
+import { onCommandNeedsTime } from '../../state/paused-commands.ts';
 import { machineNamed } from '../../state/rows.ts';
 import { ensureSession, sendInput } from '../../state/terminal-sessions.ts';
 import { call, send } from '../../state/worker-client.ts';
@@ -73,15 +76,15 @@ async function carryOut(
     const { command } = await call({ call: 'running-command', host });
     if (!isWanted()) return;
     if (command !== null && whenBusy === 'ask') return { is: 'blocked', command, next };
-    setPlaying(true);
+    if (command !== null) setPlaying(true);
     if (command !== null && whenBusy === 'type') {
       showTerminal(host);
       sendInput(host, `${text.replaceAll('\n', '\r')}\r`);
       continue;
     }
     if (command !== null) send({ type: 'terminal-interrupt', host });
-    const outcome = await runInTerminal(host, text);
-    await catchUp();
+    const stopListening = onCommandNeedsTime(() => setPlaying(true), useActivity.getState().signal);
+    const outcome = await runInTerminal(host, text).finally(catchUp).finally(stopListening);
     if (outcome === INTERRUPTED) return;
     const failure = failureOf(outcome);
     // The sheet's own wording has none of the user's values.

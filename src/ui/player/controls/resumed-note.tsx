@@ -5,16 +5,19 @@ import { Button, CloseButton } from '../../components/button.tsx';
 import { forgetResumption, useActivity } from '../../state/activity/activity.ts';
 
 export function ResumedNote(): JSX.Element | null {
-  const resumed = useActivity((state) => state.resumed);
-  if (!resumed?.startOver) return null;
+  const startOver = useActivity((state) => state.resumed?.startOver);
+  const note = useActivity((state) => state.note);
+  if (!startOver && !note) return null;
   return (
     <div className="mx-3.5 mt-1.5 flex flex-none items-center gap-1 rounded-control bg-raise py-0.5 pl-2 text-small">
       <p role="status" className="min-w-0 flex-1 text-t2">
-        {resumed.note ?? t`Your work is as you left it.`}
+        {note || t`Your work is as you left it.`}
       </p>
-      <Button size="small" tooltip={t`This cluster stays in My work`} onClick={() => void resumed.startOver?.()}>
-        {t`Start over`}
-      </Button>
+      {startOver && (
+        <Button size="small" tooltip={t`This cluster stays in My work`} onClick={() => void startOver()}>
+          {t`Start over`}
+        </Button>
+      )}
       <CloseButton aria-label={t`Dismiss`} onClick={forgetResumption} />
     </div>
   );

@@ -13,7 +13,7 @@ import { standingOf } from '../homework/homework-items.ts';
 import { homeworkOf, useHomework } from '../homework/homework-store.ts';
 import { showHomework } from '../homework/open-assignment.ts';
 import { lessonToResume, lessonWithId } from '../store/lesson-lookup.ts';
-import { useUserLessons } from '../store/user-lessons.ts';
+import { isUserLesson, useUserLessons } from '../store/user-lessons.ts';
 import { resumeIncident } from './incident-state.ts';
 import { beginLesson, resumeLesson } from './lesson-state.ts';
 import { openAsked } from './open-lesson.ts';
@@ -35,7 +35,12 @@ export async function runLesson(
   if (useUserLessons.getState().lessons.some(({ id }) => id === activity.lesson)) void anyCluster();
   if (lesson) return openAsked(lesson, { step: activity.step });
   const id = activity.lesson;
-  openDialog('lessons', t`This version of Swarmscope has no lesson “${id}”.`);
+  openDialog(
+    'lessons',
+    isUserLesson({ id })
+      ? t`This browser has not received that lesson. Open the link or file from your teacher.`
+      : t`This version of Swarmscope has no lesson “${id}”.`,
+  );
   await leaveActivity({ isFailure: true });
 }
 

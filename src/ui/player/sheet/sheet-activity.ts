@@ -73,17 +73,26 @@ export async function resumeSheet(
   const resumed = { begin, startOver: begin };
   closeDialog();
   await resumeWork(work, resumed);
-  const { open, ends } = useSheet.getState();
-  if (!open || useActivity.getState().resumed !== resumed) return;
-  const revised = revisedSheet(open.saved.document, ends, latest.document);
-  useSheet.setState({ open: parseSheet({ ...open.saved, document: revised.document }), ends: revised.ends });
-  if (latest.document.source === open.saved.document.source) return;
-  const title = titleOf(useSheet.getState().open!.sheet);
-  useActivity.setState({
-    title,
-    resumed: { ...resumed, note: t`The sheet has changed. Your cluster is as you left it.` },
-  });
+  if (useActivity.getState().resumed === resumed) revise(latest);
 }
+
+/** Gives the open sheet the text of its latest version. */
+function revise({ document: latest }: SavedSheet): void {
+  const { open: own, ends: ownEnds } = useSheet.getState();
+  if (!own) return;
+  const { document, ends } = revisedSheet(own.saved.document, ownEnds, latest);
+  const open = parseSheet({ ...own.saved, document });
+  const isChanged = latest.source !== own.saved.document.source;
+  useSheet.setState({ open, ends, ...(isChanged && { runs: {}, verdicts: {} }) });
+  if (isChanged)
+    useActivity.setState({
+      title: titleOf(open.sheet),
+      note: t`The sheet has changed. Your cluster is as you left it.`,
+    });
+}
+
+const noteUnfetched = (): void =>
+  useActivity.setState({ note: t`The sheet could not be fetched, so this is your saved copy.` });
 
 /** Starts the open sheet again, with the user's corrections, hosts and files. */
 export async function restartSheet(saved: SavedSheet): Promise<void> {
@@ -126,11 +135,8 @@ export async function resumeUnfetched(address: string, signal: AbortSignal, onFo
   if (!work) return false;
   onFound?.();
   const begin = (): Promise<void> => beginSheet(readSavedSheet(work.view.sheet)).catch(reportSheetFailure);
-  void resumeWork(work, {
-    begin,
-    startOver: begin,
-    note: t`The sheet could not be fetched, so this is your saved copy.`,
-  });
+  void resumeWork(work, { begin, startOver: begin });
+  noteUnfetched();
   return true;
 }
 
@@ -138,14 +144,21 @@ const endsSchema = v.record(v.string(), v.optional(v.object({ failure: v.string(
 
 /** `view` was saved with the cluster that is shown. Without it, the sheet is fetched again, or asked for. */
 export async function runSheet(
-  { address }: ActivityOf<'sheet'>,
+  { address, moment }: ActivityOf<'sheet'>,
   view: SavedView | null,
   signal: AbortSignal,
 ): Promise<void> {
   try {
-    if (view?.sheet)
-      return showSheet(parseSheet(readSavedSheet(view.sheet)), v.is(endsSchema, view.sheetEnds) ? view.sheetEnds : {});
     const { resumed } = useActivity.getState();
+    if (view?.sheet) {
+      showSheet(parseSheet(readSavedSheet(view.sheet)), v.is(endsSchema, view.sheetEnds) ? view.sheetEnds : {});
+      // A reload gets the teacher's corrections. A shared sheet stays as it was shared.
+      if (address && !moment && !resumed)
+        void unlessAborted(signal, fetchSheet(address, signal))
+          .then(revise)
+          .catch(() => signal.aborted || noteUnfetched());
+      return;
+    }
     if (resumed) return void (await resumed.begin());
     if (!address)
       throw new Error(

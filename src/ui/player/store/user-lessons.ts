@@ -72,7 +72,7 @@ export const useUserLessons = create<UserLessonState>()(() => ({
   isLost: false,
 }));
 
-function isUserLesson({ id }: Pick<Lesson, 'id'>): boolean {
+export function isUserLesson({ id }: Pick<Lesson, 'id'>): boolean {
   return /^own-[\w-]{1,40}$/.test(id);
 }
 

@@ -24,6 +24,8 @@ export interface ActivityState extends ActivityRecord {
   /** The activity is changing its cluster by itself, as it also does while it is `preparing`. */
   isScripted: boolean;
   resumed: Resumption | null;
+  /** Says what has become of a lesson or sheet since the user's last visit. */
+  note: string;
   /** Aborted when the activity ends. */
   signal: AbortSignal;
 }
@@ -34,8 +36,6 @@ export interface Resumption {
   begin(): Promise<unknown>;
   /** Absent for homework and tests, whose answers stand. */
   startOver?(): Promise<unknown>;
-  /** Replaces the usual sentence. */
-  note?: string;
 }
 
 /** The state with which every activity begins, besides its record. */
@@ -46,6 +46,7 @@ export const BEGINNING: Omit<ActivityState, keyof ActivityRecord | 'signal'> = {
   details: {},
   isScripted: false,
   resumed: null,
+  note: '',
 };
 
 export const useActivity = create<ActivityState>()(() => ({
@@ -54,7 +55,7 @@ export const useActivity = create<ActivityState>()(() => ({
   signal: new AbortController().signal,
 }));
 
-export const forgetResumption = (): void => useActivity.setState({ resumed: null });
+export const forgetResumption = (): void => useActivity.setState({ resumed: null, note: '' });
 
 export const recordOf = ({ activity, cluster, home, replaced, undone }: ActivityRecord): ActivityRecord => ({
   activity,

@@ -86,7 +86,7 @@ function ranText({ at }: AutosaveSummary): string {
 }
 
 function remarkOn({ aside, elsewhere }: AutosaveSummary, isOpen: boolean): string | null {
-  if (isOpen) return t`Open in this tab`;
+  if (isOpen) return t`This tab shows it.`;
   if (aside !== null) return t`It did not open last time. Select it to try again.`;
   return elsewhere ? t`It is open in another tab, so this opens a copy.` : null;
 }
