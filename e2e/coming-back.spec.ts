@@ -300,3 +300,36 @@ test('with blocked storage, a lesson keeps your cluster, and leaving the page ne
   await tab.leave();
   expect(await tab.configs()).toEqual(['mine']);
 });
+
+test("a sheet's download is work that its link resumes, and deleting a row asks first @long", async ({ profile }) => {
+  const tab = await profile.open(SHEET);
+  await tab.runBlock('first');
+  const download = tab.page.waitForEvent('download');
+  await (await tab.myWork()).getByRole('button', { name: /^Download/ }).click();
+  await tab.page.keyboard.press('Escape');
+  await tab.button('Share this moment').click();
+  await tab.page.getByLabel('Open a session').setInputFiles(await (await download).path());
+  await expect(tab.page.getByRole('dialog')).toBeHidden();
+  await tab.close();
+  const again = await profile.open(`./?sheet=${TEACHER}lab.md`);
+  expect(await again.configs()).toEqual(['first']);
+  const rows = await again.myWork();
+  for (const [answer, left] of [
+    ['Cancel', 2],
+    ['Delete', 1],
+  ]) {
+    await rows.last().getByRole('button', { name: 'Delete Lab A' }).click();
+    await again.button(answer).press('Enter');
+    await expect(rows).toHaveCount(left);
+  }
+});
+
+test('the notice of a restored cluster gives way to a command that waits @long', async ({ profile }) => {
+  await (await profile.open()).close();
+  const tab = await profile.open();
+  const notice = tab.page.getByRole('complementary', { name: 'Autosave' });
+  await expect(notice).toBeVisible();
+  await tab.swarm.terminal('node1').enter('sleep 3');
+  await expect(tab.button('Play to continue')).toBeVisible();
+  expect(await notice.count()).toBe(0);
+});

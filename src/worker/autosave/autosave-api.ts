@@ -1,7 +1,7 @@
 /**
  * The interface between a session and autosave. It uses no browser API, so a served session can run without autosave.
  */
-import type { AutosaveSummary, SavedView, WorkTimes } from '../../protocol/autosave.ts';
+import type { AutosaveSummary, SavedView } from '../../protocol/autosave.ts';
 import type { ReplayReport } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { WorkerMessage } from '../../protocol/worker-messages.ts';
@@ -84,8 +84,6 @@ export interface Autosave {
   setScripted(world: AutosaveSource | null, isScripted: boolean): void;
   /** Notes an action that is no input of the simulation. */
   noteAction(world: AutosaveSource, isChange: boolean): void;
-  /** Returns the times with which a link or file begins. */
-  timesOfShared(hasWork: boolean): WorkTimes;
   /** Saves new inputs and files. Returns null if there are none. `wall` is in milliseconds. */
   saveInputs(world: AutosaveSource, pace: SavedPace, wall: number): Promise<void> | null;
   /** Saves the progress of time if a save is due. Returns the milliseconds by which one was put off, or 0. */

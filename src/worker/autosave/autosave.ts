@@ -2,7 +2,7 @@
  * Autosave: decides what to save and when. An input is saved before it is acknowledged to the page, and the progress of
  * time is saved periodically. `tab-entries.ts` does the writing.
  */
-import { NO_WORK, type SavedView, type WorkTimes } from '../../protocol/autosave.ts';
+import { NO_WORK, type SavedView } from '../../protocol/autosave.ts';
 import { quickOutcomeOf } from '../../sandbox/saved/outcome.ts';
 import { saveBranches } from '../../sandbox/saved/saved-branches.ts';
 import type { SavedSession } from '../../sandbox/saved/saved-session.ts';
@@ -65,10 +65,6 @@ export class Autosaver extends TabEntries implements Autosave {
 
   noteAction(world: AutosaveSource, isChange: boolean): void {
     world.work.note(this.#unixNow(), isChange);
-  }
-
-  timesOfShared(hasWork: boolean): WorkTimes {
-    return hasWork && !this.#isScripted ? { changedAt: this.#unixNow(), actedAt: 0 } : NO_WORK;
   }
 
   leave(world: AutosaveSource | null, pace: SavedPace, wall: number): void {

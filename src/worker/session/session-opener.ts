@@ -67,7 +67,8 @@ async function openShared(host: SessionContext, from: SharedSource): Promise<Ope
     // With branches, a session also holds what came after the position that was shown.
     const end = moment.branches?.[opened.travel.branch.id - 1];
     const isPast = end && (moment.at < end.at || moment.executed < end.executed || end.inputs.length > 0);
-    const times = host.autosave.current?.timesOfShared(hasWork(moment));
+    // A link does not say when its work was done, so that counts as long ago.
+    const times = { changedAt: hasWork(moment) ? 1 : 0, actedAt: 0 };
     const hash = enter(host, opened, { shells: { files, screens: {} }, times }, isPast ? positionOf(moment) : null);
     const marks = delayBookmarks(bookmarksOf(moment), opened.delay);
     return { failure: null, lens: moment.lens ?? null, hash, marks, replay: opened.report };

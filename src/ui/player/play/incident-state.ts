@@ -11,6 +11,7 @@ import type { Inventory } from '../../../protocol/inventory.ts';
 import type { BranchView } from '../../../protocol/worker-messages.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useDock } from '../../state/dock.ts';
+import { noteUserWork } from '../../state/stored-work.ts';
 import { dismissRecaps } from '../../state/stories.ts';
 import { call, fetchEvents, revealWithheld } from '../../state/worker-client.ts';
 import { noteGuess, resultOf } from '../homework/assigned-work.ts';
@@ -37,6 +38,7 @@ export function hideFault(): void {
 export async function nameCause(cause: CauseId): Promise<boolean> {
   const { lesson, assigned } = useLesson.getState();
   if (!lesson || !isIncident(lesson)) return false;
+  noteUserWork();
   if (assigned) noteGuess(assigned, lesson, cause);
   if (lesson.causes.includes(cause)) return revealCause(lesson);
   useIncident.setState(({ wrongGuesses }) => ({ wrongGuesses: [...new Set([...wrongGuesses, cause])] }));

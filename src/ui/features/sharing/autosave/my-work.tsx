@@ -65,7 +65,7 @@ export function WorkList(): JSX.Element {
       {shown.length < all.length && (
         <Button className="mt-2" onClick={() => setShowsAll(true)}>{t`Show older work`}</Button>
       )}
-      <p className="mt-1 text-small text-t2">{t`A download is a backup with all private values. To pass a cluster on, open it and use Share.`}</p>
+      <p className="mt-1 text-small text-t2">{t`A download holds the cluster and its files, with all private values, but not your place in a lesson or sheet. To pass a cluster on, open it and use Share.`}</p>
     </>
   );
 }

@@ -68,7 +68,12 @@ function AutosaveCard(): JSX.Element | null {
   useEffect(() => {
     if (!isRestored || sessionNumber === 0) return;
     const timer = setTimeout(close, SHOWN_MS);
-    return () => clearTimeout(timer);
+    // It would cover the notice of a command that waits.
+    const stopListening = useCluster.subscribe(({ terminalWaits }) => Object.keys(terminalWaits).length > 0 && close());
+    return () => {
+      clearTimeout(timer);
+      stopListening();
+    };
   }, [isRestored, sessionNumber]);
   const text = notice && noticeText(notice, sessionNumber > 1 || keptCluster !== null);
   // An activity that continues speaks for itself, and the notice's buttons would end it.

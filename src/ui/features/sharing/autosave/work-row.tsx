@@ -1,7 +1,7 @@
 /** One row of My work: what it is, how far the user has got, and when they last acted in it. */
 import { t } from '@lingui/core/macro';
 import { BookOpen, Boxes, Columns2, Download, FileText, GraduationCap, Trash2 } from 'lucide-react';
-import type { JSX } from 'react';
+import { type JSX, useState } from 'react';
 import { i18n } from '#i18n';
 import type { AutosaveSummary } from '../../../../protocol/autosave.ts';
 import { actionName } from '../../../actions/action-name.ts';
@@ -29,6 +29,7 @@ interface Props {
 
 export function WorkRow({ work, isOpen, onOpen, onDelete }: Props): JSX.Element {
   const { activity } = recordIn(work.view);
+  const [isAsking, setAsking] = useState(false);
   const Icon = ICONS[activity.kind];
   // Earlier releases saved only the id of a lesson.
   const title = String(work.view.title || ('lesson' in activity && activity.lesson) || work.title);
@@ -36,7 +37,7 @@ export function WorkRow({ work, isOpen, onOpen, onDelete }: Props): JSX.Element 
   const action = activity.kind === 'lesson' || activity.kind === 'homework' ? null : work.lastAction;
   const remark = remarkOn(work, isOpen);
   return (
-    <li className="flex items-center border-b border-line">
+    <li className="flex flex-wrap items-center border-b border-line">
       <button
         type="button"
         onClick={onOpen}
@@ -67,8 +68,16 @@ export function WorkRow({ work, isOpen, onOpen, onDelete }: Props): JSX.Element 
         icon={Trash2}
         aria-label={t`Delete ${title}`}
         disabled={isOpen || work.elsewhere}
-        onClick={onDelete}
+        aria-expanded={isAsking}
+        onClick={() => setAsking(true)}
       />
+      {isAsking && (
+        <div className="flex basis-full items-center justify-end gap-2 pb-2 text-small">
+          <p role="alert">{t`A deleted cluster cannot be brought back.`}</p>
+          <Button size="small" className="text-danger!" onClick={onDelete}>{t`Delete`}</Button>
+          <Button size="small" onClick={() => setAsking(false)}>{t`Cancel`}</Button>
+        </div>
+      )}
     </li>
   );
 }
