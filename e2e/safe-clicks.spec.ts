@@ -186,6 +186,8 @@ test('continuing brings back the files of that student alone @long', async ({ sw
   await homework.lesson.button('Leave the lesson').click();
   await homework.openFromLearn('Scaling');
   await homework.take('Scaling');
+  await expectFiles(swarm, 'stack.yml', ['mine']);
+  await homework.lesson.button('Restart the step').click();
   await expect(homework.lesson.region).toContainText('node1:~/my-files/stack.yml');
   await swarm.run('node1', 'rm gone.yml');
   await homework.show();
