@@ -60,11 +60,8 @@ test('a terminal row and its task highlight each other @long', async ({ swarm })
   await page.mouse.move(10, 10);
   await expect(tile).not.toHaveAttribute('data-highlight');
 
-  const background = () =>
-    row
-      .locator('span')
-      .first()
-      .evaluate((cell) => getComputedStyle(cell).backgroundColor);
+  // xterm replaces a row's cells whenever it draws, so the cell is found and read in one step.
+  const background = () => row.evaluate((line) => getComputedStyle(line.querySelector('span')).backgroundColor);
   const plain = await background();
   await swarm.selectButton(`${task.name}, `).hover();
   await expect.poll(background).not.toBe(plain);

@@ -5,7 +5,7 @@ import type { Part, SheetBlock, SheetDocument } from '../../../course/sheets/she
 
 type ByPart<Row> = Readonly<Record<string, Row>>;
 
-/** What belonged to a block whose text has changed is dropped, so that the new text shows and is not ticked. */
+/** A block whose text has changed loses its correction and its tick, so that the new text shows. */
 export function revisedSheet<End>(
   own: SheetDocument,
   ends: ByPart<End>,
