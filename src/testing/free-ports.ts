@@ -4,7 +4,8 @@ import { createServer } from 'node:net';
 export async function freePorts(count: number): Promise<number> {
   for (;;) {
     // Stays below the ephemeral range, where an outgoing connection could take the port of a stopped daemon.
-    const base = 10_000 + Math.floor(Math.random() * 20_000);
+    // Browsers refuse port 10080.
+    const base = 10_100 + Math.floor(Math.random() * 20_000);
     const isFree = (port: number) =>
       new Promise<boolean>((resolve) => {
         const probe = createServer();
