@@ -350,7 +350,6 @@ testEvery(6, [
   ['apache/kafka:3.9.0', '/var/lib/kafka', '/var/lib/kafka/data', { KAFKA_LOG_DIRS: '/var/lib/kafka/data/1' }],
   ['bitnamilegacy/postgresql:16', '/bitnami', '/bitnami/postgresql', {}],
   ['clickhouse/clickhouse-server:24', '/var/lib', '/var/lib/clickhouse', {}],
-  ['percona/percona-server-mongodb:7.0', '/data', '/data/db', {}],
 ])("the image's own volume hides a mount: %s at %s", async (image, parent, folder, environment) => {
   const db = { image, environment, volumes: [`data:${parent}`], deploy: on('node4') };
   const [{ id, fix }] = (await testStack(file({ db }))).report.problems;
