@@ -68,7 +68,9 @@ export class Connections {
     });
     kernel.on(LOOK_UP, (data) => {
       const { id, machine, name } = data as { id: number; machine: string; name: string };
-      host.reply({ type: 'looked-up', id, result: lookUpResultOf(this.lookUp(machine, name)) });
+      const answer = this.lookUp(machine, name);
+      fabric.log.lookedUp({ kind: 'host', machine }, answer, kernel.now);
+      host.reply({ type: 'looked-up', id, result: lookUpResultOf(answer) });
     });
   }
 
@@ -105,6 +107,8 @@ export class Connections {
         hold: hold ?? false,
         firstAddressOnly: firstAddressOnly ?? false,
         traced: true,
+        // A page in the browser holds a connection of its own for its updates.
+        isOwn: !(hold && origin === 'outside'),
         reply: { kind: KIND, machine: machine ?? '', token: String(id) },
       });
     this.state.flows.set(id, flow);

@@ -17,6 +17,7 @@ import type { CallOrigin, HostNetworkInfo, LoadOrder, NetworkCall, WorldReply } 
 import type { NodeRejection } from '../protocol/reasons.ts';
 import type { Decisions, DirectoryEntry } from '../protocol/replay.ts';
 import type { RequestHistory } from '../protocol/request-history.ts';
+import type { RequestRef, TypedRequest } from '../protocol/request-story.ts';
 import type { MessageView, Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
 import type { RequestCount } from '../protocol/story.ts';
@@ -48,6 +49,7 @@ import { ATTACH_TIMER } from './network/attachments.ts';
 import { Fabric } from './network/flows/fabric.ts';
 import { type FabricState, initialFabric } from './network/flows/flow-state.ts';
 import { requestsBetween } from './network/flows/request-tally.ts';
+import type { RequestTap } from './network/flows/request-tap.ts';
 import { GOSSIP_EVENTS, type GossipTimer } from './network/gossip/network-db.ts';
 import { ProbePause } from './network/gossip/probe-pause.ts';
 import { registerContainerReplies } from './network/process-sockets.ts';
@@ -316,6 +318,15 @@ export class Cluster {
   /** Lists a coming request of a load generator among the snapshot's flows, without changing any event. Null undoes that. */
   inspectFlow(id: number | null): void {
     this.fabric.inspect(id);
+  }
+
+  /** Records a coming request in full. This is only for a replay that is thrown away. */
+  tapRequest(ref: RequestRef): RequestTap {
+    return this.fabric.tap(ref);
+  }
+
+  get typedRequest(): TypedRequest | null {
+    return this.state.fabric.typed.latest;
   }
 
   /** Queue events run so far. */

@@ -14,6 +14,7 @@ import type { InferredCall } from './inferred-call.ts';
 import type { FailedRequest, FlowView, LoadView, NetworkView, RequestView } from './network-view.ts';
 import type { LogEntryView, RaftArrival, RaftFields, RaftHold, UnsafeCommit } from './raft-messages.ts';
 import type { LinkFailure, VoteRefusal } from './reasons.ts';
+import type { RequestStory, TypedRequest } from './request-story.ts';
 import type { StaleCause } from './stale-cause.ts';
 import type { StoryView } from './story.ts';
 
@@ -544,6 +545,10 @@ export interface Snapshot {
   checks?: readonly CheckView[];
   /** The story at this time, if there is one. Added by the worker, or by the watcher of a real swarm. */
   story?: StoryView | null;
+  /** Set while a request is followed. The snapshot is then that of its current step. Added by the worker. */
+  followed?: RequestStory | null;
+  /** Set for a while after the user's request has ended. Only a page gets it. */
+  typedRequest?: TypedRequest | null;
   /** The current findings, most important first. Added together with `story`. */
   findings?: readonly Finding[];
   /** The reports of `docker` commands; the same object while nothing in it has changed. Absent for a watched swarm. */

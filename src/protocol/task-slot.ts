@@ -15,3 +15,6 @@ export const isNumbered = (name: string): boolean => name.includes('.');
 /** Returns true if the task was given up before its node was told of it. No agent reports its end, so it keeps its state. */
 export const isAbandoned = ({ state, desiredState }: Pick<TaskView, 'state' | 'desiredState'>): boolean =>
   (state === 'new' || state === 'pending') && (desiredState === 'shutdown' || desiredState === 'remove');
+
+/** Shortens container names in a text: `web.1.TASK_ID` becomes `web.1`, and a global task's `web.NODE_ID.TASK_ID` becomes `web`. */
+export const withoutIds = (text: string): string => text.replace(/(\w)((?:\.[a-z0-9]{25}){1,2})\b/g, '$1');

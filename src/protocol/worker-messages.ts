@@ -19,6 +19,7 @@ import type { OutageSpan } from './outage-span.ts';
 import type { Preview } from './preview.ts';
 import type { ReplayProgress, ReplayReport } from './replay.ts';
 import type { PastRequest, RequestHistory } from './request-history.ts';
+import type { RequestRef } from './request-story.ts';
 import type { PartVerdict } from './sheet-trial.ts';
 import type { Snapshot, SnapshotDelta } from './snapshot.ts';
 import type { Start } from './start.ts';
@@ -52,6 +53,8 @@ export interface TimeState {
   pace: Pace;
   /** The time of the branch's live end while the past is shown. Null otherwise. */
   newest: Micros | null;
+  /** The clock of a followed request's story. While it is set, virtual time stands still, and `playing` is about this clock. */
+  storyMs?: number;
 }
 
 /**
@@ -135,7 +138,7 @@ interface Calls {
   /** The settings of the shown simulation. */
   inventory(): { inventory: Inventory };
   /** The time and event count of the snapshot, without its rows. */
-  moment(): Pick<Snapshot, 'now' | 'eventCount'>;
+  moment(): Pick<Snapshot, 'now' | 'eventCount'> & Pick<TimeState, 'storyMs'>;
   advance(call: { seconds: number }): { result: AdvanceResult };
   /** Advances until a stop condition holds or is met, for at most `seconds`. */
   'wait-for'(call: { condition: string; seconds: number }): { isMet: boolean };
@@ -146,6 +149,13 @@ interface Calls {
   'play-frame'(call: { ms: number; until?: Micros }): { at: Micros };
   /** Seeks to a target and pauses there. `startsOver` also begins a branch there, without announcing it. */
   look(call: { target: LookTarget; startsOver?: boolean }): { at: Micros };
+  /**
+   * Plays the story of a request that was sent by the moment shown, or with `ms` pauses there. Play, `step-beat` and
+   * `play-frame` then move through the story. Any other move in time, a command or an input ends it.
+   */
+  follow(call: { request: RequestRef; ms?: number }): { isFound: boolean };
+  /** Pauses at this time of the followed request's story. Null ends it, at the moment that was shown before. */
+  'seek-story'(call: { ms: number | null }): void;
   branch(call: { id: number }): void;
   /** Takes back the last action for good, unless it began before the event `floor`. */
   undo(call: { floor?: EventId }): { action: UserAction | null };

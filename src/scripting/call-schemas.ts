@@ -202,6 +202,11 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   advance: { seconds: v.pipe(v.number(), v.minValue(0)) },
   'wait-for': { condition: text, seconds: moment },
   step: {},
+  follow: {
+    request: v.object({ flow: moment, sentAt: moment, copyOf: v.optional(v.string()) }),
+    ms: v.optional(moment),
+  },
+  'seek-story': { ms: v.nullable(moment) },
   'step-beat': { direction: v.picklist(['previous', 'next']), bound: v.optional(moment) },
   'play-frame': { ms: v.pipe(finite, v.minValue(0), v.maxValue(1000)), until: v.optional(moment) },
   look: {

@@ -30,6 +30,8 @@ export interface FlowRequest {
   readonly firstAddressOnly?: boolean;
   /** Emits an event for each hop. An untraced flow takes the same route but is only counted. */
   readonly traced: boolean;
+  /** The user has sent it, and not a server on their behalf. */
+  readonly isOwn?: boolean;
   /** Records the hops of an untraced flow, without emitting events or changing its timing. */
   readonly sampled?: boolean;
   readonly reply: ReplyTo | null;

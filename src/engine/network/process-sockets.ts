@@ -22,7 +22,7 @@ const RESOLVE_TIME: Micros = 150;
 const OUTSIDE_RESOLVE_TIME: Micros = 8_000;
 
 type Listening = HostNetworkInfo['listening'];
-type LookUp = { machine: string; container: string; token: string; name: string; hosts: boolean };
+type LookUp = { machine: string; container: string; token: string; name: string; hosts: boolean; isOwn: boolean };
 type Notify = (machine: string, container: string, message: ProcessMessage) => void;
 
 /** Routes flow results to the containers that opened the flows, on all machines. */
@@ -32,8 +32,9 @@ export function registerContainerReplies(kernel: Kernel, fabric: Fabric, notify:
     chunk: (machine, token, body, container) => notify(machine, container, { kind: 'chunk', token, body }),
     closed: (machine, token, container) => notify(machine, container, { kind: 'closed', token }),
   });
-  kernel.on<LookUp>('flow.resolved', ({ machine, container, token, name, hosts }) => {
+  kernel.on<LookUp>('flow.resolved', ({ machine, container, token, name, hosts, isOwn }) => {
     const answer = fabric.resolve(machine, container, name, { hosts });
+    if (isOwn) fabric.log.lookedUp({ kind: 'container', machine, container }, answer, kernel.now);
     notify(machine, container, { kind: 'resolved', token, answer });
   });
 }
@@ -82,6 +83,7 @@ function socketsOf(
         hold: options.hold ?? false,
         firstAddressOnly: options.firstAddressOnly ?? false,
         traced: fabric.tracing || isTyped(holder, token),
+        isOwn: isOwn(holder, token),
         reply: { kind: KIND, machine, token, container },
       }),
     send: (connection, token, request) => fabric.send(connection, request, token),
@@ -89,7 +91,8 @@ function socketsOf(
       const hosts = !dnsOnly;
       const known = fabric.resolve(machine, container, name, { hosts });
       const delay = known.ok && known.source !== 'outside' ? RESOLVE_TIME : OUTSIDE_RESOLVE_TIME;
-      kernel.schedule(delay, 'flow.resolved', machine, { machine, container, token, name, hosts } satisfies LookUp);
+      const lookUp: LookUp = { machine, container, token, name, hosts, isOwn: isOwn(holder, token) };
+      kernel.schedule(delay, 'flow.resolved', machine, lookUp);
     },
   };
 }
@@ -104,6 +107,10 @@ function isTyped(container: Container, token: string): boolean {
   if (!asker) return false;
   return asker.token === null ? container.taskId === null : !asker.token.startsWith('probe/');
 }
+
+/** Returns true for a client that the user started. A server that they started makes its calls for others. */
+const isOwn = (container: Container, token: string): boolean =>
+  isTyped(container, token) && (container.listening.length === 0 || askerOf(container, token)?.token !== null);
 
 function networkInfoOf(node: NodeNetwork, { id }: Container, host: () => HostNetworkInfo): NetworkInfo {
   const sandbox = node.sandboxOf(id);

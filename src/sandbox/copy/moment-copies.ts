@@ -27,7 +27,7 @@ export class MomentCopies {
   readonly #platform: TrialPlatform;
   readonly #onCrash: (error: unknown) => void;
   /** The connections of one moment share a copy, so that its load balancers take turns. */
-  #shared: { original: World; moment: string; driver: WorldDriver } | null = null;
+  #shared: { original: World; moment: string; trial: Trial; driver: WorldDriver } | null = null;
   /** A driver advances for one caller at a time. */
   #work: Promise<void> = Promise.resolve();
 
@@ -38,7 +38,7 @@ export class MomentCopies {
 
   /** Resolves to null if the daemon does not answer. A stream that stalls ends with what it has sent. */
   async read(world: World, host: string, request: ApiRequest): Promise<CopiedRead | null> {
-    const driver = this.#copy(world);
+    const driver = this.#copy(world).driver;
     const read: Omit<CopiedRead, 'response'> & { response?: ApiResponse } = { chunks: [], error: null };
     const { response, done } = driver.client(host).stream(request, (chunk) => read.chunks.push(chunk));
     const answered = response.then((answer) => {
@@ -67,22 +67,28 @@ export class MomentCopies {
     return result;
   }
 
-  /** Frees the shared copy, unless it stands for this moment. */
+  /** The copy on which the latest connection or lookup ran. */
+  get latest(): Trial | null {
+    return this.#shared?.trial ?? null;
+  }
+
+  /** Frees the shared copy, unless it was made of this moment. */
   keepOnly(world: World): void {
-    if (!this.#shared) return;
-    const { original, moment, driver } = this.#shared;
-    if (original !== world || moment !== momentOf(world) || driver.world.now > world.now + MAX_DRIFT)
+    if (this.#shared && (this.#shared.original !== world || this.#shared.moment !== momentOf(world)))
       this.#shared = null;
   }
 
   #sharedCopy(world: World): WorldDriver {
     this.keepOnly(world);
-    this.#shared ??= { original: world, moment: momentOf(world), driver: this.#copy(world) };
+    if (!this.#shared || this.#shared.driver.world.now > world.now + MAX_DRIFT)
+      this.#shared = { original: world, moment: momentOf(world), ...this.#copy(world) };
     return this.#shared.driver;
   }
 
-  #copy(world: World): WorldDriver {
-    return new WorldDriver(Trial.of(world, this.#platform).world, { turn: () => this.#platform.turn() });
+  #copy(world: World): { trial: Trial; driver: WorldDriver } {
+    const trial = Trial.of(world, this.#platform);
+    const turn = (): Promise<void> => this.#platform.turn();
+    return { trial, driver: new WorldDriver(trial.world, { turn, onInput: (input) => trial.note(input) }) };
   }
 
   #run(driver: WorldDriver, awaited: Promise<unknown>, limit = Number.POSITIVE_INFINITY): Promise<void> {

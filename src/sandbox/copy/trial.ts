@@ -1,8 +1,10 @@
 /** A copy of a cluster that records its inputs, so that the same run can be repeated in the cluster itself. */
+
 import type { ApiMethod, ApiResponse } from '../../protocol/api.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { LoadOrder } from '../../protocol/network-call.ts';
 import type { SandboxPlatform } from '../simulation/platform.ts';
+import { type RecordedRun, recordedRun } from '../simulation/recorded-run.ts';
 import { applyInput, type RecordedInput, type SessionInput } from '../simulation/recording.ts';
 import { restoreWorld, type World, type WorldCheckpoint } from '../simulation/world.ts';
 
@@ -31,9 +33,11 @@ export class Trial {
   readonly world: World;
   /** Since the original was copied. */
   readonly inputs: RecordedInput[] = [];
+  readonly #start: WorldCheckpoint;
   readonly #yieldIfDue: () => Promise<void>;
 
   private constructor(checkpoint: WorldCheckpoint, yieldIfDue: () => Promise<void>) {
+    this.#start = checkpoint;
     this.world = restoreWorld(checkpoint);
     this.#yieldIfDue = yieldIfDue;
   }
@@ -66,14 +70,14 @@ export class Trial {
 
   apply(input: SessionInput): void {
     applyInput(this.world, input);
-    this.#note(input);
+    this.note(input);
   }
 
   /** Returns the request's id. */
   write(host: string, method: ApiMethod, path: string, query: Record<string, string> = {}, body?: unknown): number {
     const request = { method, path, query, ...(body !== undefined && { body }) };
     const id = this.world.request(host, request);
-    this.#note({ kind: 'request', id, host, request });
+    this.note({ kind: 'request', id, host, request });
     return id;
   }
 
@@ -90,11 +94,17 @@ export class Trial {
 
   startLoad(order: LoadOrder): number {
     const id = this.world.startLoad(order);
-    this.#note({ kind: 'load-start', order });
+    this.note({ kind: 'load-start', order });
     return id;
   }
 
-  #note(input: SessionInput): void {
+  /** The run of a copy that `of` has made. */
+  get run(): RecordedRun {
+    return recordedRun(this.inputs, this.world.now, () => ({ checkpoint: this.#start, inputs: 0 }));
+  }
+
+  /** Records an input that has just been applied. */
+  note(input: SessionInput): void {
     this.inputs.push({ at: this.world.now, after: this.world.executed, ...input });
   }
 }

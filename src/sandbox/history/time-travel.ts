@@ -9,6 +9,7 @@ import type { AdvanceOptions } from '../../engine/cluster.ts';
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { BranchView, LookTarget } from '../../protocol/worker-messages.ts';
+import { type RecordedRun, recordedRun } from '../simulation/recorded-run.ts';
 import { type Position, type RecordedInput, Replayer, SessionRecording } from '../simulation/recording.ts';
 import { restoreWorld, type World } from '../simulation/world.ts';
 import { type ActionLog, actionsUpTo, NO_ACTIONS } from './action-log.ts';
@@ -113,6 +114,15 @@ export class TimeTravel {
   get position(): Position {
     const { world, recording } = this.#current;
     return this.#past?.position ?? { at: world.now, executed: world.executed, inputs: recording.inputs.length };
+  }
+
+  /** The history up to the position that is shown. Null if the recording has overflowed. */
+  get run(): RecordedRun | null {
+    const { recording, checkpoints } = this.#current;
+    const { at: end, inputs } = this.position;
+    return recording.complete
+      ? recordedRun(recording.inputs.slice(0, inputs), end, (at) => checkpoints.before(at))
+      : null;
   }
 
   views(): BranchView[] {

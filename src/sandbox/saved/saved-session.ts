@@ -2,9 +2,11 @@
  * The saved form of a session: its scenario, its inputs and the position of the playhead. Session files, share links and
  * autosaves all hold this. A session file is this object as JSON, and `session-file.ts` validates it.
  */
+
 import type { SavedBookmark } from '../../protocol/autosave.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Outcome } from '../../protocol/replay.ts';
+import type { FollowedPlace } from '../../protocol/request-story.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { MemoryFilesData } from '../../shell/os/memory-files.ts';
 import type { Position, RecordedInput } from '../simulation/recording.ts';
@@ -37,6 +39,7 @@ export interface SavedSession extends SavedRun {
   start: Start;
   /** The view that the page showed. */
   lens?: string;
+  followed?: FollowedPlace;
   /** Format 2: the shells' files by host. They never depend on the replay. */
   files?: Record<string, MemoryFilesData>;
   /** Format 2: all branches in order of their ids, if there are several. */

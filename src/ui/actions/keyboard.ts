@@ -12,6 +12,7 @@ import { openDialog } from '../state/dialog.ts';
 import { showTerminal, useDock } from '../state/dock.ts';
 import { closeDrawing, useDrawings } from '../state/drawings.ts';
 import { firstPaint } from '../state/first-paint.ts';
+import { isFollowing } from '../state/followed.ts';
 import { useGuide } from '../state/guide.ts';
 import { clearPreview } from '../state/preview-state.ts';
 import { stopTyping, useProjectedTerminal } from '../state/projected-terminal.ts';
@@ -69,6 +70,10 @@ export const keyBindings: readonly KeyBinding[] = [
     press: () => {
       if (clearPreview()) return true;
       if (useProjectedTerminal.getState().isTyping) return stopTyping();
+      if (isFollowing(useCluster.getState()) && useCluster.getState().selection === null) {
+        void lookAt('now');
+        return true;
+      }
       if (useDrawings.getState().backends !== undefined && useCluster.getState().selection === null) {
         closeDrawing('backends');
         return true;

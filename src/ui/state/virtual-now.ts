@@ -4,7 +4,9 @@
  * worker shows as slow time, and never runs backwards at a constant rate. After a pause or a slowdown the exact time
  * applies.
  */
+
 import type { Micros } from '../../protocol/events.ts';
+import { storyRate } from '../../protocol/request-story.ts';
 import type { TimeState } from '../../protocol/worker-messages.ts';
 
 /** How far, in wall milliseconds, drawing may run past a snapshot that is due. */
@@ -12,7 +14,7 @@ const HORIZON_MS = 200;
 
 /** The pure calculation, exported for tests. */
 export function extrapolate(time: TimeState, elapsedMs: number, shown: Micros, gap: Micros = 0): Micros {
-  if (!time.playing) return time.now;
+  if (!time.playing || time.storyMs !== undefined) return time.now;
   const ahead = Math.min(Math.max(elapsedMs, 0) * 1000 * time.rate, gap + HORIZON_MS * 1000 * time.rate);
   return Math.max(shown, time.now + ahead);
 }
@@ -43,6 +45,12 @@ export function expectGap(gap: Micros): void {
 export function virtualNow(): Micros {
   shown = extrapolate(last, performance.now() - receivedAt, shown, expectedGap);
   return shown;
+}
+
+/** The clock of the followed request's story. */
+export function storyMsNow(): number {
+  const { storyMs = 0, playing, speed } = last;
+  return storyMs + (playing ? (performance.now() - receivedAt) * storyRate(speed) : 0);
 }
 
 /** Records the time state that the worker has sent. */

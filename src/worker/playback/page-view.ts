@@ -115,6 +115,11 @@ export class PageView {
     return !(isSame && (this.#canWait(wall, world.now, isPlaying) || world.now === this.#published.now));
   }
 
+  /** Like `wantsSnapshot`, for a cluster that stands still. */
+  get wantsNews(): boolean {
+    return this.drawn >= this.#sequence && this.#published !== null && this.#isNews;
+  }
+
   /** Sends a delta, unless only the time has changed and the last one is recent. */
   publish(next: Snapshot, executed: number, wall: number, time: TimeState): void {
     const delta = diffSnapshots(this.#published!, next);

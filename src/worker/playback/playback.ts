@@ -9,15 +9,18 @@ import type { AdvanceOptions } from '../../engine/cluster.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import { TRAFFIC_HORIZON, trafficScale } from '../../protocol/highlight.ts';
+import { storyRate, type TypedRequest } from '../../protocol/request-story.ts';
 import type { CheckView, Snapshot } from '../../protocol/snapshot.ts';
 import type { UndoState } from '../../protocol/undo.ts';
 import type { AdvanceResult, LookTarget, TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
+import type { RetoldRequest } from '../../sandbox/history/retell-request.ts';
 import { noteOutages } from '../../sandbox/history/sample-outages.ts';
 import type { Target, TimeTravel } from '../../sandbox/history/time-travel.ts';
 import { type Position, type RecordedInput, Replayer } from '../../sandbox/simulation/recording.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import { concernsStories, diagnose, noteEvents } from '../../sandbox/simulation/world-diagnosis.ts';
 import { Breakpoints } from './breakpoints.ts';
+import { FollowedRequest } from './followed-request.ts';
 import { FrameSnapshot } from './frame-snapshot.ts';
 import { isNotable, waitedFor } from './idle-wait.ts';
 import { LiveInvariants } from './live-invariants.ts';
@@ -68,11 +71,20 @@ const CLOCK_TOLERANCE_MS = 500;
 /** The most events sent for a branch. */
 const MAX_BRANCH_EVENTS = 20_000;
 
+/** The caption offers the user's request for this long. */
+const TYPED_REQUEST_TIME: Micros = 45_000_000;
+
+/** The rate of virtual time during a followed request. Pages divide by it. */
+const STANDSTILL = 1e-9;
+
 export class Playback {
   readonly #host: PlaybackHost;
   readonly loaded: LoadedWorld;
   /** Playing pauses once at this time. */
   pauseAt: Micros | null = null;
+  #followed: FollowedRequest | null = null;
+  /** The last one that the pages were told of. On a copy, it ends without an event. */
+  #copiedRequest: TypedRequest | null = null;
   /** The beginning of the story that was moving when the simulation was last diagnosed. */
   #storySince: Micros | null = null;
   readonly #frame = new FrameSnapshot();
@@ -122,6 +134,7 @@ export class Playback {
     const { platform, pacer, isLed } = this.#host;
     const startedAt = platform.wallNow();
     this.#frame.clear();
+    if (this.#followed) return this.#tickStory(this.#followed, pacer.tick(startedAt));
     this.alignClock();
     if (!isLed) this.#lookAhead();
     const wantedMs = isLed ? 0 : pacer.tick(startedAt);
@@ -152,10 +165,15 @@ export class Playback {
     if (pacer.isSkipping !== wasSkipping) this.#host.timeChanged();
   }
 
-  /** Plays one frame of an export while time is paused, and returns the time that is then shown. Breakpoints are ignored. */
+  /** Plays one frame of an export while time is paused, and returns the time that is then shown, or a followed request's. Breakpoints are ignored. */
   async playFrame(ms: number, until?: Micros): Promise<Micros> {
     const { pacer, platform } = this.#host;
     const { driver, travel } = this.loaded;
+    const followed = this.#followed;
+    if (followed) {
+      this.seekStory(followed.ms + ms);
+      return followed.ms;
+    }
     await this.loaded.typed();
     // A tick may or may not have come since the last input.
     await driver.advance(driver.world.now);
@@ -221,6 +239,7 @@ export class Playback {
   async advance(seconds: number, stops = this.#host.breakpoints): Promise<AdvanceResult> {
     const { platform, pacer } = this.#host;
     const { travel, driver } = this.loaded;
+    this.stopFollowing();
     // Typed input comes first, even if the command code is still loading.
     await this.loaded.typed();
     const startedAt = platform.wallNow();
@@ -271,6 +290,7 @@ export class Playback {
   /** Advances to the next event and returns it, or null if there is none within `STEP_LIMIT`. */
   async step(): Promise<TraceEvent | null> {
     const { travel, driver } = this.loaded;
+    this.stopFollowing(false);
     const limit = travel.shown.now + STEP_LIMIT;
     if (travel.isPast) {
       const before = travel.shown.lastEventId;
@@ -354,12 +374,60 @@ export class Playback {
     if (Math.abs(epoch - world.epochMs) > CLOCK_TOLERANCE_MS) world.epochMs = epoch;
   }
 
+  // --- a followed request ---------------------------------------------------------------------------------------------------
+
+  get followed(): FollowedRequest | null {
+    return this.#followed;
+  }
+
+  /** Plays a request's story, or pauses at `ms` of it. */
+  follow(retold: RetoldRequest, ms?: number): void {
+    const { pacer, platform } = this.#host;
+    this.#followed = new FollowedRequest(retold, this.#followed?.wasPlaying ?? pacer.isMeantToPlay);
+    pacer.tick(platform.wallNow());
+    this.seekStory(ms ?? 0, ms === undefined);
+  }
+
+  /** Returns the virtual time that is then shown. */
+  seekStory(to: number | 'previous' | 'next', plays = false): Micros {
+    const followed = this.#followed;
+    if (followed?.isOver && to === 'next') this.stopFollowing();
+    else if (followed) {
+      if (typeof to === 'number') followed.ms = to;
+      else followed.step(to);
+      this.#host.pacer.playing = plays;
+      this.#host.timeChanged();
+    }
+    this.publish();
+    return this.#timeState.now;
+  }
+
+  /** Shows the moment from which the request was followed. */
+  stopFollowing(plays = this.#followed?.wasPlaying ?? false): void {
+    if (!this.#followed) return;
+    this.#followed = null;
+    this.#host.pacer.playing = plays;
+    this.#host.timeChanged();
+    this.#host.wake();
+  }
+
+  #tickStory(followed: FollowedRequest, wallMs: number): void {
+    const { pacer } = this.#host;
+    const { snapshot, isOver } = followed;
+    this.flushTerminals();
+    if (!pacer.playing) return;
+    if (isOver) return this.stopFollowing(true);
+    if (followed.play(wallMs * storyRate(pacer.speed), pacer.stepByStep)) pacer.playing = false;
+    if (!pacer.playing || followed.snapshot !== snapshot) this.#host.timeChanged();
+  }
+
   // --- moments --------------------------------------------------------------------------------------------------------------
 
   /** Seeks to a target and pauses there. Returns the time that is shown. */
   look(target: LookTarget | Target, startsOver = false): Micros {
     const { travel } = this.loaded;
     const { pacer } = this.#host;
+    this.stopFollowing();
     this.#collectEvents();
     if (target === 'now') this.lookNow();
     else {
@@ -379,6 +447,7 @@ export class Playback {
   /** Returns to the live end, and resumes if time was running before. */
   lookNow(): void {
     const { travel, wasPlaying } = this.loaded;
+    this.stopFollowing();
     if (!travel.isPast) return;
     travel.lookNow();
     this.#host.pacer.playing = wasPlaying;
@@ -388,6 +457,7 @@ export class Playback {
   /** Called before an input. In the past it starts a branch: programs move to it, and their pending requests fail. */
   branchFromHere({ isAnnounced = true } = {}): void {
     const { travel, driver, terminals } = this.loaded;
+    this.stopFollowing();
     if (!travel.isPast) return;
     const { lastEventId } = travel.shown;
     travel.shown.takeEvents();
@@ -452,6 +522,7 @@ export class Playback {
   }
 
   #movedInTime(): void {
+    this.#followed = null;
     this.loaded.checks = new LiveInvariants();
     this.#frame.clear();
     this.#noticePace();
@@ -519,13 +590,17 @@ export class Playback {
 
   /** The state that is shown, with its findings and its story. */
   snapshot(): Snapshot {
-    return this.#explained(this.loaded.travel.shown.snapshot());
+    return this.#followed?.snapshot ?? this.#explained(this.loaded.travel.shown.snapshot());
   }
 
   #withTraffic(snapshot: Snapshot): Snapshot {
+    if (snapshot.followed) return snapshot;
     const { speed, shownMessages } = this.#host.pacer;
+    const { shown } = this.loaded.travel;
+    const typedRequest = this.#copiedRequest ?? shown.typedRequest;
+    const isRecent = typedRequest && snapshot.now - typedRequest.endedAt < TYPED_REQUEST_TIME;
     const since = snapshot.now - TRAFFIC_HORIZON * trafficScale(speed);
-    return { ...snapshot, ...this.loaded.travel.shown.recentTraffic(since, shownMessages === 'raft') };
+    return { ...snapshot, ...shown.recentTraffic(since, shownMessages === 'raft'), ...(isRecent && { typedRequest }) };
   }
 
   #explained(snapshot: Snapshot): Snapshot {
@@ -583,12 +658,18 @@ export class Playback {
     const wall = platform.wallNow();
     const undo = this.#host.undoState();
     for (const page of pages) page.noteUndo(undo);
-    const waiting = [...pages].filter((page) => page.wantsSnapshot(world, wall, pacer.playing));
+    const copied = this.loaded.routes?.copiedRequest ?? null;
+    if (copied !== this.#copiedRequest) this.#host.timeChanged();
+    this.#copiedRequest = copied;
+    const waiting = [...pages].filter((page) =>
+      this.#followed ? page.wantsNews : page.wantsSnapshot(world, wall, pacer.playing),
+    );
     if (waiting.length === 0) {
       if (platform.logViolation && wall - this.#checkedAt >= UNWATCHED_CHECK_MS) this.#checked(world.snapshot());
       return;
     }
-    const snapshot = this.#withTraffic(this.#checked(this.#explained(this.#snapshotOf(world))));
+    const snapshot =
+      this.#followed?.snapshot ?? this.#withTraffic(this.#checked(this.#explained(this.#snapshotOf(world))));
     for (const page of waiting) page.showHistory(this.loaded.travel.branch);
     for (const page of waiting) page.publish(snapshot, world.executed, wall, this.#timeState);
     this.#throttle.note(wall, platform.wallNow());
@@ -597,7 +678,16 @@ export class Playback {
 
   get #timeState(): TimeState {
     const { shown, isPast, branch } = this.loaded.travel;
-    return this.#host.pacer.state(shown.now, isPast ? branch.world.now : null);
+    const { pacer } = this.#host;
+    if (!this.#followed) return pacer.state(shown.now, isPast ? branch.world.now : null);
+    const { snapshot, ms: storyMs } = this.#followed;
+    return {
+      ...pacer.state(snapshot.now, branch.world.now),
+      rate: STANDSTILL,
+      slowed: t`packet`,
+      skipping: null,
+      storyMs,
+    };
   }
 
   /** Sends the terminals' waits to the pages, and their output, in order, once the inputs that caused it are saved. */

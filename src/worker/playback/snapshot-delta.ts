@@ -70,6 +70,8 @@ export function diffSnapshots(before: Snapshot, after: Snapshot): SnapshotDelta 
     ...(before.checks !== after.checks && { checks: after.checks ?? [] }),
     ...(before.networks !== after.networks && { networks: after.networks ?? [] }),
     ...(before.story !== after.story && { story: after.story ?? null }),
+    ...(before.followed !== after.followed && { followed: after.followed ?? null }),
+    ...(before.typedRequest !== after.typedRequest && { typedRequest: after.typedRequest ?? null }),
     ...(before.findings !== after.findings && { findings: after.findings ?? [] }),
     ...(before.commands !== after.commands && { commands: after.commands ?? NO_COMMANDS }),
     ...(before.raftHold !== after.raftHold && { raftHold: after.raftHold ?? null }),

@@ -9,6 +9,7 @@ const SEARCH = { inStory: 120_000_000, atRest: 10_000_000 } as const;
 
 /** Returns the time that is shown afterwards. */
 export async function stepBeat(playback: Playback, direction: 'previous' | 'next', bound?: Micros): Promise<Micros> {
+  if (playback.followed) return playback.seekStory(direction);
   const { travel } = playback.loaded;
   const { beatLog, world } = travel.branch;
   const { now } = travel.shown;

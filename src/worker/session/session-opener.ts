@@ -14,6 +14,7 @@ import { InvalidSessionError, positionOf, type SavedSession } from '../../sandbo
 import type { Position } from '../../sandbox/simulation/recording.ts';
 import { continuesEntry, type RestoredEntry, UnreadableEntryError } from '../autosave/autosave-api.ts';
 import type { Restored } from '../playback/loaded-world.ts';
+import { followSaved } from './follow-request.ts';
 import type { SessionContext } from './session-context.ts';
 
 type OpenCall = PageCall<'open'>;
@@ -70,6 +71,8 @@ async function openShared(host: SessionContext, from: SharedSource): Promise<Ope
     // A link does not say when its work was done, so that counts as long ago.
     const times = { changedAt: hasWork(moment) ? 1 : 0, actedAt: 0 };
     const hash = enter(host, opened, { shells: { files, screens: {} }, times }, isPast ? positionOf(moment) : null);
+    // Only an exact replay numbers its requests as they were saved.
+    if (opened.report.match === 'exact') await followSaved(host, moment.followed);
     const marks = delayBookmarks(bookmarksOf(moment), opened.delay);
     return { failure: null, lens: moment.lens ?? null, hash, marks, replay: opened.report };
   } catch (error) {

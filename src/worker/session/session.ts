@@ -38,6 +38,7 @@ import { stepBeat } from '../playback/step-beat.ts';
 import { mask, share } from '../sharing/share.ts';
 import { ClusterFormer } from './cluster-former.ts';
 import { alignSides, syncFollower } from './comparison.ts';
+import { followRequest } from './follow-request.ts';
 import { ReplayMonitor } from './replay-monitor.ts';
 import type { SessionContext } from './session-context.ts';
 import { SessionFailureTest } from './session-failure-test.ts';
@@ -70,6 +71,18 @@ const TIME_CALLS: readonly CallKind[] = [
   'stop-at',
   'undo',
   'redo',
+];
+
+/** These act on the cluster or need its time to pass, so they end a followed request. */
+const ACTING_CALLS: readonly CallKind[] = [
+  'run',
+  'button',
+  'request',
+  'undo',
+  'redo',
+  'compare',
+  'failure-test',
+  'deploy',
 ];
 
 const FRAME_MS = 1000 / 60;
@@ -128,7 +141,10 @@ export class Session {
       loadNew: (start, clients) => this.#loadNew(start, clients),
       load: (start, travel, restored) => this.#load(start, travel, restored),
       beforeInput: () => this.#current.branchFromHere(),
-      onCommand: (host, command) => void this.#inputs.mirrorCommand(host, command),
+      onCommand: (host, command) => {
+        this.#playback?.stopFollowing();
+        void this.#inputs.mirrorCommand(host, command);
+      },
       onPreview: (loaded, typed) => void this.#preview(loaded, typed),
     };
     this.#inputs = new SessionInputs(this.#context, () => (this.#other ? this.#other.#inputs : null));
@@ -277,6 +293,7 @@ export class Session {
 
   async #answer<Kind extends CallKind>(page: PageView, id: number, call: PageCall<Kind>): Promise<void> {
     try {
+      if (ACTING_CALLS.includes(call.call)) this.#playback?.stopFollowing();
       const side = this.#leader && TIME_CALLS.includes(call.call) ? this.#leader : this;
       const result = { call: call.call, ...(await side.#handlers[call.call](call, page)) } as PageCallResult;
       await alignSides((this.#leader ?? this).#context);
@@ -307,8 +324,9 @@ export class Session {
     snapshot: ({ of }) => ({ snapshot: of ? this.#loaded.travel.worldAt(of).snapshot() : this.#current.snapshot() }),
     inventory: () => ({ inventory: this.#loaded.travel.shown.inventory() }),
     moment: () => {
-      const { now, eventCount } = this.#loaded.travel.shown.snapshot();
-      return { now, eventCount };
+      const { followed } = this.#current;
+      const { now, eventCount } = followed?.snapshot ?? this.#loaded.travel.shown.snapshot();
+      return { now, eventCount, ...(followed && { storyMs: followed.ms }) };
     },
     advance: ({ seconds }) => this.#exclusive(async () => ({ result: await this.#current.advance(seconds) })),
     'wait-for': ({ condition, seconds }) =>
@@ -318,6 +336,10 @@ export class Session {
       this.#exclusive(async () => ({ at: await stepBeat(this.#current, direction, bound) })),
     'play-frame': ({ ms, until }) => this.#exclusive(async () => ({ at: await this.#current.playFrame(ms, until) })),
     look: ({ target, startsOver }) => this.#exclusive(async () => ({ at: this.#current.look(target, startsOver) })),
+    follow: ({ request, ms }) =>
+      this.#exclusive(async () => ({ isFound: await followRequest(this.#context, request, ms) })),
+    'seek-story': ({ ms }) =>
+      this.#exclusive(async () => (ms === null ? this.#current.stopFollowing() : void this.#current.seekStory(ms))),
     undo: ({ floor = 0 }) => this.#exclusive(async () => ({ action: await undo(this.#context, floor) })),
     redo: () => this.#exclusive(async () => ({ action: await redo(this.#context) })),
     branch: ({ id }) => this.#exclusive(async () => this.#switchTo(id)),
@@ -386,7 +408,7 @@ export class Session {
       };
       return { deployment: await this.#exclusive(() => deployStack(this.#context, call, reload)) };
     },
-    share: (call) => share(this.#loaded, call),
+    share: (call) => share(this.#loaded, call, this.#current.followed?.place),
     mask: async (call) => ({ value: await mask(this.#loaded, call) }),
     open: (call) => {
       this.#failureTest.stop();

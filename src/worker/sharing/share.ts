@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import { requiredCode } from '../../lib/required-code.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import { isImported } from '../../protocol/import.ts';
+import type { FollowedPlace } from '../../protocol/request-story.ts';
 import type { AnswerOf, PageCall } from '../../protocol/worker-messages.ts';
 import { encodeLink } from '../../sandbox/saved/encode-link.ts';
 import { withBookmarks } from '../../sandbox/saved/saved-bookmarks.ts';
@@ -19,6 +20,7 @@ const loadMasking = () => requiredCode(() => import('./with-placeholders.ts'));
 export async function share(
   { travel, start, files }: LoadedWorld,
   { lens, marks = [], privateValues = false }: ShareCall,
+  followed?: FollowedPlace | null,
 ): Promise<AnswerOf<'share'>> {
   const { recording } = travel.branch;
   if (!recording.complete) throw new CallError(t`this cluster's history is too long to share`);
@@ -27,6 +29,7 @@ export async function share(
   const whole: SavedSession = {
     ...withBookmarks(saved, marks, travel.branch.id),
     lens,
+    ...(followed && { followed }),
     ...(Object.keys(files).length > 0 && { files }),
   };
   const safe = isImported(start) ? (await loadMasking()).withPlaceholders(whole) : null;

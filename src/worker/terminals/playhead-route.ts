@@ -12,7 +12,7 @@ import type { LiveReads, TerminalWait } from '../../protocol/terminal-time.ts';
 import { writesSwarm } from '../../sandbox/commands/client-start.ts';
 import type { ShellRoute } from '../../sandbox/commands/shell-route.ts';
 import { MomentCopies } from '../../sandbox/copy/moment-copies.ts';
-import type { TrialPlatform } from '../../sandbox/copy/trial.ts';
+import type { Trial, TrialPlatform } from '../../sandbox/copy/trial.ts';
 import type { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import { type ApiStream, isRead } from '../../sandbox/simulation/world-driver.ts';
 import { REST_MS } from '../../shell/os/throttle.ts';
@@ -61,6 +61,11 @@ export class PlayheadRoute implements ShellRoute {
   follow(): void {
     this.#copies.keepOnly(this.#playhead.travel.shown);
     this.#waits.check();
+  }
+
+  /** The copy of the shown moment on which this terminal's requests have run. */
+  get copy(): Trial | null {
+    return this.#copies.latest;
   }
 
   /** Why the running command cannot go on, or null if it can. */

@@ -1,8 +1,11 @@
 /** Keeps the routes of a simulation's terminals in step with the playhead, and collects their waits for the pages. */
+
 import { cached } from '../../lib/cached.ts';
 import { deepEqual } from '../../lib/deep-equal.ts';
+import type { TypedRequest } from '../../protocol/request-story.ts';
 import type { LiveReads, TerminalWaits } from '../../protocol/terminal-time.ts';
 import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
+import type { RecordedRun } from '../../sandbox/simulation/recorded-run.ts';
 import type { Shell } from '../../shell/shell.ts';
 import { type Playhead, PlayheadRoute } from './playhead-route.ts';
 import type { TerminalSessions } from './terminal-sessions.ts';
@@ -16,6 +19,8 @@ export class TerminalRoutes {
   readonly #mirrorShells = new Map<string, Shell>();
   /** A host that is off at the live end may have got a shell in the past. */
   #hasTypedInPast = false;
+  #lastHost = '';
+  readonly #copiedRequests = new WeakMap<TypedRequest, TypedRequest>();
 
   constructor(playhead: Omit<Playhead, 'note'>, runner: CommandRunner, terminals: TerminalSessions) {
     this.#playhead = playhead;
@@ -33,9 +38,22 @@ export class TerminalRoutes {
   /** Called before a terminal gets keys or a command. */
   noteTyping(host: string, liveReads?: LiveReads): void {
     this.of(host).noteTyping(liveReads);
+    this.#lastHost = host;
     if (!this.#playhead.travel.isPast) return;
     this.#hasTypedInPast = true;
     this.#terminals.powerMayHaveChanged();
+  }
+
+  /** The latest request that the terminal in use has sent on a copy of the shown moment. */
+  get copiedRequest(): TypedRequest | null {
+    const copyOf = this.#lastHost;
+    const typed = this.#routes.get(copyOf)?.copy?.world.typedRequest;
+    if (!typed || typed.ref.sentAt < this.#playhead.travel.shown.now) return null;
+    return cached(this.#copiedRequests, typed, () => ({ ...typed, ref: { ...typed.ref, copyOf } }));
+  }
+
+  copiedRun(host: string): RecordedRun | null {
+    return this.#routes.get(host)?.copy?.run ?? null;
   }
 
   /** Returns the shell for a line that has just been entered on the other side of a comparison. */

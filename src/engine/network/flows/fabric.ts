@@ -16,6 +16,7 @@ import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import type { DropDetail, HopRule } from '../../../protocol/hop-rules.ts';
 import type { DropReason, FlowView, LoadView, PacketStage } from '../../../protocol/network-view.ts';
+import type { RequestRef } from '../../../protocol/request-story.ts';
 import { faultOfDrop } from '../../hardware/fault-origins.ts';
 import type { Envelope, Hardware } from '../../hardware/hardware.ts';
 import { extended } from '../../kernel/extended.ts';
@@ -54,7 +55,8 @@ import {
 import { flowRefs, HopRecorder, noteDrop } from './hop-recorder.ts';
 import { refreshEntry } from './idle-timeout.ts';
 import { type ClientTargets, LoadGenerators, type Responder } from './load-generators.ts';
-import { EMPTY_HEADER, originMachine, pathFrom, startTransit } from './packets.ts';
+import { EMPTY_HEADER, originMachine, pathFrom, startTransit, viewOf } from './packets.ts';
+import { RequestTap } from './request-tap.ts';
 import { RequestTraces } from './request-traces.ts';
 import { restartAtClient, scheduleRetransmission } from './retransmission.ts';
 import { type HopInfo, type RoutingContext, routeStep, type StepResult } from './routing.ts';
@@ -101,7 +103,7 @@ export class Fabric implements FabricApi, RoutingContext {
   private readonly hops: HopRecorder;
   private readonly wires: Wires;
   private readonly fallback: AddressFallback;
-  private readonly log: FlowLog;
+  readonly log: FlowLog;
   private readonly renewal = new Renewal();
   /** Caches machines by name and by address. `forgetMachines` clears it. */
   private readonly directory = new Map<string, { name: string; address: string }>();
@@ -165,6 +167,7 @@ export class Fabric implements FabricApi, RoutingContext {
       title: titleOf(payload),
       hold: request.hold ?? false,
       traced: request.traced,
+      isOwn: request.isOwn ?? false,
       recorded: request.traced || request.sampled === true || id === this.inspected?.id,
       within: this.handling,
       load: request.load ?? null,
@@ -199,7 +202,7 @@ export class Fabric implements FabricApi, RoutingContext {
     }
     state.flows.set(id, flow);
     if (origin.kind === 'container') this.traces.asked(flow, payload, kernel.now);
-    else if (flow.traced && flow.ends) this.traces.begin(flow, payload, kernel.now);
+    else this.traces.opened(flow, payload, kernel.now);
     if (flow.traced)
       flow.event = kernel.emit('packet.opened', originMachine(flow), flowRefs(flow), {
         flow: id,
@@ -236,6 +239,7 @@ export class Fabric implements FabricApi, RoutingContext {
   close(id: number): void {
     const flow = this.state.flows.get(id);
     if (!flow) return;
+    this.log.abandoned(flow, this.now);
     this.forget(flow, closingOutcome(flow, 'closed'));
     if (flow.server) this.notifyServer(flow, { kind: 'hung-up', connection: id });
   }
@@ -273,6 +277,13 @@ export class Fabric implements FabricApi, RoutingContext {
   inspect(id: number | null): void {
     if (this.inspected?.view) this.hops.moves++;
     this.inspected = id === null ? null : { id };
+  }
+
+  tap(ref: RequestRef): RequestTap {
+    const tap = new RequestTap(ref, this.kernel, this.state.typed, this.host.node);
+    this.traces.attach(tap);
+    this.hops.tap = tap;
+    return tap;
   }
 
   /** Counts changes to traced flows, so that snapshots can be cached. */
@@ -324,8 +335,10 @@ export class Fabric implements FabricApi, RoutingContext {
   /** Handles a power loss: drops the flows the machine opened and leaves those it served unanswered. */
   machineGone(machine: string): void {
     for (const flow of [...this.state.flows.values()]) {
-      if (originMachine(flow) === machine) this.forget(flow, 'gone');
-      else if (flow.server?.machine === machine) {
+      if (originMachine(flow) === machine) {
+        this.log.abandoned(flow, this.now);
+        this.forget(flow, 'gone');
+      } else if (flow.server?.machine === machine) {
         flow.server = null;
         noteDrop(flow, machine, 'app', 'node unreachable', { code: 'powered-off', node: machine });
       }
@@ -470,6 +483,7 @@ export class Fabric implements FabricApi, RoutingContext {
       flow.ends.to = hopEndOf(path.machine, sandbox);
       this.traces.delivered(flow);
     }
+    if (isPing) this.traces.tap?.delivered(flow);
     if (isPing || !sandbox) return this.answer(flow, transit, { status: 0, headers: {}, body: '' });
     this.ask(flow, transit);
     return 'end';
@@ -497,6 +511,7 @@ export class Fabric implements FabricApi, RoutingContext {
     const { port, peer } = flow.server;
     const { protocol } = flow.target;
     flow.state = 'serving';
+    this.traces.tap?.delivered(flow);
     const incoming = { connection: flow.id, request: transit.content.payload, port, protocol, peer, hold: flow.hold };
     this.notifyServer(flow, { kind: 'request', incoming }, transit.cause);
   }
@@ -511,7 +526,7 @@ export class Fabric implements FabricApi, RoutingContext {
   private withTracing(flow: Flow, cause: EventId, work: () => void): void {
     const { tracing, handling } = this;
     const { current } = this.traces;
-    this.traces.current = flow.tracing.hop?.trace ?? null;
+    this.traces.current = flow.tracing.hop;
     this.tracing = flow.traced;
     this.handling = flow.traced ? flow.id : null;
     try {
@@ -634,7 +649,7 @@ export class Fabric implements FabricApi, RoutingContext {
   private finish(flow: Flow, result: FlowResult): void {
     if (flow.load !== null) this.loadGenerators.ended(flow.load, result, this.responderOf(flow));
     if (flow.traced) noteOutcome(this.state, flow, result, this.now, this.host);
-    if (flow.ends) this.log.logOutcome(flow, flow.ends, result, this.kernel.now);
+    this.log.ended(flow, result, this.kernel.now);
     this.notifyClient(flow, flow.event, (handler, { machine, token, container = '' }) =>
       handler.done(machine, token, result, container),
     );
@@ -814,7 +829,3 @@ const titleOf = ({ protocol, method, path }: AppRequest): string => (protocol ==
 /** Closing a connection is no failure unless a request is pending on it. */
 const closingOutcome = ({ state, answeredBy }: Flow, interrupted: string): string =>
   state === 'held' && answeredBy !== null ? 'answered' : interrupted;
-
-function viewOf({ id, origin, target, within, openedAt, state, hops, serverError }: Flow, outcome: string): FlowView {
-  return { id, origin, target, within, openedAt, state, hops, outcome, ...(serverError && { serverError }) };
-}

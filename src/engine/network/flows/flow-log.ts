@@ -1,6 +1,8 @@
 /** Files the outcome of each flow in the connection log, the request traces and the list of recent requests. */
+import { isIpv4 } from '../../../lib/subnets.ts';
 import type { Micros } from '../../../protocol/events.ts';
-import type { FlowResult } from '../../runtime/sockets.ts';
+import type { FlowOrigin } from '../../../protocol/network-view.ts';
+import type { FlowResult, ResolveResult } from '../../runtime/sockets.ts';
 import type { FlowRequest } from '../fabric-api.ts';
 import type { NodeNetwork } from '../node-network.ts';
 import type { Sandbox } from '../node-state.ts';
@@ -8,11 +10,15 @@ import { type ConnectionLog, type FlowEnds, flowEnds, hopEndOf } from './connect
 import type { FabricState, Flow } from './flow-state.ts';
 import { noteRequest } from './recent-requests.ts';
 import type { RequestTraces } from './request-traces.ts';
+import { noteLookup, noteTyped } from './typed-requests.ts';
 
 export interface MachineDirectory {
   node(machine: string): NodeNetwork;
   machineNamed(nameOrAddress: string): { name: string } | null;
 }
+
+/** Later messages on an open connection count only if they are HTTP requests. */
+const isTyped = ({ isOwn, askedAt, openedAt, title }: Flow): boolean => isOwn && (askedAt === openedAt || title !== '');
 
 export class FlowLog {
   private readonly state: FabricState;
@@ -38,7 +44,30 @@ export class FlowLog {
     return sandbox && !isLoopback ? flowEnds(hopEndOf(origin.machine, sandbox), target) : null;
   }
 
-  logOutcome(flow: Flow, ends: FlowEnds, result: FlowResult, now: Micros): void {
+  ended(flow: Flow, result: FlowResult, now: Micros): void {
+    if (isTyped(flow)) noteTyped(this.state.typed, flow, result.ok ? result.response.status : result.reason, now);
+    if (flow.ends) this.logOutcome(flow, flow.ends, result, now);
+    const { tap } = this.traces;
+    tap?.ended(flow, result);
+    // What the first caller does with its answer is another request.
+    if (tap && flow.tracing.hop?.index === 0) flow.tracing.hop = null;
+  }
+
+  /** The client has hung up or died. */
+  abandoned(flow: Flow, now: Micros): void {
+    if (isTyped(flow) && flow.answeredBy === null) noteTyped(this.state.typed, flow, 'closed', now);
+    this.traces.tap?.abandoned(flow);
+  }
+
+  /** A program that the user started has looked up a name. The hosts file and reverse lookups are left out. */
+  lookedUp(origin: Exclude<FlowOrigin, { kind: 'outside' }>, answer: ResolveResult, now: Micros): void {
+    if (isIpv4(answer.name) || (answer.ok && (answer.source === 'hosts' || answer.addresses.length === 0))) return;
+    const caller = origin.kind === 'container' ? this.machines.node(origin.machine).sandboxOf(origin.container) : null;
+    const flow = noteLookup(this.state.typed, origin, caller?.name ?? null, answer, now);
+    this.traces.tap?.lookedUp(flow);
+  }
+
+  private logOutcome(flow: Flow, ends: FlowEnds, result: FlowResult, now: Micros): void {
     const exit = this.exitOf(flow);
     const network = exit?.kind === 'overlay' ? exit.network : null;
     const entry = this.entryOf(flow);

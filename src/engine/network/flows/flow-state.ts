@@ -24,6 +24,7 @@ import type { RecentRequests } from './recent-requests.ts';
 import type { RequestHistoryState } from './request-history.ts';
 import { initialTally, type RequestTally } from './request-tally.ts';
 import type { FlowTracing, RequestTrace } from './request-traces.ts';
+import type { TypedRequests } from './typed-requests.ts';
 
 /** A packet's current addresses and ports. */
 export interface Packet {
@@ -125,8 +126,10 @@ export interface Flow {
   title: string;
   readonly hold: boolean;
   readonly traced: boolean;
-  /** Its hops are kept, because it is traced or is a load generator's sample. */
-  readonly recorded: boolean;
+  /** The user has sent it, and not a server on their behalf. */
+  readonly isOwn: boolean;
+  /** Its hops are kept, because it is traced or tapped, or is a load generator's sample. */
+  recorded: boolean;
   /** Flow that was being handled when this one was opened. */
   readonly within: number | null;
   readonly load: number | null;
@@ -229,6 +232,7 @@ export interface FabricState {
   requests: RecentRequests;
   failedRequest?: FailedRequest | undefined;
   failedCall?: FailedRequest | undefined;
+  typed: TypedRequests;
   tally: RequestTally;
   history: RequestHistoryState;
 }
@@ -249,6 +253,7 @@ export function initialFabric(): FabricState {
     connections: new Map(),
     traces: [],
     requests: { count: 0, list: [], samples: { typed: [], load: [], internal: [], troubled: [] } },
+    typed: { latest: null, lookup: null },
     tally: initialTally(),
     history: { ...NO_REQUESTS, groups: [] },
   };

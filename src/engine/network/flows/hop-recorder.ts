@@ -5,6 +5,7 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import type { Flow, Leg, Path, Transit, Wire } from './flow-state.ts';
 import { detailFields, hopRuleText } from './hop-text.ts';
 import { headerOf, originMachine, replyPacket } from './packets.ts';
+import type { RequestTap } from './request-tap.ts';
 import type { HopInfo } from './routing.ts';
 
 /** Maximum number of hops stored per flow. */
@@ -13,6 +14,7 @@ const MAX_HOPS = 200;
 export class HopRecorder {
   /** Counts changes to traced flows, so that snapshots can be cached. It is not part of the state. */
   moves = 0;
+  tap: RequestTap | null = null;
   private readonly kernel: Kernel;
 
   constructor(kernel: Kernel) {
@@ -79,6 +81,7 @@ export class HopRecorder {
       ...detailFields(detail),
     };
     if (!flow.traced) {
+      this.tap?.hopped({ ...hop, event: flow.event });
       // A sampled request emits no events, so its hops point to the event that started its load generator.
       if (flow.hops.length < MAX_HOPS) flow.hops.push(Object.assign(hop, { event: flow.event }));
       return;
@@ -91,6 +94,7 @@ export class HopRecorder {
       hop,
       transit.cause,
     );
+    this.tap?.hopped({ ...hop, event });
     transit.cause = event;
     flow.event = event;
     if (flow.hops.length < MAX_HOPS) flow.hops.push(extended(hop, { event }));

@@ -1,6 +1,6 @@
 /** Creates packets and reads their headers. */
 import type { EventId } from '../../../protocol/events.ts';
-import type { PacketHeader } from '../../../protocol/network-view.ts';
+import type { FlowView, PacketHeader } from '../../../protocol/network-view.ts';
 import {
   endText,
   type FabricState,
@@ -80,3 +80,10 @@ export function replyPacket({ protocol, src, srcPort, dst, dstPort }: Packet): P
 }
 
 export const EMPTY_HEADER: PacketHeader = { protocol: 'tcp', src: '', dst: '' };
+
+export function viewOf(
+  { id, origin, target, within, openedAt, state, hops, serverError }: Flow,
+  outcome: string,
+): FlowView {
+  return { id, origin, target, within, openedAt, state, hops, outcome, ...(serverError && { serverError }) };
+}

@@ -3,11 +3,13 @@
  * message of a trace belongs to that trace. Two more rules carry a trace across queues and databases, over connections that were
  * open before it began: see `RequestHop.kind`. Like the connection log, this only observes.
  */
+
 import type { RequestHop, RequestTraceView } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { seconds } from '../../kernel/time.ts';
 import type { AppRequest, AppResponse } from '../../runtime/sockets.ts';
 import type { Flow } from './flow-state.ts';
+import type { RequestTap } from './request-tap.ts';
 
 export const MAX_TRACES = 4;
 const HOPS_PER_TRACE = 24;
@@ -35,8 +37,9 @@ export interface FlowTracing {
 export class RequestTraces {
   /** Counts changes, so that snapshots can reuse an unchanged list. Not part of the state. */
   revision = 0;
-  /** The trace whose message a program is handling right now. */
-  current: number | null = null;
+  /** The hop whose message a program is handling right now. */
+  current: FlowTracing['hop'] = null;
+  tap: RequestTap | null = null;
   private readonly traces: RequestTrace[];
 
   constructor(traces: RequestTrace[]) {
@@ -47,11 +50,21 @@ export class RequestTraces {
     return this.traces.map(({ view }) => view);
   }
 
-  /** A client has opened `flow`. */
-  begin(flow: Flow, request: AppRequest, now: Micros): void {
+  /** From now on, only the tap's request is traced, whoever sends it. */
+  attach(tap: RequestTap): void {
+    this.tap = tap;
+    this.traces.length = 0;
+  }
+
+  /** A client outside the containers has opened `flow`. */
+  opened(flow: Flow, request: AppRequest, now: Micros): void {
+    if (this.tap ? this.tap.awaits(flow.id) : flow.traced && flow.ends) this.begin(flow, request, now);
+  }
+
+  private begin(flow: Flow, request: AppRequest, now: Micros): void {
     const trace: RequestTrace = { view: { flow: flow.id, hops: [] }, endsAt: now + TRACE_TIME, joined: [] };
     if (this.traces.push(trace) > MAX_TRACES) this.traces.shift();
-    this.add(trace, flow, 'request', request, now);
+    this.add(trace, flow, 'request', request, now, null);
   }
 
   /** A container has sent a request, on a new connection or an open one. */
@@ -62,9 +75,10 @@ export class RequestTraces {
       if (tracing.question?.body !== request.body) tracing.lastAnswer = null;
       tracing.question = request;
     }
-    const trace = this.open(this.current, now);
+    if (this.tap?.awaits(flow.id)) return this.begin(flow, request, now);
+    const trace = this.handled(now);
     // A consumer that goes back to waiting for its next item is done with this one.
-    if (trace && !trace.joined.includes(flow.id)) this.add(trace, flow, 'request', request, now);
+    if (trace && !trace.joined.includes(flow.id)) this.add(trace, flow, 'request', request, now, this.current!.index);
   }
 
   /** The request has reached a container. */
@@ -79,15 +93,15 @@ export class RequestTraces {
     if (!question) return;
     tracing.lastAnswer = body;
     if (tracing.hop) return;
-    const handling = this.open(this.current, now);
-    if (handling) return this.join(handling, flow, 'handover', question, now);
+    const handling = this.handled(now);
+    if (handling) return this.join(handling, flow, 'handover', question, now, this.current!.index);
     if (lastAnswer === null || lastAnswer === body) return;
     const server = flow.ends?.to?.container;
+    const isAtServer = ({ to }: RequestHop): boolean => to !== null && to.container === server;
     const passed = this.traces.findLast(
-      ({ view, endsAt, joined }) =>
-        now <= endsAt && !joined.includes(flow.id) && view.hops.some(({ to }) => to && to.container === server),
+      ({ view, endsAt, joined }) => now <= endsAt && !joined.includes(flow.id) && view.hops.some(isAtServer),
     );
-    if (passed) this.join(passed, flow, 'poll', question, now);
+    if (passed) this.join(passed, flow, 'poll', question, now, passed.view.hops.findIndex(isAtServer));
   }
 
   ended(flow: Flow, outcome: NonNullable<RequestHop['outcome']>): void {
@@ -96,23 +110,41 @@ export class RequestTraces {
     });
   }
 
-  private open(id: number | null, now: Micros): RequestTrace | undefined {
-    return id === null ? undefined : this.traces.find(({ view, endsAt }) => view.flow === id && now <= endsAt);
+  private handled(now: Micros): RequestTrace | undefined {
+    const id = this.current?.trace;
+    return id === undefined ? undefined : this.traces.find(({ view, endsAt }) => view.flow === id && now <= endsAt);
   }
 
-  private join(trace: RequestTrace, flow: Flow, kind: RequestHop['kind'], request: AppRequest, now: Micros): void {
-    if (this.add(trace, flow, kind, request, now)) trace.joined.push(flow.id);
+  private join(
+    trace: RequestTrace,
+    flow: Flow,
+    kind: RequestHop['kind'],
+    request: AppRequest,
+    now: Micros,
+    cause: number,
+  ): void {
+    if (this.add(trace, flow, kind, request, now, cause)) trace.joined.push(flow.id);
   }
 
-  /** Returns false if the trace is full, or the flow is not one that is logged. */
-  private add(trace: RequestTrace, flow: Flow, kind: RequestHop['kind'], request: AppRequest, at: Micros): boolean {
+  /** Returns false if the trace is full, or the flow is neither logged nor tapped. */
+  private add(
+    trace: RequestTrace,
+    flow: Flow,
+    kind: RequestHop['kind'],
+    request: AppRequest,
+    at: Micros,
+    cause: number | null,
+  ): boolean {
     const { ends, target } = flow;
     const { view } = trace;
-    if (!ends || view.hops.length >= HOPS_PER_TRACE) return false;
-    const { key: connection, from, to } = ends;
+    const isFull = view.hops.length >= HOPS_PER_TRACE;
+    if (this.tap) this.tap.isCut ||= isFull;
+    if (isFull || !(ends || this.tap)) return false;
+    const { key: connection = '', from = null, to = null } = ends ?? {};
     const hop: RequestHop = { kind, connection, from, to, target, at, request: textOf(request), outcome: null };
     flow.tracing.hop = { trace: view.flow, index: view.hops.length };
     trace.view = { ...view, hops: [...view.hops, hop] };
+    this.tap?.began(flow, hop, cause);
     this.revision++;
     return true;
   }

@@ -194,7 +194,7 @@ function lookUp(context: RoutingContext, flow: Flow, host: string): ResolveResul
   return resolveName(node, sandbox ?? null, host, { hosts: true, outside, rng: context.rng });
 }
 
-function resolverRule(host: string, answer: ResolveResult & { ok: true }): HopRule {
+export function resolverRule(host: string, answer: ResolveResult & { ok: true }): HopRule {
   const { addresses, network, source } = answer;
   if (source === 'outside') return { code: 'dns-forwarded', name: host, address: addresses[0] ?? '' };
   return { code: 'dns-answer', name: host, network: String(network), addresses };

@@ -3,12 +3,12 @@ import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { moveOf } from '../../../course/format/move.ts';
 import { ImpossibleMove } from '../../../course/trials/move-player.ts';
+import { routeOf } from '../../../diagnosis/requests/route.ts';
 import type { Cluster } from '../../../engine/cluster.ts';
 import { Random, seedStream } from '../../../engine/kernel/random.ts';
+import { publishedPorts } from '../../../ui/views/canvas/request/published-ports.ts';
+import { routeText } from '../../../ui/views/canvas/request/route-text.ts';
 import { invitation } from '../../../ui/views/network/invitation.ts';
-import { publishedPorts } from '../../../ui/views/network/published-ports.ts';
-import { routeOf } from '../../../ui/views/network/route.ts';
-import { routeText } from '../../../ui/views/network/route-text.ts';
 import { LessonPlayer } from '../../fixtures/lesson-player.ts';
 
 const SETUP = [

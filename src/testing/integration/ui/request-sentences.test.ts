@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { moveOf } from '../../../course/format/move.ts';
+import { routeOf } from '../../../diagnosis/requests/route.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { publishedPorts } from '../../../ui/views/canvas/request/published-ports.ts';
+import { routeText } from '../../../ui/views/canvas/request/route-text.ts';
 import { examplesFor } from '../../../ui/views/network/examples.ts';
 import { gapSentences, membershipSentences } from '../../../ui/views/network/gossip-text.ts';
 import { invitation } from '../../../ui/views/network/invitation.ts';
-import { publishedPorts } from '../../../ui/views/network/published-ports.ts';
-import { routeOf } from '../../../ui/views/network/route.ts';
-import { routeText } from '../../../ui/views/network/route-text.ts';
 import { newestFirst } from '../../../ui/views/network/shown-request.ts';
 import { LessonPlayer } from '../../fixtures/lesson-player.ts';
 import { docker } from '../../fixtures/ui/sentence-cases.ts';

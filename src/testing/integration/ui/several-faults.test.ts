@@ -3,9 +3,9 @@
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { moveOf } from '../../../course/format/move.ts';
+import { dropText } from '../../../ui/views/canvas/request/route-text.ts';
 import { partitionsOf } from '../../../ui/views/canvas/tools/partitions.ts';
 import { routeModel } from '../../../ui/views/network/route-model.ts';
-import { dropText } from '../../../ui/views/network/route-text.ts';
 import { MapModeller } from '../../../ui/views/overview/map/map-model.ts';
 import { LessonPlayer } from '../../fixtures/lesson-player.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';

@@ -2,6 +2,7 @@
  * The caption above the view says what matters most now and what comes next: the current phase of a story, a finding, or else
  * the state of the cluster. Its height depends only on its width and the layout, so the picture below never jumps.
  */
+
 import { t } from '@lingui/core/macro';
 import { Footprints, SlidersHorizontal } from 'lucide-react';
 import { type ReactNode, Suspense, useEffect, useState } from 'react';
@@ -15,6 +16,7 @@ import { lazyWithRetry } from '../../components/lazy.tsx';
 import { Popover } from '../../components/popover.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { firstPaint } from '../../state/first-paint.ts';
+import { isFollowing } from '../../state/followed.ts';
 import { useStories } from '../../state/stories.ts';
 import { FittedText } from './fitted-text.tsx';
 import { type StoryParts, useCaption, useIsGuided } from './use-caption.ts';
@@ -35,7 +37,8 @@ export function Caption({ count }: { count: ReactNode }) {
 
 function StoryCaption({ count }: { count: ReactNode }) {
   const parts = useStoryParts();
-  const { text, story } = useCaption(parts);
+  const { text, story, offer } = useCaption(parts);
+  const follows = useCluster(isFollowing);
   const isSimulated = useCanFault();
   return (
     <div data-caption data-control="caption" className="@container flex-none in-data-reading:hidden">
@@ -45,13 +48,16 @@ function StoryCaption({ count }: { count: ReactNode }) {
           {count}
         </div>
         <div className="flex items-center justify-end gap-1 @max-[640px]:min-h-9 phone:min-h-11!">
-          {story && parts && <parts.StoryButtons story={story} />}
+          {offer && parts && <parts.FollowButton offer={offer} />}
+          {story && parts && !(offer && story.phase.is === 'recap') && <parts.StoryButtons story={story} />}
           <div className="flex items-center @max-[640px]:-order-1 @max-[640px]:mr-auto">
             {text.why && <WhyButton subject={text.why} />}
             {isSimulated && <StepByStepToggle />}
             <OptionsButton />
           </div>
-          {isSimulated && <KillLeaderButton isPrimary={story === null} />}
+          {follows
+            ? parts && <parts.FollowingButtons />
+            : isSimulated && <KillLeaderButton isPrimary={!story && !offer} />}
         </div>
       </div>
     </div>

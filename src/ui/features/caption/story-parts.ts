@@ -1,3 +1,8 @@
 /** Everything that the caption needs only once there is a story or a finding. It is loaded after the first paint. */
+
+export { requestShare } from '../../../diagnosis/caption/request-choice.ts';
+export { stepCaption } from '../../views/canvas/request/step-caption.ts';
+export { typedCaption } from '../../views/canvas/request/typed-caption.ts';
 export { describeChoice } from './caption-text.ts';
+export { FollowButton, FollowingButtons } from './request-controls.tsx';
 export { StoryButtons } from './story-controls.tsx';

@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { type CaptionChoice, chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
+import { TRAITS } from '../../../diagnosis/findings/finding-traits.ts';
 import { type CaptionText, say } from '../../../diagnosis/words/wording.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Finding } from '../../../protocol/finding.ts';
@@ -13,10 +14,12 @@ import { useCapability } from '../../state/capabilities.ts';
 import { isMoving, useCluster } from '../../state/cluster-store.ts';
 import { eventWithId } from '../../state/event-log.ts';
 import { useFailureTest } from '../../state/failure-test.ts';
+import { useFollowed } from '../../state/followed.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useSettings } from '../../state/settings.ts';
 import { useShownStory } from '../../state/stories.ts';
 import { type Cluster, describeCluster } from './idle-caption.ts';
+import type { RequestOffer } from './request-controls.tsx';
 
 export type StoryParts = typeof import('./story-parts.ts');
 
@@ -29,10 +32,44 @@ export const useFindings = (): readonly Finding[] => useCluster(({ snapshot }) =
 export const useIsGuided = (): boolean =>
   useActivity(({ activity }) => activity.kind !== 'free' && activity.kind !== 'comparison');
 
-/** `story` is the one that is told. `parts` is null until they have been loaded. */
-export function useCaption(parts: StoryParts | null): { text: CaptionText; story: StoryView | null } {
+interface Told {
+  text: CaptionText;
+  /** The one that is told. */
+  story: StoryView | null;
+  /** The request that can be followed from here. */
+  offer?: RequestOffer;
+}
+
+/** A failed request of the clients is offered for this long. */
+const FAILURE_TIME: Micros = 30_000_000;
+
+/** `parts` is null until they have been loaded. */
+export function useCaption(parts: StoryParts | null): Told {
+  const choice = chooseCaption(useShownStory(), useFindings());
+  const told = useClusterCaption(choice, parts);
+  const followed = useFollowed();
+  const since = useGuide((state) => state.stepBeganAt) ?? 0;
+  const typed = useCluster(({ snapshot, withheld }) =>
+    !withheld && snapshot?.typedRequest && snapshot.typedRequest.ref.sentAt >= since ? snapshot.typedRequest : null,
+  );
+  const share = useCluster(({ snapshot }) => typed && parts?.requestShare(choice, typed, snapshot!.now));
+  const hasFailure = useCluster(({ snapshot }) => {
+    const failedAt = snapshot?.network?.failedSample?.endedAt;
+    return failedAt !== undefined && snapshot!.now - failedAt < FAILURE_TIME;
+  });
+  const { snapshot } = useCluster.getState();
+  if (!parts || !snapshot) return told;
+  if (followed) return { text: parts.stepCaption(followed, snapshot), story: null };
+  if (typed && (share === 'told' || (share && !told.text.lead)))
+    return { text: parts.typedCaption(typed, snapshot), story: null, offer: 'typed' };
+  if (share) return { ...told, offer: 'typed' };
+  const isAboutClients =
+    choice.is === 'finding' && TRAITS[choice.finding.code].harm === 'requests' && told.text.lead !== '';
+  return hasFailure && isAboutClients ? { ...told, offer: 'failed' } : told;
+}
+
+function useClusterCaption(choice: CaptionChoice, parts: StoryParts | null): Told {
   const findings = useFindings();
-  const choice = chooseCaption(useShownStory(), findings);
   const healthy = useHealthyText(choice.is === 'healthy');
   const level = useSettings((state) => state.narratorLevel);
   const isPlaying = useCluster(isMoving);

@@ -16,7 +16,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { useFailureTest } from '../../state/failure-test.ts';
 import { findingsNow } from '../../state/findings.ts';
 import { type InspectorTab, useSidePanel } from '../../state/side-panel.ts';
-import { useNetworkColour } from '../../views/network/network-colour.ts';
+import { useNetworkColour } from '../../views/canvas/request/network-colour.ts';
 import { Details } from './details.tsx';
 import { EventList, LiveEvents } from './event-list.tsx';
 import { FindingList } from './finding-list.tsx';

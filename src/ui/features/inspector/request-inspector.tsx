@@ -1,21 +1,24 @@
-/** The inspector for a selected request: its outcome, the causes of a failure, and a way to the Network view. */
+/** The inspector for a selected request: its outcome, the causes of a failure, and the offer to follow it. */
+
 import { t } from '@lingui/core/macro';
 import { X } from 'lucide-react';
 import type { JSX } from 'react';
+import { routeOf } from '../../../diagnosis/requests/route.ts';
 import { requestQuestion } from '../../../diagnosis/why/questions/questions.ts';
+import { followRequest, useCanFollow } from '../../actions/follow-request.ts';
 import { Button } from '../../components/button.tsx';
 import { eventsShown, useCluster } from '../../state/cluster-store.ts';
-import { routeOf } from '../../views/network/route.ts';
-import { requestTitle, routeText } from '../../views/network/route-text.ts';
-import { flowRef } from '../../views/network/shown-request.ts';
+import { requestTitle, routeText } from '../../views/canvas/request/route-text.ts';
 import { Answer } from './why.tsx';
 
 const noEvents: readonly never[] = [];
 
 export function RequestInspector(): JSX.Element | null {
   const selection = useCluster((state) => state.selection);
-  const flow = useCluster((state) => state.snapshot?.network?.flows.find((one) => flowRef(one) === state.selection));
-  const isInView = useCluster((state) => state.view === 'network');
+  const flow = useCluster((state) =>
+    state.snapshot?.network?.flows.find((one) => `flow:${one.id}` === state.selection),
+  );
+  const canFollow = useCanFollow();
   const world = useCluster.getState();
   const { snapshot } = world;
   if (!snapshot) return null;
@@ -47,9 +50,9 @@ export function RequestInspector(): JSX.Element | null {
       ) : (
         <p className="text-t2">{t`This request is not among the most recent ones at this point in time.`}</p>
       )}
-      {flow && !isInView && (
-        <Button className="self-start" onClick={() => world.setView('network')}>
-          {t`Show it in the Network view`}
+      {flow && canFollow && (
+        <Button className="self-start" onClick={() => void followRequest({ flow: flow.id, sentAt: flow.openedAt })}>
+          {t`Follow this request`}
         </Button>
       )}
       {question && <Answer question={question} own={noEvents} />}

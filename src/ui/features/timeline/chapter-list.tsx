@@ -29,7 +29,7 @@ export default memo(function ChapterList({ chapters }: { chapters: readonly Chap
         if (!story && stuck && isCurrent) {
           const [step] = stepLabels(stuck, []);
           return (
-            <Item
+            <ChapterItem
               key={key}
               chapter={chapter}
               look="stuck"
@@ -48,7 +48,7 @@ export default memo(function ChapterList({ chapters }: { chapters: readonly Chap
         const span = durationOf(chapters, index);
         const duration = span === null ? '' : durationText(span);
         return (
-          <Item
+          <ChapterItem
             key={key}
             chapter={chapter}
             look={kind}
@@ -64,7 +64,7 @@ export default memo(function ChapterList({ chapters }: { chapters: readonly Chap
 });
 
 interface ItemProps {
-  chapter: Chapter;
+  chapter: Pick<Chapter, 'left' | 'width'>;
   look: Chapter['kind'] | 'stuck';
   row: Size & { measure: Measure };
   labels: readonly [whole: string, ...short: string[]];
@@ -83,7 +83,7 @@ function textsOf({ chapter, row, labels, duration = '', isCurrent }: ItemProps):
   return both ? [both, duration] : [labels.find((label) => widthOf(label) <= room) ?? '', ''];
 }
 
-function Item(props: ItemProps): JSX.Element {
+export function ChapterItem(props: ItemProps): JSX.Element {
   const {
     chapter: { left, width },
     look,

@@ -9,3 +9,6 @@ export const endOf = (state: ClusterState): Micros => Math.max(1, state.time.new
 /** Stands still between two snapshots, as a render requires. */
 export const reportedEndOf = ({ time, snapshot }: ClusterState): Micros =>
   Math.max(1, time.newest ?? snapshot?.now ?? 0);
+
+/** A pointer that moves less than this many pixels has clicked, not dragged. */
+export const CLICK_SLACK = 4;

@@ -1,7 +1,7 @@
 /** The scrubber's track: the whole session from its start to the newest moment, with chapters, milestones and a draggable playhead. */
 
 import { t } from '@lingui/core/macro';
-import { type KeyboardEvent, type PointerEvent, Suspense, useLayoutEffect, useRef, useState } from 'react';
+import { type JSX, type KeyboardEvent, type PointerEvent, Suspense, useLayoutEffect, useRef, useState } from 'react';
 import type { Micros } from '../../../protocol/events.ts';
 import type { OutageSpan } from '../../../protocol/outage-span.ts';
 import type { LookTarget } from '../../../protocol/worker-messages.ts';
@@ -9,6 +9,7 @@ import { lookAt, scrubTo } from '../../actions/time-control.ts';
 import { lazyAfter, lazyWithRetry } from '../../components/lazy.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { type ClusterState, outagesShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
+import { useFollowed } from '../../state/followed.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { useRequestHistory } from '../../state/request-history.ts';
 import { onTick, TICK_MS, tickAfter } from '../../state/ui-tick.ts';
@@ -17,17 +18,16 @@ import ChapterList from './chapter-list.tsx';
 import type { Chapter } from './chapters.ts';
 import { type Milestone, milestonesOf, placeInGaps } from './milestones.ts';
 import type { RequestStripHandle } from './request-strip.tsx';
-import { endOf, reportedEndOf, shownOf } from './track-axis.ts';
+import { CLICK_SLACK, endOf, reportedEndOf, shownOf } from './track-axis.ts';
 import { TrackMap } from './track-map.ts';
 import { useChapters } from './use-chapters.ts';
 import './track.css';
 
 const OutageMarks = lazyWithRetry(() => import('./outage-marks.tsx'));
+const RequestTrack = lazyWithRetry(() => import('./request-track.tsx'));
 const RequestStrip = lazyAfter(Promise.resolve(), () => import('./request-strip.tsx'));
 
 const SECOND: Micros = 1_000_000;
-/** A pointer that moves less than this many pixels has clicked, not dragged. */
-const CLICK_SLACK = 4;
 /** The playhead is moved when it is this far from its place. */
 const STEP_PIXELS = 2;
 
@@ -46,7 +46,19 @@ interface Props {
   className: string;
 }
 
-export function Track({ height, hasLargeStrip, isLinear = false, className }: Props) {
+export function Track(props: Props): JSX.Element {
+  const followed = useFollowed();
+  if (!followed) return <SessionTrack {...props} />;
+  return (
+    <div data-track={props.height} className={`isolate ${props.className}`}>
+      <Suspense fallback={null}>
+        <RequestTrack followed={followed} />
+      </Suspense>
+    </div>
+  );
+}
+
+function SessionTrack({ height, hasLargeStrip, isLinear = false, className }: Props) {
   const [isDragging, setDragging] = useState(false);
   const chapters = useChapters({ isHeld: isDragging, isLinear });
   const strip = useRef<RequestStripHandle>(null);

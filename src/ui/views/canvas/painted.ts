@@ -24,11 +24,17 @@ export async function rendered(): Promise<void> {
 /** Resolves after the frame that shows the engine's current state. */
 export async function painted(): Promise<void> {
   const said = await call<'moment'>({ call: 'moment' });
-  const { sessionNumber } = useCluster.getState();
+  const { sessionNumber, time } = useCluster.getState();
   await storeUntil(() => {
     const state = useCluster.getState();
     if (state.sessionNumber !== sessionNumber) return true;
     if (!state.snapshot) return false;
+    const { storyMs, playing } = state.time;
+    if (said.storyMs !== undefined || storyMs !== undefined)
+      return (
+        state.time !== time ||
+        (playing ? said.storyMs !== undefined && storyMs !== undefined : said.storyMs === storyMs)
+      );
     if (isPast(state) && !state.time.playing)
       return state.snapshot.now === said.now && state.snapshot.eventCount === said.eventCount;
     return state.snapshot.eventCount >= said.eventCount && state.snapshot.now >= said.now;

@@ -7,19 +7,19 @@ import { shortNames } from './short-names.ts';
 /** A service name up to this length keeps the prefix of its stack. */
 const LONGEST_FULL_NAME = 16;
 
-/** Shortens container names in a text: `web.1.TASK_ID` becomes `web.1`, and a global task's `web.NODE_ID.TASK_ID` becomes `web`. */
-export const withoutIds = (text: string): string => text.replace(/(\w)((?:\.[a-z0-9]{25}){1,2})\b/g, '$1');
-
 /** Takes the name of a service or of one of its tasks. Any other name is returned as it is. */
 export type Shorten = (name: string) => string;
 
 /** Drops the stack's prefix from long names, as the Overview does. */
-export function shortener(services: readonly Pick<ServiceView, 'name' | 'stack'>[]): Shorten {
+export function shortener(
+  services: readonly Pick<ServiceView, 'name' | 'stack'>[],
+  longestFull = LONGEST_FULL_NAME,
+): Shorten {
   const names = shortNames(services.map(({ name, stack }) => ({ id: name, name, stack })));
   return (name) => {
     const service = names.has(name) ? name : name.replace(/\.\d+$/, '');
     const short = names.get(service);
-    if (short === undefined || service.length <= LONGEST_FULL_NAME) return name;
+    if (short === undefined || service.length <= longestFull) return name;
     return short + name.slice(service.length);
   };
 }

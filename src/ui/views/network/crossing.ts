@@ -1,6 +1,7 @@
 /** Reads from a request's hops how far its first packet came through the VXLAN tunnel. */
+
+import type { Route } from '../../../diagnosis/requests/route.ts';
 import type { Encapsulation, Hop } from '../../../protocol/network-view.ts';
-import type { Route } from './route.ts';
 
 export interface Crossing {
   outer: Encapsulation;

@@ -1,9 +1,10 @@
 /** Requests to a task's own address, of which no load balancer keeps a tally. */
+
+import { addressOf } from '../../../diagnosis/requests/names.ts';
+import { type Route, routeOf } from '../../../diagnosis/requests/route.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { splitRef } from '../../state/rows.ts';
 import { type Call, hasFailed } from '../canvas/backends/calls.ts';
-import { addressOf } from './names.ts';
-import { type Route, routeOf } from './route.ts';
 
 /** Oldest first. */
 const directRoutes = (snapshot: Snapshot): Route[] =>

@@ -8,7 +8,7 @@ import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
 import { nodeProblems } from '../canvas/node-problems.ts';
-import { openPorts } from './published-ports.ts';
+import { openPorts } from '../canvas/request/published-ports.ts';
 
 /** A command for a node's terminal, or a fault. */
 export type ExampleStep = { readonly text: string } & (

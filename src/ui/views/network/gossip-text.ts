@@ -2,8 +2,8 @@
 import { plural, t } from '@lingui/core/macro';
 import type { GossipView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { withoutIds } from '../../../protocol/task-slot.ts';
 import { gapsOf } from '../canvas/backends/gossip-gap.ts';
-import { withoutIds } from '../canvas/task-names.ts';
 
 /** Returns each subject with the first of the nodes that something is true of, and their number. */
 function group(pairs: readonly (readonly [subject: string, node: string])[]): [string, string, number][] {

@@ -2,16 +2,16 @@
 import { t } from '@lingui/core/macro';
 import { Copy } from 'lucide-react';
 import { type JSX, useState } from 'react';
+import { addressOf } from '../../../diagnosis/requests/names.ts';
+import type { Route } from '../../../diagnosis/requests/route.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
 import { copyText } from '../../components/copy-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { BackendList } from '../canvas/backends/backend-list.tsx';
 import { backendsAt } from '../canvas/backends/backends.ts';
+import { PacketHeaders, Readability } from '../canvas/request/packet-headers.tsx';
 import { decapsulates, hopExplanation, hopTitle, inspectCommands } from './hop-text.ts';
-import { addressOf } from './names.ts';
-import { PacketHeaders, Readability } from './packet-headers.tsx';
-import type { Route } from './route.ts';
 
 interface Props {
   snapshot: Snapshot;

@@ -2,6 +2,9 @@
 import { t } from '@lingui/core/macro';
 import { ChevronLeft, ChevronRight, Copy, Play, Square } from 'lucide-react';
 import { type JSX, type KeyboardEvent, memo, useEffect, useRef, useState } from 'react';
+import { nodeName, stageName, targetName } from '../../../diagnosis/requests/names.ts';
+import type { Route } from '../../../diagnosis/requests/route.ts';
+import { hasEnded } from '../../../diagnosis/requests/route.ts';
 import type { FlowView, Hop } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { stepToNextEvent } from '../../actions/time-control.ts';
@@ -9,9 +12,7 @@ import { Button } from '../../components/button.tsx';
 import { copyText } from '../../components/copy-text.ts';
 import { HopDetails } from './hop-details.tsx';
 import { changeText, elapsedText, hopTableText, hopTitle, placeOf, ruleText } from './hop-text.ts';
-import { nodeName, stageName, targetName } from './names.ts';
-import type { Route } from './route.ts';
-import { hasEnded, shownHop, useNetworkView } from './shown-request.ts';
+import { shownHop, useNetworkView } from './shown-request.ts';
 
 /** Other events may lie between two hops of one packet. */
 const MAX_EVENTS_PER_HOP = 200;

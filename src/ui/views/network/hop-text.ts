@@ -1,14 +1,14 @@
 /** Describes one hop: its title, its rule, what it changed, and the commands that show the same on a real host. */
 import { t } from '@lingui/core/macro';
+import { addressOf, nodeName, portOf, stageName } from '../../../diagnosis/requests/names.ts';
+import { routeOf, routeUpTo } from '../../../diagnosis/requests/route.ts';
 import { dropDetailText, dropReasonText } from '../../../diagnosis/words/reasons.ts';
 import type { FlowView, Hop, NetworkView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
+import { withoutIds } from '../../../protocol/task-slot.ts';
 import { hopRuleText } from '../../narration/hop-rule.ts';
-import { withoutIds } from '../canvas/task-names.ts';
-import { addressOf, nodeName, portOf, stageName } from './names.ts';
-import { routeOf, routeUpTo } from './route.ts';
-import { causeText, dropText, outcomeText, requestTitle } from './route-text.ts';
+import { causeText, dropText, outcomeText, requestTitle } from '../canvas/request/route-text.ts';
 
 /** The same stage stands for docker_gwbridge, docker0 and a user's bridge. Returns its network's name, if the hop has it. */
 const bridgeOf = ({ ruleCode }: Hop): string | null => ('bridge' in ruleCode ? ruleCode.bridge : null);

@@ -3,8 +3,8 @@ import { t } from '@lingui/core/macro';
 import { hasNoRunningManager } from '../../../diagnosis/facts/working-quorum.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { nodeProblems } from '../canvas/node-problems.ts';
-import { openPorts, type PublishedPort } from './published-ports.ts';
-import type { RouteText } from './route-text.ts';
+import { openPorts, type PublishedPort } from '../canvas/request/published-ports.ts';
+import type { RouteText } from '../canvas/request/route-text.ts';
 
 export function invitation(
   snapshot: Snapshot,

@@ -13,13 +13,13 @@ import { machineNamed } from '../../state/rows.ts';
 import { BackendList, fitting } from '../canvas/backends/backend-list.tsx';
 import { backendsAt } from '../canvas/backends/backends.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
+import { useNetworkColour } from '../canvas/request/network-colour.ts';
+import { PacketHeaders, Readability } from '../canvas/request/packet-headers.tsx';
 import { useShortNames } from '../canvas/task-names.ts';
 import { type Crossing, crossingOf } from './crossing.ts';
 import { useHighlight } from './highlight.ts';
-import { useNetworkColour } from './network-colour.ts';
-import { PacketHeaders, Readability } from './packet-headers.tsx';
 import './packet-picture.css';
-import type { Route } from './route.ts';
+import type { Route } from '../../../diagnosis/requests/route.ts';
 import { failedStep, framedStep, routeSteps, type Step, type StepId, shownStep } from './route-steps.ts';
 import { useNetworkView } from './shown-request.ts';
 

@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { FlaskConical, History, Send } from 'lucide-react';
 import type { JSX } from 'react';
+import { routeOf } from '../../../diagnosis/requests/route.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { FlowView } from '../../../protocol/network-view.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
@@ -9,10 +10,9 @@ import { Button } from '../../components/button.tsx';
 import { Menu, type MenuSection } from '../../components/menu.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import type { PublishedPort } from '../canvas/request/published-ports.ts';
+import { outcomeText, requestTitle } from '../canvas/request/route-text.ts';
 import { examplesFor, useExample } from './examples.ts';
-import type { PublishedPort } from './published-ports.ts';
-import { routeOf } from './route.ts';
-import { outcomeText, requestTitle } from './route-text.ts';
 import { sendRequest, useSender } from './send-request.ts';
 import { newestFirst, useNetworkView } from './shown-request.ts';
 

@@ -2,9 +2,10 @@
  * Places the client, the nodes and their tasks, and draws the request's path through them. Nodes stand in a row, or in a column where the
  * view is narrow. Nodes and tasks that do not fit are counted; those on the route are always shown.
  */
+
+import type { Route } from '../../../diagnosis/requests/route.ts';
 import type { Box, Point } from '../../state/geometry.ts';
 import { stripHeight } from '../canvas/backends/strip-size.ts';
-import type { Route } from './route.ts';
 import type { DiagramNode, DiagramTask, RouteModel } from './route-model.ts';
 
 export interface NodeLayout {

@@ -1,16 +1,18 @@
 /** Collects what the picture of a route shows: the nodes, their port, and the tasks that could answer. */
+
+import { containerName } from '../../../diagnosis/requests/names.ts';
+import type { Route } from '../../../diagnosis/requests/route.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { EndpointView } from '../../../protocol/network-view.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
+import { withoutIds } from '../../../protocol/task-slot.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
 import { type Call, callsOf } from '../canvas/backends/calls.ts';
 import { findList, isUnbalanced, type ListId, subjectOf } from '../canvas/backends/subject.ts';
 import { isOffOverlay, nodeProblems } from '../canvas/node-problems.ts';
-import { type Shorten, shortener, withoutIds } from '../canvas/task-names.ts';
+import { openPorts } from '../canvas/request/published-ports.ts';
+import { type Shorten, shortener } from '../canvas/task-names.ts';
 import { directCalls, formerRoute, reachedAddress } from './direct-calls.ts';
-import { containerName } from './names.ts';
-import { openPorts } from './published-ports.ts';
-import type { Route } from './route.ts';
 
 export interface DiagramTask {
   ref: ObjectRef;

@@ -2,11 +2,11 @@
 import { t } from '@lingui/core/macro';
 import { ArrowRight } from 'lucide-react';
 import type { JSX } from 'react';
+import type { Route } from '../../../diagnosis/requests/route.ts';
 import { placeLabels } from '../canvas/labels/place-labels.ts';
-import type { Route } from './route.ts';
+import { endNotes } from '../canvas/request/route-text.ts';
 import type { RouteLayout } from './route-layout.ts';
 import type { RouteModel } from './route-model.ts';
-import { endNotes } from './route-text.ts';
 
 const RECORD_WIDTH = 96;
 const TITLE_WIDTH = 230;

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
+import { routeOf, routeUpTo } from '../../../diagnosis/requests/route.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import { NetworkWorld } from '../../../testing/fixtures/network-world.ts';
 import { crossingOf } from './crossing.ts';
-import { routeOf, routeUpTo } from './route.ts';
 import { failedStep, framedStep, routeSteps, shownStep } from './route-steps.ts';
 
 function call(host: string, fault?: Fault, options: Record<string, string> = {}) {

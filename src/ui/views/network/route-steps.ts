@@ -1,11 +1,11 @@
 /** Divides a request into steps, from the DNS lookup to the task, each with its real addresses and a sentence. */
 import { t } from '@lingui/core/macro';
+import { addressOf } from '../../../diagnosis/requests/names.ts';
+import type { Route } from '../../../diagnosis/requests/route.ts';
 import type { Hop, PacketStage } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { gapsOf } from '../canvas/backends/gossip-gap.ts';
 import { type Crossing, crossingOf } from './crossing.ts';
-import { addressOf } from './names.ts';
-import type { Route } from './route.ts';
 
 export type StepId = 'dns' | 'entry' | 'balancer' | 'bridge' | 'wrap' | 'wire' | 'unwrap' | 'task';
 

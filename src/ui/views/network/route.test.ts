@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import { isOutdated, routeOf } from '../../../diagnosis/requests/route.ts';
 import type { FlowOrigin } from '../../../protocol/network-view.ts';
 import { NetworkWorld, outside } from '../../../testing/fixtures/network-world.ts';
+import { endNotes, routeText } from '../canvas/request/route-text.ts';
 import { changeText, hopExplanation, hopTableText, hopTitle, inspectCommands } from './hop-text.ts';
-import { isOutdated, routeOf } from './route.ts';
 import { layoutRoute, pathOf } from './route-layout.ts';
 import { routeModel } from './route-model.ts';
-import { endNotes, routeText } from './route-text.ts';
 
 const shell: FlowOrigin = { kind: 'host', machine: 'node1' };
 

@@ -2,7 +2,9 @@
  * Decides which request the Network view shows, at which depth and at which hop. A request that the user sent stays until they send or pick
  * another; only before that does the view show samples of the background traffic.
  */
+
 import { create } from 'zustand';
+import { hasEnded } from '../../../diagnosis/requests/route.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { FlowView, Hop, NetworkView } from '../../../protocol/network-view.ts';
 import { setPlaying } from '../../actions/time-control.ts';
@@ -118,8 +120,6 @@ export function newestFirst(flows: readonly FlowView[]): FlowView[] {
   const orphans = byAge.filter(({ within }) => within !== null && !ids.has(within));
   return [...sentByUser, ...orphans].flatMap(withChildren);
 }
-
-export const hasEnded = ({ state }: Pick<FlowView, 'state'>): boolean => state === 'done' || state === 'failed';
 
 /** Returns the index of the hop chosen by hand, else of the newest while the request travels, else of the most informative. */
 export function shownHop(flow: FlowView, chosen: NetworkViewState['hop']): number {

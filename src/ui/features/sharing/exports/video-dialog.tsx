@@ -1,22 +1,28 @@
 /** Starts the export of a video and shows its progress. Being modal, it keeps the user from acting in the past. */
+
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { Button } from '../../../components/button.tsx';
 import { Dialog } from '../../../components/dialog.tsx';
 import { ExportProgress, useExportJob } from '../../../components/export-job.tsx';
 import { beatsShown, useCluster } from '../../../state/cluster-store.ts';
-import { exportVideo } from './video.ts';
+import { isFollowing } from '../../../state/followed.ts';
+import { exportRequestVideo, exportVideo } from './video.ts';
 
 export default function VideoDialog({ name, onClose }: { name: string; onClose: () => void }): JSX.Element {
   const exporting = useExportJob();
   const { start, cancel } = exporting;
   const hasStory = useCluster((state) => beatsShown(state).some(({ at, story }) => story && at <= state.snapshot!.now));
+  const follows = useCluster(isFollowing);
   return (
     <Dialog title={t`Export a video`} width="w-[460px]" onClose={cancel ?? onClose}>
       <p className="mb-3 text-t2">
         {t`The video replays what has already happened, in the current view. Afterwards you are back at this moment.`}
       </p>
-      {!cancel && (
+      {!cancel && follows && (
+        <Button autoFocus onClick={() => start((job) => exportRequestVideo(name, job))}>{t`This request`}</Button>
+      )}
+      {!cancel && !follows && (
         <p className="flex flex-wrap gap-2">
           {hasStory && (
             <Button onClick={() => start((job) => exportVideo('story', name, job))}>{t`Latest story`}</Button>

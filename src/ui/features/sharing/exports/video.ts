@@ -1,6 +1,9 @@
 /** Makes a video of a part of the recording. It only looks back, and then returns to the moment that was shown. */
+
 import { t } from '@lingui/core/macro';
+import { lengthMs } from '../../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { seekStory } from '../../../actions/follow-request.ts';
 import { lookAt, setPlaying, setSpeed } from '../../../actions/time-control.ts';
 import type { ExportJob } from '../../../components/export-job.tsx';
 import { beatsShown, isPast, useCluster, wantedTime } from '../../../state/cluster-store.ts';
@@ -28,6 +31,23 @@ export async function exportVideo(part: 'story' | 'recent', name: string, job: E
       if (get().branch === home.branch) await (isPast(home) ? returnTo(home.snapshot!) : lookAt('now'));
       setPlaying(playing);
     }
+  }
+}
+
+export async function exportRequestVideo(name: string, job: ExportJob): Promise<File> {
+  setPlaying(false);
+  await painted();
+  const { snapshot, time } = get();
+  if (!snapshot?.followed) throw new Error(t`Something else has taken over the cluster.`);
+  const length = lengthMs(snapshot.followed);
+  await seekStory(0);
+  try {
+    return await exportClip({ name, controls: 'shown' }, job, async ({ play, rest }) => {
+      await play(length, (ms) => job.onProgress({ share: ms / length }));
+      await rest();
+    });
+  } finally {
+    await seekStory(time.storyMs ?? 0);
   }
 }
 

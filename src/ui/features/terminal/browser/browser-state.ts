@@ -1,11 +1,14 @@
 /** The state of the Browser tab: address, history, cookies, the current page and its open connection. Every page comes from a real request. */
+
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import { headerOf } from '../../../../lib/header-of.ts';
 import { parseJson } from '../../../../lib/parse-json.ts';
+import type { Micros } from '../../../../protocol/events.ts';
 import type { CallResult, ConnectCall } from '../../../../protocol/network-call.ts';
 import { type OpenRequest, openRequest } from '../../../state/client-requests.ts';
-import { onNewSession } from '../../../state/cluster-store.ts';
+import { onNewSession, useCluster } from '../../../state/cluster-store.ts';
+import { isFollowing } from '../../../state/followed.ts';
 import { cookieFrom, follow, formatUrl, type HttpUrl, parseUrl } from './address.ts';
 
 /** The submission of a form, or null for a plain GET. */
@@ -16,6 +19,8 @@ export interface ShownPage {
   number: number;
   url: HttpUrl;
   result: CallResult;
+  /** No later than its request was sent. */
+  sentAt: Micros;
 }
 
 /** The values pushed over the page's open connection, by field. */
@@ -117,6 +122,7 @@ onNewSession(() => {
 async function load(url: HttpUrl, sent: Sent, history: Pick<BrowserState, 'back' | 'forward'>): Promise<void> {
   get().stop();
   set({ loading: url, address: formatUrl(url), problem: '', ...history });
+  const sentAt = useCluster.getState().snapshot?.now ?? 0;
   let at = url;
   let saying = sent;
   for (let count = 0; ; count++) {
@@ -132,19 +138,19 @@ async function load(url: HttpUrl, sent: Sent, history: Pick<BrowserState, 'back'
     }
     keepCookie(at, result);
     const next = count < MAX_REDIRECTS ? redirectOf(at, result) : null;
-    if (!next) return show(at, result);
+    if (!next) return show(at, result, sentAt);
     at = next;
     saying = null;
   }
 }
 
-function show(url: HttpUrl, result: CallResult): void {
+function show(url: HttpUrl, result: CallResult, sentAt: Micros): void {
   open = null;
   pages += 1;
   set({
     loading: null,
     address: formatUrl(url),
-    page: { number: pages, url, result },
+    page: { number: pages, url, result, sentAt },
     live: null,
   });
 }
@@ -198,7 +204,9 @@ function holdLive(url: HttpUrl, change: (live: Partial<Live>) => void): () => vo
     change({ state: 'lost' });
     timer = setTimeout(connect, ++failures > QUICK_RECONNECTS ? SLOW_RECONNECT_MS : RECONNECT_MS);
   };
-  const connect = () => {
+  const connect = (): void => {
+    // A new connection would end the story.
+    if (isFollowing(useCluster.getState())) return lost();
     request = openRequest(callTo(url, null), { pushed: take, closed: lost });
     request.result.then(
       (result) => {

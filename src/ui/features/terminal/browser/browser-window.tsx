@@ -4,15 +4,15 @@ import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { ArrowLeft, ArrowRight, RotateCw } from 'lucide-react';
 import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.ts';
+import { routeOf } from '../../../../diagnosis/requests/route.ts';
 import { dropReasonText } from '../../../../diagnosis/words/reasons.ts';
 import type { CallFailure, CallResult } from '../../../../protocol/network-call.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { followRequest, useCanFollow } from '../../../actions/follow-request.ts';
 import { Button, CloseButton } from '../../../components/button.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { taskName } from '../../../state/rows.ts';
-import { routeOf } from '../../../views/network/route.ts';
-import { dropText } from '../../../views/network/route-text.ts';
-import { useNetworkView } from '../../../views/network/shown-request.ts';
+import { dropText } from '../../../views/canvas/request/route-text.ts';
 import { type ShownPage, useBrowser } from './browser-state.ts';
 import { LoadGenerator } from './load-generator.tsx';
 import { PageView } from './page-view.tsx';
@@ -196,7 +196,7 @@ function realReason(snapshot: Snapshot | null, id: number): string {
   return route.drop ? dropText(snapshot, route, route.drop.hop) : '';
 }
 
-/** Shows the response status, which container answered and how long it took, with a button to the Network view. */
+/** Shows the response status, which container answered and how long it took, with a button to follow the request. */
 function StatusLine() {
   const loading = useBrowser((state) => state.loading);
   const page = useBrowser((state) => state.page);
@@ -204,10 +204,7 @@ function StatusLine() {
   const status = useCluster((state) => (page ? statusText(state.snapshot, page.result) : ''));
   const flow = page?.result.flow ?? 0;
   const address = loading ? `${loading.host}:${loading.port}` : '';
-  const follow = () => {
-    useNetworkView.getState().pick(flow);
-    useCluster.getState().setView('network');
-  };
+  const canFollow = useCanFollow();
   return (
     <p
       role="status"
@@ -223,8 +220,8 @@ function StatusLine() {
       ) : (
         <span>{status}</span>
       )}
-      {!loading && flow > 0 && (
-        <Button size="small" onClick={follow}>
+      {!loading && page && flow > 0 && canFollow && (
+        <Button size="small" onClick={() => void followRequest({ flow, sentAt: page.sentAt })}>
           {t`Follow the request`}
         </Button>
       )}

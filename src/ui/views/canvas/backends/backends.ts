@@ -4,9 +4,9 @@ import type { EventOf, Micros, TraceEvent } from '../../../../protocol/events.ts
 import type { BalancerView, Hop } from '../../../../protocol/network-view.ts';
 import { nextInTurn } from '../../../../protocol/round-robin.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { withoutIds } from '../../../../protocol/task-slot.ts';
 import { eventWithId, firstEventAt } from '../../../state/event-log.ts';
 import { machineNamed, taskWithId } from '../../../state/rows.ts';
-import { withoutIds } from '../task-names.ts';
 import { type Call, callsOf, latestCalls } from './calls.ts';
 import { gapsOf } from './gossip-gap.ts';
 import type { ListId } from './subject.ts';

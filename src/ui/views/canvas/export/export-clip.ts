@@ -13,7 +13,7 @@ import { Camera, type Controls, frameSize } from './camera.ts';
 import { FRAME_MS, openClip } from './clip-encoder.ts';
 
 export interface ClipWriter {
-  /** Adds what playing would show from the playhead up to `until`. After two minutes of the clip, it ends short of that. */
+  /** Adds what playing would show from the playhead up to `until`. In a followed request, that is a time of its story. After two minutes of the clip, it ends short of that. */
   play(until: Micros, onFrame?: (at: Micros) => void): Promise<void>;
   /** Adds the moment that is shown as a still, for long enough to read it. */
   rest(): Promise<void>;
@@ -85,4 +85,7 @@ async function* stepPlayhead(until: Micros, signal: AbortSignal): AsyncGenerator
   }
 }
 
-const shownAt = (): Micros => useCluster.getState().snapshot?.now ?? 0;
+function shownAt(): number {
+  const { time, snapshot } = useCluster.getState();
+  return time.storyMs ?? snapshot?.now ?? 0;
+}

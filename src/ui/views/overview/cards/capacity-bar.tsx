@@ -1,8 +1,8 @@
 /** A node's capacity as a vessel that its tasks' reservations fill. A task that does not fit sticks out of it. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
+import { useHueStyle } from '../../canvas/hue-style.ts';
 import type { CapacityPlan, PlacedBlock } from '../layout/capacity-layout.ts';
-import { useHueStyle } from '../parts/hue-style.ts';
 import { LabelledMark } from '../parts/labelled-mark.tsx';
 import './capacity-bar.css';
 

@@ -7,12 +7,12 @@ import { killContainer, killTask } from '../../../actions/quick-actions.ts';
 import { Tooltip } from '../../../components/tooltip.tsx';
 import type { Point } from '../../../state/geometry.ts';
 import { splitRef } from '../../../state/rows.ts';
+import { useHueStyle } from '../../canvas/hue-style.ts';
 import type { PlacedTile } from '../layout/card-layout.ts';
 import type { Density } from '../layout/density.ts';
 import type { Tile, TileLook } from '../model/tiles.ts';
 import { useTileHighlight } from '../parts/highlight.ts';
 import { markStyle } from '../parts/hue-mark.ts';
-import { useHueStyle } from '../parts/hue-style.ts';
 import { DetailLines } from './holding-lines.tsx';
 import { Probes, probesText } from './probes.tsx';
 

@@ -5,7 +5,7 @@ import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { useHueStyle } from '../parts/hue-style.ts';
+import { useHueStyle } from '../../canvas/hue-style.ts';
 import { type SlotState, slotsOf } from './slots.ts';
 
 const MOST_NUMBERED = 10;

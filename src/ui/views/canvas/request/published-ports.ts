@@ -1,6 +1,6 @@
 /** Lists the published ports of the cluster, and the nodes on which each is open. */
-import type { NetworkView } from '../../../protocol/network-view.ts';
-import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
+import type { NetworkView } from '../../../../protocol/network-view.ts';
+import type { ServiceView, Snapshot } from '../../../../protocol/snapshot.ts';
 
 export interface PublishedPort {
   port: number;

@@ -1,16 +1,15 @@
 /** Says in a sentence where a request went, or why it failed. */
 import { t } from '@lingui/core/macro';
-import { dropDetailText, dropReasonText } from '../../../diagnosis/words/reasons.ts';
-import { duration } from '../../../diagnosis/words/wording.ts';
-import type { DropDetail } from '../../../protocol/hop-rules.ts';
-import type { FlowView, Hop } from '../../../protocol/network-view.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { hopRuleText } from '../../narration/hop-rule.ts';
-import { machineNamed } from '../../state/rows.ts';
+import { addressOf, containerName, nodeName, portOf, targetName } from '../../../../diagnosis/requests/names.ts';
+import { connectionError, hasEnded, type Route } from '../../../../diagnosis/requests/route.ts';
+import { dropDetailText, dropReasonText } from '../../../../diagnosis/words/reasons.ts';
+import { duration } from '../../../../diagnosis/words/wording.ts';
+import type { DropDetail } from '../../../../protocol/hop-rules.ts';
+import type { FlowView, Hop } from '../../../../protocol/network-view.ts';
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { hopRuleText } from '../../../narration/hop-rule.ts';
+import { machineNamed } from '../../../state/rows.ts';
 import { closedPortText, unknownNameText } from './absent-target.ts';
-import { addressOf, containerName, nodeName, portOf, targetName } from './names.ts';
-import { connectionError, type Route } from './route.ts';
-import { hasEnded } from './shown-request.ts';
 
 /** The hops of a long conversation are not all recorded, so a higher count could be too low. */
 const MOST_MESSAGES = 4;
@@ -21,7 +20,8 @@ export interface RouteText {
   explanation: string;
 }
 
-export function routeText(snapshot: Snapshot, route: Route): RouteText {
+/** `caller` names a container that may be gone by now. */
+export function routeText(snapshot: Snapshot, route: Route, caller: string | null = null): RouteText {
   const { status, drop, flow, task } = route;
   if (status === 'failed')
     return {
@@ -39,13 +39,13 @@ export function routeText(snapshot: Snapshot, route: Route): RouteText {
   if (isGone && messagesOf(flow) > 1 && hasEnded(flow) && !flow.serverError)
     return {
       lead: t`The connection to ${server} has ended.`,
-      explanation: retryText(route) ?? pathText(snapshot, route),
+      explanation: retryText(route) ?? pathText(snapshot, route, caller),
     };
   const error = String(flow.serverError ?? '');
   const answered = node ? t`${server} on ${node} answered.` : t`${server} answered.`;
   return {
     lead: error ? t`${server} answered with the error ${error}.` : answered,
-    explanation: retryText(route) ?? pathText(snapshot, route),
+    explanation: retryText(route) ?? pathText(snapshot, route, caller),
   };
 }
 
@@ -80,10 +80,11 @@ function retryText(route: Route): string | null {
   return `${lostText(route)} ${t`TCP retried, and after ${delay} ${entry} chose again.`}`;
 }
 
-function pathText(snapshot: Snapshot, { flow, via, entry, task }: Route): string {
+function pathText(snapshot: Snapshot, { flow, via, entry, task }: Route, caller: string | null): string {
   const { host, port } = flow.target;
   const node = task?.machine ?? '';
-  const client = flow.origin.kind === 'container' ? containerName(snapshot, flow.origin.container) : (entry ?? '');
+  const client =
+    flow.origin.kind === 'container' ? (caller ?? containerName(snapshot, flow.origin.container)) : (entry ?? '');
   if (entry === null) return t`That address is outside the cluster.`;
   if (via === 'mesh')
     return node === entry

@@ -1,6 +1,6 @@
 import type { CSSProperties } from 'react';
-import { serviceIdentity } from '../../../look/identity.ts';
-import { useCluster } from '../../../state/cluster-store.ts';
+import { serviceIdentity } from '../../look/identity.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 
 /** Returns a service's colours as the custom properties that the Overview's classes read. */
 export function useHueStyle(hueIndex: number): CSSProperties {

@@ -1,9 +1,8 @@
 /** Reduces the hops of a request to its route: where it entered, which task was chosen, and where it stopped. */
-import type { Micros, ObjectRef } from '../../../protocol/events.ts';
-import type { FlowView, Hop } from '../../../protocol/network-view.ts';
-import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
-import { serviceWithId, taskWithId } from '../../state/rows.ts';
-import { withoutIds } from '../canvas/task-names.ts';
+import type { Micros, ObjectRef } from '../../protocol/events.ts';
+import type { FlowView, Hop } from '../../protocol/network-view.ts';
+import type { ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
+import { withoutIds } from '../../protocol/task-slot.ts';
 import { addressOf, containerName } from './names.ts';
 
 /**
@@ -85,7 +84,7 @@ export const routeUpTo = (snapshot: Snapshot, flow: FlowView, last: Hop): Route 
 
 function retryOf(snapshot: Snapshot, flow: FlowView): Route['retry'] {
   const index = flow.hops.findLastIndex(({ ruleCode }) => ruleCode.code === 'rebalance');
-  if (index < 0) return null;
+  if (index < 1) return null;
   const lost = routeUpTo(snapshot, flow, flow.hops[index - 1]!);
   return { after: flow.hops[index]!.at - flow.openedAt, lost };
 }
@@ -105,6 +104,8 @@ function unrecoveredDrop({ hops }: FlowView): Hop | undefined {
   const hasRecovered = hops.slice(index + 1).some(({ way, room }) => way === drop?.way && room !== 'wire');
   return hasRecovered ? undefined : drop;
 }
+
+const taskWithId = ({ tasks }: Snapshot, id: string): TaskView | undefined => tasks.find((task) => task.id === id);
 
 function machineAt({ machines }: Snapshot, address: string): string | null {
   return machines.find((machine) => machine.address === address)?.name ?? null;
@@ -169,7 +170,7 @@ function taskOf(snapshot: Snapshot, attempt: readonly Hop[], balancing?: Hop, tu
 function serviceOf(snapshot: Snapshot, flow: FlowView, task: RouteTask | null, via: Via): ServiceView | undefined {
   if (task?.ref.startsWith('container:')) return undefined;
   const owner = task && taskWithId(snapshot, task.ref.slice('task:'.length))?.serviceId;
-  if (owner) return serviceWithId(snapshot, owner);
+  if (owner) return snapshot.services.find(({ id }) => id === owner);
   if (via === 'mesh' || via === 'host-port' || via === 'port')
     return snapshot.services.find(({ ports }) => ports.some(({ published }) => published === flow.target.port));
   return serviceNamed(snapshot, flow);
@@ -207,3 +208,5 @@ export function isOutdated({ network }: Snapshot, { status, balancing, task, ser
   );
   return listed.length > 0 && ![...listed, ...network.endpoints].some((one) => `task:${one.task}` === task.ref);
 }
+
+export const hasEnded = ({ state }: Pick<FlowView, 'state'>): boolean => state === 'done' || state === 'failed';

@@ -3,13 +3,13 @@
  * state, and name no cause once that state has changed.
  */
 import { t } from '@lingui/core/macro';
-import { dropDetailText } from '../../../diagnosis/words/reasons.ts';
-import type { EndpointView, FlowView } from '../../../protocol/network-view.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { machineNamed, nodeWithId } from '../../state/rows.ts';
-import { withoutIds } from '../canvas/task-names.ts';
+import { serviceNamed } from '../../../../diagnosis/requests/route.ts';
+import { dropDetailText } from '../../../../diagnosis/words/reasons.ts';
+import type { EndpointView, FlowView } from '../../../../protocol/network-view.ts';
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { withoutIds } from '../../../../protocol/task-slot.ts';
+import { machineNamed, nodeWithId } from '../../../state/rows.ts';
 import { openPorts } from './published-ports.ts';
-import { serviceNamed } from './route.ts';
 
 export function closedPortText(snapshot: Snapshot, node: string, { port, protocol }: FlowView['target']): string {
   const machine = machineNamed(snapshot, node);

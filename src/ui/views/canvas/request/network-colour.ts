@@ -1,5 +1,5 @@
-import { networkColour } from '../../look/network-colour.ts';
-import { useCluster } from '../../state/cluster-store.ts';
+import { networkColour } from '../../../look/network-colour.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
 
 /** Returns a function that gives a network, by name, the colour it has in the other views. */
 export function useNetworkColour(): (name: string) => string {

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { Eye, Lock } from 'lucide-react';
 import type { JSX } from 'react';
-import type { Encapsulation, PacketHeader } from '../../../protocol/network-view.ts';
+import type { Encapsulation, PacketHeader } from '../../../../protocol/network-view.ts';
 import { useNetworkColour } from './network-colour.ts';
 
 export function PacketHeaders({

@@ -1,10 +1,9 @@
 /** Short names for the things that a request passes. */
 
 import { t } from '@lingui/core/macro';
-import type { FlowView, Hop, PacketStage } from '../../../protocol/network-view.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { nameOf } from '../../../protocol/task-slot.ts';
-import { withoutIds } from '../canvas/task-names.ts';
+import type { FlowView, Hop, PacketStage } from '../../protocol/network-view.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import { nameOf, withoutIds } from '../../protocol/task-slot.ts';
 
 export const addressOf = (endpoint: string): string => endpoint.replace(/:\d+$/, '');
 export const portOf = (endpoint: string): string => /:(\d+)$/.exec(endpoint)?.[1] ?? '';

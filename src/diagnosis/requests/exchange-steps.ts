@@ -1,0 +1,195 @@
+/** Divides one exchange into all the steps that could be told of it. */
+import type { Hop, PacketHeader } from '../../protocol/network-view.ts';
+import type { Exchange, Instant, Party, Place, RequestStep, StepKind } from '../../protocol/request-story.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import { isAnswered } from './commands.ts';
+import { type Route, routeOf } from './route.ts';
+
+export type Draft = Omit<RequestStep, 'exchange' | 'explainsTunnel' | 'startMs' | 'endMs'>;
+
+type TimedHop = Hop & Instant;
+type Way = RequestStep['way'];
+
+/** `snapshot` is of the exchange's time, and names the tasks that a packet never reached. */
+export function exchangeSteps(exchange: Exchange, snapshot: Snapshot): Draft[] {
+  const hops: readonly TimedHop[] = exchange.flow.hops;
+  const attempts = attemptsOf(hops.filter(({ way }) => way === 'out'));
+  const out = exchange.reused
+    ? [onOpenConnection(exchange, attempts.flat())]
+    : attempts.map((own) => attemptSteps(exchange, own, snapshot));
+  const last = out.at(-1)!;
+  if (exchange.kind === 'lookup' || last.at(-1)?.kind === 'drop') return out.flat();
+  const back = returnStep(
+    exchange,
+    last,
+    hops.filter(({ way }) => way === 'back'),
+  );
+  // The question of a handover or a poll was asked before, and is no part of this request.
+  return exchange.kind === 'request' ? [...out.flat(), back] : [back];
+}
+
+/** A client starts again with the next address of a name, or with a SYN that is balanced afresh. */
+function attemptsOf(hops: readonly TimedHop[]): TimedHop[][] {
+  const attempts: TimedHop[][] = [[]];
+  for (const hop of hops) {
+    if (hop.ruleCode.code === 'rebalance' || hop.ruleCode.code === 'next-address') attempts.push([]);
+    attempts.at(-1)!.push(hop);
+  }
+  return attempts;
+}
+
+function draft(
+  kind: StepKind,
+  sender: Place,
+  way: Way,
+  hops: readonly TimedHop[],
+  when: Instant,
+  more: Partial<Draft>,
+): Draft {
+  const addressed = hops.filter(({ before }) => before.src !== '');
+  return {
+    kind,
+    at: when.at,
+    order: when.order,
+    sender,
+    receiver: null,
+    way,
+    isLost: false,
+    network: null,
+    tunnel: tunnelIn(hops),
+    addresses: addressed[0] ? { before: addressed[0].before, after: addressed.at(-1)!.after } : null,
+    hops,
+    ...more,
+  };
+}
+
+function tunnelIn(hops: readonly Hop[]): Draft['tunnel'] {
+  for (const { ruleCode, encapsulation } of hops) {
+    const rule = ruleCode.code === 'conntrack' ? ruleCode.rule : ruleCode;
+    if (rule.code === 'tunnel' && encapsulation) return { ...encapsulation, from: rule.from, to: rule.to };
+  }
+  return null;
+}
+
+/** Returns the drop that a packet has not got past. Of its repetitions, that is the first. */
+function finalDrop(hops: readonly TimedHop[]): TimedHop | undefined {
+  const last = hops.findLast(({ result }) => result === 'dropped');
+  return (
+    last &&
+    hops.find(({ result, room, machine }) => result === 'dropped' && room === last.room && machine === last.machine)
+  );
+}
+
+function attemptSteps(exchange: Exchange, hops: readonly TimedHop[], snapshot: Snapshot): Draft[] {
+  const { caller, flow, began } = exchange;
+  const route = routeOf(snapshot, { ...flow, state: 'out', hops });
+  const { via, entry, delivery } = route;
+  const receiver = (delivery && exchange.server) ?? receiverOf(route, snapshot);
+  const ingress = via === 'mesh' ? (snapshot.network?.overlays.find((one) => one.ingress)?.name ?? null) : null;
+  const network = ingress ?? hops.find((hop) => hop.room !== 'resolver' && hop.network)?.network ?? null;
+  const steps: Draft[] = [];
+  let [place, told] = [caller, 0];
+  const tellUpTo = (index: number, kind: StepKind, to: Place | null, more: Partial<Draft>): void => {
+    const own = hops.slice(told, index + 1);
+    steps.push(draft(kind, caller, to ? [place, to] : [place], own, own.at(-1) ?? steps.at(-1) ?? began, more));
+    [place, told] = [to ?? place, index + 1];
+  };
+  const passed = (room: Hop['room']): number => hops.findIndex((hop) => hop.room === room && hop.result === 'passed');
+
+  if (hops[0]?.answer) tellUpTo(0, 'lookup', null, { network: hops[0].network ?? null });
+  if (exchange.kind === 'lookup' && told > 0) return steps;
+  const port: Place | null = entry === null ? null : { is: 'port', machine: entry, port: flow.target.port };
+  if (passed('nat') >= 0 && port) tellUpTo(passed('nat'), 'enter', port, {});
+  const balancing = Math.max(passed('ipvs'), passed('snat'));
+  if (balancing >= 0)
+    tellUpTo(balancing, 'balance', { is: 'balancer', machine: hops[balancing]!.machine }, { receiver, network });
+  if (delivery) {
+    tellUpTo(hops.length - 1, 'send', receiver, { receiver, network });
+    return steps;
+  }
+  const drop = finalDrop(hops);
+  const end = drop ?? hops.at(-1);
+  const isLost = end?.room === 'wire';
+  const goal = via === 'port' && flow.target.protocol !== 'icmp' ? port : receiver;
+  const to = end ? placeOfDrop(end, goal, place) : null;
+  tellUpTo(drop ? hops.indexOf(drop) : hops.length - 1, 'drop', to, {
+    receiver,
+    network,
+    isLost: isLost && to !== null,
+  });
+  return steps;
+}
+
+/** Returns where a packet was dropped, or was going when a wire lost it. Null if it has not left `from`. */
+function placeOfDrop({ room, machine, ruleCode }: Hop, goal: Place | null, from: Place): Place | null {
+  if (room === 'resolver' || room === 'client') return null;
+  if (room === 'ipvs') return { is: 'balancer', machine };
+  if (room === 'wire')
+    return goal ?? ('to' in ruleCode && ruleCode.to ? { is: 'node', machine: ruleCode.to } : { is: 'internet' });
+  if (machine === '') return { is: 'internet' };
+  const hasLeftNode = !('machine' in from) || from.machine !== machine;
+  if (hasLeftNode) return goal ?? { is: 'node', machine };
+  return room === 'task' || room === 'app' || goal?.is === 'port' ? goal : null;
+}
+
+function receiverOf({ task, via, entry, attempt, delivery }: Route, { tasks }: Snapshot): Place | null {
+  if (task?.machine) {
+    const [kind, id = ''] = task.ref.split(':');
+    const row = tasks.find((one) => one.id === id);
+    const container = kind === 'container' ? id : row?.containerId || null;
+    return {
+      is: 'container',
+      ...task,
+      machine: task.machine,
+      container,
+      service: row?.serviceId ?? null,
+    } satisfies Party;
+  }
+  if (attempt.some(({ ruleCode }) => ruleCode.code === 'to-internet')) return { is: 'internet' };
+  if (delivery) return { is: delivery.room === 'lb' ? 'balancer' : 'node', machine: delivery.machine };
+  return via === 'port' && entry !== null ? { is: 'node', machine: entry } : null;
+}
+
+function onOpenConnection(exchange: Exchange, hops: readonly TimedHop[]): Draft[] {
+  const { kind, caller, server, reused, delivered, began, flow } = exchange;
+  const entry = hops.find(({ room }) => room === 'nat');
+  const ports: Place[] = entry ? [{ is: 'port', machine: entry.machine, port: flow.target.port }] : [];
+  const way: Way = [caller, ...ports, ...(server ? [server] : [])];
+  const more = { receiver: server, network: reused!.network };
+  if (delivered || kind !== 'request') {
+    const addresses = { before: reused!.sent, after: reused!.received };
+    return [draft('send', caller, way, hops, delivered ?? began, { ...more, addresses })];
+  }
+  const drop = finalDrop(hops);
+  const own = drop ? hops.slice(0, hops.indexOf(drop) + 1) : hops;
+  return [
+    draft('drop', caller, way, own, drop ?? exchange.ended ?? hops.at(-1) ?? began, {
+      ...more,
+      isLost: way.length > 1,
+    }),
+  ];
+}
+
+const swapped = ({ protocol, src, dst }: PacketHeader): PacketHeader => ({ protocol, src: dst, dst: src });
+
+/** The answer takes the question's way back. */
+function returnStep(exchange: Exchange, out: readonly Draft[], hops: readonly TimedHop[]): Draft {
+  const { kind, caller, ended, reused, began } = exchange;
+  const arrival = out.at(-1)!;
+  const [sender = caller, ...rest] = [caller, ...out.flatMap(({ way }) => way.slice(1))].reverse();
+  const more: Partial<Draft> = {
+    receiver: caller,
+    network: arrival.network,
+    ...(reused && { addresses: { before: swapped(reused.received), after: swapped(reused.sent) } }),
+  };
+  if (ended && isAnswered(exchange))
+    return draft(kind === 'handover' || kind === 'poll' ? kind : 'reply', sender, [sender, ...rest], hops, ended, more);
+  const drop = finalDrop(hops);
+  if (drop) {
+    const way: Way = drop.encapsulation ? [sender, ...rest.slice(0, 1)] : [sender, ...rest];
+    return draft('drop', sender, way, hops.slice(0, hops.indexOf(drop) + 1), drop, { ...more, isLost: true });
+  }
+  // The question stays with a server that does not answer.
+  const when = ended ?? { at: exchange.flow.endedAt ?? began.at, order: Number.MAX_SAFE_INTEGER };
+  return draft('drop', caller, [sender], [], when, { receiver: sender, network: arrival.network });
+}

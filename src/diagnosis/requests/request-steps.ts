@@ -1,0 +1,96 @@
+/** Chooses and times the steps of a followed request. A mechanism is explained the first time, and a later call takes one step. */
+import type { Exchange, RequestStep, StepKind } from '../../protocol/request-story.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import { isAnswered, isRejected, isWrite } from './commands.ts';
+import { type Draft, exchangeSteps } from './exchange-steps.ts';
+
+/** How long a step is on screen. A story with many calls shortens them, down to `briefest`, to stay within `story`. */
+const MS = { explained: 3200, call: 2400, briefest: 1200, drop: 5000, recap: 1500, story: 42_000 } as const;
+
+type Told = Draft & { exchange: number };
+
+/** `snapshots` has one for the time of each exchange. */
+export function requestSteps(exchanges: readonly Exchange[], snapshots: readonly Snapshot[]): RequestStep[] {
+  const explained = new Set<StepKind>();
+  const told = exchanges.flatMap((exchange, index): Told[] => {
+    if (!belongs(exchange, exchanges)) return [];
+    const drafts = exchangeSteps(exchange, snapshots[index]!);
+    const hasFailure = drafts.some(({ kind }) => kind === 'drop');
+    const isWorthTelling = ({ kind }: Draft): boolean => {
+      if (index === 0) return true;
+      if (kind === 'reply') return isRejected(exchange);
+      return !isMechanism(kind) || !explained.has(kind) || (kind === 'balance' && hasFailure);
+    };
+    const kept = folded(drafts, isWorthTelling);
+    for (const { kind } of kept) explained.add(kind);
+    return kept.map((step) => ({ ...step, exchange: index }));
+  });
+  told.sort((a, b) => a.order - b.order || b.exchange - a.exchange);
+  return timed([...told, recapAfter(told.at(-1)!, exchanges[0]!)]);
+}
+
+const isMechanism = (kind: StepKind): boolean => kind === 'enter' || kind === 'lookup' || kind === 'balance';
+
+/** A poll's new answer is this request's doing only if the request has written to that server. */
+function belongs(exchange: Exchange, all: readonly Exchange[]): boolean {
+  const { kind, cause, server, began } = exchange;
+  if (cause !== null && !belongs(all[cause]!, all)) return false;
+  const hasWritten = (one: Exchange): boolean =>
+    one.server?.ref === server?.ref && one.began.order < began.order && isWrite(one) && !isRejected(one);
+  return kind !== 'poll' || (isAnswered(exchange) && all.some(hasWritten));
+}
+
+/** A step that is not told becomes the first part of the next one. */
+function folded(drafts: readonly Draft[], isTold: (step: Draft) => boolean): Draft[] {
+  const kept: Draft[] = [];
+  let untold: Draft | null = null;
+  for (const own of drafts) {
+    const step: Draft = untold ? joined(untold, own) : own;
+    untold = isTold(own) ? null : step;
+    if (!untold) kept.push(step);
+  }
+  return kept;
+}
+
+function joined(first: Draft, second: Draft): Draft {
+  const addresses = first.addresses && second.addresses && { ...second.addresses, before: first.addresses.before };
+  return {
+    ...second,
+    way: [...first.way, ...second.way.slice(1)],
+    hops: [...first.hops, ...second.hops],
+    addresses: addresses ?? second.addresses ?? first.addresses,
+  };
+}
+
+const recapAfter = ({ at, order }: Told, { caller, server }: Exchange): Told => ({
+  kind: 'recap',
+  exchange: 0,
+  at,
+  order,
+  sender: caller,
+  receiver: server,
+  way: [caller],
+  isLost: false,
+  network: null,
+  tunnel: null,
+  addresses: null,
+  hops: [],
+});
+
+function timed(steps: readonly Told[]): RequestStep[] {
+  const firstTunnel = steps.find(({ kind, tunnel }) => kind === 'send' && tunnel);
+  const fixed = steps.map((step): number | null => {
+    if (step.kind === 'drop' || step.kind === 'recap') return MS[step.kind];
+    return isMechanism(step.kind) || step === firstTunnel ? MS.explained : null;
+  });
+  const left = MS.story - fixed.reduce((sum: number, ms) => sum + (ms ?? 0), 0);
+  const callMs = Math.max(MS.briefest, Math.min(MS.call, Math.floor(left / fixed.filter((ms) => ms === null).length)));
+  let [endMs, at] = [0, 0];
+  return steps.map((step, index) => {
+    const startMs = endMs;
+    endMs += fixed[index] ?? callMs;
+    // An exchange that has not ended has no time of its own.
+    at = Math.max(at, step.at);
+    return { ...step, at, explainsTunnel: step === firstTunnel, startMs, endMs };
+  });
+}

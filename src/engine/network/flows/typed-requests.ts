@@ -1,0 +1,104 @@
+/** Keeps the user's latest request or lookup for the caption. Like the connection log, this only observes. */
+import { deepEqual } from '../../../lib/deep-equal.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import type { FlowOrigin, FlowView, Hop } from '../../../protocol/network-view.ts';
+import { LOOKUP_FLOW, type TypedRequest } from '../../../protocol/request-story.ts';
+import { seconds } from '../../kernel/time.ts';
+import type { ResolveResult } from '../../runtime/sockets.ts';
+import type { Flow } from './flow-state.ts';
+import { hopRuleText } from './hop-text.ts';
+import { EMPTY_HEADER, viewOf } from './packets.ts';
+import { resolverRule } from './routing.ts';
+
+/** Requests with a longer pause between them are no loop. */
+const LOOP_GAP: Micros = seconds(2.5);
+const MAX_SERVERS = 100;
+
+export interface TypedRequests {
+  latest: TypedRequest | null;
+  /** Tools such as ping look a name up before they open a flow to its address. */
+  lookup: FlowView | null;
+}
+
+/** `outcome` is the HTTP status of an answer, which is 0 for other protocols, or else why there was none. */
+export function noteTyped(typed: TypedRequests, flow: Flow, outcome: number | string, now: Micros): void {
+  const { latest } = typed;
+  const [isAnswered, status] = typeof outcome === 'number' ? [true, outcome] : [false, 0];
+  const hasFailed = !isAnswered || status >= 500;
+  const run =
+    latest && continues(latest, flow) ? latest.run : { since: flow.askedAt, count: 0, failed: 0, answers: [] };
+  const answers = new Map(run.answers);
+  const server = hasFailed ? undefined : flow.ends?.to?.container;
+  if (server && (answers.has(server) || answers.size < MAX_SERVERS))
+    answers.set(server, (answers.get(server) ?? 0) + 1);
+  typed.latest = {
+    ref: { flow: flow.id, sentAt: flow.askedAt },
+    endedAt: now,
+    flow: {
+      ...viewOf(flow, isAnswered ? 'answered' : String(outcome)),
+      state: isAnswered ? 'done' : 'failed',
+      hops: [...earlierLookup(typed, flow), ...flow.hops],
+    },
+    caller: flow.ends?.from?.container ?? null,
+    status,
+    run: { since: run.since, count: run.count + 1, failed: run.failed + Number(hasFailed), answers: [...answers] },
+  };
+}
+
+/** A loop may go round the nodes, but stays with one port, or in a container with one name. */
+function continues({ ref, endedAt, flow: last }: TypedRequest, { origin, target, askedAt }: Flow): boolean {
+  if (ref.flow === LOOKUP_FLOW || askedAt - endedAt > LOOP_GAP || !deepEqual(origin, last.origin)) return false;
+  const isSameHost = target.host === last.target.host || (origin.kind !== 'container' && target.protocol !== 'icmp');
+  return isSameHost && target.port === last.target.port;
+}
+
+/** Returns the hop in which the flow's client has just got the address that it dials. */
+export function earlierLookup({ lookup, latest }: TypedRequests, flow: Flow): readonly Hop[] {
+  const isFresh = latest !== null && flow.openedAt - latest.endedAt <= LOOP_GAP;
+  const isOwn = isFresh && flow.origin.kind === 'container' && deepEqual(lookup?.origin, flow.origin);
+  return isOwn && lookup?.hops[0]?.answer?.includes(flow.target.host) ? lookup.hops : [];
+}
+
+/** A lookup sends no packet through the engine, so it is noted as a flow with the resolver as its only hop. */
+export function noteLookup(
+  typed: TypedRequests,
+  origin: Exclude<FlowOrigin, { kind: 'outside' }>,
+  caller: string | null,
+  answer: ResolveResult,
+  at: Micros,
+): FlowView {
+  const ruleCode = answer.ok
+    ? resolverRule(answer.name, answer)
+    : ({ code: 'dns-unknown', name: answer.name } as const);
+  const hop: Hop = {
+    flow: LOOKUP_FLOW,
+    step: 0,
+    at,
+    way: 'out',
+    machine: origin.machine,
+    room: 'resolver',
+    rule: hopRuleText(ruleCode),
+    ruleCode,
+    before: EMPTY_HEADER,
+    after: EMPTY_HEADER,
+    event: 0,
+    ...(answer.ok
+      ? { result: 'passed', answer: answer.addresses, ...(answer.network !== null && { network: answer.network }) }
+      : { result: 'dropped', reason: 'name not found' }),
+  };
+  const flow: FlowView = {
+    id: LOOKUP_FLOW,
+    origin,
+    target: { host: answer.name, port: 53, protocol: 'udp' },
+    within: null,
+    openedAt: at,
+    endedAt: at,
+    state: answer.ok ? 'done' : 'failed',
+    hops: [hop],
+    outcome: answer.ok ? 'answered' : 'name not found',
+  };
+  const run = { since: at, count: 1, failed: Number(!answer.ok), answers: [] };
+  typed.lookup = flow;
+  typed.latest = { ref: { flow: LOOKUP_FLOW, sentAt: at }, endedAt: at, flow, caller, status: 0, run };
+  return flow;
+}

@@ -1,0 +1,49 @@
+/** Makes the story of a request from replays of its time. The cluster itself does not change. */
+import { requestSteps } from '../../diagnosis/requests/request-steps.ts';
+import type { Micros } from '../../protocol/events.ts';
+import type { RequestRef, RequestStory } from '../../protocol/request-story.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import type { RecordedRun } from '../simulation/recorded-run.ts';
+import { diagnose } from '../simulation/world-diagnosis.ts';
+
+/** Work through a queue or a poll is awaited for this long after the last answer. */
+const AFTERMATH: Micros = 2_000_000;
+/** Longer than TCP tries to connect. */
+const LONGEST: Micros = 150_000_000;
+const SLICE: Micros = 250_000;
+
+export interface RetoldRequest {
+  story: RequestStory;
+  /** The cluster at each step. */
+  snapshots: Snapshot[];
+}
+
+/** Returns null if the run has no such request. */
+export function retellRequest(ref: RequestRef, run: RecordedRun): RetoldRequest | null {
+  if (ref.sentAt > run.end) return null;
+  const tapped = run.replayTo(ref.sentAt - 1);
+  const { world } = tapped;
+  const tap = world.tapRequest(ref);
+  const last = Math.min(run.end, ref.sentAt + LONGEST);
+  const atExchanges: Snapshot[] = [];
+  const hasNewExchange = (): boolean => tap.exchanges.length > atExchanges.length;
+  for (let busyAt = world.now, isOver = false; !isOver; ) {
+    tapped.playTo(Math.min(last, world.now + SLICE), { stopWhen: hasNewExchange });
+    if (tap.isBusy) busyAt = world.now;
+    isOver = !hasNewExchange() && world.now >= Math.min(last, busyAt + AFTERMATH);
+    while (hasNewExchange()) atExchanges.push(world.snapshot());
+  }
+  const { exchanges, isCut } = tap;
+  if (exchanges.length === 0) return null;
+  const story = { ref, exchanges, isCut, steps: requestSteps(exchanges, atExchanges) };
+
+  const plain = run.replayTo(ref.sentAt - 1);
+  const snapshots = story.steps.map(({ at }): Snapshot => {
+    // The caller may be gone within the microsecond in which it gets its answer, as with `docker run --rm`.
+    plain.playTo(Math.max(at - 1, exchanges[0]!.began.at - Number(exchanges[0]!.kind === 'lookup'), plain.world.now));
+    const snapshot = plain.world.snapshot();
+    const { findings } = diagnose(plain.world, snapshot);
+    return { ...snapshot, messages: [], highlights: [], story: null, findings, followed: story };
+  });
+  return { story, snapshots };
+}

@@ -1,0 +1,26 @@
+import type { Micros } from '../../protocol/events.ts';
+import { type RecordedInput, Replayer } from './recording.ts';
+import { restoreWorld, type WorldCheckpoint } from './world.ts';
+
+/** A run that can be played again up to its `end`, without touching the original. */
+export interface RecordedRun {
+  readonly end: Micros;
+  /** Returns a new replay that stands at this time, or at the run's start if that is later. */
+  replayTo(at: Micros): Replayer;
+}
+
+export function recordedRun(
+  inputs: readonly RecordedInput[],
+  end: Micros,
+  startBefore: (at: Micros) => { checkpoint: WorldCheckpoint; inputs: number },
+): RecordedRun {
+  return {
+    end,
+    replayTo(at) {
+      const start = startBefore(at);
+      const replayer = new Replayer(restoreWorld(start.checkpoint), inputs, start.inputs);
+      if (at >= replayer.world.now) replayer.playTo(at);
+      return replayer;
+    },
+  };
+}

@@ -1,0 +1,92 @@
+/** Follows a request as a story on the playhead. */
+import { t } from '@lingui/core/macro';
+import type { ConnectCall } from '../../protocol/network-call.ts';
+import type { RequestRef } from '../../protocol/request-story.ts';
+import { openRequest } from '../state/client-requests.ts';
+import { useCluster } from '../state/cluster-store.ts';
+import { useComparison } from '../state/comparison.ts';
+import { isComparisonFrame } from '../state/is-comparison-frame.ts';
+import { afterSetup } from '../state/setup-hold.ts';
+import { printNote } from '../state/terminal-sessions.ts';
+import { call } from '../state/worker-client.ts';
+import { shownTerminal } from './effects.ts';
+
+/** Long enough for the retransmission after 7 s, which usually gets past a dead task. */
+const TIMEOUT_MS = 8000;
+/** Time is advanced in these steps until the answer is there, and after a POST once more for the work that follows it. */
+const STEP_SECONDS = 0.25;
+const AFTERMATH_SECONDS = 1.25;
+
+/** A story would give an incident's fault away, and the sides of a comparison share one playhead. */
+export function useCanFollow(): boolean {
+  const isWithheld = useCluster(({ withheld }) => withheld !== null);
+  return useComparison(({ active }) => active === null) && !isWithheld && !isComparisonFrame();
+}
+
+/** Plays the story in a view that draws it, or pauses at `ms` of it. If it cannot, the terminal says why, and this returns false. */
+export function followRequest(request: RequestRef, ms?: number): Promise<boolean> {
+  return reported(async () => {
+    const { isFound } = await afterSetup(() => call({ call: 'follow', request, ...(ms !== undefined && { ms }) }));
+    if (!isFound) throw new Error(t`It is not in the history that leads to this moment.`);
+    const { view, setView, select } = useCluster.getState();
+    if (view === 'raft' || view === 'orchestration') setView('cluster');
+    select(null);
+    return true;
+  });
+}
+
+/** Sends a request from outside the cluster, lets just the time pass that it needs, and follows it. A `form` is posted. */
+export function sendAndFollow(host: string, port: number, form = ''): Promise<boolean> {
+  const headers: Record<string, string> = form
+    ? { 'Content-Type': 'application/x-www-form-urlencoded' }
+    : { Accept: '*/*' };
+  const address = port === 80 ? host : `${host}:${port}`;
+  const connect: ConnectCall = {
+    kind: 'connect',
+    target: { host, port, protocol: 'tcp' },
+    request: { protocol: 'http', method: form ? 'POST' : 'GET', path: '/', host: address, headers, body: form },
+    timeoutMs: TIMEOUT_MS,
+  };
+  const command = `curl ${form ? `-d ${form} ` : ''}http://${host}:${port}/`;
+  printNote(shownTerminal(), t`A client outside the cluster runs: ${command}`);
+  return reported(async () => {
+    await stopFollowing();
+    const { now: sentAt } = await call({ call: 'moment' });
+    const result = await withTimePassing(openRequest(connect).result);
+    if (!result) return false;
+    if (form) await call({ call: 'advance', seconds: AFTERMATH_SECONDS });
+    return followRequest({ flow: result.flow, sentAt });
+  });
+}
+
+async function withTimePassing<Result>(pending: Promise<Result>): Promise<Result> {
+  let isSettled = false;
+  const advance = async (): Promise<void> => {
+    while (!isSettled) await call({ call: 'advance', seconds: STEP_SECONDS });
+  };
+  const settle = (): void => {
+    isSettled = true;
+  };
+  const [result] = await Promise.all([pending.finally(settle), advance()]);
+  return result;
+}
+
+function reported(follow: () => Promise<boolean>): Promise<boolean> {
+  const { sessionNumber } = useCluster.getState();
+  return follow().catch((error: unknown) => {
+    const reason = error instanceof Error ? error.message : String(error);
+    if (useCluster.getState().sessionNumber === sessionNumber)
+      printNote(shownTerminal(), t`The request cannot be followed. ${reason}`);
+    return false;
+  });
+}
+
+/** Pauses at this time of the story. */
+export async function seekStory(ms: number): Promise<void> {
+  await call({ call: 'seek-story', ms: Math.max(0, ms) });
+}
+
+/** Returns to the moment from which the request was followed. Time plays if it did then. */
+export async function stopFollowing(): Promise<void> {
+  await call({ call: 'seek-story', ms: null });
+}

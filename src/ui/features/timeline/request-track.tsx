@@ -1,0 +1,87 @@
+/** The track while a request is followed: each of its steps is a chapter, and the playhead moves on the story's clock. */
+import { t } from '@lingui/core/macro';
+import { type JSX, type KeyboardEvent, type PointerEvent, useLayoutEffect, useRef } from 'react';
+import { lengthMs, stepIndexAt, stopOf } from '../../../protocol/request-story.ts';
+import { seekStory } from '../../actions/follow-request.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { type Followed, onStoryTime } from '../../state/followed.ts';
+import { useElementSize } from '../../views/canvas/element-size.ts';
+import { useMeasure } from '../../views/canvas/measure.ts';
+import { chapterLabels } from '../../views/canvas/request/step-labels.ts';
+import { ChapterItem } from './chapter-list.tsx';
+import { CLICK_SLACK } from './track-axis.ts';
+
+export default function RequestTrack({ followed: { story, index } }: { followed: Followed }): JSX.Element {
+  const snapshot = useCluster((state) => state.snapshot!);
+  const [list, size] = useElementSize<HTMLOListElement>();
+  const row = { ...size, measure: useMeasure() };
+  const { steps } = story;
+  const length = lengthMs(story);
+  const playhead = useRef<HTMLDivElement>(null);
+  useLayoutEffect(
+    () => onStoryTime((ms) => playhead.current?.style.setProperty('translate', `${(ms / length) * size.width}px`)),
+    [length, size.width],
+  );
+
+  const drag = useRef<{ from: number; hasMoved: boolean } | null>(null);
+  const msAt = ({ clientX, currentTarget }: PointerEvent): number => {
+    const { left, width } = currentTarget.getBoundingClientRect();
+    return ((clientX - left) / width) * length;
+  };
+  const show = (step: number): void => void seekStory(stopOf(steps[step] ?? steps[index]!));
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const [back, on] = [index - 1, index + 1];
+    const step = { ArrowLeft: back, ArrowDown: back, ArrowRight: on, ArrowUp: on, Home: 0, End: steps.length - 1 }[
+      event.key
+    ];
+    if (step === undefined) return;
+    event.preventDefault();
+    show(step);
+  };
+  return (
+    <>
+      <div
+        role="slider"
+        tabIndex={0}
+        aria-label={t`Playhead`}
+        aria-valuemin={1}
+        aria-valuemax={steps.length}
+        aria-valuenow={index + 1}
+        aria-valuetext={chapterLabels(steps[index]!, snapshot)[0]}
+        className="h-full cursor-pointer touch-none rounded-control outline-offset-0 select-none"
+        onKeyDown={onKeyDown}
+        onPointerDown={(event) => {
+          if (event.button !== 0) return;
+          event.currentTarget.setPointerCapture(event.pointerId);
+          drag.current = { from: event.clientX, hasMoved: false };
+        }}
+        onPointerMove={(event) => {
+          if (!drag.current) return;
+          drag.current.hasMoved ||= Math.abs(event.clientX - drag.current.from) > CLICK_SLACK;
+          if (drag.current.hasMoved) void seekStory(msAt(event));
+        }}
+        onPointerUp={(event) => drag.current?.hasMoved === false && show(stepIndexAt(story, msAt(event)))}
+        onLostPointerCapture={() => {
+          drag.current = null;
+        }}
+      />
+      <ol ref={list} aria-label={t`Steps`} className="track-chapters">
+        {steps.map((step, position) => {
+          const [whole, short] = chapterLabels(step, snapshot);
+          const number = position + 1;
+          return (
+            <ChapterItem
+              key={step.startMs}
+              chapter={{ left: step.startMs / length, width: (step.endMs - step.startMs) / length }}
+              look={step.kind === 'drop' ? 'stuck' : 'step'}
+              row={row}
+              labels={step.kind === 'recap' ? [whole] : [`${number} ${whole}`, `${number} ${short}`, String(number)]}
+              isCurrent={position === index}
+            />
+          );
+        })}
+      </ol>
+      <div ref={playhead} data-transient="" className="track-playhead" />
+    </>
+  );
+}

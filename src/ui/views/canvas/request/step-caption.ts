@@ -1,0 +1,195 @@
+/** The caption of each step of a followed request. */
+import { plural, t } from '@lingui/core/macro';
+import { i18n } from '#i18n';
+import { isAnswered, isPush, isRejected, isWrite } from '../../../../diagnosis/requests/commands.ts';
+import { routeOf } from '../../../../diagnosis/requests/route.ts';
+import { type CaptionText, duration, listOf, say } from '../../../../diagnosis/words/wording.ts';
+import { numberText } from '../../../../lib/number-text.ts';
+import type { Micros } from '../../../../protocol/events.ts';
+import type { Hop } from '../../../../protocol/network-view.ts';
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { type Followed, followedAt } from '../../../state/followed.ts';
+import { dropText, routeText } from './route-text.ts';
+import { answerText, dropIn, lookupOf, placeName } from './step-labels.ts';
+
+export function stepCaption(followed: Followed, snapshot: Snapshot): CaptionText {
+  const { step } = followed;
+  const [sender, receiver] = endsOf(followed, snapshot);
+  switch (step.kind) {
+    case 'enter':
+      return enterText(followed, snapshot);
+    case 'lookup':
+      return lookupText(sender, step.hops[0]!, snapshot);
+    case 'balance':
+      return balanceText(followed, receiver);
+    case 'send':
+      return sendText(followed, snapshot);
+    case 'reply':
+      return replyText(followed, sender, receiver);
+    case 'handover':
+      return say(
+        t`${receiver} takes the item from ${sender}.`,
+        t`It was waiting for one, on a connection that it keeps open.`,
+      );
+    case 'poll':
+      return say(
+        t`${receiver} reads the change from ${sender}.`,
+        t`It keeps repeating its query, and now gets a new answer.`,
+      );
+    case 'drop':
+      return { ...say(dropLead(followed, snapshot), reasonText(followed, snapshot)), isAlarming: true };
+    case 'recap':
+      return recapText(followed, snapshot);
+  }
+}
+
+const endsOf = ({ step: { sender, receiver }, exchange }: Followed, snapshot: Snapshot): [string, string] => [
+  placeName(sender, snapshot),
+  receiver ? placeName(receiver, snapshot) : exchange.flow.target.host,
+];
+
+const spanText = (span: Micros): string =>
+  span < 1e6
+    ? `${numberText(Math.round(span / 100) / 10, i18n.locale)}\u00a0ms`
+    : duration(Math.round(span / 1e5) / 10);
+
+/** Says so if the step begins a new attempt. */
+function retryText({ step, exchange }: Followed): string {
+  const code = step.hops[0]?.ruleCode.code;
+  const delay = spanText(step.at - exchange.began.at);
+  if (code === 'next-address') return t`After ${delay}, the caller tries the name's next address.`;
+  return code === 'rebalance'
+    ? t`TCP has kept retrying. After ${delay}, the first task is no longer in the rotation.`
+    : '';
+}
+
+function enterText(followed: Followed, snapshot: Snapshot): CaptionText {
+  const { step, exchange } = followed;
+  const { port } = exchange.flow.target;
+  const node = step.hops.at(-1)!.machine;
+  const mechanism =
+    routeOf(snapshot, { ...exchange.flow, hops: step.hops }).via === 'mesh'
+      ? t`The routing mesh opens a published port on every node.`
+      : t`This port leads straight to one container, without the routing mesh.`;
+  return say(t`The request enters at ${node}, on port ${port}.`, retryText(followed) || mechanism);
+}
+
+export function lookupText(caller: string, hop: Hop, snapshot: Snapshot): CaptionText {
+  const { name, addresses, isVip } = lookupOf(hop, snapshot);
+  const lead = t`${caller} looks up the name ${name}.`;
+  if (isVip) return say(lead, t`Docker's DNS answers with ${addresses}, the service's virtual IP (VIP).`);
+  return hop.network === undefined
+    ? say(lead, t`It is no name of Docker's, so the host's DNS server answers: ${addresses}.`)
+    : say(lead, t`Docker's DNS answers without a virtual IP, with the address of each container: ${addresses}.`);
+}
+
+function balanceText(followed: Followed, task: string): CaptionText {
+  const { machine: node, candidates = [] } = followed.step.hops.find((hop) => hop.candidates)!;
+  const count = candidates.filter(({ weight }) => weight > 0).length;
+  const turns = plural(count, {
+    one: 'It knows no other task that takes requests for this service.',
+    other: 'It gives each new connection to the next of # tasks.',
+  });
+  return say(t`The load balancer on ${node} picks ${task}.`, retryText(followed) || turns);
+}
+
+function sendText(followed: Followed, snapshot: Snapshot): CaptionText {
+  const { step, exchange, story } = followed;
+  const [sender, receiver] = endsOf(followed, snapshot);
+  const { host } = exchange.flow.target;
+  if (step.receiver?.is === 'internet') return say(t`The request leaves the cluster for ${host}.`);
+  if (step.receiver?.is === 'balancer')
+    return say(
+      t`The ping ends at the load balancer.`,
+      t`It answers for the virtual IP, so this says nothing about the tasks.`,
+    );
+  const way = retryText(followed) || wayText(followed);
+  if (step.exchange === 0) return say(t`The request reaches ${receiver}.`, way);
+  const isDone = isAnswered(exchange) && !isRejected(exchange);
+  if (isDone && isPush(exchange)) {
+    const isTaken = story.exchanges.some(({ cause }) => cause === step.exchange);
+    return say(
+      t`${sender} puts an item into a queue in ${receiver}.`,
+      isTaken ? way : t`No worker was waiting for it.`,
+    );
+  }
+  const isStored = isDone && isWrite(exchange) && exchange.ended?.status === 0;
+  return say(isStored ? t`${sender} writes to ${receiver}.` : t`${sender} calls ${receiver}.`, way);
+}
+
+function wayText({ step }: Followed): string {
+  const { tunnel, network, receiver, explainsTunnel } = step;
+  if (dropIn(step)) return t`A packet was lost on the way, and TCP sent it again.`;
+  if (network === null) return t`It uses no overlay network.`;
+  if (!tunnel) {
+    const node = receiver && 'machine' in receiver ? receiver.machine : '';
+    return t`It stays on ${node}, within the network ${network}.`;
+  }
+  const { from, to } = tunnel;
+  if (!explainsTunnel) return t`The overlay network ${network} carries it from ${from} to ${to}.`;
+  return tunnel.encrypted
+    ? t`On the overlay network ${network}, ${from} wraps (VXLAN) and encrypts the packet for ${to}.`
+    : t`On the overlay network ${network}, ${from} wraps the packet (VXLAN), and ${to} unwraps it.`;
+}
+
+function replyText({ step, exchange }: Followed, sender: string, receiver: string): CaptionText {
+  const answer = answerText(exchange);
+  const back = step.exchange === 0 ? t`The reply takes the same way back.` : t`${receiver} gets this error.`;
+  if (isRejected(exchange))
+    return {
+      ...say(exchange.ended?.status ? t`${sender} answers with ${answer}.` : t`${sender} answers with an error.`, back),
+      isAlarming: true,
+    };
+  if (step.sender.is !== 'container') return say(back);
+  return say(exchange.ended?.status ? t`${sender} answers with ${answer}.` : t`${sender} answers.`, back);
+}
+
+function dropLead(followed: Followed, snapshot: Snapshot): string {
+  const [sender, receiver] = endsOf(followed, snapshot);
+  const drop = dropIn(followed.step);
+  if (!drop) return t`No answer comes from ${receiver}.`;
+  if (drop.room === 'resolver') return t`${sender} gets no address for ${receiver}.`;
+  if (drop.way === 'back') return t`The reply of ${sender} is lost.`;
+  return followed.step.isLost ? t`The packet for ${receiver} is lost.` : t`The call to ${receiver} fails.`;
+}
+
+function reasonText({ step, exchange: { flow, server } }: Followed, snapshot: Snapshot): string {
+  const drop = dropIn(step);
+  const hops = drop ? flow.hops.filter((hop) => hop.step <= drop.step) : flow.hops;
+  const route = routeOf(snapshot, { ...flow, hops });
+  const known = { ...route, task: route.task ?? server };
+  if (drop) return dropText(snapshot, known, drop);
+  return route.status === 'pending' ? t`The caller is still waiting.` : routeText(snapshot, known).explanation;
+}
+
+function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
+  const { steps, exchanges, isCut } = story;
+  const request = exchanges[0]!;
+  const { ended, began, server, flow } = request;
+  const failed = steps.findIndex(({ kind, exchange }) => kind === 'drop' && !isAnswered(exchanges[exchange]!));
+  const failure = failed < 0 ? null : followedAt(story, failed);
+  const reason = failure ? reasonText(failure, snapshot) : '';
+  if (!ended || ended.failure)
+    return { ...say(flow.state === 'failed' ? t`The request failed.` : t`No answer yet.`, reason), isAlarming: true };
+  if (request.kind === 'lookup') return stepCaption(followedAt(story, 0), snapshot);
+  const name = server ? placeName(server, snapshot) : flow.target.host;
+  const [took, answer] = [spanText(ended.at - began.at), answerText(request)];
+  const lead =
+    ended.status >= 400 ? t`${name} answered with ${answer} after ${took}.` : t`${name} answered after ${took}.`;
+  if (failure) {
+    const [caller, host] = [placeName(failure.exchange.caller, snapshot), failure.exchange.flow.target.host];
+    return { ...say(lead, t`The call from ${caller} to ${host} got no answer.`), isAlarming: true };
+  }
+  const reached = steps.flatMap(({ kind, receiver, exchange }) =>
+    exchange > 0 && kind !== 'reply' && kind !== 'drop' && kind !== 'balance' && receiver
+      ? placeName(receiver, snapshot)
+      : [],
+  );
+  const others = listOf([...new Set(reached)]);
+  const rest = others
+    ? t`The request also involved ${others}.`
+    : request.reused
+      ? ''
+      : routeText(snapshot, routeOf(snapshot, flow)).explanation;
+  return { ...say(lead, rest, isCut ? t`Further calls are not shown.` : ''), isAlarming: isRejected(request) };
+}

@@ -1,0 +1,116 @@
+/** The short texts of a followed request: on its packet, and for its chapters. */
+import { t } from '@lingui/core/macro';
+import { commandOf } from '../../../../diagnosis/requests/commands.ts';
+import { dropReasonText } from '../../../../diagnosis/words/reasons.ts';
+import type { Hop } from '../../../../protocol/network-view.ts';
+import type { Exchange, Place, RequestStep } from '../../../../protocol/request-story.ts';
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import type { Followed } from '../../../state/followed.ts';
+import { shortener } from '../task-names.ts';
+
+const LONGEST_CONTENT = 26;
+
+export function placeName(place: Place, { services }: Snapshot): string {
+  if (place.is === 'container') return shortener(services, 0)(place.name);
+  if (place.is === 'balancer') {
+    const node = place.machine;
+    return t`load balancer on ${node}`;
+  }
+  if ('machine' in place) return place.is === 'port' ? `${place.machine}:${place.port}` : place.machine;
+  return place.is === 'client' ? t`Client` : t`Internet`;
+}
+
+export const dropIn = ({ hops }: RequestStep): Hop | undefined => hops.findLast(({ result }) => result === 'dropped');
+
+/** The name that a resolver's hop was asked for, and what it answered. */
+export function lookupOf(
+  { ruleCode, answer = [] }: Hop,
+  { network }: Snapshot,
+): { name: string; addresses: string; isVip: boolean } {
+  return {
+    name: 'name' in ruleCode ? ruleCode.name : '',
+    addresses: answer.length > 3 ? `${answer.slice(0, 2).join(', ')}, …` : answer.join(', '),
+    isVip: network?.balancers.some(({ virtualIp }) => virtualIp === answer[0]) ?? false,
+  };
+}
+
+const cut = (text: string): string =>
+  text.length > LONGEST_CONTENT ? `${text.slice(0, LONGEST_CONTENT - 1).trimEnd()}…` : text;
+
+/** Values are left out, because they can be long or private. */
+export function questionText(exchange: Exchange): string {
+  const { protocol, port } = exchange.flow.target;
+  if (protocol === 'icmp') return 'ping';
+  // The statements before the last only prepare it.
+  const command = commandOf(exchange)
+    .trim()
+    .replace(/^(?:CREATE [^;]*;\s*)+(?=\S)/, '');
+  const table = /^SELECT .*?\b(FROM \w+)/is.exec(command)?.[1];
+  const start = /^(?:AUTH\b|(?:INSERT INTO|DELETE FROM|[A-Z]{3,}\b)(?: [\w/.:-]+)?)/.exec(command)?.[0];
+  return cut(table ? `SELECT … ${table}` : (start ?? `${protocol.toUpperCase()} ${port}`));
+}
+
+export function answerText({ ended, flow }: Exchange): string {
+  if (flow.target.protocol === 'icmp') return t`ping reply`;
+  if (ended?.status) return ended.status === 200 ? '200 OK' : `HTTP ${ended.status}`;
+  return t`reply`;
+}
+
+export interface PacketLabel {
+  sender: string;
+  receiver: string;
+  content: string;
+  network: string;
+  /** Empty if it stays on its node. */
+  tunnel: string;
+}
+
+export function packetLabel({ step, exchange }: Followed, snapshot: Snapshot): PacketLabel {
+  const isLookup = step.hops.at(-1)?.room === 'resolver';
+  const end = step.kind === 'enter' ? step.way.at(-1) : step.receiver;
+  const { network } = step;
+  const [from, to] = [step.tunnel?.from ?? '', step.tunnel?.to ?? ''];
+  const usesHost = !isLookup && new Set(step.way.map((place) => ('machine' in place ? place.machine : ''))).size > 1;
+  return {
+    sender: placeName(step.sender, snapshot),
+    receiver: isLookup ? 'DNS' : end ? placeName(end, snapshot) : exchange.flow.target.host,
+    content: contentOf(step, exchange, snapshot),
+    network:
+      network !== null ? t`on ${network}` : usesHost ? t`on the nodes' network` : isLookup ? '' : t`within the node`,
+    tunnel: step.tunnel ? t`VXLAN: ${from} to ${to}` : '',
+  };
+}
+
+function contentOf(step: RequestStep, exchange: Exchange, snapshot: Snapshot): string {
+  if (step.kind === 'lookup') {
+    const { name, addresses, isVip } = lookupOf(step.hops[0]!, snapshot);
+    return `${cut(name)} = ${isVip ? 'VIP ' : ''}${addresses}`;
+  }
+  if (step.kind === 'drop') {
+    const reason = dropIn(step)?.reason;
+    const name = reason === 'name not found' ? `${cut(exchange.flow.target.host)}: ` : '';
+    return `✕ ${name}${reason ? dropReasonText(reason) : t`no reply`}`;
+  }
+  if (step.kind === 'handover') return t`queued item`;
+  if (step.kind === 'poll') return t`new result`;
+  return step.kind === 'reply' ? answerText(exchange) : questionText(exchange);
+}
+
+/** The whole label first, and then a shorter one. */
+export function chapterLabels({ kind, way, receiver }: RequestStep, snapshot: Snapshot): [string, string] {
+  const end = way.at(-1)!;
+  const name = placeName(receiver ?? end, snapshot);
+  const node = 'machine' in end ? end.machine : '';
+  const labels: Record<typeof kind, [string, string]> = {
+    enter: [t`Enters at ${node}`, node],
+    lookup: [t`Name lookup`, 'DNS'],
+    balance: [t`Picks ${name}`, t`Picks`],
+    send: [t`To ${name}`, name],
+    reply: [t`Reply`, t`Reply`],
+    handover: [t`${name} takes it`, name],
+    poll: [t`${name} reads it`, name],
+    drop: [t`Fails`, '✕'],
+    recap: [t`Recap`, ''],
+  };
+  return labels[kind];
+}

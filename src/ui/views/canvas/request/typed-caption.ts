@@ -1,0 +1,40 @@
+/** The caption after the user's own request: who answered and by which way, or for a loop the spread over the tasks. */
+import { plural, t } from '@lingui/core/macro';
+import { routeOf } from '../../../../diagnosis/requests/route.ts';
+import { type CaptionText, listOf, say } from '../../../../diagnosis/words/wording.ts';
+import { LOOKUP_FLOW, type TypedRequest } from '../../../../protocol/request-story.ts';
+import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { withoutIds } from '../../../../protocol/task-slot.ts';
+import { shortener } from '../task-names.ts';
+import { routeText } from './route-text.ts';
+import { lookupText } from './step-caption.ts';
+
+/** Two requests in a row may be a redirect, or a page and its script. */
+const LOOP_FROM = 3;
+const MOST_NAMED = 6;
+
+export function typedCaption({ ref, flow, caller, status, run }: TypedRequest, snapshot: Snapshot): CaptionText {
+  const [hop] = flow.hops;
+  if (ref.flow === LOOKUP_FLOW && hop?.answer) return lookupText(withoutIds(caller ?? hop.machine), hop, snapshot);
+  if (run.count >= LOOP_FROM && run.answers.length > 0 && flow.target.protocol !== 'icmp')
+    return spreadText(run, snapshot);
+  const route = routeOf(snapshot, { ...flow, serverError: status >= 400 ? status : undefined });
+  const { lead, explanation } = routeText(snapshot, route, caller && withoutIds(caller));
+  return { ...say(lead, explanation), isAlarming: route.status === 'failed' || status >= 400 };
+}
+
+function spreadText({ count, failed, answers }: TypedRequest['run'], { services }: Snapshot): CaptionText {
+  const shorten = shortener(services, 0);
+  const shares = answers
+    .map(([name, times]) => `${shorten(withoutIds(name))}\u00a0×${times}`)
+    .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+  const spread = shares.length > MOST_NAMED ? listOf(shares) : shares.join(', ');
+  const lead =
+    failed > 0
+      ? t`${failed} of ${count} requests failed.`
+      : plural(answers.length, {
+          one: `All ${count} requests went to one container.`,
+          other: `${count} requests were spread over # containers.`,
+        });
+  return { ...say(lead, t`Answers: ${spread}.`), isAlarming: failed > 0 };
+}

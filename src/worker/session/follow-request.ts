@@ -1,0 +1,30 @@
+/** Begins to follow a request of the recording, or of a terminal's copy of a paused moment. */
+
+import { t } from '@lingui/core/macro';
+import { requiredCode } from '../../lib/required-code.ts';
+import { CallError } from '../../protocol/call-error.ts';
+import type { RequestRef } from '../../protocol/request-story.ts';
+import { fieldsOf } from '../../protocol/untrusted.ts';
+import type { SessionContext } from './session-context.ts';
+
+/** Plays its story, or with `ms` pauses there. Returns false if there is no such request. */
+export async function followRequest(session: SessionContext, request: RequestRef, ms?: number): Promise<boolean> {
+  if (session.isLed || session.follower()) throw new CallError(t`A request cannot be followed during a comparison.`);
+  const { retellRequest } = await requiredCode(() => import('../../sandbox/history/retell-request.ts'));
+  const playback = session.current();
+  const { travel, routes } = playback.loaded;
+  const run = request.copyOf === undefined ? travel.run : routes?.copiedRun(request.copyOf);
+  const retold = run && retellRequest(request, run);
+  if (retold) playback.follow(retold, ms);
+  return Boolean(retold);
+}
+
+/** Follows the request that a link names. Without a valid one, the link shows its moment. */
+export async function followSaved(session: SessionContext, place: unknown): Promise<void> {
+  const { request, ms } = fieldsOf(place);
+  const { flow, sentAt } = fieldsOf(request);
+  if (isAmount(flow) && isAmount(sentAt) && isAmount(ms))
+    await followRequest(session, { flow, sentAt: Math.floor(sentAt) }, ms);
+}
+
+const isAmount = (value: unknown): value is number => Number.isFinite(value) && (value as number) >= 0;
