@@ -36,3 +36,12 @@ export interface RequestHistory {
 export const NO_REQUESTS: RequestHistory = { interval: 500_000, groups: [] };
 
 export const intervalOf = ({ first }: RequestGroup, interval: Micros): number => Math.floor(first.sentAt / interval);
+
+/** A failure counts as recent for this long after its request was sent. */
+const RECENT: Micros = 45_000_000;
+
+/** Returns a request that has failed shortly before `now`. */
+export function recentFailure(groups: readonly RequestGroup[], now: Micros): PastRequest | null {
+  const failed = groups.findLast(({ outcome, first }) => outcome === 'failed' && first.endedAt <= now)?.first;
+  return failed && now - failed.sentAt < RECENT ? failed : null;
+}

@@ -1,7 +1,8 @@
 /** Decides whether the user's own request takes the caption from what `chooseCaption` has chosen. */
+import type { Finding } from '../../protocol/finding.ts';
 import type { TypedRequest } from '../../protocol/request-story.ts';
 import { TRAITS } from '../findings/finding-traits.ts';
-import type { CaptionChoice } from './caption-choice.ts';
+import { type CaptionChoice, effectsOf } from './caption-choice.ts';
 
 /** A problem that the request did not meet returns to the caption after this time. */
 const BEFORE_PROBLEM = 12_000_000;
@@ -24,3 +25,6 @@ export function requestShare(choice: CaptionChoice, typed: TypedRequest, now: nu
   if (hasFailed || finding.since >= run.since) return hasFailed || finding.severity === 'note' ? 'offered' : null;
   return finding.severity === 'note' || now - run.since < BEFORE_PROBLEM ? 'told' : null;
 }
+
+export const failsRequests = (finding: Finding, findings: readonly Finding[]): boolean =>
+  [finding, ...effectsOf(finding, findings)].some(({ code }) => TRAITS[code].harm === 'requests');

@@ -49,7 +49,7 @@ function StoryCaption({ count }: { count: ReactNode }) {
         </div>
         <div className="flex items-center justify-end gap-1 @max-[640px]:min-h-9 phone:min-h-11!">
           {offer && parts && <parts.FollowButton offer={offer} />}
-          {story && parts && !(offer && story.phase.is === 'recap') && <parts.StoryButtons story={story} />}
+          {story && parts && !(offer === 'typed' && story.phase.is === 'recap') && <parts.StoryButtons story={story} />}
           <div className="flex items-center @max-[640px]:-order-1 @max-[640px]:mr-auto">
             {text.why && <WhyButton subject={text.why} />}
             {isSimulated && <StepByStepToggle />}

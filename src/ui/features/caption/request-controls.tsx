@@ -1,7 +1,9 @@
 /** The caption's buttons for requests: the offer to follow one, and the way back from its story. */
+
 import { t } from '@lingui/core/macro';
 import { RotateCcw, Route } from 'lucide-react';
 import { type JSX, useEffect } from 'react';
+import { recentFailure } from '../../../protocol/request-history.ts';
 import { onClicker } from '../../actions/clicker.ts';
 import { followRequest, seekStory, useCanFollow } from '../../actions/follow-request.ts';
 import { stepBeat } from '../../actions/step-by-step.ts';
@@ -9,19 +11,19 @@ import { lookAt, setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { followedIn } from '../../state/followed.ts';
+import { useRequestHistory } from '../../state/request-history.ts';
 
 export type RequestOffer = 'typed' | 'failed';
 
 export function FollowButton({ offer }: { offer: RequestOffer }): JSX.Element | null {
-  const follow = (): void => {
-    const { typedRequest, network } = useCluster.getState().snapshot!;
-    const failed = network?.failedSample;
-    const request = offer === 'typed' ? typedRequest?.ref : failed && { flow: failed.id, sentAt: failed.openedAt };
-    if (request) void followRequest(request);
-  };
-  if (!useCanFollow()) return null;
+  const request = useCluster(({ snapshot }) =>
+    offer === 'typed'
+      ? snapshot?.typedRequest?.ref
+      : recentFailure(useRequestHistory.getState().groups, snapshot?.now ?? 0),
+  );
+  if (!useCanFollow() || !request) return null;
   return (
-    <Button variant="primary" icon={Route} onClick={follow}>
+    <Button variant="primary" icon={Route} onClick={() => void followRequest(request)}>
       {offer === 'typed' ? t`Follow this request` : t`Follow a failed request`}
     </Button>
   );

@@ -4,7 +4,6 @@ import { t } from '@lingui/core/macro';
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { type CaptionChoice, chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
-import { TRAITS } from '../../../diagnosis/findings/finding-traits.ts';
 import { type CaptionText, say } from '../../../diagnosis/words/wording.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Finding } from '../../../protocol/finding.ts';
@@ -40,12 +39,10 @@ interface Told {
   offer?: RequestOffer;
 }
 
-/** A failed request of the clients is offered for this long. */
-const FAILURE_TIME: Micros = 30_000_000;
-
 /** `parts` is null until they have been loaded. */
 export function useCaption(parts: StoryParts | null): Told {
-  const choice = chooseCaption(useShownStory(), useFindings());
+  const findings = useFindings();
+  const choice = chooseCaption(useShownStory(), findings);
   const told = useClusterCaption(choice, parts);
   const followed = useFollowed();
   const since = useGuide((state) => state.stepBeganAt) ?? 0;
@@ -53,19 +50,15 @@ export function useCaption(parts: StoryParts | null): Told {
     !withheld && snapshot?.typedRequest && snapshot.typedRequest.ref.sentAt >= since ? snapshot.typedRequest : null,
   );
   const share = useCluster(({ snapshot }) => typed && parts?.requestShare(choice, typed, snapshot!.now));
-  const hasFailure = useCluster(({ snapshot }) => {
-    const failedAt = snapshot?.network?.failedSample?.endedAt;
-    return failedAt !== undefined && snapshot!.now - failedAt < FAILURE_TIME;
-  });
   const { snapshot } = useCluster.getState();
   if (!parts || !snapshot) return told;
   if (followed) return { text: parts.stepCaption(followed, snapshot), story: null };
   if (typed && (share === 'told' || (share && !told.text.lead)))
     return { text: parts.typedCaption(typed, snapshot), story: null, offer: 'typed' };
   if (share) return { ...told, offer: 'typed' };
-  const isAboutClients =
-    choice.is === 'finding' && TRAITS[choice.finding.code].harm === 'requests' && told.text.lead !== '';
-  return hasFailure && isAboutClients ? { ...told, offer: 'failed' } : told;
+  return told.text.lead === '' || choice.is !== 'finding' || !parts.failsRequests(choice.finding, findings)
+    ? told
+    : { ...told, offer: 'failed' };
 }
 
 function useClusterCaption(choice: CaptionChoice, parts: StoryParts | null): Told {

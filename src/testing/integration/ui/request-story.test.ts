@@ -1,0 +1,160 @@
+/** What is told of a followed request, and how its story behaves on the playhead. */
+
+import { describe, expect, test } from 'vitest';
+import { chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
+import { requestShare } from '../../../diagnosis/caption/request-choice.ts';
+import { recentFailure } from '../../../protocol/request-history.ts';
+import { lengthMs, stopOf } from '../../../protocol/request-story.ts';
+import { followedAt, followedIn } from '../../../ui/state/followed.ts';
+import { stepCaption } from '../../../ui/views/canvas/request/step-caption.ts';
+import { typedCaption } from '../../../ui/views/canvas/request/typed-caption.ts';
+import { example, follow, stepSnapshots } from '../../fixtures/worker/following.ts';
+
+const plain = ({ lead, rest }) => `${lead} ${rest}`.replaceAll('\u00a0', ' ').trim();
+const kindsOf = ({ steps }) => steps.map(({ kind }) => kind).join(' ');
+const captionsOf = async (viewer) =>
+  (await stepSnapshots(viewer)).map((one, index) => plain(stepCaption(followedAt(one.followed, index), one)));
+const shareOf = ({ snapshot: { story, findings, typedRequest, now } }) =>
+  requestShare(chooseCaption(story, findings), typedRequest, now);
+const saved = async (viewer) => {
+  const { at, hash, inputs } = await viewer.call({ call: 'share', lens: 'cluster' });
+  return { at, hash, inputs };
+};
+
+describe('the steps', () => {
+  test('of a vote lead through the queue to the result, within 30 s', async () => {
+    const viewer = await example('voting-app');
+    const story = await follow(viewer, 'curl -d vote=a node2');
+    expect(kindsOf(story)).toBe('enter balance send lookup send handover send reply poll recap');
+    expect((await captionsOf(viewer)).join('\n')).toMatch(
+      /enters at node2.*wraps the packet.*virtual IP.*queue in redis.1.*worker.1 takes.*writes to db.1.*result.1 reads/s,
+    );
+    await viewer.call({ call: 'follow', request: story.ref });
+    const began = viewer.wallMs;
+    await viewer.until(() => !viewer.time.playing);
+    expect(followedIn(viewer).step.kind).toBe('recap');
+    expect(viewer.wallMs - began).toBeLessThan(30_000);
+  });
+
+  test("of the shop's page explain each mechanism once, within 45 s", async () => {
+    const story = await follow(await example('microservices'), 'curl localhost');
+    expect(kindsOf(story)).toBe(`enter balance send lookup ${'send '.repeat(7)}reply recap`);
+    expect(story.steps.filter(({ explainsTunnel }) => explainsTunnel)).toHaveLength(1);
+    expect(lengthMs(story)).toBeLessThan(45_000);
+  });
+
+  test("of a container's tools say what a name leads to", async () => {
+    const viewer = await example('voting-app');
+    const { containerId, machine } = viewer.snapshot.tasks.find(({ serviceName }) => serviceName === 'vote');
+    for (const [tool, kinds, text] of [
+      ['nslookup redis', 'lookup recap', /virtual IP/],
+      ['ping -c 2 redis', 'lookup send reply recap', /says nothing about the tasks/],
+      ['curl reddis', 'drop recap', /no service has that name/],
+      ['curl db', 'drop recap', /db is on backend, but vote.\d is on frontend/],
+      ['curl redis', 'lookup balance drop recap', /no process there listened on port 80/],
+    ]) {
+      const command = `docker run --rm --network container:${containerId} nicolaka/netshoot ${tool}`;
+      expect(kindsOf(await follow(viewer, command, machine)), tool).toBe(kinds);
+      expect((await captionsOf(viewer)).at(-1)).toMatch(text);
+    }
+  });
+
+  test('end where a host-mode port or a closed 4789 drops the packet', async () => {
+    const viewer = await example('3+2');
+    const ports = '-p 81:80 -p mode=host,published=82,target=80';
+    await viewer.run(`docker service create --name one --constraint node.hostname==node5 ${ports} nginx`);
+    await viewer.fault({ kind: 'port-close', machine: 'node5', port: 4789, protocol: 'udp' });
+    for (const [address, kinds, text] of [
+      ['node5:82', 'enter send reply recap', /without the routing mesh/],
+      ['node4:82', 'drop recap', /host mode, and node4 runs no task/],
+      ['node2:81', 'enter balance drop recap', /blocks port 4789\/udp on node5/],
+    ]) {
+      expect(kindsOf(await follow(viewer, `curl -m 4 ${address}`))).toBe(kinds);
+      expect((await captionsOf(viewer)).at(-1)).toMatch(text);
+    }
+  });
+
+  test('show a dead backend, and the retry that gets past it', async () => {
+    const viewer = await example('first-swarm');
+    await viewer.kill('node4');
+    const untilSlow = 'a=$(date +%s); curl -s node2; [ $(date +%s) -gt $((a+2)) ] && break';
+    const story = await follow(viewer, `for i in $(seq 12); do ${untilSlow}; done`);
+    expect(kindsOf(story)).toBe('enter balance drop enter balance send reply recap');
+    expect((await captionsOf(viewer)).join('\n')).toMatch(/node4 is powered off.*TCP has kept retrying/s);
+  });
+
+  test("of a client's failed request end at the dead node", async () => {
+    const viewer = await example('first-swarm');
+    await viewer.kill('node4');
+    await viewer.call({ call: 'advance', seconds: 30 });
+    await viewer.call({ call: 'follow', request: recentFailure(viewer.requests, viewer.snapshot.now), ms: 0 });
+    expect((await captionsOf(viewer)).at(-1)).toMatch(/^The request failed\..*node4 is powered off/);
+  });
+});
+
+describe('following', () => {
+  test('changes nothing, steps both ways, and ends at now', async () => {
+    const viewer = await example('first-swarm');
+    const { steps } = await follow(viewer, 'curl node3');
+    const before = await saved(viewer);
+    for (const [direction, index] of [
+      ['next', 1],
+      ['next', 2],
+      ['previous', 1],
+    ]) {
+      await viewer.call({ call: 'step-beat', direction });
+      expect(viewer.time.storyMs).toBe(stopOf(steps[index]));
+    }
+    viewer.setTime({ playing: true });
+    await viewer.until(() => viewer.time.storyMs === steps.at(-1).endMs);
+    await viewer.call({ call: 'look', target: 'now' });
+    expect(viewer).toMatchObject({
+      snapshot: { followed: null, now: before.at },
+      time: { playing: false, newest: null },
+    });
+    expect(await saved(viewer)).toEqual(before);
+  });
+
+  test('ends with a command or a fault, which starts no branch', async () => {
+    const viewer = await example('first-swarm');
+    for (const act of [() => viewer.type('docker node ls'), () => viewer.kill('node5')]) {
+      await follow(viewer, 'curl node3');
+      await act();
+      await viewer.until(() => !viewer.snapshot.followed);
+      expect(viewer).toMatchObject({ branches: 1, time: { newest: null } });
+    }
+  });
+
+  test('works for a request that was typed in paused time', async () => {
+    const viewer = await example('blog');
+    const before = await saved(viewer);
+    viewer.type('curl node2:3001');
+    await viewer.until(() => Boolean(viewer.snapshot.typedRequest));
+    await viewer.call({ call: 'follow', request: viewer.snapshot.typedRequest.ref, ms: 0 });
+    expect(kindsOf(viewer.snapshot.followed)).toBe('enter balance send lookup send reply recap');
+    expect(await saved(viewer)).toEqual(before);
+  });
+
+  test('an unknown request is refused', async () => {
+    const viewer = await example('first-swarm');
+    expect(await viewer.call({ call: 'follow', request: { flow: 1e6, sentAt: 0 } })).toMatchObject({ isFound: false });
+    expect(viewer.time.storyMs).toBeUndefined();
+  });
+});
+
+test('a loop gets its spread, and never takes the caption from an election', async () => {
+  const viewer = await example('first-swarm');
+  await viewer.run('for i in $(seq 12); do curl -s node2; done', 'node4');
+  expect(plain(typedCaption(viewer.snapshot.typedRequest, viewer.snapshot))).toMatch(
+    /^12 requests were spread over 6 .*web.6 ×\d/,
+  );
+  expect(shareOf(viewer)).toBe('told');
+  viewer.type('while true; do curl -s -m 1 node2; sleep 1; done', 'node4');
+  await viewer.kill('node1');
+  const shares = new Set();
+  for (let second = 0; second < 60; second++) {
+    await viewer.call({ call: 'advance', seconds: 1 });
+    if (viewer.story) shares.add(`${chooseCaption(viewer.story, viewer.snapshot.findings).is} ${shareOf(viewer)}`);
+  }
+  expect([...shares]).toEqual(['story null']);
+});
