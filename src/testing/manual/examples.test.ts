@@ -1,15 +1,18 @@
 /** Runs the manual's examples. Those of lessons, talks, images and the package are run beside their own tests. */
 import { readdirSync, readFileSync } from 'node:fs';
+import { Lexer, walkTokens } from 'marked';
 import { expect, test } from 'vitest';
 import { createSwarm } from '../../node/library/index.ts';
-import { markdown } from '../../tooling/manual/markdown.mjs';
 
 const read = (file) => readFileSync(file, 'utf8');
-const blocks = (page, language) =>
-  markdown
-    .parse(read(`docs/${page}.md`), {})
-    .filter(({ type, info }) => type === 'fence' && info === language)
-    .map(({ content }) => content);
+
+function blocks(page: string, language: string): string[] {
+  const found: string[] = [];
+  walkTokens(Lexer.lex(read(`docs/${page}.md`)), (token) => {
+    if (token.type === 'code' && token.lang === language) found.push(`${token.text}\n`);
+  });
+  return found;
+}
 
 /** Runs each line of a block, and returns what they print. Each must succeed. */
 async function run(swarm, host, block) {

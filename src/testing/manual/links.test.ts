@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import { expect, test } from 'vitest';
-import { markdown, sectionsOf } from '../../tooling/manual/markdown.mjs';
+import { renderMarkdown, sectionsOf } from '../../tooling/manual/markdown.mjs';
 import { renderManual } from '../../tooling/manual/render-manual.mjs';
 import { manualPassages } from '../../tooling/search/manual-passages.mjs';
 import { MANUAL_PAGES } from '../../ui/state/manual.ts';
@@ -78,8 +78,8 @@ test('the guides name only controls that the page has', () => {
     'hosting',
   ];
   const unknown = guides.flatMap((name) =>
-    [...markdown.render(read(`docs/${name}.md`)).matchAll(/<strong>(.*?)<\/strong>/g)]
-      .flatMap(([, path]) => path.split(' &gt; '))
+    [...renderMarkdown(read(`docs/${name}.md`)).matchAll(/<strong>(.*?)<\/strong>/g)]
+      .flatMap(([, path]) => path.replaceAll('&#39;', "'").split(' &gt; '))
       .filter((label) => !texts.has(label))
       .map((label) => `${name}: ${label}`),
   );

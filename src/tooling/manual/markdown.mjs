@@ -1,8 +1,7 @@
 // Renders the Markdown in `docs` with GitHub's anchors, so that one link works both in the repository and on the site.
 import { posix } from 'node:path';
-import { slug } from 'github-slugger';
-import MarkdownIt from 'markdown-it';
-import anchor from 'markdown-it-anchor';
+import Slugger, { slug } from 'github-slugger';
+import { Marked, Renderer } from 'marked';
 
 /** The address of `npm start`. A link to it stands for the page beside the manual. */
 const PRODUCT = 'http://localhost:5173/';
@@ -13,41 +12,63 @@ const PROSE_LENGTH = 24;
 const CODE_LINES = 6;
 
 /**
- * @typedef {import('markdown-it').Token} Token
- * @typedef {{ id: string, tag: string, title: string, parts: string[], links: { href: string, text: string }[], terms: Term[] }} Section
+ * @typedef {import('marked').Token} Token
+ * @typedef {import('marked').Tokens.TableCell} Cell
+ * @typedef {{ href: string, text: string }} Link
+ * @typedef {{ id: string, tag: string, title: string, parts: string[], links: Link[], terms: Term[] }} Section
  * @typedef {{ id: string, title: string, text: string }} Term
  */
 
-export const markdown = new MarkdownIt().use(anchor, {
-  slugify: slug,
-  tabIndex: false,
-  permalink: anchor.permalink.headerLink(),
+/** A `<placeholder>`, an address in a sentence and a `~` are plain text. */
+const markdown = new Marked({
+  tokenizer: { html: () => undefined, tag: () => undefined, url: () => undefined, del: () => undefined },
 });
 
-const { rules } = markdown.renderer;
-rules.link_open = (tokens, index, options, _, renderer) => {
-  const link = tokens[index];
-  link?.attrSet('href', siteAddress(String(link.attrGet('href') ?? '')));
-  return renderer.renderToken(tokens, index, options);
-};
-// Wide tables and code scroll sideways, which a keyboard can do only if they take the focus.
-rules.table_open = () => '<div class="table" tabindex="0"><table>';
-rules.table_close = () => '</table></div>';
-// The page links each finding to its row in a table of codes, and the search each term to its definition.
-rules.tr_open = (tokens, index) => {
-  const code = /^`([a-z-]+)`$/.exec(tokens[index + 2]?.content ?? '')?.[1];
-  const id = code && firstHeading(tokens, index) === 'Code' ? code : termAt(tokens, index)?.id;
-  return id ? `<tr id="${id}">` : '<tr>';
-};
-rules.td_open = (tokens, index, options, _, renderer) => {
-  const start = tokens.slice(0, index).findLastIndex(({ type }) => type === 'tr_open');
-  const end = tokens.findIndex(({ type }, at) => at > index && type === 'tr_close');
-  const longest = Math.max(PROSE_LENGTH, ...tokens.slice(start, end).map(({ content }) => content.length));
-  if (tokens[index + 1]?.content.length === longest) tokens[index]?.attrSet('class', 'prose');
-  return renderer.renderToken(tokens, index, options);
-};
-const { fence } = rules;
-rules.fence = (...args) => fence?.(...args).replace('<pre', '<pre tabindex="0"') ?? '';
+/** @type {(source: string) => string} */
+export const renderMarkdown = (source) => markdown.parse(source, { async: false, renderer: new PageRenderer() });
+
+/** Wide tables and code scroll sideways, which a keyboard can do only if they take the focus. */
+class PageRenderer extends Renderer {
+  #slugger = new Slugger();
+
+  /** @override @param {import('marked').Tokens.Heading} heading */
+  heading({ depth, tokens }) {
+    const id = this.#slugger.slug(textOf(tokens));
+    return `<h${depth} id="${id}"><a class="header-anchor" href="#${id}">${this.parser.parseInline(tokens)}</a></h${depth}>\n`;
+  }
+
+  /** @override @param {import('marked').Tokens.Link} link */
+  link(link) {
+    return super.link({ ...link, href: siteAddress(link.href) });
+  }
+
+  /** @override @param {import('marked').Tokens.Code} code */
+  code(code) {
+    return super.code(code).replace('<pre', '<pre tabindex="0"');
+  }
+
+  /** @override @param {import('marked').Tokens.Table} table */
+  table({ header, rows }) {
+    const head = header.map((cell) => this.tablecell(cell)).join('');
+    const body = rows.map((row) => this.#row(header, row)).join('');
+    return `<div class="table" tabindex="0"><table><thead>\n<tr>${head}</tr>\n</thead>\n<tbody>\n${body}</tbody>\n</table></div>`;
+  }
+
+  /**
+   * The page links each finding to its row in a table of codes, and the search each term to its definition.
+   * @param {Cell[]} header
+   * @param {Cell[]} row
+   */
+  #row(header, row) {
+    const id = header[0]?.text === 'Code' ? /^`([a-z-]+)`$/.exec(row[0]?.text ?? '')?.[1] : termOf(header, row)?.id;
+    const longest = Math.max(PROSE_LENGTH, ...row.map(({ text }) => text.length));
+    const cells = row.map((cell) => {
+      const html = this.tablecell(cell);
+      return cell.text.length === longest ? html.replace('<td', '<td class="prose"') : html;
+    });
+    return `<tr${id ? ` id="${id}"` : ''}>${cells.join('')}</tr>\n`;
+  }
+}
 
 /**
  * Returns the path in the repository of a link's target, or null if it is not a file outside `docs`.
@@ -76,71 +97,74 @@ export function siteAddress(href) {
 export function sectionsOf(source) {
   /** @type {Section[]} */
   const sections = [];
-  const tokens = markdown.parse(source, {});
-  for (const [index, token] of tokens.entries()) {
-    if (token.type === 'heading_open')
-      sections.push({
-        id: String(token.attrGet('id') ?? ''),
-        tag: token.tag,
-        title: '',
-        parts: [],
-        links: [],
-        terms: [],
-      });
+  const slugger = new Slugger();
+  for (const block of blocksOf(markdown.lexer(source))) {
     const section = sections.at(-1);
-    if (!section) throw new Error(`A page of the manual must begin with a heading: ${source.slice(0, 60)}`);
-    const term = token.type === 'tr_open' && termAt(tokens, index);
-    if (term) section.terms.push(term);
-    if (section.title === '') section.title = textOf(token);
-    else if (token.content !== '' && tokens[index - 1]?.type !== 'th_open') {
-      const isNextCell = tokens[index - 2]?.type === 'td_close';
-      const before = isNextCell || token.type === 'fence' ? section.parts.splice(-1) : [];
-      section.parts.push([...before, quotedTextOf(token)].join(isNextCell ? ' · ' : '\n'));
-      section.links.push(...linksIn(token.children ?? []));
-    }
+    if (block.type === 'heading') {
+      const title = textOf(block.tokens);
+      sections.push({ id: slugger.slug(title), tag: `h${block.depth}`, title, parts: [], links: [], terms: [] });
+    } else if (section) addBlock(section, block);
+    else throw new Error(`A page of the manual must begin with a heading: ${source.slice(0, 60)}`);
   }
   return sections;
 }
 
 /**
- * Returns the heading of the first column, for a row of a table.
+ * Replaces lists and quotes with the blocks in them.
  * @param {Token[]} tokens
- * @param {number} row
+ * @returns {import('marked').MarkedToken[]}
  */
-function firstHeading(tokens, row) {
-  return tokens[tokens.slice(0, row).findLastIndex(({ type }) => type === 'thead_open') + 3]?.content;
+function blocksOf(tokens) {
+  return /** @type {import('marked').MarkedToken[]} */ (tokens).flatMap((token) => {
+    if (token.type === 'list') return token.items.flatMap((item) => blocksOf(item.tokens));
+    if (token.type === 'blockquote') return blocksOf(token.tokens);
+    return token.type === 'space' ? [] : [token];
+  });
+}
+
+/**
+ * @param {Section} section
+ * @param {import('marked').MarkedToken} block
+ */
+function addBlock({ parts, links, terms }, block) {
+  if (block.type === 'code') {
+    // Code belongs to the text that introduces it.
+    parts.push([...parts.splice(-1), ...block.text.trim().split('\n').slice(0, CODE_LINES).map(quoted)].join('\n'));
+  } else if (block.type === 'table') {
+    for (const row of block.rows) parts.push(row.flatMap(({ tokens }) => textOf(tokens, quoted) || []).join(' · '));
+    terms.push(...block.rows.flatMap((row) => termOf(block.header, row) ?? []));
+  } else if ('tokens' in block) parts.push(textOf(block.tokens, quoted));
+  markdown.walkTokens([block], (token) => {
+    if (token.type === 'link' || token.type === 'image') links.push({ href: token.href, text: textOf(token.tokens) });
+  });
 }
 
 /**
  * Returns the term that a row defines, or null if it is not in a table of terms.
- * @param {Token[]} tokens
- * @param {number} row
+ * @param {Cell[]} header
+ * @param {Cell[]} row
  * @returns {Term | null}
  */
-function termAt(tokens, row) {
-  const [term, meaning] = [tokens[row + 2], tokens[row + 5]];
-  if (!term || !meaning || tokens[row + 1]?.type !== 'td_open' || firstHeading(tokens, row) !== 'Term') return null;
-  return { id: `term-${slug(textOf(term))}`, title: textOf(term), text: textOf(meaning) };
+function termOf(header, [term, meaning]) {
+  if (header[0]?.text !== 'Term' || !term || !meaning) return null;
+  const title = textOf(term.tokens);
+  return { id: `term-${slug(title)}`, title, text: textOf(meaning.tokens) };
 }
 
-/** @param {Token} token */
-const textOf = (token) => token.children?.map(plainText).join('') ?? token.content;
+/** @type {(code: string) => string} */
+const quoted = (code) => `\`${code.replaceAll('`', '')}\``;
 
-/** @param {Token} token */
-function quotedTextOf(token) {
-  /** @type {(code: string) => string} */
-  const quoted = (code) => `\`${code.replaceAll('`', '')}\``;
-  if (!token.children) return token.content.trim().split('\n').slice(0, CODE_LINES).map(quoted).join('\n');
-  return token.children.map((one) => (one.type === 'code_inline' ? quoted(one.content) : plainText(one))).join('');
-}
-
-/** @param {Token} token */
-const plainText = (token) => (token.type === 'softbreak' ? ' ' : token.content);
-
-/** @param {Token[]} tokens */
-function linksIn(tokens) {
-  return tokens.flatMap((token, index) => {
-    const href = token.attrGet('href') ?? token.attrGet('src');
-    return href === null ? [] : [{ href: String(href), text: tokens[index + 1]?.content ?? '' }];
+/**
+ * Returns inline Markdown as one line of plain text.
+ * @param {Token[]} tokens
+ * @param {(code: string) => string} writeCode
+ * @returns {string}
+ */
+function textOf(tokens = [], writeCode = (code) => code) {
+  const texts = tokens.map((token) => {
+    if (token.type === 'codespan') return writeCode(token.text);
+    if ('tokens' in token) return textOf(token.tokens, writeCode);
+    return 'text' in token ? token.text.replaceAll(/ *\n */g, ' ') : ' ';
   });
+  return texts.join('');
 }
