@@ -93,6 +93,32 @@ test('every view exports as PNG and SVG @long', async ({ swarm }) => {
   }
 });
 
+test('an SVG image looks the same in a window of another size @long', async ({ swarm, context }) => {
+  await swarm.open();
+  await swarm.page.getByRole('button', { name: 'Share this moment' }).click();
+  const { text } = await saved(swarm.page, 'SVG image');
+  const viewer = await context.newPage();
+  await viewer.route('**/view.svg', (route) => route.fulfill({ contentType: 'image/svg+xml', body: text }));
+  await viewer.goto('view.svg');
+  await viewer.setViewportSize({ width: 400, height: 400 });
+  const buttonSizes = (page: Page): Promise<number[][]> =>
+    page.locator('#stage button').evaluateAll((all) => all.map((one) => [one.clientWidth, one.clientHeight]));
+  await expect.poll(() => buttonSizes(viewer)).toEqual(await buttonSizes(swarm.page));
+});
+
+test('an image has the positions of the marks while time runs @long', async ({ swarm, page }) => {
+  await swarm.openRunning();
+  await page.getByRole('button', { name: 'Share this moment' }).click();
+  const transformsIn = (svg: string): string[] => {
+    const image = new DOMParser().parseFromString(svg, 'image/svg+xml');
+    return [...image.querySelectorAll<HTMLElement>('[data-marks] > div')].map(({ style }) => style.transform);
+  };
+  // Only a gliding mark has a matrix, and some moments have none.
+  await expect
+    .poll(async () => page.evaluate(transformsIn, (await saved(page, 'SVG image')).text))
+    .toContainEqual(expect.stringContaining('matrix('));
+});
+
 test('the canvas of a large cluster exports as vector graphics @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open('./?start=150x150');

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { palettes } from '../../../look/palette.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { painted } from '../../../views/canvas/painted.ts';
-import { viewCanvas, viewSvg } from '../../../views/canvas/screenshot/view-image.ts';
+import { viewCanvas, viewSvg } from './view-image.ts';
 
 /** `scale` is the number of image pixels per CSS pixel. */
 export async function viewAsDataUrl(scale = Math.max(2, devicePixelRatio)): Promise<HTMLCanvasElement> {

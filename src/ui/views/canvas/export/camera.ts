@@ -3,13 +3,8 @@
  * move. So the rest is rendered only when its markup has changed, and each look of a mark only once.
  */
 import { t } from '@lingui/core/macro';
-import { markupOf, openRenderer, pageSheets, type Renderer } from './markup-image.ts';
+import { markupOf, openRenderer, pageSheets, type Renderer, type Size } from './markup-image.ts';
 import { drawTimerArc, TIMER_ARCS } from './timer-arc.ts';
-
-export interface Size {
-  width: number;
-  height: number;
-}
 
 export type Controls = 'shown' | 'hidden';
 
@@ -18,7 +13,6 @@ const SPRITES = '[data-marks] > div';
 const SPRITE_MARGIN = 16;
 const CENTRED = { left: '50%', top: '50%', translate: '-50% -50%', transform: 'none' };
 
-const NO_SCROLLBARS = '* { scrollbar-width: none !important }';
 /** Controls keep their room, so that the picture is laid out as on the page. The classes are those of `Button`. */
 const NO_CONTROLS = `[data-view-area] :is([data-control]:not([data-caption]), [role="tablist"], button.inline-flex.rounded-control) { visibility: hidden }`;
 
@@ -44,12 +38,12 @@ export class Camera {
   readonly #css: string;
   readonly #sprites = new Map<string, HTMLCanvasElement>();
   #backdropMarkup = '';
-  #renderer: { sheets: number; render: Renderer } | null = null;
+  #renderer: (Renderer & { key: string }) | null = null;
 
   constructor(size: Size, controls: Controls) {
     this.#frame = contextOf(size);
     this.#backdrop = contextOf(size);
-    this.#css = NO_SCROLLBARS + (controls === 'hidden' ? NO_CONTROLS : '');
+    this.#css = controls === 'hidden' ? NO_CONTROLS : '';
   }
 
   /** Each capture draws on the same canvas. A view that has changed its size is fitted into it. */
@@ -111,9 +105,9 @@ export class Camera {
   }
 
   async #render(markup: string): Promise<HTMLImageElement> {
-    // A view that loads during the export brings its own style sheet.
-    const sheets = pageSheets().length;
-    if (this.#renderer?.sheets !== sheets) this.#renderer = { sheets, render: await openRenderer(this.#css) };
-    return this.#renderer.render(markup);
+    // A view that loads during the export brings its own style sheet, and the styles hold for one size of the window.
+    const key = `${pageSheets().length} ${innerWidth} ${innerHeight}`;
+    if (this.#renderer?.key !== key) this.#renderer = { key, ...(await openRenderer(this.#css)) };
+    return this.#renderer.image(markup, { width: innerWidth, height: innerHeight });
   }
 }

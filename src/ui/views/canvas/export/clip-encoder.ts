@@ -9,7 +9,7 @@ import {
   VideoSample,
   VideoSampleSource,
 } from 'mediabunny';
-import type { Size } from './camera.ts';
+import type { Size } from './markup-image.ts';
 
 export interface Clip {
   extension: string;

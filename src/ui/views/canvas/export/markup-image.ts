@@ -2,7 +2,8 @@
  * Turns a part of the page into an image: an SVG with the part's markup and the page's style sheets. Screenshot libraries
  * copy every element's computed style instead, which is several times too slow for the frames of a clip.
  */
-import { embeddedFontCss } from '../screenshot/embedded-fonts.ts';
+import { escapeHtml } from '../../../../lib/escape-html.ts';
+import { embeddedFontCss } from './embedded-fonts.ts';
 
 /** The terminal's own sheets are large, and an export that shows it has them in its markup. */
 export const pageSheets = (): CSSStyleSheet[] =>
@@ -19,26 +20,56 @@ async function sourceOf({ href, ownerNode }: CSSStyleSheet): Promise<string> {
   return response.text();
 }
 
-/** The image is as large as the window, so that media queries give the same results in it. */
-export type Renderer = (markup: string) => Promise<HTMLImageElement>;
+const WINDOW_QUERY = /(?<!\\)@media([^{]*(?:width|height|pointer)[^{]*)/g;
+/** Only in declarations, because a class name can have such a length too. */
+const WINDOW_LENGTH = /(?<=[\s:(,])([\d.]+)[dsl]?v([wh])\b(?=[^{}]*})/g;
 
-export async function openRenderer(extraCss: string): Promise<Renderer> {
+/** Resolves what depends on the window, so that the image keeps its layout at any size and on any device. */
+const asInThisWindow = (css: string): string =>
+  css
+    .replace(WINDOW_QUERY, (_, query: string) => (matchMedia(query).matches ? '@media all' : '@media not all'))
+    .replace(
+      WINDOW_LENGTH,
+      (_, percent: string, side: string) => `${(Number(percent) * (side === 'w' ? innerWidth : innerHeight)) / 100}px`,
+    );
+
+const NO_SCROLLBARS = '* { scrollbar-width: none !important }';
+
+export interface Size {
+  width: number;
+  height: number;
+}
+
+export interface Renderer {
+  /** A document with its fonts embedded. It uses `foreignObject`, which needs a browser to display. */
+  svg(markup: string, size: Size, title: string): string;
+  image(markup: string, size: Size): Promise<HTMLImageElement>;
+}
+
+export async function openRenderer(extraCss = ''): Promise<Renderer> {
   const css = (await Promise.all(pageSheets().map(sourceOf))).join('\n').replace(/@font-face\s*{[^}]*}/g, '');
-  const style = encodeURIComponent(`<style><![CDATA[${css}${await embeddedFontCss()}${extraCss}]]></style>`);
-  return async (markup) => {
-    const { theme } = document.documentElement.dataset;
-    const head = `<svg xmlns="http://www.w3.org/2000/svg" width="${innerWidth}" height="${innerHeight}" data-theme="${theme}">`;
-    const body = `<foreignObject width="100%" height="100%">${markup}</foreignObject></svg>`;
-    const image = new Image();
-    image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(head)}${style}${encodeURIComponent(body)}`;
-    await image.decode();
-    return image;
+  const style = `<style><![CDATA[${asInThisWindow(css)}${await embeddedFontCss()}${NO_SCROLLBARS}${extraCss}]]></style>`;
+  const encodedStyle = encodeURIComponent(style);
+  return {
+    svg: (markup, size, title) =>
+      `${head(size)}<title>${escapeHtml(title).replace(NOT_XML, '')}</title>${style}${body(markup)}`,
+    async image(markup, size) {
+      const image = new Image();
+      image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(head(size))}${encodedStyle}${encodeURIComponent(body(markup))}`;
+      await image.decode();
+      return image;
+    },
   };
 }
 
+const head = ({ width, height }: Size): string =>
+  `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" data-theme="${document.documentElement.dataset.theme}">`;
+
+const body = (markup: string): string => `<foreignObject width="100%" height="100%">${markup}</foreignObject></svg>`;
+
 const NOT_XML = /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu;
 
-/** Returns the markup of an element that `place` positions in the window, without the descendants that match `omitted`. */
+/** Returns the markup of an element that `place` positions in the image, without the descendants that match `omitted`. */
 export function markupOf(element: HTMLElement, place: Partial<CSSStyleDeclaration>, omitted?: string): string {
   let copy = copyOf(element);
   if (omitted) for (const one of copy.querySelectorAll(omitted)) one.remove();
@@ -53,13 +84,20 @@ export function markupOf(element: HTMLElement, place: Partial<CSSStyleDeclaratio
   return new XMLSerializer().serializeToString(copy).replace(NOT_XML, '');
 }
 
-/** Also copies what markup does not hold: the pixels of canvases, chosen options and scroll positions. */
+/** Also copies what markup does not hold: the pixels of canvases, chosen options, ticks, scroll positions and animations. */
 function copyOf(element: HTMLElement): HTMLElement {
   const root = element.cloneNode(true) as HTMLElement;
   const copies = root.querySelectorAll<HTMLElement>('*');
-  element.querySelectorAll('*').forEach((original, index) => {
+  const originals = [...element.querySelectorAll('*')];
+  for (const { effect } of element.getAnimations({ subtree: true })) {
+    if (!(effect instanceof KeyframeEffect) || !effect.target || effect.pseudoElement) continue;
+    const { transform, translate, scale, opacity } = getComputedStyle(effect.target);
+    Object.assign((copies[originals.indexOf(effect.target)] ?? root).style, { transform, translate, scale, opacity });
+  }
+  originals.forEach((original, index) => {
     const copy = copies[index]!;
     if (original instanceof HTMLOptionElement) copy.toggleAttribute('selected', original.selected);
+    else if (original instanceof HTMLInputElement) copy.toggleAttribute('checked', original.checked);
     else if (original instanceof HTMLCanvasElement && original.width > 0) {
       // An image runs no scripts, so a canvas is an ordinary box in it.
       copy.style.background = `url(${original.toDataURL()}) 0 0 / 100% 100%`;

@@ -1,7 +1,4 @@
-/**
- * Returns the page's `@font-face` rules with their files as data URLs, for exported images. The screenshot library cannot collect them
- * itself: it resolves their URLs with a `<base>` element, which the page's Content Security Policy forbids.
- */
+/** Returns the page's `@font-face` rules with their files as data URLs, because an image can load no files. */
 export async function embeddedFontCss(): Promise<string> {
   const rules = [...document.styleSheets]
     .filter(({ href }) => href === null || href.startsWith(location.origin))
