@@ -4,7 +4,7 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { create } from 'fontkit';
+import * as harfbuzz from 'harfbuzzjs';
 import subsetFont from 'subset-font';
 import { expect, test } from 'vitest';
 import { root } from '../ensure.mjs';
@@ -23,9 +23,11 @@ function ownCharacters(): string[] {
   return [...new Set(found)].filter((one) => !NEVER_SHOWN.test(one)).sort();
 }
 
-function lackedBy(file: Buffer, characters: string[]): string[] {
-  const font = create(file);
-  return characters.filter((one) => !font.hasGlyphForCodePoint(one.codePointAt(0)));
+async function lackedBy(file: Buffer, characters: string[]): Promise<string[]> {
+  // HarfBuzz reads no WOFF2.
+  const font = await subsetFont(file, characters.join(''), { targetFormat: 'sfnt' });
+  const codePoints = new harfbuzz.Face(new harfbuzz.Blob(font)).collectUnicodes();
+  return characters.filter((one) => !codePoints.includes(one.codePointAt(0)));
 }
 
 /** The metrics are those of the same font in `fallback-fonts.css`. */
@@ -57,13 +59,15 @@ const HEADER = `/*
 
 test('the shipped fonts have every character of the texts', async () => {
   const characters = ownCharacters();
-  const [inText, inCode] = String(read('src/ui/look/fonts.css'))
-    .match(/@fontsource[^"]+/g)
-    .map((path) => lackedBy(read('node_modules', path), characters));
+  const [inText, inCode] = await Promise.all(
+    String(read('src/ui/look/fonts.css'))
+      .match(/@fontsource[^"]+/g)
+      .map((path) => lackedBy(read('node_modules', path), characters)),
+  );
   const [sans, mono] = [dejaVu('DejaVuSans'), dejaVu('DejaVuSansMono')];
-  const notMonospaced = lackedBy(mono, inCode);
+  const notMonospaced = await lackedBy(mono, inCode);
   const proportional = [...new Set([...inText, ...notMonospaced])];
-  expect(lackedBy(sans, proportional), 'draw these as icons').toEqual([]);
+  expect(await lackedBy(sans, proportional), 'draw these as icons').toEqual([]);
   const faces = [
     await fontFace('Symbols', sans, proportional, [87.3, 112.7, 36.2]),
     await fontFace(
