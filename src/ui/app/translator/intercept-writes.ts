@@ -1,0 +1,35 @@
+/** Intercepts the page's writes to the content of nodes. A browser's translator has prototypes of its own, and is not affected. */
+
+/** Must call `write` and return its result. `node` is the one whose text or children will change. */
+type Interceptor = (node: Node, write: () => unknown) => unknown;
+
+const TO_ITSELF = [
+  ...[
+    'appendChild',
+    'insertBefore',
+    'removeChild',
+    'replaceChild',
+    'append',
+    'prepend',
+    'replaceChildren',
+    'moveBefore',
+  ],
+  ...['nodeValue', 'data', 'appendData', 'textContent', 'innerText', 'innerHTML'],
+];
+const TO_PARENT = ['remove', 'before', 'after', 'replaceWith'];
+
+export function interceptWrites(intercept: Interceptor): void {
+  for (const { prototype } of [Node, CharacterData, Element, HTMLElement])
+    for (const name of [...TO_ITSELF, ...TO_PARENT]) {
+      const descriptor = Object.getOwnPropertyDescriptor(prototype, name);
+      if (!descriptor) continue;
+      const kind = descriptor.set ? 'set' : 'value';
+      const changesParent = TO_PARENT.includes(name);
+      Object.defineProperty(prototype, name, {
+        [kind](this: Node, ...values: unknown[]): unknown {
+          const node = changesParent ? (this.parentNode ?? this) : this;
+          return intercept(node, () => Reflect.apply(descriptor[kind], this, values));
+        },
+      });
+    }
+}
