@@ -2,27 +2,43 @@
 import { expect } from '@playwright/test';
 import { LessonColumn } from './support/lesson-column.ts';
 import { test } from './support/swarm-page.ts';
-import { staleText, translatePage } from './support/translator.ts';
+import { type Habits, staleText, translatePage } from './support/translator.ts';
 
 test.use({ viewport: { width: 1366, height: 650 } });
 
-test('Kill the leader plays to its recap, and every caption is current and translated', async ({ swarm }) => {
-  const { page } = swarm;
-  await swarm.open('./?paused');
+const TRANSLATORS: Record<string, Habits> = {
+  'like Chrome': {},
+  'without font elements @long': { isBare: true },
+  'by a script of the page that leaves lang alone @long': { keepsLang: true, sharesWorld: true },
+};
+
+test('an untranslated page keeps the native DOM methods', async ({ swarm }) => {
+  const removeChild = () => swarm.page.evaluate(() => String(Node.prototype.removeChild));
+  await swarm.open();
   await swarm.selectButton('node2').click();
-  await translatePage(page);
-  await page.getByRole('button', { name: 'KILL THE LEADER', exact: true }).click();
-  await expect(swarm.hostButton).toHaveText('node2');
-  const captions = new Set<string>();
-  for (let step = 0; step < 18; step++) {
-    await swarm.advance(4);
-    await expect(swarm.caption).toHaveText(/^[^a-z]+$/);
-    for (const panel of [page.locator('[data-caption]'), swarm.inspector]) expect(await staleText(panel)).toBeNull();
-    captions.add(await swarm.caption.innerText());
-  }
-  expect(captions.size).toBeGreaterThan(3);
-  await expect(page.getByRole('button', { name: 'Replay' })).toBeVisible();
+  expect(await removeChild()).toContain('[native code]');
+  await translatePage(swarm.page);
+  expect(await removeChild()).not.toContain('[native code]');
 });
+
+for (const [how, habits] of Object.entries(TRANSLATORS))
+  test(`Kill the leader plays to its recap, and every caption is current and translated ${how}`, async ({ swarm }) => {
+    const { page } = swarm;
+    await swarm.open('./?paused');
+    await swarm.selectButton('node2').click();
+    await translatePage(page, habits);
+    await page.getByRole('button', { name: 'KILL THE LEADER', exact: true }).click();
+    await expect(swarm.hostButton).toHaveText('node2');
+    const captions = new Set<string>();
+    for (let step = 0; step < 18; step++) {
+      await swarm.advance(4);
+      await expect(swarm.caption).toHaveText(/^[^a-z]+$/);
+      for (const panel of [page.locator('[data-caption]'), swarm.inspector]) expect(await staleText(panel)).toBeNull();
+      captions.add(await swarm.caption.innerText());
+    }
+    expect(captions.size).toBeGreaterThan(3);
+    await expect(page.getByRole('button', { name: 'Replay' })).toBeVisible();
+  });
 
 test('the intro can be finished @long', async ({ swarm }) => {
   test.slow();

@@ -3,26 +3,38 @@
  * nested `<font>` elements, replaces bold text with a copy, and moves that to the end. Its language is upper case.
  */
 import type { Locator, Page } from '@playwright/test';
+import { type StaleText, staleTextOf } from '../../src/testing/browsers/stale-text.ts';
 
-export async function translatePage(page: Page): Promise<void> {
+/** How another translator differs from Chrome's. */
+export interface Habits {
+  /** It puts in new text nodes without a `<font>`. */
+  isBare?: boolean;
+  keepsLang?: boolean;
+  /** It runs as a script of the page. */
+  sharesWorld?: boolean;
+}
+
+export async function translatePage(page: Page, habits: Habits = {}): Promise<void> {
   const session = await page.context().newCDPSession(page);
   const { frameTree } = await session.send('Page.getFrameTree');
   const world = await session.send('Page.createIsolatedWorld', { frameId: frameTree.frame.id });
   const { exceptionDetails } = await session.send('Runtime.evaluate', {
-    expression: `(${keepTranslating})()`,
-    contextId: world.executionContextId,
+    expression: `(${keepTranslating})(${JSON.stringify(habits)})`,
+    contextId: habits.sharesWorld ? undefined : world.executionContextId,
   });
   if (exceptionDetails) throw new Error(exceptionDetails.exception?.description);
 }
 
-function keepTranslating(): void {
+function keepTranslating({ isBare, keepsLang }: Habits): void {
   const font = (content: Node | string): HTMLElement => {
     const element = document.createElement('font');
     element.append(content);
     return element;
   };
   const textsOf = (element: Element): Text[] =>
-    [...element.childNodes].filter((node) => node instanceof Text).filter(({ data }) => data.trim() !== '');
+    [...element.childNodes]
+      .filter((node) => node instanceof Text)
+      .filter(({ data }) => (isBare ? /[a-z]/ : /\S/).test(data));
   const translate = (element: Element): void => {
     if (element.matches('font, script, noscript, style, svg, textarea, option, [translate=no]')) return;
     const isNew = textsOf(element).length > 0;
@@ -32,7 +44,8 @@ function keepTranslating(): void {
         text.appendData(text.nextSibling.data);
         text.nextSibling.remove();
       }
-      element.insertBefore(font(font(text.data.toUpperCase())), text);
+      const translated = new Text(text.data.toUpperCase());
+      element.insertBefore(isBare ? translated : font(font(translated)), text);
       text.remove();
     }
     for (const bold of isNew ? element.querySelectorAll(':scope > :is(b, strong)') : []) {
@@ -41,7 +54,7 @@ function keepTranslating(): void {
     }
     for (const child of [...element.children]) translate(child);
   };
-  document.documentElement.lang = 'fr';
+  if (!keepsLang) document.documentElement.lang = 'fr';
   translate(document.body);
   let frame = 0;
   new MutationObserver(() => {
@@ -50,34 +63,4 @@ function keepTranslating(): void {
   }).observe(document.body, { subtree: true, childList: true, characterData: true });
 }
 
-/** The part of React's internal tree that holds the texts. */
-interface Fiber {
-  type: unknown;
-  stateNode: unknown;
-  memoizedProps: string | { children?: unknown } | null;
-  child: Fiber | null;
-  sibling: Fiber | null;
-}
-
-/** Returns both texts if an element shows other characters than React has rendered, whatever their case and order. */
-export const staleText = (locator: Locator): Promise<{ shown: string; rendered: string } | null> =>
-  locator.evaluate((element) => {
-    const textOf = (fiber: Fiber | null, isInside: boolean): string => {
-      if (!fiber) return '';
-      const { type, stateNode, memoizedProps: props, child, sibling } = fiber;
-      const counts =
-        stateNode instanceof Element
-          ? stateNode === element || (isInside && (!stateNode.isConnected || element.contains(stateNode)))
-          : isInside;
-      const own =
-        typeof props === 'string' ? stateNode instanceof Text && props : typeof type === 'string' && props?.children;
-      const text = counts && (typeof own === 'string' || typeof own === 'number') ? own : '';
-      return text + textOf(child, counts) + textOf(sibling, isInside);
-    };
-    const [, root] = Object.entries(document.getElementById('root')!).find(([key]) =>
-      key.startsWith('__reactContainer'),
-    )!;
-    const [shown, rendered] = [element.textContent, textOf(root.stateNode.current, false)];
-    const characters = (text: string): string => [...text.toUpperCase().replace(/\s/g, '')].sort().join('');
-    return characters(shown) === characters(rendered) ? null : { shown, rendered };
-  });
+export const staleText = (locator: Locator): Promise<StaleText | null> => locator.evaluate(staleTextOf);

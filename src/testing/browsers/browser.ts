@@ -16,6 +16,8 @@ export interface Browser {
   perform(source: object): Promise<void>;
   /** A PNG in Base64. */
   screenshot(): Promise<string>;
+  /** Like `evaluate`, but in the browser's own window. Only Firefox has it. */
+  evaluateInChrome?<Result>(expression: string): Promise<Result>;
 }
 
 /** Registers a step that undoes something; the steps run in reverse order, even after a failure. */

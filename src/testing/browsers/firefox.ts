@@ -15,7 +15,7 @@ interface Reply {
 type Evaluation = { result: { value: string } } | { exceptionDetails: { text: string } };
 
 /** The page is on 127.0.0.1. Without name lookups, Firefox's background services reach nobody. */
-const PREFERENCES = 'user_pref("network.dns.disabled", true);\n';
+const PREFERENCES = 'user_pref("network.dns.disabled", true);\nuser_pref("browser.translations.enable", true);\n';
 
 /** Returns null if Firefox is not installed. */
 export async function startFirefox(home: string, defer: Defer): Promise<Browser | null> {
@@ -23,7 +23,15 @@ export async function startFirefox(home: string, defer: Defer): Promise<Browser 
   if (!path) return null;
   writeFileSync(join(home, 'user.js'), PREFERENCES);
   const port = await freePort();
-  const args = ['--headless', '--no-remote', '--profile', home, `--remote-debugging-port=${port}`, 'about:blank'];
+  const args = [
+    '--headless',
+    '--no-remote',
+    '--remote-allow-system-access',
+    '--profile',
+    home,
+    `--remote-debugging-port=${port}`,
+    'about:blank',
+  ];
   startProgram(path, args, home, defer);
   const socket = await until('Firefox to start', async () => {
     const attempt = new WebSocket(`ws://127.0.0.1:${port}/session`);
@@ -49,6 +57,16 @@ export async function startFirefox(home: string, defer: Defer): Promise<Browser 
       socket.send(JSON.stringify({ id, method, params }), (error) => error && reject(error));
     });
 
+  async function evaluateIn<Result>(context: string, expression: string): Promise<Result> {
+    const outcome = await send<Evaluation>('script.evaluate', {
+      expression: `(async () => JSON.stringify((await (${expression})) ?? null))()`,
+      target: { context },
+      awaitPromise: true,
+    });
+    if ('exceptionDetails' in outcome) throw new Error(outcome.exceptionDetails.text);
+    return JSON.parse(outcome.result.value);
+  }
+
   const session = await send<{ capabilities: { browserVersion: string } }>('session.new', { capabilities: {} });
   const { context } = await send<{ context: string }>('browsingContext.create', { type: 'tab' });
   await send('browsingContext.setViewport', { context, viewport: VIEWPORT });
@@ -56,14 +74,12 @@ export async function startFirefox(home: string, defer: Defer): Promise<Browser 
     version: session.capabilities.browserVersion,
     open: (url) => send('browsingContext.navigate', { context, url, wait: 'complete' }),
     reload: () => send('browsingContext.reload', { context, wait: 'complete' }),
-    async evaluate(expression) {
-      const outcome = await send<Evaluation>('script.evaluate', {
-        expression: `(async () => JSON.stringify((await (${expression})) ?? null))()`,
-        target: { context },
-        awaitPromise: true,
+    evaluate: (expression) => evaluateIn(context, expression),
+    async evaluateInChrome(expression) {
+      const { contexts } = await send<{ contexts: [{ context: string }] }>('browsingContext.getTree', {
+        'moz:scope': 'chrome',
       });
-      if ('exceptionDetails' in outcome) throw new Error(outcome.exceptionDetails.text);
-      return JSON.parse(outcome.result.value);
+      return evaluateIn(contexts[0].context, expression);
     },
     perform: (source) => send('input.performActions', { context, actions: [source] }),
     screenshot: async () => (await send<{ data: string }>('browsingContext.captureScreenshot', { context })).data,

@@ -6,16 +6,17 @@ import { preview } from 'vite';
 import { freePort } from './browser.ts';
 import { startFirefox } from './firefox.ts';
 import { checkMainJob } from './main-job.ts';
+import { checkTranslatedPage } from './translated-page.ts';
 import { startWebKit } from './webkit.ts';
 
 const BROWSERS = [
-  { name: 'firefox', start: startFirefox, packages: 'firefox-esr' },
-  { name: 'webkit', start: startWebKit, packages: 'webkit2gtk-driver xvfb xauth' },
+  { name: 'firefox', start: startFirefox, checks: [checkMainJob, checkTranslatedPage], packages: 'firefox-esr' },
+  { name: 'webkit', start: startWebKit, checks: [checkMainJob], packages: 'webkit2gtk-driver xvfb xauth' },
 ];
 const PICTURES = join('test-results', 'browsers');
 /** The build must work below a path that it does not know. */
 const FOLDER = '/course/swarm/';
-const LIMIT_MS = 300_000;
+const LIMIT_MS = 480_000;
 
 const cleanUps: (() => unknown)[] = [];
 const defer = (step: () => unknown): void => void cleanUps.push(step);
@@ -32,7 +33,7 @@ function note(outcome: keyof typeof report, text: string): void {
   console.log(`${outcome}: ${text}`);
 }
 
-async function check({ name, start, packages }: (typeof BROWSERS)[number]): Promise<void> {
+async function check({ name, start, checks, packages }: (typeof BROWSERS)[number]): Promise<void> {
   const home = mkdtempSync(join(tmpdir(), `swarmscope-${name}-`));
   defer(() => rmSync(home, { recursive: true, force: true, maxRetries: 10 }));
   const browser = await start(home, defer);
@@ -45,9 +46,10 @@ async function check({ name, start, packages }: (typeof BROWSERS)[number]): Prom
   });
   defer(() => server.close());
   try {
-    await checkMainJob(browser, `http://127.0.0.1:${port}${FOLDER}`, (step) =>
-      note('passed', `${name} ${browser.version}: ${step}`),
-    );
+    for (const run of checks)
+      await run(browser, `http://127.0.0.1:${port}${FOLDER}`, (step) =>
+        note('passed', `${name} ${browser.version}: ${step}`),
+      );
   } finally {
     await browser.screenshot().then(
       (picture) => writeFileSync(join(PICTURES, `${name}.png`), picture, 'base64'),
