@@ -1,45 +1,59 @@
 // Keeps node_modules in step with the lock file. Needs only Node.js and npm.
 import { spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { ensureNodeVersion } from './node-version.mjs';
 
 export const root = fileURLToPath(new URL('../..', import.meta.url));
 
-/** Holds the hash of the lock file that the packages were installed from. */
-const stamp = join(root, 'node_modules', '.swarmscope-lock');
+/** @typedef {{ version: string, integrity?: string, optional?: boolean, os?: string[], cpu?: string[] }} LockedPackage */
 
-function lockHash() {
-  return createHash('sha256')
-    .update(readFileSync(join(root, 'package-lock.json')))
-    .digest('hex');
+/** npm's own record of what it has installed. It is written last, so an interrupted `npm ci` leaves none. */
+const INSTALLED = 'node_modules/.package-lock.json';
+
+/** @type {(file: string) => Map<string, LockedPackage>} */
+function packagesIn(file) {
+  const { packages } = JSON.parse(readFileSync(join(root, file), 'utf8'));
+  return new Map(Object.entries(packages).filter(([folder]) => folder !== ''));
 }
 
-/** Accepts the packages that npm itself has just installed into a fresh clone, so that they are not installed twice. */
-export function adoptPackages() {
-  if (!existsSync(stamp) && existsSync(join(root, 'node_modules', 'vite'))) writeFileSync(stamp, lockHash());
+/** @type {(folder: string) => string | null} */
+function versionIn(folder) {
+  const manifest = join(root, folder, 'package.json');
+  return existsSync(manifest) ? JSON.parse(readFileSync(manifest, 'utf8')).version : null;
 }
 
-/** Runs `npm ci` if the packages are missing or the lock file has changed since they were installed. */
+/** @returns {boolean} */
+function isInstalled() {
+  if (!existsSync(join(root, INSTALLED))) return false;
+  const installed = packagesIn(INSTALLED);
+  const wanted = packagesIn('package-lock.json');
+  for (const [folder, { version, integrity }] of installed)
+    if (wanted.get(folder)?.version !== version || wanted.get(folder)?.integrity !== integrity) return false;
+  // The record alone is not enough: `--package-lock-only` rewrites it without installing anything.
+  for (const [folder, { optional, version }] of wanted) if (!optional && versionIn(folder) !== version) return false;
+  // `--omit=optional`, or npm on another system, installs none of these. Some may be for another C library.
+  const native = [...wanted].filter(([, { os, cpu }]) => os?.includes(process.platform) && cpu?.includes(process.arch));
+  return native.length === 0 || native.some(([folder, { version }]) => versionIn(folder) === version);
+}
+
+/** Runs `npm ci` unless the installed packages are those of the lock file, whoever installed them. */
 export function ensurePackages() {
   ensureNodeVersion();
-  const wanted = lockHash();
-  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted) return;
+  if (isInstalled()) return;
   // Standard output belongs to the command that follows, which may be writing a report.
   console.error('Installing packages ...');
-  const npm = process.platform === 'win32' ? 'npm.cmd' : 'npm';
-  const { status } = spawnSync(npm, ['ci', '--include=dev', '--no-audit', '--no-fund', '--loglevel=error'], {
+  // On Windows npm is a batch file, which needs a shell. Node.js 24 warns if a shell is given a list of arguments.
+  const { status } = spawnSync('npm ci --include=dev --include=optional --no-audit --no-fund --loglevel=error', {
     cwd: root,
     stdio: ['inherit', process.stderr, 'inherit'],
-    shell: process.platform === 'win32',
+    shell: true,
   });
   if (status !== 0) {
     console.error('swarmscope: npm ci failed; see above.');
     process.exit(status ?? 1);
   }
-  writeFileSync(stamp, wanted);
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) ensurePackages();
