@@ -6,6 +6,9 @@ import { pathToFileURL } from 'node:url';
 import { englishMacros } from './english-macros.mjs';
 import { root } from './ensure.mjs';
 
+/** What Node.js loads itself. A package's name begins with a letter, but so does a path on Windows. */
+export const EXTERNAL = [/^node:/, /node_modules/, /^(?!@lingui\/core\/macro$|[a-z]:)[@a-z]/i];
+
 /**
  * @param {string} file Relative to the project's folder.
  * @param {import('rolldown').Plugin} language Puts its messages into a language.
@@ -20,7 +23,7 @@ export async function importSource(file, language = englishMacros) {
     input: resolve(root, file),
     platform: 'node',
     plugins: [language],
-    external: [/^node:/, /node_modules/, /^(?!@lingui\/core\/macro$)[@a-z]/i],
+    external: EXTERNAL,
     logLevel: 'warn',
     checks: { bundlerTimings: false },
   });

@@ -48,7 +48,8 @@ export function inLanguage(language: string, root: string): Plugin {
     transform: {
       filter: { id: /\/src\/.*\.tsx?(\?|$)/, code: /^import .* from '@lingui\/(core|core\/macro|react\/macro)';$/m },
       async handler(code, id) {
-        const file = id.replace(/\?.*$/, '');
+        // Unlike Vite, Rolldown alone keeps the backslashes of Windows.
+        const file = id.replace(/\?.*$/, '').replaceAll('\\', '/');
         if (file.endsWith('src/content/locales/i18n.ts'))
           return { code: code.replace("language = 'en'", `language = '${language}'`), map: null };
         // Lines are retained, so stack traces stay right without a source map.

@@ -6,6 +6,7 @@
 import { dirname, join, resolve } from 'node:path';
 import { type Browser, chromium, type Page } from '@playwright/test';
 import { build, preview } from 'vite';
+import { findChromium } from '../../tooling/chromium.mjs';
 import { type Measurement, median, quantile, type Section } from './measurement.ts';
 import { references, targets } from './reference-figures.ts';
 
@@ -94,9 +95,6 @@ export async function serveBuiltPage(flags: readonly string[] = []): Promise<Ser
   await built;
   const server = await preview({ root, logLevel: 'error', build: { outDir }, preview: { port: 4190 } });
   const address = server.resolvedUrls!.local[0]!;
-  const { findChromium } = (await import(join(root, 'src/tooling/chromium.mjs'))) as {
-    findChromium(): Promise<string>;
-  };
   const args = ['--no-sandbox', '--disable-gpu', '--disable-background-networking', '--no-first-run', ...flags];
   const chrome = await chromium.launch({ executablePath: await findChromium(), args });
   const close = async (): Promise<void> => {

@@ -6,6 +6,7 @@
 import { dirname, join, resolve } from 'node:path';
 import { type Browser, chromium, type Page } from '@playwright/test';
 import { build, preview } from 'vite';
+import { findChromium } from '../../../tooling/chromium.mjs';
 import { type Measurement, median, quantile, type Section } from '../measurement.ts';
 import { plainSvg } from './plain-svg.ts';
 
@@ -66,7 +67,7 @@ async function withPage(
     },
   });
   const server = await preview({ root, logLevel: 'error', build: { outDir }, preview: { port: 4191 } });
-  const chrome = await launchChrome(root);
+  const chrome = await launchChrome();
   try {
     return await measure(chrome, { address: server.resolvedUrls!.local[0]!, worker: join(workerDir, 'worker.js') });
   } finally {
@@ -75,11 +76,8 @@ async function withPage(
   }
 }
 
-/** Launches a Chromium without a GPU. `root` is the project's folder. */
-export async function launchChrome(root: string): Promise<Browser> {
-  const { findChromium } = (await import(join(root, 'src/tooling/chromium.mjs'))) as {
-    findChromium(): Promise<string>;
-  };
+/** Launches a Chromium without a GPU. */
+export async function launchChrome(): Promise<Browser> {
   const args = ['--no-sandbox', '--disable-gpu', '--disable-background-networking', '--enable-precise-memory-info'];
   return chromium.launch({ executablePath: await findChromium(), args });
 }

@@ -1,6 +1,7 @@
 /// <reference lib="dom" />
 /** Measures how soon a cold visit shows a lesson's text: on its page today, and through its link in the release. */
 import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { FIRST_LESSON } from '../../../course/first-lesson.ts';
 import { readingPath } from '../../../course/reading/readable.ts';
 import { projectRoot, withBuiltPage } from '../browser.ts';
@@ -50,7 +51,7 @@ export const lessonPage: Section = {
 async function addLessonPage(site: string): Promise<void> {
   const [{ addFolder }, { renderManual }, { Reading }] = await Promise.all(
     ['site/side-folders', 'manual/render-manual', 'reading/render-reading'].map(
-      (name) => import(join(projectRoot(), `src/tooling/${name}.mjs`)),
+      (name) => import(pathToFileURL(join(projectRoot(), `src/tooling/${name}.mjs`)).href),
     ),
   );
   addFolder(site, 'docs', await renderManual());

@@ -57,7 +57,7 @@ export const watching: Section = {
       for (let change = 0; change < PER_SECOND / 20; change++) swarm.change();
     }, 50);
     try {
-      return [first, ...(await toPage(swarm, watched)), ...(await toScreen(root, watched)), ...anHour()];
+      return [first, ...(await toPage(swarm, watched)), ...(await toScreen(watched)), ...anHour()];
     } finally {
       clearInterval(ticking);
       watched.close();
@@ -97,8 +97,8 @@ async function toPage(swarm: FakeSwarm, { session }: WatchedSwarm): Promise<Meas
 }
 
 /** Measures the path to the screen, in a browser. */
-async function toScreen(root: string, { server }: WatchedSwarm): Promise<Measurement[]> {
-  const chrome = await launchChrome(root);
+async function toScreen({ server }: WatchedSwarm): Promise<Measurement[]> {
+  const chrome = await launchChrome();
   try {
     const page = await chrome.newPage({ viewport: { width: 1440, height: 900 } });
     await page.addInitScript(noteLate);
