@@ -31,3 +31,32 @@ jobs:
         with:
           name: test-results-${{ matrix.node }}
           path: test-results
+
+  # What a newcomer runs, in a path with a space.
+  systems:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [windows-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 20
+    defaults:
+      run:
+        shell: bash
+        working-directory: My Course
+    steps:
+      - uses: actions/checkout@v7
+        with:
+          path: My Course
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 24
+      - run: npm test
+      - run: npm run -s check -- examples/shop.yml
+      - run: npm pack
+      - name: npm start serves the page, the search and the lessons
+        run: |
+          HOST=127.0.0.1 npm start &
+          for path in '' docs/ docs/search.json read/ de/read/; do
+            curl -fsS --retry 40 --retry-delay 3 --retry-connrefused "http://127.0.0.1:5173/$path" >/dev/null
+          done
