@@ -1,6 +1,6 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, relative } from 'node:path';
+import { dirname, join, relative, toNamespacedPath } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { parseDotEnv } from '../../cli/compose/project/dot-env.ts';
 import { readStackFiles } from './read-stack-files.ts';
@@ -27,6 +27,12 @@ const keysOf = (...paths: string[]): string[] =>
     .sort();
 
 const mounting = (source: string): string => `services:\n  web:\n    image: nginx\n    volumes: ["${source}:/x"]\n`;
+
+test.runIf(process.platform === 'win32')('reads a path that begins with two backslashes, as a share does', () => {
+  write({ 'stack.yml': mounting('./a.conf'), 'a.conf': 'a' });
+  const { files } = readStackFiles(toNamespacedPath(join(root, 'stack.yml')));
+  expect(Object.values(files)).toEqual([mounting('./a.conf'), 'a']);
+});
 
 test('reads the files that a stack names, from the folder of the first file, and no others', () => {
   write({
