@@ -1,13 +1,13 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, relative, toNamespacedPath } from 'node:path';
+import { dirname, join, relative, resolve, sep, toNamespacedPath } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { parseDotEnv } from '../../cli/compose/project/dot-env.ts';
 import { readStackFiles } from './read-stack-files.ts';
 
 let root = '';
 beforeEach(() => {
-  root = relative('.', mkdtempSync(join(tmpdir(), 'swarmscope-')));
+  root = relative('.', mkdtempSync(join(tmpdir(), 'swarmscope-'))).replaceAll(sep, '/');
 });
 afterEach(() => {
   vi.unstubAllEnvs();
@@ -68,7 +68,7 @@ test('stays out of .git, node_modules and the folders of the home directory, and
   expect(keysOf('s.yml')).toEqual(['etc/a.conf', 's.yml']);
   write(Object.fromEntries(Array.from({ length: 300 }, (_, i) => [`etc/${i}.conf`, ''])));
   expect(keysOf('s.yml')).toHaveLength(200);
-  vi.stubEnv('HOME', join(process.cwd(), root));
+  for (const name of ['HOME', 'USERPROFILE']) vi.stubEnv(name, resolve(root));
   expect(keysOf('s.yml')).toEqual(['s.yml']);
 });
 

@@ -49,7 +49,7 @@ const PROBLEMS: Readonly<Record<string, string>> = {
  * left out if it is missing, unreadable, binary or too large, and the import then lists its placeholder as an assumption.
  */
 export function readStackFiles(paths: string | readonly string[], environment: Environment = {}): ImportRequest {
-  const given = [paths].flat().map((path) => posix.normalize(path.replaceAll(sep, '/')));
+  const given = [paths].flat().map((path) => posix.normalize(withSlashes(path)));
   if (given.length === 0) throw new InputError('No stack file was given.');
   const folder = given.find(isFolder);
   const files = new Map<string, string>();
@@ -83,6 +83,9 @@ export function readStackFiles(paths: string | readonly string[], environment: E
   const origin = folder === undefined ? { stackFiles } : { name: basename(resolve(folder)) };
   return { ...text, files: Object.fromEntries(files), ...origin };
 }
+
+/** A network share of Windows keeps its first two backslashes, because two slashes would be merged into one. */
+const withSlashes = (path: string): string => (sep === '/' ? path : path.replaceAll(sep, '/').replace(/^\/\//, '\\\\'));
 
 const isYaml = (path: string): boolean => /\.ya?ml$/i.test(path);
 
