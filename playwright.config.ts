@@ -1,6 +1,7 @@
 // Browser tests: real Chromium on the built page, served as static files. Virtual time is advanced, never slept for.
-// A test with `@long` in its title runs in `npm run test:long` instead of `npm test`.
+// A test with `@journey` in its title runs in `npm test`, one with `@long` in `test:long`, and any other in `test:rest`.
 import { defineConfig } from '@playwright/test';
+import { workers } from './src/tooling/testing/workers.mjs';
 
 const port = Number(process.env.SWARMSCOPE_PORT ?? 4173);
 
@@ -9,7 +10,7 @@ export default defineConfig({
   tsconfig: './e2e/tsconfig.json',
   outputDir: 'test-results',
   fullyParallel: true,
-  workers: 2,
+  workers,
   // Generous, because shared machines can stall for seconds.
   timeout: 120_000,
   snapshotPathTemplate: '{testDir}/screenshots/{arg}{ext}',

@@ -1,10 +1,10 @@
 /** Configures the unit tests. */
-import { availableParallelism } from 'node:os';
 import { defineConfig } from 'vitest/config';
 import { supportedV8Flags } from './src/testing/v8-flags.ts';
 import { englishMacros } from './src/tooling/english-macros.mjs';
 import { constantImports } from './src/tooling/testing/constant-imports.mjs';
 import { projects } from './src/tooling/testing/projects.mjs';
+import { workers } from './src/tooling/testing/workers.mjs';
 
 export default defineConfig({
   plugins: [englishMacros, constantImports],
@@ -17,12 +17,11 @@ export default defineConfig({
       reporter: ['text-summary', 'html'],
       reportsDirectory: '.cache/coverage',
     },
-    tags: [{ name: 'long', description: 'Runs in `npm run test:long` instead of `npm test`.', timeout: 600_000 }],
+    tags: [{ name: 'long', description: 'Runs only in `npm run test:long`.', timeout: 600_000 }],
     // Keeps transformed files for the other projects and for later runs.
     experimental: { fsModuleCache: true },
     css: { include: [/tokens\.css/] },
-    // Uses both cores of a small machine, where Vitest would reserve one.
-    maxWorkers: Math.max(2, availableParallelism() - 1),
+    maxWorkers: workers,
     // These limits only catch hangs, since shared machines can stall for seconds. `npm run bench` measures speed.
     testTimeout: 120_000,
     hookTimeout: 120_000,

@@ -4,7 +4,7 @@ import { test } from './support/swarm-page.ts';
 
 test.use({ viewport: { width: 1366, height: 650 } });
 
-test('one click on "Kill the leader" reaches a recap at a readable pace, and a command typed afterwards works', async ({
+test('one click on "Kill the leader" reaches a recap at a readable pace, and a command typed afterwards works @journey', async ({
   swarm,
 }) => {
   test.setTimeout(120_000);
@@ -59,7 +59,9 @@ test('one click on "Kill the leader" reaches a recap at a readable pace, and a c
   await terminal.expectText(/node1 +Down +Active +Unreachable/);
 });
 
-test('a typed service survives the loss of the leader, and the node comes back by a click @long', async ({ swarm }) => {
+test('a typed service survives the loss of the leader, and the node comes back by a click @journey', async ({
+  swarm,
+}) => {
   const { page, caption } = swarm;
   await swarm.open();
   const terminal = await swarm.openTerminal('node1');

@@ -7,7 +7,7 @@ test.use({ viewport: { width: 1366, height: 650 } });
 const kill = (swarm, node) => swarm.page.evaluate((name) => window.swarmscope.fault('power-off', name), node);
 const openSessions = (swarm, leader) => swarm.drawn('session', `[data-state="open"][data-to="${leader}"]`);
 
-test('a dead worker misses heartbeats, and the leader sends a new task to the node that ranks first', async ({
+test('a dead worker misses heartbeats, and the leader sends a new task to the node that ranks first @journey', async ({
   swarm,
 }) => {
   await swarm.open('./?paused');
@@ -17,7 +17,8 @@ test('a dead worker misses heartbeats, and the leader sends a new task to the no
   await swarm.stepUntilDrawn(swarm.drawn('node-heartbeat', '[data-from="node5"][data-to="node1"]'), 0.5);
 
   const { slot } = (await swarm.desiredTasks()).find(({ machine }) => machine === 'node5');
-  await kill(swarm, 'node5');
+  await swarm.page.getByRole('button', { name: 'Kill node5', exact: true }).click();
+  await expect(swarm.card('node5')).toContainText('Powered off');
   await swarm.advance(11.5);
   await expect(swarm.drawn('session', '[data-state="broken"]')).toHaveAttribute('data-from', 'node5');
   await expect(swarm.stage.getByRole('img', { name: 'node5 has missed 2 of 3 heartbeats' })).toBeVisible();

@@ -2,14 +2,18 @@
 import { expect } from '@playwright/test';
 import { SwarmPage, test } from './support/swarm-page.ts';
 
-test('a shared link opens the same moment in another page, which continues from there @long', async ({
+test('a shared link opens the same moment in another page, which continues from there @journey', async ({
   swarm,
   context,
 }) => {
   const { page } = swarm;
   await swarm.open();
-  await page.evaluate(() => window.swarmscope.run('node2', 'docker service scale -d web=4'));
-  await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
+  const terminal = await swarm.openTerminal('node2');
+  await terminal.enter('docker service scale -d web=4');
+  await swarm.advance(0.5);
+  await terminal.expectText('web scaled to 4');
+  await page.getByRole('button', { name: 'Kill node1', exact: true }).click();
+  await expect(swarm.card('node1')).toContainText('Powered off');
   await swarm.advance(12.3);
   await swarm.view('Raft').click();
   await page.getByRole('button', { name: 'Share this moment' }).click();

@@ -1,154 +1,100 @@
-// `npm test`: installs what is missing, finds a Chromium, and runs types, lint, the unit tests and the browser tests in Chromium,
-// Firefox and WebKit, except the tests tagged as long. With `--long` (`npm run test:long`) it runs exactly those tests,
-// or the shards of them that are named after it.
-// The last line is `N passed, N failed` over all steps.
-import { spawn } from 'node:child_process';
-import { once } from 'node:events';
-import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
-import { join, relative } from 'node:path';
-import { ensurePackages, root } from './ensure.mjs';
+// `npm test`, with `--rest` `npm run test:rest`, and with `--long` `npm run test:long`. Each test belongs to one of the
+// three (see docs/testing.md). The last line is `N passed, N failed` over all steps.
+import { lookForChromium } from './chromium.mjs';
+import { ensurePackages } from './ensure.mjs';
+import { allBut, JOURNEY, SLOW_UNITS } from './testing/selection.mjs';
 import { SHARDS } from './testing/shards.mjs';
+import { browserTests, otherBrowsers, step, unitTests } from './testing/steps.mjs';
+import { workers } from './testing/workers.mjs';
 
-const isLong = process.argv.includes('--long');
-const named = isLong ? process.argv.slice(2).filter((arg) => arg !== '--long') : [];
-if (!named.every((name) => Object.hasOwn(SHARDS, name))) {
-  console.error(`usage: npm run test:long -- [SHARD...]\n\nThe shards are: ${Object.keys(SHARDS).join(', ')}`);
-  process.exit(2);
-}
-const shards = named.length > 0 ? named : Object.keys(SHARDS);
-const needsBrowser = shards.some((name) => SHARDS[name].runner === 'browser');
+/** @typedef {import('./testing/steps.mjs').Tally} Tally */
 
-ensurePackages();
-const { findChromium } = await import('./chromium.mjs');
-const chromium = needsBrowser ? await findChromium() : null;
-const reports = join(root, 'node_modules', '.cache', `swarmscope-reports${isLong ? '-long' : ''}`);
-mkdirSync(reports, { recursive: true });
+const USAGE = `usage: npm test                         for every commit
+       npm run test:rest                what CI runs after that
+       npm run test:long -- [SHARD...]  ${Object.keys(SHARDS).join(', ')}
+       npm run unit -- FILE             single unit tests
+       npm run e2e -- FILE              single browser tests`;
 
-let passed = 0;
-/** The names of failed steps and tests. They are repeated at the end of the output. */
-const failures = [];
-/** The tests and browsers that cannot run on this machine, with the reasons. */
-const skipped = [];
+/** The journeys need only the English page, and `dist` is always a whole site. */
+const JOURNEY_SITE = 'node_modules/.cache/swarmscope-journeys';
 
-/** Runs a script in Node.js and returns whether it succeeded. Buffered output is printed in one piece when the script ends. */
-async function run(title, [script, ...args], { env = {}, buffered = false } = {}) {
-  if (!buffered) console.log(`\n== ${title}`);
-  const started = Date.now();
-  const child = spawn(process.execPath, [join(root, script), ...args], {
-    cwd: root,
-    stdio: buffered ? ['ignore', 'pipe', 'pipe'] : 'inherit',
-    env: { ...process.env, ...env },
-  });
-  const output = [];
-  for (const stream of [child.stdout, child.stderr]) stream?.on('data', (chunk) => output.push(chunk));
-  const [status] = await once(child, 'close');
-  if (buffered) process.stdout.write(`\n== ${title}\n${Buffer.concat(output)}`);
-  console.log(`== ${title}: ${status === 0 ? 'ok' : 'failed'} after ${((Date.now() - started) / 1000).toFixed(0)} s`);
-  return status === 0;
-}
+/** The longest come first. */
+const CHECKS = {
+  build: ['node_modules/vite/bin/vite.js', 'build', '--bypass-lock', '--logLevel=warn', `--outDir=${JOURNEY_SITE}`],
+  types: ['src/tooling/types.mjs'],
+  imports: [
+    'node_modules/dependency-cruiser/bin/dependency-cruise.mjs',
+    '--config=.dependency-cruiser.cjs',
+    'src',
+    'e2e',
+  ],
+  lint: ['node_modules/@biomejs/biome/bin/biome', 'check', '.'],
+  'folder cycles': ['src/tooling/run.mjs', 'src/testing/lint/check-folders.ts'],
+  'image names': ['src/tooling/run.mjs', 'src/testing/lint/check-image-names.ts'],
+};
 
-/** Runs a step that counts as one test. Several may run at once. */
-async function check(title, command) {
-  if (await run(title, command, { buffered: true })) passed++;
-  else failures.push(title);
-}
+/** @type {Tally[]} */
+const tallies = [];
 
-/** Runs a test runner and adds its JSON report to the totals. A missing report counts as one failure. */
-async function runSuite(title, command, { env, report, summarize }) {
-  rmSync(report, { force: true });
-  const ok = await run(title, command, { env });
-  if (!existsSync(report)) return void failures.push(`${title}: no report`);
-  const summary = summarize(JSON.parse(readFileSync(report, 'utf8')));
-  passed += summary.passed;
-  failures.push(...summary.failed);
-  skipped.push(...summary.skipped);
-  if (!ok && summary.failed.length === 0) failures.push(title);
+/** @type {ReturnType<typeof lookForChromium> | undefined} */
+let chromium;
+
+/** @type {typeof browserTests} */
+async function inChromium(title, args, options) {
+  /** @type {(reason: string) => Tally} */
+  const notRun = (reason) => ({ passed: 0, failed: [`${title} did not run. ${reason}`], skipped: [] });
+  if (tallies.some(({ failed }) => failed.includes('build'))) return notRun('The build failed.');
+  chromium ??= lookForChromium();
+  const found = await chromium;
+  if ('problem' in found) return notRun(found.problem);
+  return browserTests(title, args, { ...options, env: { ...options.env, SWARMSCOPE_CHROMIUM: found.path } });
 }
 
-async function checkSource() {
-  await check('types', ['src/tooling/types.mjs']);
-  await check('lint', ['node_modules/@biomejs/biome/bin/biome', 'check', '.']);
-  const depcruise = 'node_modules/dependency-cruiser/bin/dependency-cruise.mjs';
-  await check('imports', [depcruise, '--config', '.dependency-cruiser.cjs', 'src', 'e2e']);
-  await check('folder cycles', ['src/tooling/run.mjs', 'src/testing/lint/check-folders.ts']);
-  await check('image names', ['src/tooling/run.mjs', 'src/testing/lint/check-image-names.ts']);
+const buildSite = () => step('build', ['src/tooling/build.mjs', '--if-changed', '--logLevel', 'warn']);
+
+async function quick() {
+  console.log(`Checking the source, then running unit tests and journeys, ${workers} at a time ...`);
+  const env = { NODE_ENV: 'production', SWARMSCOPE_LANGUAGE: 'en' };
+  // All workers take from the one iterator.
+  const waiting = Object.entries(CHECKS).values();
+  const work = async () => {
+    for (const [title, command] of waiting) tallies.push(await step(title, command, { env }));
+  };
+  await Promise.all(Array.from({ length: workers }, work));
+  tallies.push(await unitTests('unit tests', ['--tagsFilter=!long', ...allBut(SLOW_UNITS)]));
+  tallies.push(await inChromium('journeys', ['--grep', JOURNEY], { env: { SWARMSCOPE_BUILD: JOURNEY_SITE } }));
 }
 
-const build = () => check('build', ['src/tooling/build.mjs', '--if-changed', '--logLevel', 'warn']);
-
-function failedUnitTests({ name, status, assertionResults }) {
-  const file = relative(root, name);
-  const tests = assertionResults.filter((test) => test.status === 'failed');
-  if (tests.length === 0 && status === 'failed') return [file];
-  return tests.map(({ fullName }) => `${file}: ${fullName}`);
+async function rest() {
+  tallies.push(await buildSite());
+  tallies.push(await unitTests('slower unit tests', ['--tagsFilter=!long', ...SLOW_UNITS]));
+  tallies.push(await inChromium('browser tests', ['--grep-invert', `${JOURNEY}|@long`], {}));
+  tallies.push(await otherBrowsers());
 }
 
-function skippedUnitTests({ name, assertionResults }) {
-  return assertionResults.flatMap(({ meta }) => (meta?.skipped ? `${relative(root, name)}: ${meta.skipped}` : []));
-}
-
-function runUnitTests(title, args = []) {
-  const report = join(reports, `${title}.json`);
-  const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${report}`];
-  const command = ['node_modules/vitest/vitest.mjs', 'run', `--tagsFilter=${isLong ? 'long' : '!long'}`, ...reporters];
-  return runSuite(title, [...command, ...args], {
-    report,
-    summarize: ({ numPassedTests, testResults }) => ({
-      passed: numPassedTests,
-      failed: testResults.flatMap(failedUnitTests),
-      skipped: testResults.flatMap(skippedUnitTests),
-    }),
-  });
-}
-
-/** Playwright's report is a tree of files and groups. */
-const specsOf = ({ specs = [], suites = [] }) => [...specs, ...suites.flatMap(specsOf)];
-
-function skipReasons({ file, tests }) {
-  const skips = tests.flatMap(({ annotations }) => annotations).filter(({ type }) => type === 'skip');
-  return skips.map(({ description }) => `${file}: ${description}`);
-}
-
-function runBrowserTests(title, args = []) {
-  const report = join(reports, `${title}.json`);
-  const command = ['node_modules/@playwright/test/cli.js', 'test', isLong ? '--grep' : '--grep-invert', '@long'];
-  return runSuite(title, [...command, ...args], {
-    env: { SWARMSCOPE_CHROMIUM: chromium, PLAYWRIGHT_JSON_OUTPUT_NAME: report },
-    report,
-    summarize: ({ stats, suites }) => ({
-      passed: stats.expected + stats.flaky,
-      failed: specsOf({ suites }).flatMap(({ ok, file, title }) => (ok ? [] : `${file}: ${title}`)),
-      skipped: specsOf({ suites }).flatMap(skipReasons),
-    }),
-  });
-}
-
-function runOtherBrowsers() {
-  const report = join(reports, 'other-browsers.json');
-  return runSuite('Firefox and WebKit', ['src/tooling/run.mjs', 'src/testing/browsers/main.ts'], {
-    env: { SWARMSCOPE_REPORT: report },
-    report,
-    summarize: (result) => ({ ...result, passed: result.passed.length }),
-  });
-}
-
-if (isLong) {
-  if (needsBrowser) await build();
-  for (const name of shards) {
-    const { runner, args } = SHARDS[name];
-    // Playwright empties its output folder, which would delete the evidence of an earlier shard's failure.
-    if (runner === 'browser') await runBrowserTests(name, [...args, `--output=test-results/${name}`]);
-    else await runUnitTests(name, args);
+/** @param {string[]} names */
+async function long(names) {
+  const shards = Object.entries(SHARDS).filter(([name]) => names.length === 0 || names.includes(name));
+  if (shards.some(([, { runner }]) => runner === 'browser')) tallies.push(await buildSite());
+  for (const [name, { runner, args }] of shards) {
+    const [run, filter] = runner === 'browser' ? [inChromium, '--grep=@long'] : [unitTests, '--tagsFilter=long'];
+    tallies.push(await run(name, [filter, ...args], { isVerbose: true }));
   }
-} else {
-  // The build and the source checks mostly use one core each, so they run side by side.
-  await Promise.all([build(), checkSource()]);
-  await runUnitTests('unit tests');
-  await runBrowserTests('browser tests');
-  await runOtherBrowsers();
 }
 
-for (const name of new Set(skipped)) console.log(`skipped: ${name}`);
+const [mode, ...names] = process.argv.slice(2);
+const isHelp = process.argv.includes('--help') || process.argv.includes('-h');
+if (isHelp || (mode === '--long' && !names.every((name) => Object.hasOwn(SHARDS, name)))) {
+  console.error(USAGE);
+  process.exit(isHelp ? 0 : 2);
+}
+ensurePackages();
+if (mode === '--long') await long(names);
+else if (mode === '--rest') await rest();
+else await quick();
+
+const failures = tallies.flatMap(({ failed }) => failed);
+for (const reason of new Set(tallies.flatMap(({ skipped }) => skipped))) console.log(`skipped: ${reason}`);
 for (const name of failures) console.log(`failed: ${name}`);
-console.log(`\n${passed} passed, ${failures.length} failed`);
-process.exit(failures.length === 0 ? 0 : 1);
+console.log(`\n${tallies.reduce((sum, { passed }) => sum + passed, 0)} passed, ${failures.length} failed`);
+process.exitCode = failures.length === 0 ? 0 : 1;

@@ -25,7 +25,7 @@ async function cleanUp(): Promise<void> {
   while (cleanUps.length > 0) await cleanUps.pop()?.();
 }
 
-/** Written to the file that `SWARMSCOPE_REPORT` names, for the totals of `npm test`. */
+/** Written to the file that `SWARMSCOPE_REPORT` names, for the totals of `npm run test:rest`. */
 const report: Record<'passed' | 'failed' | 'skipped', string[]> = { passed: [], failed: [], skipped: [] };
 
 function note(outcome: keyof typeof report, text: string): void {
@@ -58,7 +58,7 @@ async function check({ name, start, checks, packages }: (typeof BROWSERS)[number
   }
 }
 
-/** A browser that hangs in the middle of a command must not hold up `npm test`. */
+/** A browser that hangs in the middle of a command must not hold up the other tests. */
 async function checkInTime(browser: (typeof BROWSERS)[number]): Promise<void> {
   const timeout = new Promise<never>((_, reject) => {
     const timer = setTimeout(() => reject(new Error(`Not finished after ${LIMIT_MS / 1000} s.`)), LIMIT_MS);

@@ -9,7 +9,7 @@ import { applyEdit, mutatedSources } from './mutant.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 
-/** These mutants are caught early in their first seed, so they run in `npm test`. */
+/** These mutants are caught early in their first seed, so they are not long tests. */
 const QUICK = ['the vote is not persisted'];
 
 describe('mutants', () => {

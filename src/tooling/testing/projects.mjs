@@ -21,7 +21,7 @@ const isolated = readdirSync(join(root, 'src'), { recursive: true, encoding: 'ut
   .map((file) => `src/${file.replaceAll(sep, '/')}`)
   .filter((file) => /\.test\.tsx?$/.test(file) && needsOwnProcess(file));
 
-/** Vitest does not hand `--exclude` to its projects. `test:fast` and the shard `units` rely on it. */
+/** Vitest does not hand `--exclude` to its projects. `npm test`, `test:fast` and the shard `units` rely on it. */
 const { exclude: excluded = [] } = parseArgs({
   options: { exclude: { type: 'string', multiple: true } },
   strict: false,

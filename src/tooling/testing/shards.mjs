@@ -1,4 +1,5 @@
 // The parts of `npm run test:long`. Each takes at most 20 minutes on 2 cores. `.github/workflows/long.yml` lists their names.
+import { allBut } from './selection.mjs';
 
 /** @typedef {{ runner: 'unit' | 'browser', args: string[] }} Shard */
 
@@ -12,9 +13,6 @@ const BROWSER_SHARDS = 6;
 /** @type {Record<string, Shard>} */
 export const SHARDS = {};
 for (const [name, args] of Object.entries(FOLDERS)) SHARDS[name] = { runner: 'unit', args };
-SHARDS.units = {
-  runner: 'unit',
-  args: Object.values(FOLDERS).flatMap((folders) => folders.map((folder) => `--exclude=${folder}**`)),
-};
+SHARDS.units = { runner: 'unit', args: allBut(Object.values(FOLDERS).flat()) };
 for (let part = 1; part <= BROWSER_SHARDS; part++)
   SHARDS[`browser-${part}`] = { runner: 'browser', args: [`--shard=${part}/${BROWSER_SHARDS}`] };

@@ -1,0 +1,15 @@
+/** One sample of each release, for `npm test`. `saved-formats.test.ts` opens them all. */
+import { expect, test } from 'vitest';
+import { openSample } from './open-sample.ts';
+import { expectedFacts, savedSamples } from './saved-samples.ts';
+
+test.each([
+  'saved-v1/3-voting-app.link.txt',
+  'saved-v2/4-branches.json',
+  'saved-a6967708/1-stack.link.txt',
+  'saved-2dd8a4c0/4-zones-failover.json',
+  'saved-f9d5e415/2-undo-autosave.json',
+])('%s opens at the state that was saved', async (name) => {
+  const sample = savedSamples.find(({ fixture }) => fixture === name);
+  expect(await openSample(sample)).toEqual(expectedFacts(sample));
+});

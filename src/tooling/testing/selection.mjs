@@ -1,0 +1,66 @@
+// Divides the tests that are not long between `npm test` and `npm run test:rest`.
+
+/** The browser tests of `npm test` have this in their title. */
+export const JOURNEY = '@journey';
+
+/**
+ * The unit tests that `npm test` leaves to `npm run test:rest`: files and folders that take seconds each, and whose
+ * subject is not the main job or has quicker tests too. A new test is in `npm test` until it is listed here.
+ */
+export const SLOW_UNITS = [
+  'src/course/dead-ends/',
+  'src/course/playtest/',
+  'src/course/steps/step-parts.test.ts',
+  'src/course/trials/trials.test.ts',
+  'src/diagnosis/findings/',
+  'src/diagnosis/why/cases.test.ts',
+  'src/images/busybox/busy-loop.test.ts',
+  'src/node/check/check-stack.test.ts',
+  'src/node/check/external-volume.test.ts',
+  'src/node/library/run.test.ts',
+  'src/node/library/stacks.test.ts',
+  'src/node/serve/',
+  'src/node/watch/',
+  'src/sandbox/what-if/preview.test.ts',
+  'src/stacks/failure-test/both-syntaxes.test.ts',
+  'src/stacks/failure-test/failure-test.test.ts',
+  'src/stacks/failure-test/problems.test.ts',
+  'src/stacks/import/hosts/',
+  'src/testing/classroom/',
+  'src/testing/conformance/cases/',
+  'src/testing/conformance/client/',
+  'src/testing/conformance/shell/',
+  'src/testing/integration/content/',
+  'src/testing/integration/control-plane/malformed-commands.test.ts',
+  'src/testing/integration/control-plane/malformed-requests.test.ts',
+  'src/testing/integration/engine/determinism.test.ts',
+  'src/testing/integration/engine/prebuilt.test.ts',
+  'src/testing/integration/ui/answers-under-faults.test.ts',
+  'src/testing/integration/ui/reading-speed.test.ts',
+  'src/testing/integration/ui/reported-troubles.test.ts',
+  'src/testing/integration/ui/stories-told.test.ts',
+  'src/testing/integration/ui/true-answers.test.ts',
+  'src/testing/lessons/',
+  'src/testing/mutants/',
+  'src/testing/remedies/',
+  'src/testing/saved-work/saved-formats.test.ts',
+  'src/testing/saved-work/saved-results.test.ts',
+  'src/testing/saved-work/saved-work.test.ts',
+  'src/testing/talks/',
+  'src/testing/walk/',
+  'src/tooling/checkout.test.ts',
+  'src/tooling/package.test.ts',
+  'src/ui/features/homework/scorm/suspend-data.test.ts',
+  'src/ui/views/raft/ring-room.test.ts',
+  'src/worker/playback/highlights.test.ts',
+  'src/worker/playback/stories.test.ts',
+  'src/worker/session/comparison.test.ts',
+  'src/worker/sharing/with-placeholders.test.ts',
+  'src/worker/terminals/playhead-route.test.ts',
+];
+
+/**
+ * Vitest's arguments for all tests but those in these files and folders.
+ * @type {(paths: readonly string[]) => string[]}
+ */
+export const allBut = (paths) => paths.map((path) => `--exclude=${path}${path.endsWith('/') ? '**' : ''}`);
