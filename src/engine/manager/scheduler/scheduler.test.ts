@@ -51,6 +51,14 @@ test('a stream of changes delays scheduling by at most about a second', () => {
 });
 
 describe('the order of nodes', () => {
+  test("counts a service's tasks in the first decision after a checkpoint is restored", () => {
+    const l = leader().put(testNode('busy')).run(seconds(1));
+    pending(l, 'other', 3).run(seconds(1)).put(testNode('quiet'));
+    pending(l, 'web', 1).run(seconds(1)).reassemble();
+    pending(l, 'web', 1).run(seconds(1));
+    expect(counts(l, 'web')).toEqual({ busy: 1, quiet: 1 });
+  });
+
   test('prefers fewer tasks of the service, then fewer tasks in total', () => {
     const l = leader().put(testNode('full'), testNode('empty')).run(seconds(1));
     const other = testService('other');

@@ -217,6 +217,11 @@ export class Scheduler implements Subsystem<SchedulerState> {
     return nodes;
   }
 
+  /** The totals are counted when the nodes are first read. */
+  private hasTasks(serviceId: string): boolean {
+    return this.nodes.size > 0 && this.totals.has(serviceId);
+  }
+
   // ---- failures
 
   private recordFailure(task: Task): void {
@@ -286,7 +291,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
     const { serviceId } = first;
     const { preferences } = first.spec.placement;
     const alone = tasks.length === 1 && preferences.length === 0;
-    const isNew = !this.totals.has(serviceId);
+    const isNew = !this.hasTasks(serviceId);
     const level = this.rankFor(first, alone && isNew);
     if (alone && this.placeByKeptRanking(transaction, first, level)) return;
     const pipeline = new Pipeline(first, transaction);
@@ -321,7 +326,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
     const ranking = this.rankings.of(task);
     if (!ranking || this.tracing >= ranking.candidates) return false;
     // A node whose level is only its total of tasks ranks above all others.
-    const isUniform = this.state.failures.size === 0 && !this.totals.has(task.serviceId);
+    const isUniform = this.state.failures.size === 0 && !this.hasTasks(task.serviceId);
     const best = ranking.best(this.breakTie, isUniform ? undefined : (info) => level(info) === info.activeTasks);
     if (!best) return false;
     this.place(transaction, task, best, { node: hostname(best), candidates: ranking.candidates });
