@@ -1,13 +1,13 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join, relative } from 'node:path';
+import { dirname, join, relative, resolve, sep, toNamespacedPath } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { parseDotEnv } from '../../cli/compose/project/dot-env.ts';
 import { readStackFiles } from './read-stack-files.ts';
 
 let root = '';
 beforeEach(() => {
-  root = relative('.', mkdtempSync(join(tmpdir(), 'swarmscope-')));
+  root = relative('.', mkdtempSync(join(tmpdir(), 'swarmscope-'))).replaceAll(sep, '/');
 });
 afterEach(() => {
   vi.unstubAllEnvs();
@@ -27,6 +27,12 @@ const keysOf = (...paths: string[]): string[] =>
     .sort();
 
 const mounting = (source: string): string => `services:\n  web:\n    image: nginx\n    volumes: ["${source}:/x"]\n`;
+
+test.runIf(process.platform === 'win32')('reads a path that begins with two backslashes, as a share does', () => {
+  write({ 'stack.yml': mounting('./a.conf'), 'a.conf': 'a' });
+  const { files } = readStackFiles(toNamespacedPath(join(root, 'stack.yml')));
+  expect(Object.values(files)).toEqual([mounting('./a.conf'), 'a']);
+});
 
 test('reads the files that a stack names, from the folder of the first file, and no others', () => {
   write({
@@ -62,7 +68,7 @@ test('stays out of .git, node_modules and the folders of the home directory, and
   expect(keysOf('s.yml')).toEqual(['etc/a.conf', 's.yml']);
   write(Object.fromEntries(Array.from({ length: 300 }, (_, i) => [`etc/${i}.conf`, ''])));
   expect(keysOf('s.yml')).toHaveLength(200);
-  vi.stubEnv('HOME', join(process.cwd(), root));
+  for (const name of ['HOME', 'USERPROFILE']) vi.stubEnv(name, resolve(root));
   expect(keysOf('s.yml')).toEqual(['s.yml']);
 });
 

@@ -6,16 +6,17 @@ import { preview } from 'vite';
 import { freePort } from './browser.ts';
 import { startFirefox } from './firefox.ts';
 import { checkMainJob } from './main-job.ts';
+import { checkTranslatedPage } from './translated-page.ts';
 import { startWebKit } from './webkit.ts';
 
 const BROWSERS = [
-  { name: 'firefox', start: startFirefox, packages: 'firefox-esr' },
-  { name: 'webkit', start: startWebKit, packages: 'webkit2gtk-driver xvfb xauth' },
+  { name: 'firefox', start: startFirefox, checks: [checkMainJob, checkTranslatedPage], packages: 'firefox-esr' },
+  { name: 'webkit', start: startWebKit, checks: [checkMainJob], packages: 'webkit2gtk-driver xvfb xauth' },
 ];
 const PICTURES = join('test-results', 'browsers');
 /** The build must work below a path that it does not know. */
 const FOLDER = '/course/swarm/';
-const LIMIT_MS = 300_000;
+const LIMIT_MS = 480_000;
 
 const cleanUps: (() => unknown)[] = [];
 const defer = (step: () => unknown): void => void cleanUps.push(step);
@@ -24,7 +25,7 @@ async function cleanUp(): Promise<void> {
   while (cleanUps.length > 0) await cleanUps.pop()?.();
 }
 
-/** Written to the file that `SWARMSCOPE_REPORT` names, for the totals of `npm test`. */
+/** Written to the file that `SWARMSCOPE_REPORT` names, for the totals of `npm run test:rest`. */
 const report: Record<'passed' | 'failed' | 'skipped', string[]> = { passed: [], failed: [], skipped: [] };
 
 function note(outcome: keyof typeof report, text: string): void {
@@ -32,7 +33,7 @@ function note(outcome: keyof typeof report, text: string): void {
   console.log(`${outcome}: ${text}`);
 }
 
-async function check({ name, start, packages }: (typeof BROWSERS)[number]): Promise<void> {
+async function check({ name, start, checks, packages }: (typeof BROWSERS)[number]): Promise<void> {
   const home = mkdtempSync(join(tmpdir(), `swarmscope-${name}-`));
   defer(() => rmSync(home, { recursive: true, force: true, maxRetries: 10 }));
   const browser = await start(home, defer);
@@ -45,9 +46,10 @@ async function check({ name, start, packages }: (typeof BROWSERS)[number]): Prom
   });
   defer(() => server.close());
   try {
-    await checkMainJob(browser, `http://127.0.0.1:${port}${FOLDER}`, (step) =>
-      note('passed', `${name} ${browser.version}: ${step}`),
-    );
+    for (const run of checks)
+      await run(browser, `http://127.0.0.1:${port}${FOLDER}`, (step) =>
+        note('passed', `${name} ${browser.version}: ${step}`),
+      );
   } finally {
     await browser.screenshot().then(
       (picture) => writeFileSync(join(PICTURES, `${name}.png`), picture, 'base64'),
@@ -56,7 +58,7 @@ async function check({ name, start, packages }: (typeof BROWSERS)[number]): Prom
   }
 }
 
-/** A browser that hangs in the middle of a command must not hold up `npm test`. */
+/** A browser that hangs in the middle of a command must not hold up the other tests. */
 async function checkInTime(browser: (typeof BROWSERS)[number]): Promise<void> {
   const timeout = new Promise<never>((_, reject) => {
     const timer = setTimeout(() => reject(new Error(`Not finished after ${LIMIT_MS / 1000} s.`)), LIMIT_MS);
