@@ -67,7 +67,7 @@ test('a task waits outside the list until it is healthy, and gossip adds and rem
     'docker service create -d --name api -p 70:80 --constraint node.hostname==node4 --health-cmd true --health-interval 10s nginx:1.26',
   );
   await swarm.advance(5);
-  await port(swarm, 'node2').getByText(':70').click();
+  await port(swarm, 'node2').getByText('70').click();
   await expect(outside(swarm)).toHaveText('api.1not healthy yet');
   await expect(listed(swarm)).toHaveCount(0);
   await swarm.advance(8);

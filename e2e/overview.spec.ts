@@ -144,9 +144,7 @@ test('the requests on screen are real ones, and stand still while time is paused
   expect(await moving()).toBe(0);
 });
 
-test('with reduced motion, a typed request shows its route in numbered steps, and a failure says why @long', async ({
-  swarm,
-}) => {
+test('with reduced motion, a typed request shows its route, and a failure says why @long', async ({ swarm }) => {
   await swarm.page.emulateMedia({ reducedMotion: 'reduce' });
   await swarm.open('./?start=3%2B2');
   await swarm.run('node1', 'docker service create --name web -p 80:80 nginx');
@@ -154,7 +152,7 @@ test('with reduced motion, a typed request shows its route in numbered steps, an
   await swarm.painted();
   await expect(flights(swarm, 'request')).toContainText('GET /hello → web.1');
   await expect(flights(swarm, 'request')).toHaveAttribute('data-from', 'node5');
-  await expect(swarm.stage.locator('.overview-step')).toHaveText(['1', '2', '3']);
+  await expect(swarm.stage.locator('.overview-trail')).toHaveCount(1);
   await swarm.advance(5);
   await swarm.run('node4', 'curl -s node5:81');
   await expect(flights(swarm, 'request')).toHaveText('✕ refused');

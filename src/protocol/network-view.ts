@@ -141,6 +141,8 @@ export interface RequestView {
   readonly id: number;
   /** `typed`: a command or the browser sent it, or caused it. `load`: a load generator. `internal`: a container, of its own accord. */
   readonly kind: 'typed' | 'load' | 'internal';
+  /** It is `typed`, but a server sent it on the user's behalf. */
+  readonly isCaused?: boolean;
   readonly origin: FlowOrigin;
   readonly target: FlowGoal;
   /** `GET /`; empty if it is not HTTP. */

@@ -27,6 +27,8 @@ export interface DockSituation {
   neededRows?: number | null;
   timelineOpen: boolean;
   hasWrappedBars?: boolean;
+  /** A request is followed, so only the prompt stays in sight. */
+  isYielding?: boolean;
   /** The factor of the terminal's text size. */
   textSize?: number;
 }
@@ -37,6 +39,7 @@ export const hasCompactCaption = (layout: Layout, pageHeight: number): boolean =
 /** Returns the height of the tabs and their content, in pixels. */
 export function dockHeight(situation: DockSituation): number {
   const { layout, pageHeight, chosen, neededRows, timelineOpen, textSize } = situation;
+  if (situation.isYielding) return rows(2, textSize);
   const usual = {
     work: Math.max(rows(14, textSize), pageHeight * 0.42),
     watch: Math.max(92, rows(3, textSize), pageHeight * 0.2 - 20),

@@ -21,11 +21,14 @@ export function Dock({ pageHeight }: { pageHeight: number }): JSX.Element {
   const timelineOpen = useDock((state) => state.timelineOpen);
   const chosen = useDock((state) => (state.layout === layout ? state.height : null));
   const neededRows = useDock((state) => (state.tab === 'terminal' ? state.rows : null));
-  const folded = useDock((state) => state.terminalFolded) || (timelineOpen && pageHeight < SHORT_WINDOW);
+  const isYielding = useDock((state) => state.isYielding);
+  const folded =
+    useDock((state) => state.terminalFolded || (isYielding && state.tab !== 'terminal')) ||
+    (timelineOpen && pageHeight < SHORT_WINDOW);
   const textSize = useTerminalTextSize((state) => state.docked);
   const height = folded
     ? TABS_HEIGHT
-    : dockHeight({ layout, pageHeight, chosen, neededRows, timelineOpen, hasWrappedBars, textSize });
+    : dockHeight({ layout, pageHeight, chosen, neededRows, timelineOpen, hasWrappedBars, textSize, isYielding });
   const { min, max, work } = dividerRange(pageHeight);
   return (
     <div className="flex-none">

@@ -34,8 +34,9 @@ export function Phone() {
     [],
   );
   const tab = useDock((state) => state.tab);
-  const terminalOpen = useDock((state) => state.sheet === 'terminal') || tab !== 'terminal';
-  const onFold = (folded: boolean) => useDock.setState({ sheet: folded ? 'inspector' : 'terminal', tab: 'terminal' });
+  const terminalOpen = useDock((state) => !state.isYielding && (state.sheet === 'terminal' || tab !== 'terminal'));
+  const onFold = (folded: boolean) =>
+    useDock.setState({ sheet: folded ? 'inspector' : 'terminal', tab: 'terminal', isYielding: false });
   const isAlone = useHiddenParts(({ hidden }) => hidden.includes('cluster'));
   const sheet = useSheet(terminalOpen);
   const shown = isAlone ? 'lesson' : sheet;
@@ -72,7 +73,7 @@ export function Phone() {
         <div
           hidden={!needsTerminal}
           className={
-            tab === 'browser' ? 'h-[50dvh] scrolling:h-80' : terminalOpen ? 'h-[40dvh] scrolling:h-60' : 'h-12'
+            !terminalOpen ? 'h-12' : tab === 'browser' ? 'h-[50dvh] scrolling:h-80' : 'h-[40dvh] scrolling:h-60'
           }
           style={{ maxHeight }}
         >

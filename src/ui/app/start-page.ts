@@ -10,9 +10,10 @@ import { isAutosaved } from '../state/activity/first-record.ts';
 import { hasCapability } from '../state/capabilities.ts';
 import { onNewSession, useCluster } from '../state/cluster-store.ts';
 import { openDialog } from '../state/dialog.ts';
-import { makeRoomForStory, useDock } from '../state/dock.ts';
+import { makeRoomForStory, useDock, yieldToRequest } from '../state/dock.ts';
 import { deferFirstCluster } from '../state/first-cluster.ts';
 import { firstPaint } from '../state/first-paint.ts';
+import { isFollowing } from '../state/followed.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
 import { forgetPreviews, startPreviews } from '../state/preview-state.ts';
 import { forgetTerminals, startTerminals } from '../state/terminal-sessions.ts';
@@ -39,6 +40,7 @@ export function startPage(): void {
   startPresentationMode();
   startTerminals();
   onOwnStory(makeRoomForStory);
+  makeRoomForRequests();
   startEditors();
   startPreviews();
   onNewSession((state) => {
@@ -67,4 +69,13 @@ export function startPage(): void {
   if (!isComparisonFrame()) startPace();
   pauseWhenUnattended();
   window.swarmscope = createSwarmscope();
+}
+
+function makeRoomForRequests(): void {
+  let takeBack: (() => void) | undefined;
+  useCluster.subscribe((state, before) => {
+    if (isFollowing(state) === isFollowing(before)) return;
+    takeBack?.();
+    takeBack = isFollowing(state) ? yieldToRequest() : undefined;
+  });
 }

@@ -34,6 +34,8 @@ export interface DockState {
   hasOutput: boolean;
   /** Only the tabs are shown. */
   terminalFolded: boolean;
+  /** A followed request has the room, until it ends or the user asks for a tab. The other fields keep what comes back then. */
+  isYielding: boolean;
   terminalHost: string | null;
   tab: DockTab;
   /** On a wide window, the terminal stays in sight beside the editor or the Browser. */
@@ -65,6 +67,7 @@ export const useDock = create<DockState>()(() => ({
   arrangement: 0,
   hasOutput: false,
   terminalFolded: false,
+  isYielding: false,
   terminalHost: null,
   tab: 'terminal',
   sideBySide: false,
@@ -74,8 +77,8 @@ export const useDock = create<DockState>()(() => ({
 }));
 
 /** The editor and the Browser are of no use in a few rows, so they are always shown in Work. */
-export const shownLayout = ({ layout, tab, terminalFolded }: DockState): Layout =>
-  terminalFolded ? 'watch' : tab === 'terminal' ? layout : 'work';
+export const shownLayout = ({ layout, tab, terminalFolded, isYielding }: DockState): Layout =>
+  terminalFolded || isYielding ? 'watch' : tab === 'terminal' ? layout : 'work';
 
 function arrange(change: Partial<DockState>): void {
   useDock.setState(({ arrangement }) => ({ ...change, arrangement: arrangement + 1, hasOutput: false }));
@@ -90,7 +93,13 @@ function remember(layout: Layout, height: number | null): void {
 /** Changes the layout on the user's request, and remembers it for the next visit. */
 export function chooseLayout(layout: Layout, height: number | null = null): void {
   remember(layout, height);
-  arrange({ ...choice, rows: null, terminalFolded: false, ...(layout === 'watch' && { tab: 'terminal' }) });
+  arrange({
+    ...choice,
+    rows: null,
+    terminalFolded: false,
+    isYielding: false,
+    ...(layout === 'watch' && { tab: 'terminal' }),
+  });
 }
 
 /** Shows the layout of a lesson's step without remembering it. Null brings back the user's own. */
@@ -127,6 +136,14 @@ export function makeRoomForStory(): void {
   else arrange({ layout: step.layout, rows: step.holdsRows ? step.rows : STEP_STORY_ROWS });
 }
 
+/** Gives the room of the tabs and of a phone's sheet to a followed request. Returns a function that takes it back. */
+export function yieldToRequest(): () => void {
+  const { sheetUp } = useDock.getState();
+  useDock.setState({ isYielding: true, sheetUp: false });
+  revealPicture();
+  return () => useDock.setState((state) => ({ isYielding: false, sheetUp: state.sheetUp || sheetUp }));
+}
+
 /** Brings a terminal into sight: that of `host`, or else the current one. */
 export function showTerminal(host?: string | null): void {
   const { sideBySide, tab } = useDock.getState();
@@ -153,7 +170,12 @@ export const timelineHeight = (windowHeight: number): number => Math.min(200, Ma
 export const SHORT_WINDOW = 820;
 
 export function showTab(tab: DockTab): void {
-  useDock.setState({ tab, terminalFolded: false, ...(innerHeight < SHORT_WINDOW && { timelineOpen: false }) });
+  useDock.setState({
+    tab,
+    terminalFolded: false,
+    isYielding: false,
+    ...(innerHeight < SHORT_WINDOW && { timelineOpen: false }),
+  });
 }
 
 function savedChoice(): LayoutChoice {

@@ -41,6 +41,7 @@ export function noteRequest(
   const request: RequestView = {
     id: ++recent.count,
     kind,
+    isCaused: flow.traced && !flow.isOwn && origin.kind === 'container',
     origin,
     target,
     title,

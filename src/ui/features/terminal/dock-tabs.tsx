@@ -71,7 +71,7 @@ export function DockTabs({ host, isCovered, hasDocument }: DockTabsProps): JSX.E
 
 /** A second click on an open tab goes back to the terminal. */
 function Tab({ tab, label, className }: { tab: DockTab; label: string; className?: string }): JSX.Element {
-  const isOpen = useDock((state) => state.tab === tab && !state.terminalFolded);
+  const isOpen = useDock((state) => state.tab === tab && !state.terminalFolded && !state.isYielding);
   return (
     <Button
       variant="quiet"
@@ -87,7 +87,7 @@ function Tab({ tab, label, className }: { tab: DockTab; label: string; className
 
 function SideBySideButton(): JSX.Element | null {
   const sideBySide = useDock((state) => state.sideBySide);
-  const hasSecondTab = useDock((state) => state.tab !== 'terminal' && !state.terminalFolded);
+  const hasSecondTab = useDock((state) => state.tab !== 'terminal' && !state.terminalFolded && !state.isYielding);
   if (!hasSecondTab) return null;
   return (
     <Button

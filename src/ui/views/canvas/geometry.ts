@@ -33,6 +33,15 @@ export function pointAlong(line: Polyline, travelled: number): Point & { leftwar
   return { ...line.at(-1)!, leftwards };
 }
 
+const ARROWHEAD = 9;
+
+export function withArrowhead(line: Polyline): Polyline {
+  const tip = line.at(-1)!;
+  const { x, y } = pointAlong(line, lengthOf(line) - ARROWHEAD);
+  const barb = (side: number): Point => ({ x: x + side * (tip.y - y), y: y - side * (tip.x - x) });
+  return [...line, barb(0.6), barb(-0.6), tip];
+}
+
 const svgLine = d3Line<Point>(
   ({ x }) => x,
   ({ y }) => y,

@@ -17,7 +17,7 @@ const SIGNS = [
 
 export function useActionInSight(root: RefObject<HTMLElement | null>, layout: Layout): void {
   useEffect(() => {
-    if (layout.rows.length < 2) return;
+    if (layout.rows.length < 2 || layout.model.following) return;
     let shownAt: Micros | null = null;
     const show = (): void => {
       const { snapshot, time } = useCluster.getState();
@@ -31,13 +31,18 @@ export function useActionInSight(root: RefObject<HTMLElement | null>, layout: La
   }, [root, layout]);
 }
 
-/** Only the picture scrolls, never the page or its host. */
 function showRow(picture: HTMLElement, { rows }: Layout, signs: readonly string[]): void {
   const sign = signs.map((selector) => picture.querySelector(selector)).find(Boolean);
-  const scroller = picture.closest<HTMLElement>('.overflow-y-auto');
-  if (!sign || !scroller) return;
+  if (!sign) return;
   const y = sign.getBoundingClientRect().top - picture.getBoundingClientRect().top;
   const { laneTop, bottom } = rows.findLast((row) => row.laneTop <= y + 1) ?? rows[0]!;
+  scrollWithin(picture, laneTop, bottom);
+}
+
+/** Brings the picture's part from `top` to `bottom` into sight. Only the picture scrolls, never the page or its host. */
+export function scrollWithin(picture: HTMLElement, top: number, bottom: number): void {
+  const scroller = picture.closest<HTMLElement>('.overflow-y-auto');
+  if (!scroller) return;
   const inSight = scroller.clientHeight - (Number.parseFloat(scroller.style.scrollPaddingBottom) || 0);
-  scroller.scrollTop = Math.min(laneTop, Math.max(scroller.scrollTop, bottom - inSight));
+  scroller.scrollTop = Math.min(top, Math.max(scroller.scrollTop, bottom - inSight));
 }

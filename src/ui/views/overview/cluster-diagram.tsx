@@ -5,8 +5,9 @@
 
 import { plural, t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
-import { type CSSProperties, type JSX, useCallback, useEffect, useMemo, useRef } from 'react';
+import { type CSSProperties, type JSX, Suspense, useCallback, useEffect, useMemo, useRef } from 'react';
 import { useCanFault } from '../../actions/quick-actions.ts';
+import { lazyWithRetry } from '../../components/lazy.tsx';
 import { useHasLesson } from '../../state/activity/activity.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -39,6 +40,8 @@ import { ClientLines, NetworkLine, NetworkNames, PortLabel } from './networks/ne
 import { diagramHandlers } from './pointer.ts';
 import './overview.css';
 import './cards/node-drawings.css';
+
+const FollowedRequest = lazyWithRetry(() => import('./request/followed-request.tsx'));
 
 export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: Measure }): JSX.Element {
   const { model, density, width, height, tray } = layout;
@@ -73,6 +76,7 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
       data-wrapped={layout.rows.length > 1 || undefined}
       data-travelling={model.isSending || undefined}
       data-calmed={model.isCalmed || undefined}
+      data-following={model.following && true}
       className="overview"
       style={{ width, height, ...sizesOf(density) }}
       {...diagramHandlers}
@@ -80,8 +84,8 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
       <RaftBands layout={layout} labels={labels} />
       <Islands layout={layout} labels={labels} />
       <ZoneFrames layout={layout} measure={measure} canKill={canKill} />
-      {!model.raft && !hasLesson && hasShells && <NoSwarmHint layout={layout} />}
-      {canKill && <CutTargets layout={layout} />}
+      {!model.raft && !model.following && !hasLesson && hasShells && <NoSwarmHint layout={layout} />}
+      {canKill && !model.following && <CutTargets layout={layout} />}
       {cards.map((card) => (
         <NodeCard key={card.node.name} card={card} density={density} canKill={canKill} />
       ))}
@@ -96,14 +100,20 @@ export function ClusterDiagram({ layout, measure }: { layout: Layout; measure: M
         <g ref={trails} />
       </svg>
       <NetworkNames layout={layout} labels={labels} />
-      {cards.map((card) => card.portLabel && <PortLabel key={card.node.name} card={card} mode="ingress" />)}
-      {cards.map((card) => card.hostPortLabel && <PortLabel key={card.node.name} card={card} mode="host" />)}
+      {cards.flatMap((card) =>
+        card.ports.map((port) => <PortLabel key={`${card.node.name} ${port.numbers[0]}`} card={card} port={port} />),
+      )}
       {model.registry && layout.rows.map((row) => <RegistryBar key={row.top} layout={layout} row={row} />)}
       <OpenLeader layout={layout} measure={measure} />
-      <ControlPlaneLabels layout={layout} labels={labels} />
+      {!model.following && <ControlPlaneLabels layout={layout} labels={labels} />}
       <NodeFlags labels={labels} />
       {tray && <PendingTray tray={tray} />}
       <div ref={markers} aria-hidden="true" data-marks className="overview-flights" />
+      {model.following && (
+        <Suspense fallback={<div aria-busy="true" />}>
+          <FollowedRequest layout={layout} labels={labels} picture={root} />
+        </Suspense>
+      )}
     </div>
   );
 }

@@ -91,7 +91,7 @@ export function Overview(): JSX.Element {
   const closed = useMemo(() => layoutAbove(0), [layoutAbove]);
   const opened = useMemo(() => {
     if (!closed || listHeight === 0) return null;
-    const still = closed.height <= free ? withRoomBelow(closed, listHeight) : null;
+    const still = closed.height <= free && !closed.model.following ? withRoomBelow(closed, listHeight) : null;
     if (still) return still;
     const above = layoutAbove(listHeight);
     // Only a list that was asked for may make the picture scroll.

@@ -28,21 +28,36 @@ const hasFailed = ({ failure, status }: RequestView): boolean => failure !== nul
 
 /** `isCalmed`: something else is being shown, so the clients' requests get no label. */
 export function requestMarks({ now, recentRequests = [] }: Snapshot, speed: number, isCalmed: boolean): RequestMark[] {
+  const travel = shownFor(TRAVEL_MS, speed);
+  // A call ends before its cause does. So of a chain, only the first call is drawn, and those for the user's own request are left to its story.
+  const isInnerCall = ({ origin, endedAt, id }: RequestView): boolean =>
+    origin.kind === 'container' &&
+    recentRequests.some(
+      (one) =>
+        one.kind === 'internal' &&
+        one.id > id &&
+        one.server?.container === origin.container &&
+        one.endedAt - endedAt < travel,
+    );
+  const isDrawn = (one: RequestView): boolean =>
+    one.kind === 'typed' ? !one.isCaused : showsRoutine(speed) && !isInnerCall(one);
   const requests = firstInEachInterval(
-    recentRequests.filter(({ kind }) => kind === 'typed' || showsRoutine(speed)).sort((a, b) => a.id - b.id),
+    recentRequests.filter(isDrawn).sort((a, b) => a.id - b.id),
     shownFor(DOT_GAP_MS, speed),
     (one) => [one.kind === 'typed' ? String(one.id) : `${one.kind} ${hasFailed(one)} ${!one.slowAfter}`, one.endedAt],
   );
   const ofClients = isCalmed ? [] : requests.filter(({ kind }) => kind === 'load');
   const named = firstInEachInterval(ofClients, shownFor(LABEL_GAP_MS, speed), ({ endedAt }) => ['', endedAt]);
-  // The user's own requests get their labels first.
-  requests.sort((a, b) => Number(b.kind === 'typed') - Number(a.kind === 'typed'));
+  // The user's own requests get their labels first, and of those the latest.
+  requests.sort((a, b) => (b.kind === 'typed' ? b.id : 0) - (a.kind === 'typed' ? a.id : 0));
   return requests.flatMap((request) => {
     const { id, kind, slowAfter, endedAt } = request;
     const isLabelled =
       kind === 'typed' || (!isCalmed && kind === 'load' && slowAfter !== undefined) || named.includes(request);
     const rest = kind === 'typed' ? 'typed' : hasFailed(request) ? 'failed' : isLabelled ? 'answered' : null;
-    return retraced(`request ${id}`, endedAt, speed, rest ? REST_MS[rest] : 0)
+    // A container's call waits until the request that may have caused it has arrived.
+    const since = kind === 'internal' ? endedAt + travel : endedAt;
+    return retraced(`request ${id}`, since, speed, rest ? REST_MS[rest] : 0)
       .filter(({ until }) => until > now)
       .map((mark) => ({ ...mark, request, isLabelled, hasFailed: hasFailed(request) }));
   });

@@ -1,4 +1,5 @@
 /** Draws the followed request over a view: the numbered trail, and one labelled packet. The view supplies only the lines. */
+
 import { t } from '@lingui/core/macro';
 import { type JSX, useLayoutEffect, useRef, useState } from 'react';
 import { stopOf } from '../../../../protocol/request-story.ts';
@@ -6,81 +7,135 @@ import { setPlaying } from '../../../actions/time-control.ts';
 import { AnchoredPopover } from '../../../components/popover.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { type Followed, onStoryTime } from '../../../state/followed.ts';
+import type { Box } from '../../../state/geometry.ts';
 import { useMedia } from '../../../state/hooks.ts';
 import { useServiceHue } from '../backends/service-hue.ts';
 import type { Size } from '../element-size.ts';
-import { lengthOf, type Polyline, pathOf, pointAlong } from '../geometry.ts';
+import { lengthOf, type Polyline, pathOf, withArrowhead } from '../geometry.ts';
 import { useHueStyle } from '../hue-style.ts';
+import { labelCourse } from './label-course.ts';
 import { StepAddresses } from './step-addresses.tsx';
-import { packetLabel } from './step-labels.ts';
-import { type LineOf, packetShare, trailOf } from './story-marks.ts';
+import { packetLabel, placeName } from './step-labels.ts';
+import {
+  boxAround,
+  type LineOf,
+  NUMBER_SIZE,
+  packetShare,
+  pointAt,
+  type TrailSetting,
+  trailOf,
+} from './story-marks.ts';
 import './request-layer.css';
 
-interface Props {
+interface Props extends TrailSetting {
   followed: Followed;
   lineOf: LineOf;
   /** Of the positioned element that the lines refer to. The label stays within it. */
   size: Size;
+  /** The sender and the receiver, which the label never covers. */
+  ends?: readonly Box[];
+  /** The way on from a load balancer to the task that it picks. */
+  onward?: Polyline;
 }
 
-export default function RequestLayer({ followed, lineOf, size }: Props): JSX.Element {
+const PACKET_RADIUS = 9;
+
+export default function RequestLayer(props: Props): JSX.Element {
+  const { followed, lineOf, size, obstacles = [] } = props;
   const { story, index, step } = followed;
-  const trail = trailOf(story, index, lineOf);
+  const trail = trailOf(story, index, lineOf, props);
   const line = step.kind === 'recap' ? [] : lineOf(step);
+  // The way by which the packet has come stands out from the earlier calls and attempts.
+  const firstOwn =
+    story.steps.findLastIndex(
+      ({ kind, exchange }, at) => at < index && exchange === step.exchange && (kind === 'send' || kind === 'drop'),
+    ) + 1;
+  const isEarlier = (number: number): true | undefined =>
+    (step.kind !== 'recap' && (number <= firstOwn || story.steps[number - 1]!.exchange !== step.exchange)) || undefined;
+  const numbers = trail.map(({ numberAt }) => boxAround(numberAt, NUMBER_SIZE));
   return (
     <div data-request-layer={step.kind} style={size}>
       <svg aria-hidden="true" {...size}>
-        {trail.map(({ number, line, step }) => (
+        {trail.map(({ number, line, step, share }) => (
           <path
             key={number}
             data-trail={step.kind}
+            data-earlier={isEarlier(number)}
             d={pathOf(line)}
             pathLength={1}
-            strokeDasharray={`${packetShare(step, step.endMs)} 1`}
+            strokeDasharray={`${share} 1`}
           />
         ))}
       </svg>
       {trail.map(({ number, numberAt: { x, y }, step }) => (
-        <span key={number} data-step-number={step.kind} style={{ left: x, top: y }}>
+        <span key={number} data-step-number={step.kind} data-earlier={isEarlier(number)} style={{ left: x, top: y }}>
           {number}
         </span>
       ))}
-      {line.length > 0 && <Packet key={index} followed={followed} line={line} size={size} />}
+      {line.length > 0 && <Packet key={index} {...props} line={line} obstacles={[...obstacles, ...numbers]} />}
     </div>
   );
 }
 
-function Packet({ followed, line, size }: Omit<Props, 'lineOf'> & { line: Polyline }): JSX.Element {
+function Packet({
+  followed,
+  line,
+  size,
+  ends = [],
+  obstacles = [],
+  dropAt,
+  onward = [],
+}: Props & { line: Polyline }): JSX.Element {
   const { step, index } = followed;
-  const label = packetLabel(
-    followed,
-    useCluster(({ snapshot }) => snapshot!),
-  );
+  const snapshot = useCluster((state) => state.snapshot!);
+  const label = packetLabel(followed, snapshot);
   const colours = useHueStyle(useServiceHue(step.sender.is === 'container' ? step.sender.service : null));
   const isStill = useMedia('(prefers-reduced-motion: reduce)');
   const [anchor, setAnchor] = useState<HTMLElement | null>(null);
   const packet = useRef<HTMLButtonElement>(null);
   const covered = useRef<SVGPathElement>(null);
+  const dot = useRef<SVGGElement>(null);
+  const stem = useRef<SVGPathElement>(null);
+  const isDrop = step.kind === 'drop';
   useLayoutEffect(() => {
     const { offsetWidth: width, offsetHeight: height, style } = packet.current!;
+    const end = dropAt?.(step);
+    const rest = packetShare(step, stopOf(step), end);
+    const cross = isDrop ? [boxAround(pointAt(line, rest), 2 * PACKET_RADIUS)] : [];
+    const labelAt = labelCourse(line, rest, { width, height }, { size, ends: [...ends, ...cross], obstacles });
     return onStoryTime((ms) => {
-      const share = packetShare(step, isStill ? stopOf(step) : ms);
-      const { x, y } = pointAlong(line, lengthOf(line) * share);
-      const within = (centre: number, own: number, room: number): number =>
-        Math.round(Math.max(10, Math.min(room - own - 2, centre - own / 2)));
-      style.translate = `${within(x, width, size.width)}px ${within(y, height, size.height)}px`;
+      const share = isStill ? rest : packetShare(step, ms, end);
+      const { x, y } = pointAt(line, share);
+      const { box, anchor } = labelAt(share);
+      style.translate = `${Math.round(box.x)}px ${Math.round(box.y)}px`;
       covered.current?.setAttribute('stroke-dasharray', `${share} 1`);
+      stem.current?.setAttribute('d', pathOf([anchor, { x: box.x + width / 2, y: box.y + height / 2 }]));
+      dot.current?.setAttribute('transform', `translate(${x} ${y})`);
+      dot.current?.toggleAttribute('data-dropped', isDrop && share === rest);
     });
   });
+  const whole = [...line, ...onward];
+  const last = step.way.at(-1)!;
+  const means = label.tunnel || (last.is === 'balancer' && placeName(last, snapshot));
   return (
     <>
       <svg aria-hidden="true" {...size}>
         <path data-way="ahead" d={pathOf(line)} />
+        <path data-way="onward" d={pathOf(onward)} />
         <path ref={covered} data-way="covered" d={pathOf(line)} pathLength={1} />
+        {!isDrop && lengthOf(whole) > 0 && <path data-way="arrow" d={pathOf(withArrowhead(whole).slice(-4))} />}
+        <path ref={stem} strokeWidth={1} />
+      </svg>
+      <svg aria-hidden="true" data-packet-dot style={colours} {...size}>
+        <g ref={dot}>
+          <circle r={PACKET_RADIUS} />
+          <path d="M-4 -4l8 8m0 -8l-8 8" />
+        </g>
       </svg>
       <button
         ref={packet}
         type="button"
+        data-action
         data-followed-packet={step.kind}
         aria-haspopup="dialog"
         title={t`Show the packet's addresses`}
@@ -91,7 +146,7 @@ function Packet({ followed, line, size }: Omit<Props, 'lineOf'> & { line: Polyli
         }}
       >
         <span data-step-number={step.kind}>{index + 1}</span> <span>{`${label.sender} → ${label.receiver}`}</span>{' '}
-        <b>{label.content}</b> <small>{[label.network, label.tunnel].filter(Boolean).join(', ')}</small>
+        <b>{label.content}</b> <small>{[label.network, means].filter(Boolean).join(', ')}</small>
       </button>
       {anchor && (
         <AnchoredPopover anchor={anchor} title={t`The packet's addresses`} onClose={() => setAnchor(null)}>

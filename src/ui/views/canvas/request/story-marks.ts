@@ -1,7 +1,8 @@
 /** What a view draws of a followed request, as a pure function of the story, its clock and the view's lines. */
 import type { RequestStep, RequestStory } from '../../../../protocol/request-story.ts';
-import type { Point } from '../../../state/geometry.ts';
+import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
 import { lengthOf, type Polyline, pointAlong } from '../geometry.ts';
+import { around } from '../labels/place-labels.ts';
 import { LOST_AT } from '../marks/mark.ts';
 
 /** Returns a step's way in a view: one point if the packet stands still, and none if the view does not show its places. */
@@ -9,36 +10,62 @@ export type LineOf = (step: RequestStep) => Polyline;
 
 /** The share of a step for which the packet moves, before and after its rest in the middle. */
 const MOVING = 0.25;
-/** The least distance between two numbers, in pixels. */
-const NUMBER_GAP = 22;
+/** The side of a step's number with its margin, in pixels. */
+export const NUMBER_SIZE = 22;
 
-/** Returns how much of its line the packet has covered. It rests half-way, where its label can be read. */
-export function packetShare({ kind, isLost, startMs, endMs }: RequestStep, ms: number): number {
+export const pointAt = (line: Polyline, share: number): Point => pointAlong(line, lengthOf(line) * share);
+
+export const boxAround = ({ x, y }: Point, w: number, h = w): Box => ({ x: x - w / 2, y: y - h / 2, w, h });
+
+/**
+ * Returns how much of its line the packet has covered. It rests half-way, where its label can be read. A packet that is
+ * dropped gets as far as `dropAt`.
+ */
+export function packetShare(step: RequestStep, ms: number, dropAt = step.isLost ? LOST_AT : 1): number {
+  const { kind, startMs, endMs } = step;
   const elapsed = (ms - startMs) / (endMs - startMs);
   const part = (from: number): number => Math.max(0, Math.min(1, (elapsed - from) / MOVING));
-  if (kind === 'drop') return part(0) * (isLost ? LOST_AT : 1);
+  if (kind === 'drop') return part(0) * dropAt;
   return kind === 'balance' ? part(0) : (part(0) + part(1 - MOVING)) / 2;
 }
 
 export interface TrailPart {
   step: RequestStep;
   line: Polyline;
+  /** The share of the line that the packet covered. */
+  share: number;
   number: number;
   numberAt: Point;
 }
 
-/** Returns the steps before `index`. A number moves along its line, or else beside it, to where it covers no other. */
-export function trailOf({ steps }: RequestStory, index: number, lineOf: LineOf): TrailPart[] {
+export interface TrailSetting {
+  /** The view's texts, which numbers and the label keep off where they can. */
+  obstacles?: readonly Box[];
+  /** Returns the share of its line at which a `drop` ends. */
+  dropAt?: (step: RequestStep) => number;
+}
+
+/** Returns the steps before `index`. A number moves along its line, or else beside it, to where it covers nothing. */
+export function trailOf(
+  { steps }: RequestStory,
+  index: number,
+  lineOf: LineOf,
+  { obstacles = [], dropAt }: TrailSetting = {},
+): TrailPart[] {
   const parts: TrailPart[] = [];
+  const taken = [...obstacles];
+  const isFree = (box: Box): boolean => !taken.some((other) => overlaps(other, box));
   for (const [position, step] of steps.slice(0, index).entries()) {
     const line = lineOf(step);
     if (line.length === 0) continue;
-    const along = [0.5, 0.35, 0.65, 0.2, 0.8].map((share) => pointAlong(line, lengthOf(line) * share));
-    const beside = [1, -1, 2, -2].map((by) => ({ x: along[0]!.x + by * NUMBER_GAP, y: along[0]!.y }));
-    const isFree = ({ x, y }: Point): boolean =>
-      parts.every(({ numberAt }) => Math.hypot(numberAt.x - x, numberAt.y - y) >= NUMBER_GAP);
-    const { x, y } = [...along, ...beside].find(isFree) ?? along[0]!;
-    parts.push({ step, line, number: position + 1, numberAt: { x, y } });
+    const share = packetShare(step, step.endMs, dropAt?.(step));
+    const atEnd = step.kind === 'drop' || step.kind === 'balance' ? [1] : [];
+    const along = [...atEnd, 0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82].map((part) =>
+      boxAround(pointAt(line, share * part), NUMBER_SIZE),
+    );
+    const box = along.find(isFree) ?? [...around(along[0]!, 44, 44)].find(isFree) ?? along[0]!;
+    taken.push(box);
+    parts.push({ step, line, share, number: position + 1, numberAt: { x: box.x + box.w / 2, y: box.y + box.h / 2 } });
   }
   return parts;
 }

@@ -34,7 +34,7 @@ function* placesOf(network: NetworkModel, row: Row, layout: Layout, measure: Mea
       card.tiles.flatMap((one) => one.tile.networks.map((to) => wireOf(layout, card, one, to)?.at(-1))),
     )
     .flatMap((end) => (end && end.y >= y ? end.x : []))
-    .concat(cards.flatMap(({ port, portLabel }) => (portLabel ? port.x : [])));
+    .concat(cards.flatMap(({ ports }) => ports.map(({ x }) => x)));
   const along = Array.from({ length: (right - left - w) / STEP }, (_, index) => left + (index + 1) * STEP).filter((x) =>
     row.shores.some(({ box }) => x >= box.x && x + w <= box.x + box.w),
   );

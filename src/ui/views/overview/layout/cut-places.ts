@@ -20,9 +20,8 @@ export interface Cable {
 
 /** A host has one cable. The picture draws it up to the sessions, and down to the clients. */
 export function cablesOf({ model, openLeader }: Layout, card: Card): Cable[] {
-  const { node, box, row, portLabel, hostPortLabel } = card;
+  const { node, box, row, ports } = card;
   const isLeading = node.name === model.leader && !openLeader && model.nodes.some(({ session }) => session);
-  const ports = [...(portLabel ? [card.port] : []), ...(hostPortLabel ? [card.hostPort] : [])];
   const upper: Cable = { layer: 'managers', box: around(sessionStub(card)[0]!.x, row.sessionLine, box.y) };
   return [
     ...(node.session || isLeading ? [upper] : []),

@@ -160,3 +160,9 @@ export function densities(touch: boolean, height: number): Densities {
   const roomy = [...(height >= LARGE_FROM ? [large] : []), normal, small];
   return { roomy, compact: [chips, low], tightest, packed, cells: asCells(chips) };
 }
+
+/** Returns the densities for a followed request, roomiest first. In all of them, the network lines are far enough apart to tell. */
+export function followingDensities(height: number): Density[] {
+  const tightest: Density = { ...tight, isPinned: undefined, pitch: chips.pitch, tileGap: chips.tileGap };
+  return [...(height >= LARGE_FROM ? [large] : []), normal, small, chips, tightest];
+}

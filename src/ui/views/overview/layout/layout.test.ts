@@ -7,7 +7,7 @@ import { type Box, overlaps } from '../../../state/geometry.ts';
 import { labelsOf } from '../labels/label.ts';
 import { standingLabels } from '../labels/standing-labels.ts';
 import { type Layout, layoutOverview } from './layout.ts';
-import { portWidthOf } from './ports.ts';
+import { portBox } from './ports.ts';
 import { wireOf } from './routes.ts';
 
 const voting = [
@@ -177,8 +177,10 @@ it('gives host-mode ports a box of their own, beside the ports of the routing me
     { width: 1080, height: 350, touch: false, clients: 'left', measure },
   );
   const card = layout!.cards.get('node1')!;
-  expect(card).toMatchObject({ portLabel: ':80', hostPortLabel: 'host :81' });
-  expect(card.hostPort.x - card.port.x).toBeGreaterThan(card.box.w / 3);
+  expect(card.ports).toMatchObject([
+    { label: '80', mode: 'ingress' },
+    { label: 'host 81', mode: 'host' },
+  ]);
 });
 
 it.each([1138, 705])('keeps network names apart and clear of many ports in %i pixels', (width) => {
@@ -188,10 +190,7 @@ it.each([1138, 705])('keeps network names apart and clear of many ports in %i pi
   const nodes = model.nodes.map((node) => ({ ...node, ports, hasMeshPort: true }));
   const measure = (text: string, size: number) => text.length * size * 0.56;
   const layout = layoutOverview({ ...model, nodes }, { width, height: 241, touch: false, clients: 'left', measure })!;
-  const labels = [...layout.cards.values()].map(({ port, portLabel }) => {
-    const w = portWidthOf(portLabel, layout.density);
-    return { x: port.x - w / 2, y: port.y - 8, w, h: 16 };
-  });
+  const labels = [...layout.cards.values()].flatMap(({ ports }) => ports.map(portBox));
   const names = labelsOf(standingLabels(layout, measure), 'network');
   expect(names).toHaveLength(3);
   for (const name of names)

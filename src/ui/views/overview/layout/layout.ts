@@ -6,12 +6,21 @@
 
 import type { Box, Point } from '../../../state/geometry.ts';
 import type { Measure } from '../../canvas/geometry.ts';
+import { excerptOf } from '../model/followed-model.ts';
 import type { OverviewModel } from '../model/model.ts';
 import { type CardPlan, gridHeightOf, type PlacedTile, PROBES_OVERHANG, placeTiles } from './card-layout.ts';
-import { type Density, densities } from './density.ts';
-import { placePorts } from './ports.ts';
+import { type Density, densities, followingDensities } from './density.ts';
+import { type PlacedPort, placePorts } from './ports.ts';
 import { CLIENT_TRUNK, planRows, RIGHT_MARGIN, type RowPlan } from './row-plan.ts';
-import { CLIENT_INSET, LANE, laneFor, PINNED_CLIENT_INSET, spacingOf, ZONE_MARGIN } from './spacing.ts';
+import {
+  CLIENT_INSET,
+  followingSpacing,
+  LANE,
+  laneFor,
+  PINNED_CLIENT_INSET,
+  spacingOf,
+  ZONE_MARGIN,
+} from './spacing.ts';
 import { placeTray, type Tray } from './tray.ts';
 
 export interface Space {
@@ -30,12 +39,7 @@ export interface Card extends Omit<CardPlan, 'columns' | 'rows' | 'spots'> {
   tiles: PlacedTile[];
   /** The lower edge of its texts and tiles. */
   filledTo: number;
-  /** Centre of the port label on the card's lower edge. */
-  port: Point;
-  portLabel: string;
-  /** Host-mode ports have their own box. It is at `port` unless the node has both kinds. */
-  hostPort: Point;
-  hostPortLabel: string;
+  ports: PlacedPort[];
 }
 
 export interface Row {
@@ -85,12 +89,15 @@ const PACKS_FROM = 4;
 /** The padding of a network's name and its distance from the ports. */
 const AROUND_NAME = 18;
 const TRAY_HEIGHT = 28;
+/** The height of the note above an excerpt, which also uses the top of the lane. */
+const EXCERPT_NOTE = 14;
 const SHORE_MARGIN = 6;
 /** The heights of the registry and of the arrows above it. */
 export const REGISTRY = { arrow: 28, bar: 28 } as const;
 
 /** Returns null if the cluster is too large for cards. */
 export function layoutOverview(model: OverviewModel, space: Space): Layout | null {
+  if (model.following) return layoutFollowing(model, space);
   const { roomy, compact, tightest, packed, cells } = densities(space.touch, space.height);
   const lane = laneFor(space.height);
   const attempt = (choices: readonly Density[], mostRows: number, leastLane: number, mustFit = true): Layout | null => {
@@ -136,6 +143,26 @@ export function layoutOverview(model: OverviewModel, space: Space): Layout | nul
   );
 }
 
+/** The networks get the lane's room, and every task has its name and its wires. If that does not fit, an excerpt is shown, which may scroll. */
+function layoutFollowing(model: OverviewModel, space: Space): Layout | null {
+  const isExcerpt = model.following?.isExcerpt;
+  const lane = model.islands.length > 0 ? LANE.squeezed : LANE.badges;
+  let lowest: Layout | null = null;
+  for (let rows = 1; rows <= Math.max(1, model.nodes.length); rows++)
+    for (const density of followingDensities(space.height)) {
+      const plan =
+        planRows(model, space, density, rows, true) ??
+        (density.task === 'chip' ? planRows(model, space, density, rows, false) : null);
+      if (!plan) continue;
+      const layout = place(model, space, plan, lane, 0);
+      if (layout.height <= space.height) return place(model, space, plan, lane, space.height - layout.height);
+      if (!lowest || layout.height < lowest.height) lowest = layout;
+    }
+  if (isExcerpt) return lowest;
+  const excerpt = layoutFollowing(excerptOf(model), space);
+  return excerpt && (!lowest || excerpt.height < lowest.height) ? excerpt : lowest;
+}
+
 const leaderHeight = ({ label }: Density): number => Math.ceil(2.5 * label) + 14;
 
 /** Places everything under a first lane of at least `lane` pixels, and spends `spare` pixels on more room between the parts. */
@@ -143,10 +170,10 @@ function place(model: OverviewModel, space: Space, plan: RowPlan, lane: number, 
   const { density, left, cardWidth, hasNameColumn } = plan;
   const { gap, padding } = density;
   const { measure, width } = space;
-  const hasPorts = model.nodes.some(({ ports }) => ports.length > 0);
+  const hasPorts = model.following !== undefined || model.nodes.some(({ ports }) => ports.length > 0);
   const right = Math.max(left, ...plan.rows.flat().map(({ x }) => x + cardWidth));
   const laneGrowth = Math.min(laneFor(space.height) - lane, plan.rows.length > 1 ? LANE.arcs : LANE.most);
-  const spacing = spacingOf(
+  const spacing = (model.following ? followingSpacing : spacingOf)(
     density,
     { rows: plan.rows.length, networks: model.networks.length, hasPorts, laneGrowth },
     spare,
@@ -159,7 +186,7 @@ function place(model: OverviewModel, space: Space, plan: RowPlan, lane: number, 
   const besidePorts = lowest ? measure(lowest.label, density.label, 700) + AROUND_NAME - gap : 0;
   const hasBand = model.islands.length === 0 && model.raft?.isLone === false;
 
-  let y = 0;
+  let y = model.following?.isExcerpt ? EXCERPT_NOTE : 0;
   const rows: Row[] = [];
   const cards = new Map<string, Card>();
   for (const plans of plan.rows) {
@@ -215,7 +242,7 @@ function place(model: OverviewModel, space: Space, plan: RowPlan, lane: number, 
             ({ box, hasProbeRoom }) => box.y + box.h + (hasProbeRoom && density.task === 'tile' ? PROBES_OVERHANG : 0),
           ),
         ),
-        ...placePorts(card.node, { x, y: bottom }, cardWidth, density, besidePorts),
+        ports: placePorts(card.node, { x, y: bottom }, cardWidth, density, besidePorts),
       });
     }
     y = row.clientLine + footer + (model.islands.length > 0 ? 16 : 4);

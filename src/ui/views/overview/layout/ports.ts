@@ -1,52 +1,85 @@
-/** Lays out the labels of a node's published ports. */
-import type { Point } from '../../../state/geometry.ts';
+/** Lays out a node's published ports: each has a box of its own on the card's lower edge, as far as there is room. */
+import type { Box, Point } from '../../../state/geometry.ts';
 import type { NodeModel } from '../model/model.ts';
 import type { Density } from './density.ts';
 import type { Card } from './layout.ts';
 
+/** Its point is the centre of its box. */
+export interface PlacedPort extends Point {
+  w: number;
+  label: string;
+  /** Several if the box counts the ports that have no room. */
+  numbers: number[];
+  /** `unpublished`: a followed request dials it all the same. */
+  mode: 'ingress' | 'host' | 'unpublished';
+}
+
 const MONO_EM = 0.6;
 /** The padding and border on both sides of a label. */
-const FRAME = 16;
-
-export const portWidthOf = (label: string, density: Density): number => label.length * density.label * MONO_EM + FRAME;
+const FRAME = 12;
+const GAP = { least: 6, most: 28 } as const;
+/** The host's own requests leave the card in its corners. */
+const CORNERS = 28;
+/** A port's button is this high, even where its label is lower. */
+const BUTTON_HEIGHT = 24;
 
 /** An open list of backends hangs from this tag on its network's line. */
 export const VIP_WIDTH = 32;
 export const vipX = ({ box }: Card): number => box.x + box.w - 20;
 
-/** Places the boxes of a node's ports on the lower edge of its card, which begins at `corner`. `keptFree` pixels of the edge stay empty if possible. */
+export const portBox = ({ x, y, w }: PlacedPort): Box => ({
+  x: x - w / 2,
+  y: y - BUTTON_HEIGHT / 2,
+  w,
+  h: BUTTON_HEIGHT,
+});
+
+export const portOf = ({ ports }: Card, port: number | undefined): PlacedPort | undefined =>
+  ports.find(({ numbers }) => numbers.some((number) => number === port));
+
+/** A port without a box is in the card's corner, where it cannot be taken for another. */
+export function portPoint(card: Card, port: number | undefined): Point {
+  return { x: portOf(card, port)?.x ?? card.box.x + card.box.w - CORNERS / 3, y: card.row.bottom };
+}
+
+/** The card's lower edge begins at `corner`. `keptFree` pixels of it stay empty if possible. */
 export function placePorts(
-  { ports, hostPorts }: NodeModel,
+  { ports, hostPorts, dialledPorts = [] }: NodeModel,
   corner: Point,
   width: number,
   density: Density,
   keptFree: number,
-): Pick<Card, 'port' | 'portLabel' | 'hostPort' | 'hostPortLabel'> {
-  const meshPorts = ports.filter((port) => !hostPorts.includes(port));
-  const hasBoth = meshPorts.length > 0 && hostPorts.length > 0;
-  const at = (share: number): Point => ({ x: Math.round(corner.x + width * (hasBoth ? share : 0.5)), y: corner.y });
-  const characters = (hasBoth ? width / 2 - FRAME : width - Math.max(24, FRAME + keptFree)) / (density.label * MONO_EM);
-  const labelOf = (list: readonly number[]): string => {
-    const label = portLabelOf(list, characters);
-    // A box that is wider than its half of the card would cover the other one.
-    return hasBoth && list.length > 1 && label.length > characters + 1 ? `+${list.length}` : label;
-  };
-  const host = labelOf(hostPorts);
-  const named = `host ${host}`;
-  return {
-    port: at(0.25),
-    portLabel: labelOf(meshPorts),
-    hostPort: at(0.75),
-    hostPortLabel: host && named.length <= characters ? named : host,
-  };
-}
+): PlacedPort[] {
+  type Unplaced = Omit<PlacedPort, keyof Point>;
+  const all = [...new Set([...dialledPorts, ...ports])];
+  const modeOf = (port: number): PlacedPort['mode'] =>
+    hostPorts.includes(port) ? 'host' : ports.includes(port) ? 'ingress' : 'unpublished';
+  const boxOf = (label: string, numbers: number[]): Unplaced => ({
+    label,
+    numbers,
+    w: Math.ceil(label.length * density.label * MONO_EM + FRAME),
+    mode: numbers.some((port) => modeOf(port) === 'ingress') ? 'ingress' : modeOf(numbers[0]!),
+  });
+  // A colon between two ports would read as a mapping.
+  const colon = all.length === 1 ? ':' : '';
+  const listed = (count: number, host = ''): Unplaced[] => [
+    ...all
+      .slice(0, count)
+      .sort((a, b) => a - b)
+      .map((port) => boxOf(`${modeOf(port) === 'host' ? host : ''}${colon}${port}`, [port])),
+    ...(count < all.length ? [boxOf(`+${all.length - count}`, all.slice(count))] : []),
+  ];
+  const widthOf = (boxes: Unplaced[], gap: number): number => boxes.reduce((sum, { w }) => sum + w + gap, -gap);
 
-/** Lists as many ports as fit into so many characters, and counts the others. */
-function portLabelOf(ports: readonly number[], characters: number): string {
-  for (let count = ports.length; count > 0; count--) {
-    const more = count < ports.length ? [`+${ports.length - count}`] : [];
-    const label = [...ports.slice(0, count).map((port) => `:${port}`), ...more].join(' ');
-    if (label.length <= characters || count === 1) return label;
-  }
-  return '';
+  const room = width - Math.max(CORNERS, keptFree);
+  let count = Math.min(all.length, Math.ceil(width / FRAME));
+  let boxes = listed(count, 'host ');
+  while (count > 0 && widthOf(boxes, GAP.least) > room) boxes = listed(count--);
+  const gap = Math.max(GAP.least, Math.min(GAP.most, (room - widthOf(boxes, 0)) / boxes.length));
+  const left = corner.x + (width - widthOf(boxes, gap)) / 2;
+  return boxes.map((box, index) => ({
+    ...box,
+    x: Math.round(left + widthOf(boxes.slice(0, index + 1), gap) - box.w / 2),
+    y: corner.y,
+  }));
 }

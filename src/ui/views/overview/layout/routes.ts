@@ -8,6 +8,7 @@ import { COMPONENTS } from '../model/passage.ts';
 import { type PlacedTile, WIRE_PITCH } from './card-layout.ts';
 import { sharesWires } from './density.ts';
 import type { Card, Layout } from './layout.ts';
+import { portPoint } from './ports.ts';
 import { CLIENT_TRUNK } from './row-plan.ts';
 
 const ARC_SEGMENTS = 28;
@@ -147,7 +148,7 @@ export function breakOn(layout: Layout, line: Polyline): number {
 }
 
 /** Returns the way from the Clients box to the point below a node's port. */
-export function clientRoute({ clients }: Layout, { row, port }: Card): Polyline {
+export function clientRoute({ clients }: Layout, { row }: Card, port: Point): Polyline {
   const y = row.clientLine;
   return [clients, { x: CLIENT_TRUNK, y: clients.y }, { x: CLIENT_TRUNK, y }, { x: port.x, y }];
 }
@@ -158,8 +159,6 @@ export interface RequestRoute {
   labelledFor: number;
   /** The tile that got the request. */
   target: PlacedTile | null;
-  /** The port through which it entered. */
-  entry: Point | null;
 }
 
 /** Returns the way of a request as far as it really got; null if it began or ended outside the picture. */
@@ -188,20 +187,19 @@ export function requestRoute(layout: Layout, request: RequestView): RequestRoute
     line.push(...wire);
   } else return null;
 
-  const port = entry?.port ?? null;
-  const isHostMode = entry !== undefined && entry.port === entry.hostPort;
+  const isHostMode = entry?.node.hostPorts.includes(request.target.port);
   const wire =
     receiver && network !== null && !isHostMode ? wireOf(layout, receiver.card, receiver.placed, network) : null;
   if (receiver && !wire) {
     // A port published in host mode leads straight to its container.
     const { box } = receiver.placed;
-    if (receiver.card.node !== entry?.node) return request.failure ? finished(line, port) : null;
+    if (receiver.card.node !== entry?.node) return request.failure ? finished(line) : null;
     const labelledFor = lengthOf(line);
     line.push({ x: entry.port.x, y: below(box, 6).y }, below(box, 6), below(box, 0));
-    return { line, labelledFor, target: receiver.placed, entry: port };
+    return { line, labelledFor, target: receiver.placed };
   }
   const destination = receiver?.card ?? layout.cards.get(request.lostTowards ?? '');
-  if (!destination || network === null) return finished(line, port);
+  if (!destination || network === null) return finished(line);
   const [fromY, toY] = [at.row.lines.get(network), destination.row.lines.get(network)];
   if (fromY === undefined || toY === undefined) return null;
   const onLine = line.push({ x: line.at(-1)!.x, y: fromY });
@@ -212,23 +210,25 @@ export function requestRoute(layout: Layout, request: RequestView): RequestRoute
   if (request.failure && at.node.island !== destination.node.island) {
     const { box } = at.row.shores.find(({ island }) => island === at.node.island)!;
     const x = at.row === destination.row && at.box.x < destination.box.x ? box.x + box.w : box.x;
-    return finished([...line.slice(0, onLine), { x, y: fromY }], port);
+    return finished([...line.slice(0, onLine), { x, y: fromY }]);
   }
-  if (!receiver || !wire) return finished([...line, { x: destination.port.x, y: toY }], port);
+  if (!receiver || !wire) return finished([...line, { x: destination.box.x + destination.box.w / 2, y: toY }]);
   line.push(wire.at(-1)!);
   const labelledFor = lengthOf(line);
-  return { line: [...line, ...wire.toReversed()], labelledFor, target: receiver.placed, entry: port };
+  return { line: [...line, ...wire.toReversed()], labelledFor, target: receiver.placed };
 }
 
-/** Returns the card of the node that was dialled, with `port` set to the box that holds the dialled port. */
-function entryOf(layout: Layout, { entry, target }: RequestView): Card | undefined {
+/** The card of the node that was dialled, with the place of that port. */
+type Entry = Card & { port: Point };
+
+function entryOf(layout: Layout, { entry, target }: RequestView): Entry | undefined {
   const card = entry === null ? undefined : layout.cards.get(entry);
-  return card?.node.hostPorts.includes(target.port) ? { ...card, port: card.hostPort } : card;
+  return card && { ...card, port: portPoint(card, target.port) };
 }
 
 /** Leads from the Clients box, or from the node on which the request was typed, to the point below the entry node's port. */
-function approach(layout: Layout, source: Card | undefined, entry: Card): Polyline {
-  if (!source) return clientRoute(layout, entry);
+function approach(layout: Layout, source: Card | undefined, entry: Entry): Polyline {
+  if (!source) return clientRoute(layout, entry, entry.port);
   const end = { x: entry.port.x, y: entry.row.clientLine };
   const y = source.row.clientLine;
   const x = source.box.x + 12;
@@ -242,8 +242,8 @@ function approach(layout: Layout, source: Card | undefined, entry: Card): Polyli
   return [{ x, y: source.row.bottom }, { x, y }, ...trunk, end];
 }
 
-function finished(line: Polyline, entry: Point | null = null): RequestRoute {
-  return { line, labelledFor: Number.POSITIVE_INFINITY, target: null, entry };
+function finished(line: Polyline): RequestRoute {
+  return { line, labelledFor: Number.POSITIVE_INFINITY, target: null };
 }
 
 function below(box: Box, distance: number): Point {

@@ -4,6 +4,7 @@ import type { MessageView } from '../../../../protocol/snapshot.ts';
 import { layoutOf, testCluster, web } from '../../../../testing/fixtures/ui/overview.ts';
 import { messageOf } from '../../../../testing/fixtures/ui/snapshots.ts';
 import { standingLabels } from '../labels/standing-labels.ts';
+import { portPoint } from '../layout/ports.ts';
 import { markFrame } from './mark-frame.ts';
 
 const cluster = testCluster(3, 2, web(5));
@@ -86,20 +87,23 @@ describe('requests in the Overview', () => {
       { at: { x: layout.cards.get('node4').tiles[0].box.x + 2 } },
     ]);
     expect(trails[0].line[0]).toEqual(layout.clients);
-    expect(trails[0].line).toContainEqual(layout.cards.get('node2').port);
+    expect(trails[0].line).toContainEqual(portPoint(layout.cards.get('node2'), 80));
   });
 
   it('fail in front of a node that they never entered', () => {
     const { sprites, trails } = ended({ entered: false, server: null, failure: 'timed out' });
-    const { port, row } = layout.cards.get('node2');
+    const {
+      ports: [port],
+      row,
+    } = layout.cards.get('node2');
     expect(sprites).toMatchObject([{ text: '✕ timed out' }]);
     expect(trails[0].line.at(-1)).toEqual({ x: port.x, y: row.clientLine });
   });
 
   it('fail on the ingress line at the node to which they were forwarded', () => {
     const { trails } = ended({ server: null, lostTowards: 'node5', failure: 'timed out' });
-    const { port, row } = layout.cards.get('node5');
-    expect(trails[0].line.at(-1)).toEqual({ x: port.x, y: row.lines.get('ingress') });
+    const { box, row } = layout.cards.get('node5');
+    expect(trails[0].line.at(-1)).toEqual({ x: box.x + box.w / 2, y: row.lines.get('ingress') });
   });
 
   it('are sampled, with room kept for a failure and for a typed request, whose label comes first', () => {
@@ -110,6 +114,33 @@ describe('requests in the Overview', () => {
       ['request 1', ''],
       ['request 21', ''],
     ]);
+  });
+
+  it('have one label between them, which the latest typed one gets', () => {
+    const typed = [
+      { kind: 'typed', server: null, failure: 'timed out' },
+      { kind: 'typed', status: 404 },
+      { kind: 'typed' },
+    ];
+    const { sprites, trails } = frameOf([], 1_500_000, [{}, ...typed]);
+    expect(sprites.filter(({ text }) => text?.length > 1)).toMatchObject([{ text: '200 OK from web.4' }]);
+    expect(trails).toHaveLength(1);
+  });
+
+  it('never show a call before its cause has arrived', () => {
+    const end = (slot) => ({ machine: `node${slot}`, container: `c-web.${slot}` });
+    const call = (from, to) => ({
+      kind: 'internal',
+      origin: { kind: 'container', ...end(from) },
+      server: end(to),
+      entry: null,
+      network: 'ingress',
+    });
+    const travelling = (later, requests) =>
+      frameOf([], later, requests).sprites.flatMap(({ glide, data }) => (glide ? data.to : []));
+    const chain = [call(3, 2), call(4, 3), {}];
+    expect([travelling(1e5, chain), travelling(1.5e6, chain)]).toEqual([['c-web.4'], ['c-web.3']]);
+    expect(travelling(1e5, [{ ...call(4, 3), kind: 'typed', isCaused: true }, { kind: 'typed' }])).toEqual(['c-web.4']);
   });
 
   it('are not drawn long after they ended', () => {

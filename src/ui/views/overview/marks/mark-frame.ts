@@ -2,8 +2,8 @@
 
 import { serviceIdentity } from '../../../look/identity.ts';
 import type { Theme } from '../../../look/palette.ts';
-import type { Box, Point } from '../../../state/geometry.ts';
-import { lengthOf, type Measure, type Polyline, pointAlong } from '../../canvas/geometry.ts';
+import type { Box } from '../../../state/geometry.ts';
+import { lengthOf, type Measure, pointAlong, withArrowhead } from '../../canvas/geometry.ts';
 import { marksAt, nextChange } from '../../canvas/marks/mark.ts';
 import { isOnSession } from '../../canvas/marks/message-looks.ts';
 import { type MessageMark, messageMarks } from '../../canvas/marks/message-marks.ts';
@@ -11,7 +11,6 @@ import { endingRequestMarks, type RequestMark, requestMarks } from '../../canvas
 import { type MarkFrame, type Moment, placed, type Sprite, type Trail } from '../../canvas/marks/sprite.ts';
 import type { StandingLabels } from '../labels/label.ts';
 import { placeTravelling, shrunk, type TravellingLabel } from '../labels/travelling-labels.ts';
-import { sharesWires } from '../layout/density.ts';
 import type { Layout } from '../layout/layout.ts';
 import {
   breakOn,
@@ -40,14 +39,13 @@ interface Parts {
   extras?: Sprite[];
 }
 
-const ARROWHEAD = 9;
-const STEP_RADIUS = 9;
 /** With reduced motion, a request's label stands this far before the task's wire. */
 const STILL_LEAD = 48;
 
 export function markFrame(setting: Setting, moment: Moment): MarkFrame {
   const { layout, labels, measure, hasChosenRequest } = setting;
   const { snapshot, now, speed } = moment;
+  if (snapshot.followed) return { sprites: [], trails: [], changesAt: Number.POSITIVE_INFINITY };
   const messages = messageMarks(snapshot, speed, 'sessions');
   const isFocused = messages.some(({ label }) => label) || isInstant(snapshot);
   const chosen = hasChosenRequest ? endingRequestMarks(snapshot) : [];
@@ -68,7 +66,9 @@ export function markFrame(setting: Setting, moment: Moment): MarkFrame {
   const parts = [
     ...shownMessages.map((mark) => faded(messageParts(once(mark), setting, moment), isFocused && mark.isRoutine)),
     passageParts(setting, moment, shownMessages),
-    ...marksAt(requests, now).map((mark) => faded(requestParts(mark, layout, moment), isFocused && !mark.isLabelled)),
+    ...withOneLabel(marksAt(requests, now), layout).map((mark) =>
+      faded(requestParts(mark, layout, moment), isFocused && !mark.isLabelled),
+    ),
   ];
   const all = parts.flatMap(({ sprite }) => sprite ?? []);
   // Apart from the outcome of the user's own, a request has words only while nothing else has.
@@ -89,6 +89,13 @@ export function markFrame(setting: Setting, moment: Moment): MarkFrame {
     trails: parts.flatMap(({ trail }) => trail || []),
     changesAt: mayCollide ? now : nextChange([...messages, ...requests], now),
   };
+}
+
+/** Of the requests that ask for a label, the first that can be drawn gets it. */
+function withOneLabel(marks: readonly RequestMark[], layout: Layout): RequestMark[] {
+  const first = marks.find(({ isLabelled, request }) => isLabelled && requestRoute(layout, request));
+  const others = marks.flatMap((mark) => (mark === first ? [] : { ...mark, isLabelled: false }));
+  return first ? [first, ...others] : others;
 }
 
 /** These phases take milliseconds. Routine traffic stands still during their slow motion, and must not draw the eye. */
@@ -156,13 +163,6 @@ function messageText(
   return (leftwards ? `${end} ← ${label}` : `${label} → ${end}`).trim();
 }
 
-function withArrowhead(line: Polyline): Polyline {
-  const tip = line.at(-1)!;
-  const { x, y } = pointAlong(line, lengthOf(line) - ARROWHEAD);
-  const barb = (side: number): Point => ({ x: x + side * (tip.y - y), y: y - side * (tip.x - x) });
-  return [...line, barb(0.6), barb(-0.6), tip];
-}
-
 /** In the open leader, the task stands below the component that has it, until its assignment leaves. */
 function passageParts({ layout, theme }: Setting, { snapshot }: Moment, marks: readonly MessageMark[]): Parts {
   const { passage, leader, loop } = layout.model;
@@ -207,7 +207,7 @@ function requestParts(mark: RequestMark, layout: Layout, moment: Moment): Parts 
     request.failure && (layout.cards.get(entry ?? '')?.node.ports.length ?? 0) > 1 ? `:${request.target.port} ` : '';
   const sprite: TravellingLabel = {
     key,
-    isOptional: !isThere || (kind !== 'typed' && request.endedAt !== moment.now),
+    isOptional: !isThere || !isLabelled || (kind !== 'typed' && request.endedAt !== moment.now),
     className: isThere && hasFailed ? 'overview-flight failed' : 'overview-flight',
     data: { flight, layer: 'network', from: entry ?? '', to: server?.container ?? '' },
     text: isThere && hasFailed ? `✕ ${port}${outcomeText(request, task)}`.trim() : label,
@@ -218,31 +218,11 @@ function requestParts(mark: RequestMark, layout: Layout, moment: Moment): Parts 
   return {
     sprite,
     trail: { key, line, className, data: ON_NETWORK },
-    extras: [...(isStill ? numberedSteps(key, route, layout) : []), ...(isThere ? arrival(key, route) : [])],
+    extras: isThere ? arrival(key, route) : [],
   };
 }
 
 const ON_NETWORK = { layer: 'network' };
-
-/** With reduced motion, numbers give a request's way its direction. */
-function numberedSteps(key: string, { line, entry, target }: RequestRoute, { height, density }: Layout): Sprite[] {
-  const last = line.at(-1)!;
-  const points = [
-    line[0]!,
-    ...(entry ? [{ x: entry.x, y: Math.min(entry.y + 20, height - STEP_RADIUS) }] : []),
-    // A shared wire ends under another task, and one that leaves on the left at the tile's first letter.
-    ...(target && !sharesWires(density)
-      ? [{ ...last, x: last.x - (last.x === target.box.x ? STEP_RADIUS - 2 : 0) }]
-      : []),
-  ];
-  return points.map(({ x, y }, index) => ({
-    key: `${key} step ${index}`,
-    className: 'overview-step',
-    data: ON_NETWORK,
-    text: String(index + 1),
-    at: { x: Math.max(10, x), y },
-  }));
-}
 
 /** The request's dot rests on the corner of the task that got it. */
 function arrival(key: string, { target }: RequestRoute): Sprite[] {

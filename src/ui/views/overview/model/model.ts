@@ -57,6 +57,8 @@ export interface NodeModel extends NodeStatus {
   ports: number[];
   /** Those of `ports` that are published in host mode and bypass the routing mesh. */
   hostPorts: number[];
+  /** The ports that a followed request dials here, published or not. */
+  dialledPorts?: number[];
   /** At least one of its ports leads into the ingress network. */
   hasMeshPort: boolean;
 }
@@ -69,6 +71,13 @@ export interface NetworkModel {
   isEncrypted?: true;
   /** Selects its colour. */
   position: number | 'ingress';
+}
+
+interface Following {
+  /** The hosts, tiles and networks that the request passes, by their name, ref and id. */
+  passed: string[];
+  /** The others have been left out. */
+  isExcerpt: boolean;
 }
 
 export interface OverviewModel {
@@ -94,6 +103,8 @@ export interface OverviewModel {
   isSending: boolean;
   /** A mechanism is prominent, so routine traffic fades. */
   isCalmed: boolean;
+  /** Set while a request is followed. */
+  following?: Following;
 }
 
 /** An event leaves its mark for this long. It covers the default restart delay. */

@@ -1,4 +1,5 @@
 /** Keeps the Overview's model up to date, and renders React again only when something that it shows has changed. */
+
 import { useEffect, useState } from 'react';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useDrawings } from '../../../state/drawings.ts';
@@ -6,6 +7,7 @@ import { filterSnapshot, useFilter } from '../../../state/filter.ts';
 import { usePreview } from '../../../state/preview-state.ts';
 import { throttled } from '../../../state/throttle.ts';
 import { withPreview } from '../../canvas/with-preview.ts';
+import { followedModel } from './followed-model.ts';
 import { type OverviewModel, overviewModel, serviceLooks } from './model.ts';
 import type { ServiceLook } from './tiles.ts';
 
@@ -34,7 +36,8 @@ export function useOverviewModel(): ModelState {
       updateSoon.cancel,
       useCluster.subscribe(({ snapshot, sessionNumber }, before) => {
         if (snapshot === before.snapshot) return;
-        if (sessionNumber === before.sessionNumber && (snapshot?.tasks.length ?? 0) > BUSY.tasks) updateSoon(undefined);
+        const isSameRun = sessionNumber === before.sessionNumber && !snapshot?.followed && !before.snapshot?.followed;
+        if (isSameRun && (snapshot?.tasks.length ?? 0) > BUSY.tasks) updateSoon(undefined);
         else update();
       }),
       usePreview.subscribe(update),
@@ -51,6 +54,13 @@ export function useOverviewModel(): ModelState {
 function currentModel(looks: Map<string, ServiceLook>): ModelState {
   const { snapshot, events } = useCluster.getState();
   if (!snapshot) return null;
+  if (snapshot.followed)
+    return followedModel(
+      snapshot,
+      snapshot.followed,
+      new Map([...looks, ...serviceLooks(snapshot)]),
+      useDrawings.getState(),
+    );
   const whole = withPreview(snapshot, usePreview.getState().preview);
   const shown = filterSnapshot(whole, useFilter.getState().text);
   if (shown.machines.length > LARGEST.nodes || shown.tasks.length > LARGEST.tasks) return 'too large';

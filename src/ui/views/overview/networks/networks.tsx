@@ -9,12 +9,13 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { pathOf } from '../../canvas/geometry.ts';
 import { labelsOf, type StandingLabels } from '../labels/label.ts';
 import type { Card, Layout } from '../layout/layout.ts';
+import type { PlacedPort } from '../layout/ports.ts';
 import { clientRoute, trunkOf, wireOf } from '../layout/routes.ts';
 import type { NetworkModel } from '../model/model.ts';
-import { useHighlight } from '../parts/highlight.ts';
+import { useFollowedNetworks, useHighlight, useIsDialled } from '../parts/highlight.ts';
 import { namedMark } from '../parts/named-mark.ts';
 import { Term } from '../parts/term.tsx';
-import { ShownList, togglePort } from './open-backends.ts';
+import { ShownList, togglePort, useListPort } from './open-backends.ts';
 import './ports.css';
 
 interface NetworkProps {
@@ -35,6 +36,7 @@ export function NetworkLine({ layout, network }: NetworkProps): JSX.Element {
     useCluster((state) => state.theme),
   );
   const highlight = useHighlight(`network:${id}`);
+  const followed = useFollowedNetworks();
   const cards = [...layout.cards.values()];
   const { rows } = layout;
   const start = rows.length > 1 ? trunkOf(layout, id) : layout.left - 6;
@@ -56,8 +58,10 @@ export function NetworkLine({ layout, network }: NetworkProps): JSX.Element {
     .join('');
   const wiresOf = (card: Card) =>
     card.tiles.flatMap((placed) => [wireOf(layout, card, placed, id)].filter((wire) => wire !== null));
-  const stubOf = ({ node, port, row }: Card): string =>
-    position === 'ingress' && node.hasMeshPort && node.power ? `M${port.x} ${port.y}V${row.lines.get(id)}` : '';
+  const stubOf = ({ node, ports, row }: Card): string =>
+    position === 'ingress' && node.hasMeshPort && node.power
+      ? ports.map(({ x, y, mode }) => (mode === 'ingress' ? `M${x} ${y}V${row.lines.get(id)}` : '')).join('')
+      : '';
   const connected = cards.filter(({ node }) => node.isConnected);
   const wires = connected.flatMap(wiresOf);
   const broken = cards
@@ -66,7 +70,12 @@ export function NetworkLine({ layout, network }: NetworkProps): JSX.Element {
     .join('');
   const joints = new Map(wires.map((wire) => [pathOf(wire.slice(-1)), wire.at(-1)!]));
   return (
-    <g data-layer="network" stroke={colour} data-network-line={network.name}>
+    <g
+      data-layer="network"
+      stroke={colour}
+      data-network-line={name}
+      data-receded={followed?.includes(name) === false || undefined}
+    >
       <path
         d={lines}
         strokeWidth={Math.min(layout.pitch, Math.max(layout.density.pitch, 15)) * 0.62}
@@ -75,6 +84,7 @@ export function NetworkLine({ layout, network }: NetworkProps): JSX.Element {
       />
       <path data-hint={networkHint(network)} d={lines + trunk} strokeWidth={2} />
       <path
+        data-wires
         data-hint={t`A connection to the network ${name}`}
         d={wires.map(pathOf).join('') + connected.map(stubOf).join('')}
         strokeWidth={highlight ? 2.5 : 1.5}
@@ -89,7 +99,15 @@ export function NetworkLine({ layout, network }: NetworkProps): JSX.Element {
         />
       )}
       {[...joints].map(([key, { x, y }]) => (
-        <circle key={key} cx={x} cy={y} r={Math.min(3.5, layout.pitch / 3)} strokeWidth={2} fill="var(--stage)" />
+        <circle
+          key={key}
+          data-wires
+          cx={x}
+          cy={y}
+          r={Math.min(3.5, layout.pitch / 3)}
+          strokeWidth={2}
+          fill="var(--stage)"
+        />
       ))}
     </g>
   );
@@ -97,6 +115,7 @@ export function NetworkLine({ layout, network }: NetworkProps): JSX.Element {
 
 export function NetworkNames({ layout, labels }: { layout: Layout; labels: StandingLabels }): JSX.Element {
   const theme = useCluster((state) => state.theme);
+  const followed = useFollowedNetworks();
   const { hasNameColumn, model } = layout;
   return (
     <>
@@ -113,6 +132,8 @@ export function NetworkNames({ layout, labels }: { layout: Layout; labels: Stand
               <span
                 data-layer="network"
                 data-ref={`network:${id}`}
+                data-involved={followed?.includes(network.name) || undefined}
+                data-receded={followed?.includes(network.name) === false || undefined}
                 tabIndex={isIngress ? undefined : 0}
                 className="overview-network"
                 style={style}
@@ -130,7 +151,7 @@ export function NetworkNames({ layout, labels }: { layout: Layout; labels: Stand
                     {t`encrypted`}
                   </span>
                 )}
-                {isIngress && hasNameColumn && (
+                {isIngress && hasNameColumn && !followed && (
                   <span className="absolute top-full right-1 text-caption font-normal">
                     {t({ message: 'network', context: 'under the name ingress' })}
                   </span>
@@ -144,20 +165,19 @@ export function NetworkNames({ layout, labels }: { layout: Layout; labels: Stand
 }
 
 export function ClientLines({ layout }: { layout: Layout }): JSX.Element {
-  const cards = [...layout.cards.values()].flatMap((card) => [
-    ...(card.portLabel ? [card] : []),
-    ...(card.hostPortLabel ? [{ ...card, port: card.hostPort }] : []),
-  ]);
+  const cards = [...layout.cards.values()].flatMap((card) =>
+    card.ports.flatMap((port) => (port.mode === 'unpublished' ? [] : { ...card, port })),
+  );
   const stubs = (isReachable: boolean): string =>
     cards
       .filter(({ node }) => node.isReachable === isReachable)
       .map(({ port, row }) => `M${port.x} ${port.y}V${row.clientLine}`)
       .join('');
   return (
-    <g data-layer="network" strokeWidth={1.25}>
+    <g data-layer="network" data-client-lines strokeWidth={1.25}>
       <path
         {...namedMark(t`The clients' way to the published ports of the nodes`, cards.length > 0)}
-        d={cards.map((card) => pathOf(clientRoute(layout, card))).join('') + stubs(true)}
+        d={cards.map((card) => pathOf(clientRoute(layout, card, card.port))).join('') + stubs(true)}
         stroke="var(--line2)"
       />
       <path d={stubs(false)} stroke="var(--danger)" strokeDasharray="3 3" />
@@ -165,22 +185,30 @@ export function ClientLines({ layout }: { layout: Layout }): JSX.Element {
   );
 }
 
-export function PortLabel({ card, mode }: { card: Card; mode: 'ingress' | 'host' }): JSX.Element {
-  const { node } = card;
-  const { name } = node;
-  const isHost = mode === 'host';
-  const numbers = node.ports.filter((port) => node.hostPorts.includes(port) === isHost);
+function portHint({ node: { name } }: Card, { mode, numbers }: PlacedPort): string {
   const ports = numbers.join(', ');
-  const list = useContext(ShownList);
-  const ingress = useCluster(({ snapshot }) => snapshot?.network?.overlays.find((one) => one.ingress)?.network);
-  const { x, y } = isHost ? card.hostPort : card.port;
-  const hint = isHost
+  if (mode === 'unpublished') return t`Not published on ${name}: ${ports}`;
+  return mode === 'host'
     ? t`Published in host mode on ${name}: ${ports}. Requests go straight to the container on this node, without the routing mesh.`
     : t`Published on ${name}: ${ports}`;
-  const isOpen = list?.machine === name && list.network === ingress;
-  if (!isHost && ingress && node.power)
+}
+
+export function PortLabel({ card, port }: { card: Card; port: PlacedPort }): JSX.Element {
+  const { name, power, isReachable, hostPorts } = card.node;
+  const { x, y, mode, numbers, label } = port;
+  const ports = numbers.join(', ');
+  const list = useContext(ShownList);
+  const isOpen = useListPort(list, card) === port;
+  const hasIngress = useCluster(({ snapshot }) => snapshot?.network?.overlays.some((one) => one.ingress));
+  const look = {
+    className: 'overview-port',
+    'data-mode': mode,
+    'data-closed': !isReachable || mode === 'unpublished' || undefined,
+    'data-involved': useIsDialled(name, numbers) || undefined,
+  };
+  if (mode === 'ingress' && hasIngress && power)
     return (
-      <Tooltip content={`${hint} · ${t`Show the backends`}`}>
+      <Tooltip content={`${portHint(card, port)} · ${t`Show the backends`}`}>
         <button
           type="button"
           data-action
@@ -190,28 +218,16 @@ export function PortLabel({ card, mode }: { card: Card; mode: 'ingress' | 'host'
           aria-expanded={isOpen}
           className="overview-port-button"
           style={{ left: x, top: y }}
-          onClick={({ target }) => togglePort(name, numbers[Number((target as HTMLElement).dataset.index ?? 0)]!, list)}
+          onClick={() => togglePort(name, numbers.find((number) => !hostPorts.includes(number))!, list)}
         >
-          <span data-closed={!node.isReachable || undefined} className="overview-port">
-            {card.portLabel.split(/(?= )/).map((part, index) => (
-              <span key={part} data-index={index}>
-                {part}
-              </span>
-            ))}
-          </span>
+          <span {...look}>{label}</span>
         </button>
       </Tooltip>
     );
   return (
-    <Tooltip content={hint}>
-      <span
-        data-layer="network"
-        data-ports={name}
-        data-closed={!node.isReachable || undefined}
-        className="overview-port"
-        style={{ left: x, top: y, borderStyle: isHost ? 'dashed' : undefined }}
-      >
-        {isHost ? card.hostPortLabel : card.portLabel}
+    <Tooltip content={portHint(card, port)}>
+      <span data-layer="network" data-ports={name} {...look} style={{ left: x, top: y }}>
+        {label}
       </span>
     </Tooltip>
   );

@@ -13,7 +13,7 @@ import { stripHeight } from '../../canvas/backends/strip-size.ts';
 import { type ListId, subjectOf } from '../../canvas/backends/subject.ts';
 import type { Layout } from '../layout/layout.ts';
 import { VIP_WIDTH, vipX } from '../layout/ports.ts';
-import { closeList } from './open-backends.ts';
+import { closeList, useListPort } from './open-backends.ts';
 
 const MOST_NODES = 48;
 const SMALL = {
@@ -37,8 +37,9 @@ export default function NodeBackends({ list, layout, left, width, inset }: Props
   const card = layout?.cards.get(list.machine);
   const height = stripHeight(width) + 1;
   const isPort = layout?.model.networks.find(({ id }) => id === list.network)?.position === 'ingress';
-  const x = !card ? left : isPort ? card.port.x : vipX(card);
-  const y = (isPort ? card?.port.y : card?.row.lines.get(list.network)) ?? 0;
+  const port = useListPort(list, card);
+  const x = !card ? left : (port?.x ?? vipX(card));
+  const y = (isPort ? card?.row.bottom : card?.row.lines.get(list.network)) ?? 0;
   // From an upper row, the line passes the lower ones on their right.
   const isLowest = !layout || card?.row === layout.rows.at(-1);
   const stem = isLowest ? x : Math.min(layout.right + 7, left + width - 4);

@@ -1,4 +1,5 @@
 /** Decides which list of backends the Overview shows, and makes room for it under the nodes. */
+
 import { createContext } from 'react';
 import { create } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
@@ -11,6 +12,7 @@ import { useGuide } from '../../../state/guide.ts';
 import { callsOf } from '../../canvas/backends/calls.ts';
 import { findList, type ListId, subjectOf } from '../../canvas/backends/subject.ts';
 import type { Card, Layout } from '../layout/layout.ts';
+import { type PlacedPort, portOf } from '../layout/ports.ts';
 
 /** Two typed requests that one load balancer spreads within this time open its list unasked. No timer closes it, since that could move the cards. */
 const REPEATED_WITHIN: Micros = 60_000_000;
@@ -33,7 +35,7 @@ export function useWantedList(): { list: ListId | null; isAsked: boolean } {
       if (!snapshot) return null;
       if (subject !== undefined) return findList(snapshot, subject);
       const after = sessionNumber === dismissal.sessionNumber ? dismissal.flow : 0;
-      const service = isTyping && repeatedlyCalled(snapshot, after, stepBeganAt);
+      const service = isTyping && !snapshot.followed && repeatedlyCalled(snapshot, after, stepBeganAt);
       return service ? findList(snapshot, service) : null;
     }),
   );
@@ -46,6 +48,19 @@ function repeatedlyCalled(snapshot: Snapshot, after: number, since: Micros): str
     const before = calls[index - 1];
     return balancer === before?.balancer && task !== before.task && at - before.at < REPEATED_WITHIN;
   })?.service;
+}
+
+/** Returns the box from which a list on the ingress network hangs. */
+export function useListPort(list: ListId | null, card: Card | undefined): PlacedPort | undefined {
+  return useCluster(({ snapshot }) => {
+    if (!snapshot || !list || list.machine !== card?.node.name) return undefined;
+    const { services, network } = snapshot;
+    if (!network?.overlays.some((one) => one.ingress && one.network === list.network)) return undefined;
+    const published = [...services, ...network.balancers].flatMap(({ name, ports }) =>
+      name === list.name ? ports : [],
+    );
+    return portOf(card, published.find(({ mode }) => mode === 'ingress')?.published);
+  });
 }
 
 export function togglePort(machine: string, port: number, shown: ListId | null): void {
@@ -89,8 +104,7 @@ export function withRoomBelow(layout: Layout, height: number): Layout | null {
       ...card,
       row,
       box: { ...card.box, h: card.box.h - lift },
-      port: { ...card.port, y: row.bottom },
-      hostPort: { ...card.hostPort, y: row.bottom },
+      ports: card.ports.map((port) => ({ ...port, y: row.bottom })),
     },
   ]);
   // A full-size Clients box is tall enough for the line to stay straight.

@@ -20,6 +20,7 @@ export const ClientsBox = memo(function ClientsBox({ form }: { form: keyof typeo
   return (
     <section
       data-layer="network"
+      data-clients
       aria-label={t`Clients`}
       className={`rounded-card border border-node-edge bg-node pr-1 pl-2.5 ${forms[form]}`}
     >

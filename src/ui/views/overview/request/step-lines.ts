@@ -1,0 +1,144 @@
+/**
+ * The way of a followed request's steps through a layout. Only a packet on an overlay network runs along that network's line. Any
+ * other crosses the lines, and goes from node to node below the cards.
+ */
+import type { Party, Place, RequestStep, RequestStory } from '../../../../protocol/request-story.ts';
+import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
+import { lengthOf, type Polyline, pointAlong } from '../../canvas/geometry.ts';
+import { LOST_AT } from '../../canvas/marks/mark.ts';
+import { boxAround } from '../../canvas/request/story-marks.ts';
+import type { PlacedTile } from '../layout/card-layout.ts';
+import type { Card, Layout } from '../layout/layout.ts';
+import { portBox, portOf, portPoint } from '../layout/ports.ts';
+import { trunkOf, wireOf } from '../layout/routes.ts';
+import { CLIENT_TRUNK } from '../layout/row-plan.ts';
+import { isTileOf } from '../model/followed-model.ts';
+
+const INTERNET = { w: 76, h: 22 } as const;
+/** From a corner to a line that leaves the box there. */
+const INSET = 8;
+
+const cardOf = ({ cards }: Layout, place: Place | undefined): Card | undefined =>
+  place && 'machine' in place ? cards.get(place.machine) : undefined;
+
+const tileOf = ({ tiles }: Card, party: Party): PlacedTile | undefined =>
+  tiles.find(({ tile }) => isTileOf(tile, party));
+
+/** Returns the box that stands for a place. A load balancer is only a point on its network's line. */
+export function boxOf(layout: Layout, place: Place): Box | undefined {
+  const { clients, width, rows } = layout;
+  if (place.is === 'client') return boxAround(clients, INSET);
+  if (place.is === 'internet')
+    return { x: width - INTERNET.w - 2, y: (rows.at(-1)?.clientLine ?? clients.y) - INTERNET.h / 2, ...INTERNET };
+  const card = cardOf(layout, place);
+  if (!card || place.is === 'balancer') return undefined;
+  if (place.is === 'container') return tileOf(card, place)?.box;
+  const port = place.is === 'port' && portOf(card, place.port);
+  return port ? portBox(port) : card.box;
+}
+
+/** A host that has been deleted has no card, so the line leaves its places out. */
+export function stepLine(layout: Layout, story: RequestStory, step: RequestStep): Polyline {
+  const way = step.way.filter((place) => !('machine' in place) || cardOf(layout, place));
+  const network = layout.model.networks.find(({ name }) => name === step.network)?.id;
+  const { caller } = story.exchanges[step.exchange]!;
+  const toOverlay = (place: Place, id: string): Polyline =>
+    place.is === 'balancer'
+      ? wayToOverlay(layout, beforeBalancer(story, step, place.machine) ?? place, id).slice(-1)
+      : wayToOverlay(layout, place, id);
+  const isOutside = (place: Place): boolean => !('machine' in place) || (place.is === 'node' && caller.is === 'node');
+  // A container that dials a node's port reaches it over the nodes' own network.
+  const isCallerEnd = (index: number): boolean => {
+    const place = way[index];
+    const isNextToPort = way[index - 1]?.is === 'port' || way[index + 1]?.is === 'port';
+    return isNextToPort && place?.is === 'container' && caller.is === 'container' && place.ref === caller.ref;
+  };
+  const points = way.flatMap((to, index): Polyline => {
+    const from = way[index - 1];
+    if (!from && way.length > 1) return [];
+    const isOnOverlay = network && ![from ?? to, to].some(isOutside) && !isCallerEnd(index - 1) && !isCallerEnd(index);
+    if (!from) return (isOnOverlay ? toOverlay(to, network) : wayOut(layout, to)).slice(0, 1);
+    if (isOnOverlay) return joined(toOverlay(from, network), toOverlay(to, network), trunkOf(layout, network));
+    const card = cardOf(layout, from);
+    const staysInside = card && card === cardOf(layout, to) && (from.is === 'container' || to.is === 'container');
+    const level = staysInside ? card.filledTo + 2 * INSET : undefined;
+    return joined(wayOut(layout, from, level), wayOut(layout, to, level), CLIENT_TRUNK);
+  });
+  return points.filter(({ x, y }, index) => x !== points[index - 1]?.x || y !== points[index - 1]?.y);
+}
+
+/** A load balancer stands where the request first meets its network, so that no packet seems to make a detour to it. */
+function beforeBalancer({ steps }: RequestStory, { exchange }: RequestStep, machine: string): Place | undefined {
+  const places = steps.flatMap((step) => (step.exchange === exchange ? step.way : []));
+  const before = places[places.findIndex((place) => place.is === 'balancer' && place.machine === machine) - 1];
+  return before && 'machine' in before && before.machine === machine ? before : undefined;
+}
+
+/** Joins two ways at their ends. Ends in different rows meet on the upright line at `trunk`. */
+function joined(out: Polyline, back: Polyline, trunk: number): Polyline {
+  const ends = [out.at(-1)!, back.at(-1)!];
+  return [...out, ...(ends[0]!.y === ends[1]!.y ? [] : ends.map(({ y }) => ({ x: trunk, y }))), ...back.toReversed()];
+}
+
+function wayToOverlay(layout: Layout, place: Place, network: string): Polyline {
+  const card = cardOf(layout, place)!;
+  const tile = place.is === 'container' && tileOf(card, place);
+  const y = card.row.lines.get(network)!;
+  if (!tile && place.is !== 'port') return [{ x: card.box.x + card.box.w / 2, y }];
+  return (tile && wireOf(layout, card, tile, network)) || wayOut(layout, place, y);
+}
+
+/** Returns the way from a place to the height `level`, or else to the line below its row. */
+function wayOut(layout: Layout, place: Place, level?: number): Polyline {
+  if (place.is === 'client') return [layout.clients];
+  const card = cardOf(layout, place);
+  if (!card) {
+    const { x, y, h } = boxOf(layout, place)!;
+    return [{ x, y: y + h / 2 }];
+  }
+  const y = level ?? card.row.clientLine;
+  const tile = place.is === 'container' && tileOf(card, place);
+  let start: Polyline = [{ x: card.box.x + INSET, y: card.row.bottom }];
+  if (tile) start = tileExit(card, tile.box);
+  if (place.is === 'port') {
+    const port = portPoint(card, place.port);
+    start = [{ x: port.x, y: port.y + Math.sign(y - port.y) * (INSET + 3) }];
+  }
+  // On its way out of the node, a packet passes none of the published ports.
+  if (tile && level === undefined)
+    start = [...start, ...[start.at(-1)!.x, card.box.x + INSET].map((x) => ({ x, y: card.filledTo + 2 * INSET }))];
+  return [...start, { x: start.at(-1)!.x, y }];
+}
+
+/** Leaves a tile clear of its wires, and of the tiles below it. */
+function tileExit({ tiles }: Card, { x, y, w, h }: Box): Polyline {
+  const isLowest = !tiles.some(({ box }) => box.y > y && box.x < x + w && box.x + box.w > x);
+  return isLowest ? [{ x: x + w - INSET, y: y + h }] : [0, 4].map((out) => ({ x: x + w + out, y: y + h / 2 }));
+}
+
+/** Returns the share of its line at which a packet is dropped: at a partition, at the edge of a node, or at the end. */
+export function dropShare(layout: Layout, story: RequestStory, step: RequestStep): number {
+  if (step.kind !== 'drop') return 1;
+  const line = stepLine(layout, story, step);
+  const length = lengthOf(line);
+  const [from, to] = [cardOf(layout, step.way.at(-2)), cardOf(layout, step.way.at(-1))];
+  if (length === 0 || !to || from === to) return step.isLost ? LOST_AT : 1;
+  const points = Array.from({ length: Math.ceil(length) }, (_, travelled) => pointAlong(line, travelled));
+  const isNear = (box: Box, point: Point, by: number): boolean => overlaps(box, boxAround(point, 2 * by));
+  const leaving = (box: Box): number => points.findLastIndex((point) => isNear(box, point, INSET)) / length;
+  const entering = (by: number): number =>
+    Math.max(
+      0,
+      points.findLastIndex((point) => !isNear(to.box, point, by)),
+    ) / length;
+  if (!step.isLost) {
+    const room = step.hops.at(-1)?.room;
+    return room === 'task' || room === 'app' || step.way.at(-1)!.is !== 'container' ? 1 : entering(1);
+  }
+  if (from && from.node.island !== to.node.island) {
+    const { box } = from.row.shores.find(({ island }) => island === from.node.island)!;
+    return leaving({ ...box, h: from.row.clientLine - box.y });
+  }
+  if (from && !from.node.isReachable) return leaving(from.box);
+  return entering(step.way.at(-1)!.is === 'port' ? 3 * INSET : INSET / 2);
+}
