@@ -37,7 +37,10 @@ const ARROWHEAD = 9;
 
 export function withArrowhead(line: Polyline): Polyline {
   const tip = line.at(-1)!;
-  const { x, y } = pointAlong(line, lengthOf(line) - ARROWHEAD);
+  const before = line.findLast((point) => distance(point, tip) > 0);
+  if (!before) return line;
+  const share = ARROWHEAD / distance(before, tip);
+  const [x, y] = [tip.x + (before.x - tip.x) * share, tip.y + (before.y - tip.y) * share];
   const barb = (side: number): Point => ({ x: x + side * (tip.y - y), y: y - side * (tip.x - x) });
   return [...line, barb(0.6), barb(-0.6), tip];
 }

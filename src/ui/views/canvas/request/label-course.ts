@@ -20,7 +20,7 @@ const REACH = { x: 30 * GRID, y: 20 * GRID } as const;
 /** The step's number stands out from the label's corner by this much. */
 const MARGIN = 10;
 /** The costs of a place, in pixels of distance from the packet. `line` is for hiding all of it. */
-const COST = { end: 10_000, obstacle: 70, line: 220, offLine: 60 } as const;
+const COST = { end: 10_000, obstacle: 70, line: 220, offLine: 60, corner: 50 } as const;
 const SAMPLES = 20;
 
 /** Returns a function from the packet's share of `line` to the label's box, and the point of the line that it belongs to. */
@@ -36,15 +36,20 @@ export function labelCourse(
   const boxAt = ({ x, y }: Point, shift: Point): Box =>
     within(boxAround({ x: x + shift.x, y: y + shift.y }, label.width, label.height), bounds);
   const resting = pointAt(line, rest);
+  const packet = boxAround(resting, 2 * MARGIN);
+  const corners = line.map((corner) => boxAround(corner, MARGIN));
 
   let best = { x: 0, y: 0, cost: Number.POSITIVE_INFINITY };
   for (let y = -REACH.y; y <= REACH.y; y += GRID)
     for (let x = -REACH.x; x <= REACH.x; x += GRID) {
       const box = boxAt(resting, { x, y });
       const covered = (others: readonly Box[]): number => others.filter((other) => overlaps(other, box)).length;
+      // The label either stands for the packet, or leaves it in sight.
+      const isOnLine = Math.abs(box.y + box.h / 2 - resting.y) < 1 && Math.abs(x) < label.width / 3;
       const cost =
-        Math.hypot(x / 2, y) +
-        (y === 0 ? 0 : COST.offLine) +
+        Math.hypot(x, y) +
+        (isOnLine ? 0 : COST.offLine + covered([packet]) * COST.line) +
+        covered(corners) * COST.corner +
         covered(kept) * COST.end +
         covered(obstacles) * COST.obstacle +
         (covered(samples) / SAMPLES) * COST.line;

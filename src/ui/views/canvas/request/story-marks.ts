@@ -63,7 +63,7 @@ export function trailOf(
     const along = [...atEnd, 0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82].map((part) =>
       boxAround(pointAt(line, share * part), NUMBER_SIZE),
     );
-    const box = along.find(isFree) ?? [...around(along[0]!, 44, 44)].find(isFree) ?? along[0]!;
+    const box = along.find(isFree) ?? [...around(along[0]!, 44, 88)].find(isFree) ?? along[0]!;
     taken.push(box);
     parts.push({ step, line, share, number: position + 1, numberAt: { x: box.x + box.w / 2, y: box.y + box.h / 2 } });
   }

@@ -62,13 +62,13 @@ export function spacingOf(density: Density, { rows, networks, hasPorts, laneGrow
 /** For a followed request, the networks get the `spare` height. The room for its label comes last, so a card's new line takes from that. */
 export function followingSpacing({ label, pitch }: Density, { rows, networks }: Content, spare: number): Spacing {
   const each = spare / Math.max(1, rows);
-  const wider = Math.floor(Math.min(pitch - 6, (each * 0.7) / (networks + 1)));
+  const wider = Math.floor(Math.min(pitch - 6, (each * 0.7) / (networks + 3)));
   return {
     extraLane: 0,
     pitch: pitch + 4 + wider,
-    belowLines: label + 4,
+    belowLines: label + 2 + 2 * wider,
     clientLine: label + 14 + wider,
     foot: CLIENT_INSET,
-    aboveLines: 2 * label + Math.floor(Math.min(12 * label, each - wider * (networks + 1))),
+    aboveLines: label + 6 + Math.floor(Math.min(12 * label, each - wider * (networks + 3))),
   };
 }

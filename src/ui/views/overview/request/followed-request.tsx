@@ -83,5 +83,9 @@ function showPacket(picture: HTMLElement): void {
   const { top, height } = picture.getBoundingClientRect();
   // Presentation mode zooms the picture.
   const scale = picture.offsetHeight / height;
-  scrollWithin(picture, (packet.top - top) * scale - 16, (packet.bottom - top) * scale + 24);
+  scrollWithin(
+    picture,
+    (packet.top - top) * scale - 10,
+    Math.min(picture.offsetHeight - 6, (packet.bottom - top) * scale + 24),
+  );
 }
