@@ -24,6 +24,29 @@ function areasAround(swarm: SwarmPage, service: string): Promise<string[]> {
 
 const services = (swarm: SwarmPage): Locator => view(swarm).locator('[data-ref^="service:"]');
 
+const packet = (swarm: SwarmPage): Locator => view(swarm).locator('[data-followed-packet]');
+const activeServices = (swarm: SwarmPage): Locator =>
+  view(swarm).locator('[data-ref^="service:"][data-prominence=active]');
+
+/** Pauses the followed request at a step, by a click on the time bar. */
+async function showStep(swarm: SwarmPage, number: number): Promise<void> {
+  await swarm.painted();
+  // The slider lies over the chapters and takes the click.
+  await swarm.page
+    .getByRole('list', { name: 'Steps' })
+    .getByRole('listitem')
+    .nth(number - 1)
+    .click({ force: true });
+  await expect(packet(swarm).locator('[data-step-number]')).toHaveText(String(number));
+}
+
+/** The packet's label may cover only what has receded. */
+async function expectClearStep(swarm: SwarmPage, situation: string): Promise<void> {
+  await expect(packet(swarm), situation).toBeInViewport({ ratio: 0.99 });
+  const ignore = '[data-prominence=receded], [data-network][data-prominence=receded] + button, [data-earlier]';
+  await expectCleanLayout(view(swarm), situation, { mayScroll: true, ignore });
+}
+
 /** The sizes that the page's layouts leave for the view. */
 const viewSizes = [
   [1366, 385],
@@ -56,21 +79,24 @@ test('one vote is followed from the client to result', async ({ swarm }) => {
   await expect(explanation(swarm)).toContainText('No arrow leaves vote yet');
 
   await button(swarm, 'Cast a vote').press('Enter');
-  const steps = [
-    /sends its vote to port 80 on node1\. It reaches vote\.\d on node\d\.POST \/ vote=a → 200/,
-    /puts the vote into a queue in redis\.1 on node\d\.RPUSH/,
-    /worker\.1 on node\d was waiting for a vote, and takes it from redis\.1\.BLPOP/,
-    /worker\.1 stores the vote in db\.1 on node\d\.INSERT/,
-    /result\.1 on node\d keeps asking db\.1 for the totals.*\["a",1\]/,
-  ];
-  for (const [index, step] of steps.entries()) {
-    await expect(explanation(swarm)).toHaveText(step);
-    await expect(button(swarm, `Step ${index + 1}`)).toHaveAttribute('aria-current', 'step');
-    // The walk moves on with time, until the user takes over.
-    if (index === 0) await swarm.advance(4);
-    else await button(swarm, 'Next step').press('Enter');
+  await showStep(swarm, 1);
+  const place = await button(swarm, /^db,/).boundingBox();
+  for (const [number, label, network] of [
+    [5, /vote\.\d → redis\.1 RPUSH votes on frontend/, 'frontend'],
+    [6, /redis\.1 → worker\.1 queued item on frontend/, 'frontend'],
+    [9, /db\.1 → result\.1 new result on backend/, 'backend'],
+  ] as const) {
+    await showStep(swarm, number);
+    await expect(packet(swarm)).toHaveText(label);
+    await expect(activeServices(swarm)).toHaveCount(2);
+    await expect(view(swarm).locator('[data-network][data-prominence=active]')).toHaveAttribute(
+      'data-network',
+      network,
+    );
+    expect(await button(swarm, /^db,/).boundingBox(), 'the diagram holds still').toEqual(place);
   }
-  await button(swarm, 'Stop following').click();
+  await expect(explanation(swarm), 'only the caption tells the story').toBeEmpty();
+  await swarm.page.getByRole('button', { name: 'Back to now' }).click();
   await button(swarm, /vote has connected to redis/).click();
   await expect(explanation(swarm)).toContainText('over the network frontend.1 request was answered.');
   expect((await swarm.run('node1', 'curl -s localhost:5001')).screen).toContain('1 vote');
@@ -102,7 +128,9 @@ test('requests move along the arrows only while time plays @long', async ({ swar
   await swarm.advance(2);
   expect(await states()).not.toContain('running');
   await button(swarm, 'Follow a request').click();
-  await expect(explanation(swarm)).toHaveText(/A client calls port 80 on node1\. It reaches web\.\d.*GET \/ → 200/);
+  await showStep(swarm, 3);
+  await expect(packet(swarm)).toHaveText(/Client → web\.\d GET \/ on ingress/);
+  await expect(view(swarm).locator('[data-flight]')).toHaveCount(0);
   await swarm.run('node1', 'docker service rm web');
   await expect(view(swarm).getByText('No services yet')).toBeVisible();
 });
@@ -110,15 +138,17 @@ test('requests move along the arrows only while time plays @long', async ({ swar
 test('nothing overlaps or is cut off at any size, with or without a followed vote @long', async ({ swarm }) => {
   await swarm.open('./?start=voting-app&lens=application');
   await swarm.advance(2);
-  for (const state of ['at rest', 'following']) {
-    if (state === 'following') {
-      await button(swarm, 'Cast a vote').click();
-      await button(swarm, 'Step 2').click();
-    }
-    for (const size of [...laptopSizes, phoneSize]) {
-      await swarm.page.setViewportSize(size);
-      await swarm.painted();
-      await expectCleanLayout(view(swarm), `${state} at ${size.width}`, { mayScroll: size === phoneSize });
+  for (const size of [...laptopSizes, phoneSize]) {
+    await swarm.page.setViewportSize(size);
+    await swarm.painted();
+    await expectCleanLayout(view(swarm), `at rest at ${size.width}`, { mayScroll: size === phoneSize });
+  }
+  await button(swarm, 'Cast a vote').click();
+  for (const size of [...laptopSizes, phoneSize]) {
+    await swarm.page.setViewportSize(size);
+    for (const step of [1, 5, 9]) {
+      await showStep(swarm, step);
+      await expectClearStep(swarm, `step ${step} at ${size.width}`);
     }
   }
 });
@@ -217,9 +247,9 @@ test('a dependency graph runs from left to right, and a request can be followed 
 
   await button(swarm, 'Follow a request').click();
   await swarm.page.getByRole('menuitem', { name: /api-gateway/ }).click();
-  await button(swarm, 'Step 2').click();
-  await expect(explanation(swarm)).toContainText('webapp');
-  await expectCleanLayout(view(swarm), 'following');
+  await showStep(swarm, 5);
+  await expect(packet(swarm)).toContainText('webapp');
+  await expectClearStep(swarm, 'following');
 });
 
 test('beyond 30 services, stacks are collapsed and the diagram can be zoomed @long', async ({ swarm }) => {
@@ -247,6 +277,13 @@ test('beyond 30 services, stacks are collapsed and the diagram can be zoomed @lo
   await expect.poll(height).toBe(before);
   await batch.click();
   await expect(services(swarm)).toHaveCount(0);
+
+  await button(swarm, 'Zoom out').click();
+  await button(swarm, /^(Follow a request|Other requests)/).click();
+  await swarm.page.getByRole('menuitem').last().click();
+  await showStep(swarm, 3);
+  await expect(activeServices(swarm), 'its stack opens').toBeInViewport();
+  await expect(packet(swarm)).toBeInViewport({ ratio: 0.99 });
 });
 
 test('lists the failing services, and brings the chosen one into sight @long', async ({ swarm }) => {

@@ -3,7 +3,6 @@
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { diagramOf, linksOf, worstPort } from '../../../ui/views/application/diagram.ts';
-import { explainHop } from '../../../ui/views/application/explain-hop.ts';
 import { explainLink } from '../../../ui/views/application/explain-link.ts';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
@@ -138,26 +137,12 @@ test('standalone containers and empty networks are shown', async () => {
   expect(networks.get(shown[0]!.networks[0]!)?.name).toBe('mine');
 });
 
-test('a followed request to a service without tasks ends with the reason', async () => {
+test('the arrow to a service without tasks gives the reason', async () => {
   const { world } = await threeServices();
   await world.all('node1', 'docker service scale web=0');
   await world.pass(15);
   await world.run('node2', 'curl -s node1');
-  const { hops } = world.cluster.snapshot().network!.traces.at(-1)!;
-  expect(explainHop(hops, 0, false, linksOf(diagram(world))[0])).toEqual({
-    sentence: 'A client calls port 80 on node1, and fails.',
-    exchange: 'GET /',
-    failure: 'The connection was refused, because web has no running task.',
-  });
-});
-
-test('a vote that is sent to a disconnected worker is not said to be taken', async () => {
-  const moves = ['wait 10', '!cable-cut node2', 'node1: curl -s -d vote=a node1', 'wait 3'];
-  const { player } = await CaptionReader.of(scenarioNamed('voting-app'), ...moves);
-  const { hops } = player.world.snapshot().network!.traces.at(-1)!;
-  expect(explainHop(hops, hops.length - 1, true, undefined).sentence).toBe(
-    'redis.1 sends it to the waiting worker.1 on node2, where it has not arrived.',
-  );
+  expect(said(world, null, 'web')).toContain('The connection was refused, because web has no running task.');
 });
 
 test('a paused database answers on its open connections only after it is resumed', async () => {

@@ -7,7 +7,6 @@ import { NO_SERVICE } from '../../../ui/look/identity.ts';
 import { taskCounts } from '../../../ui/state/running-count.ts';
 import { statusIn } from '../../../ui/state/service-status.ts';
 import { diagramOf, linksOf } from '../../../ui/views/application/diagram.ts';
-import { explainHop } from '../../../ui/views/application/explain-hop.ts';
 import { explainLink } from '../../../ui/views/application/explain-link.ts';
 import { nodeProblems } from '../../../ui/views/canvas/node-problems.ts';
 import { cutsOf } from '../../../ui/views/canvas/tools/cuts.ts';
@@ -19,23 +18,6 @@ import { heartbeatRows } from '../../../ui/views/scheduler/heartbeats.ts';
 import { after } from '../../fixtures/ui/after-moves.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
-
-const VOTE = 'node1: curl -s -d vote=a node1; 3';
-const DB = '$(docker ps -q -f name=db)';
-
-describe('a followed vote', () => {
-  test.each([
-    ['!power-off node3', /worker\.1 calls db\.1 on node3, and has no answer yet\.$/],
-    [`node3: docker pause ${DB}`, /has no answer yet\.$/],
-    [`node3: docker exec ${DB} psql -U postgres -c 'drop table votes'`, /db\.1 on node3, which answers with an error/],
-    ['node1: docker service scale -d worker=0; 20', /No worker was waiting for it\.$/],
-  ])('is not stored after %s', async (fault, expected) => {
-    const { hops } = (await after('voting-app', `10; ${fault}; ${VOTE}`)).network!.traces.at(-1)!;
-    const told = hops.map((_, index) => explainHop(hops, index, true, undefined).sentence).join(' ');
-    expect(told).toMatch(expected);
-    expect(told).not.toMatch(/stores the vote|include the vote/);
-  });
-});
 
 describe('the arrow from the clients', () => {
   const create = 'node1: docker service create -d --name web -p 80:80 --replicas 5 nginx; 20';

@@ -1,8 +1,7 @@
 /** The frames of the Raft, Application and Network views, from real sessions. */
 import { expect, test } from 'vitest';
 import { ambientOrder } from '../../../protocol/network-call.ts';
-import { hopFrame, trafficFrame } from '../../../ui/views/application/traffic-dots.ts';
-import { startOfStep, stepAt } from '../../../ui/views/canvas/stepping.ts';
+import { trafficFrame } from '../../../ui/views/application/traffic-dots.ts';
 import { outcomeAt, packetFrame } from '../../../ui/views/network/packet-frame.ts';
 import { recentFailure } from '../../../ui/views/network/unread-failure.ts';
 import { chartedMessages, raftMessages } from '../../../ui/views/raft/kept-messages.ts';
@@ -122,16 +121,6 @@ test('a busy arrow has a few dots at any speed, and as many still arrows', async
       sprites.map(({ key }) => ({ key, at: { x: 500 }, data: { arrow: '' } })),
     );
   }
-});
-
-test('a walk takes its step and its dot from the time', () => {
-  const stepping = { first: 1, since: 10e6, span: 2e6 };
-  expect([0, 11e6, 12e6, 99e6].map((now) => stepAt(stepping, now, 4))).toEqual([1, 1, 2, 3]);
-  const xOf = (hop) =>
-    hopFrame(lines, { connection: '>80/tcp', ...hop }, startOfStep(stepping, 2), { now: 12.45e6, speed: 1 }).sprites[0]
-      .at.x;
-  expect(xOf({ kind: 'request' })).toBeCloseTo(250);
-  expect(xOf({ kind: 'handover' })).toBeCloseTo(750);
 });
 
 test('a request that timed out is retraced from its end, and stays for four seconds', async () => {

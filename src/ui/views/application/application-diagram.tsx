@@ -2,7 +2,7 @@
  * Draws the diagram in the middle of its container, which scrolls if even the smallest layout does not fit. A list of stacks that
  * can be collapsed begins at the top left instead, so that a title stays under the pointer.
  */
-import { type JSX, useCallback, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
+import { type JSX, useCallback, useLayoutEffect, useMemo, useRef } from 'react';
 import { useElementSize } from '../canvas/element-size.ts';
 import { useFailingServices } from '../canvas/failing-services.ts';
 import { useMarkLayer } from '../canvas/marks/mark-layer.ts';
@@ -15,12 +15,15 @@ import { layOut } from './layout/layout.ts';
 import type { GraphGroup, Layout, PlacedBox, PlacedGroup, Point } from './layout/types.ts';
 import { LegendButton } from './legend-button.tsx';
 import { LineLegend } from './line-legend.tsx';
-import { type Emphasis, LinkArrows } from './link-arrows.tsx';
+import { ClientSymbols, type Emphasis, LinkArrows } from './link-arrows.tsx';
 import { NetworkArea } from './network-area.tsx';
 import { PlainBox } from './plain-box.tsx';
 import { rectStyle } from './rect-style.ts';
 import { StackToggle, toggleWidth } from './stack-toggle.tsx';
-import { hopFrame, trafficFrame } from './traffic-dots.ts';
+import { boxProminence, networkProminence, type Prominence } from './story/prominence.ts';
+import { RecededArrows } from './story/receded-arrows.tsx';
+import { StoryLayer } from './story/story-layer.tsx';
+import { trafficFrame } from './traffic-dots.ts';
 import type { Collapsing } from './use-collapsing.ts';
 import { WorkloadBox } from './workload-box.tsx';
 import type { NetworkInfo, WorkloadInfo } from './workloads.ts';
@@ -51,12 +54,13 @@ export function ApplicationDiagram({ diagram, emphasis, collapsing, zoom }: Prop
     () => (width > 0 ? layOut(groups, { width, height }, large) : null),
     [groups, width, height, large],
   );
+  const { followed } = emphasis;
   const hasOpened = useRef(false);
   useLayoutEffect(() => {
     if (!layout || hasOpened.current) return;
     hasOpened.current = true;
-    container.current!.scrollTop = openingScroll(layout, container.current!.clientHeight);
-  }, [layout, container]);
+    if (!followed) container.current!.scrollTop = openingScroll(layout, container.current!.clientHeight);
+  }, [layout, container, followed]);
   return (
     <div
       ref={container}
@@ -64,25 +68,37 @@ export function ApplicationDiagram({ diagram, emphasis, collapsing, zoom }: Prop
       style={{ paddingBlock: MARGIN.y, paddingInline: SIDE_PADDING }}
     >
       {layout && (
-        <div
-          className={`relative isolate flex-none ${collapsing ? '' : 'm-auto'}`}
-          style={{
-            width: layout.width,
-            height: layout.height,
-            zoom,
-          }}
-        >
-          {layout.groups.map((placed, index) => (
-            <GroupDiagram
-              key={placed.id}
-              group={diagram.groups[index]!}
-              placed={placed}
+        <div className="relative isolate flex min-w-fit shrink-0 grow">
+          <div
+            className={`relative isolate flex-none ${collapsing ? '' : 'm-auto'}`}
+            style={{
+              width: layout.width,
+              height: layout.height,
+              zoom,
+            }}
+          >
+            {layout.groups.map((placed, index) => (
+              <GroupDiagram
+                key={placed.id}
+                group={diagram.groups[index]!}
+                placed={placed}
+                diagram={diagram}
+                emphasis={emphasis}
+                collapsing={collapsing}
+              />
+            ))}
+            {!followed && <Traffic diagram={diagram} layout={layout} />}
+          </div>
+          {followed && (
+            <StoryLayer
+              followed={followed}
               diagram={diagram}
-              emphasis={emphasis}
-              collapsing={collapsing}
+              scroller={container}
+              layout={layout}
+              zoom={zoom}
+              isCentred={!collapsing}
             />
-          ))}
-          <Traffic diagram={diagram} layout={layout} emphasis={emphasis} />
+          )}
         </div>
       )}
       <ScrollCue />
@@ -101,9 +117,13 @@ function openingScroll({ groups }: Layout, height: number): number {
 function GroupDiagram(props: Omit<Props, 'zoom'> & { group: Group; placed: PlacedGroup & Point }): JSX.Element {
   const { group, placed, diagram, emphasis, collapsing } = props;
   const { density } = placed;
-  const { active } = emphasis;
+  const { active, followed } = emphasis;
   const title = titleOf(group, diagram);
   const activeBoxes = active && group.links.has(active.id) ? [active.fromBox, active.toBox] : [];
+  const ofBox = (id: string): Prominence =>
+    followed ? boxProminence(followed, diagram.calls, group.id, id) : activeBoxes.includes(id) ? 'active' : 'plain';
+  const ofNetwork = (id: string): Prominence =>
+    followed ? networkProminence(followed, diagram.networks.get(id)!.name) : 'plain';
   const boxes = placed.boxes.toSorted(fromLeft);
   const failing = useFailingServices().map((id) => `service:${id}`);
   const hasMarks = needsMarks(diagram);
@@ -126,13 +146,20 @@ function GroupDiagram(props: Omit<Props, 'zoom'> & { group: Group; placed: Place
         </h2>
       )}
       {placed.legend?.map(({ network, rect }) => (
-        <LegendButton key={network} network={diagram.networks.get(network)!} stack={group.stack} rect={rect} />
+        <LegendButton
+          key={network}
+          network={diagram.networks.get(network)!}
+          stack={group.stack}
+          rect={rect}
+          prominence={ofNetwork(network)}
+        />
       ))}
       {placed.lineLegend && <LineLegend rect={placed.lineLegend} />}
       {placed.areas.map((area) => (
         <NetworkArea
           key={`${area.network} ${area.rect.x} ${area.rect.y}`}
           area={area}
+          prominence={ofNetwork(area.network)}
           network={diagram.networks.get(area.network)!}
           stack={group.stack}
           density={density}
@@ -140,7 +167,7 @@ function GroupDiagram(props: Omit<Props, 'zoom'> & { group: Group; placed: Place
       ))}
       {boxes.map(({ id, rect }) => {
         const box = group.boxes.get(id)!;
-        const common = { rect, density, isActive: activeBoxes.includes(id) };
+        const common = { rect, density, prominence: ofBox(id) };
         return box.kind === 'workload' ? (
           <WorkloadBox
             key={id}
@@ -152,16 +179,21 @@ function GroupDiagram(props: Omit<Props, 'zoom'> & { group: Group; placed: Place
             {...common}
           />
         ) : (
-          <PlainBox key={id} box={box} group={group} {...common} />
+          <PlainBox key={id} box={box} group={group} caller={followed?.story.exchanges[0]!.caller} {...common} />
         );
       })}
-      <LinkArrows group={group} placed={placed} emphasis={emphasis} />
+      {followed ? (
+        <RecededArrows group={group} placed={placed} followed={followed} calls={diagram.calls} />
+      ) : (
+        <LinkArrows group={group} placed={placed} emphasis={emphasis} />
+      )}
+      <ClientSymbols placed={placed} />
     </section>
   );
 }
 
-/** The layer of moving dots. While a request is followed, it shows only that one. */
-function Traffic({ diagram, layout, emphasis }: { diagram: Diagram; layout: Layout; emphasis: Emphasis }): JSX.Element {
+/** The layer of moving dots. */
+function Traffic({ diagram, layout }: { diagram: Diagram; layout: Layout }): JSX.Element {
   const layer = useRef<HTMLDivElement>(null);
   const keys = JSON.stringify(
     diagram.groups.map(({ links }) =>
@@ -169,19 +201,8 @@ function Traffic({ diagram, layout, emphasis }: { diagram: Diagram; layout: Layo
     ),
   );
   const lines = useMemo(() => linesByConnection(layout, JSON.parse(keys) as string[][][]), [layout, keys]);
-  const { walk } = emphasis;
-  const hop = walk?.hops[walk.step];
-  const position = walk && `${walk.flow} ${walk.step}`;
-  const since = walk?.since ?? 0;
-  const compose = useCallback(
-    (moment: Moment) => (hop ? hopFrame(lines, hop, since, moment) : trafficFrame(lines, moment)),
-    [lines, hop, since],
-  );
+  const compose = useCallback((moment: Moment) => trafficFrame(lines, moment), [lines]);
   useMarkLayer(compose, layer);
-  useEffect(() => {
-    if (position !== null)
-      layer.current!.parentElement!.querySelector('[aria-current="step"]')?.scrollIntoView({ block: 'nearest' });
-  }, [position]);
   return <div ref={layer} data-marks aria-hidden="true" className="pointer-events-none absolute inset-0" />;
 }
 

@@ -1,18 +1,18 @@
 /** The Application view: services as boxes, networks as areas or marks, and arrows for connections that were seen or inferred. */
-import { type JSX, useEffect, useMemo, useState } from 'react';
+import { type JSX, useMemo, useState } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useFilter } from '../../state/filter.ts';
+import { isFollowing, useFollowed } from '../../state/followed.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { ApplicationDiagram } from './application-diagram.tsx';
-import { carries, diagramOf, isLarge, type Link, linksOf } from './diagram.ts';
-import { stopFollowing, useFollowing } from './follow-request.ts';
+import { diagramOf, isLarge, linksOf } from './diagram.ts';
 import { InfoBar } from './info-bar.tsx';
 import type { Emphasis } from './link-arrows.tsx';
 import { NoServices } from './no-services.tsx';
 import { useTestMarks } from './test-marks.ts';
 import { useCollapsing } from './use-collapsing.ts';
-import { useTrail, useWalk } from './use-walk.ts';
+import { useTrail } from './use-trail.ts';
 import { ZoomButtons } from './zoom-buttons.tsx';
 
 /** Counts and statuses need no faster updates; the moving dots do not go through React. */
@@ -21,28 +21,25 @@ const REFRESH_MS = 250;
 const readSnapshot = (): Snapshot | null => useCluster.getState().snapshot;
 
 export default function ApplicationView(): JSX.Element | null {
-  const snapshot = useThrottled(useCluster.subscribe, readSnapshot, REFRESH_MS);
+  const throttled = useThrottled(useCluster.subscribe, readSnapshot, REFRESH_MS);
+  // A step is drawn together with its snapshot, and so is the return from the story.
+  const snapshot = useCluster((state) => (isFollowing(state) || throttled?.followed ? state.snapshot : throttled));
   const filter = useFilter((state) => state.text);
   const diagram = useMemo(() => snapshot && diagramOf(snapshot, filter), [snapshot, filter]);
-  const walk = useWalk();
+  const followed = useFollowed();
   const trail = useTrail();
   const [picked, setPicked] = useState<string | null>(null);
-  useEffect(() => useFollowing.subscribe(({ following }) => following && setPicked(null)), []);
   const testMarks = useTestMarks();
-  const collapsing = useCollapsing(diagram, walk, picked, testMarks);
+  const collapsing = useCollapsing(diagram, picked, testMarks);
   const [zoom, setZoom] = useState(1);
   if (!diagram) return null;
   const canZoom = isLarge(diagram);
-  const hop = walk?.hops[walk.step];
   const emphasis: Emphasis = {
-    walk,
+    followed,
     trail,
     testMarks,
-    active: linksOf(diagram).find((link) => (hop ? carries(link, hop.connection) : link.id === picked)),
-    onPick({ id }: Link) {
-      stopFollowing();
-      setPicked(id === picked ? null : id);
-    },
+    active: linksOf(diagram).find(({ id }) => id === picked),
+    onPick: ({ id }) => setPicked(id === picked ? null : id),
   };
   return (
     <div className="flex h-full flex-col [container-type:size]">

@@ -8,7 +8,16 @@ import type { FlowGoal } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { matchingServices, termsOf } from '../../state/filter.ts';
 import { byStatus, isLeftBehind, isOfReplacedTasks, isSuperseded, type LinkStatus, statusOf } from './link-status.ts';
-import { type NetworkInfo, networksOf, takesVotes, type WorkloadInfo, workloadsOf } from './workloads.ts';
+import { type Call, callsOf, withAbsent } from './story/calls.ts';
+import {
+  dialledBy,
+  type NetworkInfo,
+  networksOf,
+  shareNetwork,
+  takesVotes,
+  type WorkloadInfo,
+  workloadsOf,
+} from './workloads.ts';
 
 export type Box = { readonly id: string } & (
   | { readonly kind: 'workload'; readonly workload: WorkloadInfo }
@@ -21,7 +30,7 @@ export type Box = { readonly id: string } & (
   | { readonly kind: 'vacancy'; readonly network: string }
 );
 
-/** One port of a link. `connection` is null for a published port or an inferred call without any request so far. */
+/** One port of a link. `connection` is null for a published port, or an inferred or followed call, on which no request has ended. */
 export interface LinkPort {
   readonly target: Pick<FlowGoal, 'port' | 'protocol'>;
   readonly connection: ConnectionView | null;
@@ -50,24 +59,39 @@ export interface Group {
   readonly links: Map<string, Link>;
 }
 
+/** A call of the followed request, with the ids of its parts. It has no link if it stays at one box. */
+export interface DrawnCall extends Call {
+  readonly group: string;
+  readonly fromBox: string;
+  readonly toBox: string;
+  readonly link: string | null;
+}
+
 export interface Diagram {
   readonly groups: readonly Group[];
   readonly networks: ReadonlyMap<string, NetworkInfo>;
-  /** The workloads that pass the filter. */
+  /** The workloads that pass the filter, or take part in the followed request. */
   readonly shown: readonly WorkloadInfo[];
   readonly isFiltered: boolean;
+  /** One for each step of the followed request. */
+  readonly calls: readonly DrawnCall[];
 }
 
 export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
   const networks = networksOf(snapshot);
-  const all = workloadsOf(snapshot, networks);
+  const { followed } = snapshot;
+  const present = workloadsOf(snapshot, networks);
+  const all = followed ? withAbsent(present, followed, networks) : present;
+  const calls = followed ? callsOf(followed, all, snapshot) : [];
   const matching = matchingServices(snapshot, filter);
   const isFiltered = matching !== snapshot.services;
   const passing = new Set(matching.map(({ id }) => `service:${id}`));
   const terms = termsOf(filter);
   const shown = all.filter(
     ({ ref, name, replicas }) =>
-      !isFiltered || (replicas ? passing.has(ref) : terms.some((term) => name.toLowerCase().includes(term))),
+      !isFiltered ||
+      calls.some(({ from, to }) => from?.ref === ref || to?.ref === ref) ||
+      (replicas ? passing.has(ref) : terms.some((term) => name.toLowerCase().includes(term))),
   );
   const builder = new GroupBuilder(shown);
   const connections = snapshot.network?.connections ?? [];
@@ -112,19 +136,30 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
   }
   for (const connection of seen) {
     const from = connection.from && find(all, connection.from);
-    if (!from) continue;
-    const owner = snapshot.network?.balancers.find(({ virtualIp }) => virtualIp === connection.target.host)?.service;
-    const to = targetOf(connection, from, all) ?? find(all, { kind: 'service', id: owner ?? '' }) ?? null;
+    if (!from || calls.some((call) => isCountedIn(connection, call))) continue;
+    const to = (connection.to && find(all, connection.to)) ?? dialledBy(from, connection.target.host, all, snapshot);
     const status = statusBetween(from, to, connection);
     if (to && isParted(connection, from, to, networks)) continue;
     if (to !== from && (to || status !== 'idle'))
       builder.link(from, to, { target: connection.target, connection, status });
   }
+  // A followed request's calls are linked in the same order at each step, whether or not they have been made, so nothing moves.
+  const drawn = calls.map((call) => {
+    const connection = connections.find((one) => isCountedIn(one, call)) ?? null;
+    const status = connection ? statusBetween(call.from, call.to, connection) : 'expected';
+    return builder.call(call, { target: call.exchange.flow.target, connection, status });
+  });
   if (!isFiltered)
     for (const { id, stack } of networks.values())
       if (!all.some((workload) => workload.networks.includes(id)))
         builder.groupOf(stack).boxes.set(id, { id, kind: 'vacancy', network: id });
-  return { groups: [...builder.groups.values()], networks, shown, isFiltered };
+  return { groups: [...builder.groups.values()], networks, shown, isFiltered, calls: drawn };
+}
+
+function isCountedIn({ from, target }: ConnectionView, call: Call): boolean {
+  const { host, port, protocol } = call.exchange.flow.target;
+  if (!from || call.exchange.kind === 'lookup' || call.from?.ref !== `${from.kind}:${from.id}`) return false;
+  return target.host === host && target.port === port && target.protocol === protocol;
 }
 
 /** Returns true if the latest request succeeded over a swarm network, and its ends no longer share any. */
@@ -165,28 +200,7 @@ function atOwnHost(connection: ConnectionView, { nodes }: WorkloadInfo): Connect
   return to ? { ...connection, failed: 0, lastFailure: null, failures: [] } : undefined;
 }
 
-/** Returns the workload that was reached, or else the one that the caller most likely means by the name. */
-function targetOf(
-  { to, target }: ConnectionView,
-  from: WorkloadInfo,
-  all: readonly WorkloadInfo[],
-): WorkloadInfo | null {
-  const reached = to && find(all, to);
-  if (reached) return reached;
-  const name = target.host.toLowerCase().replace(/^tasks\./, '');
-  const named = all.filter(({ dnsNames }) => dnsNames.includes(name));
-  return (
-    named.find((one) => shareNetwork(one, from)) ??
-    named.find(({ stack }) => stack === from.stack) ??
-    named.find((one) => one.name.toLowerCase() === name) ??
-    (named.length === 1 ? named[0] : undefined) ??
-    null
-  );
-}
-
-export function shareNetwork(a: WorkloadInfo, b: WorkloadInfo): boolean {
-  return a.networks.some((network) => b.networks.includes(network));
-}
+const CLIENTS: Box = { id: 'clients', kind: 'clients' };
 
 class GroupBuilder {
   readonly groups = new Map<string | null, Group>();
@@ -210,17 +224,37 @@ class GroupBuilder {
   link(from: WorkloadInfo | null, to: WorkloadInfo | null, port: LinkPort): void {
     const home = [to, from].find((workload) => workload && this.shown.has(workload));
     if (!home) return;
-    const { id: groupId, boxes, links } = this.groupOf(home.stack);
+    const { connection } = port;
+    const isExternal = connection?.to === null && connection.succeeded > 0;
+    this.join(this.groupOf(home.stack), from, to, port, { host: connection?.target.host ?? '', isExternal });
+  }
+
+  call(call: Call, port: LinkPort): DrawnCall {
+    const { from, to, exchange } = call;
+    const isLookup = exchange.kind === 'lookup';
+    const group = this.groupOf((isLookup ? from : (to ?? from))?.stack ?? null);
+    if (isLookup || (from && from === to)) {
+      const box = from?.ref ?? CLIENTS.id;
+      if (!from) group.boxes.set(box, CLIENTS);
+      return { ...call, group: group.id, fromBox: box, toBox: box, link: null };
+    }
+    const address = { host: exchange.flow.target.host, isExternal: exchange.ended?.failure === null };
+    const { id, fromBox, toBox } = this.join(group, from, to, port, address);
+    return { ...call, group: group.id, fromBox, toBox, link: id };
+  }
+
+  private join(
+    { id: groupId, boxes, links }: Group,
+    from: WorkloadInfo | null,
+    to: WorkloadInfo | null,
+    port: LinkPort,
+    { host, isExternal }: { host: string; isExternal: boolean },
+  ): Link {
     const place = (box: Box): string => {
       if (!boxes.has(box.id)) boxes.set(box.id, box);
       return box.id;
     };
-    const { connection } = port;
-    const host = connection?.target.host ?? '';
-    const isExternal = connection?.to === null && connection.succeeded > 0;
-    const fromBox = place(
-      from ? { id: from.ref, kind: 'reference', workload: from, isCaller: true } : { id: 'clients', kind: 'clients' },
-    );
+    const fromBox = place(from ? { id: from.ref, kind: 'reference', workload: from, isCaller: true } : CLIENTS);
     const toBox = place(
       to
         ? { id: to.ref, kind: 'reference', workload: to, isCaller: false }
@@ -231,6 +265,7 @@ class GroupBuilder {
     links.set(id, link);
     link.ports.push(port);
     link.ports.sort(byStatus);
+    return link;
   }
 }
 

@@ -4,8 +4,9 @@ import type { ConnectionFailure, ConnectionView } from '../../../protocol/connec
 import type { Micros } from '../../../protocol/events.ts';
 import type { FlowGoal } from '../../../protocol/network-view.ts';
 import { describeSource } from '../../../stacks/report/inferred-calls.ts';
-import { inferredCallsOf, type Link, shareNetwork, worstPort } from './diagram.ts';
+import { inferredCallsOf, type Link, worstPort } from './diagram.ts';
 import { isProblem } from './link-status.ts';
+import { shareNetwork } from './workloads.ts';
 
 export interface Explanation {
   readonly headline: string;
@@ -100,12 +101,11 @@ function countSentences({ succeeded, failed }: ConnectionView): string {
 }
 
 /** A cause is named only while it still holds: the networks may have been changed since the last attempt. */
-export function explainFailure(
+function explainFailure(
   { reason, drop, at }: ConnectionFailure,
   { host, port }: FlowGoal,
-  link: Link | undefined,
+  { from, to, ports }: Link,
 ): string {
-  const { from, to, ports = [] } = link ?? {};
   const name = to?.name ?? host;
   const isStopped = to?.running === 0;
   if (reason === 'name not found') {
@@ -114,7 +114,7 @@ export function explainFailure(
         ? t`The name ${host} was not found, because the two share no network.`
         : t`The name ${host} was not found, because neither is on a user-defined network.`;
     if (isStopped) return t`The name ${host} was not found, because ${name} has no running task.`;
-    return link && !to
+    return !to
       ? t`No service or running container is named ${host}.`
       : t`The name ${host} was not found at the last attempt.`;
   }

@@ -12,12 +12,18 @@ import { MARK_PITCH } from './layout/metrics.ts';
 import type { Rect } from './layout/types.ts';
 import { NetworkMark } from './network-marks.tsx';
 import { rectStyle } from './rect-style.ts';
+import type { Prominence } from './story/prominence.ts';
 import type { NetworkInfo } from './workloads.ts';
 
-export function LegendButton(props: { network: NetworkInfo; stack: string | null; rect: Rect }): JSX.Element {
-  const { network, stack, rect } = props;
+export function LegendButton(props: {
+  network: NetworkInfo;
+  stack: string | null;
+  rect: Rect;
+  prominence: Prominence;
+}): JSX.Element {
+  const { network, stack, rect, prominence } = props;
   const { id, name, subnet, position } = network;
-  const colour = useCluster(({ theme }) => networkColour(position, theme));
+  const colour = useCluster(({ theme }) => (prominence === 'receded' ? 'var(--t3)' : networkColour(position, theme)));
   const isSelected = useCluster(({ selection }) => selection === `network:${id}`);
   const label = t`Network ${name}`;
   return (
@@ -26,8 +32,9 @@ export function LegendButton(props: { network: NetworkInfo; stack: string | null
         type="button"
         {...objectProps(`network:${id}`)}
         aria-label={label}
+        data-prominence={prominence}
         aria-current={isSelected || undefined}
-        className="absolute flex items-center gap-0.5 text-small font-bold whitespace-nowrap underline-offset-4 hover:underline aria-[current]:underline"
+        className="absolute flex items-center gap-0.5 text-small font-bold whitespace-nowrap underline-offset-4 hover:underline aria-[current]:underline data-[prominence=active]:rounded-control data-[prominence=active]:bg-current/10 data-[prominence=active]:ring-2"
         style={{ ...rectStyle(rect), color: colour }}
       >
         <NetworkMark network={network} />

@@ -1,13 +1,14 @@
-/** The arrows of one group: their lines, their port labels, and the numbers of a followed request. */
+/** The arrows of one group: their lines, their port labels, and the numbers of the latest request. */
 import { t } from '@lingui/core/macro';
 import { MonitorSmartphone, X } from 'lucide-react';
 import type { JSX } from 'react';
+import type { RequestHop } from '../../../protocol/connection-view.ts';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { networkColour } from '../../look/network-colour.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import type { Followed } from '../../state/followed.ts';
 import { carries, type Group, isInferred, type Link, worstPort } from './diagram.ts';
 import { explainLink } from './explain-link.ts';
-import { walkFrom } from './follow-request.ts';
 import { portsText } from './graph.ts';
 import { LABEL_HEIGHT } from './layout/metrics.ts';
 import type { PlacedArrow, PlacedGroup, Point, Rect } from './layout/types.ts';
@@ -16,13 +17,12 @@ import { INFERRED_DASH } from './line-legend.tsx';
 import { byStatus, isProblem, type LinkStatus } from './link-status.ts';
 import { rectStyle } from './rect-style.ts';
 import type { TestMark } from './test-marks.ts';
-import type { Walk } from './use-walk.ts';
 
 export interface Emphasis {
-  readonly walk: Walk | null;
-  /** A path that is numbered, but not explained, while there is no walk. */
-  readonly trail: Walk | null;
-  /** The link that is being explained: the present step of the walk, or the one that the user picked. */
+  readonly followed: Followed | null;
+  /** The hops that a lesson asks to number. */
+  readonly trail: readonly RequestHop[];
+  /** The link that the user has picked. */
   readonly active: Link | undefined;
   readonly testMarks: ReadonlyMap<string, TestMark>;
   onPick(link: Link): void;
@@ -45,11 +45,10 @@ const ROUTE_NOTE_WIDTH = 140;
 
 export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis: Emphasis }): JSX.Element {
   const { group, placed, emphasis } = props;
-  const { active, testMarks } = emphasis;
-  const walk = emphasis.walk ?? emphasis.trail;
+  const { active, testMarks, trail } = emphasis;
   const arrows = placed.arrows.map((arrow) => {
     const link = group.links.get(arrow.id)!;
-    const steps = walk?.hops.flatMap(({ connection }, step) => (carries(link, connection) ? step : [])) ?? [];
+    const steps = trail.flatMap(({ connection }, step) => (carries(link, connection) ? step : []));
     return { arrow, link, steps, status: worstPort(link).status };
   });
   return (
@@ -64,12 +63,12 @@ export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis:
           .toSorted((a, b) => a.steps.length - b.steps.length || byStatus(b, a))
           .map(({ arrow: { id, points }, link, steps, status }) => {
             const stroke = strokes[status];
-            const isFollowed = link === active || (walk !== null && steps.some((step) => step <= walk.step));
+            const isFollowed = link === active || steps.length > 0;
             const isMarked = status !== 'off' && [link.from, link.to].every((end) => end && testMarks.has(end.name));
             const resting = isMarked ? 'var(--danger)' : stroke.colour;
             const colour = isFollowed && !isProblem(status) ? 'var(--accent)' : resting;
-            const standsOut = !emphasis.walk && (link === active || isProblem(status));
-            const isFaint = status === 'off' || (walk !== null && steps.length === 0 && !standsOut);
+            const standsOut = link === active || isProblem(status);
+            const isFaint = status === 'off' || (trail.length > 0 && steps.length === 0 && !standsOut);
             // The dots take no pointer events, or they would catch the clicks on their arrow.
             const { headline } = explainLink(link);
             const hint = status === 'ok' || isProblem(status) ? t`${headline} Each dot is a request.` : headline;
@@ -97,6 +96,21 @@ export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis:
             );
           })}
       </svg>
+      {arrows.map(({ arrow, link, steps, status }) =>
+        steps.length > 0 ? (
+          <StepNumber key={arrow.id} at={middleOf(arrow.points)} step={steps.at(-1)!} link={link} emphasis={emphasis} />
+        ) : (
+          <PortLabel key={arrow.id} arrow={arrow} link={link} status={status} emphasis={emphasis} />
+        ),
+      )}
+    </>
+  );
+}
+
+/** The symbols at which stubs from the clients begin. */
+export function ClientSymbols({ placed }: { placed: PlacedGroup }): JSX.Element {
+  return (
+    <>
       {placed.arrows.map(
         ({ id, origin }) =>
           origin && (
@@ -108,13 +122,6 @@ export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis:
               style={rectStyle(origin)}
             />
           ),
-      )}
-      {arrows.map(({ arrow, link, steps, status }) =>
-        walk && steps.length > 0 ? (
-          <StepNumber key={arrow.id} at={middleOf(arrow.points)} steps={steps} walk={walk} />
-        ) : (
-          <PortLabel key={arrow.id} arrow={arrow} link={link} status={status} emphasis={emphasis} />
-        ),
       )}
     </>
   );
@@ -187,20 +194,19 @@ function Cross({ at, label }: { at: Point; label: Rect | null }): JSX.Element | 
   );
 }
 
-/** An arrow that the request took several times shows the latest of these steps that has been reached. */
-function StepNumber({ at, steps, walk }: { at: Point; steps: readonly number[]; walk: Walk }): JSX.Element {
-  const step = steps.findLast((one) => one <= walk.step) ?? steps[0]!;
+/** An arrow that the request took several times shows the last of these steps. */
+function StepNumber(props: { at: Point; step: number; link: Link; emphasis: Emphasis }): JSX.Element {
+  const { at, step, link, emphasis } = props;
   const number = step + 1;
-  const hasFailed = walk.hops[step]!.outcome?.ok === false;
-  const reached = hasFailed ? 'border-danger bg-danger text-on-inverse' : 'border-accent bg-accent text-on-inverse';
+  const hasFailed = emphasis.trail[step]!.outcome?.ok === false;
   return (
     <button
       type="button"
       aria-label={t`Step ${number}`}
       data-hint={t`Step ${number} of the request`}
-      aria-current={step === walk.step ? 'step' : undefined}
-      onClick={() => walkFrom(walk.flow, step, walk.isVote)}
-      className={`absolute z-1 scroll-my-20 rounded-full border-2 text-small leading-none font-bold ${step <= walk.step ? reached : 'border-line2 bg-stage'}`}
+      aria-pressed={link === emphasis.active}
+      onClick={() => emphasis.onPick(link)}
+      className={`absolute z-1 rounded-full text-small leading-none font-bold text-on-inverse ${hasFailed ? 'bg-danger' : 'bg-accent'}`}
       style={rectStyle({
         x: at.x - LABEL_HEIGHT / 2,
         y: at.y - LABEL_HEIGHT / 2,

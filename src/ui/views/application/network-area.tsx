@@ -10,18 +10,23 @@ import { DETAIL_FONT, NAME_FONT } from './graph.ts';
 import { LABEL_HEIGHT } from './layout/metrics.ts';
 import type { Density, PlacedArea } from './layout/types.ts';
 import { rectStyle } from './rect-style.ts';
+import type { Prominence } from './story/prominence.ts';
 import type { NetworkInfo } from './workloads.ts';
+
+/** In percent. */
+const TINT: Record<Prominence, number> = { active: 14, plain: 7, receded: 0 };
 
 interface Props {
   area: PlacedArea;
   network: NetworkInfo;
   stack: string | null;
   density: Density;
+  prominence: Prominence;
 }
 
-export function NetworkArea({ area: { rect, label }, network, stack, density }: Props): JSX.Element {
+export function NetworkArea({ area: { rect, label }, network, stack, density, prominence }: Props): JSX.Element {
   const { id, name, subnet, position } = network;
-  const colour = useCluster(({ theme }) => networkColour(position, theme));
+  const colour = useCluster(({ theme }) => (prominence === 'receded' ? 'var(--t3)' : networkColour(position, theme)));
   const isMarked = useCluster(({ selection, hover }) => [selection, hover].includes(`network:${id}`));
   const shown = fitText(withoutStack({ name, stack }), label.width, NAME_FONT);
   const hasSubnet = textWidth(shown, NAME_FONT) + textWidth(subnet, DETAIL_FONT) + 8 <= label.width;
@@ -30,12 +35,13 @@ export function NetworkArea({ area: { rect, label }, network, stack, density }: 
     <>
       <div
         data-network={name}
+        data-prominence={prominence}
         data-hint={t`Network ${name}`}
         className={`absolute ${isSmall ? 'rounded-card border' : 'rounded-area border-2'}`}
         style={{
           ...rectStyle(rect),
-          borderColor: colour,
-          background: `color-mix(in srgb, ${colour} ${isMarked ? 14 : 7}%, transparent)`,
+          borderColor: prominence === 'receded' ? 'var(--line)' : colour,
+          background: `color-mix(in srgb, ${colour} ${TINT[isMarked ? 'active' : prominence]}%, transparent)`,
         }}
       />
       <button

@@ -3,6 +3,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { MonitorSmartphone } from 'lucide-react';
 import type { JSX } from 'react';
+import type { Place } from '../../../protocol/request-story.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import { looks, PLAIN_PADDING } from './box-sizes.ts';
@@ -10,13 +11,16 @@ import type { Box, Group } from './diagram.ts';
 import { fitText } from './fit-text.ts';
 import type { Density, Rect } from './layout/types.ts';
 import { rectStyle } from './rect-style.ts';
+import type { Prominence } from './story/prominence.ts';
 
 interface Props {
   box: Exclude<Box, { kind: 'workload' }>;
   group: Group;
   rect: Rect;
   density: Density;
-  isActive: boolean;
+  prominence: Prominence;
+  /** The sender of the followed request. */
+  caller: Place | undefined;
 }
 
 interface Line {
@@ -24,15 +28,17 @@ interface Line {
   isBad?: boolean;
 }
 
-export function PlainBox({ box, group, rect, density, isActive }: Props): JSX.Element {
+export function PlainBox({ box, group, rect, density, prominence, caller }: Props): JSX.Element {
   const look = looks[density];
-  const [name, lines] = textsOf(box, group);
+  const [name, usual] = textsOf(box, group);
+  const lines = caller && box.kind === 'clients' ? callerLines(caller) : usual;
   const width = rect.width - PLAIN_PADDING;
   const frame =
     box.kind === 'clients' ? 'bg-node' : box.kind === 'vacancy' ? 'border-transparent' : 'border-dashed bg-stage';
   const props = {
     'data-hint': hintOf(box),
-    className: `absolute flex flex-col items-center justify-center rounded-card border border-node-edge leading-snug whitespace-nowrap ${frame} ${isActive ? 'ring-3 ring-accent' : ''}`,
+    'data-prominence': prominence,
+    className: `absolute flex flex-col items-center justify-center rounded-card border border-node-edge leading-snug whitespace-nowrap ${frame} ring-accent data-[prominence=active]:ring-3 data-[prominence=receded]:text-t2`,
     style: { ...rectStyle(rect), fontSize: look.text },
   };
   const content = (
@@ -56,6 +62,9 @@ export function PlainBox({ box, group, rect, density, isActive }: Props): JSX.El
     <div {...props}>{content}</div>
   );
 }
+
+/** The clients' counts are about other requests. A shell is named by its node, as on the packet. */
+const callerLines = (caller: Place): Line[] => (caller.is === 'node' ? [{ text: caller.machine }] : []);
 
 /** Returns the name and the lines below it. If there is room for one line only, it is the last. */
 export function textsOf(box: Props['box'], { links, stack }: Group): [string, Line[]] {

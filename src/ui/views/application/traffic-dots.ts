@@ -1,5 +1,5 @@
-/** The dots on the arrows: a sample of each connection's requests, or the one hop of a followed request. */
-import { CONNECTION_SAMPLE_MS, type RequestHop } from '../../../protocol/connection-view.ts';
+/** The dots on the arrows: a sample of each connection's requests. */
+import { CONNECTION_SAMPLE_MS } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Polyline } from '../canvas/geometry.ts';
 import { dot } from '../canvas/marks/dot.ts';
@@ -21,7 +21,6 @@ type Lines = ReadonlyMap<string, Polyline>;
 const LOOKS = {
   answered: { className: 'size-2.5 text-t1 data-arrow:z-10', travelMs: 1100, end: 1 },
   failed: { className: 'z-1 size-2.5 text-danger data-arrow:z-11', travelMs: 700, end: LOST_AT },
-  followed: { className: 'size-4 text-accent', travelMs: 1800, end: 1 },
 } as const;
 
 interface Dot extends Mark {
@@ -48,20 +47,6 @@ export function trafficFrame(lines: Lines, moment: Moment): MarkFrame {
     ({ line, look, since }) => [`${lanes.get(line)} ${look}`, since],
   );
   return frameOf(sample, moment);
-}
-
-/** The dot leaves just after `since`, so a step that is picked while time is paused has none. */
-export function hopFrame(
-  lines: Lines,
-  { connection, kind, outcome }: RequestHop,
-  since: Micros,
-  moment: Moment,
-): MarkFrame {
-  const arrow = lines.get(connection);
-  // In a handover or a poll the data travels against the arrow, from the server to the caller.
-  const line = kind === 'request' ? arrow : arrow?.toReversed();
-  const look = outcome?.ok === false ? 'failed' : 'followed';
-  return frameOf(line ? journey(connection, since + 1, line, look, moment.speed) : [], moment);
 }
 
 function journey(connection: string, since: Micros, line: Polyline, look: Dot['look'], speed: number): Dot[] {

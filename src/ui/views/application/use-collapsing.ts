@@ -1,8 +1,7 @@
 /** Decides which stacks of a large diagram show only their title. */
 import { useState } from 'react';
-import { carries, type Diagram, type Group, isLarge, membersOf } from './diagram.ts';
+import { type Diagram, type Group, isLarge, membersOf } from './diagram.ts';
 import type { TestMark } from './test-marks.ts';
-import type { Walk } from './use-walk.ts';
 
 export interface Collapsing {
   /** Ids of groups. */
@@ -11,12 +10,11 @@ export interface Collapsing {
 }
 
 /**
- * Stacks begin collapsed. One is open after the user has expanded it, and while one of its links or failures is being explained.
+ * Stacks begin collapsed. One is open after the user has expanded it, and while a link, a failure or a request in it is explained.
  * Returns null for a diagram that is small or has only one group. `picked` is the id of a link.
  */
 export function useCollapsing(
   diagram: Diagram | null,
-  walk: Walk | null,
   picked: string | null,
   testMarks: ReadonlyMap<string, TestMark>,
 ): Collapsing | null {
@@ -24,9 +22,8 @@ export function useCollapsing(
   if (!diagram || !isLarge(diagram) || diagram.groups.length < 2) return null;
   const isExplained = (group: Group): boolean =>
     membersOf(group).some(({ name }) => testMarks.has(name)) ||
-    [...group.links.values()].some(
-      (link) => link.id === picked || walk?.hops.some((hop) => carries(link, hop.connection)),
-    );
+    group.links.has(picked ?? '') ||
+    diagram.calls.some((call) => call.group === group.id);
   const collapsed = diagram.groups.filter((group) => !expanded.includes(group.id) && !isExplained(group));
   return {
     collapsed: new Set(collapsed.map(({ id }) => id)),

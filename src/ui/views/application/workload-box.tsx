@@ -14,6 +14,7 @@ import { metricsOf } from './layout/metrics.ts';
 import type { Density, Rect } from './layout/types.ts';
 import { NetworkMarks, useHighlight } from './network-marks.tsx';
 import { rectStyle } from './rect-style.ts';
+import type { Prominence } from './story/prominence.ts';
 import type { TestMark } from './test-marks.ts';
 import type { NetworkInfo, WorkloadInfo } from './workloads.ts';
 
@@ -21,8 +22,7 @@ interface Props {
   workload: WorkloadInfo;
   rect: Rect;
   density: Density;
-  /** It takes part in the step or the connection that is being explained. */
-  isActive: boolean;
+  prominence: Prominence;
   /** Its networks. Null where they are drawn as areas. */
   networks: readonly NetworkInfo[] | null;
   hasMarks: boolean;
@@ -31,7 +31,7 @@ interface Props {
 }
 
 export function WorkloadBox(props: Props): JSX.Element {
-  const { workload, rect, density, isActive, networks, hasMarks, isFailing, testMark } = props;
+  const { workload, rect, density, prominence, networks, hasMarks, isFailing, testMark } = props;
   const { ref, name, stack, replicas, mounts, isShort } = workload;
   const theme = useCluster((state) => state.theme);
   const isSelected = useCluster((state) => state.selection === ref);
@@ -42,6 +42,10 @@ export function WorkloadBox(props: Props): JSX.Element {
     if (isSelected || testMark === 'cause') button.current?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [isSelected, testMark, rect.x, rect.y]);
   const { fill, ink } = serviceIdentity(workload.hueIndex, theme);
+  const colours =
+    prominence === 'receded'
+      ? { background: `color-mix(in srgb, ${fill} 16%, var(--stage))` }
+      : { background: fill, color: ink };
   const look = looks[density];
   const { boxHeight, volumeHeight } = metricsOf[density];
   const highlight = useHighlight(networks);
@@ -65,13 +69,14 @@ export function WorkloadBox(props: Props): JSX.Element {
     </span>
   );
   const restingRing = isFailing || testMark ? 'ring-2 ring-danger' : '';
-  const ring = isActive
-    ? 'ring-3 ring-accent'
-    : isSelected
-      ? 'ring-2 ring-t1'
-      : isHovered
-        ? 'ring-1 ring-t1'
-        : restingRing;
+  const ring =
+    prominence === 'active'
+      ? 'ring-3 ring-accent'
+      : isSelected
+        ? 'ring-2 ring-t1'
+        : isHovered
+          ? 'ring-1 ring-t1'
+          : restingRing;
   const facts = [...factsOf(workload, networks ?? []), ...(testMark ? [markText(testMark)] : [])];
   const MarkIcon = testMark === 'cause' ? X : ArrowRight;
   const markRow = marks.length > 0 && <NetworkMarks networks={marks} owner={ref} />;
@@ -83,8 +88,9 @@ export function WorkloadBox(props: Props): JSX.Element {
         {...objectProps(ref)}
         aria-label={[name, ...facts].join(', ')}
         aria-current={isSelected || undefined}
+        data-prominence={prominence}
         data-highlight={highlight?.kind}
-        className="absolute flex flex-col rounded-card text-left whitespace-nowrap focus-visible:outline-offset-2 data-[highlight=other]:opacity-55"
+        className="absolute flex flex-col rounded-card text-left whitespace-nowrap focus-visible:outline-offset-2 data-[highlight=other]:opacity-55 data-[prominence=receded]:text-t2"
         style={{
           ...rectStyle(rect),
           fontSize: look.text,
@@ -98,7 +104,7 @@ export function WorkloadBox(props: Props): JSX.Element {
           <span className="flex flex-none" style={{ height: look.header }}>
             <span
               className="flex min-w-0 flex-1 items-center gap-1 font-bold"
-              style={{ paddingInline: look.padding, background: fill, color: ink }}
+              style={{ paddingInline: look.padding, ...colours }}
             >
               <span className="mr-auto leading-none whitespace-pre" style={{ fontSize: title.size }}>
                 {title.lines.join('\n')}
@@ -214,7 +220,7 @@ function factsOf({ replicas, note, image, nodes, mounts }: WorkloadInfo, network
     replicas ? tasks : t`Standalone container`,
     ...(note ? [note] : []),
     ...(nodes.length > 0 ? [where] : []),
-    t`Image ${image}`,
+    ...(image ? [t`Image ${image}`] : []),
     ...stored,
     ...networks.map(({ name }) => t`Network ${name}`),
   ];

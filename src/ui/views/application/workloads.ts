@@ -114,3 +114,26 @@ const isStandalone = ({ service }: EndpointView): boolean => service === null;
 
 /** Returns true for the front end of the example voting app, by the same rule as the engine's catalogue of images. */
 export const takesVotes = ({ image }: WorkloadInfo): boolean => /(^|[/_-])vote([:@]|$)/.test(image);
+
+export const shareNetwork = (a: WorkloadInfo, b: WorkloadInfo): boolean =>
+  a.networks.some((network) => b.networks.includes(network));
+
+/** Returns the workload that a caller most likely means by a name or a virtual IP. */
+export function dialledBy(
+  from: WorkloadInfo,
+  host: string,
+  all: readonly WorkloadInfo[],
+  { network }: Snapshot,
+): WorkloadInfo | null {
+  const name = host.toLowerCase().replace(/^tasks\./, '');
+  const named = all.filter(({ dnsNames }) => dnsNames.includes(name));
+  const owner = network?.balancers.find(({ virtualIp }) => virtualIp === host)?.service;
+  return (
+    named.find((one) => shareNetwork(one, from)) ??
+    named.find(({ stack }) => stack === from.stack) ??
+    named.find((one) => one.name.toLowerCase() === name) ??
+    (named.length === 1 ? named[0] : undefined) ??
+    all.find(({ ref }) => ref === `service:${owner}`) ??
+    null
+  );
+}

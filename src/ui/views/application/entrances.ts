@@ -1,0 +1,32 @@
+/** The published ports to which the view's buttons send a request to follow. */
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { takesVotes, type WorkloadInfo } from './workloads.ts';
+
+/** A published TCP port. */
+export interface Entrance {
+  readonly workload: WorkloadInfo;
+  readonly port: number;
+  /** Only the nodes that run the workload accept it. */
+  readonly isHostMode: boolean;
+  readonly takesVotes: boolean;
+}
+
+export function entrancesOf(workloads: readonly WorkloadInfo[]): Entrance[] {
+  return workloads.flatMap((workload) =>
+    workload.ports
+      .filter(({ protocol }) => protocol === 'tcp')
+      .map(({ published, mode }) => ({
+        workload,
+        port: published,
+        isHostMode: mode === 'host',
+        takesVotes: takesVotes(workload),
+      })),
+  );
+}
+
+/** Returns a node that accepts the port. If none does, it returns another, and the request's story shows why that fails. */
+export function hostFor({ workload, isHostMode }: Entrance, { machines }: Snapshot): string {
+  const up = machines.filter(({ power, cable, daemon }) => power && cable && daemon === 'running');
+  const open = up.find(({ name, swarm }) => (isHostMode ? workload.nodes.includes(name) : swarm === 'active'));
+  return (open ?? up[0] ?? machines[0]!).name;
+}

@@ -1,0 +1,26 @@
+/** Decides what stands out at a step of a followed request, and what recedes. */
+import type { Followed } from '../../../state/followed.ts';
+import type { DrawnCall } from '../diagram.ts';
+import { isReturning } from './calls.ts';
+
+export type Prominence = 'active' | 'plain' | 'receded';
+
+/** The box that a call is meant for is active only once it is the step's sender or receiver. The recap keeps all that took part. */
+export function boxProminence(
+  { step, index }: Followed,
+  calls: readonly DrawnCall[],
+  group: string,
+  box: string,
+): Prominence {
+  const isEndOf = (call: DrawnCall): boolean => call.group === group && [call.fromBox, call.toBox].includes(box);
+  if (step.kind === 'recap') return calls.some(isEndOf) ? 'plain' : 'receded';
+  const call = calls[index]!;
+  if (!isEndOf(call)) return 'receded';
+  const server = isReturning(step, call.exchange) ? step.sender : step.receiver;
+  return box === call.fromBox || (call.to ? server?.is === 'container' : server !== null) ? 'active' : 'plain';
+}
+
+export function networkProminence({ story, step }: Followed, name: string): Prominence {
+  if (step.kind === 'recap') return story.steps.some(({ network }) => network === name) ? 'plain' : 'receded';
+  return step.network === name ? 'active' : 'receded';
+}

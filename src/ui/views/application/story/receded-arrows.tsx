@@ -1,0 +1,50 @@
+/** The arrows of one group behind a followed request. They have no labels or statuses, which are about other requests. */
+import type { JSX } from 'react';
+import type { Followed } from '../../../state/followed.ts';
+import { type DrawnCall, type Group, isInferred } from '../diagram.ts';
+import type { PlacedGroup } from '../layout/types.ts';
+import { headPath, linePath } from '../line-geometry.ts';
+import { INFERRED_DASH } from '../line-legend.tsx';
+import { isReturning } from './calls.ts';
+import { wholeLine } from './step-line.ts';
+
+interface Props {
+  group: Group;
+  placed: PlacedGroup;
+  followed: Followed;
+  calls: readonly DrawnCall[];
+}
+
+export function RecededArrows({ group, placed, followed: { step, exchange, index }, calls }: Props): JSX.Element {
+  return (
+    <svg
+      aria-hidden="true"
+      width={placed.width}
+      height={placed.height}
+      className="pointer-events-none absolute overflow-visible text-line2"
+    >
+      {placed.arrows.map((arrow) => {
+        const [id, points] = [arrow.id, wholeLine(arrow)];
+        const link = group.links.get(id)!;
+        // An arrow that this request creates has its room from the start, but appears only with its call.
+        const isNew = link.ports.every(({ connection, inferred }) => !connection && !inferred);
+        if (isNew && calls.findIndex((call) => call.link === id) > index) return null;
+        const isCurrent = step.kind !== 'recap' && calls[index]!.link === id;
+        // A head would point against a packet that returns.
+        const hasHead = !(isCurrent && isReturning(step, exchange));
+        return (
+          <g key={id} data-arrow="receded" opacity={isCurrent ? 1 : 0.6}>
+            <path
+              d={linePath(points, hasHead)}
+              fill="none"
+              stroke="currentColor"
+              strokeWidth={1.5}
+              strokeDasharray={isInferred(link) ? INFERRED_DASH : undefined}
+            />
+            {hasHead && <path d={headPath(points)} fill="currentColor" />}
+          </g>
+        );
+      })}
+    </svg>
+  );
+}

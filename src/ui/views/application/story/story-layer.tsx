@@ -1,0 +1,81 @@
+/** Draws the followed request over the diagram. It lies outside the zoom, so its text keeps its size, and it can use the margins. */
+import type { JSX, RefObject } from 'react';
+import type { RequestStep } from '../../../../protocol/request-story.ts';
+import type { Followed } from '../../../state/followed.ts';
+import type { Box } from '../../../state/geometry.ts';
+import { useElementSize } from '../../canvas/element-size.ts';
+import type { Polyline } from '../../canvas/geometry.ts';
+import RequestLayer from '../../canvas/request/request-layer.tsx';
+import type { Diagram } from '../diagram.ts';
+import { textWidth } from '../fit-text.ts';
+import { NAME_FONT } from '../graph.ts';
+import { type Layout, moved, type PlacedGroup, type Point, type Rect } from '../layout/types.ts';
+import { stepLine } from './step-line.ts';
+import { useInSight } from './use-in-sight.ts';
+
+interface Props {
+  followed: Followed;
+  diagram: Diagram;
+  layout: Layout;
+  zoom: number;
+  /** The diagram lies in the middle of this layer, and not at its top left. */
+  isCentred: boolean;
+  scroller: RefObject<HTMLElement | null>;
+}
+
+export function StoryLayer({ followed, diagram, layout, zoom, isCentred, scroller }: Props): JSX.Element {
+  const [layer, size] = useElementSize<HTMLDivElement>();
+  const { story, step, index } = followed;
+  const margin = (side: 'width' | 'height'): number => (isCentred ? (size[side] - layout[side] * zoom) / 2 : 0);
+  const shown = ({ x, y }: Point): Point => ({ x: margin('width') + x * zoom, y: margin('height') + y * zoom });
+  const boxesOf = (rectsOf: (group: PlacedGroup) => Rect[]): Box[] =>
+    layout.groups.flatMap((group) =>
+      rectsOf(group).map((rect) => ({ ...shown(moved(rect, group)), w: rect.width * zoom, h: rect.height * zoom })),
+    );
+  const call = diagram.calls[index]!;
+  const lineOf = (one: RequestStep): Polyline =>
+    stepLine(one, diagram.calls[story.steps.indexOf(one)]!, layout).map(shown);
+  const ends = boxesOf(({ id, boxes, arrows }) =>
+    id === call.group
+      ? [
+          ...boxes.filter((box) => box.id === call.fromBox || box.id === call.toBox).map(({ rect }) => rect),
+          ...arrows.flatMap((arrow) => (arrow.id === call.link && arrow.origin) || []),
+        ]
+      : [],
+  );
+  const usedName = boxesOf((group) =>
+    networkNames(group, diagram).flatMap(({ name, rect }) => (name === step.network ? rect : [])),
+  );
+  const texts = boxesOf((group) =>
+    [...group.boxes, ...networkNames(group, diagram)]
+      .map(({ rect }) => rect)
+      .concat(group.title ?? [], group.lineLegend ?? []),
+  );
+  const onward =
+    step.kind === 'balance' && step.receiver
+      ? stepLine({ ...step, way: [step.way.at(-1)!, step.receiver] }, call, layout)
+      : [];
+  useInSight(scroller, layer, index, ends);
+  return (
+    <div ref={layer} className="pointer-events-none absolute inset-0">
+      {size.width > 0 && (
+        <RequestLayer
+          followed={followed}
+          lineOf={lineOf}
+          size={size}
+          ends={[...ends, ...usedName]}
+          obstacles={texts}
+          onward={onward.map(shown)}
+        />
+      )}
+    </div>
+  );
+}
+
+function networkNames({ legend, areas }: PlacedGroup, { networks }: Diagram): { name: string; rect: Rect }[] {
+  if (legend) return legend.map(({ network, rect }) => ({ name: networks.get(network)!.name, rect }));
+  return areas.map(({ network, label }) => {
+    const { name, subnet } = networks.get(network)!;
+    return { name, rect: { ...label, width: Math.min(label.width, textWidth(`${name} ${subnet}`, NAME_FONT)) } };
+  });
+}
