@@ -179,7 +179,7 @@ function GroupDiagram(props: Omit<Props, 'zoom'> & { group: Group; placed: Place
             {...common}
           />
         ) : (
-          <PlainBox key={id} box={box} group={group} caller={followed?.story.exchanges[0]!.caller} {...common} />
+          <PlainBox key={id} box={box} group={group} caller={followed?.story.exchanges[0]?.caller} {...common} />
         );
       })}
       {followed ? (

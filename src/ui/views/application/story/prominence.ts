@@ -22,5 +22,7 @@ export function boxProminence(
 
 export function networkProminence({ story, step }: Followed, name: string): Prominence {
   if (step.kind === 'recap') return story.steps.some(({ network }) => network === name) ? 'plain' : 'receded';
+  // The networks are often the reason that a name is not found.
+  if (step.kind === 'drop' && step.hops.at(-1)?.room === 'resolver') return 'plain';
   return step.network === name ? 'active' : 'receded';
 }

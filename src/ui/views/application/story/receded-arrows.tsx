@@ -15,7 +15,7 @@ interface Props {
   calls: readonly DrawnCall[];
 }
 
-export function RecededArrows({ group, placed, followed: { step, exchange, index }, calls }: Props): JSX.Element {
+export function RecededArrows({ group, placed, followed: { story, step, index }, calls }: Props): JSX.Element {
   return (
     <svg
       aria-hidden="true"
@@ -30,8 +30,9 @@ export function RecededArrows({ group, placed, followed: { step, exchange, index
         const isNew = link.ports.every(({ connection, inferred }) => !connection && !inferred);
         if (isNew && calls.findIndex((call) => call.link === id) > index) return null;
         const isCurrent = step.kind !== 'recap' && calls[index]!.link === id;
-        // A head would point against a packet that returns.
-        const hasHead = !(isCurrent && isReturning(step, exchange));
+        // A head would point against a packet that returns, or against its trail.
+        const last = calls.findLastIndex((call, at) => at <= index && call.link === id);
+        const hasHead = last < 0 || !isReturning(story.steps[last]!, calls[last]!.exchange);
         return (
           <g key={id} data-arrow="receded" opacity={isCurrent ? 1 : 0.6}>
             <path

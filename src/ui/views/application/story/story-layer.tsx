@@ -4,14 +4,17 @@ import type { RequestStep } from '../../../../protocol/request-story.ts';
 import type { Followed } from '../../../state/followed.ts';
 import type { Box } from '../../../state/geometry.ts';
 import { useElementSize } from '../../canvas/element-size.ts';
-import type { Polyline } from '../../canvas/geometry.ts';
+import { lengthOf, type Polyline } from '../../canvas/geometry.ts';
 import RequestLayer from '../../canvas/request/request-layer.tsx';
 import type { Diagram } from '../diagram.ts';
 import { textWidth } from '../fit-text.ts';
 import { NAME_FONT } from '../graph.ts';
-import { type Layout, moved, type PlacedGroup, type Point, type Rect } from '../layout/types.ts';
-import { stepLine } from './step-line.ts';
+import { between, type Layout, moved, type PlacedGroup, type Point, type Rect } from '../layout/types.ts';
+import { stepLine, wholeLine } from './step-line.ts';
 import { useInSight } from './use-in-sight.ts';
+
+/** Numbers would hide the packet and its direction on a shorter arrow. */
+const SHORT_ARROW = 110;
 
 interface Props {
   followed: Followed;
@@ -57,19 +60,31 @@ export function StoryLayer({ followed, diagram, layout, zoom, isCentred, scrolle
       : [];
   useInSight(scroller, layer, index, ends);
   return (
-    <div ref={layer} className="pointer-events-none absolute inset-0">
+    <div
+      ref={layer}
+      className="pointer-events-none absolute inset-0 @7xl:[@container(min-height:560px)]:[--label:16px]"
+    >
       {size.width > 0 && (
         <RequestLayer
           followed={followed}
           lineOf={lineOf}
           size={size}
           ends={[...ends, ...usedName]}
-          obstacles={texts}
+          obstacles={[...texts, ...boxesOf((group) => shortArrows(group, diagram))]}
           onward={onward.map(shown)}
         />
       )}
     </div>
   );
+}
+
+/** Returns the strips along the request's short arrows. They reach further down, so that the numbers line up above. */
+function shortArrows({ arrows }: PlacedGroup, { calls }: Diagram): Rect[] {
+  return arrows
+    .filter(({ id, points }) => lengthOf(points) < SHORT_ARROW && calls.some(({ link }) => link === id))
+    .map(wholeLine)
+    .map((line) => between(line[0]!, line.at(-1)!))
+    .map(({ x, y, width, height }) => ({ x: x - 8, y: y - 8, width: width + 16, height: height + 24 }));
 }
 
 function networkNames({ legend, areas }: PlacedGroup, { networks }: Diagram): { name: string; rect: Rect }[] {
