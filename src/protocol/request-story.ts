@@ -28,6 +28,7 @@ export interface TypedRequest {
     readonly since: Micros;
     readonly count: number;
     readonly failed: number;
+    readonly lastFailed?: RequestRef;
     readonly answers: readonly (readonly [name: string, count: number])[];
   };
 }

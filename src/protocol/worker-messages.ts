@@ -19,7 +19,7 @@ import type { OutageSpan } from './outage-span.ts';
 import type { Preview } from './preview.ts';
 import type { ReplayProgress, ReplayReport } from './replay.ts';
 import type { PastRequest, RequestHistory } from './request-history.ts';
-import type { RequestRef } from './request-story.ts';
+import type { RequestRef, TypedRequest } from './request-story.ts';
 import type { PartVerdict } from './sheet-trial.ts';
 import type { Snapshot, SnapshotDelta } from './snapshot.ts';
 import type { Start } from './start.ts';
@@ -156,6 +156,8 @@ interface Calls {
   follow(call: { request: RequestRef; ms?: number }): { isFound: boolean };
   /** Pauses at this time of the followed request's story. Null ends it, at the moment that was shown before. */
   'seek-story'(call: { ms: number | null }): void;
+  /** The user's latest request by the moment shown, however old it is. */
+  'typed-request'(): { typed: TypedRequest | null };
   branch(call: { id: number }): void;
   /** Takes back the last action for good, unless it began before the event `floor`. */
   undo(call: { floor?: EventId }): { action: UserAction | null };

@@ -207,6 +207,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
     ms: v.optional(moment),
   },
   'seek-story': { ms: v.nullable(moment) },
+  'typed-request': {},
   'step-beat': { direction: v.picklist(['previous', 'next']), bound: v.optional(moment) },
   'play-frame': { ms: v.pipe(finite, v.minValue(0), v.maxValue(1000)), until: v.optional(moment) },
   look: {

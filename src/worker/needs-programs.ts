@@ -22,6 +22,7 @@ const SELF_SUFFICIENT: ReadonlySet<PageCall['call']> = new Set([
   'snapshot',
   'step',
   'stop-at',
+  'typed-request',
   'undo',
   'wait-for',
 ]);

@@ -1,10 +1,13 @@
 /** Follows a request as a story on the playhead. */
+
 import { t } from '@lingui/core/macro';
 import type { ConnectCall } from '../../protocol/network-call.ts';
 import type { RequestRef } from '../../protocol/request-story.ts';
 import { openRequest } from '../state/client-requests.ts';
-import { useCluster } from '../state/cluster-store.ts';
+import { historyKey, isPast, useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
+import { storeUntil } from '../state/first-paint.ts';
+import { isFollowing } from '../state/followed.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
 import { afterSetup } from '../state/setup-hold.ts';
 import { printNote } from '../state/terminal-sessions.ts';
@@ -15,7 +18,7 @@ import { shownTerminal } from './effects.ts';
 const TIMEOUT_MS = 8000;
 /** Time is advanced in these steps until the answer is there, and after a POST once more for the work that follows it. */
 const STEP_SECONDS = 0.25;
-const AFTERMATH_SECONDS = 1.25;
+export const AFTERMATH_SECONDS = 1.25;
 
 /** A story would give an incident's fault away, and the sides of a comparison share one playhead. */
 export function useCanFollow(): boolean {
@@ -26,12 +29,28 @@ export function useCanFollow(): boolean {
 /** Plays the story in a view that draws it, or pauses at `ms` of it. If it cannot, the terminal says why, and this returns false. */
 export function followRequest(request: RequestRef, ms?: number): Promise<boolean> {
   return reported(async () => {
+    await presentShown();
     const { isFound } = await afterSetup(() => call({ call: 'follow', request, ...(ms !== undefined && { ms }) }));
     if (!isFound) throw new Error(t`It is not in the history that leads to this moment.`);
     const { view, setView, select } = useCluster.getState();
     if (view === 'raft' || view === 'orchestration') setView('cluster');
     select(null);
     return true;
+  });
+}
+
+/** A lesson's goals see only the snapshots that the page receives, and a story's all precede the request's end. */
+async function presentShown(): Promise<void> {
+  const before = useCluster.getState();
+  const { eventCount } = await call({ call: 'moment' });
+  await storeUntil(() => {
+    const state = useCluster.getState();
+    const isElsewhere = historyKey(state) !== historyKey(before) || (isPast(state) && !isFollowing(state));
+    return (
+      isElsewhere ||
+      (state.snapshot?.eventCount ?? 0) >= eventCount ||
+      (isFollowing(state) && state.snapshot !== before.snapshot)
+    );
   });
 }
 
@@ -89,4 +108,10 @@ export async function seekStory(ms: number): Promise<void> {
 /** Returns to the moment from which the request was followed. Time plays if it did then. */
 export async function stopFollowing(): Promise<void> {
   await call({ call: 'seek-story', ms: null });
+}
+
+/** Like `stopFollowing`, and resolves when the page shows that moment. */
+export async function leaveStory(): Promise<void> {
+  await stopFollowing();
+  await storeUntil(() => !isFollowing(useCluster.getState()));
 }

@@ -340,6 +340,7 @@ export class Session {
       this.#exclusive(async () => ({ isFound: await followRequest(this.#context, request, ms) })),
     'seek-story': ({ ms }) =>
       this.#exclusive(async () => (ms === null ? this.#current.stopFollowing() : void this.#current.seekStory(ms))),
+    'typed-request': () => ({ typed: this.#loaded.routes?.copiedRequest ?? this.#loaded.travel.shown.typedRequest }),
     undo: ({ floor = 0 }) => this.#exclusive(async () => ({ action: await undo(this.#context, floor) })),
     redo: () => this.#exclusive(async () => ({ action: await redo(this.#context) })),
     branch: ({ id }) => this.#exclusive(async () => this.#switchTo(id)),

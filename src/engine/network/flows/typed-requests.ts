@@ -25,14 +25,15 @@ export function noteTyped(typed: TypedRequests, flow: Flow, outcome: number | st
   const { latest } = typed;
   const [isAnswered, status] = typeof outcome === 'number' ? [true, outcome] : [false, 0];
   const hasFailed = !isAnswered || status >= 500;
-  const run =
+  const run: TypedRequest['run'] =
     latest && continues(latest, flow) ? latest.run : { since: flow.askedAt, count: 0, failed: 0, answers: [] };
   const answers = new Map(run.answers);
   const server = hasFailed ? undefined : flow.ends?.to?.container;
   if (server && (answers.has(server) || answers.size < MAX_SERVERS))
     answers.set(server, (answers.get(server) ?? 0) + 1);
+  const ref = { flow: flow.id, sentAt: flow.askedAt };
   typed.latest = {
-    ref: { flow: flow.id, sentAt: flow.askedAt },
+    ref,
     endedAt: now,
     flow: {
       ...viewOf(flow, isAnswered ? 'answered' : String(outcome)),
@@ -41,7 +42,12 @@ export function noteTyped(typed: TypedRequests, flow: Flow, outcome: number | st
     },
     caller: flow.ends?.from?.container ?? null,
     status,
-    run: { since: run.since, count: run.count + 1, failed: run.failed + Number(hasFailed), answers: [...answers] },
+    run: {
+      ...run,
+      count: run.count + 1,
+      ...(hasFailed && { failed: run.failed + 1, lastFailed: ref }),
+      answers: [...answers],
+    },
   };
 }
 
