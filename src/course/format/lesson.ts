@@ -84,6 +84,8 @@ export interface Step {
   spotlight?: readonly string[];
   /** The drawings that are opened, or stand out. */
   draw?: AskedDrawings;
+  /** The step's request is followed at once. See `request-to-follow.ts`. */
+  follow?: boolean;
   /** Layers and controls that are shown although nothing else in the step needs them. */
   show?: readonly PagePart[];
   /** Layers and controls that are hidden, unless the step needs them. */

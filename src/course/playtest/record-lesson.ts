@@ -1,4 +1,5 @@
 /** Plays a lesson for its page. The printed output and the figure come from this one run, so their names and ids agree. */
+
 import type { Micros } from '../../protocol/events.ts';
 import { CLIENT_TIMEOUT_MS } from '../../protocol/network-call.ts';
 import type { CommandResult } from '../../sandbox/commands/command-runner.ts';
@@ -11,6 +12,7 @@ import type { Lesson, Step } from '../format/lesson.ts';
 import { type Move, moveOf } from '../format/move.ts';
 import { readableSteps } from '../reading/readable.ts';
 import type { RecordedLesson, RecordedMoment, RecordedMove, RecordedStep } from '../reading/recorded-lesson.ts';
+import { requestToFollow } from '../steps/request-to-follow.ts';
 import { solveStep } from './play-lesson.ts';
 import { StepPlayer } from './step-player.ts';
 
@@ -54,7 +56,8 @@ class Recorder extends StepPlayer {
     const opened = opening.at(-1)?.after ?? began;
     const acted = this.#moves.at(-1)?.after ?? opened;
     const page = step.url === undefined ? undefined : await this.#browse(step.url);
-    return { start, page, opening, solution: this.#moves, moments: { began, opened, acted, ended } };
+    const request = requestToFollow(step, this.world.typedRequest, began.at) ?? undefined;
+    return { start, page, request, opening, solution: this.#moves, moments: { began, opened, acted, ended } };
   }
 
   /** Asks a copy of the cluster, so that the figure shows no request that the text does not mention. */

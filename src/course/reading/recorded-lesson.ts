@@ -1,5 +1,7 @@
 /** The run of a lesson that its page shows. It is the same in every language. */
+
 import type { EventId, Micros } from '../../protocol/events.ts';
+import type { RequestRef } from '../../protocol/request-story.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Move } from '../format/move.ts';
 
@@ -18,6 +20,8 @@ export interface RecordedStep {
   solution: readonly RecordedMove[];
   /** The page in the step's Browser at its end. */
   page?: { url: string; html: string };
+  /** The request that the step follows. */
+  request?: RequestRef;
   moments: StepMoments;
 }
 

@@ -13,6 +13,9 @@ import { hasKnownLanguage, namedParts } from './named-parts.ts';
 /** A challenge may be solved in any way, so the learner can look at everything, and start a node that is off. */
 const CHALLENGE_PARTS: readonly PagePart[] = [...LAYERS, 'views', 'history', 'start', 'caption', 'problems', 'send'];
 
+/** A followed request needs these, whatever the step hides: its way, its caption with the way back, and Previous and Next. */
+export const STORY_PARTS: readonly PagePart[] = ['tasks', 'network', 'caption', 'history'];
+
 /** A control brings along the part that it is drawn in, and Kill brings along Start. */
 const COMES_WITH: Partial<Record<PagePart, PagePart>> = {
   faults: 'start',
@@ -33,6 +36,8 @@ export function hiddenParts(lesson: Lesson, index: number, networks: readonly st
   const soFar = lesson.steps.slice(0, index + 1);
   const views = new Set(soFar.map(({ lens }, at) => lens ?? (at === 0 ? (lesson.lens ?? 'cluster') : null)));
   views.delete(null);
+  const view = soFar.findLast(({ lens }) => lens)?.lens ?? lesson.lens;
+  const isAboutRequests = step.follow === true || (view === 'network' && step.goals !== undefined);
   const earlier = soFar.flatMap((one) => neededParts(one, networks));
   const offered: PagePart[] = [
     'cluster',
@@ -41,6 +46,8 @@ export function hiddenParts(lesson: Lesson, index: number, networks: readonly st
       solutionOf(step).some((move) => move.kind === 'fault' && !isRaftMove(move.fault)),
       'caption',
     ),
+    // The caption says who answered a request, and offers to follow it. After `run`, that could answer the step's question.
+    ...when(isAboutRequests && !(step.run && step.predict), 'caption'),
     ...LAYERS.filter((layer) => earlier.includes(layer)),
     ...(views.size > 1 ? (['views'] as const) : []),
     ...(step.kind === 'challenge' ? CHALLENGE_PARTS : []),
@@ -69,16 +76,16 @@ function neededParts(step: Step, networks: readonly string[]): PagePart[] {
 const when = (condition: boolean, ...parts: PagePart[]): PagePart[] => (condition ? parts : []);
 
 function usesCluster(step: Step): boolean {
-  const { goals, kind, lens, panels, url, spotlight, draw } = step;
-  return movesOf(step).length > 0 || [goals, kind, lens, panels, url, spotlight, draw].some(Boolean);
+  const { goals, kind, lens, panels, url, spotlight, draw, follow } = step;
+  return movesOf(step).length > 0 || [goals, kind, lens, panels, url, spotlight, draw, follow].some(Boolean);
 }
 
-function settingParts({ panels = [], url, time, draw = {} }: Step): PagePart[] {
+function settingParts({ panels = [], url, time, draw = {}, follow = false }: Step): PagePart[] {
   return [
     ...DRAWINGS.flatMap((name) => (name in draw ? DRAWING_LAYERS[name] : [])),
     ...when(panels.includes('events') || panels.includes('timeline'), 'history'),
     ...when(panels.includes('terminal'), 'tasks', 'managers'),
-    ...when(panels.includes('browser') || url !== undefined, 'tasks', 'network'),
+    ...when(panels.includes('browser') || url !== undefined || follow, 'tasks', 'network'),
     ...when(time === 'steps', 'story'),
   ];
 }

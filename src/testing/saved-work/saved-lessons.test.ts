@@ -67,6 +67,10 @@ test('a step keeps the drawings that it asks for', () => {
   expect(sample('saved-v2/drawings.lesson.md').steps[0].draw).toEqual({ backends: 'web node2', requests: '' });
 });
 
+test('a step still follows its request', () => {
+  expect(sample('saved-v2/follow.lesson.md').steps[0].follow).toBe(true);
+});
+
 test('a lesson keeps its rows, tabs and hidden parts', () => {
   expect(sample('saved-v2/focus.lesson.md')).toMatchObject({
     hide: ['cluster'],

@@ -142,6 +142,7 @@ export const stepSettingsSchema = v.strictObject({
   time: v.optional(v.picklist(['running', 'paused', 'steps'])),
   spotlight: v.optional(list(name, MAX_LIST)),
   draw: v.optional(drawings),
+  follow: v.optional(v.boolean()),
   show: pageParts,
   hide: pageParts,
 });

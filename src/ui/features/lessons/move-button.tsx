@@ -8,6 +8,7 @@ import { fadedCommand, formOf } from '../../../course/steps/fading.ts';
 import { Button } from '../../components/button.tsx';
 import { singlePress } from '../../components/single-press.ts';
 import { failureOf, interruptHosts, type Outcome, perform } from '../../player/play/lesson-moves.ts';
+import { outsideStory } from '../../player/play/step-request.ts';
 import { releaseTime } from '../../player/play/step-scene.ts';
 import { type LessonState, stepOf, useLesson, visitOf } from '../../player/store/lesson-store.ts';
 import { Words } from '../../player/text/lesson-text.tsx';
@@ -53,7 +54,7 @@ export function MoveButton({ move: written }: { move: Move }): JSX.Element {
   const host = hostOf(move);
   // A join token is long and means nothing to a reader. The button types the real one.
   const command = moveLabel(move).replace(/\{\{[a-z]+-token\}\}/, 'SWMTKN-1-…');
-  const press = async (): Promise<void> => {
+  const act = async (): Promise<void> => {
     setOutcome('running');
     releaseTime();
     if (host !== null) void call({ call: 'running-command', host }).then(({ command }) => setBlocker(command));
@@ -62,6 +63,7 @@ export function MoveButton({ move: written }: { move: Move }): JSX.Element {
     setOutcome(await ending);
     setEndedAt(useCluster.getState().actions.serial);
   };
+  const press = (): Promise<void> => outsideStory(act);
   // Ctrl-C also discards the line that waits, so it is typed again.
   const interrupt = async (): Promise<void> => {
     interruptHosts([move]);

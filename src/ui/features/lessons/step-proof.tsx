@@ -9,6 +9,7 @@ import { proofOf } from '../../../course/goals/proof.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { latestSnapshot, performAll } from '../../player/play/lesson-moves.ts';
+import { outsideStory } from '../../player/play/step-request.ts';
 import { duringActivity } from '../../state/activity/switching.ts';
 
 export function Proof({ goals }: { goals: readonly Goal[] }): JSX.Element | null {
@@ -27,7 +28,11 @@ export function Proof({ goals }: { goals: readonly Goal[] }): JSX.Element | null
   return (
     <div className="mt-1 flex items-center gap-2">
       <p className="flex-1 text-small text-t2">{t`Your solution survived a failure on a copy of the cluster.`}</p>
-      <Button size="small" icon={Zap} onClick={() => void duringActivity(show)}>{t`Watch it`}</Button>
+      <Button
+        size="small"
+        icon={Zap}
+        onClick={() => void outsideStory(() => duringActivity(show))}
+      >{t`Watch it`}</Button>
     </div>
   );
 }

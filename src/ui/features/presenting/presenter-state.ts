@@ -9,17 +9,19 @@ import { hiddenInScene, sceneDrawings } from '../../../course/talks/scene-pictur
 import { type Position, positionsOf, sceneStop, TALK_IDS, type Talk, talkOfScene } from '../../../course/talks/talk.ts';
 import { type Fault, isRaftMove } from '../../../protocol/faults.ts';
 import { type Direction, onClicker } from '../../actions/clicker.ts';
+import { leaveStory } from '../../actions/follow-request.ts';
 import { holdMessages } from '../../actions/raft-moves.ts';
 import { playNextCaption, showPreviousCaption } from '../../actions/step-by-step.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { isPresenting, prepareActivity, settleActivity, useActivity } from '../../state/activity/activity.ts';
 import type { ActivityOf, TalkSource } from '../../state/activity/record.ts';
 import { atActivityEnd, enterActivity } from '../../state/activity/switching.ts';
-import { isPast, useCluster } from '../../state/cluster-store.ts';
+import { type ClusterState, isPast, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { useDock } from '../../state/dock.ts';
 import { showDrawings } from '../../state/drawings.ts';
 import { anyCluster } from '../../state/first-cluster.ts';
+import { isFollowing } from '../../state/followed.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { onCommandNeedsTime } from '../../state/paused-commands.ts';
@@ -32,6 +34,7 @@ import { useStories } from '../../state/stories.ts';
 import { call } from '../../state/worker-client.ts';
 import { sceneWithId, shippedTalks } from './catalogue.ts';
 import { onOtherAction, playStep, reachStep, type Take } from './scene-player.ts';
+import { openStory, showStoryStep, storyStepTo } from './scene-story.ts';
 
 export interface PresenterState {
   on: boolean;
@@ -97,7 +100,7 @@ function listen(): void {
   const subscriptions = [
     onClicker('scene', onClick),
     onOtherAction((fault) => {
-      if (fault || useCluster.getState().time.playing) onSpeakerActs(fault);
+      if (fault || runsOn(useCluster.getState())) onSpeakerActs(fault);
       else improvise();
       if (get().status === 'improvising') noteUserWork();
     }),
@@ -111,15 +114,23 @@ function listen(): void {
       if (state.entry !== before.entry) saveTalk(get());
       const isReplaced = state.sessionNumber !== before.sessionNumber;
       const isWaiting = get().status === 'waiting';
-      if (isReplaced || state.actions.jumps > before.actions.jumps || (isWaiting && isPast(state) && !isPast(before)))
+      if (
+        isReplaced ||
+        state.actions.jumps > before.actions.jumps ||
+        (isWaiting && isRewound(state) && !isRewound(before))
+      )
         improvise();
-      else if (isWaiting && state.time.playing && !before.time.playing) onSpeakerActs();
+      else if (isWaiting && runsOn(state) && !runsOn(before)) onSpeakerActs();
       else if (isWaiting && (state.snapshot?.now ?? 0) > waitsAt) improvise();
     }),
   ];
   for (const stop of subscriptions) signal.addEventListener('abort', () => stop());
   atActivityEnd(endTalk);
 }
+
+/** Following a request changes nothing, so it does not take the cluster from the scene. */
+const isRewound = (state: ClusterState): boolean => isPast(state) && !isFollowing(state);
+const runsOn = (state: ClusterState): boolean => state.time.playing && !isFollowing(state);
 
 function endTalk(): Promise<void> {
   abandon.abort();
@@ -207,8 +218,12 @@ export function beginScene(id: string): void {
 export function hasStep(direction: Direction): boolean {
   const { talk, positions, at, status } = get();
   if (!talk) return false;
-  if (status === 'improvising') return true;
+  if (status === 'improvising' || storyStep(direction) !== null) return true;
   return direction === 'next' ? status === 'playing' || at < positions.length - 1 : at > 0;
+}
+
+function storyStep(direction: Direction): number | null {
+  return isBusy(get()) || useGuide.getState().stage !== 'scene' ? null : storyStepTo(direction);
 }
 
 function onClick(direction: Direction): boolean {
@@ -216,7 +231,9 @@ function onClick(direction: Direction): boolean {
   if (!talk) return false;
   const { time, snapshot } = useCluster.getState();
   const waitsAtCaption = useStories.getState().stepByStep && !time.playing && Boolean(snapshot?.story);
-  if (status === 'improvising') {
+  const inStory = storyStep(direction);
+  if (inStory !== null) void showStoryStep(inStory);
+  else if (status === 'improvising') {
     if (waitsAtCaption && snapshot?.story?.phase.is !== 'recap') return false;
     goTo(at);
   } else if (status === 'playing' && direction === 'next') {
@@ -248,16 +265,28 @@ function goTo(at: number, change: Partial<PresenterState> = {}, isWatched = fals
   });
   useGuide.setState({ stage: stop.kind === 'scene' ? 'scene' : 'slide' });
   setPlaying(false);
+  runs = runs.then(closeStory);
   if (stop.kind !== 'scene') return;
   showView(stop.scene, positions[at]!);
   const take: Take = { abandon: abandon.signal, skip: skip.signal, onStep, onCommand };
-  runs = runs.then(() => run(stop.scene, phase === 'after' && !plays ? step + 1 : step, plays, take));
+  runs = runs.then(() => run(stop.scene, phase === 'after' && !plays ? step + 1 : step, plays, isWatched, take));
 }
+
+/** The end of the speaker's own story would let time play again. */
+async function closeStory(): Promise<void> {
+  if (!hasOpenedStory && !isFollowing(useCluster.getState())) return;
+  hasOpenedStory = false;
+  await leaveStory();
+  setPlaying(false);
+}
+
+/** The page may not have shown the story of an abandoned run yet. */
+let hasOpenedStory = false;
 
 /** The player is loading or fast-forwarding a cluster, so what happens to it is not the speaker's doing. */
 let isBuilding = false;
 
-async function run(scene: Scene, steps: number, playsNext: boolean, take: Take): Promise<void> {
+async function run(scene: Scene, steps: number, playsNext: boolean, isWatched: boolean, take: Take): Promise<void> {
   if (take.abandon.aborted) return;
   try {
     isBuilding = true;
@@ -270,6 +299,10 @@ async function run(scene: Scene, steps: number, playsNext: boolean, take: Take):
     if (playsNext) await playStep(scene, steps, take);
     const { now } = await call({ call: 'moment' });
     if (take.abandon.aborted) return;
+    const { step, phase } = get().positions[get().at]!;
+    hasOpenedStory = phase === 'after' && scene.steps[step]!.follow === true;
+    if (hasOpenedStory) await openStory(scene.steps[step]!, stepBegan, isWatched ? 'first' : 'last', take.abandon);
+    if (take.abandon.aborted) return;
     waitsAt = now;
     set({ status: 'waiting' });
   } catch (error) {
@@ -279,8 +312,8 @@ async function run(scene: Scene, steps: number, playsNext: boolean, take: Take):
   }
 }
 
-function onStep(): void {
-  stepBegan = useCluster.getState().snapshot?.now ?? 0;
+function onStep(at: number): void {
+  stepBegan = at;
   set({ commandHosts: [] });
 }
 

@@ -1,11 +1,14 @@
 /**
  * Takes the caption's place during a scene: the question, which stays while the step plays, and then gets its answer.
- * Its height is fixed, so the picture below holds still.
+ * In between, a followed request has its caption below the question. The height is fixed, so the picture holds still.
  */
+
 import { t } from '@lingui/core/macro';
 import type { JSX, ReactNode } from 'react';
 import { Alert } from '../../components/alert.tsx';
 import { useFittedType } from '../../components/use-fitted-type.ts';
+import { InlineText } from '../../player/text/lesson-text.tsx';
+import { useFollowed } from '../../state/followed.ts';
 import { useStories } from '../../state/stories.ts';
 import { AnsweredQuestion, OpenQuestion } from './answers.tsx';
 import { showsEverything, usePresenter } from './presenter-state.ts';
@@ -17,6 +20,7 @@ export default function SceneBand({ caption }: { caption: ReactNode }): JSX.Elem
   const { talk, positions, at, status, failure } = usePresenter();
   const isFree = usePresenter(showsEverything);
   const stepByStep = useStories((state) => state.stepByStep);
+  const followed = useFollowed();
   const position = positions[at];
   const stop = position && talk?.stops[position.stop];
   if (!position || stop?.kind !== 'scene') return null;
@@ -36,6 +40,15 @@ export default function SceneBand({ caption }: { caption: ReactNode }): JSX.Elem
         <Fitted>
           <Alert message={failure} className="text-danger" />
         </Fitted>
+      );
+    if (followed && !(predict && followed.step.kind === 'recap'))
+      return (
+        <>
+          <Fitted>
+            <h2 className="my-auto font-bold text-t2">{predict ? <InlineText text={predict.question} /> : title}</h2>
+          </Fitted>
+          {caption}
+        </>
       );
     if (!predict)
       return (
@@ -60,6 +73,7 @@ export default function SceneBand({ caption }: { caption: ReactNode }): JSX.Elem
     <section
       aria-label={t`Scene`}
       data-rehearsed={isFree ? undefined : true}
+      data-following={followed ? true : undefined}
       className="@container flex-none border-b border-line"
     >
       <div className="flex h-[112px] flex-col @max-[640px]:h-[164px]">{content()}</div>

@@ -25,8 +25,8 @@ export interface Take {
   abandon: AbortSignal;
   /** Lets the rest of the run happen at once. */
   skip: AbortSignal;
-  /** Called before each step's first action. */
-  onStep(): void;
+  /** Called before each step's first action, with the time. */
+  onStep(at: Micros): void;
   /** Called when a command has been printed in the terminal of `host`. */
   onCommand(host: string): void;
 }
@@ -83,8 +83,8 @@ export async function reachStep(scene: Scene, steps: number, take: Take): Promis
 /** Plays a step, which must have been reached. Throws if the cluster refuses one of its faults. */
 export async function playStep(scene: Scene, index: number, take: Take): Promise<void> {
   reached = null;
-  take.onStep();
   const start = await latestSnapshot();
+  take.onStep(start.now);
   for (const move of sceneMoves(scene.steps[index]!)) {
     if (take.abandon.aborted) return;
     const resolved = withRoles(move, start);

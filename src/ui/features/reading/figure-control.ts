@@ -1,5 +1,8 @@
 /** Runs in the figure of a lesson's page, which has opened the lesson's recording, and shows what the page asks for. */
+
 import { useEffect } from 'react';
+import { STORY_PARTS } from '../../../course/steps/step-parts.ts';
+import { followRequest } from '../../actions/follow-request.ts';
 import { lookAt, setPlaying, showBranch } from '../../actions/time-control.ts';
 import { catchUp } from '../../player/play/lesson-moves.ts';
 import { showScene } from '../../player/play/step-scene.ts';
@@ -42,17 +45,21 @@ function followCues(): () => void {
   };
 }
 
-async function show({ scene: { settings, hidden, moments }, from, to }: FigureCue, recorded: number): Promise<void> {
+async function show({ scene, from, to, story }: FigureCue, recorded: number): Promise<void> {
+  const { settings, moments } = scene;
+  const request = story && scene.request;
   // An action from an object's menu has started another branch.
   if (useCluster.getState().branch !== recorded) await showBranch(recorded);
-  await lookAt(from);
+  await lookAt(request ? to : from);
   await catchUp();
   showScene(settings);
-  useHiddenParts.setState({ hidden: isPhoneNow() ? [...hidden, 'caption'] : hidden });
+  const hidden = isPhoneNow() ? scene.hidden.concat('caption') : scene.hidden;
+  useHiddenParts.setState({ hidden: request ? hidden.filter((part) => !STORY_PARTS.includes(part)) : hidden });
   useGuide.setState({ stepBeganAt: moments.began.at, undoFloor: Number.MAX_SAFE_INTEGER });
   dismissRecaps(moments.began.upTo);
-  const plays = to.at > from.at;
+  const plays = !request && to.at > from.at;
   send({ type: 'time', pauseAt: plays ? to.at : null });
   setPlaying(plays);
+  if (request) await followRequest(request, story === 'ended' ? Number.MAX_SAFE_INTEGER : undefined);
   report({ swarmscope: 'shows-cue' });
 }

@@ -1,15 +1,18 @@
 /** The messages from a lesson's page to its figure. Both come from one build, so these messages are not public. */
+
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { LAYERS, PAGE_PARTS, type PagePart } from '../../../course/format/page-parts.ts';
 import type { RecordedMoment, RecordedStep, StepMoments } from '../../../course/reading/recorded-lesson.ts';
 import { hiddenParts } from '../../../course/steps/step-parts.ts';
+import type { RequestRef } from '../../../protocol/request-story.ts';
 import { type StepSettings, settingsOf } from '../../player/play/step-settings.ts';
 
 export interface FigureScene {
   settings: StepSettings;
   hidden: readonly PagePart[];
   moments: StepMoments;
-  /** Something is done in the step, and takes time. */
+  request?: RequestRef;
+  /** The step follows a request, or something is done in it that takes time. */
   canReplay: boolean;
 }
 
@@ -19,6 +22,8 @@ export interface FigureCue {
   scene: FigureScene;
   from: RecordedMoment;
   to: RecordedMoment;
+  /** If the scene has a request, the figure instead plays its story, or shows the end of that. */
+  story?: 'played' | 'ended';
 }
 
 export interface FigureReport {
@@ -31,7 +36,7 @@ const WATCHED_PARTS: readonly PagePart[] = [...LAYERS, 'caption'];
 const KEPT_PARTS: readonly PagePart[] = ['cluster', 'history'];
 
 export function sceneOf(lesson: Lesson, index: number, recorded: RecordedStep): FigureScene {
-  const { start, moments, opening, solution } = recorded;
+  const { start, moments, opening, solution, request } = recorded;
   const hasActions = [...opening, ...solution].some(({ move }) => move.kind !== 'clients');
   const ofStep = hiddenParts(
     lesson,
@@ -44,6 +49,7 @@ export function sceneOf(lesson: Lesson, index: number, recorded: RecordedStep): 
       WATCHED_PARTS.includes(part) ? ofStep.includes(part) : !KEPT_PARTS.includes(part),
     ),
     moments,
-    canReplay: hasActions && moments.ended.at > moments.began.at,
+    request,
+    canReplay: request !== undefined || (hasActions && moments.ended.at > moments.began.at),
   };
 }

@@ -58,10 +58,10 @@ function cueOf(step: HTMLElement, isReplay: boolean): FigureCue {
   const scene = sceneIn(step);
   const { began, opened, acted, ended } = scene.moments;
   const cue = { swarmscope: 'cue', scene } as const;
-  if (isReplay && scene.canReplay) return { ...cue, from: began, to: ended };
+  if (isReplay && scene.canReplay) return { ...cue, from: began, to: ended, story: 'played' };
   // The picture must not answer a prediction either.
   if (answerIn(step)?.open === false) return { ...cue, from: opened, to: opened };
-  return { ...cue, from: prefersStill() ? ended : acted, to: ended };
+  return { ...cue, from: prefersStill() ? ended : acted, to: ended, story: prefersStill() ? 'ended' : 'played' };
 }
 
 function stepInView(steps: readonly HTMLElement[], figure: HTMLElement): HTMLElement {

@@ -79,6 +79,7 @@ function lastScene(lesson: Lesson, { steps }: RecordedLesson): FigureScene {
     ...scene,
     settings: { ...scene.settings, spotlight: [] },
     moments: { began: ended, opened: ended, acted: ended, ended },
+    request: undefined,
     canReplay: false,
   };
 }

@@ -68,6 +68,16 @@ test('another branch does not inherit the failures of this one', () => {
   expect(watched()).toMatchObject({ failedRequests: 0, broken: [false, false] });
 });
 
+test('a goal stays met while a followed request shows a moment before that', () => {
+  begin({ happened: 'raft.vote', times: { min: 15 } });
+  show(30);
+  useCluster.setState(({ snapshot, time }) => ({
+    snapshot: { ...snapshot, now: 12, eventCount: 12, followed: {} } as Snapshot,
+    time: { ...time, newest: 30 },
+  }));
+  expect(watched().goals).toEqual([true, false]);
+});
+
 test('an earlier moment at which the goals held does not complete the step', () => {
   begin({ machine: 'node1' });
   show(30);

@@ -8,6 +8,7 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { eventsAfter, eventsUpTo } from '../../state/event-log.ts';
 import { useRemedies } from '../../state/findings.ts';
+import { isFollowing } from '../../state/followed.ts';
 import { setGoalFlags } from '../../state/goal-flags.ts';
 import { onCommandRun, onTerminalOutput } from '../../state/worker-client.ts';
 import { confirmGoals, forgetVerdict, openChallenge } from '../homework/graded-challenge.ts';
@@ -96,16 +97,19 @@ function watchingAt(current: Watching, snapshot: Snapshot): Watching {
 
 function observe(): void {
   const cluster = useCluster.getState();
-  const { snapshot, events } = cluster;
+  const { events } = cluster;
+  // A followed request shows earlier snapshots, but the cluster stays at the moment from which it is followed.
+  const snapshot = isFollowing(cluster) ? watching?.shown.snapshot : cluster.snapshot;
   if (!watching || !snapshot) return;
   if (snapshot !== watching.shown.snapshot) watching = watchingAt(watching, snapshot);
+  const isNewest = isFollowing(cluster) ? parked === null : !isPast(cluster);
   const { step, watch, start, shown, lastEvent } = watching;
   const fresh = eventsAfter(events.list, lastEvent).filter(({ id }) => id <= snapshot.eventCount);
   watching.lastEvent = fresh.at(-1)?.id ?? lastEvent;
   const seen = watch.observe(snapshot, fresh);
   const watched: StepState =
     step.puzzle && !precedes(start, shown) ? { ...notStarted.watched, foul: 'before-start' } : seen;
-  if (!isPast(cluster)) {
+  if (isNewest) {
     saveHistory(watching, watched.done);
     noteMoves(watched);
   }
@@ -113,7 +117,7 @@ function observe(): void {
   if (JSON.stringify(watched) !== JSON.stringify(state.watched)) useLesson.setState({ watched });
   const graded = step.goals && openChallenge(state);
   if (graded) confirmGoals(graded, watched.done, snapshot.now, observe);
-  else if (step.goals && watched.done && !isPast(cluster) && !visitOf(state, state.reached).isDone)
+  else if (step.goals && watched.done && isNewest && !visitOf(state, state.reached).isDone)
     updateVisit(state.reached, { isDone: true });
   if (!visitOf(useLesson.getState(), state.reached).isDone) startTrials(watch, observe);
 }
@@ -152,7 +156,7 @@ function publishGoalFlags(): void {
   const state = useLesson.getState();
   const step = stepOf(state);
   const goals = step?.kind === 'challenge' ? undefined : step?.goals;
-  if (!state.lesson || !goals || !snapshot || !watching) return setGoalFlags([]);
+  if (!state.lesson || !goals || !snapshot || snapshot.followed || !watching) return setGoalFlags([]);
   if (visitOf(state).isDone || awaitsAnswer(state) || isIncident(state.lesson)) return setGoalFlags([]);
   const open = goals.flatMap(({ check }, index) => (state.watched.goals[index] ? [] : [check]));
   setGoalFlags(goalFlags(open, snapshot));

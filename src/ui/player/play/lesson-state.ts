@@ -58,6 +58,7 @@ import { startStepFocus } from './step-focus.ts';
 import { showPlace } from './step-places.ts';
 import { wouldComplete } from './step-rehearsal.ts';
 import { replayStep } from './step-replay.ts';
+import { followEarlierRequest, outsideStory } from './step-request.ts';
 import {
   clearScene,
   holdTime,
@@ -145,14 +146,16 @@ function noteNewCluster(starts: readonly Snapshot[]): void {
 }
 
 /** Goes to any step outside graded work. One that the learner has not done gets its cluster from the solutions before it. */
-export function goToStep(index: number): void {
+export const goToStep = (index: number): void => void outsideStory(() => jumpToStep(index));
+
+function jumpToStep(index: number): void {
   const state = get();
   const { lesson, reached, skipped, busy } = state;
   if (!lesson || isGraded(state) || busy === 'beginning') return;
-  if (index <= reached && !skipped.includes(index)) return enterStep(index);
+  if (index <= reached && !skipped.includes(index)) return openStep(index);
   const isDone = visitOf(state, reached).isDone && (!lesson.steps[reached]?.predict || workOf(state, reached).answer);
   const firstOpen = isDone ? reached + 1 : reached;
-  if (index === firstOpen && state.stepIndex === reached && !busy) return nextStep();
+  if (index === firstOpen && state.stepIndex === reached && !busy) return openNextStep();
   // The browser's Back returns to the cluster that is left.
   enterHistory('push');
   void keepingFiles(() => {
@@ -303,6 +306,7 @@ export async function resumeLesson(
   useActivity.setState({ title: lesson.title, phase: 'preparing' });
   if (isLost) void restoreCluster();
   else set({ busy: null });
+  followEarlierRequest();
 }
 
 /** Starts a random incident, or the one with the given number, optionally of one level. */
@@ -328,7 +332,9 @@ function endLesson(): void {
 }
 
 /** Goes to a step. The first time, a graded challenge replaces the cluster by its own. */
-export function enterStep(index: number): void {
+export const enterStep = (index: number): void => void outsideStory(() => openStep(index));
+
+function openStep(index: number): void {
   const { lesson, reached, visits } = get();
   const isRepair = lesson !== null && isIncident(lesson) && index === STEPS.repair;
   if (!lesson) return;
@@ -343,7 +349,7 @@ function revisit(index: number): void {
   // Graded work stays where it is, and so do the jobs that it runs.
   if (isGraded(get())) return;
   if (get().busy !== 'beginning') set({ busy: null });
-  void runJob(showPlace);
+  void runJob((signal) => showPlace(signal).then(followEarlierRequest));
 }
 
 function enterChallenge(lesson: Lesson, index: number): Promise<void> {
@@ -406,6 +412,7 @@ async function playOpening(signal: AbortSignal): Promise<void> {
     useDock.setState({ sheet: 'lesson' });
   }
   if (step.time === 'paused') holdTime();
+  followEarlierRequest();
 }
 
 /** Undo stops after the step's own actions. */
@@ -435,13 +442,15 @@ async function playMoves(moves: readonly Move[], busy: 'running' | 'showing', si
 }
 
 /** Goes to the next step, or completes the lesson. */
-export function nextStep(): void {
+export const nextStep = (): void => void outsideStory(openNextStep);
+
+function openNextStep(): void {
   const { lesson, stepIndex } = get();
   if (!lesson) return;
   noteUserWork();
   forgetResumption();
   useDock.setState({ sheet: 'lesson', sheetUp: true });
-  if (stepIndex + 1 < lesson.steps.length) return enterStep(stepIndex + 1);
+  if (stepIndex + 1 < lesson.steps.length) return openStep(stepIndex + 1);
   const { length } = lesson.steps;
   stopWatching();
   releaseTime();
@@ -456,7 +465,7 @@ export function nextStep(): void {
  * Returns the cluster to the start of the step. The failed attempt stays behind on its own branch. If the step cannot be
  * solved from there either, the cluster is restored. A graded challenge is prepared again.
  */
-export const beginStepAgain = (): Promise<void> => keepingFiles(() => runJob(rewindStep));
+export const beginStepAgain = (): Promise<void> => outsideStory(() => keepingFiles(() => runJob(rewindStep)));
 
 async function rewindStep(signal: AbortSignal): Promise<void> {
   const { lesson, stepIndex } = get();
@@ -491,7 +500,7 @@ export async function showSolution(): Promise<void> {
   const { lesson, busy } = get();
   const step = stepOf(get());
   if (!lesson || !step || busy || visitOf(get()).hasRunSolution) return;
-  await keepingFiles(() => runJob((signal) => playSolution(lesson, step, signal)));
+  await outsideStory(() => keepingFiles(() => runJob((signal) => playSolution(lesson, step, signal))));
 }
 
 async function playSolution(lesson: Lesson, step: Step, signal: AbortSignal): Promise<void> {

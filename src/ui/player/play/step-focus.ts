@@ -4,10 +4,11 @@ import { movesOf } from '../../../course/format/lesson.ts';
 import { LAYERS, type PagePart } from '../../../course/format/page-parts.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import { namedParts } from '../../../course/steps/named-parts.ts';
-import { hiddenParts } from '../../../course/steps/step-parts.ts';
+import { hiddenParts, STORY_PARTS } from '../../../course/steps/step-parts.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import { historyKey, useCluster } from '../../state/cluster-store.ts';
 import { releaseStepRows } from '../../state/dock.ts';
+import { isFollowing } from '../../state/followed.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useSettings } from '../../state/settings.ts';
@@ -39,6 +40,7 @@ function partsToHide(): PagePart[] {
   // Time pauses at each caption until its Next is pressed.
   if (useStories.getState().stepByStep) revealed.push('caption', 'story');
   if (detour === 'trouble') revealed.push('caption');
+  if (isFollowing({ snapshot })) revealed.push(...STORY_PARTS);
   return hidden.filter((part) => !revealed.includes(part));
 }
 
@@ -109,7 +111,7 @@ export function startStepFocus(): void {
     noteUndoFloor();
   });
   useCluster.subscribe((state, before) => {
-    if (state.view !== before.view) refresh();
+    if (state.view !== before.view || isFollowing(state) !== isFollowing(before)) refresh();
     if (state.branch !== before.branch) noteUndoFloor();
     if (detour === 'harmless' && state.snapshot?.findings?.some(isNewTrouble)) {
       detour = 'trouble';

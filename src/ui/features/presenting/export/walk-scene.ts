@@ -1,8 +1,11 @@
 /** Takes the presenter through the current scene as a clicker does, so that an export shows what the class would see. */
+
 import { t } from '@lingui/core/macro';
 import type { Position } from '../../../../course/talks/talk.ts';
 import type { Micros } from '../../../../protocol/events.ts';
+import { lengthMs } from '../../../../protocol/request-story.ts';
 import { click } from '../../../actions/clicker.ts';
+import { seekStory } from '../../../actions/follow-request.ts';
 import { setStepByStep } from '../../../actions/step-by-step.ts';
 import type { ExportJob } from '../../../components/export-job.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
@@ -11,10 +14,11 @@ import { useStories } from '../../../state/stories.ts';
 import { painted } from '../../../views/canvas/painted.ts';
 import { beginTalk, isBusy, usePresenter } from '../presenter-state.ts';
 import { passTimeWith } from '../scene-player.ts';
+import { showStoryStep } from '../scene-story.ts';
 
 interface Visitor {
   rest(position: Position): Promise<void>;
-  /** Lets the time of a step's wait pass. Without it, the steps are skipped. */
+  /** Lets the time of a step's wait, or of a followed request's story, pass. Without it, the steps are skipped. */
   play?(until: Micros, onFrame: () => void): Promise<void>;
 }
 
@@ -26,7 +30,7 @@ const get = usePresenter.getState;
 /** Visits each position of the scene, and returns to the one that was shown, also after an error. */
 export async function walkScene({ signal, onProgress }: ExportJob, { rest, play }: Visitor): Promise<void> {
   const { talk, positions, at: home } = get();
-  const { view, setView } = useCluster.getState();
+  const { view, setView, time } = useCluster.getState();
   const { stepByStep } = useStories.getState();
   const { stop } = positions[home]!;
   const visited = positions.filter((position) => position.stop === stop);
@@ -40,6 +44,13 @@ export async function walkScene({ signal, onProgress }: ExportJob, { rest, play 
     expected = at;
     if (!isPlayed && get().status === 'playing') click('next');
     while (isBusy(get())) await nextFrame();
+    const story = useCluster.getState().snapshot?.followed;
+    if (!story) return;
+    if (isPlayed) {
+      await seekStory(0);
+      await play?.(lengthMs(story), check);
+    }
+    await showStoryStep(story.steps.length - 1);
   };
   const check = (): void => {
     signal.throwIfAborted();
@@ -62,6 +73,7 @@ export async function walkScene({ signal, onProgress }: ExportJob, { rest, play 
   } finally {
     passTimeWith(undefined);
     for (let at = first; at <= home && isOnCourse(); at++) await moveTo(at);
+    if (isOnCourse() && time.storyMs !== undefined) await seekStory(time.storyMs);
     if (isOnCourse()) setView(view);
     setStepByStep(stepByStep);
   }

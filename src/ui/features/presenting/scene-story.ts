@@ -1,0 +1,45 @@
+/** A scene's step with `follow` ends in the story of its request. The clicker walks through it, and its end has the answer. */
+import type { Step } from '../../../course/format/lesson.ts';
+import { requestToFollow } from '../../../course/steps/request-to-follow.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import { stopOf } from '../../../protocol/request-story.ts';
+import type { Direction } from '../../actions/clicker.ts';
+import { followRequest, seekStory } from '../../actions/follow-request.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { storeUntil } from '../../state/first-paint.ts';
+import { followedIn, isFollowing } from '../../state/followed.ts';
+import { call } from '../../state/worker-client.ts';
+import { painted } from '../../views/canvas/painted.ts';
+
+/** Pauses at the first or the last step of the story. A step that has sent no request since it `began` has none. */
+export async function openStory(step: Step, began: Micros, at: 'first' | 'last', signal: AbortSignal): Promise<void> {
+  const request = requestToFollow(step, (await call({ call: 'typed-request' })).typed, began);
+  if (!request || signal.aborted) return;
+  if (!(await followRequest(request, at === 'first' ? 0 : Number.MAX_SAFE_INTEGER))) return;
+  await storeUntil(() => isFollowing(useCluster.getState()), signal);
+  if (at === 'first') await showStoryStep(0);
+}
+
+/** The step that the page has yet to show. A quick second press counts from there. */
+let sought: { index: number } | null = null;
+
+/** Returns the index of the story's step in this direction, or null if there is none. */
+export function storyStepTo(direction: Direction): number | null {
+  const followed = followedIn(useCluster.getState());
+  if (!followed) return null;
+  const index = (sought ?? followed).index + (direction === 'next' ? 1 : -1);
+  return followed.story.steps[index] ? index : null;
+}
+
+export async function showStoryStep(index: number): Promise<void> {
+  const step = useCluster.getState().snapshot?.followed?.steps[index];
+  if (!step) return;
+  const mine = { index };
+  sought = mine;
+  try {
+    await seekStory(stopOf(step));
+    await painted();
+  } finally {
+    if (sought === mine) sought = null;
+  }
+}

@@ -1,0 +1,92 @@
+/** Follows the request of a step with `follow`, and ends any followed request before the lesson acts. */
+import { looksBack, requestToFollow } from '../../../course/steps/request-to-follow.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import { AFTERMATH_SECONDS, followRequest, leaveStory } from '../../actions/follow-request.ts';
+import { unlessAborted } from '../../state/abortable.ts';
+import { duringActivity } from '../../state/activity/switching.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { isFollowing } from '../../state/followed.ts';
+import { call, onCommandRun, onTerminalOutput } from '../../state/worker-client.ts';
+import { awaitsAnswer, stepOf, useLesson, visitOf } from '../store/lesson-store.ts';
+
+const get = useLesson.getState;
+
+/** A request from `since` on is to be followed, once the command on `host` has ended. */
+let due: { host: string | null; since: Micros } | null = null;
+/** Set from the call to follow until the worker has answered it. */
+let opening: Promise<unknown> | null = null;
+let isLeaving = false;
+
+/**
+ * Runs an action that reads or changes the cluster. A story shows earlier snapshots, so it ends first. A second click in
+ * that time is dropped, because it was aimed at the same step.
+ */
+export async function outsideStory(action: () => unknown): Promise<void> {
+  due = null;
+  if (isLeaving) return;
+  if (!opening && !isFollowing(useCluster.getState())) return void (await action());
+  await duringActivity(async (signal) => {
+    isLeaving = true;
+    try {
+      await unlessAborted(signal, Promise.resolve(opening).then(leaveStory));
+    } finally {
+      isLeaving = false;
+    }
+    await action();
+  });
+}
+
+/** Called when the cluster of the step that is open is shown. */
+export function followEarlierRequest(): void {
+  const step = stepOf(get());
+  if (!step?.follow || !looksBack(step)) return;
+  due = { host: null, since: 0 };
+  check();
+}
+
+/** Once the goals are met, typing is quick again, and the caption offers to follow. */
+function noteCommand(host: string): void {
+  const state = get();
+  const step = stepOf(state);
+  const { snapshot, time } = useCluster.getState();
+  const isSolved = step?.goals && visitOf(state).isDone && !state.review && !state.busy;
+  const shownAt = snapshot?.followed ? time.newest : snapshot?.now;
+  // The commands of Show me, or of `run`, count as one.
+  const since = (state.busy ? due?.since : null) ?? shownAt ?? 0;
+  due = step?.follow && !looksBack(step) && !isSolved && state.busy !== 'beginning' ? { host, since } : null;
+}
+
+/** The story would give an open question's answer away, and would hold up the lesson's own actions. */
+function check(): void {
+  if (due && !get().busy && !awaitsAnswer(get())) void duringActivity(followIfEnded);
+}
+
+async function followIfEnded(): Promise<void> {
+  const [asked, step] = [due, stepOf(get())];
+  if (!asked || !step) return;
+  const { host, since } = asked;
+  if (host !== null && (await call({ call: 'running-command', host })).command !== null) return;
+  const request = requestToFollow(step, (await call({ call: 'typed-request' })).typed, since);
+  if (due !== asked) return;
+  due = null;
+  if (!request) return;
+  const passed = host === null || request.copyOf ? null : call({ call: 'advance', seconds: AFTERMATH_SECONDS });
+  const commandsBefore = commands;
+  opening = Promise.resolve(passed).then(() => commands === commandsBefore && followRequest(request));
+  await opening.finally(() => {
+    opening = null;
+  });
+}
+
+/** Counts the commands, because a story that began during one would keep it waiting. */
+let commands = 0;
+
+onCommandRun((host) => {
+  commands++;
+  noteCommand(host);
+});
+onTerminalOutput((host) => host === due?.host && check());
+useLesson.subscribe((state, before) => {
+  if (stepOf(state) !== stepOf(before)) due = null;
+  if (state.busy !== before.busy || state.work !== before.work) check();
+});
