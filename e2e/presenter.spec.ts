@@ -76,6 +76,7 @@ test('each scene produces the same events, whether its steps are watched or skip
         else {
           await page.keyboard.press('PageDown');
           await presenter.expectAt(index + 1);
+          await presenter.finishStory();
         }
       round[talk.id] = (await page.evaluate(() => window.swarmscope.share())).hash;
     }

@@ -17,7 +17,7 @@ test('the figure follows the reader, keeps a prediction open, and saves nothing'
   await page.locator('#step-5').getByText('Show the answer').click();
   await expect(picture).toContainText('Powered off');
   await page.locator('#step-8').evaluate((step) => step.scrollIntoView());
-  await expect(picture).toContainText('the routing mesh forwarded it');
+  await expect(page.frameLocator('iframe').locator('[data-caption]')).toContainText(/answered after.*routing mesh/);
   const traces = async () => [history.length, localStorage.length, sessionStorage.length, await indexedDB.databases()];
   expect(await page.evaluate(traces)).toEqual([entries, 0, 0, []]);
 

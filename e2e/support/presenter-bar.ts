@@ -51,5 +51,15 @@ export class PresenterBar {
       await this.skipToNext();
     else await this.page.keyboard.press('PageDown');
     await this.expectAt(index + 1);
+    await this.finishStory();
+  }
+
+  /** Presses Page Down through the steps of a followed request, if there is one, up to its answer. */
+  async finishStory(): Promise<void> {
+    while (await this.page.locator('[data-following] [data-caption]').isVisible()) {
+      const before = await this.band.textContent();
+      await this.page.keyboard.press('PageDown');
+      await expect(this.band).not.toHaveText(before!);
+    }
   }
 }

@@ -36,7 +36,10 @@ it('refuses to record a step whose solution fails', async () => {
 });
 
 it.each(readableLessons)('the recording of %s replays exactly', { tags: ['long'] }, async (id) => {
-  const session = await decodeLink((await recordLesson(lessons.get(id), platform)).link);
+  const { link, steps } = await recordLesson(lessons.get(id), platform);
+  const asked = lessons.get(id).steps.slice(0, steps.length);
+  expect(steps.map(({ request }) => Boolean(request))).toEqual(asked.map(({ follow }) => Boolean(follow)));
+  const session = await decodeLink(link);
   const { world } = await replaySavedSession(session, platform, () => {});
   expect(world.eventHash).toBe(session.hash);
 });
