@@ -37,6 +37,19 @@ export function followRequest(request: RequestRef, ms?: number): Promise<boolean
 
 /** Sends a request from outside the cluster, lets just the time pass that it needs, and follows it. A `form` is posted. */
 export function sendAndFollow(host: string, port: number, form = ''): Promise<boolean> {
+  const command = `curl ${form ? `-d ${form} ` : ''}http://${host}:${port}/`;
+  printNote(shownTerminal(), t`A client outside the cluster runs: ${command}`);
+  return reported(async () => {
+    await stopFollowing();
+    const { now: sentAt } = await call({ call: 'moment' });
+    const result = await withTimePassing(sendFromOutside(host, port, form).result);
+    if (!result) return false;
+    if (form) await call({ call: 'advance', seconds: AFTERMATH_SECONDS });
+    return followRequest({ flow: result.flow, sentAt });
+  });
+}
+
+export function sendFromOutside(host: string, port: number, form = ''): ReturnType<typeof openRequest> {
   const headers: Record<string, string> = form
     ? { 'Content-Type': 'application/x-www-form-urlencoded' }
     : { Accept: '*/*' };
@@ -47,16 +60,7 @@ export function sendAndFollow(host: string, port: number, form = ''): Promise<bo
     request: { protocol: 'http', method: form ? 'POST' : 'GET', path: '/', host: address, headers, body: form },
     timeoutMs: TIMEOUT_MS,
   };
-  const command = `curl ${form ? `-d ${form} ` : ''}http://${host}:${port}/`;
-  printNote(shownTerminal(), t`A client outside the cluster runs: ${command}`);
-  return reported(async () => {
-    await stopFollowing();
-    const { now: sentAt } = await call({ call: 'moment' });
-    const result = await withTimePassing(openRequest(connect).result);
-    if (!result) return false;
-    if (form) await call({ call: 'advance', seconds: AFTERMATH_SECONDS });
-    return followRequest({ flow: result.flow, sentAt });
-  });
+  return openRequest(connect);
 }
 
 async function withTimePassing<Result>(pending: Promise<Result>): Promise<Result> {
