@@ -114,8 +114,8 @@ test('the Network view leaves a trace of each call, and lets a failure be read @
   );
   await swarm.run(first.machine, `docker pause ${first.containerId}`);
   await swarm.run('node2', 'for i in 1 2 3; do curl -s -m 1 localhost; done');
-  const outcome = swarm.stage.getByRole('status', { name: 'Outcome of the request' });
-  await expect(outcome).toContainText('The request failed.');
+  const outcome = swarm.stage.getByTestId('shown-request');
+  await expect(outcome).toContainText('failed');
   for (const [at, { id }] of [first, ...others.slice(0, 2)].entries())
     await expect(swarm.stage.locator(`[data-ref="task:${id}"]`)).toContainText(`#${at + 1}`);
   await expectEnginesList(swarm, 'node2');

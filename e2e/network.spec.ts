@@ -46,7 +46,7 @@ const depths = ['Client, node, task', 'VIP, DNS, VXLAN', 'Hop table'] as const;
 
 class Network {
   readonly view: Locator;
-  readonly outcome: Locator;
+  readonly title: Locator;
   readonly steps: Locator;
   readonly table: Locator;
   readonly hops: Locator;
@@ -57,7 +57,7 @@ class Network {
   constructor(swarm: SwarmPage) {
     this.#swarm = swarm;
     this.view = swarm.page.getByRole('region', { name: 'Network', exact: true });
-    this.outcome = this.view.getByRole('status', { name: 'Outcome of the request' });
+    this.title = this.view.getByTestId('shown-request');
     this.steps = this.view.getByRole('region', { name: 'Steps of the request' });
     this.table = this.view.getByRole('region', { name: /^Hops of/ });
     this.hops = this.table.getByRole('row');
@@ -68,7 +68,7 @@ class Network {
   static async open(swarm: SwarmPage): Promise<Network> {
     await swarm.view('Network').click();
     const network = new Network(swarm);
-    await expect(network.outcome).toBeVisible();
+    await expect(network.view).toBeVisible();
     return network;
   }
 
@@ -81,9 +81,27 @@ class Network {
     if (!(await this.networks.isVisible())) await this.view.getByRole('button', { name: 'Show all networks' }).click();
   }
 
-  async send(address: string, seconds = 0.1): Promise<void> {
+  /** Pauses the story at the step with this number. */
+  async step(number: number): Promise<void> {
+    const { timeBar } = this.#swarm;
+    await expect(timeBar.getByRole('list', { name: 'Steps' })).toBeVisible();
+    const playhead = timeBar.getByRole('slider', { name: 'Playhead' });
+    for (let next = 1; next <= number; next++) {
+      await playhead.press(next === 1 ? 'Home' : 'ArrowRight');
+      await expect(playhead).toHaveAttribute('aria-valuenow', String(next));
+    }
+  }
+
+  async stopFollowing(): Promise<void> {
+    const back = this.#swarm.page.locator('[data-caption]').getByRole('button', { name: 'Back to now' });
+    await back.click();
+    await expect(back).toBeHidden();
+  }
+
+  /** Sends a request, and leaves its story. */
+  async send(address: string): Promise<void> {
     await this.view.getByRole('button', { name: `Send a request to ${address}`, exact: true }).click();
-    await this.#swarm.advance(seconds);
+    await this.stopFollowing();
   }
 }
 
@@ -155,50 +173,80 @@ test('it opens with a background request, and a request that the user sends then
   await swarm.advance(1);
   const network = await Network.open(swarm);
   await expect(network.view.getByRole('tab', { name: depths[0] })).toHaveAttribute('aria-selected', 'true');
-  await expect(network.outcome).toContainText(/^web\.\d on node\d answered\./);
+  await expect(network.title).toContainText(/from outside, answered by web\.\d/);
   await expect(network.view.getByRole('button', { name: 'Background traffic' })).toBeVisible();
 
   await network.view.getByRole('button', { name: 'to node1:80', exact: true }).click();
   await swarm.page.getByRole('menuitemradio', { name: 'node4' }).click();
-  await expect(network.view.getByRole('button', { name: 'Resume time' })).toBeVisible();
-  await swarm.advance(0.1);
-  await expect(network.outcome).toContainText('node4 received the request on port 80');
-  const sentence = (await network.outcome.textContent())!;
-  await expect(network.view.locator('button[aria-current="true"]')).toContainText(/^web\.\d/.exec(sentence)![0]);
+  await network.stopFollowing();
+  await expect(swarm.caption).toContainText('node4 received the request on port 80');
+  const sentence = (await network.title.textContent())!;
+  await expect(network.view.locator('button[aria-current="true"]')).toContainText(/web\.\d/.exec(sentence)![0]);
   await swarm.advance(10);
-  await expect(network.outcome).toHaveText(sentence);
+  await expect(network.title).toHaveText(sentence);
 
   await network.depth('VIP, DNS, VXLAN');
   await expect(network.steps).toContainText(/DNS.*172\.18\.0\.2:80.*Load balancer.*(VXLAN|Local bridge)/);
-  await network.steps.getByRole('button', { name: /Task$/ }).click();
-  await expect(network.steps).toContainText('SNAT');
-  await network.steps.getByRole('button', { name: 'Load balancer' }).click();
-  await network.steps.getByRole('button', { name: /^Hops/ }).click();
-  await expect(network.details).toContainText('Marked for its service');
 });
 
-test('a packet is wrapped on one host, crosses the wire and is unwrapped on the other', async ({ swarm }) => {
+test('each depth shows the step of a followed request, and nothing later', async ({ swarm }) => {
   await reach(swarm, MOMENTS['vxlan-encrypted']);
-  const { steps } = new Network(swarm);
+  const network = new Network(swarm);
+  const { steps } = network;
   const outer = steps.locator('[data-packet=outer]');
   await expect(outer).toContainText(/192\.168\.99\.101.*192\.168\.99\.102.*ESP.*UDP 4789, VNI 4097.*10\.0\.1\.\d+:80/);
-  await resizeStage(swarm.page, { width: 1366, height: 243 });
-  let right = 0;
-  for (const name of [/Wrap$/, /VXLAN tunnel$/, /Unwrap$/]) {
-    await steps.getByRole('button', { name }).click();
-    await expectCleanLayout(steps, String(name));
-    const { x, width } = (await outer.boundingBox())!;
-    expect(x).toBeGreaterThan(right);
-    right = x + width;
+  await swarm.page.getByRole('button', { name: 'Follow this request' }).click();
+  await network.step(2);
+  await expect(steps.locator('[aria-current=step]')).toContainText('Load balancer');
+  await expect(outer).toHaveCount(0);
+  await network.depth('Hop table');
+  await expect(network.table.locator('[data-in-step]').filter({ hasText: 'IPVS chooses api.1' })).toBeVisible();
+  await expect(network.hops.filter({ hasText: 'DNS lookup' })).not.toHaveAttribute('data-in-step');
+  await expect(network.table).not.toContainText('VXLAN');
+
+  await network.step(4);
+  await network.depth('VIP, DNS, VXLAN');
+  await expect(network.title).toContainText('api.1 → app.1');
+  await expect(outer).toContainText(/192\.168\.99\.102.*192\.168\.99\.101/);
+  await network.depth('Client, node, task');
+  await expect(network.view.locator('[data-followed-packet]')).toContainText(/api\.1 → app\.1.*on back/);
+});
+
+test('a followed packet is wrapped on one host, crosses the wire and is unwrapped on the other @long', async ({
+  swarm,
+}) => {
+  const { page } = swarm;
+  await reach(swarm, MOMENTS['vxlan-encrypted']);
+  const network = new Network(swarm);
+  await page.getByRole('button', { name: 'Follow this request' }).click();
+  await network.step(3);
+  const chapter = swarm.timeBar.getByRole('list', { name: 'Steps' }).getByRole('listitem').nth(2);
+  await swarm.painted();
+  const { x, y, width, height } = (await chapter.boundingBox())!;
+  await page.mouse.move(x - 20, y + height / 2);
+  await page.mouse.down();
+  for (const [place, share] of Object.entries({ near: 0.1, wire: 0.5, far: 0.9 })) {
+    await page.mouse.move(x + width * share, y + height / 2);
+    await expect(network.steps.locator(`[data-place=${place}] [data-packet=outer]`)).toBeVisible();
+    await expectCleanLayout(network.steps, place);
   }
+});
+
+test('a request that is typed in paused time is shown too @long', async ({ swarm }) => {
+  await swarm.open('./?paused');
+  const network = await Network.open(swarm);
+  await network.depth('Hop table');
+  await swarm.terminal('node1').enter('curl -sI node3');
+  await expect(network.title).toContainText('node3:80 from node1, answered by web');
+  await expect(network.table).toContainText('Arrives at node3');
 });
 
 test('a request to a dead node fails, says why, and leads to its causes @long', async ({ swarm }) => {
   await swarm.open();
   const network = await Network.open(swarm);
   await swarm.page.evaluate(() => window.swarmscope.fault('power-off', 'node4'));
-  await network.send('node4:80', 9);
-  await expect(network.outcome).toHaveText('The request failed. node4 is powered off.');
+  await network.send('node4:80');
+  await expect(network.title).toHaveText('node4:80 from outside, failed (node unreachable)');
   await expect(network.view.getByRole('img', { name: 'The request stopped here' })).toBeVisible();
   await network.view.getByRole('button', { name: 'Why?' }).click();
   await expect(swarm.inspector).toContainText('Why did this request fail?');
@@ -215,11 +263,11 @@ test('a request to a dead task is answered late, and the lost attempt is drawn @
   await swarm.page.getByRole('menuitemradio', { name: 'Off' }).click();
   const network = await Network.open(swarm);
   await swarm.run('node1', 'curl -s localhost:81');
-  await expect(network.outcome).toContainText(/two\.\d on node\d answered/);
-  const next = (await network.outcome.innerText()).includes('node4') ? 'node5' : 'node4';
+  await expect(swarm.caption).toContainText(/two\.\d on node\d answered/);
+  const next = (await swarm.caption.innerText()).includes('node4') ? 'node5' : 'node4';
   await swarm.page.evaluate((node) => window.swarmscope.fault('power-off', node), next);
   expect((await swarm.run('node1', 'curl -s localhost:81')).exit).toBe(0);
-  await expect(network.outcome).toContainText(/answered\. node1 first chose two\.\d on node\d, which was unreachable/);
+  await expect(network.title).toContainText(/answered by two\.\d/);
   await expect(network.view.getByRole('img', { name: 'An earlier attempt was lost here' })).toBeVisible();
 });
 
@@ -229,14 +277,14 @@ test('a name on another network is not found, and the view says why @long', asyn
   const { machine } = (await swarm.desiredTasks('vote'))[0]!;
   const inside = 'docker exec $(docker ps -q -f name=vote | head -1)';
   expect((await swarm.run(machine!, `${inside} curl -s -m 3 db:5432`)).exit).toBe(6);
-  await expect(network.outcome).toContainText(/db is on backend, but vote\.\d is on frontend\./);
+  await swarm.page.getByRole('button', { name: 'Follow this request' }).click();
+  await expect(swarm.caption).toContainText(/db is on backend, but vote\.\d is on frontend\./);
   await network.depth('Hop table');
   await expect(network.details).toContainText('nslookup db 127.0.0.11');
   await swarm.run(machine!, `${inside} curl -s -m 3 redis:6379`);
   await expect(network.hops.filter({ hasText: 'IPVS chooses' })).toContainText('redis.1');
   await network.depth('VIP, DNS, VXLAN');
-  await network.steps.getByRole('button', { name: 'DNS' }).click();
-  await expect(network.steps).toContainText('resolves a service name to its virtual IP');
+  await expect(network.steps).toContainText(/DNSredis(10\.[\d.]+)Virtual IP \(VIP\)\1/);
 });
 
 test("with 4789/udp blocked, only requests to that node's tasks time out @long", async ({ swarm }) => {
@@ -247,7 +295,7 @@ test("with 4789/udp blocked, only requests to that node's tasks time out @long",
   await page.evaluate(() => window.swarmscope.time.pause());
   await swarm.advance(1);
   const network = await Network.open(swarm);
-  await expect(network.outcome).toContainText('Every node accepts port 80 for web.');
+  await expect(network.title).toContainText('Every node accepts port 80 for web.');
   const tasks = await swarm.desiredTasks('web');
   const victim = tasks.find(({ machine }) => machine !== 'node1')!.machine!;
   const remote = tasks.filter(({ machine }) => machine === victim).length;
@@ -257,7 +305,12 @@ test("with 4789/udp blocked, only requests to that node's tasks time out @long",
   const requests = page.getByRole('menuitemradio');
   await expect(requests.filter({ hasText: 'answered by' })).toHaveCount(6 - remote);
   await requests.filter({ hasText: 'failed' }).first().click();
-  await expect(network.outcome).toContainText(`A firewall blocks port 4789/udp on ${victim}.`);
+  await network.step(3);
+  await expect(swarm.caption).toContainText(`A firewall blocks port 4789/udp on ${victim}.`);
+  await network.view.getByRole('button', { name: /^Request at/ }).click();
+  await expect(requests, 'the picker still lists the later requests').toHaveCount(6);
+  await page.keyboard.press('Escape');
+  await network.stopFollowing();
   await network.depth('Hop table');
   await expect(network.hops.filter({ hasText: 'Retransmitted' })).toHaveCount(2);
   await expect(network.table.getByRole('cell', { name: victim, exact: true })).toHaveCount(0);
@@ -276,7 +329,7 @@ test("with 4789/udp blocked, only requests to that node's tasks time out @long",
   }
 });
 
-test('the hop table steps by keyboard, plays, and can be copied @long', async ({ swarm }) => {
+test('the hop table is read by keyboard, and can be copied @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   const network = await Network.open(swarm);
@@ -296,11 +349,6 @@ test('the hop table steps by keyboard, plays, and can be copied @long', async ({
   expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(
     /^localhost:80 from node1, answered by web\.\d\n/,
   );
-
-  await page.getByRole('button', { name: 'Play hops' }).click();
-  await expect(network.details).toContainText(/Hop [3-9] of/);
-  await network.details.getByRole('button', { name: 'Stop', exact: true }).click();
-  await expect(page.getByRole('button', { name: 'Play', exact: true }), 'time is paused again').toBeVisible();
 });
 
 test("an example shows that host mode keeps the client's address and ingress does not @long", async ({ swarm }) => {
@@ -316,10 +364,10 @@ test("an example shows that host mode keeps the client's address and ingress doe
   await run(1, 20);
   await run(2, 20);
   await run(3, 2);
-  await expect(network.outcome).toContainText('port 8080');
+  await expect(network.title).toContainText(':8080');
   await expect(network.hops.filter({ hasText: 'SNAT' })).toHaveCount(2);
   await run(4, 2);
-  await expect(network.outcome).toContainText('Port 8081 of node1 leads straight to that container');
+  await expect(swarm.caption).toContainText('Port 8081 of node1 leads straight to that container');
   await expect(network.hops.filter({ hasText: /SNAT|vxlan0/ })).toHaveCount(0);
   await expect(network.view.getByRole('region', { name: 'Example' })).toContainText('Host mode keeps it');
 });
@@ -397,7 +445,7 @@ for (const start of ['first-swarm', 'microservices', 'real stacks'])
     await swarm.open(start === 'real stacks' ? './' : `./?start=${start}`);
     if (start === 'real stacks') await deployRealStacks(swarm);
     const network = await Network.open(swarm);
-    await network.send(start === 'real stacks' ? 'node1:8080' : 'node1:80', 0.5);
+    await network.send(start === 'real stacks' ? 'node1:8080' : 'node1:80');
     for (const { mayScroll, ...size } of lowStages) {
       const name = await resizeStage(page, size);
       await network.depth('Client, node, task');
@@ -452,12 +500,18 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await swarm.open();
       const network = await Network.open(swarm);
       await swarm.page.evaluate(() => window.swarmscope.fault('power-off', 'node4'));
-      await network.send('node4:80', 9);
+      await network.send('node4:80');
       expect(await seriousFindings(swarm), 'a failed request').toEqual([]);
-      await network.send('node1:80', 9);
+      await network.send('node1:80');
       for (const depth of depths) {
         await network.depth(depth);
         expect(await seriousFindings(swarm), depth).toEqual([]);
+      }
+      await network.view.getByRole('button', { name: 'Send a request', exact: true }).click();
+      await network.step(3);
+      for (const depth of depths) {
+        await network.depth(depth);
+        expect(await seriousFindings(swarm), `${depth}, followed`).toEqual([]);
       }
     });
   });

@@ -56,6 +56,18 @@ test('failures stand where they were sent, and a click opens the request', async
   await expect.poll(async () => (await swarm.snapshot()).now).toBeLessThan(timedOutAt - 2e6);
 });
 
+test("the request inspector follows a client's failed request in the current view @long", async ({ swarm }) => {
+  await swarm.open('./?paused&view=network');
+  await swarm.advance(20);
+  await kill(swarm);
+  await swarm.advance(60);
+  await expect.poll(() => failures(swarm)).not.toEqual([]);
+  await strip(swarm).click({ position: { x: (await failures(swarm))[0], y: 8 } });
+  await swarm.inspector.getByRole('button', { name: 'Follow this request' }).click();
+  await expect(swarm.stage.locator('[data-followed-packet=drop]')).toContainText('node5');
+  await expect(swarm.view('Network')).toHaveAttribute('aria-selected', 'true');
+});
+
 test('failures outlast an hour and a reload, and a branch from before them has none @long', async ({ swarm }) => {
   await swarm.open('./?paused');
   await swarm.advance(60);

@@ -14,7 +14,9 @@ test('any node serves the page, the request can be followed, and it is refused w
   await expect(browser.window.getByRole('heading', { name: 'Welcome to nginx!' })).toBeVisible();
   await expect(browser.answer).toContainText(/200 · web\.\d, container [0-9a-f]{12} on node\d · [\d.]+ ms/);
   await browser.answer.getByRole('button', { name: 'Follow the request' }).click();
-  await expect(swarm.page.getByRole('status', { name: 'Outcome of the request' })).toContainText('node2 received');
+  await expect(swarm.timeBar.getByRole('list', { name: 'Steps' })).toContainText('node2');
+  await expect(swarm.view('Overview')).toHaveAttribute('aria-selected', 'true');
+  await swarm.page.getByRole('button', { name: 'Back to now' }).first().click();
 
   await run(swarm.page, 'docker service rm web');
   await swarm.advance(5);

@@ -1,4 +1,4 @@
-/** In the Raft, Application and Network views, a moment has one picture however it was reached. */
+/** In the Raft and Application views, a moment has one picture however it was reached. */
 import { expect } from '@playwright/test';
 import { test } from './support/swarm-page.ts';
 
@@ -9,7 +9,7 @@ test('advancing, rewinding and opening a link give equal marks and an equal char
   const rows = page.getByRole('region', { name: 'Message sequence chart' }).getByRole('listitem');
   const pictures = async (): Promise<string[][]> => {
     const seen: string[][] = [];
-    for (const view of ['Raft', 'Application', 'Network'] as const) {
+    for (const view of ['Raft', 'Application'] as const) {
       await swarm.view(view).click();
       await swarm.painted();
       await expect(marks.first()).toBeVisible();

@@ -184,10 +184,13 @@ export const MOMENTS = {
   'voting-app-network': votingApp({ click: 'Network', role: 'tab' }),
   'voting-app-scheduler': votingApp({ click: 'Scheduler', role: 'tab' }),
 
-  'vxlan-wrap': vxlan(...call('node2'), { click: '4 Wrap' }),
-  'vxlan-unwrap': vxlan(...call('node2'), { click: 'Unwrap' }),
   'vxlan-routing-mesh': {
-    ...vxlan({ click: 'Send a request to node2:80' }, { advance: 1 }, { click: 'VIP, DNS, VXLAN', role: 'tab' }),
+    ...vxlan(
+      { click: 'Send a request to node2:80' },
+      { click: 'Back to now' },
+      { advance: 1 },
+      { click: 'VIP, DNS, VXLAN', role: 'tab' },
+    ),
     start: 'first-swarm',
   },
   'vxlan-low': { ...vxlan(...call('node2'), { click: 'More room for the terminal' }), window: [1024, 650] },

@@ -3,7 +3,6 @@ import { expect, test } from 'vitest';
 import { ambientOrder } from '../../../protocol/network-call.ts';
 import { hopFrame, trafficFrame } from '../../../ui/views/application/traffic-dots.ts';
 import { startOfStep, stepAt } from '../../../ui/views/canvas/stepping.ts';
-import { outcomeAt, packetFrame } from '../../../ui/views/network/packet-frame.ts';
 import { recentFailure } from '../../../ui/views/network/unread-failure.ts';
 import { chartedMessages, raftMessages } from '../../../ui/views/raft/kept-messages.ts';
 import { ringFrame } from '../../../ui/views/raft/ring-frame.ts';
@@ -134,18 +133,14 @@ test('a walk takes its step and its dot from the time', () => {
   expect(xOf({ kind: 'handover' })).toBeCloseTo(750);
 });
 
-test('a request that timed out is retraced from its end, and stays for four seconds', async () => {
+test('a request that timed out stays for four seconds from its end', async () => {
   const viewer = await open(2);
   const start = viewer.snapshot.now;
   await viewer.fault({ kind: 'port-close', machine: 'node3', port: 80, protocol: 'tcp' });
   await advance(viewer, 40);
   const flow = viewer.snapshot.network.failedSample;
   await advance(viewer, 5);
-  const packets = () => packetFrame(line, outcomeAt(flow), momentOf(viewer)).sprites;
-  await look(viewer, flow.endedAt + 700_000);
-  expect(packets()).toMatchObject([{ at: { x: 500 } }]);
   await look(viewer, flow.endedAt + 3.9e6);
-  expect(packets()).toEqual([]);
   expect(recentFailure(viewer.snapshot, 1, false)).toEqual(flow);
   for (const at of [flow.endedAt + 4e6, start]) {
     await look(viewer, at);

@@ -1,37 +1,34 @@
-/** Reads from a request's hops how far its first packet came through the VXLAN tunnel. */
+/** Reads from a packet's hops how far it came through the VXLAN tunnel. */
+import type { Encapsulation, Hop, PacketHeader } from '../../../protocol/network-view.ts';
 
-import type { Route } from '../../../diagnosis/requests/route.ts';
-import type { Encapsulation, Hop } from '../../../protocol/network-view.ts';
+export const TUNNEL_PARTS = ['wrap', 'wire', 'unwrap'] as const;
 
 export interface Crossing {
   outer: Encapsulation;
-  /** The hops on the sender, on the wire and on the receiver. The packet has not reached a place that has none. */
-  wrap: Hop[];
-  wire: Hop[];
-  unwrap: Hop[];
+  inner: PacketHeader;
+  reached: (typeof TUNNEL_PARTS)[number];
   /**
-   * The first packet is `lost` on the wire, or `blocked` at its far end. After it has crossed, the wire can still drop the `reply` or a
+   * The packet is `lost` on the wire, or `blocked` at its far end. After it has crossed, the wire can still drop the `reply` or a
    * `later` packet.
    */
   loss: 'lost' | 'blocked' | 'reply' | 'later' | null;
 }
 
-export function crossingOf({ attempt, tunnel, drop }: Route): Crossing | null {
+/** `hasArrived` is for a packet whose hops behind the wire may not be recorded. */
+export function crossingOf(hops: readonly Hop[], drop: Hop | undefined, hasArrived: boolean): Crossing | null {
+  const tunnel = hops.find(({ encapsulation }) => encapsulation);
   if (!tunnel?.encapsulation) return null;
-  const rest = attempt.slice(attempt.indexOf(tunnel));
-  const devices = rest.filter(({ room }) => room === 'vxlan' || room === 'bridge');
-  const unwrap = devices.filter(({ machine }) => machine !== tunnel.machine);
+  const rest = hops.slice(hops.indexOf(tunnel));
+  const hasCrossed = hasArrived || rest.some(({ room, machine }) => room !== 'wire' && machine !== tunnel.machine);
   return {
     outer: tunnel.encapsulation,
-    wrap: devices.filter(({ machine }) => machine === tunnel.machine),
-    wire: rest.filter(({ room }) => room === 'wire'),
-    unwrap,
-    loss: drop?.hop.room === 'wire' && drop.hop.encapsulation ? lossAt(drop.hop, unwrap.length > 0) : null,
+    inner: tunnel.after,
+    reached: hasCrossed ? 'unwrap' : rest.some(({ room }) => room === 'wire') ? 'wire' : 'wrap',
+    loss: drop?.room === 'wire' && drop.encapsulation ? lossAt(drop, hasCrossed) : null,
   };
 }
 
 function lossAt({ way, reason }: Hop, hasCrossed: boolean): Crossing['loss'] {
-  if (way === 'back') return 'reply';
-  if (hasCrossed) return 'later';
+  if (hasCrossed) return way === 'back' ? 'reply' : 'later';
   return reason === 'port closed' || reason === 'not decrypted' || reason === 'network not here' ? 'blocked' : 'lost';
 }

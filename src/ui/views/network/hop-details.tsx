@@ -17,11 +17,11 @@ interface Props {
   snapshot: Snapshot;
   route: Route;
   index: number;
-  /** A sample of the background traffic has no events, and so no chain of causes. */
-  isSample: boolean;
+  /** The page has no events of background traffic, a copy or a story's replay, and so no chain of causes. */
+  hasEvents: boolean;
 }
 
-export function HopDetails({ snapshot, route, index, isSample }: Props): JSX.Element | null {
+export function HopDetails({ snapshot, route, index, hasEvents }: Props): JSX.Element | null {
   const { flow } = route;
   const hop = flow.hops[index];
   if (!hop) return null;
@@ -51,7 +51,7 @@ export function HopDetails({ snapshot, route, index, isSample }: Props): JSX.Ele
       {inspectCommands(flow, hop, snapshot.network?.overlays ?? []).map((command) => (
         <CopyableCommand key={command} command={command} />
       ))}
-      {!isSample && (
+      {hasEvents && (
         <Button size="small" className="self-start" onClick={() => useCluster.getState().select(`event:${hop.event}`)}>
           {t`Why did this hop happen?`}
         </Button>

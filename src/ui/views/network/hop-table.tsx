@@ -1,88 +1,96 @@
 /** The third depth: every hop of the request in a table, with the packet's headers and the details of the current hop beside it. */
 import { t } from '@lingui/core/macro';
-import { ChevronLeft, ChevronRight, Copy, Play, Square } from 'lucide-react';
-import { type JSX, type KeyboardEvent, memo, useEffect, useRef, useState } from 'react';
+import { Copy } from 'lucide-react';
+import { type JSX, type KeyboardEvent, memo, type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
 import { nodeName, stageName, targetName } from '../../../diagnosis/requests/names.ts';
 import type { Route } from '../../../diagnosis/requests/route.ts';
-import { hasEnded } from '../../../diagnosis/requests/route.ts';
 import type { FlowView, Hop } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { stepToNextEvent } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { copyText } from '../../components/copy-text.ts';
+import type { Followed } from '../../state/followed.ts';
+import { StepAddresses } from '../canvas/request/step-addresses.tsx';
 import { HopDetails } from './hop-details.tsx';
 import { changeText, elapsedText, hopTableText, hopTitle, placeOf, ruleText } from './hop-text.ts';
-import { shownHop, useNetworkView } from './shown-request.ts';
 
-/** Other events may lie between two hops of one packet. */
-const MAX_EVENTS_PER_HOP = 200;
+interface Props {
+  snapshot: Snapshot;
+  route: Route;
+  followed: Followed | null;
+  hasEvents: boolean;
+}
 
-export function HopTable(props: { snapshot: Snapshot; route: Route; isSample: boolean }): JSX.Element {
-  const { snapshot, route, isSample } = props;
+export function HopTable({ snapshot, route, followed, hasEvents }: Props): JSX.Element {
   const { flow } = route;
-  const index = useNetworkView((state) => shownHop(flow, state.hop));
+  const subject = `${flow.id} ${flow.openedAt} ${followed?.index}`;
+  const [chosen, choose] = useState({ subject: '', index: 0 });
+  const onChoose = useCallback((index: number) => choose({ subject, index }), [subject]);
+  const marked = flow.hops.filter((hop) => followed?.step.hops.some(({ step }) => step === hop.step));
+  const opening = mostInformative(followed && followed.step.kind !== 'recap' ? marked : flow.hops);
+  const wanted = chosen.subject === subject ? chosen.index : opening ? flow.hops.indexOf(opening) : Infinity;
+  const index = Math.max(0, Math.min(flow.hops.length - 1, wanted));
+  const isPartial =
+    followed?.exchange.reused && flow.hops.every(({ room, result }) => room === 'wire' || result !== 'passed');
   return (
     <div className="flex min-h-0 flex-1 flex-col border-t border-line @max-[760px]:flex-none @min-[760px]:flex-row">
-      <Rows flow={flow} current={index} />
+      <Rows {...{ flow, marked }} current={index} onChoose={onChoose}>
+        {isPartial && (
+          <p className="px-4 py-2 text-body text-t2">{t`This connection was opened earlier, so its hops inside the nodes were not recorded.`}</p>
+        )}
+      </Rows>
       <section
         aria-label={t`Current hop`}
         className="flex min-h-0 flex-none flex-col border-line bg-chrome @max-[760px]:border-t @min-[760px]:w-[340px] @min-[760px]:border-l @min-[1200px]:w-[420px]"
       >
-        <Stepper snapshot={snapshot} flow={flow} index={index} />
-        <HopDetails snapshot={snapshot} route={route} index={index} isSample={isSample} />
+        {followed && flow.hops.length === 0 ? (
+          <div className="overflow-y-auto px-3 py-2">
+            <StepAddresses step={followed.step} />
+          </div>
+        ) : (
+          <>
+            <DetailsHeading key={`${subject} ${index}`} {...{ snapshot, flow, index }} />
+            <HopDetails {...{ snapshot, route, index, hasEvents }} />
+          </>
+        )}
       </section>
     </div>
   );
 }
 
-/** Moves one hop. Past the newest hop of a request in flight, time advances until there is another. */
-async function step(flow: FlowView, index: number): Promise<void> {
-  useNetworkView.getState().showHop(flow, index);
-  if (index < flow.hops.length || hasEnded(flow)) return;
-  for (let count = 0; count < MAX_EVENTS_PER_HOP; count++) {
-    const event = await stepToNextEvent();
-    if (event === null) return;
-    if (!event.objects.includes(`flow:${flow.id}`)) continue;
-    if (event.kind === 'packet.hop') useNetworkView.setState({ hop: { flow: flow.id, index } });
-    return;
-  }
-}
+const mostInformative = (hops: readonly Hop[]): Hop | undefined =>
+  hops.find(({ result }) => result === 'dropped') ??
+  hops.find(({ room, encapsulation }) => room === 'wire' && encapsulation) ??
+  hops.find(({ room }) => room === 'ipvs') ??
+  hops.find(({ result }) => result === 'delivered');
 
-function Stepper({ snapshot, flow, index }: { snapshot: Snapshot; flow: FlowView; index: number }) {
-  const isReplaying = useNetworkView((state) => state.replaying !== null);
-  const [copied, setCopied] = useState({ flow: 0, index: 0, message: '' });
-  const { replay, stopReplay } = useNetworkView.getState();
-  useEffect(() => stopReplay, [stopReplay]);
+function DetailsHeading({ snapshot, flow, index }: { snapshot: Snapshot; flow: FlowView; index: number }): JSX.Element {
+  const [message, setMessage] = useState('');
   const [number, total] = [index + 1, flow.hops.length];
-  const copy = () =>
-    void copyText(hopTableText(snapshot, flow)).then((message) => setCopied({ flow: flow.id, index, message }));
+  const copy = (): void => void copyText(hopTableText(snapshot, flow)).then(setMessage);
   return (
-    <div className="flex flex-none flex-wrap items-center gap-1 px-2 pt-1">
-      <Button
-        variant="quiet"
-        icon={ChevronLeft}
-        aria-label={t`Previous hop`}
-        onClick={() => void step(flow, index - 1)}
-      />
+    <div className="flex flex-none items-center gap-1 px-3 pt-1">
       <span className="text-small whitespace-nowrap">{t`Hop ${number} of ${total}`}</span>
-      <Button variant="quiet" icon={ChevronRight} aria-label={t`Next hop`} onClick={() => void step(flow, index + 1)} />
       <span role="status" className="ml-auto text-caption text-t2">
-        {copied.flow === flow.id && copied.index === index && copied.message}
+        {message}
       </span>
-      <Button
-        size="small"
-        icon={isReplaying ? Square : Play}
-        onClick={() => (isReplaying ? stopReplay() : replay(flow))}
-      >
-        {isReplaying ? t`Stop` : t`Play hops`}
-      </Button>
-      <Button variant="quiet" icon={Copy} aria-label={t`Copy the hop table as text`} onClick={copy} />
+      <Button variant="quiet" size="small" icon={Copy} aria-label={t`Copy the hop table as text`} onClick={copy} />
     </div>
   );
 }
 
-const Rows = memo(function Rows({ flow, current }: { flow: FlowView; current: number }) {
+interface RowsProps {
+  flow: FlowView;
+  /** The hops of the story's current step. */
+  marked: readonly Hop[];
+  /** The index of the hop whose details are shown. */
+  current: number;
+  onChoose(index: number): void;
+  children: ReactNode;
+}
+
+function Rows({ flow, marked, current, onChoose, children }: RowsProps): JSX.Element {
   const region = useRef<HTMLElement>(null);
+  const rowCount = useRef(0);
   const target = targetName(flow);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the current row is found in the DOM, and changes with these.
   useEffect(() => {
@@ -90,12 +98,15 @@ const Rows = memo(function Rows({ flow, current }: { flow: FlowView; current: nu
     const scroller = region.current;
     const row = scroller?.querySelector<HTMLElement>('[aria-current]');
     if (!scroller || !row) return;
+    const hasNewRows = rowCount.current !== flow.hops.length;
+    rowCount.current = flow.hops.length;
     const header = scroller.querySelector('thead')?.offsetHeight ?? 0;
     const isVisible =
       row.offsetTop - header >= scroller.scrollTop &&
       row.offsetTop + row.offsetHeight <= scroller.scrollTop + scroller.clientHeight;
-    if (!isVisible) scroller.scrollTop = row.offsetTop - (scroller.clientHeight + header - row.offsetHeight) / 2;
-  }, [current, flow.id]);
+    if (!isVisible || hasNewRows)
+      scroller.scrollTop = row.offsetTop - (scroller.clientHeight + header - row.offsetHeight) / 2;
+  }, [current, flow.id, flow.hops.length]);
   const onKeyDown = (event: KeyboardEvent) => {
     const moves: Record<string, number> = {
       ArrowDown: current + 1,
@@ -108,7 +119,7 @@ const Rows = memo(function Rows({ flow, current }: { flow: FlowView; current: nu
     const to = moves[event.key];
     if (to === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
-    useNetworkView.getState().showHop(flow, to);
+    onChoose(to);
   };
   const heading = 'py-1 pr-3 font-normal';
   return (
@@ -137,30 +148,44 @@ const Rows = memo(function Rows({ flow, current }: { flow: FlowView; current: nu
         </thead>
         <tbody>
           {flow.hops.map((hop, index) => (
-            <Row key={hop.step} flow={flow} hop={hop} index={index} isCurrent={index === current} />
+            <Row
+              key={hop.step}
+              {...{ flow, hop, index, onChoose }}
+              isMarked={marked.includes(hop)}
+              isCurrent={index === current}
+            />
           ))}
         </tbody>
       </table>
+      {children}
     </section>
   );
-});
+}
 
-function Row({ flow, hop, index, isCurrent }: { flow: FlowView; hop: Hop; index: number; isCurrent: boolean }) {
+interface RowProps extends Pick<RowsProps, 'flow' | 'onChoose'> {
+  hop: Hop;
+  index: number;
+  isCurrent: boolean;
+  isMarked: boolean;
+}
+
+const Row = memo(function Row({ flow, hop, index, isCurrent, isMarked, onChoose }: RowProps): JSX.Element {
   const before = flow.hops[index - 1];
   const place = placeOf(flow, hop);
   const startsGroup = !before || placeOf(flow, before).machine !== place.machine || before.way !== hop.way;
   const look = isCurrent
     ? 'bg-inverse font-semibold text-on-inverse'
-    : `hover:bg-raise ${hop.result === 'dropped' ? 'font-semibold text-danger' : hop.way === 'back' ? 'text-t2' : ''}`;
+    : `${isMarked ? 'bg-accent-soft' : 'hover:bg-raise'} ${hop.result === 'dropped' ? 'font-semibold text-danger' : hop.way === 'back' ? 'text-t2' : ''}`;
   const cell = 'py-[3px] pr-3';
   const direction = hop.way === 'back' ? t`reply` : t`request`;
   return (
     <tr
+      data-in-step={isMarked || undefined}
       aria-current={isCurrent ? 'step' : undefined}
       className={`cursor-pointer border-t align-top ${startsGroup ? 'border-line2' : 'border-line'} ${look}`}
-      onClick={() => useNetworkView.getState().showHop(flow, index)}
+      onClick={() => onChoose(index)}
     >
-      <td className={`${cell} pl-4 whitespace-nowrap`}>
+      <td className={`${cell} pl-4 whitespace-nowrap ${isMarked ? 'shadow-[inset_5px_0_var(--accent)]' : ''}`}>
         {index + 1}{' '}
         <span role="img" aria-label={direction} data-hint={direction}>
           {hop.way === 'back' ? '←' : '→'}
@@ -174,4 +199,4 @@ function Row({ flow, hop, index, isCurrent }: { flow: FlowView; hop: Hop; index:
       <td className={`${cell} @max-[1700px]:hidden`}>{ruleText(hop)}</td>
     </tr>
   );
-}
+});

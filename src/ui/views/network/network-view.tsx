@@ -1,13 +1,15 @@
-/** The Network view: one real request at three depths, with the controls to send another. */
+/** The Network view: the followed or else the latest request at three depths, with the controls to send another. */
 
 import { t } from '@lingui/core/macro';
 import { Network, Play } from 'lucide-react';
 import { type JSX, type ReactNode, useEffect, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { isOutdated, type Route, routeOf } from '../../../diagnosis/requests/route.ts';
+import { isOutdated, routeOf } from '../../../diagnosis/requests/route.ts';
 import type { FlowView } from '../../../protocol/network-view.ts';
+import { LOOKUP_FLOW } from '../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { typingHost } from '../../actions/actions.ts';
+import { useCanFollow } from '../../actions/follow-request.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { TabList } from '../../components/tabs.tsx';
@@ -17,22 +19,25 @@ import { isMoving, useCluster } from '../../state/cluster-store.ts';
 import { useComparison } from '../../state/comparison.ts';
 import { useDock } from '../../state/dock.ts';
 import { filterSnapshot, useFilter } from '../../state/filter.ts';
+import { type Followed, followedAt, useFollowed } from '../../state/followed.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { isComparisonFrame } from '../../state/is-comparison-frame.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
-import { send } from '../../state/worker-client.ts';
 import { useAskedService } from '../canvas/asked-service.ts';
 import { isCompactView } from '../canvas/compact-view.ts';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import { useElementSize } from '../canvas/element-size.ts';
-import { type PublishedPort, publishedPorts } from '../canvas/request/published-ports.ts';
-import { type RouteText, routeText } from '../canvas/request/route-text.ts';
+import { publishedPorts } from '../canvas/request/published-ports.ts';
+import { outcomeText, requestTitle } from '../canvas/request/route-text.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
 import { ExampleBar } from './example-bar.tsx';
+import { followedModel } from './followed-model.ts';
+import { followedRoute } from './followed-route.ts';
 import { HopTable } from './hop-table.tsx';
 import { invitation } from './invitation.ts';
 import { NetworksTable } from './networks-table.tsx';
 import { PacketPicture } from './packet-picture.tsx';
+import { PacketTitle } from './packet-title.tsx';
 import { ExamplesMenu, RequestPicker, SendControls } from './request-controls.tsx';
 import { RouteDiagram } from './route-diagram.tsx';
 import { routeModel } from './route-model.ts';
@@ -44,8 +49,8 @@ const PUBLISH_COMMAND = 'docker service create --name hello --replicas 3 -p 8080
 /** From this height on, the second depth has space for both the steps and the table of networks. */
 const TALL = 480;
 const NARROW = 440;
-/** Above a lesson's text, a narrow view keeps this much for the Send button, the outcome and the task at the path's end. */
-const AROUND_PATH = 184;
+/** Above a lesson's text, a narrow view keeps this much for the Send button, the title and the task at the path's end. */
+const AROUND_PATH = 150;
 
 export default function NetworkView(): JSX.Element | null {
   const snapshot = useNetworkSnapshot();
@@ -54,6 +59,7 @@ export default function NetworkView(): JSX.Element | null {
 
 function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const depth = useNetworkView((state) => state.depth);
+  const followed = useShownStep();
   const picked = useNetworkView((state) => state.picked);
   const selection = useCluster((state) => state.selection);
   const filter = useFilter((state) => state.text);
@@ -75,9 +81,13 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const sample = useSample(snapshot, depth !== 'route');
   const failure = useUnreadFailure(wanted !== null);
   const isChosen = depth !== 'route' || selection?.startsWith('flow:');
-  const flow = (isChosen ? null : failure) ?? wanted ?? sample;
-  const traced = wanted && flow;
-  const route = flow && routeOf(snapshot, flow);
+  // A request that is typed in paused time runs on a copy, and so is not among the flows.
+  const typed = snapshot.typedRequest;
+  const copied = typed?.ref.copyOf !== undefined && typed.ref.flow !== LOOKUP_FLOW ? typed.flow : null;
+  const flow = copied ?? (isChosen ? null : failure) ?? wanted ?? sample;
+  const traced = followed?.story.exchanges[0]?.flow ?? copied ?? (wanted && flow);
+  const hasEvents = traced !== null && !followed && !copied;
+  const route = followed ? followedRoute(snapshot, followed) : flow && routeOf(snapshot, flow);
   const { machines, services } = filterSnapshot(snapshot, filter);
   const ports = publishedPorts(snapshot, services);
   const port =
@@ -85,7 +95,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const service = services.find(({ id }) => id === askedId) ?? services[0];
   // Unless the user asks for it, an old path would suggest that requests still go to a task that has ended.
   const isOver =
-    route !== null && traced !== null && !isChosen && picked?.id !== route.flow.id && isOutdated(snapshot, route);
+    route !== null && hasEvents && !isChosen && picked?.id !== route.flow.id && isOutdated(snapshot, route);
   const drawn = isOver ? null : route;
   const subject = isOver
     ? { service: route.service, port: route.via === 'mesh' ? route.flow.target.port : undefined }
@@ -100,13 +110,23 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
     return () => useNetworkView.getState().setDepth('route');
   }, [asked]);
 
-  // At the deeper levels, time slows while a request that the user sent passes its hops.
+  // The table of networks would hide a story that begins.
+  const followedFrom = followed?.story.ref.sentAt;
   useEffect(() => {
-    if (depth === 'route') return;
-    send({ type: 'time', watchPackets: true });
-    return () => send({ type: 'time', watchPackets: false });
-  }, [depth]);
+    if (followedFrom !== undefined) setShowsNetworks(false);
+  }, [followedFrom]);
 
+  const isFiltered = filter.trim() !== '';
+  const title = (): ReactNode => {
+    if (!route) {
+      const { lead, explanation } = invitation(snapshot, port, isFiltered, canSend);
+      return `${lead} ${explanation}`;
+    }
+    if (isOver) return `${t`The task that answered has since ended.`} ${t`The service now has these tasks.`}`;
+    if (followed && followed.step.kind !== 'recap')
+      return depth !== 'route' && <PacketTitle {...{ followed, snapshot }} />;
+    return `${requestTitle(snapshot, route.flow)}, ${outcomeText(route)}`;
+  };
   const isNarrow = size.width < NARROW;
   const isCompact = isCompactView(viewSize) && !isNarrow;
   const isTall = size.height >= TALL && size.width >= 1100;
@@ -126,15 +146,29 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
         {canSend && <ExamplesMenu isIconOnly={isNarrow} />}
         {canSend && port && <SendControls machines={machines} ports={ports} port={port} />}
       </div>
-      <Summary {...{ snapshot, route, port, canSend, isCompact, isOver }} isTraced={traced !== null}>
+      <div className="flex min-h-8 flex-none flex-wrap items-center gap-x-2 px-4 phone:px-2.5">
+        <p data-testid="shown-request" className="min-w-0 flex-1 basis-80 text-small text-t2">
+          {title()}
+        </p>
+        <ResumeButton />
+        {route?.status === 'failed' && hasEvents && (
+          <Button size="small" onClick={() => useCluster.getState().select(flowRef(route.flow))}>{t`Why?`}</Button>
+        )}
+        {!port && !isFiltered && !followed && canSend && snapshot.quorum && (
+          <Button
+            variant="primary"
+            tooltip={<span translate="no">{PUBLISH_COMMAND}</span>}
+            onClick={publishService}
+          >{t`Publish a service`}</Button>
+        )}
         {depth === 'steps' && route && !isTall && (
           <Button size="small" icon={Network} onClick={() => setShowsNetworks(!showsNetworks)}>
             {showsNetworks ? t`Show this request` : t`Show all networks`}
           </Button>
         )}
-        {route && <RequestPicker shown={traced} openedAt={route.flow.openedAt} />}
+        {route && <RequestPicker snapshot={snapshot} shown={traced} openedAt={followedFrom ?? route.flow.openedAt} />}
         {isNarrow && <FilterControl />}
-      </Summary>
+      </div>
       <ExampleBar />
       <div
         ref={body}
@@ -145,19 +179,21 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
       >
         {depth === 'route' && size.width > 0 && (
           <RouteDiagram
-            model={routeModel(snapshot, machines, drawn, subject)}
+            model={
+              followed && route
+                ? followedModel(snapshot, machines, route, followed)
+                : routeModel(snapshot, machines, drawn, subject)
+            }
             route={drawn}
-            {...{ size, canSend }}
-            pathRoom={hasLesson && traced ? viewSize.height - AROUND_PATH : undefined}
+            {...{ followed, size, canSend }}
+            pathRoom={followed || (hasLesson && traced) ? viewSize.height - AROUND_PATH : undefined}
           />
         )}
-        {hasSteps && route && (
-          <PacketPicture key={route.flow.id} snapshot={snapshot} route={route} isCompact={isCompact} />
-        )}
+        {hasSteps && route && <PacketPicture {...{ snapshot, route, followed, isCompact }} />}
         {hasNetworks && <NetworksTable machines={machines} services={services} />}
         {depth === 'hops' &&
           (route ? (
-            <HopTable snapshot={snapshot} route={route} isSample={traced === null} />
+            <HopTable {...{ snapshot, route, followed, hasEvents }} />
           ) : (
             <p className="m-auto max-w-prose px-4 text-center text-lens text-t2">
               {t`After a request, this table lists every iptables rule, bridge and tunnel that its packet passed.`}
@@ -175,11 +211,29 @@ function useNetworkSnapshot(): Snapshot | null {
   useCluster(
     useShallow(({ snapshot }) => {
       const { overlays, endpoints, balancers, flows, sample } = snapshot?.network ?? {};
-      const { machines, nodes, services, links } = snapshot ?? {};
-      return [machines, nodes, services, links, overlays, endpoints, balancers, flows, sample];
+      const { machines, nodes, services, links, typedRequest, followed } = snapshot ?? {};
+      return [
+        machines,
+        nodes,
+        services,
+        links,
+        overlays,
+        endpoints,
+        balancers,
+        flows,
+        sample,
+        typedRequest,
+        followed && snapshot,
+      ];
     }),
   );
   return useCluster.getState().snapshot;
+}
+
+/** A lookup by itself has no route to recap, so its one step stays. */
+function useShownStep(): Followed | null {
+  const followed = useFollowed();
+  return followed?.exchange.kind === 'lookup' ? followedAt(followed.story, 0) : followed;
 }
 
 /** Returns the latest sample of the background traffic. While `isHeld` the same one stays, so that it can be studied. */
@@ -213,63 +267,12 @@ function DepthTabs({ depth }: { depth: Depth }) {
   );
 }
 
-interface SummaryProps {
-  snapshot: Snapshot;
-  route: Route | null;
-  port: PublishedPort | undefined;
-  canSend: boolean;
-  isTraced: boolean;
-  isOver: boolean;
-  isCompact: boolean;
-  children: ReactNode;
-}
-
-function Summary({ snapshot, route, port, canSend, isTraced, isOver, isCompact, children }: SummaryProps) {
-  const { isWaiting, error } = useSender();
+/** A request that is not followed waits for time to pass. */
+function ResumeButton(): JSX.Element | null {
+  const isWaiting = useSender((state) => state.isWaiting);
   const isPaused = !useCluster(isMoving);
-  const isFiltered = useFilter((state) => state.text.trim() !== '');
-  const isPending = isWaiting || route?.status === 'pending';
-  const hasFailed =
-    error !== '' || ((route?.status === 'failed' || route?.flow.serverError !== undefined) && !isWaiting);
-  let text: RouteText;
-  if (error !== '') text = { lead: t`The request could not be sent.`, explanation: error };
-  else if (isWaiting && route?.status !== 'pending') text = { lead: t`The request is on its way.`, explanation: '' };
-  else if (isOver)
-    text = {
-      lead: t`The task that answered has since ended.`,
-      explanation: t`The service now has these tasks.`,
-    };
-  else text = route ? routeText(snapshot, route) : invitation(snapshot, port, isFiltered, canSend);
-  if (isPending && isPaused) text = { ...text, explanation: `${text.explanation} ${t`Time is paused.`}`.trim() };
-  return (
-    <div className="flex min-h-11 flex-none flex-wrap items-center gap-x-2 px-4 py-0.5 in-data-compact:min-h-8 in-data-compact:py-0 phone:px-2.5">
-      <p
-        role="status"
-        // Samples of the background traffic change every few seconds and would talk over everything else.
-        aria-live={isTraced ? 'polite' : 'off'}
-        aria-label={t`Outcome of the request`}
-        className={`min-w-0 flex-1 basis-80 ${isCompact ? 'text-body/4' : 'text-large leading-5 @max-[900px]:text-lens @max-[440px]:min-h-[60px]'}`}
-      >
-        <b className={hasFailed ? 'text-danger' : ''}>{text.lead}</b> {text.explanation}
-      </p>
-      {isPending && isPaused && (
-        <Button size="small" icon={Play} onClick={() => setPlaying(true)}>
-          {t`Resume time`}
-        </Button>
-      )}
-      {route?.status === 'failed' && isTraced && !isWaiting && (
-        <Button size="small" onClick={() => useCluster.getState().select(flowRef(route.flow))}>
-          {t`Why?`}
-        </Button>
-      )}
-      {!port && !isFiltered && canSend && snapshot.quorum && (
-        <Button variant="primary" tooltip={<span translate="no">{PUBLISH_COMMAND}</span>} onClick={publishService}>
-          {t`Publish a service`}
-        </Button>
-      )}
-      {children}
-    </div>
-  );
+  if (useCanFollow() || !isWaiting || !isPaused) return null;
+  return <Button size="small" icon={Play} onClick={() => setPlaying(true)}>{t`Resume time`}</Button>;
 }
 
 function publishService(): void {

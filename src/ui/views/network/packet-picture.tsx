@@ -1,14 +1,15 @@
 /**
- * The second depth: two hosts and the wire between them. The packet is drawn at each place that it has reached, and its outer frame at the
- * shown step.
+ * The second depth: two hosts and the wire between them. The packet is drawn at each place that it has reached, and its outer frame on the
+ * wire, or where the story has taken it.
  */
 import { t } from '@lingui/core/macro';
 import { ArrowRight, X } from 'lucide-react';
-import { type CSSProperties, type JSX, type ReactNode, useState } from 'react';
-import type { FlowView } from '../../../protocol/network-view.ts';
+import { type CSSProperties, type JSX, type ReactNode, useLayoutEffect, useState } from 'react';
+import type { Route } from '../../../diagnosis/requests/route.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { type Followed, onStoryTime } from '../../state/followed.ts';
 import { machineNamed } from '../../state/rows.ts';
 import { BackendList, fitting } from '../canvas/backends/backend-list.tsx';
 import { backendsAt } from '../canvas/backends/backends.ts';
@@ -16,73 +17,69 @@ import { objectProps } from '../canvas/objects/object-props.ts';
 import { useNetworkColour } from '../canvas/request/network-colour.ts';
 import { PacketHeaders, Readability } from '../canvas/request/packet-headers.tsx';
 import { useShortNames } from '../canvas/task-names.ts';
-import { type Crossing, crossingOf } from './crossing.ts';
+import { type Crossing, TUNNEL_PARTS } from './crossing.ts';
 import { useHighlight } from './highlight.ts';
+import type { Mechanism, MechanismId } from './mechanisms.ts';
+import { mechanismAt, type PacketModel, packetModel } from './packet-model.ts';
 import './packet-picture.css';
-import type { Route } from '../../../diagnosis/requests/route.ts';
-import { failedStep, framedStep, routeSteps, type Step, type StepId, shownStep } from './route-steps.ts';
-import { useNetworkView } from './shown-request.ts';
 
 const MAX_CANDIDATES = 3;
 const MAX_ADDRESSES = 3;
 
-export function PacketPicture(props: { snapshot: Snapshot; route: Route; isCompact: boolean }): JSX.Element {
-  const { snapshot, route, isCompact } = props;
-  const { flow, entry, task, balancing } = route;
-  const [chosen, choose] = useState<StepId>();
-  const hop = useNetworkView((state) => (state.hop?.flow === flow.id ? flow.hops[state.hop.index] : undefined));
-  const crossing = crossingOf(route);
-  const colour = useNetworkColour()(crossing?.outer.network ?? '');
-  const steps = routeSteps(snapshot, route);
-  const stepOf = (id?: StepId): Step | undefined => steps.find((step) => step.id === id);
-  const shown = stepOf(chosen) ?? shownStep(steps, route, hop);
-  const failed = failedStep(steps, route);
-  const framed = crossing && framedStep(crossing, shown.id);
+interface Props {
+  snapshot: Snapshot;
+  route: Route;
+  followed: Followed | null;
+  isCompact: boolean;
+}
 
-  const button = (id: StepId, note?: string): ReactNode => {
-    const step = stepOf(id);
+export function PacketPicture({ snapshot, route, followed, isCompact }: Props): JSX.Element {
+  const { flow, entry, balancing } = route;
+  const model = packetModel(route, followed);
+  const { mechanisms, crossing, isBack, local, failed } = model;
+  const current = useCurrentMechanism(model, followed);
+  const colour = useNetworkColour()(crossing?.outer.network ?? '');
+  const upcoming = current ? model.current.slice(model.current.indexOf(current) + 1) : [];
+  const mechanismOf = (id: MechanismId): Mechanism | undefined => mechanisms.find((one) => one.id === id);
+  const framed = TUNNEL_PARTS.find((id) => id === (current ?? failed)) ?? (mechanismOf('wire') ? 'wire' : 'wrap');
+  // The caller's node stays on the left, so a reply is wrapped on the right.
+  const [nearPart, farPart] = isBack ? (['unwrap', 'wrap'] as const) : (['wrap', 'unwrap'] as const);
+  const outerAddress = (part: MechanismId): string | undefined =>
+    crossing?.outer[part === 'wrap' ? 'outerSrc' : 'outerDst'];
+  const farNode = snapshot.machines.find(({ address }) => address === outerAddress(farPart))?.name;
+  const isStopped = crossing?.loss === 'lost' || crossing?.loss === 'blocked';
+
+  const label = (id: MechanismId, note?: string): ReactNode => {
+    const mechanism = mechanismOf(id);
     return (
-      step && (
-        <StepButton
-          {...{ step, note }}
-          number={steps.indexOf(step) + 1}
-          isShown={step === shown}
-          hasFailed={step === failed}
-          onClick={() => choose(id)}
-        />
-      )
+      mechanism && <MechanismLabel {...{ mechanism, note }} isCurrent={id === current} hasFailed={id === failed} />
     );
   };
-  const packet = (id: StepId): ReactNode => {
-    const first = stepOf(id)?.hops[0];
-    // A packet is never bare on the wire, nor behind a device that has refused it.
-    const isBare = id !== 'wire' && !(id === 'unwrap' && first?.result === 'dropped');
-    return (
-      first &&
-      (id === framed || isBare) && (
-        <PacketHeaders header={first.after} outer={id === framed ? crossing?.outer : undefined} />
-      )
-    );
+  const packet = (id: MechanismId): ReactNode => {
+    if (!crossing) return local && <PacketHeaders header={local.after} before={local.before} />;
+    if (id === framed) return <PacketHeaders header={crossing.inner} outer={crossing.outer} />;
+    // A packet is never bare on the wire.
+    return id !== 'wire' && mechanismOf(id) && !upcoming.includes(id) && <PacketHeaders header={crossing.inner} />;
   };
-  const place = (id: StepId, heading: ReactNode): JSX.Element => (
-    <div className="packet-place" data-place={id} data-loss={(id === 'wire' && crossing?.loss) || undefined}>
+  const place = (side: 'near' | 'wire' | 'far' | 'local', id: MechanismId, heading: ReactNode): JSX.Element => (
+    <div className="packet-place" data-place={side} data-loss={(id === 'wire' && crossing?.loss) || undefined}>
       <div className="px-1.5">{heading}</div>
       <div className="packet-lane">
-        {id === 'wire' && <Arrow />}
+        {id === 'wire' && <Arrow isStopped={isStopped && isBack} />}
         {packet(id)}
-        {id === 'wire' && <Arrow isStopped={crossing?.loss === 'lost' || crossing?.loss === 'blocked'} />}
+        {id === 'wire' && <Arrow isStopped={isStopped && !isBack} />}
       </div>
-      <div>{button(id)}</div>
+      <div>{label(id)}</div>
     </div>
   );
-  const server = stepOf('task') && (
+  const server = mechanismOf('task') && (
     <div className="packet-place" data-place="task">
       <div />
       <div className="packet-lane">
         <Arrow />
         <TaskTile route={route} />
       </div>
-      <div>{button('task')}</div>
+      <div>{label('task')}</div>
     </div>
   );
   const client = flow.origin.kind === 'outside' ? null : flow.origin.machine;
@@ -93,18 +90,24 @@ export function PacketPicture(props: { snapshot: Snapshot; route: Route; isCompa
   return (
     <section
       aria-label={t`Steps of the request`}
+      data-back={isBack || undefined}
       className="packet-picture"
       style={{ '--overlay': colour } as CSSProperties}
     >
       <div className="packet-hosts">
         <div className="packet-host">
           <div className="packet-lookups">
-            <div data-elsewhere={(entry !== null && isElsewhere) || undefined}>
-              {button('dns', isElsewhere ? (client ? t`on ${node}` : t`on the client`) : undefined)}
+            <div data-elsewhere={(entry !== null && isElsewhere && mechanismOf('dns') !== undefined) || undefined}>
+              {label('dns', isElsewhere ? (client ? t`on ${node}` : t`on the client`) : undefined)}
             </div>
-            {button('entry')}
             <div>
-              {button('balancer')}
+              {label('entry')}
+              {followed?.exchange.reused && (
+                <p className="max-w-56 px-1.5 text-t2">{t`It was opened earlier, so there is no lookup and no new choice of a task.`}</p>
+              )}
+            </div>
+            <div>
+              {label('balancer')}
               {rows.length > 1 && (
                 <BackendList
                   {...{ rows }}
@@ -117,25 +120,22 @@ export function PacketPicture(props: { snapshot: Snapshot; route: Route; isCompa
           </div>
           {entry !== null &&
             place(
-              crossing ? 'wrap' : 'bridge',
-              <HostName name={entry} address={crossing?.outer.outerSrc ?? machineNamed(snapshot, entry)?.address} />,
+              crossing ? 'near' : 'local',
+              crossing ? nearPart : 'bridge',
+              <HostName name={entry} address={outerAddress(nearPart) ?? machineNamed(snapshot, entry)?.address} />,
             )}
           {!crossing && server}
         </div>
         {crossing && (
           <>
-            {place('wire', <WireNote crossing={crossing} />)}
+            {place('wire', 'wire', <WireNote crossing={crossing} />)}
             <div className="packet-host">
-              {place(
-                'unwrap',
-                <HostName name={crossing.unwrap[0]?.machine ?? task?.machine} address={crossing.outer.outerDst} />,
-              )}
+              {place('far', farPart, <HostName name={farNode} address={outerAddress(farPart)} />)}
               {server}
             </div>
           </>
         )}
       </div>
-      <Explanation step={shown} flow={flow} />
     </section>
   );
 }
@@ -172,39 +172,40 @@ function WireNote({ crossing: { loss, outer } }: { crossing: Crossing }): JSX.El
   return <p className="text-center font-bold text-danger">{notes[loss]}</p>;
 }
 
-interface StepProps {
-  step: Step;
-  number: number;
-  note?: string;
-  isShown: boolean;
-  hasFailed: boolean;
-  onClick(): void;
+function useCurrentMechanism(model: PacketModel, followed: Followed | null): MechanismId | undefined {
+  const [current, setCurrent] = useState<MechanismId>();
+  useLayoutEffect(() =>
+    followed ? onStoryTime((ms) => setCurrent(mechanismAt(model, followed.step, ms))) : undefined,
+  );
+  return followed ? current : undefined;
 }
 
-function StepButton({
-  step: { title, change, text },
-  number,
-  note,
-  isShown,
-  hasFailed,
-  onClick,
-}: StepProps): JSX.Element {
+interface LabelProps {
+  mechanism: Mechanism;
+  note?: string;
+  isCurrent: boolean;
+  hasFailed: boolean;
+}
+
+function MechanismLabel({ mechanism: { title, change, hint }, note, isCurrent, hasFailed }: LabelProps): JSX.Element {
   const shorten = useShortNames();
   const count = (change?.to.length ?? 0) - MAX_ADDRESSES;
   return (
-    <button
-      type="button"
-      aria-pressed={isShown}
-      data-hint={isShown ? undefined : text}
-      onClick={onClick}
-      className="block min-h-6 rounded-control px-1.5 text-left -outline-offset-2 outline-t1 hover:bg-raise aria-pressed:outline-2 phone:min-h-11"
+    <p
+      aria-current={isCurrent ? 'step' : undefined}
+      data-hint={hint}
+      className={`grid min-h-6 content-center rounded-control px-1.5 py-0.5 in-data-compact:py-0 ${isCurrent ? 'bg-accent-soft outline-2 -outline-offset-1 outline-accent' : ''}`}
     >
       <span className="flex items-center gap-1.5 text-small">
-        <b
-          className={`grid size-4 flex-none place-items-center rounded-full text-caption text-on-inverse ${hasFailed ? 'bg-danger' : 'bg-inverse'}`}
-        >
-          {hasFailed ? <X size={12} strokeWidth={3} role="img" aria-label={t`Failed`} /> : number}
-        </b>
+        {hasFailed && (
+          <X
+            size={16}
+            strokeWidth={3}
+            role="img"
+            aria-label={t`Failed`}
+            className="flex-none rounded-full bg-danger p-0.5 text-on-inverse"
+          />
+        )}
         <b>{title}</b>
         {note && <span className="text-caption text-t2">{note}</span>}
       </span>
@@ -221,7 +222,7 @@ function StepButton({
           {count > 0 && <span className="text-t2">{t`+${count} more`}</span>}
         </span>
       )}
-    </button>
+    </p>
   );
 }
 
@@ -241,28 +242,5 @@ function TaskTile({ route: { task, service } }: { route: Route }): JSX.Element |
     >
       {shorten(task.name)}
     </button>
-  );
-}
-
-function Explanation({ step: { text, hops }, flow }: { step: Step; flow: FlowView }): JSX.Element {
-  const [first = 0, last = 0] = [hops[0], hops.at(-1)].map((hop) => (hop ? flow.hops.indexOf(hop) + 1 : 0));
-  const openHops = (): void => {
-    const { showHop, setDepth } = useNetworkView.getState();
-    showHop(flow, first - 1);
-    setDepth('hops');
-  };
-  return (
-    <p className="flex min-h-6 items-center gap-2 text-body in-data-compact:text-small">
-      <span aria-live="polite">{text}</span>
-      {hops.length > 0 && (
-        <button
-          type="button"
-          onClick={openHops}
-          className="h-6 flex-none text-caption text-t2 underline underline-offset-2 hover:text-t1 phone:h-11"
-        >
-          {first === last ? t`Hop ${first}` : t`Hops ${first}–${last}`}
-        </button>
-      )}
-    </p>
   );
 }

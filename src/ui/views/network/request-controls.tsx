@@ -1,11 +1,12 @@
 /** The controls of the Network view: send a request, run an example, and pick which request is shown. */
 import { t } from '@lingui/core/macro';
 import { FlaskConical, History, Send } from 'lucide-react';
-import type { JSX } from 'react';
+import { type JSX, useEffect, useRef } from 'react';
 import { routeOf } from '../../../diagnosis/requests/route.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { FlowView } from '../../../protocol/network-view.ts';
-import type { MachineView } from '../../../protocol/snapshot.ts';
+import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
+import { followRequest, useCanFollow } from '../../actions/follow-request.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu, type MenuSection } from '../../components/menu.tsx';
 import { timeText } from '../../narration/time-text.ts';
@@ -13,7 +14,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import type { PublishedPort } from '../canvas/request/published-ports.ts';
 import { outcomeText, requestTitle } from '../canvas/request/route-text.ts';
 import { examplesFor, useExample } from './examples.ts';
-import { sendRequest, useSender } from './send-request.ts';
+import { useSender, useSendRequest } from './send-request.ts';
 import { newestFirst, useNetworkView } from './shown-request.ts';
 
 const MAX_LISTED_REQUESTS = 40;
@@ -26,6 +27,7 @@ interface SendProps {
 }
 
 export function SendControls({ machines, ports, port: { port } }: SendProps): JSX.Element | null {
+  const sendRequest = useSendRequest();
   const chosen = useSender((state) => state.node);
   const machine = machines.find(({ name }) => name === chosen) ?? machines.find(({ power }) => power) ?? machines[0];
   if (!machine) return null;
@@ -87,23 +89,34 @@ export function ExamplesMenu({ isIconOnly }: { isIconOnly: boolean }): JSX.Eleme
 }
 
 /** `shown` is null while the view shows the background traffic. */
-export function RequestPicker(props: { shown: FlowView | null; openedAt: Micros }): JSX.Element {
+export function RequestPicker(props: { snapshot: Snapshot; shown: FlowView | null; openedAt: Micros }): JSX.Element {
   const { shown, openedAt } = props;
+  const canFollow = useCanFollow();
+  // The snapshot of a story's step lacks the requests that came later.
+  const atRest = useRef(props.snapshot);
+  useEffect(() => {
+    if (!props.snapshot.followed) atRest.current = props.snapshot;
+  });
   const sections = (): MenuSection[] => {
-    const { snapshot } = useCluster.getState();
-    const { pick } = useNetworkView.getState();
-    if (!snapshot?.network) return [];
-    const sample = { label: t`Background traffic`, checked: shown === null, onAction: () => pick('sample') };
-    const requests = newestFirst(snapshot.network.flows)
+    const snapshot = props.snapshot.followed ? atRest.current : props.snapshot;
+    const { flows = [], sample } = snapshot.network ?? {};
+    const pick = (id: number | 'sample', flow: FlowView): void => {
+      useNetworkView.getState().pick(id, flows);
+      if (canFollow) void followRequest({ flow: flow.id, sentAt: flow.openedAt });
+    };
+    const background = sample
+      ? [{ label: t`Background traffic`, checked: shown === null, onAction: () => pick('sample', sample) }]
+      : [];
+    const requests = newestFirst(flows)
       .slice(0, MAX_LISTED_REQUESTS)
       .map((flow) => ({
         id: String(flow.id),
         label: `${flow.within === null ? '' : '↳ '}${requestTitle(snapshot, flow)}`,
         description: `${timeText(flow.openedAt, 1)}, ${outcomeText(routeOf(snapshot, flow))}`,
         checked: flow.id === shown?.id,
-        onAction: () => pick(flow.id),
+        onAction: () => pick(flow.id, flow),
       }));
-    return [{ selection: 'single', items: snapshot.network.sample ? [sample, ...requests] : requests }];
+    return [{ selection: 'single', items: [...background, ...requests] }];
   };
   const time = timeText(openedAt, 0);
   return (

@@ -1,27 +1,27 @@
 /** The first depth: a client, the nodes with the tasks that could answer it, and the path that one request took. */
 import { plural, t } from '@lingui/core/macro';
-import { Check, Crown, Laptop, Package, SquareTerminal, X } from 'lucide-react';
-import { type CSSProperties, type JSX, useCallback, useEffect, useRef } from 'react';
+import { Check, Crown, Globe, Laptop, Package, SquareTerminal, X } from 'lucide-react';
+import { type CSSProperties, type JSX, useEffect, useRef } from 'react';
 import { targetName } from '../../../diagnosis/requests/names.ts';
 import type { Route } from '../../../diagnosis/requests/route.ts';
-import type { Micros } from '../../../protocol/events.ts';
 import { NO_SERVICE, serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import type { Followed } from '../../state/followed.ts';
 import type { Box, Point } from '../../state/geometry.ts';
 import { CallMarks, callMarksWidth } from '../canvas/backends/backend-list.tsx';
 import { BackendStrip } from '../canvas/backends/backend-strip.tsx';
 import { latestCalls } from '../canvas/backends/calls.ts';
-import { useMarkLayer } from '../canvas/marks/mark-layer.ts';
-import type { Moment } from '../canvas/marks/sprite.ts';
+import { lengthOf, pointAlong } from '../canvas/geometry.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import { useNetworkColour } from '../canvas/request/network-colour.ts';
+import RequestLayer from '../canvas/request/request-layer.tsx';
 import { nameLines, useShortNames } from '../canvas/task-names.ts';
 import { useHighlight } from './highlight.ts';
-import { outcomeAt, packetFrame } from './packet-frame.ts';
 import { layoutRoute, lostPathOf, type NodeLayout, overlayParts, pathOf, type RouteLayout } from './route-layout.ts';
 import type { RouteModel } from './route-model.ts';
 import { DnsRecords, PathNotes } from './route-notes.tsx';
-import { sendRequest } from './send-request.ts';
+import { useSendRequest } from './send-request.ts';
+import { stepLines } from './step-lines.ts';
 
 const MAX_HEIGHT = 330;
 /** The picture is designed for this size, and magnified where there is more space. */
@@ -37,6 +37,7 @@ const HEADING_CHARACTER_WIDTH = 11;
 interface Props {
   model: RouteModel;
   route: Route | null;
+  followed: Followed | null;
   size: { width: number; height: number };
   canSend: boolean;
   /** If given, the whole path is brought into sight within this height. */
@@ -47,12 +48,14 @@ const place = ({ x, y, w, h }: Box): CSSProperties => ({ position: 'absolute', l
 const nodeHint = (node: string): string => t`Node ${node}`;
 const line = (points: readonly Point[]): string => `M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`;
 
-export function RouteDiagram({ model, route, size, canSend, pathRoom }: Props): JSX.Element {
+export function RouteDiagram({ model, route, followed, size, canSend, pathRoom }: Props): JSX.Element {
   const scale = Math.max(1, Math.min(MAX_SCALE, size.width / DESIGN.width, size.height / DESIGN.height));
   const width = size.width / scale;
   const layout = layoutRoute(model, route, width, Math.min(MAX_HEIGHT, size.height / scale), pathRoom);
-  const path = route ? pathOf(layout, route) : [];
-  const lostPath = route?.retry ? lostPathOf(layout, route.retry.lost) : [];
+  const still = followed ? null : route;
+  const path = still ? pathOf(layout, still) : [];
+  const lostPath = still?.retry ? lostPathOf(layout, still.retry.lost) : [];
+  const outside = model.story ? model.story.outside : (route || model.port !== null || !model.network) && 'client';
   const highlight = useHighlight();
   return (
     <div className="my-auto flex-none overflow-hidden" style={{ height: Math.floor(layout.height * scale) }}>
@@ -67,14 +70,14 @@ export function RouteDiagram({ model, route, size, canSend, pathRoom }: Props): 
           />
         ))}
         <Lines layout={layout} model={model} route={route} path={path} lostPath={lostPath} width={width} />
-        {route && route.status !== 'pending' && <Packet path={path} since={outcomeAt(route.flow)} />}
-        {route && layout.isColumn && pathRoom !== undefined && (
-          <InSight key={`end ${route.flow.id} ${path.length}`} y={Math.max(...path.map(({ y }) => y))} />
+        {still && layout.isColumn && pathRoom !== undefined && (
+          <InSight key={`end ${still.flow.id} ${path.length}`} y={Math.max(...path.map(({ y }) => y))} />
         )}
         <Backends layout={layout} model={model} route={route} />
         <DnsRecords layout={layout} model={model} />
-        {route && <PathNotes layout={layout} route={route} />}
-        {(route || model.port !== null || !model.network) && <Client model={model} route={route} layout={layout} />}
+        {still && <PathNotes layout={layout} route={still} />}
+        {outside === 'internet' && <Internet box={layout.client} />}
+        {outside === 'client' && <Client model={model} route={route} layout={layout} />}
         <Captions layout={layout} model={model} />
         {layout.nodes.map((node) => (
           <NodeContents
@@ -87,11 +90,29 @@ export function RouteDiagram({ model, route, size, canSend, pathRoom }: Props): 
         {lostPath.length > 0 && (
           <DropMark at={lostPath.at(-1)!} radius={10} label={t`An earlier attempt was lost here`} />
         )}
-        {route && (route.drop || route.status === 'failed') && (
+        {followed && <FollowedPacket {...{ followed, layout, width }} entry={route?.entry ?? null} />}
+        {still && (still.drop || still.status === 'failed') && (
           <DropMark at={path.at(-1)!} radius={layout.isLow ? 11 : 13} label={t`The request stopped here`} />
         )}
       </div>
     </div>
+  );
+}
+
+function FollowedPacket(props: {
+  followed: Followed;
+  layout: RouteLayout;
+  width: number;
+  entry: string | null;
+}): JSX.Element {
+  const { followed, layout, width, entry } = props;
+  const lineOf = stepLines(layout, followed, entry);
+  const way = lineOf(followed.step);
+  return (
+    <>
+      <RequestLayer followed={followed} lineOf={lineOf} size={{ width, height: layout.height }} />
+      {layout.isColumn && way.length > 0 && <InSight key={followed.index} y={pointAlong(way, lengthOf(way) / 2).y} />}
+    </>
   );
 }
 
@@ -118,11 +139,11 @@ function Backends({
   );
 }
 
-/** Scrolls the lowest point of the path into view, with the task or port that stands there. */
+/** Scrolls a point of the path into view, with the task, port or packet that stands there. */
 function InSight({ y }: { y: number }): JSX.Element {
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => void element.current?.scrollIntoView({ block: 'nearest' }), []);
-  return <div ref={element} className="absolute h-7" style={{ top: y }} />;
+  return <div ref={element} className="absolute h-16" style={{ top: y - 32 }} />;
 }
 
 function Lines(props: {
@@ -136,12 +157,15 @@ function Lines(props: {
   const { layout, model, route, path, lostPath, width } = props;
   const color = useNetworkColour()(model.network?.name ?? '');
   const open = layout.nodes.filter(({ node }) => node.port === 'open');
+  const hasOutside = !model.story || model.story.outside !== undefined;
   const stems = (isOff: boolean): string =>
     layout.nodes
       .filter(({ node }) => node.isOffOverlay === isOff)
       .flatMap(({ node, access, junction, tasks }) => [
-        ...(model.network?.isMesh && node.port === 'open' ? [[access.at(-1)!, junction]] : []),
-        ...tasks.filter(({ task }) => !task.isGone).map(({ approach }) => approach),
+        ...((model.network?.isMesh ? node.port === 'open' : model.story && model.list?.machine === node.name)
+          ? [[access.at(-1)!, junction]]
+          : []),
+        ...tasks.filter(({ task }) => !task.isGone && task.guest?.isAttached !== false).map(({ approach }) => approach),
       ])
       .map(line)
       .join('');
@@ -156,7 +180,9 @@ function Lines(props: {
       <path
         pointerEvents="stroke"
         data-hint={t`A client can reach the published port on this node`}
-        d={open.map(({ access }) => line(access)).join('')}
+        d={open
+          .map(({ access }) => line(hasOutside ? access : [open[0]!.access.at(-2)!, ...access.slice(-2)]))
+          .join('')}
         stroke="var(--line2)"
         strokeWidth="1.25"
       />
@@ -226,18 +252,6 @@ function Arrowheads({ path }: { path: readonly Point[] }) {
   return heads.map((transform) => <path key={transform} d="M2 0L-11 -8V8Z" transform={transform} fill="var(--t1)" />);
 }
 
-function Packet({ path, since }: { path: readonly Point[]; since: Micros }): JSX.Element {
-  const layer = useRef<HTMLDivElement>(null);
-  // The path is laid out anew for every render; as text it can be compared.
-  const points = JSON.stringify(path);
-  const compose = useCallback(
-    (moment: Moment) => packetFrame(JSON.parse(points) as Point[], since, moment),
-    [points, since],
-  );
-  useMarkLayer(compose, layer);
-  return <div ref={layer} data-marks aria-hidden="true" className="pointer-events-none absolute inset-0 z-10" />;
-}
-
 function DropMark({ at, radius, label }: { at: Point; radius: number; label: string }) {
   return (
     <div
@@ -250,6 +264,18 @@ function DropMark({ at, radius, label }: { at: Point; radius: number; label: str
     >
       <X size={18} strokeWidth={3} aria-hidden="true" />
     </div>
+  );
+}
+
+function Internet({ box }: { box: Box }): JSX.Element {
+  return (
+    <p
+      style={place(box)}
+      className="flex items-center gap-1.5 rounded-card border border-node-edge bg-stage px-2 font-bold"
+    >
+      <Globe size={18} aria-hidden="true" />
+      {t`Internet`}
+    </p>
   );
 }
 
@@ -342,7 +368,7 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
   } = layout;
   const theme = useCluster((world) => world.theme);
   const highlight = useHighlight();
-  const identity = serviceIdentity(model.service?.hueIndex ?? NO_SERVICE, theme);
+  const sendRequest = useSendRequest();
   const isEntry = route?.entry === node;
   const { port } = model;
   const portLook = isEntry
@@ -404,6 +430,7 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
         </p>
       )}
       {tasks.map(({ task, box }) => {
+        const identity = serviceIdentity((task.guest ?? model.service)?.hueIndex ?? NO_SERVICE, theme);
         const isChosen = task.ref === route?.task?.ref;
         const hasAnswered = isChosen && route?.status === 'answered';
         const isLost = task.isGone || task.isOld;
@@ -412,7 +439,7 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
           : { background: identity.fill, color: identity.ink };
         const paint = isLost ? {} : { ...fill, borderColor: identity.edge };
         const progress = hasAnswered ? t`answered` : task.isStarting ? t`starting` : '';
-        const note = task.isGone ? t`not running` : task.isOld ? t`old container` : progress;
+        const note = task.isGone ? t`not running` : task.isOld ? t`old container` : task.guest ? t`caller` : progress;
         const own = model.calls.filter((call) => task.ref === `task:${call.task}`);
         const spare = box.w - 10 - task.name.length * NAME_CHARACTER_WIDTH;
         const calls = latestCalls(own, [3, 2].find((most) => callMarksWidth(latestCalls(own, most)) <= spare) ?? 1);

@@ -58,6 +58,8 @@ const ROW_PITCH = 27;
 /** The vertical measures of the row, from the client's line upwards: to the nodes' lower edge, to the overlay network, to the tasks. */
 const ROOMY = { clientHeight: 68, toNodes: 26, portHeight: 28, toOverlay: 30, toTasks: 20, label: 34 };
 const LOW = { clientHeight: 52, toNodes: 17, portHeight: 24, toOverlay: 19, toTasks: 12, label: 25 };
+/** The height between the tasks and the nodes' lower edge in which a followed packet's label covers neither task nor port. */
+const PACKET_ROOM = 92;
 /** The least height above the list of backends. */
 const ABOVE_LIST = 108;
 
@@ -72,7 +74,8 @@ export function layoutRoute(
   if (width >= COLUMN_BELOW) return layoutRow(model, route, width, height);
   for (let limit = Math.min(MAX_COLUMN_NODES, model.nodes.length); ; limit--) {
     const layout = layoutColumn(model, route, width, limit);
-    if (!route || limit <= 1 || pathOf(layout, route).every(({ y }) => y <= pathRoom)) return layout;
+    const lowest = model.story ? layout.overlay : route ? pathOf(layout, route) : [];
+    if (limit <= 1 || lowest.every(({ y }) => y <= pathRoom)) return layout;
   }
 }
 
@@ -82,12 +85,18 @@ function keep<Item>(items: readonly Item[], limit: number, isRequired: (item: It
   return items.filter((item) => isRequired(item) || spare-- > 0);
 }
 
+const isInStory = ({ story }: RouteModel, key: string): boolean => story?.required.has(key) ?? false;
+
 const keepNodes = (model: RouteModel, route: Route | null, limit: number): DiagramNode[] =>
-  keep(model.nodes, limit, ({ name }) => name === route?.entry || name === route?.task?.machine);
+  keep(
+    model.nodes,
+    limit,
+    ({ name }) => name === route?.entry || name === route?.task?.machine || isInStory(model, name),
+  );
 
 /** One cell is left for the count if not all tasks fit. */
-const keepTasks = ({ tasks }: DiagramNode, route: Route | null, cells: number): DiagramTask[] =>
-  keep(tasks, tasks.length > cells ? cells - 1 : cells, ({ ref }) => ref === route?.task?.ref);
+const keepTasks = (model: RouteModel, { tasks }: DiagramNode, route: Route | null, cells: number): DiagramTask[] =>
+  keep(tasks, tasks.length > cells ? cells - 1 : cells, ({ ref }) => ref === route?.task?.ref || isInStory(model, ref));
 
 function layoutRow(model: RouteModel, route: Route | null, width: number, room: number): RouteLayout {
   const isCompact = width < COMPACT_BELOW;
@@ -112,7 +121,16 @@ function layoutRow(model: RouteModel, route: Route | null, width: number, room: 
   // The 12 px before each column of tasks are a gutter for the path.
   const inner = pitch - gap - (pitch < 120 ? 16 : 24);
   const columns = Math.max(1, Math.min(mostTasks, Math.floor((inner + 12) / (longestName * CHARACTER_WIDTH + 36))));
-  const rows = Math.max(2, Math.min(Math.ceil(mostTasks / columns), Math.floor((room - frameHeight + 3) / ROW_PITCH)));
+  const packetRoom = model.story ? PACKET_ROOM - toOverlay - toTasks : 0;
+  const mostRequired = Math.max(
+    1,
+    ...shown.map(({ tasks }) => tasks.filter(({ ref }) => isInStory(model, ref)).length),
+  );
+  const rows = Math.max(
+    2,
+    Math.ceil((mostRequired + 1) / columns),
+    Math.min(Math.ceil(mostTasks / columns), Math.floor((room - frameHeight - packetRoom + 3) / ROW_PITCH)),
+  );
   const usedRows = Math.min(rows, Math.ceil(mostTasks / columns));
   const tasksHeight = Math.max(room - frameHeight, usedRows * ROW_PITCH - 3);
   const height = frameHeight + tasksHeight;
@@ -124,15 +142,15 @@ function layoutRow(model: RouteModel, route: Route | null, width: number, room: 
   const exit = isCompact
     ? [client.y, busY].map((y) => ({ x: client.x + 12, y }))
     : [{ x: client.x + client.w, y: busY }];
-  const rowPitch = Math.min(68, (tasksHeight + 3) / usedRows);
+  const rowPitch = Math.max(ROW_PITCH, Math.min(68, (tasksHeight - packetRoom + 3) / usedRows));
   // Height that the tasks do not need lengthens the lines, which makes the path easier to follow.
   const spare = Math.max(0, tasksHeight - usedRows * rowPitch);
-  const overlayY = Math.round(bottom - toOverlay - spare * 0.3);
-  const tasksTop = Math.round(labelHeight + spare * 0.2);
+  const overlayY = Math.round(bottom - toOverlay - spare * (model.story ? 0.45 : 0.3));
+  const tasksTop = Math.round(labelHeight + (model.story ? 0 : spare * 0.2));
   const nodes = shown.map((node, index): NodeLayout => {
     const box = { x: left + index * pitch, y: 0, w: pitch - gap, h: bottom };
     const middle = box.x + box.w / 2;
-    const tasks = keepTasks(node, route, columns * rows);
+    const tasks = keepTasks(model, node, route, columns * rows);
     const used = Math.max(1, Math.min(columns, node.tasks.length));
     const w = Math.min(Math.max(TASK_WIDTH, longestName * CHARACTER_WIDTH + 36), (inner + 12) / columns - 12);
     const first = Math.max(box.x + 12, middle - (used * (w + 12) - 12) / 2);
@@ -196,7 +214,7 @@ function layoutColumn(model: RouteModel, route: Route | null, width: number, lim
   const shown = keepNodes(model, route, limit);
   let y = 82;
   const nodes = shown.map((node): NodeLayout => {
-    const tasks = keepTasks(node, route, 4);
+    const tasks = keepTasks(model, node, route, model.story ? 2 : 4);
     const cells = tasks.length + (tasks.length < node.tasks.length ? 1 : 0);
     const box = { x: left, y, w: width - left - 10, h: Math.max(56, cells * 48 + 8) };
     const lineY = y + box.h / 2;

@@ -27,6 +27,8 @@ export interface DiagramTask {
   isOld: boolean;
   /** No load balancer may use it yet, for example because its health check has not passed. */
   isStarting?: boolean;
+  /** Set for a caller that is not of the picture's service. `isAttached` says that it sends on the picture's network. */
+  guest?: { hueIndex: number; isAttached: boolean };
 }
 
 export interface DiagramNode {
@@ -57,6 +59,8 @@ export interface RouteModel {
   /** The addresses that are registered under the service's name, if it has no virtual IP. */
   records: string[];
   calls: Call[];
+  /** Set while a request is followed: the nodes' names and tasks' refs that must be shown, and the end that is outside the cluster. */
+  story?: { required: ReadonlySet<string>; outside: 'client' | 'internet' | undefined };
 }
 
 /** `machines` are the nodes that pass the filter; those on the route are added. Without a route the picture shows `fallback`. */
@@ -64,13 +68,13 @@ export function routeModel(
   snapshot: Snapshot,
   machines: readonly MachineView[],
   route: Route | null,
-  fallback: { service: ServiceView | undefined; port?: number },
+  fallback: { service: ServiceView | undefined; port?: number; network?: string | null },
 ): RouteModel {
   const reached = route && (formerRoute(snapshot, route) ?? route);
   const service = reached ? reached.service : fallback.service;
   const usesPort = route?.via === 'mesh' || route?.via === 'host-port' || route?.via === 'port';
   const port = route ? (usesPort && route.flow.target.port) || null : (fallback.port ?? null);
-  const network = networkOf(snapshot, route, service, port);
+  const network = networkOf(snapshot, route, service, port, fallback.network);
   const open = openPorts(snapshot.network);
   const candidates = new Map<string, EndpointView[]>();
   const shorten = shortener(snapshot.services);
@@ -126,7 +130,7 @@ export function routeModel(
   return { nodes, service, client, longestCaption, port, network, list, records, calls };
 }
 
-const addressOn = ({ interfaces }: EndpointView, network?: string): string | undefined =>
+export const addressOn = ({ interfaces }: EndpointView, network?: string): string | undefined =>
   interfaces.find(({ networkName }) => networkName === network)?.address;
 
 const refOf = ({ task, container }: EndpointView): ObjectRef => (task ? `task:${task}` : `container:${container}`);
@@ -172,12 +176,13 @@ function networkOf(
   route: Route | null,
   service: ServiceView | undefined,
   port: number | null,
+  fallback?: string | null,
 ): RouteModel['network'] {
   const overlays = snapshot.network?.overlays ?? [];
   const isMesh =
     route?.via === 'mesh' || service?.ports.some((one) => one.published === port && one.mode === 'ingress');
   if (isMesh) return { name: overlays.find(({ ingress }) => ingress)?.name ?? 'ingress', isMesh: true };
   const own = overlays.find((one) => port === null && service?.networks?.some(({ id }) => id === one.network));
-  const name = route ? route.attempt.find(({ network }) => network !== undefined)?.network : own?.name;
-  return name !== undefined && overlays.some((overlay) => overlay.name === name) ? { name, isMesh: false } : null;
+  const name = route ? (route.attempt.find(({ network }) => network !== undefined)?.network ?? fallback) : own?.name;
+  return name && overlays.some((overlay) => overlay.name === name) ? { name, isMesh: false } : null;
 }

@@ -1,10 +1,10 @@
-/** Sends an HTTP request from a client outside the cluster, for the Network view to show. */
+/** Sends an HTTP request from a client outside the cluster, and follows it where that is possible. */
+import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
-import { openRequest } from '../../state/client-requests.ts';
+import { shownTerminal } from '../../actions/effects.ts';
+import { sendAndFollow, sendFromOutside, useCanFollow } from '../../actions/follow-request.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-
-/** Long enough for the retransmission after 7 s, which usually gets past a dead task. */
-const TIMEOUT_MS = 8000;
+import { printNote } from '../../state/terminal-sessions.ts';
 
 interface SenderState {
   /** The node and port chosen last. Null, or a value that no longer exists, stands for the default. */
@@ -12,10 +12,9 @@ interface SenderState {
   port: number | null;
   /** The request has been handed to the cluster and has not ended. */
   isWaiting: boolean;
-  error: string;
 }
 
-const initial: SenderState = { node: null, port: null, isWaiting: false, error: '' };
+const initial: SenderState = { node: null, port: null, isWaiting: false };
 
 export const useSender = create<SenderState>()(() => initial);
 
@@ -27,22 +26,21 @@ useCluster.subscribe((state, before) => {
   useSender.setState(initial);
 });
 
-export async function sendRequest(node: string, port: number): Promise<void> {
+export function useSendRequest(): (node: string, port: number) => Promise<void> {
+  const canFollow = useCanFollow();
+  return (node, port) => sendRequest(node, port, canFollow);
+}
+
+async function sendRequest(node: string, port: number, canFollow: boolean): Promise<void> {
   const { selection, select } = useCluster.getState();
   if (selection?.startsWith('flow:')) select(null);
   const own = ++newest;
-  useSender.setState({ node, port, isWaiting: true, error: '' });
-  const host = port === 80 ? node : `${node}:${port}`;
-  let error = '';
+  useSender.setState({ node, port, isWaiting: true });
   try {
-    await openRequest({
-      kind: 'connect',
-      target: { host: node, port, protocol: 'tcp' },
-      request: { protocol: 'http', method: 'GET', path: '/', host, headers: { Accept: '*/*' }, body: '' },
-      timeoutMs: TIMEOUT_MS,
-    }).result;
-  } catch (problem) {
-    error = problem instanceof Error ? problem.message : String(problem);
+    await (canFollow ? sendAndFollow(node, port) : sendFromOutside(node, port).result);
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error);
+    if (own === newest) printNote(shownTerminal(), `${t`The request could not be sent.`} ${reason}`);
   }
-  if (own === newest) useSender.setState({ isWaiting: false, error });
+  if (own === newest) useSender.setState({ isWaiting: false });
 }

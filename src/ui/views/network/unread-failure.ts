@@ -5,7 +5,6 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { hasFailed } from '../canvas/backends/calls.ts';
 import { shownFor } from '../canvas/marks/mark.ts';
-import { outcomeAt } from './packet-frame.ts';
 import { useSender } from './send-request.ts';
 import { useNetworkView } from './shown-request.ts';
 
@@ -14,7 +13,9 @@ const READING_MS = 4000;
 export function recentFailure({ now, network }: Snapshot, speed: number, isTraced: boolean): FlowView | null {
   const flows = isTraced ? network?.flows : [network?.failedSample];
   const failure = flows?.findLast((flow) => flow?.within === null && hasFailed(flow));
-  return failure && now < outcomeAt(failure) + shownFor(READING_MS, speed) ? failure : null;
+  return failure && now < (failure.endedAt ?? failure.hops.at(-1)?.at ?? failure.openedAt) + shownFor(READING_MS, speed)
+    ? failure
+    : null;
 }
 
 export function useUnreadFailure(isTraced: boolean): FlowView | null {

@@ -1,0 +1,43 @@
+/** The route of a followed request's current exchange, as far as the current step has taken it. */
+import { type Route, routeOf } from '../../../diagnosis/requests/route.ts';
+import type { FlowView } from '../../../protocol/network-view.ts';
+import type { Place, RequestStep } from '../../../protocol/request-story.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import type { Followed } from '../../state/followed.ts';
+
+export function followedRoute(snapshot: Snapshot, followed: Followed): Route {
+  const { step, exchange } = followed;
+  const route = { ...routeOf(snapshot, flowSoFar(followed)), ...(exchange.reused && openRoute(snapshot, followed)) };
+  // The story also knows a server that the hops do not name, or that is gone by now.
+  const server = goesBack(step) ? step.sender : step.receiver;
+  if (server?.is !== 'container') return route;
+  return { ...route, task: server, service: snapshot.services.find(({ id }) => id === server.service) };
+}
+
+export const goesBack = ({ kind, hops }: RequestStep): boolean =>
+  kind === 'reply' || kind === 'handover' || kind === 'poll' || hops.at(-1)?.way === 'back';
+
+export const machineOf = (place: Place | null): string | null => (place && 'machine' in place ? place.machine : null);
+
+/** Returns the steps of the current exchange, up to the current one. */
+export const stepsSoFar = ({ story, index, step }: Followed): RequestStep[] =>
+  story.steps.slice(0, index + 1).filter(({ exchange }) => exchange === step.exchange);
+
+function flowSoFar({ step, exchange: { flow, began } }: Followed): FlowView {
+  const whole = { ...flow, openedAt: Math.min(began.at, flow.hops[0]?.at ?? began.at) };
+  if (step.kind === 'recap' || (goesBack(step) && step.kind !== 'drop')) return whole;
+  const { endedAt: _endedAt, serverError: _serverError, ...open } = whole;
+  const hops = flow.hops.filter(({ order }) => order <= step.order);
+  return { ...open, state: step.kind === 'drop' ? 'failed' : 'out', outcome: '', hops };
+}
+
+/** A connection that was open before has too few hops to tell its route, so the steps do. */
+function openRoute({ network }: Snapshot, followed: Followed): Pick<Route, 'via' | 'entry'> {
+  const { caller, server, reused } = followed.exchange;
+  const isMesh = network?.overlays.some(({ name, ingress }) => ingress && name === reused?.network);
+  if (!isMesh && reused?.network && caller.is === 'container') return { via: 'direct', entry: caller.machine };
+  const first = stepsSoFar(followed)[0]!;
+  const port = first.way.find(({ is }) => is === 'port');
+  const entry = (goesBack(first) ? first.tunnel?.to : first.tunnel?.from) ?? machineOf(port ?? server);
+  return { via: isMesh ? 'mesh' : entry === null ? 'none' : 'port', entry };
+}

@@ -1,0 +1,107 @@
+/** The mechanisms that a packet meets, from the DNS lookup to the task, each with its real addresses. */
+import { t } from '@lingui/core/macro';
+import { addressOf } from '../../../diagnosis/requests/names.ts';
+import type { Route } from '../../../diagnosis/requests/route.ts';
+import type { Hop } from '../../../protocol/network-view.ts';
+import type { Exchange } from '../../../protocol/request-story.ts';
+import { type Crossing, TUNNEL_PARTS } from './crossing.ts';
+
+export type MechanismId = 'dns' | 'entry' | 'balancer' | 'bridge' | 'wrap' | 'wire' | 'unwrap' | 'task';
+
+export interface Mechanism {
+  id: MechanismId;
+  title: string;
+  /** One name or address is turned into others. */
+  change?: { from: string; to: readonly string[]; isError?: boolean };
+  /** A detail that the story's captions leave out. */
+  hint?: string;
+}
+
+/** Returns the mechanisms that have given a new connection its destination. */
+export const addressing = (route: Route): Mechanism[] =>
+  [lookup(route), entry(route), balancer(route)].filter((one) => one !== null);
+
+export function openConnection({ sent, received }: NonNullable<Exchange['reused']>): Mechanism {
+  return {
+    id: 'entry',
+    title: t`Reused connection`,
+    ...(sent.dst !== received.dst && { change: { from: sent.dst, to: [received.dst] } }),
+  };
+}
+
+function lookup({ flow, lookup: hop, attempt }: Route): Mechanism | null {
+  const from = hop && 'name' in hop.ruleCode ? hop.ruleCode.name : flow.target.host;
+  const isError = hop?.result === 'dropped';
+  const to = isError ? [t`not found`] : (hop?.answer ?? [addressOf(attempt[0]?.after.dst ?? '')]);
+  return to[0] === from ? null : { id: 'dns', title: 'DNS', change: { from, to, isError } };
+}
+
+const isRefusal = ({ reason }: Hop): boolean => reason === 'port not published' || reason === 'connection refused';
+
+function entry({ flow, via, entry: node, attempt, drop, service }: Route): Mechanism | null {
+  const [client] = attempt;
+  if (!client) return null;
+  const { host, port, protocol } = flow.target;
+  const address = addressOf(client.after.dst) || host;
+  const isUnrouted = client.result === 'dropped';
+  if (node === null)
+    return {
+      id: 'entry',
+      title: t`Routing`,
+      change: { from: address, to: [isUnrouted ? t`no route` : t`default route`], isError: isUnrouted },
+    };
+  if (via === 'vip')
+    return {
+      id: 'entry',
+      title: t`Virtual IP (VIP)`,
+      change: { from: address, to: [service?.name ?? host] },
+      hint: t`One stable address for the whole service. The client's own node handles it.`,
+    };
+  if (via === 'direct' || protocol === 'icmp') return null;
+  const nat = attempt.find(({ room, result }) => room === 'nat' && result === 'passed');
+  const result = nat?.after.dst ?? (!drop ? node : isRefusal(drop.hop) ? t`refused` : t`no reply`);
+  return {
+    id: 'entry',
+    title: t`Published port`,
+    change: { from: `${address}:${port}`, to: [result], isError: !nat && drop !== null },
+  };
+}
+
+function balancer({ attempt, balancing }: Route): Mechanism | null {
+  const ipvs = attempt.find(({ room }) => room === 'ipvs');
+  if (!ipvs) return null;
+  const isError = balancing?.choice === undefined;
+  return {
+    id: 'balancer',
+    title: t`Load balancer (IPVS)`,
+    change: {
+      from: addressOf(ipvs.before.dst),
+      to: [isError ? t`No task to choose` : addressOf(ipvs.after.dst)],
+      isError,
+    },
+  };
+}
+
+export const localBridge = (): Mechanism => ({ id: 'bridge', title: t`Local bridge` });
+
+export function tunnel({ outer: { network, vni }, reached }: Crossing): Mechanism[] {
+  const hint = t`The real network routes by the nodes' addresses on the outside. VNI ${vni} stands for the overlay network “${network}”.`;
+  const parts: Mechanism[] = [
+    { id: 'wrap', title: t`Wrap` },
+    { id: 'wire', title: t`VXLAN tunnel`, hint },
+    { id: 'unwrap', title: t`Unwrap` },
+  ];
+  return parts.slice(0, TUNNEL_PARTS.indexOf(reached) + 1);
+}
+
+export function server({ task, attempt }: Route): Mechanism {
+  const snat = attempt.find(({ room }) => room === 'snat');
+  const [source, balancer] = [addressOf(snat?.after.src ?? ''), snat?.machine ?? ''];
+  return {
+    id: 'task',
+    title: task?.ref.startsWith('task:') ? t`Task` : t`Container`,
+    hint:
+      snat &&
+      t`It sees ${source}, the load balancer on ${balancer}, as its client: source network address translation (SNAT).`,
+  };
+}

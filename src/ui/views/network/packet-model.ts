@@ -1,0 +1,71 @@
+/** Collects what the packet picture shows: a request's first packet, or the packet of a story's current step. */
+import type { Route } from '../../../diagnosis/requests/route.ts';
+import type { PacketHeader } from '../../../protocol/network-view.ts';
+import type { RequestStep, StepKind } from '../../../protocol/request-story.ts';
+import type { Followed } from '../../state/followed.ts';
+import { type Crossing, crossingOf, TUNNEL_PARTS } from './crossing.ts';
+import { goesBack } from './followed-route.ts';
+import {
+  addressing,
+  localBridge,
+  type Mechanism,
+  type MechanismId,
+  openConnection,
+  server,
+  tunnel,
+} from './mechanisms.ts';
+
+export interface PacketModel {
+  mechanisms: Mechanism[];
+  crossing: Crossing | null;
+  /** The packet goes from the server to the caller. */
+  isBack: boolean;
+  /** The packet while it stays on one node, with the addresses that the step has replaced. */
+  local: { after: PacketHeader; before?: PacketHeader } | null;
+  failed: MechanismId | undefined;
+  /** The mechanisms that the current step passes in turn. There are none at rest. */
+  current: readonly MechanismId[];
+}
+
+export function packetModel(route: Route, followed: Followed | null): PacketModel {
+  const reused = followed?.exchange.reused;
+  const step = followed?.step.kind === 'recap' ? undefined : followed?.step;
+  const isBack = step !== undefined && goesBack(step);
+  // The route describes only the first packet of a connection.
+  const later = isBack || reused ? (step ?? followed?.story.steps[0]) : undefined;
+  const hops = later?.hops ?? route.attempt;
+  const hasArrived = later !== undefined && later.kind !== 'drop';
+  const crossing = crossingOf(hops, route.drop?.hop, hasArrived);
+  const bridge = hops.find(({ room, machine }) => room === 'bridge' && machine === route.entry);
+  const meetsServer = isBack || hasArrived || hops.some(({ room }) => room === 'task' || room === 'app');
+  const mechanisms = [
+    ...(reused ? [openConnection(reused)] : addressing(route)),
+    ...(crossing ? tunnel(crossing) : bridge ? [localBridge()] : []),
+    ...(meetsServer && route.task && (crossing || route.task.machine === route.entry) ? [server(route)] : []),
+  ];
+  const ids = mechanisms.map(({ id }) => id);
+  const end = isBack ? 'entry' : ids.at(-1);
+  const failed = crossing?.loss ? 'wire' : route.drop || route.status === 'failed' ? end : undefined;
+  const isOnNode = route.drop?.segment !== 'to-entry';
+  const local = bridge ? { after: bridge.after } : (isOnNode && (later ?? step)?.addresses) || null;
+  return { mechanisms, crossing, isBack, local, failed, current: step ? passedIn(step, ids, failed) : [] };
+}
+
+const EXPLAINED: Partial<Record<StepKind, MechanismId>> = { lookup: 'dns', enter: 'entry', balance: 'balancer' };
+
+function passedIn({ kind }: RequestStep, ids: readonly MechanismId[], failed?: MechanismId): readonly MechanismId[] {
+  const only = EXPLAINED[kind] ?? failed;
+  if (only) return [only];
+  if (ids.includes('unwrap')) return TUNNEL_PARTS;
+  return ids.includes('bridge') ? ['bridge'] : ids.slice(-1);
+}
+
+/** The middle one of three has half of the step's time, as a packet rests half-way in the other pictures. */
+export function mechanismAt(
+  { current }: PacketModel,
+  { startMs, endMs }: RequestStep,
+  ms: number,
+): MechanismId | undefined {
+  const elapsed = Math.max(0, Math.min(1, (ms - startMs) / (endMs - startMs)));
+  return current[Math.round(elapsed * (current.length - 1))];
+}
