@@ -387,11 +387,6 @@ export class Cluster {
     return this.state.highlights.count;
   }
 
-  /** How often a packet of a watched flow has moved since this simulation was created or restored. */
-  get watchedMoves(): number {
-    return this.fabric.moves;
-  }
-
   private someSince(id: EventId, asked: (event: TraceEvent) => boolean): boolean {
     const { trace } = this.state.kernel;
     for (let next = id + 1; next <= trace.lastId; next++) {

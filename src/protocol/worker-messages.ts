@@ -27,11 +27,8 @@ import type { LiveReads, TerminalWaits } from './terminal-time.ts';
 import type { UndoState, UserAction } from './undo.ts';
 import type { Verdict } from './verdict.ts';
 
-/**
- * The switches of auto speed. It slows down for elections, scheduling decisions and watched packets, and skips idle
- * waits.
- */
-export type PaceChange = 'elections' | 'scheduling' | 'packets' | 'waiting';
+/** The switches of auto speed. It slows down for elections and scheduling decisions, and skips idle waits. */
+export type PaceChange = 'elections' | 'scheduling' | 'waiting';
 
 /** Which of these are on. */
 export type Pace = Readonly<Record<PaceChange, boolean>>;
@@ -314,14 +311,12 @@ export type PageMessage =
   | { type: 'editor-close'; editor: number; exit: number }
   /** Cancels a request of the browser window, or closes its connection. */
   | { type: 'channel-close'; channel: number }
-  /** With `watchPackets`, the page shows packets stage by stage, so time slows while one travels. */
   | {
       type: 'time';
       playing?: boolean;
       speed?: number;
       autoSlow?: boolean;
       pace?: Partial<Pace>;
-      watchPackets?: boolean;
       /** Time slows only for messages that the view draws. */
       shownMessages?: ShownMessages;
       /** Pauses time whenever a story has a new caption. */

@@ -27,7 +27,6 @@ const MESSAGES: Readonly<Record<PageMessage['type'], v.ObjectEntries>> = {
     speed: v.optional(finite),
     autoSlow: toggle,
     pace: v.optional(v.record(text, flag)),
-    watchPackets: toggle,
     shownMessages: v.optional(v.picklist(['sessions', 'raft', 'none'])),
     stepByStep: toggle,
     pauseAt: v.nullish(finite),

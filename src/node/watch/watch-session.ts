@@ -322,7 +322,7 @@ class WatchPage {
       slowed: null,
       skipping: null,
       autoSlow: false,
-      pace: { elections: false, scheduling: false, packets: false, waiting: false },
+      pace: { elections: false, scheduling: false, waiting: false },
       newest: isLive ? null : newest,
     };
   }

@@ -94,7 +94,7 @@ describe('profile by-hand: the user delivers the messages', () => {
         replayer.playTo(at);
         const snapshot = replayer.world.snapshot();
         expect(checks.look(snapshot).filter(({ state }) => state === 'broken')).toEqual([]);
-        const limits = limitsIn(snapshot, { watchPackets: false, shownMessages: 'raft' });
+        const limits = limitsIn(snapshot, { shownMessages: 'raft' });
         if (snapshot.raftHold)
           expect([waitedFor(snapshot), limits.filter(({ highlight }) => !highlight)]).toEqual([null, []]);
         if (snapshot.machines.filter(({ raft }) => raft?.role === 'leader').length > 1) withTwoLeaders++;

@@ -27,7 +27,7 @@ export const timeAtStart: TimeState = {
   slowed: null,
   skipping: null,
   autoSlow: true,
-  pace: { elections: true, scheduling: true, packets: true, waiting: true },
+  pace: { elections: true, scheduling: true, waiting: true },
   newest: null,
 };
 

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest';
-import type { FlowView, Hop, NetworkView } from '../../protocol/network-view.ts';
 import type { QuorumView } from '../../protocol/snapshot.ts';
 import { limitOf, limitsIn, type PaceReason } from './pace-limit.ts';
 import { Pacer } from './pacer.ts';
@@ -14,7 +13,7 @@ const quorum: QuorumView = {
 const leaderless: QuorumView = { ...quorum, leader: null, leaderlessSince: 5 };
 
 /** The limit for a snapshot whose first `running` managers are up. */
-function limitFor(snapshot, watchPackets, running = 3, shownMessages = 'sessions') {
+function limitFor(snapshot, running = 3, shownMessages = 'sessions') {
   const machines = (snapshot.quorum?.members ?? []).map(({ machine: name }, index) => ({
     name,
     power: index < running,
@@ -24,10 +23,9 @@ function limitFor(snapshot, watchPackets, running = 3, shownMessages = 'sessions
     raft: { term: 2 },
     isLeader: name === snapshot.quorum.leader,
   }));
-  const limits = limitsIn({ ...snapshot, machines }, { watchPackets, shownMessages });
+  const limits = limitsIn({ ...snapshot, machines }, { shownMessages });
   return limits.sort((a, b) => a.rate - b.rate)[0] ?? { mood: 'calm' };
 }
-const moodOf = (snapshot, watchPackets) => limitFor(snapshot, watchPackets).mood;
 const highlight = (topic, more = {}) => ({ topic, id: 1, stretch: 1, from: 0, until: 320, share: 1, ...more });
 
 describe('the pace reason', () => {
@@ -42,75 +40,16 @@ describe('the pace reason', () => {
     ['with an assignment that the view leaves out', quorum, ['assignment'], 'raft', 'calm'],
   ])('%s', (_name, view, topics, shown, mood) => {
     const highlights = topics.map((topic) => highlight(topic));
-    expect(limitFor({ now: 0, quorum: view, highlights }, true, 3, shown).mood).toBe(mood);
+    expect(limitFor({ now: 0, quorum: view, highlights }, 3, shown).mood).toBe(mood);
   });
 
   test('is calm without a quorum, because no election can succeed', () => {
-    expect(limitFor({ now: 0, quorum: leaderless, messages: [] }, false, 1).mood).toBe('calm');
+    expect(limitFor({ now: 0, quorum: leaderless, messages: [] }, 1).mood).toBe('calm');
   });
 
   test.each([300, 100_000])('lets a vote that travels for %d us take more than a second', (arrives) => {
     const highlights = [highlight('vote', { until: arrives })];
-    expect(arrives / 1e6 / limitFor({ now: 0, quorum: leaderless, highlights }, false).rate).toBeCloseTo(1.25);
-  });
-});
-
-describe('the pace reason with a watched packet', () => {
-  const hop = (room: Hop['room'], at: number, result: Hop['result'] = 'passed'): Hop => ({
-    flow: 1,
-    step: 1,
-    at,
-    way: 'out',
-    machine: 'node1',
-    room,
-    rule: '',
-    before: { protocol: 'tcp', src: '', dst: '' },
-    after: { protocol: 'tcp', src: '', dst: '' },
-    result,
-    event: 1,
-  });
-  const flow = (state: FlowView['state'], hops: Hop[], id = 1): FlowView => ({
-    id,
-    origin: { kind: 'outside' },
-    target: { host: 'node1', port: 80, protocol: 'tcp' },
-    within: null,
-    openedAt: 1000,
-    state,
-    hops,
-    outcome: '',
-  });
-  const network = (flows: FlowView[]): NetworkView => ({
-    gossip: [],
-    overlays: [],
-    endpoints: [],
-    balancers: [],
-    pointers: [],
-    flows,
-    loads: [],
-    connections: [],
-    traces: [],
-  });
-
-  test.each<[string, FlowView[], number, PaceReason]>([
-    ['that has only been sent', [flow('resolving', [])], 1000, 'packet in a room'],
-    ['in a room', [flow('out', [hop('nat', 1000)])], 1010, 'packet in a room'],
-    ['on a wire', [flow('out', [hop('wire', 1000)])], 1300, 'packet on a wire'],
-    ['on a wire that takes long', [flow('back', [hop('wire', 1000)])], 60_000, 'packet on a long wire'],
-    ['lost, until it is sent again', [flow('out', [hop('wire', 1000, 'dropped')])], 500_000, 'calm'],
-    ['while the program works on the answer', [flow('serving', [hop('app', 1000, 'delivered')])], 1005, 'calm'],
-    ['with its answer', [flow('done', [hop('client', 1000)])], 1005, 'calm'],
-    ['in a crowd', Array.from({ length: 9 }, (_, id) => flow('out', [hop('nat', 1000)], id)), 1005, 'calm'],
-  ])('%s', (_name, flows, now, mood) => {
-    const picture = { now, quorum, messages: [], network: network(flows) };
-    expect(moodOf(picture, true)).toBe(mood);
-    expect(moodOf(picture, false)).toBe('calm');
-  });
-
-  test('outweighs a missing leader', () => {
-    const flows = [flow('out', [hop('nat', 1000)])];
-    const picture = { now: 1005, quorum: leaderless, messages: [], network: network(flows) };
-    expect(moodOf(picture, true)).toBe('packet in a room');
-    expect(moodOf(picture, false)).toBe('leaderless');
+    expect(arrives / 1e6 / limitFor({ now: 0, quorum: leaderless, highlights }).rate).toBeCloseTo(1.25);
   });
 });
 
@@ -122,7 +61,6 @@ describe('the rate', () => {
     [100, false, 'leaderless', 100, null],
     [0.1, true, 'leaderless', 0.1, null],
     [1, true, 'voting', 0.5, 'election'],
-    [1, true, 'packet in a room', 0.000_05, 'packet'],
     [5000, true, 'calm', 1000, null],
     [0, true, 'calm', 0.001, null],
   ])('at speed %d, slowing %s, %s: %d', (speed, autoSlow, mood, rate, slowed) => {
@@ -141,7 +79,7 @@ describe('a decision', () => {
     return pacer;
   };
 
-  const decision = limitFor({ now: 0, quorum, highlights: [highlight('decision')] }, false);
+  const decision = limitFor({ now: 0, quorum, highlights: [highlight('decision')] });
 
   test.each([
     [1, 0.0002],

@@ -1,6 +1,6 @@
 /**
  * Decides how fast virtual time runs against the wall clock. The user chooses a speed. Auto speed then slows down for what would be over
- * in a millisecond (labelled messages, decisions, a watched packet, the steps of a story) and skips waits. Each kind has its own switch.
+ * in a millisecond (labelled messages, decisions, the steps of a story) and skips waits. Each kind has its own switch.
  */
 
 import { t } from '@lingui/core/macro';
@@ -40,9 +40,7 @@ export class Pacer {
   isMeantToPlay = true;
   hidden = false;
   autoSlow = true;
-  pace: Pace = { elections: true, scheduling: true, packets: true, waiting: true };
-  /** The page shows packets. */
-  watchPackets = false;
+  pace: Pace = { elections: true, scheduling: true, waiting: true };
   shownMessages: ShownMessages = 'sessions';
   /** Time pauses whenever a story has a new caption. */
   stepByStep = false;

@@ -224,15 +224,13 @@ export class Playback {
     return wallMs - Math.max(0, left);
   }
 
-  /** Returns a test for what changes the pace without an event: a new highlight, or the hop of a watched packet. */
+  /** Returns a test for what changes the pace without an event: a new highlight. */
   #watching(): () => boolean {
     const { pacer } = this.#host;
     const { shown } = this.loaded.travel;
-    const { watchedMoves, highlightCount } = shown;
-    const [watchesHighlights, watchesHops] = [pacer.watchesStories, pacer.watchPackets && pacer.isOn('packets')];
-    return () =>
-      (watchesHighlights && shown.highlightCount !== highlightCount) ||
-      (watchesHops && shown.watchedMoves !== watchedMoves);
+    const { highlightCount } = shown;
+    const { watchesStories } = pacer;
+    return () => watchesStories && shown.highlightCount !== highlightCount;
   }
 
   /** Advances virtual time as fast as possible. A breakpoint ends it early. */
@@ -730,6 +728,6 @@ function lastCommand(world: World, upTo: EventId): EventId {
   return last;
 }
 
-/** Only these kinds of event change the leader or move a watched packet. */
-const moodKinds = ['raft.', 'manager.', 'machine.', 'daemon.', 'swarm.', 'input.fault', 'packet.'];
+/** Only these kinds of event change the leader. */
+const moodKinds = ['raft.', 'manager.', 'machine.', 'daemon.', 'swarm.', 'input.fault'];
 const canChangeMood = ({ kind }: TraceEvent): boolean => moodKinds.some((start) => kind.startsWith(start));

@@ -111,7 +111,7 @@ class Page {
     throw new Error(`no answer to ${call.call}`);
   }
 
-  time(change: { playing?: boolean; speed?: number; autoSlow?: boolean; watchPackets?: boolean }): void {
+  time(change: { playing?: boolean; speed?: number; autoSlow?: boolean }): void {
     this.session.receive({ type: 'time', ...change });
   }
 
@@ -233,24 +233,6 @@ describe('time', () => {
     expect(Math.min(...seen)).toBeLessThan(0.001);
     await page.wall(2000);
     expect(page.of('delta').at(-1)!.time).toMatchObject({ rate: 50, slowed: null });
-  });
-
-  test.each([
-    [true, [1, 5e-5]],
-    [false, [1]],
-  ])('follows a packet stage by stage if it is watched (%s)', async (watchPackets, rates) => {
-    const page = await Page.open();
-    page.time({ watchPackets });
-    const before = page.of('delta').length;
-    await page.call({ call: 'run', host: 'node1', command: 'curl localhost:9999' });
-    await page.wall(100);
-    const seen = page.of('delta').slice(before);
-    expect(new Set(seen.map(({ time }) => time.rate))).toEqual(new Set(rates));
-    expect(seen.at(-1)!.time).toMatchObject({ rate: 1, slowed: null });
-    const lengths = new Set(seen.map(({ delta }) => delta.network?.flows?.at(-1)?.hops.length ?? 0));
-    expect(page.snapshot!.network!.flows.at(-1)).toMatchObject({ state: 'failed', outcome: 'connection refused' });
-    // In slow motion no stage is missed: each is the last one in some snapshot.
-    if (watchPackets) expect([...lengths].sort()).toEqual([0, 1, 2, 3]);
   });
 });
 

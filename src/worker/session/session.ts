@@ -266,7 +266,7 @@ export class Session {
       this.#leader.#wake();
       return;
     }
-    const { playing, hidden, speed, autoSlow, pace, watchPackets, shownMessages, stepByStep, pauseAt } = request;
+    const { playing, hidden, speed, autoSlow, pace, shownMessages, stepByStep, pauseAt } = request;
     // A user who changes the playback settings is watching, so waits are not skipped for a moment.
     this.#pacer.noteEvent(this.#platform.wallNow());
     if (playing !== undefined) this.#pacer.playing = playing;
@@ -274,7 +274,6 @@ export class Session {
     if (speed !== undefined) this.#pacer.speed = speed;
     if (autoSlow !== undefined) this.#pacer.autoSlow = autoSlow;
     if (pace !== undefined) this.#pacer.pace = { ...this.#pacer.pace, ...pace };
-    if (watchPackets !== undefined) this.#pacer.watchPackets = watchPackets;
     if (shownMessages !== undefined) this.#pacer.shownMessages = shownMessages;
     if (stepByStep !== undefined) this.#pacer.stepByStep = stepByStep;
     if (pauseAt !== undefined && this.#playback) this.#playback.pauseAt = pauseAt;

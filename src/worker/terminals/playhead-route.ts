@@ -21,7 +21,7 @@ import { answered, openAfter, replayed } from './prepared-streams.ts';
 
 export interface Playhead {
   readonly travel: Pick<TimeTravel, 'shown' | 'isPast'>;
-  readonly pacer: { readonly isMeantToPlay: boolean; readonly watchPackets: boolean };
+  readonly pacer: { readonly isMeantToPlay: boolean };
   readonly platform: TrialPlatform;
   /** Schedules a tick. */
   wake(): void;
@@ -199,10 +199,8 @@ export class PlayheadRoute implements ShellRoute {
     };
   }
 
-  /** The Network view draws a request's hops, and whoever pauses there wants to step through them. */
   get #connectsOnCopy(): boolean {
-    const { pacer, travel } = this.#playhead;
-    return this.#readsMoment && (travel.isPast || !(pacer.watchPackets || this.#liveReads));
+    return this.#readsMoment && (this.#playhead.travel.isPast || !this.#liveReads);
   }
 
   #awaitedConnection(connection: ClientConnection): ClientConnection {

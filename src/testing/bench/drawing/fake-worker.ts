@@ -89,7 +89,7 @@ function snapshotOf(machines: number, tasks: number): Snapshot {
 }
 
 /** Auto speed is off. */
-const pace = { elections: false, scheduling: false, packets: false, waiting: false };
+const pace = { elections: false, scheduling: false, waiting: false };
 
 function time(): TimeState {
   return { now, playing, speed: 1, rate: 1, slowed: null, skipping: null, autoSlow: true, pace, newest: null };

@@ -16,7 +16,6 @@ export function SpeedMenu({ note }: { note: string | null }) {
     const changes: [PaceChange, string][] = [
       ['elections', t`Slow down for elections`],
       ['scheduling', t`Slow down for scheduling`],
-      ['packets', t`Slow down for a traced request`],
       ['waiting', t`Skip waits`],
     ];
     return [
