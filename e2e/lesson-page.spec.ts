@@ -135,6 +135,7 @@ test('on a phone, the intro covers nothing that it asks for @long', async ({ swa
   await test.step('the whole path of each request is in sight', async () => {
     for (let count = 0; count < 3; count++) {
       await stage.getByRole('button', { name: 'Send a request', exact: true }).click();
+      await expect.soft(stage.locator('[data-followed-packet]')).toBeInViewport({ ratio: 0.9 });
       await swarm.advance(3);
       await expect.soft(stage.getByTestId('request-path')).toBeInViewport({ ratio: 0.99 });
     }

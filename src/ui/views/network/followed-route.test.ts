@@ -5,11 +5,12 @@ import { example, follow, stepSnapshots } from '../../../testing/fixtures/worker
 import type { Viewer } from '../../../testing/fixtures/worker/viewer.ts';
 import { followedAt } from '../../state/followed.ts';
 import type { Box, Point } from '../../state/geometry.ts';
+import { pointAt } from '../canvas/request/story-marks.ts';
 import { followedModel } from './followed-model.ts';
 import { followedRoute, machineOf } from './followed-route.ts';
 import { mechanismAt, packetModel } from './packet-model.ts';
 import { layoutRoute } from './route-layout.ts';
-import { stepLines } from './step-lines.ts';
+import { dropShare, stepLines } from './step-lines.ts';
 
 const touches = ({ x, y, w, h }: Box, at: Point): boolean => at.x >= x && at.x <= x + w && at.y >= y && at.y <= y + h;
 
@@ -32,6 +33,11 @@ async function pictures(viewer: Viewer, command: string, host?: string): Promise
       const layout = layoutRoute(model, route, width, 280);
       const line = stepLines(layout, followed, route.entry)(step);
       expect(line, what).not.toEqual([]);
+      if (step.isLost && width === 1366) {
+        const at = pointAt(line, dropShare(layout, step, line));
+        const { box } = layout.nodes.find(({ node }) => node.name === machineOf(step.way.at(-1)!))!;
+        expect([touches(box, at), touches({ ...box, x: box.x - 14, w: box.w + 28 }, at)], what).toEqual([false, true]);
+      }
       for (const end of [0, -1]) {
         const place = step.way.at(end)!;
         const node = layout.nodes.find((one) => one.node.name === machineOf(place));
@@ -48,7 +54,7 @@ async function pictures(viewer: Viewer, command: string, host?: string): Promise
       const { from, to, ...outer } = step.tunnel;
       expect([packet.crossing?.outer, route.entry], what).toEqual([outer, packet.isBack ? to : from]);
     }
-    return `${step.kind} ${mechanismAt(packet, step, stopOf(step))}${packet.isBack ? ' back' : ''}`;
+    return `${step.kind} ${mechanismAt(packet, step, stopOf(step)) ?? 'nowhere'}${packet.isBack ? ' back' : ''}`;
   });
 }
 
@@ -110,7 +116,7 @@ it('draws lookups, other targets and failures', async () => {
       "curl nope": "drop dns",
       "nslookup api": "lookup dns",
       "ping -c 1 api": "lookup dns, send entry, reply entry back",
-      "ping -c 1 node2": "lookup dns, send dns, reply dns back",
+      "ping -c 1 node2": "lookup dns, send nowhere, reply nowhere back",
     }
   `);
 });

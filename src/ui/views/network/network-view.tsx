@@ -146,7 +146,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
         {canSend && <ExamplesMenu isIconOnly={isNarrow} />}
         {canSend && port && <SendControls machines={machines} ports={ports} port={port} />}
       </div>
-      <div className="flex min-h-8 flex-none flex-wrap items-center gap-x-2 px-4 phone:px-2.5">
+      <div className="flex min-h-8 flex-none flex-wrap items-center gap-x-2 px-4 phone:px-2.5 phone:pt-1">
         <p data-testid="shown-request" className="min-w-0 flex-1 basis-80 text-small text-t2">
           {title()}
         </p>

@@ -44,7 +44,7 @@ export function packetModel(route: Route, followed: Followed | null): PacketMode
     ...(meetsServer && route.task && (crossing || route.task.machine === route.entry) ? [server(route)] : []),
   ];
   const ids = mechanisms.map(({ id }) => id);
-  const end = isBack ? 'entry' : ids.at(-1);
+  const end = isBack ? 'entry' : ids.findLast((id) => id !== 'dns' || route.attempt.length === 0);
   const failed = crossing?.loss ? 'wire' : route.drop || route.status === 'failed' ? end : undefined;
   const isOnNode = route.drop?.segment !== 'to-entry';
   const local = bridge ? { after: bridge.after } : (isOnNode && (later ?? step)?.addresses) || null;
@@ -57,7 +57,7 @@ function passedIn({ kind }: RequestStep, ids: readonly MechanismId[], failed?: M
   const only = EXPLAINED[kind] ?? failed;
   if (only) return [only];
   if (ids.includes('unwrap')) return TUNNEL_PARTS;
-  return ids.includes('bridge') ? ['bridge'] : ids.slice(-1);
+  return ids.includes('bridge') ? ['bridge'] : ids.filter((id) => id !== 'dns').slice(-1);
 }
 
 /** The middle one of three has half of the step's time, as a packet rests half-way in the other pictures. */

@@ -34,7 +34,9 @@ interface Props {
 }
 
 export function PacketPicture({ snapshot, route, followed, isCompact }: Props): JSX.Element {
-  const { flow, entry, balancing } = route;
+  const { flow, balancing } = route;
+  const client = flow.origin.kind === 'outside' ? null : flow.origin.machine;
+  const entry = route.entry ?? client;
   const model = packetModel(route, followed);
   const { mechanisms, crossing, isBack, local, failed } = model;
   const current = useCurrentMechanism(model, followed);
@@ -82,7 +84,6 @@ export function PacketPicture({ snapshot, route, followed, isCompact }: Props): 
       <div>{label('task')}</div>
     </div>
   );
-  const client = flow.origin.kind === 'outside' ? null : flow.origin.machine;
   const node = client ?? '';
   const isElsewhere = entry === null || client !== entry;
   const backends = balancing && !isCompact ? backendsAt(snapshot, balancing) : [];

@@ -16,12 +16,13 @@ import { objectProps } from '../canvas/objects/object-props.ts';
 import { useNetworkColour } from '../canvas/request/network-colour.ts';
 import RequestLayer from '../canvas/request/request-layer.tsx';
 import { nameLines, useShortNames } from '../canvas/task-names.ts';
+import { tileRef } from './followed-model.ts';
 import { useHighlight } from './highlight.ts';
 import { layoutRoute, lostPathOf, type NodeLayout, overlayParts, pathOf, type RouteLayout } from './route-layout.ts';
 import type { RouteModel } from './route-model.ts';
 import { DnsRecords, PathNotes } from './route-notes.tsx';
 import { useSendRequest } from './send-request.ts';
-import { stepLines } from './step-lines.ts';
+import { dropShare, stepLines } from './step-lines.ts';
 
 const MAX_HEIGHT = 330;
 /** The picture is designed for this size, and magnified where there is more space. */
@@ -107,10 +108,30 @@ function FollowedPacket(props: {
 }): JSX.Element {
   const { followed, layout, width, entry } = props;
   const lineOf = stepLines(layout, followed, entry);
-  const way = lineOf(followed.step);
+  const { step } = followed;
+  const way = lineOf(step);
+  const onward =
+    step.kind === 'balance' && step.receiver ? lineOf({ ...step, way: [step.way.at(-1)!, step.receiver] }) : [];
+  const tiles = layout.nodes.flatMap(({ tasks }) => tasks);
+  const ends = [step.sender, step.receiver ?? step.sender].flatMap((end) =>
+    'machine' in end ? (tiles.find(({ task }) => task.ref === tileRef(end))?.box ?? []) : layout.client,
+  );
+  const obstacles = [
+    ...tiles.map(({ box }) => box),
+    ...layout.nodes.flatMap(({ node, label, port }) => (node.name === entry ? [label, port] : [label])),
+    ...[layout.overlayLabel, layout.list].filter((box) => box !== null),
+  ];
   return (
     <>
-      <RequestLayer followed={followed} lineOf={lineOf} size={{ width, height: layout.height }} />
+      <RequestLayer
+        followed={followed}
+        lineOf={lineOf}
+        size={{ width, height: layout.height }}
+        ends={ends}
+        obstacles={obstacles}
+        dropAt={(one) => dropShare(layout, one, lineOf(one))}
+        onward={onward}
+      />
       {layout.isColumn && way.length > 0 && <InSight key={followed.index} y={pointAlong(way, lengthOf(way) / 2).y} />}
     </>
   );
@@ -313,7 +334,7 @@ function Client({ model, route, layout }: { model: RouteModel; route: Route | nu
   );
 }
 
-function Captions({ layout, model: { network, service, port } }: { layout: RouteLayout; model: RouteModel }) {
+function Captions({ layout, model: { network, service, port, story } }: { layout: RouteLayout; model: RouteModel }) {
   const color = useNetworkColour()(network?.name ?? '');
   const align = layout.isColumn ? 'justify-end' : 'text-right';
   const name = network?.name ?? '';
@@ -341,7 +362,11 @@ function Captions({ layout, model: { network, service, port } }: { layout: Route
       {layout.tasksLabel && service && !layout.moreNodes && (
         <p style={place(layout.tasksLabel)} className="flex flex-col text-right">
           <b className={`line-clamp-2 flex-none break-words ${heading}`}>{t`Tasks of ${serviceName}`}</b>
-          {layout.tasksLabel.h >= 48 && <span className="text-caption text-t2">{t`one container each`}</span>}
+          {layout.tasksLabel.h >= 48 && (
+            <span className="text-caption text-t2">
+              {story && story.outside !== 'client' ? t`and the caller` : t`one container each`}
+            </span>
+          )}
         </p>
       )}
       {layout.moreNodes && (
@@ -415,7 +440,7 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
           data-hint={state === 'open' ? `curl ${node}:${port}` : t`Port ${port} is closed on ${node}`}
           onClick={() => void sendRequest(node, port)}
           style={place(layout.port)}
-          className={`rounded-control border font-mono text-body ${portLook}`}
+          className={`z-6 rounded-control border font-mono text-body ${portLook}`}
         >
           :{port}
         </button>

@@ -2,11 +2,17 @@
 import { deepEqual } from '../../../lib/deep-equal.ts';
 import type { Place, RequestStep } from '../../../protocol/request-story.ts';
 import type { Followed } from '../../state/followed.ts';
-import type { Point } from '../../state/geometry.ts';
-import type { LineOf } from '../canvas/request/story-marks.ts';
+import { overlaps, type Point } from '../../state/geometry.ts';
+import { lengthOf, type Polyline } from '../canvas/geometry.ts';
+import { LOST_AT } from '../canvas/marks/mark.ts';
+import { dropIn } from '../canvas/request/step-labels.ts';
+import { boxAround, type LineOf, pointAt } from '../canvas/request/story-marks.ts';
 import { tileRef } from './followed-model.ts';
 import { goesBack, machineOf } from './followed-route.ts';
 import type { NodeLayout, RouteLayout } from './route-layout.ts';
+
+/** A lost packet stops when a square of this side around it touches the node. */
+const DROP_SIZE = 12;
 
 /** The lines that lead to a place: from the overlay network's height, and from the nodes' own network. */
 interface Approaches {
@@ -36,6 +42,20 @@ export function stepLines(
     const line = points.filter((point, index) => !deepEqual(point, points[index - 1]));
     return goesBack(step) ? line.reverse() : line;
   };
+}
+
+/** Returns how far a dropped packet gets. A lost one stops at the edge of its own node or the next, never in a node between them. */
+export function dropShare(layout: RouteLayout, step: RequestStep, line: Polyline): number {
+  if (!step.isLost) return 1;
+  const [from, to] = [step.way.at(-2), step.way.at(-1)].map((place) => nodeNamed(layout, machineOf(place ?? null)));
+  const detail = dropIn(step)?.detailCode;
+  const isOwnFault = detail && 'node' in detail && detail.node === from?.node.name;
+  const count = Math.max(1, Math.ceil(lengthOf(line) / 2));
+  const shares = Array.from({ length: count + 1 }, (_, index) => index / count);
+  const isAt = (node: NodeLayout | undefined, share: number): boolean =>
+    node !== undefined &&
+    [node.box, node.port].some((box) => overlaps(box, boxAround(pointAt(line, share), DROP_SIZE)));
+  return shares.findLast((share) => (isOwnFault || !to ? isAt(from, share) : !isAt(to, share))) ?? LOST_AT;
 }
 
 function leavesByHost({ network }: RequestStep, caller: Place, to: Place): boolean {
