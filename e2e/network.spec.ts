@@ -52,10 +52,12 @@ class Network {
   readonly hops: Locator;
   readonly details: Locator;
   readonly networks: Locator;
+  readonly #back: Locator;
   readonly #swarm: SwarmPage;
 
   constructor(swarm: SwarmPage) {
     this.#swarm = swarm;
+    this.#back = swarm.page.locator('[data-caption]').getByRole('button', { name: 'Back to now' });
     this.view = swarm.page.getByRole('region', { name: 'Network', exact: true });
     this.title = this.view.getByTestId('shown-request');
     this.steps = this.view.getByRole('region', { name: 'Steps of the request' });
@@ -84,7 +86,7 @@ class Network {
   /** Pauses the story at the step with this number. */
   async step(number: number): Promise<void> {
     const { timeBar } = this.#swarm;
-    await expect(timeBar.getByRole('list', { name: 'Steps' })).toBeVisible();
+    await expect(this.#back).toBeVisible();
     const playhead = timeBar.getByRole('slider', { name: 'Playhead' });
     for (let next = 1; next <= number; next++) {
       await playhead.press(next === 1 ? 'Home' : 'ArrowRight');
@@ -93,9 +95,8 @@ class Network {
   }
 
   async stopFollowing(): Promise<void> {
-    const back = this.#swarm.page.locator('[data-caption]').getByRole('button', { name: 'Back to now' });
-    await back.click();
-    await expect(back).toBeHidden();
+    await this.#back.click();
+    await expect(this.#back).toBeHidden();
   }
 
   /** Sends a request, and leaves its story. */
