@@ -3,6 +3,7 @@ import type { Hop, PacketHeader } from '../../protocol/network-view.ts';
 import type { Exchange, Instant, Party, Place, RequestStep, StepKind } from '../../protocol/request-story.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { isAnswered } from './commands.ts';
+import { addressOf } from './names.ts';
 import { type Route, routeOf } from './route.ts';
 
 export type Draft = Omit<RequestStep, 'exchange' | 'explainsTunnel' | 'startMs' | 'endMs'>;
@@ -46,7 +47,7 @@ function draft(
   when: Instant,
   more: Partial<Draft>,
 ): Draft {
-  const addressed = hops.filter(({ before }) => before.src !== '');
+  const addressed = hops.filter(({ before }) => addressOf(before.src) !== '');
   return {
     kind,
     at: when.at,

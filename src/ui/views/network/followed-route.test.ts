@@ -50,6 +50,7 @@ async function pictures(viewer: Viewer, command: string, host?: string): Promise
     }
 
     const packet = packetModel(route, followed);
+    expect(JSON.stringify(step.addresses), `${what}: a port without an address`).not.toMatch(/"(src|dst)":":/);
     if (step.tunnel) {
       const { from, to, ...outer } = step.tunnel;
       expect([packet.crossing?.outer, route.entry], what).toEqual([outer, packet.isBack ? to : from]);
