@@ -45,6 +45,7 @@ test('a step without a caption shows the story of the call that failed in its lo
   await expect(page.getByRole('button', { name: 'Next moment' })).toBeVisible();
   await page.getByRole('slider', { name: 'Playhead' }).press('End');
   await expect(captionOf(page)).toContainText('4789');
+  await expect(page.locator('.xterm-rows > div').filter({ hasText: /^(Hostname|curl): / })).toHaveCount(3);
   await expect(lesson.next).toBeEnabled();
   await wayBack(page).click();
   await expect(captionOf(page)).toBeHidden();
@@ -77,6 +78,13 @@ test('a button that follows at once meets the goal, also after a restart @long',
   await lesson.button('Show me').click();
   await expect(wayBack(page)).toBeVisible();
   await expect(lesson.next).toBeEnabled();
+});
+
+test('on a phone, a story that opens with its step leaves the text in sight @long', async ({ swarm, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const lesson = await openStep(swarm, 'routing-mesh', 3);
+  await expect(wayBack(page)).toBeVisible();
+  await expect(lesson.region.getByText('Here is your request again')).toBeInViewport();
 });
 
 const QUESTION = `---

@@ -45,7 +45,7 @@ export default function SceneBand({ caption }: { caption: ReactNode }): JSX.Elem
       return (
         <>
           <Fitted>
-            <h2 className="my-auto font-bold text-t2">{predict ? <InlineText text={predict.question} /> : title}</h2>
+            <h2 className="font-bold">{predict ? <InlineText text={predict.question} /> : title}</h2>
           </Fitted>
           {caption}
         </>

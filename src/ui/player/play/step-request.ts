@@ -1,12 +1,16 @@
 /** Follows the request of a step with `follow`, and ends any followed request before the lesson acts. */
+
 import { looksBack, requestToFollow } from '../../../course/steps/request-to-follow.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { AFTERMATH_SECONDS, followRequest, leaveStory } from '../../actions/follow-request.ts';
 import { unlessAborted } from '../../state/abortable.ts';
 import { duringActivity } from '../../state/activity/switching.ts';
+import { isPhoneNow } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { useDock } from '../../state/dock.ts';
 import { isFollowing } from '../../state/followed.ts';
 import { call, onCommandRun, onTerminalOutput } from '../../state/worker-client.ts';
+import { painted } from '../../views/canvas/painted.ts';
 import { awaitsAnswer, stepOf, useLesson, visitOf } from '../store/lesson-store.ts';
 
 const get = useLesson.getState;
@@ -66,7 +70,8 @@ async function followIfEnded(): Promise<void> {
   if (!asked || !step) return;
   const { host, since } = asked;
   if (host !== null && (await call({ call: 'running-command', host })).command !== null) return;
-  const request = requestToFollow(step, (await call({ call: 'typed-request' })).typed, since);
+  const { typed } = await call({ call: 'typed-request' });
+  const request = requestToFollow(step, typed, since);
   if (due !== asked) return;
   due = null;
   if (!request) return;
@@ -76,6 +81,10 @@ async function followIfEnded(): Promise<void> {
   await opening.finally(() => {
     opening = null;
   });
+  await painted();
+  // A story takes the room of a phone's text and of the terminal. But a new text is unread, and a loop prints more than it tells.
+  if (host === null) useDock.setState({ sheetUp: true });
+  else if (typed!.run.count > 1 && !isPhoneNow()) useDock.setState({ isYielding: false });
 }
 
 /** Counts the commands, because a story that began during one would keep it waiting. */
