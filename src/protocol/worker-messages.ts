@@ -19,7 +19,7 @@ import type { OutageSpan } from './outage-span.ts';
 import type { Preview } from './preview.ts';
 import type { ReplayProgress, ReplayReport } from './replay.ts';
 import type { PastRequest, RequestHistory } from './request-history.ts';
-import type { RequestRef } from './request-story.ts';
+import type { RequestRef, TypedRequest } from './request-story.ts';
 import type { PartVerdict } from './sheet-trial.ts';
 import type { Snapshot, SnapshotDelta } from './snapshot.ts';
 import type { Start } from './start.ts';
@@ -27,11 +27,8 @@ import type { LiveReads, TerminalWaits } from './terminal-time.ts';
 import type { UndoState, UserAction } from './undo.ts';
 import type { Verdict } from './verdict.ts';
 
-/**
- * The switches of auto speed. It slows down for elections, scheduling decisions and watched packets, and skips idle
- * waits.
- */
-export type PaceChange = 'elections' | 'scheduling' | 'packets' | 'waiting';
+/** The switches of auto speed. It slows down for elections and scheduling decisions, and skips idle waits. */
+export type PaceChange = 'elections' | 'scheduling' | 'waiting';
 
 /** Which of these are on. */
 export type Pace = Readonly<Record<PaceChange, boolean>>;
@@ -156,6 +153,8 @@ interface Calls {
   follow(call: { request: RequestRef; ms?: number }): { isFound: boolean };
   /** Pauses at this time of the followed request's story. Null ends it, at the moment that was shown before. */
   'seek-story'(call: { ms: number | null }): void;
+  /** The user's latest request by the moment shown, however old it is. */
+  'typed-request'(): { typed: TypedRequest | null };
   branch(call: { id: number }): void;
   /** Takes back the last action for good, unless it began before the event `floor`. */
   undo(call: { floor?: EventId }): { action: UserAction | null };
@@ -314,14 +313,12 @@ export type PageMessage =
   | { type: 'editor-close'; editor: number; exit: number }
   /** Cancels a request of the browser window, or closes its connection. */
   | { type: 'channel-close'; channel: number }
-  /** With `watchPackets`, the page shows packets stage by stage, so time slows while one travels. */
   | {
       type: 'time';
       playing?: boolean;
       speed?: number;
       autoSlow?: boolean;
       pace?: Partial<Pace>;
-      watchPackets?: boolean;
       /** Time slows only for messages that the view draws. */
       shownMessages?: ShownMessages;
       /** Pauses time whenever a story has a new caption. */

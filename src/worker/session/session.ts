@@ -266,7 +266,7 @@ export class Session {
       this.#leader.#wake();
       return;
     }
-    const { playing, hidden, speed, autoSlow, pace, watchPackets, shownMessages, stepByStep, pauseAt } = request;
+    const { playing, hidden, speed, autoSlow, pace, shownMessages, stepByStep, pauseAt } = request;
     // A user who changes the playback settings is watching, so waits are not skipped for a moment.
     this.#pacer.noteEvent(this.#platform.wallNow());
     if (playing !== undefined) this.#pacer.playing = playing;
@@ -274,7 +274,6 @@ export class Session {
     if (speed !== undefined) this.#pacer.speed = speed;
     if (autoSlow !== undefined) this.#pacer.autoSlow = autoSlow;
     if (pace !== undefined) this.#pacer.pace = { ...this.#pacer.pace, ...pace };
-    if (watchPackets !== undefined) this.#pacer.watchPackets = watchPackets;
     if (shownMessages !== undefined) this.#pacer.shownMessages = shownMessages;
     if (stepByStep !== undefined) this.#pacer.stepByStep = stepByStep;
     if (pauseAt !== undefined && this.#playback) this.#playback.pauseAt = pauseAt;
@@ -340,6 +339,7 @@ export class Session {
       this.#exclusive(async () => ({ isFound: await followRequest(this.#context, request, ms) })),
     'seek-story': ({ ms }) =>
       this.#exclusive(async () => (ms === null ? this.#current.stopFollowing() : void this.#current.seekStory(ms))),
+    'typed-request': () => ({ typed: this.#loaded.routes?.copiedRequest ?? this.#loaded.travel.shown.typedRequest }),
     undo: ({ floor = 0 }) => this.#exclusive(async () => ({ action: await undo(this.#context, floor) })),
     redo: () => this.#exclusive(async () => ({ action: await redo(this.#context) })),
     branch: ({ id }) => this.#exclusive(async () => this.#switchTo(id)),

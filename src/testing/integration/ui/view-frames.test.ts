@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { ambientOrder } from '../../../protocol/network-call.ts';
 import { trafficFrame } from '../../../ui/views/application/traffic-dots.ts';
-import { outcomeAt, packetFrame } from '../../../ui/views/network/packet-frame.ts';
 import { recentFailure } from '../../../ui/views/network/unread-failure.ts';
 import { chartedMessages, raftMessages } from '../../../ui/views/raft/kept-messages.ts';
 import { ringFrame } from '../../../ui/views/raft/ring-frame.ts';
@@ -123,18 +122,14 @@ test('a busy arrow has a few dots at any speed, and as many still arrows', async
   }
 });
 
-test('a request that timed out is retraced from its end, and stays for four seconds', async () => {
+test('a request that timed out stays for four seconds from its end', async () => {
   const viewer = await open(2);
   const start = viewer.snapshot.now;
   await viewer.fault({ kind: 'port-close', machine: 'node3', port: 80, protocol: 'tcp' });
   await advance(viewer, 40);
   const flow = viewer.snapshot.network.failedSample;
   await advance(viewer, 5);
-  const packets = () => packetFrame(line, outcomeAt(flow), momentOf(viewer)).sprites;
-  await look(viewer, flow.endedAt + 700_000);
-  expect(packets()).toMatchObject([{ at: { x: 500 } }]);
   await look(viewer, flow.endedAt + 3.9e6);
-  expect(packets()).toEqual([]);
   expect(recentFailure(viewer.snapshot, 1, false)).toEqual(flow);
   for (const at of [flow.endedAt + 4e6, start]) {
     await look(viewer, at);
