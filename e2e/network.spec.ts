@@ -247,7 +247,7 @@ test('a request to a dead node fails, says why, and leads to its causes @long', 
   const network = await Network.open(swarm);
   await swarm.page.evaluate(() => window.swarmscope.fault('power-off', 'node4'));
   await network.send('node4:80');
-  await expect(network.title).toHaveText('node4:80 from outside, failed (node unreachable)');
+  await expect(network.title).toHaveText('node4:80 from outside, failed (Node unreachable)');
   await expect(network.view.getByRole('img', { name: 'The request stopped here' })).toBeVisible();
   await network.view.getByRole('button', { name: 'Why?' }).click();
   await expect(swarm.inspector).toContainText('Why did this request fail?');
@@ -358,16 +358,16 @@ test("an example shows that host mode keeps the client's address and ingress doe
   await network.depth('Hop table');
   await network.view.getByRole('button', { name: 'Examples' }).click();
   await swarm.page.getByRole('menuitem', { name: 'Ingress or host mode' }).click();
-  const run = async (step: number, seconds: number) => {
-    await network.view.getByRole('button', { name: `Run step ${step} of 4` }).click();
-    await swarm.advance(seconds);
-  };
-  await run(1, 20);
-  await run(2, 20);
-  await run(3, 2);
+  const run = (step: number) => network.view.getByRole('button', { name: `Run step ${step} of 4` }).click();
+  for (const step of [1, 2]) {
+    await run(step);
+    await swarm.advance(20);
+  }
+  // In paused time, a request is answered on a copy of the moment.
+  await run(3);
   await expect(network.title).toContainText(':8080');
   await expect(network.hops.filter({ hasText: 'SNAT' })).toHaveCount(2);
-  await run(4, 2);
+  await run(4);
   await expect(swarm.caption).toContainText('Port 8081 of node1 leads straight to that container');
   await expect(network.hops.filter({ hasText: /SNAT|vxlan0/ })).toHaveCount(0);
   await expect(network.view.getByRole('region', { name: 'Example' })).toContainText('Host mode keeps it');
