@@ -43,6 +43,7 @@ import { hex32 } from './kernel/ids.ts';
 import { initialKernel, Kernel, type KernelState } from './kernel/kernel.ts';
 import { milliseconds, SIMULATION_EPOCH_MS } from './kernel/time.ts';
 import { findEvent, retainedEvents } from './kernel/trace.ts';
+import { listeningPortsOf } from './listening-ports.ts';
 import { initialMachine, Machine, type MachineEvent, type MachineState } from './machine.ts';
 import { judgeNode } from './manager/scheduler/judge-node.ts';
 import { ATTACH_TIMER } from './network/attachments.ts';
@@ -58,6 +59,7 @@ import { sharedEndpointsOf } from './prebuilt-gossip.ts';
 import { complete, type Progress } from './progress.ts';
 import { countMove, finishMove } from './raft-moves.ts';
 import { referenceManager, shownManager } from './reference-manager.ts';
+import type { Image } from './runtime/container.ts';
 import type { ImageLibrary } from './runtime/image-library.ts';
 import { initialOutsideTrees, OutsideStorage, type OutsideTrees } from './runtime/outside-storage.ts';
 import { familiarName, imageOf, initialRegistry, parseReference } from './runtime/registry.ts';
@@ -544,6 +546,16 @@ export class Cluster {
   /** Lists the settings of the swarm and its hosts, without changing anything. */
   inventory(): Inventory {
     return inventoryOf(this);
+  }
+
+  imageOfContainer(host: string, id: string): Image | undefined {
+    const runtime = this.machine(host)?.runtime;
+    const container = runtime?.state.containers.get(id);
+    return container && runtime?.images.ofContainer(container);
+  }
+
+  listeningPorts(): Map<string, number[]> {
+    return listeningPortsOf(this.machines);
   }
 
   /** Returns why the scheduler's filters would reject a node for a task now. */

@@ -5,6 +5,7 @@ import type { AutosaveSummary, SavedBookmark, SavedFile, SavedView } from './aut
 import type { Beat } from './beat.ts';
 import type { ButtonRequest, ButtonResult } from './buttons.ts';
 import type { ChallengeRecording, ChallengeReplay } from './challenge.ts';
+import type { DebugInfo } from './debug-info.ts';
 import type { EditorAnswer, EditorDocument, EditorQuestion } from './editor.ts';
 import type { EventId, Micros, TraceEvent } from './events.ts';
 import type { FailureReport, FailureTestOptions, FailureTestProgress } from './failure-test.ts';
@@ -137,6 +138,7 @@ interface Calls {
   snapshot(call: { of?: Pick<Snapshot, 'now' | 'eventCount'> & { branch?: number } }): { snapshot: Snapshot };
   /** The settings of the shown simulation. */
   inventory(): { inventory: Inventory };
+  'debug-info'(call: { host: string; container: string }): DebugInfo;
   /** The time and event count of the snapshot, without its rows. */
   moment(): Pick<Snapshot, 'now' | 'eventCount'> & Pick<TimeState, 'storyMs'>;
   advance(call: { seconds: number }): { result: AdvanceResult };

@@ -145,7 +145,13 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   load: { start: either(isText, text, start), paused: v.optional(flag), clients: v.optional(flag) },
   button: {
     request: tagged('kind', {
-      command: { terminal: text, host: text, command: text, queue: text },
+      command: {
+        terminal: text,
+        host: text,
+        command: text,
+        queue: text,
+        skipsSeconds: v.optional(v.pipe(v.number(), v.minValue(0), v.maxValue(60))),
+      },
       'add-node': { terminal: text, role: v.picklist(['manager', 'worker']), machine: v.optional(text) },
     }),
   },
@@ -266,6 +272,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   mask: { value: v.nonOptional(v.unknown()), as: v.picklist(['report', 'export', 'terminal', 'recording']) },
   'edited-files': {},
   inventory: {},
+  'debug-info': { host: text, container: text },
   open: {
     moment: v.union([only({ link: text }), only({ file: text }), only({ kept: v.array(text) }), only({ copy: text })]),
     otherwise: v.optional(start),

@@ -7,6 +7,7 @@ import { adminToolsCode } from '../sandbox/commands/admin-tools.ts';
 import { toolsCode } from '../shell/tools/lazy-tools.ts';
 
 export { CommandRunner } from '../sandbox/commands/command-runner.ts';
+export { debugInfo } from '../sandbox/commands/debug-info.ts';
 export { makeFit } from '../sandbox/what-if/make-fit.ts';
 export { previewCommand } from '../sandbox/what-if/preview.ts';
 export { Buttons } from './terminals/buttons.ts';

@@ -116,8 +116,9 @@ export class SessionInputs {
     const done = loaded.buttons!.press(request, () => this.#announce(actionOf(request), continues));
     driver.touch();
     this.#context.wake();
-    if (!this.#context.pacer.playing)
-      await this.#context.exclusive(() => driver.settle(done, driver.world.now + BUTTON_LIMIT[request.kind]));
+    const skip = request.kind === 'command' ? Math.round((request.skipsSeconds ?? 0) * 1e6) : 0;
+    if (skip > 0 || !this.#context.pacer.playing)
+      await this.#context.exclusive(() => driver.settle(done, driver.world.now + (skip || BUTTON_LIMIT[request.kind])));
     this.#context.wake();
     const result = await loaded.whileHere(done);
     return { result, eventCount: driver.world.lastEventId };

@@ -350,6 +350,10 @@ export class Session {
     },
     'stop-at': ({ conditions }) => this.#context.breakpoints.set(conditions),
     events: (call) => ({ events: this.#events(call) }),
+    'debug-info': async ({ host, container }) => {
+      const { debugInfo } = await this.#platform.loadCommands();
+      return debugInfo(this.#loaded.travel.shown, host, container);
+    },
     'make-fit': async ({ task, machine }) => {
       const loaded = this.#loaded;
       const { makeFit } = await this.#platform.loadCommands();
