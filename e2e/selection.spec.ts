@@ -87,6 +87,9 @@ test('a task has a context menu, and a double click on a node opens its terminal
   const task = await taskOn(swarm, 'node4');
   await swarm.clickOn(`task:${task.id}`, 'right');
   await expect(page.getByRole('menu').getByRole('menuitem')).toHaveText([
+    /Call/,
+    /Shell/,
+    /Logs/,
     /Kill container/,
     /Move/,
     /Crash with exit code 1/,

@@ -69,6 +69,14 @@ test("the page shows the daemon's data, says what is unavailable, and confirms c
     await expect(shown.inspector.getByRole('button', { name: /Drain/ })).toBeVisible();
   });
 
+  await test.step('a task has logs, but no shell', async () => {
+    await running.first().click({ button: 'right' });
+    await expect(shown.page.getByRole('menuitem', { name: 'Call' })).toContainText('containers of a real swarm');
+    await expect(shown.page.getByRole('menuitem', { name: 'Shell' })).toBeDisabled();
+    await shown.page.getByRole('menuitem', { name: 'Logs' }).click();
+    await expect(shown.page.locator('.xterm-rows')).toContainText(/web\.\d\.\w+@node\d/);
+  });
+
   await test.step('the Raft view explains that it has no data', async () => {
     await shown.page.keyboard.press('Alt+3');
     await expect(shown.page.getByText('A real swarm does not expose its Raft messages.')).toBeVisible();

@@ -8,11 +8,11 @@ import { type ClusterState, useCluster } from '../state/cluster-store.ts';
 import { actionsFor, subjectOf } from './actions.ts';
 import { performAction } from './perform.ts';
 
-function buttonsFor({ snapshot }: ClusterState, reference: ObjectRef) {
+function buttonsFor({ snapshot, picked }: ClusterState, reference: ObjectRef) {
   const subject = subjectOf(snapshot, reference);
   if (!subject) return [];
   return actionsFor(subject)
-    .filter(({ isRare }) => !isRare)
+    .filter(({ isRare, isDebug }) => !isRare && !(isDebug && picked.length > 1))
     .map((action) => ({ action, label: action.label(subject), disabled: action.disabled(subject) }));
 }
 

@@ -43,7 +43,10 @@ function ContextMenu({ menu, subject }: { menu: OpenMenu; subject: Subject }): J
     };
   }, [menu.ref, closeMenu]);
 
-  const offered = actionsFor(subject).filter(({ isOfCable }) => isOfCable || !menu.isOfCable);
+  const others = picked.includes(menu.ref) ? picked.length - 1 : 0;
+  const offered = actionsFor(subject).filter(
+    ({ isOfCable, isDebug }) => (isOfCable || !menu.isOfCable) && !(isDebug && others > 0),
+  );
   const reasons = offered.map((action) => action.disabled(subject));
   const item = (action: Action): MenuItem => {
     const index = offered.indexOf(action);
@@ -59,7 +62,6 @@ function ContextMenu({ menu, subject }: { menu: OpenMenu; subject: Subject }): J
     };
   };
   const name = subjectName(subject);
-  const others = picked.includes(menu.ref) ? picked.length - 1 : 0;
   const sections = [
     {
       title: others > 0 ? t`${name} and ${others} more` : name,

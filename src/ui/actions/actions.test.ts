@@ -129,6 +129,23 @@ describe('actions', () => {
     expect(effectOf('kill', 'task:t1', snapshot)).toBe('(The container is not running)');
   });
 
+  it.each([
+    [{ power: false }, '(node3 is powered off)'],
+    [{ daemon: 'stopped' }, '(The daemon on node3 is not running)'],
+    [{ troubles: { paused: true } }, '(The daemon on node3 does not answer)'],
+    [{}, '(The task has no container)'],
+  ] as const)('Call, Shell and Logs say why they cannot run on a node with %o', (change, reason) => {
+    const snapshot = world({ machines: [machine('node3', change)] });
+    for (const id of ['call', 'shell', 'logs']) expect(effectOf(id, 'task:t1', snapshot)).toBe(reason);
+  });
+
+  it('a stopped container has logs, but no shell', () => {
+    const containers = [{ ...container, state: 'exited' }] as MachineView['containers'];
+    const snapshot = world({ machines: [machine('node3', { containers })] });
+    expect(effectOf('shell', 'task:t1', snapshot)).toBe('(The container is not running)');
+    expect(effectOf('logs', 'task:t1', snapshot)).toContain('"type":"logs","host":"node3"');
+  });
+
   it('K means power on a machine and kill on a task', () => {
     expect(actionForKey(subjectOf(world(), 'machine:node1'), 'k')?.id).toBe('power');
     expect(actionForKey(subjectOf(world(), 'task:t1'), 'k')?.id).toBe('kill');

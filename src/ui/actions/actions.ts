@@ -48,6 +48,8 @@ export interface Action {
   isRepeatable?: true;
   /** The menu of a node's cable offers it. */
   isOfCable?: true;
+  /** It looks into one container, so several selected objects do not offer it. A watched swarm says why it cannot. */
+  isDebug?: true;
   /** Returns why the action is not possible now, or null. */
   disabled(subject: Subject): string | null;
   effects(subject: Subject): Effect[];
@@ -254,7 +256,53 @@ const nodeFaults: readonly Action[] = [
 const notRunning = ({ container }: Subject): string | null =>
   container?.state === 'running' ? null : t`The container is not running`;
 
+const isWatched = ({ snapshot }: Subject): boolean => snapshot.machines[0]?.known === 'node';
+
+/** Returns why no docker command can reach the container, running or not. */
+function outOfReach(subject: Subject): string | null {
+  const { machine, container } = subject;
+  const node = hostOf(subject);
+  const down = machine && daemonDown(subject);
+  if (down) return down;
+  if (machine?.daemon === 'starting' || machine?.troubles?.paused) return t`The daemon on ${node} does not answer`;
+  return container ? null : t`The task has no container`;
+}
+
+const cannotEnter = (subject: Subject): string | null =>
+  isWatched(subject)
+    ? t`Swarmscope cannot run commands in the containers of a real swarm`
+    : (outOfReach(subject) ?? notRunning(subject));
+
+const inContainer = (type: 'call' | 'shell' | 'logs', subject: Subject): Effect[] => [
+  { type, host: hostOf(subject), container: subject.container?.id ?? '' },
+];
+
 const containerActions: readonly Action[] = [
+  {
+    id: 'call',
+    isDebug: true,
+    label: () => t`Call…`,
+    disabled: (subject) =>
+      cannotEnter(subject) ?? (subject.snapshot.services.length > 0 ? null : t`There is no service to call`),
+    effects: (subject) => inContainer('call', subject),
+  },
+  {
+    id: 'shell',
+    isDebug: true,
+    label: () => t`Shell`,
+    disabled: cannotEnter,
+    effects: (subject) => inContainer('shell', subject),
+  },
+  {
+    id: 'logs',
+    isDebug: true,
+    label: () => t`Logs`,
+    disabled: (subject) => (isWatched(subject) ? null : outOfReach(subject)),
+    effects: (subject) =>
+      isWatched(subject) && subject.task
+        ? [{ type: 'task-logs', task: subject.task.id }]
+        : inContainer('logs', subject),
+  },
   {
     id: 'kill',
     key: 'K',
@@ -374,13 +422,14 @@ export function actionsFor(subject: Subject | null): readonly Action[] {
   return actions[kind].filter((action) => (action.isOffered?.(subject) ?? true) && isAllowed(action, subject));
 }
 
-export const opensForm = (action: Action, subject: Subject): boolean => action.effects(subject)[0]?.type === 'form';
+export const opensForm = (action: Action, subject: Subject): boolean =>
+  action.effects(subject).some(({ type }) => type === 'form' || type === 'call');
 
 /** A watched swarm allows only commands to a manager, and only with `--allow-write`. */
 function isAllowed(action: Action, subject: Subject): boolean {
   // An incident withholds the specs that a form would show.
   if (useCluster.getState().withheld && opensForm(action, subject)) return false;
-  if (subject.snapshot.machines[0]?.known !== 'node') return true;
+  if (!isWatched(subject) || action.isDebug) return true;
   if (!hasCapability('write')) return false;
   const effects = action.effects(subject);
   const isForManager = (effect: Effect) =>

@@ -7,17 +7,21 @@ import type { Snapshot } from '../../protocol/snapshot.ts';
 import { hasCapability, onlyShell } from '../state/capabilities.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { type FormRequest, openForm } from '../state/dialog.ts';
-import { useDock } from '../state/dock.ts';
+import { showTerminal, useDock } from '../state/dock.ts';
 import { storeUntil } from '../state/first-paint.ts';
 import { machineNamed } from '../state/rows.ts';
 import { ensureSession, printNote, typeCommand } from '../state/terminal-sessions.ts';
 import { useTools } from '../state/tools.ts';
 import { call, causeFault, send } from '../state/worker-client.ts';
+import { LOG_LINES, openShell, printLogs } from './container-terminal.ts';
 import { faultCommand } from './fault-command.ts';
 
 export type Effect =
-  /** With `host` null, the command runs on any reachable manager. */
-  | { type: 'command'; host: string | null; command: string }
+  /** With `host` null, the command runs on any reachable manager. For `skipsSeconds`, see `ButtonRequest`. */
+  | { type: 'command'; host: string | null; command: string; skipsSeconds?: number }
+  | { type: 'call' | 'shell' | 'logs'; host: string; container: string }
+  /** Asks a manager for a task's logs, as a watched swarm must. */
+  | { type: 'task-logs'; task: string }
   /** `note` describes a fault that no single command stands for. */
   | { type: 'fault'; fault: Fault; note?: string }
   | { type: 'scale'; service: string; by: 1 | -1 }
@@ -50,7 +54,21 @@ export async function perform(effect: Effect, continues = false): Promise<Button
   try {
     switch (effect.type) {
       case 'command':
-        return await runCommand(effect.host, effect.command, continues);
+        return await runCommand(effect.host, effect.command, continues, effect.skipsSeconds);
+      case 'call': {
+        const { host, container } = effect;
+        openForm({ kind: 'call', container, info: await call({ call: 'debug-info', host, container }) });
+        return done;
+      }
+      case 'shell':
+        await openShell(effect.host, effect.container);
+        return done;
+      case 'logs':
+        await printLogs(effect.host, effect.container, shownTerminal());
+        return done;
+      case 'task-logs':
+        showTerminal();
+        return await runCommand(null, `docker service logs --tail ${LOG_LINES} ${effect.task}`, continues);
       case 'fault':
         return await injectFault(effect.fault, effect.note, continues);
       case 'scale':
@@ -113,13 +131,21 @@ async function press(request: ButtonRequest, continues: boolean): Promise<Button
   return result;
 }
 
-async function runCommand(on: string | null, command: string, continues: boolean): Promise<ButtonResult> {
+async function runCommand(
+  on: string | null,
+  command: string,
+  continues: boolean,
+  skipsSeconds?: number,
+): Promise<ButtonResult> {
   const { snapshot } = useCluster.getState();
   const terminal = shownTerminal();
   const host = on ?? (snapshot && commandHost(snapshot, terminal));
   if (!host) return refuse(t`No manager is running, and this command needs one: ${command}`);
   if (hasCapability('shells'))
-    return press({ kind: 'command', terminal, host, command, queue: on === null ? 'swarm' : command }, continues);
+    return press(
+      { kind: 'command', terminal, host, command, queue: on === null ? 'swarm' : command, skipsSeconds },
+      continues,
+    );
   // A watched swarm has only one shell.
   typeCommand(host, command);
   return done;

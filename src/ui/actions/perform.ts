@@ -10,7 +10,8 @@ export function performAction(action: Action, ref: ObjectRef): void {
   const subject = subjectOf(snapshot, ref);
   if (!subject) return;
   const label = action.label(subject);
-  const effects = (picked.includes(ref) && !opensForm(action, subject) ? picked : [ref]).flatMap((one) => {
+  const isForAll = picked.includes(ref) && !action.isDebug && !opensForm(action, subject);
+  const effects = (isForAll ? picked : [ref]).flatMap((one) => {
     const other = subjectOf(snapshot, one);
     if (!other || !actionsFor(other).includes(action)) return [];
     return action.disabled(other) === null && action.label(other) === label ? action.effects(other) : [];

@@ -1,5 +1,6 @@
 /** The dialog that is open. There is at most one. */
 import { create } from 'zustand';
+import type { DebugInfo } from '../../protocol/debug-info.ts';
 import type { ObjectRef } from '../../protocol/events.ts';
 
 export type DialogId =
@@ -29,6 +30,9 @@ export type NewObject = 'service' | 'network' | 'volume' | 'secret';
 export type FormRequest =
   | { kind: 'add'; object: NewObject }
   | { kind: 'rollout' | 'attach'; service: string }
+  | { kind: 'call'; container: string; info: DebugInfo }
+  /** No terminal is free for a command on this host. */
+  | { kind: 'busy'; host: string }
   | { kind: 'move'; object: ObjectRef; to: string | null };
 
 interface DialogState {

@@ -1,13 +1,14 @@
 /** The forms that create what a service can use: a network, a volume or a secret. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
+import { freeName } from '../../../lib/free-name.ts';
 import { quoteForTrace } from '../../../lib/text/quoting.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { shownTerminal } from '../../actions/effects.ts';
 import { machineNamed } from '../../state/rows.ts';
 import { CommandForm } from './command-form.tsx';
 import { SelectField, TextField } from './form-fields.tsx';
-import { freeName, nameErrors } from './names.ts';
+import { nameErrors } from './names.ts';
 
 interface Props {
   snapshot: Snapshot;
@@ -25,7 +26,7 @@ export function AddNetworkForm({ snapshot }: Props): JSX.Element {
       submit={t`Create network`}
     >
       <TextField name="name" label={t`Name`} value={name} onChange={setName} />
-      <HowToAttach />
+      <p className="text-small text-t2">{t`The next service that you add can join it. For an existing service, click its name and choose Attach.`}</p>
     </CommandForm>
   );
 }

@@ -4,29 +4,47 @@ import { type JSX, useState } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { addService } from '../../actions/quick-actions.ts';
 import { Checkbox } from '../../components/fields.tsx';
-import { overlaysOf } from './attachments.ts';
+import { likelyOverlay, overlaysOf } from './attachments.ts';
 import { CommandForm } from './command-form.tsx';
 import { Presets, SelectField, TextField } from './form-fields.tsx';
-import { createCommand, presetsFor, type ServiceDraft, validate } from './service-draft.ts';
+import {
+  apiDraft,
+  CACHED_API,
+  cacheFor,
+  createCommand,
+  PLAIN_API,
+  presetsFor,
+  type ServiceDraft,
+  validate,
+} from './service-draft.ts';
 
 export function AddServiceForm({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const presets = presetsFor(snapshot.services);
   const networks = overlaysOf(snapshot).map(({ name }) => [name, name] as const);
-  const [draft, setDraft] = useState(presets[0]!.draft);
+  const [draft, setDraft] = useState<ServiceDraft>({
+    ...presets[0]!.draft,
+    network: likelyOverlay(snapshot)?.name ?? '',
+  });
   const edit = (change: Partial<ServiceDraft>): void => setDraft({ ...draft, ...change });
+  const choosePreset = (image: string): void => {
+    const preset = presets.find((one) => one.draft.image === image)!.draft;
+    edit({ ...preset, ...(image === PLAIN_API && apiDraft(preset, Boolean(draft.network))) });
+  };
+  const callsCache = draft.image === CACHED_API;
+  const { name: cache, isReached } = cacheFor(snapshot, draft.network);
   return (
     <CommandForm
       title={t`Add service`}
-      command={createCommand(draft)}
+      command={createCommand(draft, callsCache ? cache : undefined)}
       errors={validate(draft, snapshot.services)}
       submit={t`Create service`}
       run={(command) => addService(command, draft.port !== '')}
     >
       <Presets
         label={t`Presets`}
-        value={draft.image}
+        value={callsCache ? PLAIN_API : draft.image}
         options={presets.map((preset) => [preset.draft.image, preset.label])}
-        onChange={(image) => edit(presets.find((preset) => preset.draft.image === image)!.draft)}
+        onChange={choosePreset}
       />
       <div className="grid grid-cols-2 gap-2">
         <TextField name="name" label={t`Name`} value={draft.name} onChange={(name) => edit({ name })} />
@@ -63,6 +81,18 @@ export function AddServiceForm({ snapshot }: { snapshot: Snapshot }): JSX.Elemen
       >
         {t`Global: one task on every node`}
       </Checkbox>
+      {(callsCache || draft.image === PLAIN_API) && (
+        <Checkbox
+          className="min-h-6 gap-2 text-small phone:min-h-11"
+          checked={callsCache}
+          onChange={(isOn) => edit(apiDraft(draft, isOn))}
+        >
+          {t`Call ${cache} for each request`}
+        </Checkbox>
+      )}
+      {callsCache && !isReached && (
+        <p className="text-small text-t2">{t`The API answers 503 until ${cache}, the Cache preset, is on the same overlay network.`}</p>
+      )}
     </CommandForm>
   );
 }

@@ -15,6 +15,20 @@ export interface Attachment {
 export const overlaysOf = ({ networks = [] }: Snapshot): SwarmNetworkView[] =>
   networks.filter(({ driver, ingress }) => driver === 'overlay' && !ingress);
 
+export const isOn = ({ networks = [] }: ServiceView, overlay: SwarmNetworkView): boolean =>
+  networks.some(({ id }) => id === overlay.id);
+
+export const unusedOverlay = (snapshot: Snapshot): SwarmNetworkView | undefined =>
+  overlaysOf(snapshot).findLast((overlay) => !snapshot.services.some((service) => isOn(service, overlay)));
+
+/** The network that a new service is probably meant for: an unused one, or else that of the newest service outside a stack. */
+export function likelyOverlay(snapshot: Snapshot): SwarmNetworkView | undefined {
+  const [newest] = snapshot.services
+    .filter(({ stack, networks }) => !stack && networks)
+    .sort((a, b) => b.hueIndex - a.hueIndex);
+  return unusedOverlay(snapshot) ?? overlaysOf(snapshot).find((overlay) => newest && isOn(newest, overlay));
+}
+
 export function attachmentsOf(
   snapshot: Snapshot,
   { networks = [], mounts = [], secrets = [] }: ServiceView,

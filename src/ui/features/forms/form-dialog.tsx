@@ -8,6 +8,7 @@ import { serviceWithId } from '../../state/rows.ts';
 import { AddNetworkForm, AddSecretForm, AddVolumeForm } from './add-object-forms.tsx';
 import { AddServiceForm } from './add-service-form.tsx';
 import { AttachForm } from './attach-form.tsx';
+import { CallForm } from './call-form.tsx';
 import { MoveAnswer } from './move-answer.tsx';
 import { RolloutForm } from './rollout-form.tsx';
 
@@ -19,6 +20,15 @@ export default function FormDialog(): JSX.Element | null {
   const [{ snapshot }] = useState(useCluster.getState);
   if (!form || !snapshot) return null;
   if (form.kind === 'move') return <MoveAnswer snapshot={snapshot} object={form.object} to={form.to} />;
+  if (form.kind === 'call') return <CallForm snapshot={snapshot} container={form.container} info={form.info} />;
+  if (form.kind === 'busy') {
+    const node = form.host;
+    return (
+      <Dialog title={t`The terminal is busy`} onClose={closeDialog} width="w-[460px]">
+        {t`A command is still running on ${node}. End it with Ctrl+C, or with exit if it is a shell, and try again.`}
+      </Dialog>
+    );
+  }
   if (form.kind === 'add') {
     const Form = ADDING[form.object];
     return <Form snapshot={snapshot} />;

@@ -1,13 +1,6 @@
 /** The names of new objects. */
 import { t } from '@lingui/core/macro';
 
-/** Returns `base`, with a number if it is taken. */
-export function freeName(base: string, taken: readonly string[]): string {
-  let name = base;
-  for (let number = 2; taken.includes(name); number++) name = `${base}${number}`;
-  return name;
-}
-
 /** Returns the error of a form's field `name`, if it has one. */
 export function nameErrors(name: string, taken: readonly string[]): { name?: string } {
   if (name === '') return { name: t`Enter a name.` };

@@ -1,7 +1,9 @@
 /** The fields of the Add service form: presets, validation, and the command that they stand for. */
 import { t } from '@lingui/core/macro';
-import type { ServiceView } from '../../../protocol/snapshot.ts';
-import { freeName, nameErrors } from './names.ts';
+import { freeName } from '../../../lib/free-name.ts';
+import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
+import { isOn, overlaysOf } from './attachments.ts';
+import { nameErrors } from './names.ts';
 
 export interface ServiceDraft {
   name: string;
@@ -26,7 +28,11 @@ export interface Preset {
 }
 
 const MAX_REPLICAS = 1000;
-const MAX_PORT = 65_535;
+export const MAX_PORT = 65_535;
+
+export const PLAIN_API = 'traefik/whoami';
+/** The product list of the microservices example, which it reads from the Redis at `REDIS_HOST` for each request. */
+export const CACHED_API = 'embair/swarm-demo:products';
 
 const namesOf = (services: Existing): string[] => services.map(({ name }) => name);
 
@@ -49,10 +55,25 @@ export function presetsFor(services: Existing): Preset[] {
   });
   return [
     { label: t`Web server`, draft: draft('web', 'nginx:1.26', { replicas: '3', port }) },
-    { label: t`API`, draft: draft('api', 'traefik/whoami', { replicas: '2', port }) },
+    { label: t`API`, draft: draft('api', PLAIN_API, { replicas: '2', port }) },
     { label: t`Cache`, draft: draft('cache', 'redis:7', {}) },
     { label: t`Agent`, draft: draft('agent', 'alpine', { isGlobal: true, args: 'sleep infinity' }) },
   ];
+}
+
+/** Switches the API preset between its two images, which listen on different ports. */
+export const apiDraft = ({ port }: ServiceDraft, callsCache: boolean): Partial<ServiceDraft> => ({
+  image: callsCache ? CACHED_API : PLAIN_API,
+  port: port.replace(/:\d+$/, callsCache ? ':8080' : ':80'),
+});
+
+/** Returns the Redis that the API calls: one on its network, else any outside a stack, else the one that the Cache preset will add. */
+export function cacheFor(snapshot: Snapshot, network: string | undefined): { name: string; isReached: boolean } {
+  const overlay = overlaysOf(snapshot).find(({ name }) => name === network);
+  const caches = snapshot.services.filter(({ image }) => /^redis([:@]|$)/.test(image));
+  const reached = caches.find((cache) => overlay && isOn(cache, overlay));
+  const name = (reached ?? caches.find(({ stack }) => !stack))?.name ?? freeName('cache', namesOf(snapshot.services));
+  return { name, isReached: reached !== undefined };
 }
 
 export const imageErrors = (image: string): DraftErrors =>
@@ -72,7 +93,10 @@ export function validate({ name, image, isGlobal, replicas, port }: ServiceDraft
   return errors;
 }
 
-export function createCommand({ name, image, isGlobal, replicas, port, args, network }: ServiceDraft): string {
+export function createCommand(
+  { name, image, isGlobal, replicas, port, args, network }: ServiceDraft,
+  cache?: string,
+): string {
   const mode = isGlobal ? '--mode global' : `--replicas ${replicas.replace(/^0+(?=\d)/, '')}`;
   return [
     'docker service create -d --name',
@@ -80,6 +104,7 @@ export function createCommand({ name, image, isGlobal, replicas, port, args, net
     mode,
     port && `-p ${port}`,
     network && `--network ${network}`,
+    cache && `-e REDIS_HOST=${cache}`,
     image,
     args,
   ]

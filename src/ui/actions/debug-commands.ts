@@ -1,0 +1,26 @@
+/** The commands that call from a container, or open a shell in it. A debug container brings a tool that the image lacks. */
+import type { DebugInfo, DebugTool } from '../../protocol/debug-info.ts';
+
+/** Docker accepts the first 12 digits of an id, as `docker ps` prints them. */
+export const shortId = (container: string): string => container.slice(0, 12);
+
+/** Returns the command up to the program's name. `flags` apply to both `exec` and `run`. */
+export function enterCommand(
+  container: string,
+  { tools, freeName }: DebugInfo,
+  tool: DebugTool,
+  ...flags: string[]
+): string {
+  const id = shortId(container);
+  // Without -q, the progress of the pull would push the command out of sight.
+  const debug = ['docker run --rm -q', ...flags, `--name ${freeName} --network container:${id} nicolaka/netshoot`];
+  return (tools.includes(tool) ? ['docker exec', ...flags, id] : debug).join(' ');
+}
+
+export function shellCommand(container: string, info: DebugInfo): string {
+  const shell = info.tools.includes('sh') && !info.tools.includes('bash') ? 'sh' : 'bash';
+  return `${enterCommand(container, info, shell, '-it')} ${shell}`;
+}
+
+export const isShellOf = (container: string, command: string | null): boolean =>
+  new RegExp(`^docker .*-it .*${shortId(container)}.* (ba)?sh$`).test(command ?? '');

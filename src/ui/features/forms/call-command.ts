@@ -1,0 +1,35 @@
+/** Writes the command with which a container calls a name, with a tool that suits the port. */
+import { NOT_HTTP } from '../../../docker/behaviour/settings.ts';
+import type { DebugInfo, DebugTool } from '../../../protocol/debug-info.ts';
+import { enterCommand } from '../../actions/debug-commands.ts';
+
+/** It outlasts the 5 s after which most simulated servers give up their own calls, so that their error arrives. */
+export const TIMEOUT_SECONDS = 6;
+const REDIS_PORT = 6379;
+const TLS_PORTS = [443, 8443, 9443];
+
+export interface CallCommand {
+  command: string;
+  tool: DebugTool;
+}
+
+/** Without a port, a task is pinged, because the caller's own node would answer for the VIP. */
+export function callCommand(container: string, info: DebugInfo, name: string, port: number | null): CallCommand {
+  const using = (tool: DebugTool, args: string, ...flags: string[]): CallCommand => ({
+    tool,
+    command: `${enterCommand(container, info, tool, ...flags)} ${tool} ${args}`,
+  });
+  if (port === null) return using('ping', `-c 1 -W ${TIMEOUT_SECONDS} tasks.${name}`);
+  if (port === REDIS_PORT) {
+    // Few images have redis-cli, but Redis also takes a command as a line of text.
+    const { tool, command } = using('nc', `-v -w ${TIMEOUT_SECONDS} ${name} ${port}`, '-i');
+    return { tool, command: `echo PING | ${command}` };
+  }
+  if (NOT_HTTP.has(port)) return using('nc', `-zv -w ${TIMEOUT_SECONDS} ${name} ${port}`);
+  if (TLS_PORTS.includes(port)) return using('curl', `-ksS -m ${TIMEOUT_SECONDS} https://${name}:${port}`);
+  const url = port === 80 ? `http://${name}` : `http://${name}:${port}`;
+  // Only BusyBox's wget will do, because GNU's tries 20 times.
+  return info.tools.includes('ash') && !info.tools.includes('curl')
+    ? using('wget', `-qO- -T ${TIMEOUT_SECONDS} ${url}`)
+    : using('curl', `-sS -m ${TIMEOUT_SECONDS} ${url}`);
+}

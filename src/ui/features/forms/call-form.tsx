@@ -1,0 +1,107 @@
+/** Lets a container call a service by its name, and follows the request. */
+import { t } from '@lingui/core/macro';
+import { type JSX, useState } from 'react';
+import type { DebugInfo } from '../../../protocol/debug-info.ts';
+import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
+import { subjectName, subjectOf } from '../../actions/actions.ts';
+import { useCanFollow } from '../../actions/follow-request.ts';
+import { Button } from '../../components/button.tsx';
+import { Dialog } from '../../components/dialog.tsx';
+import { closeDialog } from '../../state/dialog.ts';
+import { serviceWithId } from '../../state/rows.ts';
+import { callCommand } from './call-command.ts';
+import { type CallTarget, callTargets, connectOffer } from './call-targets.ts';
+import { CommandForm } from './command-form.tsx';
+import { SelectField, TextField } from './form-fields.tsx';
+import { runCall } from './run-call.ts';
+import { MAX_PORT } from './service-draft.ts';
+
+interface Props {
+  snapshot: Snapshot;
+  container: string;
+  info: DebugInfo;
+}
+
+export function CallForm({ snapshot, container, info }: Props): JSX.Element {
+  const subject = subjectOf(snapshot, `container:${container}`);
+  const own = serviceWithId(snapshot, subject?.task?.serviceId ?? null);
+  const targets = callTargets(snapshot, container, own, info.ports);
+  const [choice, setChoice] = useState<{ id?: string; port?: string }>({});
+  const [isConnecting, setConnecting] = useState(false);
+  const canFollow = useCanFollow();
+  const target = targets.find(({ service }) => service.id === choice.id) ?? targets[0];
+  if (!subject?.machine || !target)
+    return <Dialog title={t`Error`} onClose={closeDialog}>{t`The container is not running.`}</Dialog>;
+
+  const [caller, node, name] = [subjectName(subject), subject.machine.name, target.service.name];
+  const offer = own && !target.network ? connectOffer(snapshot, own, target.service) : null;
+  if (offer && isConnecting) return <ConnectForm {...offer} />;
+  const port = choice.port ?? String(target.port ?? '');
+  const isValid = port === '' || (/^[1-9]\d*$/.test(port) && Number(port) <= MAX_PORT);
+  const { command, tool } = callCommand(container, info, name, isValid ? Number(port) || null : (target.port ?? null));
+  return (
+    <CommandForm
+      title={t`Call from ${caller}`}
+      host={node}
+      command={command}
+      errors={isValid ? {} : { port: t`Enter a port from 1 to ${MAX_PORT}, or none for a ping.` }}
+      submit={target.network ? t`Call` : t`Call anyway`}
+      run={() => runCall(node, name, command, canFollow)}
+      aside={offer && <Button onClick={() => setConnecting(true)}>{t`Connect them…`}</Button>}
+    >
+      <div className="grid grid-cols-[1fr_7rem] gap-2">
+        <SelectField
+          label={t`Service`}
+          value={target.service.id}
+          options={targets.map((one) => [one.service.id, optionText(one)])}
+          onChange={(id) => setChoice({ id })}
+        />
+        <TextField
+          name="port"
+          label={t`Port`}
+          inputMode="numeric"
+          placeholder={t`none`}
+          value={port}
+          onChange={(text) => setChoice({ ...choice, port: text })}
+        />
+      </div>
+      <p role="status" className="text-small wrap-anywhere">
+        {networkText(caller, target, offer ? undefined : own)}
+      </p>
+      <p className="text-small text-t2">
+        {info.tools.includes(tool)
+          ? t`The command runs on ${node}, where the container is.`
+          : t`The command runs on ${node}. A debug container brings ${tool} into the network namespace of ${caller}.`}
+      </p>
+    </CommandForm>
+  );
+}
+
+const optionText = ({ service: { name }, network }: CallTarget): string =>
+  network ? name : t`${name} (no shared network)`;
+
+/** `updated` is the caller's service, if that already has a network in common with the target. */
+function networkText(
+  caller: string,
+  { service: { name }, network }: CallTarget,
+  updated: ServiceView | undefined,
+): string {
+  if (network) return t`${caller} and ${name} share the network ${network}.`;
+  return updated
+    ? t`${caller} was started before its service joined the network of ${name}. Call from a newer task.`
+    : t`${caller} and ${name} share no overlay network of their own, so the name will not be found.`;
+}
+
+function ConnectForm({ network, command }: { network: string; command: string }): JSX.Element {
+  return (
+    <CommandForm
+      title={t`Connect them by ${network}`}
+      intro={t`A task never changes, so Swarm replaces the service's tasks in a rolling update.`}
+      command={command}
+      errors={{}}
+      submit={t`Connect`}
+    >
+      <p className="text-small text-t2">{t`Call again when the new tasks are running.`}</p>
+    </CommandForm>
+  );
+}

@@ -1,0 +1,54 @@
+/** The services that a container can try to call, and the command that gives two services a network in common. */
+
+import { freeName } from '../../../lib/free-name.ts';
+import type { DebugInfo } from '../../../protocol/debug-info.ts';
+import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
+import { isOn, overlaysOf, unusedOverlay } from './attachments.ts';
+
+export interface CallTarget {
+  service: ServiceView;
+  port: number | undefined;
+  /** The name of an overlay network that it shares with the container. */
+  network: string | undefined;
+}
+
+/** Lists first those that are likely to answer, and the container's `own` service last. */
+export function callTargets(
+  snapshot: Snapshot,
+  container: string,
+  own: ServiceView | undefined,
+  ports: DebugInfo['ports'],
+): CallTarget[] {
+  // During an update, a task is not yet on the networks of its service.
+  const endpoint = snapshot.network?.endpoints.find((one) => one.container === container);
+  const joined = overlaysOf(snapshot).filter((overlay) =>
+    endpoint ? endpoint.interfaces.some(({ networkName }) => networkName === overlay.name) : own && isOn(own, overlay),
+  );
+  const rank = ({ service, network, port }: CallTarget): number =>
+    service === own ? 4 : (network ? 0 : 2) + (port ? 0 : 1);
+  return snapshot.services
+    .map((service) => ({
+      service,
+      port: ports[service.id],
+      network: joined.find((overlay) => isOn(service, overlay))?.name,
+    }))
+    .sort((a, b) => rank(a) - rank(b) || a.service.name.localeCompare(b.service.name));
+}
+
+/** Prefers a network that one of them has. Returns null if their specs already share one. */
+export function connectOffer(
+  snapshot: Snapshot,
+  caller: ServiceView,
+  target: ServiceView,
+): { network: string; command: string } | null {
+  const overlays = overlaysOf(snapshot);
+  if (overlays.some((overlay) => isOn(caller, overlay) && isOn(target, overlay))) return null;
+  const existing =
+    overlays.find((one) => isOn(target, one)) ?? overlays.find((one) => isOn(caller, one)) ?? unusedOverlay(snapshot);
+  const network = existing?.name ?? freeName('backend', snapshot.networks?.map(({ name }) => name) ?? []);
+  const updates = [...new Set([caller, target])]
+    .filter((service) => !existing || !isOn(service, existing))
+    .map(({ name }) => `docker service update -d --network-add ${network} ${name}`);
+  const creation = existing ? [] : [`docker network create --driver overlay ${network}`];
+  return { network, command: [...creation, ...updates].join(' && ') };
+}

@@ -1,0 +1,49 @@
+/** Runs a container's call, and follows the request that it has sent. */
+import type { ButtonResult } from '../../../protocol/buttons.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import type { FlowView } from '../../../protocol/network-view.ts';
+import type { RequestRef } from '../../../protocol/request-story.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { freeTerminal } from '../../actions/container-terminal.ts';
+import { perform, shownTerminal } from '../../actions/effects.ts';
+import { followRequest, stopFollowing } from '../../actions/follow-request.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+import { showTerminal, useDock } from '../../state/dock.ts';
+import { call } from '../../state/worker-client.ts';
+import { TIMEOUT_SECONDS } from './call-command.ts';
+
+/** Leaves time to pull and start a debug container. */
+const LIMIT_SECONDS = TIMEOUT_SECONDS + 9;
+
+/** A request that failed counts as a success, because its story says why. Only a command that sent none fails. */
+export async function runCall(host: string, name: string, command: string, follows: boolean): Promise<ButtonResult> {
+  await stopFollowing();
+  // An open shell would hold the output back.
+  const terminalHost = await freeTerminal(host, shownTerminal());
+  if (terminalHost) useDock.setState({ terminalHost });
+  const { now } = await call({ call: 'moment' });
+  const result = await perform({ type: 'command', host, command, skipsSeconds: LIMIT_SECONDS });
+  const { snapshot } = useCluster.getState();
+  const request = snapshot && sentRequest(snapshot, host, name, now);
+  if (!request) return result;
+  if (!follows || !(await followRequest(request))) showTerminal();
+  return { ...result, exit: 0 };
+}
+
+/** A loop in a terminal may have sent a later request, so the latest typed one is not always the call's. */
+function sentRequest(
+  { typedRequest, network }: Snapshot,
+  host: string,
+  name: string,
+  since: Micros,
+): RequestRef | undefined {
+  const isCall = ({ origin, target, within, openedAt }: FlowView): boolean =>
+    origin.kind === 'container' &&
+    origin.machine === host &&
+    within === null &&
+    openedAt >= since &&
+    ([name, `tasks.${name}`].includes(target.host) || target.protocol === 'icmp');
+  if (typedRequest && isCall(typedRequest.flow)) return typedRequest.ref;
+  const flow = network?.flows.find(isCall);
+  return flow && { flow: flow.id, sentAt: flow.openedAt };
+}
