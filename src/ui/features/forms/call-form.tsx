@@ -36,12 +36,14 @@ export function CallForm({ snapshot, container, info }: Props): JSX.Element {
   const [caller, node, name] = [subjectName(subject), subject.machine.name, target.service.name];
   const offer = own && !target.network ? connectOffer(snapshot, own, target.service) : null;
   if (offer && isConnecting) return <ConnectForm {...offer} />;
+  const isAlone = targets.every(({ service }) => service === own);
   const port = choice.port ?? String(target.port ?? '');
   const isValid = port === '' || (/^[1-9]\d*$/.test(port) && Number(port) <= MAX_PORT);
   const { command, tool } = callCommand(container, info, name, isValid ? Number(port) || null : (target.port ?? null));
   return (
     <CommandForm
       title={t`Call from ${caller}`}
+      intro={isAlone ? t`There is no other service yet. Choose Add, then Service, to get one to call.` : ''}
       host={node}
       command={command}
       errors={isValid ? {} : { port: t`Enter a port from 1 to ${MAX_PORT}, or none for a ping.` }}
