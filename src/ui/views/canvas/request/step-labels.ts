@@ -68,17 +68,29 @@ export interface PacketLabel {
 export function packetLabel({ step, exchange }: Followed, snapshot: Snapshot): PacketLabel {
   const isLookup = step.hops.at(-1)?.room === 'resolver';
   const end = step.kind === 'enter' ? step.way.at(-1) : step.receiver;
-  const { network } = step;
   const [from, to] = [step.tunnel?.from ?? '', step.tunnel?.to ?? ''];
-  const usesHost = !isLookup && new Set(step.way.map((place) => ('machine' in place ? place.machine : ''))).size > 1;
   return {
     sender: placeName(step.sender, snapshot),
     receiver: isLookup ? 'DNS' : end ? placeName(end, snapshot) : exchange.flow.target.host,
     content: contentOf(step, exchange, snapshot),
-    network:
-      network !== null ? t`on ${network}` : usesHost ? t`on the nodes' network` : isLookup ? '' : t`within the node`,
-    tunnel: step.tunnel ? t`VXLAN: ${from} to ${to}` : '',
+    network: networkText(step, isLookup),
+    tunnel: step.tunnel && !passesMesh(step) ? t`VXLAN: ${from} to ${to}` : '',
   };
+}
+
+const machineOf = (place: Place): string => ('machine' in place ? place.machine : '');
+
+/** Returns true for a way through a published port, which has another network on each side. */
+const passesMesh = ({ network, way }: RequestStep): boolean =>
+  network !== null && way.slice(1, -1).some(({ is }) => is === 'port');
+
+function networkText(step: RequestStep, isLookup: boolean): string {
+  const { network, way, kind } = step;
+  if (network === null && isLookup) return '';
+  if (network === null) return new Set(way.map(machineOf)).size > 1 ? t`on the nodes' network` : t`within the node`;
+  if (!passesMesh(step)) return t`on ${network}`;
+  const node = machineOf(way.find(({ is }) => is === 'port')!);
+  return kind === 'reply' ? t`on ${network}, then out at ${node}` : t`through ${node}'s port and ${network}`;
 }
 
 function contentOf(step: RequestStep, exchange: Exchange, snapshot: Snapshot): string {
