@@ -80,10 +80,10 @@ test('a button that follows at once meets the goal, also after a restart @long',
   await expect(lesson.next).toBeEnabled();
 });
 
-test('on a phone, a story that opens with its step leaves the text in sight @long', async ({ swarm, page }) => {
+test('on a phone, the step’s text returns after its story @long', async ({ swarm, page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const lesson = await openStep(swarm, 'routing-mesh', 3);
-  await expect(wayBack(page)).toBeVisible();
+  await wayBack(page).click();
   await expect(lesson.region.getByText('Here is your request again')).toBeInViewport();
 });
 

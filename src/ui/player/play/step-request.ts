@@ -81,10 +81,10 @@ async function followIfEnded(): Promise<void> {
   await opening.finally(() => {
     opening = null;
   });
+  if (host === null || typed!.run.count === 1 || isPhoneNow()) return;
+  // A story takes the terminal's room, but tells only one of the answers that a loop has printed.
   await painted();
-  // A story takes the room of a phone's text and of the terminal. But a new text is unread, and a loop prints more than it tells.
-  if (host === null) useDock.setState({ sheetUp: true });
-  else if (typed!.run.count > 1 && !isPhoneNow()) useDock.setState({ isYielding: false });
+  useDock.setState({ isYielding: false });
 }
 
 /** Counts the commands, because a story that began during one would keep it waiting. */
