@@ -37,9 +37,11 @@ export const portBox = ({ x, y, w }: PlacedPort): Box => ({
 export const portOf = ({ ports }: Card, port: number | undefined): PlacedPort | undefined =>
   ports.find(({ numbers }) => numbers.some((number) => number === port));
 
-/** A port without a box is in the card's corner, where it cannot be taken for another. */
+/** A port without a box is in the middle of the free edge, where it cannot be taken for another. */
 export function portPoint(card: Card, port: number | undefined): Point {
-  return { x: portOf(card, port)?.x ?? card.box.x + card.box.w - CORNERS / 3, y: card.row.bottom };
+  const { box, ports, row } = card;
+  const freeFrom = Math.max(box.x, ...ports.map(({ x, w }) => x + w / 2));
+  return { x: portOf(card, port)?.x ?? Math.round((freeFrom + box.x + box.w) / 2), y: row.bottom };
 }
 
 /** The card's lower edge begins at `corner`. `keptFree` pixels of it stay empty if possible. */

@@ -59,7 +59,7 @@ export function useListPort(list: ListId | null, card: Card | undefined): Placed
     const published = [...services, ...network.balancers].flatMap(({ name, ports }) =>
       name === list.name ? ports : [],
     );
-    return portOf(card, published.find(({ mode }) => mode === 'ingress')?.published);
+    return published.map((port) => portOf(card, port.published)).find((box) => box?.mode === 'ingress');
   });
 }
 
