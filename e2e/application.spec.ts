@@ -96,7 +96,7 @@ test('one vote is followed from the client to result', async ({ swarm }) => {
     expect(await button(swarm, /^db,/).boundingBox(), 'the diagram holds still').toEqual(place);
   }
   await expect(explanation(swarm), 'only the caption tells the story').toBeEmpty();
-  await swarm.page.getByRole('button', { name: 'Back to now' }).click();
+  await swarm.page.getByText('Back to now').click();
   await button(swarm, /vote has connected to redis/).click();
   await expect(explanation(swarm)).toContainText('over the network frontend.1 request was answered.');
   expect((await swarm.run('node1', 'curl -s localhost:5001')).screen).toContain('1 vote');
@@ -279,8 +279,7 @@ test('beyond 30 services, stacks are collapsed and the diagram can be zoomed @lo
   await expect(services(swarm)).toHaveCount(0);
 
   await button(swarm, 'Zoom out').click();
-  await button(swarm, /^(Follow a request|Other requests)/).click();
-  await swarm.page.getByRole('menuitem').last().click();
+  await button(swarm, 'Follow a request').click();
   await showStep(swarm, 3);
   await expect(activeServices(swarm), 'its stack opens').toBeInViewport();
   await expect(packet(swarm)).toBeInViewport({ ratio: 0.99 });
