@@ -49,6 +49,7 @@ export const SLOW_UNITS = [
   'src/testing/talks/',
   'src/testing/walk/',
   'src/tooling/checkout.test.ts',
+  'src/tooling/ensure.test.ts',
   'src/tooling/package.test.ts',
   'src/ui/features/homework/scorm/suspend-data.test.ts',
   'src/ui/views/raft/ring-room.test.ts',
