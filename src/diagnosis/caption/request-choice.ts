@@ -21,7 +21,7 @@ export function requestShare(choice: CaptionChoice, typed: TypedRequest, now: nu
   if (story && (story.phase.is !== 'recap' || story.startedAt + story.phase.seconds * 1e6 > run.since + 500_000))
     return hasFailed && run.count === 1 && run.since >= story.startedAt ? 'offered' : null;
   if (!finding || finding.code === 'request-failed') return 'told';
-  if (finding.since >= run.since && TRAITS[finding.code].told === 'as-answer') return null;
+  if (!hasFailed && finding.since >= run.since && TRAITS[finding.code].told === 'as-answer') return null;
   if (hasFailed || finding.since >= run.since) return hasFailed || finding.severity === 'note' ? 'offered' : null;
   return finding.severity === 'note' || now - run.since < BEFORE_PROBLEM ? 'told' : null;
 }

@@ -142,6 +142,15 @@ describe('following', () => {
   });
 });
 
+test.each(['curl node3:82', 'curl web', 'curl node3/missing'])(
+  'after %s, a finding offers the request',
+  async (command) => {
+    const viewer = await example('first-swarm');
+    await viewer.run(command);
+    expect(shareOf(viewer)).toBe('offered');
+  },
+);
+
 test('a loop gets its spread, and never takes the caption from an election', async () => {
   const viewer = await example('first-swarm');
   await viewer.run('for i in $(seq 12); do curl -s node2; done', 'node4');

@@ -87,7 +87,8 @@ const passesMesh = ({ network, way }: RequestStep): boolean =>
 function networkText(step: RequestStep, isLookup: boolean): string {
   const { network, way, kind } = step;
   if (network === null && isLookup) return '';
-  if (network === null) return new Set(way.map(machineOf)).size > 1 ? t`on the nodes' network` : t`within the node`;
+  const start = machineOf(way[0]);
+  if (network === null) return new Set(way.map(machineOf)).size > 1 ? t`on the nodes' network` : t`within ${start}`;
   if (!passesMesh(step)) return t`on ${network}`;
   const node = machineOf(way.find(({ is }) => is === 'port')!);
   return kind === 'reply' ? t`on ${network}, then out at ${node}` : t`through ${node}'s port and ${network}`;

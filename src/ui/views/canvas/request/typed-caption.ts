@@ -19,7 +19,9 @@ export function typedCaption({ ref, flow, caller, status, run }: TypedRequest, s
   if (run.count >= LOOP_FROM && run.answers.length > 0 && flow.target.protocol !== 'icmp')
     return spreadText(run, snapshot);
   const route = routeOf(snapshot, { ...flow, serverError: status >= 400 ? status : undefined });
-  const { lead, explanation } = routeText(snapshot, route, caller && withoutIds(caller));
+  const shorten = shortener(snapshot.services, 0);
+  const task = route.task && { ...route.task, name: shorten(route.task.name) };
+  const { lead, explanation } = routeText(snapshot, { ...route, task }, caller && shorten(withoutIds(caller)));
   return { ...say(lead, explanation), isAlarming: route.status === 'failed' || status >= 400 };
 }
 
