@@ -23,6 +23,7 @@ import { requestTerminalFocus } from '../state/terminal-sessions.ts';
 import { toggleTool, useTools } from '../state/tools.ts';
 import { viewIds, viewName } from '../state/views.ts';
 import { addBookmark } from './bookmarks.ts';
+import { stopFollowing } from './follow-request.ts';
 import { changeSpeed, lookAt, stepToNextEvent, togglePlaying } from './time-control.ts';
 import { hasTerminal, isUnmodified, listenToTyping, TEXT_FIELDS } from './typing.ts';
 import { reverse } from './undo.ts';
@@ -71,7 +72,7 @@ export const keyBindings: readonly KeyBinding[] = [
       if (clearPreview()) return true;
       if (useProjectedTerminal.getState().isTyping) return stopTyping();
       if (isFollowing(useCluster.getState()) && useCluster.getState().selection === null) {
-        void lookAt('now');
+        void stopFollowing();
         return true;
       }
       if (useDrawings.getState().backends !== undefined && useCluster.getState().selection === null) {

@@ -49,7 +49,16 @@ export class TerminalRoutes {
     const copyOf = this.#lastHost;
     const typed = this.#routes.get(copyOf)?.copy?.world.typedRequest;
     if (!typed || typed.ref.sentAt < this.#playhead.travel.shown.now) return null;
-    return cached(this.#copiedRequests, typed, () => ({ ...typed, ref: { ...typed.ref, copyOf } }));
+    const { ref, run } = typed;
+    const lastFailed =
+      run.lastFailed && run.lastFailed.sentAt >= this.#playhead.travel.shown.now
+        ? { ...run.lastFailed, copyOf }
+        : run.lastFailed;
+    return cached(this.#copiedRequests, typed, () => ({
+      ...typed,
+      ref: { ...ref, copyOf },
+      run: { ...run, lastFailed },
+    }));
   }
 
   copiedRun(host: string): RecordedRun | null {

@@ -5,20 +5,23 @@ import { RotateCcw, Route } from 'lucide-react';
 import { type JSX, useEffect } from 'react';
 import { recentFailure } from '../../../protocol/request-history.ts';
 import { onClicker } from '../../actions/clicker.ts';
-import { followRequest, seekStory, useCanFollow } from '../../actions/follow-request.ts';
+import { followRequest, seekStory, stopFollowing, useCanFollow } from '../../actions/follow-request.ts';
 import { stepBeat } from '../../actions/step-by-step.ts';
 import { lookAt, setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { followedIn } from '../../state/followed.ts';
+import { useIsUnguided } from '../../state/guide.ts';
+import { isLessonFigure } from '../../state/is-lesson-figure.ts';
 import { useRequestHistory } from '../../state/request-history.ts';
+import { mostTelling } from '../../views/canvas/request/typed-caption.ts';
 
 export type RequestOffer = 'typed' | 'failed';
 
 export function FollowButton({ offer }: { offer: RequestOffer }): JSX.Element | null {
   const request = useCluster(({ snapshot }) =>
     offer === 'typed'
-      ? snapshot?.typedRequest?.ref
+      ? snapshot?.typedRequest && mostTelling(snapshot.typedRequest)
       : recentFailure(useRequestHistory.getState().groups, snapshot?.now ?? 0),
   );
   if (!useCanFollow() || !request) return null;
@@ -30,6 +33,8 @@ export function FollowButton({ offer }: { offer: RequestOffer }): JSX.Element | 
 }
 
 export function FollowingButtons(): JSX.Element {
+  // A lesson's step or a figure may stand earlier than the end of its recording.
+  const isGuided = !useIsUnguided() || isLessonFigure;
   const isOver = useCluster((state) => followedIn(state)?.step.kind === 'recap');
   useEffect(
     () =>
@@ -49,9 +54,9 @@ export function FollowingButtons(): JSX.Element {
       <Button
         variant={isOver ? 'primary' : 'default'}
         size="large"
-        shortcut="n"
+        shortcut="Escape"
         className="font-semibold"
-        onClick={() => void lookAt('now')}
+        onClick={() => void (isGuided ? stopFollowing() : lookAt('now'))}
       >
         {t`Back to now`}
       </Button>

@@ -66,14 +66,22 @@ export interface PacketLabel {
 }
 
 export function packetLabel({ step, exchange }: Followed, snapshot: Snapshot): PacketLabel {
-  const isLookup = step.hops.at(-1)?.room === 'resolver';
+  const content = contentOf(step, exchange, snapshot);
+  const node = machineOf(step.sender);
+  const sender =
+    step.sender.is === 'node' && step.kind !== 'reply' ? t`Shell on ${node}` : placeName(step.sender, snapshot);
+  if (step.hops.at(-1)?.room === 'resolver') {
+    const { network } = step;
+    const scope = network === null ? '' : t`a name in ${network}, answered locally`;
+    return { sender: t`DNS on ${node}`, receiver: sender, content, network: scope, tunnel: '' };
+  }
   const end = step.kind === 'enter' ? step.way.at(-1) : step.receiver;
   const [from, to] = [step.tunnel?.from ?? '', step.tunnel?.to ?? ''];
   return {
-    sender: placeName(step.sender, snapshot),
-    receiver: isLookup ? 'DNS' : end ? placeName(end, snapshot) : exchange.flow.target.host,
-    content: contentOf(step, exchange, snapshot),
-    network: networkText(step, isLookup),
+    sender,
+    receiver: end ? placeName(end, snapshot) : exchange.flow.target.host,
+    content,
+    network: networkText(step),
     tunnel: step.tunnel && !passesMesh(step) ? t`VXLAN: ${from} to ${to}` : '',
   };
 }
@@ -84,9 +92,8 @@ const machineOf = (place: Place): string => ('machine' in place ? place.machine 
 const passesMesh = ({ network, way }: RequestStep): boolean =>
   network !== null && way.slice(1, -1).some(({ is }) => is === 'port');
 
-function networkText(step: RequestStep, isLookup: boolean): string {
+function networkText(step: RequestStep): string {
   const { network, way, kind } = step;
-  if (network === null && isLookup) return '';
   const start = machineOf(way[0]);
   if (network === null) return new Set(way.map(machineOf)).size > 1 ? t`on the nodes' network` : t`within ${start}`;
   if (!passesMesh(step)) return t`on ${network}`;
@@ -100,7 +107,9 @@ function contentOf(step: RequestStep, exchange: Exchange, snapshot: Snapshot): s
     return `${cut(name)} = ${isVip ? 'VIP ' : ''}${addresses}`;
   }
   if (step.kind === 'drop') {
-    const reason = dropIn(step)?.reason;
+    const { reason, detailCode: detail } = dropIn(step) ?? {};
+    if (reason && detail?.code === 'port-closed')
+      return `✕ ${dropReasonText(reason)}: ${detail.port}/${detail.protocol}`;
     const name = reason === 'name not found' ? `${cut(exchange.flow.target.host)}: ` : '';
     return `✕ ${name}${reason ? dropReasonText(reason) : t`no reply`}`;
   }

@@ -2,7 +2,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { routeOf } from '../../../../diagnosis/requests/route.ts';
 import { type CaptionText, listOf, say } from '../../../../diagnosis/words/wording.ts';
-import { LOOKUP_FLOW, type TypedRequest } from '../../../../protocol/request-story.ts';
+import { LOOKUP_FLOW, type RequestRef, type TypedRequest } from '../../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { withoutIds } from '../../../../protocol/task-slot.ts';
 import { shortener } from '../task-names.ts';
@@ -12,6 +12,10 @@ import { lookupText } from './step-caption.ts';
 /** Two requests in a row may be a redirect, or a page and its script. */
 const LOOP_FROM = 3;
 const MOST_NAMED = 6;
+
+/** Of a loop, a failed request has the most to tell. */
+export const mostTelling = ({ ref, run }: TypedRequest): RequestRef =>
+  (run.count >= LOOP_FROM && run.lastFailed) || ref;
 
 export function typedCaption({ ref, flow, caller, status, run }: TypedRequest, snapshot: Snapshot): CaptionText {
   const [hop] = flow.hops;
