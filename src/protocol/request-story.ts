@@ -1,7 +1,7 @@
 /** A request that is followed: the exchanges that it led to, and the steps in which they are told. */
 import type { RequestHop } from './connection-view.ts';
 import type { Micros, ObjectRef } from './events.ts';
-import type { CallFailure } from './network-call.ts';
+import type { CallFailure, TlsHello } from './network-call.ts';
 import type { Encapsulation, FlowView, Hop, PacketHeader } from './network-view.ts';
 
 /** The first request on a flow from `sentAt` on. A lookup by itself has the flow `LOOKUP_FLOW`. */
@@ -14,6 +14,17 @@ export interface RequestRef {
 
 export const LOOKUP_FLOW = 0;
 
+/** Two requests in a row may be a redirect, or a page and its script. */
+export const LOOP_FROM = 3;
+/** Requests with a longer pause between them are no loop. */
+export const LOOP_GAP: Micros = 2_500_000;
+
+/** Both sides of a TLS handshake. A server that speaks no TLS sends no certificate. */
+export interface Handshake {
+  readonly hello: TlsHello;
+  readonly certificate: string | undefined;
+}
+
 /** The user's latest request or lookup that has ended. */
 export interface TypedRequest {
   readonly ref: RequestRef;
@@ -23,6 +34,7 @@ export interface TypedRequest {
   readonly caller: string | null;
   /** The HTTP status, else 0. */
   readonly status: number;
+  readonly handshake?: Handshake;
   /** This request and the like ones just before it. `answers` counts by the container's name. */
   readonly run: {
     readonly since: Micros;
@@ -77,6 +89,7 @@ export interface Exchange {
     readonly received: PacketHeader;
     readonly network: string | null;
   } | null;
+  readonly handshake?: Handshake;
   readonly began: Instant;
   /** When the server's program got the question. */
   readonly delivered: Instant | null;

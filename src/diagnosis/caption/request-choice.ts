@@ -1,6 +1,6 @@
 /** Decides whether the user's own request takes the caption from what `chooseCaption` has chosen. */
 import type { Finding } from '../../protocol/finding.ts';
-import type { TypedRequest } from '../../protocol/request-story.ts';
+import { LOOP_FROM, LOOP_GAP, type TypedRequest } from '../../protocol/request-story.ts';
 import { TRAITS } from '../findings/finding-traits.ts';
 import { type CaptionChoice, effectsOf } from './caption-choice.ts';
 
@@ -8,8 +8,8 @@ import { type CaptionChoice, effectsOf } from './caption-choice.ts';
 const BEFORE_PROBLEM = 12_000_000;
 
 /**
- * `told`: the caption is about the request. `offered`: a finding explains its failure, and it can be followed from there.
- * A loop counts from its first request, so it yields to all that has happened since.
+ * `told`: the caption is about the request. `offered`: the caption is about something else, such as the cause of its failure.
+ * Until a loop has ended, it counts from its first request, and so yields to all that has happened since.
  */
 export function requestShare(choice: CaptionChoice, typed: TypedRequest, now: number): 'told' | 'offered' | null {
   if (choice.is === 'healthy') return 'told';
@@ -18,8 +18,9 @@ export function requestShare(choice: CaptionChoice, typed: TypedRequest, now: nu
   const hasFailed = flow.state === 'failed' || status >= 400;
   const finding = choice.is === 'finding' ? choice.finding : choice.note;
   if (finding?.code === 'request-failed' && (run.answers.length === 0 || story)) return 'offered';
-  if (story && (story.phase.is !== 'recap' || story.startedAt + story.phase.seconds * 1e6 > run.since + 500_000))
-    return hasFailed && run.count === 1 && run.since >= story.startedAt ? 'offered' : null;
+  const newsAt = now - typed.endedAt > LOOP_GAP ? typed.endedAt : run.since;
+  if (story && (story.phase.is !== 'recap' || story.startedAt + story.phase.seconds * 1e6 > newsAt + 500_000))
+    return run.count < LOOP_FROM && run.since >= story.startedAt ? 'offered' : null;
   if (!finding || finding.code === 'request-failed') return 'told';
   if (!hasFailed && finding.since >= run.since && TRAITS[finding.code].told === 'as-answer') return null;
   if (hasFailed || finding.since >= run.since) return hasFailed || finding.severity === 'note' ? 'offered' : null;

@@ -1,4 +1,5 @@
-/** Recognises the commands of Redis and SQL by their first word. */
+/** Tells what an exchange asked and how it went. Commands of Redis and SQL are recognised by their first word. */
+import { tlsError } from '../../lib/clients/curl-tls.ts';
 import type { Exchange } from '../../protocol/request-story.ts';
 
 /** The first line of a database request holds the credentials. */
@@ -10,8 +11,19 @@ export const isPush = (exchange: Exchange): boolean => /^[LR]PUSH /i.test(comman
 export const isWrite = (exchange: Exchange): boolean =>
   /(^|;\s*)(INSERT|UPDATE|DELETE|SET|INCR|POST|PUT|PATCH) /i.test(commandOf(exchange));
 
-/** Returns true for an answer that is an error: of an HTTP server, of Redis or of a database. */
-export const isRejected = ({ ended }: Exchange): boolean =>
-  ended !== null && (ended.status >= 400 || (ended.status === 0 && /^(-|\{"ok":false)/.test(ended.answer)));
+/** It only tests whether the port is open, as `nc -z` does. */
+export const isProbe = ({ request, flow }: Exchange): boolean => request === '' && flow.target.protocol === 'tcp';
+
+/** The client reads no answer after such a handshake. */
+export const failsHandshake = ({ handshake }: Pick<Exchange, 'handshake'>): boolean =>
+  handshake !== undefined && tlsError(handshake.hello, handshake) !== null;
+
+/** Returns true for an answer that is an error: of TLS, an HTTP server, Redis or a database. */
+export function isRejected(exchange: Exchange): boolean {
+  const { ended } = exchange;
+  if (failsHandshake(exchange)) return true;
+  if (!ended || isProbe(exchange)) return false;
+  return ended.status >= 400 || (ended.status === 0 && /^(-|\{"ok":false)/.test(ended.answer));
+}
 
 export const isAnswered = ({ ended }: Exchange): boolean => ended !== null && ended.failure === null;

@@ -1,7 +1,7 @@
 /** Chooses and times the steps of a followed request. A mechanism is explained the first time, and a later call takes one step. */
 import type { Exchange, RequestStep, StepKind } from '../../protocol/request-story.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import { isAnswered, isRejected, isWrite } from './commands.ts';
+import { failsHandshake, isAnswered, isRejected, isWrite } from './commands.ts';
 import { type Draft, exchangeSteps } from './exchange-steps.ts';
 
 /** How long a step is on screen. A story with many calls shortens them, down to `briefest`, to stay within `story`. */
@@ -12,9 +12,12 @@ type Told = Draft & { exchange: number };
 /** `snapshots` has one for the time of each exchange. */
 export function requestSteps(exchanges: readonly Exchange[], snapshots: readonly Snapshot[]): RequestStep[] {
   const explained = new Set<StepKind>();
-  const told = exchanges.flatMap((exchange, index): Told[] => {
-    if (!belongs(exchange, exchanges)) return [];
-    const drafts = exchangeSteps(exchange, snapshots[index]!);
+  const own = exchanges.flatMap((exchange, index) =>
+    belongs(exchange, exchanges) ? { exchange, index, drafts: exchangeSteps(exchange, snapshots[index]!) } : [],
+  );
+  // Of parallel calls, the first to arrive explains the lookup, so that its own call comes next.
+  own.sort((a, b) => arrivalOf(a.drafts) - arrivalOf(b.drafts));
+  const told = own.flatMap(({ exchange, index, drafts }): Told[] => {
     const hasFailure = drafts.some(({ kind }) => kind === 'drop');
     const isWorthTelling = ({ kind }: Draft): boolean => {
       if (index === 0) return true;
@@ -31,10 +34,15 @@ export function requestSteps(exchanges: readonly Exchange[], snapshots: readonly
 
 const isMechanism = (kind: StepKind): boolean => kind === 'enter' || kind === 'lookup' || kind === 'balance';
 
-/** A poll's new answer is this request's doing only if the request has written to that server. */
+const arrivalOf = (drafts: readonly Draft[]): number => drafts.find(({ kind }) => !isMechanism(kind))?.order ?? 0;
+
+/**
+ * A real server would make no calls after a failed handshake. A poll's new answer is this request's doing only if the
+ * request has written to that server.
+ */
 function belongs(exchange: Exchange, all: readonly Exchange[]): boolean {
   const { kind, cause, server, began } = exchange;
-  if (cause !== null && !belongs(all[cause]!, all)) return false;
+  if (cause !== null && (failsHandshake(all[cause]!) || !belongs(all[cause]!, all))) return false;
   const hasWritten = (one: Exchange): boolean =>
     one.server?.ref === server?.ref && one.began.order < began.order && isWrite(one) && !isRejected(one);
   return kind !== 'poll' || (isAnswered(exchange) && all.some(hasWritten));

@@ -11,7 +11,10 @@ establish a secure connection to it. To learn more about this situation and
 how to fix it, please visit the web page mentioned above.`;
 
 /** Returns null if the handshake succeeded. */
-export function tlsError(hello: TlsHello, { certificate }: CallAnswer): { code: number; text: string } | null {
+export function tlsError(
+  hello: TlsHello,
+  { certificate }: Pick<CallAnswer, 'certificate'>,
+): { code: number; text: string } | null {
   if (certificate === undefined)
     return { code: 35, text: 'OpenSSL/3.0.13: error:0A00010B:SSL routines::wrong version number' };
   const rejection = rejectionOf(hello, certificate);

@@ -165,6 +165,7 @@ export class Fabric implements FabricApi, RoutingContext {
       origin,
       target,
       title: titleOf(payload),
+      hello: payload.tls,
       hold: request.hold ?? false,
       traced: request.traced,
       isOwn: request.isOwn ?? false,

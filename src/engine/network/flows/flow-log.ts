@@ -45,7 +45,7 @@ export class FlowLog {
   }
 
   ended(flow: Flow, result: FlowResult, now: Micros): void {
-    if (isTyped(flow)) noteTyped(this.state.typed, flow, result.ok ? result.response.status : result.reason, now);
+    if (isTyped(flow)) noteTyped(this.state.typed, flow, result.ok ? result.response : result.reason, now);
     if (flow.ends) this.logOutcome(flow, flow.ends, result, now);
     const { tap } = this.traces;
     tap?.ended(flow, result);

@@ -124,6 +124,7 @@ export interface Flow {
   readonly target: FlowTarget;
   /** Method and path of its current request; empty if it is not HTTP. */
   title: string;
+  readonly hello: AppRequest['tls'];
   readonly hold: boolean;
   readonly traced: boolean;
   /** The user has sent it, and not a server on their behalf. */

@@ -105,10 +105,11 @@ export class RequestTap {
     this.update(flow.id, () => ({ server: this.serverOf(flow), delivered: this.instant() }));
   }
 
-  ended({ id }: Flow, result: FlowResult): void {
+  ended({ id, hello }: Flow, result: FlowResult): void {
     const { status = 0, body = '' } = result.ok ? result.response : {};
     const failure = result.ok ? null : result.reason;
     this.update(id, ({ flow }) => ({
+      ...(hello && result.ok && { handshake: { hello, certificate: result.response.certificate } }),
       ended: { ...this.instant(), failure, status, answer: body.slice(0, MAX_ANSWER_LENGTH) },
       flow: {
         ...flow,

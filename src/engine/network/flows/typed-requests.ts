@@ -2,16 +2,13 @@
 import { deepEqual } from '../../../lib/deep-equal.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { FlowOrigin, FlowView, Hop } from '../../../protocol/network-view.ts';
-import { LOOKUP_FLOW, type TypedRequest } from '../../../protocol/request-story.ts';
-import { seconds } from '../../kernel/time.ts';
-import type { ResolveResult } from '../../runtime/sockets.ts';
+import { LOOKUP_FLOW, LOOP_GAP, type TypedRequest } from '../../../protocol/request-story.ts';
+import type { AppResponse, ResolveResult } from '../../runtime/sockets.ts';
 import type { Flow } from './flow-state.ts';
 import { hopRuleText } from './hop-text.ts';
 import { EMPTY_HEADER, viewOf } from './packets.ts';
 import { resolverRule } from './routing.ts';
 
-/** Requests with a longer pause between them are no loop. */
-const LOOP_GAP: Micros = seconds(2.5);
 const MAX_SERVERS = 100;
 
 export interface TypedRequests {
@@ -20,10 +17,10 @@ export interface TypedRequests {
   lookup: FlowView | null;
 }
 
-/** `outcome` is the HTTP status of an answer, which is 0 for other protocols, or else why there was none. */
-export function noteTyped(typed: TypedRequests, flow: Flow, outcome: number | string, now: Micros): void {
+/** `outcome` is the answer, or else why there was none. */
+export function noteTyped(typed: TypedRequests, flow: Flow, outcome: AppResponse | string, now: Micros): void {
   const { latest } = typed;
-  const [isAnswered, status] = typeof outcome === 'number' ? [true, outcome] : [false, 0];
+  const [isAnswered, status] = typeof outcome === 'string' ? [false, 0] : [true, outcome.status];
   const hasFailed = !isAnswered || status >= 500;
   const run: TypedRequest['run'] =
     latest && continues(latest, flow) ? latest.run : { since: flow.askedAt, count: 0, failed: 0, answers: [] };
@@ -42,6 +39,8 @@ export function noteTyped(typed: TypedRequests, flow: Flow, outcome: number | st
     },
     caller: flow.ends?.from?.container ?? null,
     status,
+    ...(flow.hello &&
+      typeof outcome !== 'string' && { handshake: { hello: flow.hello, certificate: outcome.certificate } }),
     run: {
       ...run,
       count: run.count + 1,

@@ -40,6 +40,7 @@ describe('the steps', () => {
     const story = await follow(await example('microservices'), 'curl localhost');
     expect(kindsOf(story)).toBe(`enter balance send lookup ${'send '.repeat(7)}reply recap`);
     expect(story.steps.filter(({ explainsTunnel }) => explainsTunnel)).toHaveLength(1);
+    expect(story.steps[4].exchange).toBe(story.steps[3].exchange);
     expect(lengthMs(story)).toBeLessThan(45_000);
   });
 
@@ -51,6 +52,7 @@ describe('the steps', () => {
       ['ping -c 2 redis', 'lookup send reply recap', /says nothing about the tasks/],
       ['curl reddis', 'drop recap', /no service has that name/],
       ['curl db', 'drop recap', /db is on backend, but vote.\d is on frontend/],
+      ['nc -z redis 6379', 'lookup balance send reply recap', /^redis.1 accepted the connection/],
       ['curl redis', 'lookup balance drop recap', /no process there listened on port 80/],
     ]) {
       const command = `docker run --rm --network container:${containerId} nicolaka/netshoot ${tool}`;
@@ -66,6 +68,7 @@ describe('the steps', () => {
     await viewer.fault({ kind: 'port-close', machine: 'node5', port: 4789, protocol: 'udp' });
     for (const [address, kinds, text] of [
       ['node5:82', 'enter send reply recap', /without the routing mesh/],
+      ['https://node5:82', 'enter send reply recap', /TLS handshake.*fails.*does not speak TLS/],
       ['node4:82', 'drop recap', /host mode, and node4 runs no task/],
       ['node2:81', 'enter balance drop recap', /blocks port 4789\/udp on node5/],
     ]) {
@@ -142,14 +145,11 @@ describe('following', () => {
   });
 });
 
-test.each(['curl node3:82', 'curl web', 'curl node3/missing'])(
-  'after %s, a finding offers the request',
-  async (command) => {
-    const viewer = await example('first-swarm');
-    await viewer.run(command);
-    expect(shareOf(viewer)).toBe('offered');
-  },
-);
+test.each(['curl node3:82', 'curl web'])('after %s, a finding offers the request', async (command) => {
+  const viewer = await example('first-swarm');
+  await viewer.run(command);
+  expect(shareOf(viewer)).toBe('offered');
+});
 
 test('a loop gets its spread, and never takes the caption from an election', async () => {
   const viewer = await example('first-swarm');
@@ -166,4 +166,13 @@ test('a loop gets its spread, and never takes the caption from an election', asy
     if (viewer.story) shares.add(`${chooseCaption(viewer.story, viewer.snapshot.findings).is} ${shareOf(viewer)}`);
   }
   expect([...shares]).toEqual(['story null']);
+  viewer.press('\x03', 'node4');
+  await viewer.call({ call: 'advance', seconds: 4 });
+  expect(shareOf(viewer)).toBe('told');
+});
+
+test('a single request during another story is offered', async () => {
+  const viewer = await example('first-swarm');
+  await viewer.run('docker service scale -d web=7; curl node2');
+  expect(shareOf(viewer)).toBe('offered');
 });

@@ -1,12 +1,21 @@
 /** The caption of each step of a followed request. */
+
 import { plural, t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
-import { isAnswered, isPush, isRejected, isWrite } from '../../../../diagnosis/requests/commands.ts';
+import {
+  failsHandshake,
+  isAnswered,
+  isProbe,
+  isPush,
+  isRejected,
+  isWrite,
+} from '../../../../diagnosis/requests/commands.ts';
 import { routeOf } from '../../../../diagnosis/requests/route.ts';
 import { type CaptionText, duration, listOf, say } from '../../../../diagnosis/words/wording.ts';
 import { numberText } from '../../../../lib/number-text.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import type { Hop } from '../../../../protocol/network-view.ts';
+import type { Handshake, RequestStep } from '../../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { type Followed, followedAt } from '../../../state/followed.ts';
 import { dropText, routeText } from './route-text.ts';
@@ -132,7 +141,14 @@ function wayText({ step }: Followed): string {
     : t`On the overlay network ${network}, ${from} wraps the packet (VXLAN), and ${to} unwraps it.`;
 }
 
+export function handshakeText({ certificate }: Handshake, server: string): CaptionText {
+  const reason = certificate ? t`The client does not accept its certificate.` : t`It does not speak TLS on this port.`;
+  return { ...say(t`The TLS handshake with ${server} fails.`, reason), isAlarming: true };
+}
+
 function replyText({ step, exchange }: Followed, sender: string, receiver: string): CaptionText {
+  if (failsHandshake(exchange)) return handshakeText(exchange.handshake!, sender);
+  if (isProbe(exchange)) return say(t`${sender} accepted the connection.`, t`Its port is open.`);
   const answer = answerText(exchange);
   const back = step.exchange === 0 ? t`The reply takes the same way back.` : t`${receiver} gets this error.`;
   if (isRejected(exchange))
@@ -166,19 +182,23 @@ function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
   const { steps, exchanges, isCut } = story;
   const request = exchanges[0]!;
   const { ended, began, server, flow } = request;
-  const failed = steps.findIndex(({ kind, exchange }) => kind === 'drop' && !isAnswered(exchanges[exchange]!));
+  const isFailure = ({ kind, exchange }: RequestStep): boolean => kind === 'drop' && !isAnswered(exchanges[exchange]!);
+  const failed = steps.findIndex(isFailure);
   const failure = failed < 0 ? null : followedAt(story, failed);
   const reason = failure ? reasonText(failure, snapshot) : '';
   if (!ended || ended.failure)
     return { ...say(flow.state === 'failed' ? t`The request failed.` : t`No answer yet.`, reason), isAlarming: true };
   if (request.kind === 'lookup') return stepCaption(followedAt(story, 0), snapshot);
   const name = server ? placeName(server, snapshot) : flow.target.host;
+  if (failsHandshake(request) || isProbe(request)) return replyText(followedAt(story, 0), name, '');
   const [took, answer] = [spanText(ended.at - began.at), answerText(request)];
   const lead =
     ended.status >= 400 ? t`${name} answered with ${answer} after ${took}.` : t`${name} answered after ${took}.`;
   if (failure) {
-    const [caller, host] = [placeName(failure.exchange.caller, snapshot), failure.exchange.flow.target.host];
-    return { ...say(lead, t`The call from ${caller} to ${host} got no answer.`), isAlarming: true };
+    const hosts = listOf([
+      ...new Set(steps.filter(isFailure).map(({ exchange }) => exchanges[exchange]!.flow.target.host)),
+    ]);
+    return { ...say(lead, t`Calls that failed on the way: ${hosts}.`), isAlarming: true };
   }
   const reached = steps.flatMap(({ kind, receiver, exchange }) =>
     exchange > 0 && kind !== 'reply' && kind !== 'drop' && kind !== 'balance' && receiver

@@ -1,6 +1,6 @@
 /** The short texts of a followed request: on its packet, and for its chapters. */
 import { t } from '@lingui/core/macro';
-import { commandOf } from '../../../../diagnosis/requests/commands.ts';
+import { commandOf, failsHandshake, isProbe } from '../../../../diagnosis/requests/commands.ts';
 import { dropReasonText } from '../../../../diagnosis/words/reasons.ts';
 import type { Hop } from '../../../../protocol/network-view.ts';
 import type { Exchange, Place, RequestStep } from '../../../../protocol/request-story.ts';
@@ -50,7 +50,10 @@ export function questionText(exchange: Exchange): string {
   return cut(table ? `SELECT … ${table}` : (start ?? `${protocol.toUpperCase()} ${port}`));
 }
 
-export function answerText({ ended, flow }: Exchange): string {
+export function answerText(exchange: Exchange): string {
+  const { ended, flow } = exchange;
+  if (failsHandshake(exchange)) return t`TLS error`;
+  if (isProbe(exchange)) return t`port open`;
   if (flow.target.protocol === 'icmp') return t`ping reply`;
   if (ended?.status) return ended.status === 200 ? '200 OK' : `HTTP ${ended.status}`;
   return t`reply`;

@@ -1,25 +1,29 @@
 /** The caption after the user's own request: who answered and by which way, or for a loop the spread over the tasks. */
+
 import { plural, t } from '@lingui/core/macro';
+import { failsHandshake } from '../../../../diagnosis/requests/commands.ts';
 import { routeOf } from '../../../../diagnosis/requests/route.ts';
 import { type CaptionText, listOf, say } from '../../../../diagnosis/words/wording.ts';
-import { LOOKUP_FLOW, type RequestRef, type TypedRequest } from '../../../../protocol/request-story.ts';
+import { LOOKUP_FLOW, LOOP_FROM, type RequestRef, type TypedRequest } from '../../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { withoutIds } from '../../../../protocol/task-slot.ts';
 import { shortener } from '../task-names.ts';
 import { routeText } from './route-text.ts';
-import { lookupText } from './step-caption.ts';
+import { handshakeText, lookupText } from './step-caption.ts';
 
-/** Two requests in a row may be a redirect, or a page and its script. */
-const LOOP_FROM = 3;
 const MOST_NAMED = 6;
 
 /** Of a loop, a failed request has the most to tell. */
 export const mostTelling = ({ ref, run }: TypedRequest): RequestRef =>
   (run.count >= LOOP_FROM && run.lastFailed) || ref;
 
-export function typedCaption({ ref, flow, caller, status, run }: TypedRequest, snapshot: Snapshot): CaptionText {
+export function typedCaption(
+  { ref, flow, caller, status, run, handshake }: TypedRequest,
+  snapshot: Snapshot,
+): CaptionText {
   const [hop] = flow.hops;
   if (ref.flow === LOOKUP_FLOW && hop?.answer) return lookupText(withoutIds(caller ?? hop.machine), hop, snapshot);
+  if (handshake && failsHandshake({ handshake })) return handshakeText(handshake, flow.target.host);
   if (run.count >= LOOP_FROM && run.answers.length > 0 && flow.target.protocol !== 'icmp')
     return spreadText(run, snapshot);
   const route = routeOf(snapshot, { ...flow, serverError: status >= 400 ? status : undefined });
