@@ -1,14 +1,15 @@
 /** Opens a sample of saved work in a worker's session. */
 import { expect } from 'vitest';
 import { readLessonFile } from '../../course/format/lesson-formats.ts';
+import type { SessionSource } from '../../protocol/worker-messages.ts';
 import { Disk, Tab } from '../fixtures/worker/fake-tab.ts';
 import { type Call, connect } from './page-calls.ts';
 import { type ClusterFacts, observedFacts, type SavedSample, shownFacts } from './saved-samples.ts';
 
-function momentOf({ kind, text }: SavedSample) {
+function momentOf({ kind, text }: SavedSample): SessionSource {
   if (kind === 'storage') return { copy: JSON.parse(text).localStorage['swarmscope.kept'] };
   if (kind === 'session') return { file: text };
-  return { link: kind === 'lesson' ? readLessonFile(text, 'own-a').moment! : /#s=([^&]+)/.exec(text)![1] };
+  return { link: kind === 'lesson' ? readLessonFile(text, 'own-a').moment! : /#s=([^&]+)/.exec(text)![1]! };
 }
 
 /** Connects to a session whose store holds the autosaves of a dump of the browser's storage. */
@@ -19,7 +20,7 @@ function connectWithStorage(dump: string): Call {
   for (const head of recordsOf('heads')) disk.heads.set(head.id, head);
   for (const batch of recordsOf('batches')) disk.batches.set(`${batch.id} ${batch.number}`, batch);
   const tab = new Tab(disk);
-  return (call) => tab.call(call);
+  return tab.call.bind(tab) as Call;
 }
 
 /** Expects the sample to open in its saved view, and returns the facts of its cluster. */
