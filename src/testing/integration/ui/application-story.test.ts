@@ -4,7 +4,7 @@ import { followedAt } from '../../../ui/state/followed.ts';
 import { diagramOf } from '../../../ui/views/application/diagram.ts';
 import { graphOf } from '../../../ui/views/application/graph.ts';
 import { layOut } from '../../../ui/views/application/layout/layout.ts';
-import { boxProminence } from '../../../ui/views/application/story/prominence.ts';
+import { boxProminence } from '../../../ui/views/application/prominence.ts';
 import { stepLine } from '../../../ui/views/application/story/step-line.ts';
 import { stepCaption } from '../../../ui/views/canvas/request/step-caption.ts';
 import { example, follow, stepSnapshots } from '../../fixtures/worker/following.ts';

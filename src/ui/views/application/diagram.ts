@@ -8,7 +8,7 @@ import type { FlowGoal } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { matchingServices, termsOf } from '../../state/filter.ts';
 import { byStatus, isLeftBehind, isOfReplacedTasks, isSuperseded, type LinkStatus, statusOf } from './link-status.ts';
-import { type Call, callsOf, withAbsent } from './story/calls.ts';
+import { type Call, callsOf, withAbsent } from './story-calls.ts';
 import {
   dialledBy,
   type NetworkInfo,

@@ -11,8 +11,8 @@ import { NAME_FONT } from './graph.ts';
 import { MARK_PITCH } from './layout/metrics.ts';
 import type { Rect } from './layout/types.ts';
 import { NetworkMark } from './network-marks.tsx';
+import type { Prominence } from './prominence.ts';
 import { rectStyle } from './rect-style.ts';
-import type { Prominence } from './story/prominence.ts';
 import type { NetworkInfo } from './workloads.ts';
 
 export function LegendButton(props: {

@@ -9,8 +9,8 @@ import { fitText, textWidth } from './fit-text.ts';
 import { DETAIL_FONT, NAME_FONT } from './graph.ts';
 import { LABEL_HEIGHT } from './layout/metrics.ts';
 import type { Density, PlacedArea } from './layout/types.ts';
+import type { Prominence } from './prominence.ts';
 import { rectStyle } from './rect-style.ts';
-import type { Prominence } from './story/prominence.ts';
 import type { NetworkInfo } from './workloads.ts';
 
 /** In percent. */

@@ -10,8 +10,8 @@ import { looks, PLAIN_PADDING } from './box-sizes.ts';
 import type { Box, Group } from './diagram.ts';
 import { fitText } from './fit-text.ts';
 import type { Density, Rect } from './layout/types.ts';
+import type { Prominence } from './prominence.ts';
 import { rectStyle } from './rect-style.ts';
-import type { Prominence } from './story/prominence.ts';
 
 interface Props {
   box: Exclude<Box, { kind: 'workload' }>;

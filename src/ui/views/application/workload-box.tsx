@@ -13,8 +13,8 @@ import { type Font, firstThatFits, fitText, onTwoLines, textWidth } from './fit-
 import { metricsOf } from './layout/metrics.ts';
 import type { Density, Rect } from './layout/types.ts';
 import { NetworkMarks, useHighlight } from './network-marks.tsx';
+import type { Prominence } from './prominence.ts';
 import { rectStyle } from './rect-style.ts';
-import type { Prominence } from './story/prominence.ts';
 import type { TestMark } from './test-marks.ts';
 import type { NetworkInfo, WorkloadInfo } from './workloads.ts';
 

@@ -5,7 +5,7 @@ import { type DrawnCall, type Group, isInferred } from '../diagram.ts';
 import type { PlacedGroup } from '../layout/types.ts';
 import { headPath, linePath } from '../line-geometry.ts';
 import { INFERRED_DASH } from '../line-legend.tsx';
-import { isReturning } from './calls.ts';
+import { isReturning } from '../story-calls.ts';
 import { wholeLine } from './step-line.ts';
 
 interface Props {

@@ -3,7 +3,7 @@ import type { Place, RequestStep } from '../../../../protocol/request-story.ts';
 import { lengthOf, type Polyline, pointAlong } from '../../canvas/geometry.ts';
 import type { DrawnCall } from '../diagram.ts';
 import { type Layout, moved, type PlacedArrow, type Point, type Rect } from '../layout/types.ts';
-import { isCaller, isReturning } from './calls.ts';
+import { isCaller, isReturning } from '../story-calls.ts';
 
 /** How far along the arrow each place lies. Only a container is at its head, so no other packet seems to have arrived. */
 const SHARES: Record<Place['is'], number> = {

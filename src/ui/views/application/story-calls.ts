@@ -1,9 +1,9 @@
 /** Finds the workloads between which each step of a followed request happens. The story names tasks, and the diagram has services. */
-import type { ObjectRef } from '../../../../protocol/events.ts';
-import type { Exchange, Party, Place, RequestStep, RequestStory } from '../../../../protocol/request-story.ts';
-import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import { NO_SERVICE } from '../../../look/identity.ts';
-import { dialledBy, type NetworkInfo, type WorkloadInfo } from '../workloads.ts';
+import type { ObjectRef } from '../../../protocol/events.ts';
+import type { Exchange, Party, Place, RequestStep, RequestStory } from '../../../protocol/request-story.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { NO_SERVICE } from '../../look/identity.ts';
+import { dialledBy, type NetworkInfo, type WorkloadInfo } from './workloads.ts';
 
 export interface Call {
   readonly exchange: Exchange;

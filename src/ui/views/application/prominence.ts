@@ -1,7 +1,7 @@
 /** Decides what stands out at a step of a followed request, and what recedes. */
-import type { Followed } from '../../../state/followed.ts';
-import type { DrawnCall } from '../diagram.ts';
-import { isReturning } from './calls.ts';
+import type { Followed } from '../../state/followed.ts';
+import type { DrawnCall } from './diagram.ts';
+import { isReturning } from './story-calls.ts';
 
 export type Prominence = 'active' | 'plain' | 'receded';
 
