@@ -2,7 +2,7 @@
 import { expect } from '@playwright/test';
 import { SwarmPage, test } from './support/swarm-page.ts';
 
-test('a shared link opens the same moment in another page, which continues from there @journey', async ({
+test('a shared link opens the same moment in another page, which continues from there @long', async ({
   swarm,
   context,
 }) => {
