@@ -7,7 +7,7 @@ import { boxAround, packetShare, pointAt } from '../../../ui/views/canvas/reques
 import { layoutOverview } from '../../../ui/views/overview/layout/layout.ts';
 import { followedModel } from '../../../ui/views/overview/model/followed-model.ts';
 import { serviceLooks } from '../../../ui/views/overview/model/model.ts';
-import { boxOf, dropShare, stepLine } from '../../../ui/views/overview/request/step-lines.ts';
+import { boxOf, restShare, stepLine } from '../../../ui/views/overview/request/step-lines.ts';
 import { example, follow, stepSnapshots } from '../../fixtures/worker/following.ts';
 
 const SPACES = [
@@ -44,7 +44,12 @@ function checkStep(layout, story, step) {
   if (step.tunnel && step.way.length > 1) expect(used, about).toContain(network);
 
   const ends = [step.sender, step.receiver].flatMap((place) => (place?.is === 'container' ? areaOf(place) : []));
-  const rest = packetShare(step, stopOf(step), dropShare(layout, story, step));
+  const rest = packetShare(step, stopOf(step), restShare(layout, story, step));
+  if (network && step.way.length > 1 && step.kind !== 'drop')
+    expect(
+      layout.rows.some(({ lines }) => Math.abs(lines.get(network) - pointAt(line, rest).y) < 0.5),
+      `rests on its network: ${about}`,
+    ).toBe(true);
   const labelAt = labelCourse(line, rest, { width: 240, height: 62 }, { size: layout, ends, obstacles: [] });
   for (const share of [0, 0.25, rest, 0.75, 1])
     expect(

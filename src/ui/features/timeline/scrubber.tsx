@@ -13,6 +13,7 @@ import { useCapability } from '../../state/capabilities.ts';
 import { type ClusterState, isPast, useCluster } from '../../state/cluster-store.ts';
 import { SHORT_WINDOW, shownLayout, timelineHeight, useDock } from '../../state/dock.ts';
 import { useDrawings } from '../../state/drawings.ts';
+import { isFollowing } from '../../state/followed.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useMedia, useWindowHeight } from '../../state/hooks.ts';
@@ -118,6 +119,7 @@ function Pace({ phone }: { phone: boolean }): ReactNode {
 
 /** It keeps its room at the newest moment. */
 function BackToNow(): ReactNode {
+  const follows = useCluster(isFollowing);
   const hasVirtualTime = useCapability('virtualTime');
   const showsPast = useCluster(isPast);
   return (
@@ -125,7 +127,9 @@ function BackToNow(): ReactNode {
       icon={ChevronsRight}
       aria-label={t`Back to now`}
       shortcut="n"
-      tooltip={hasVirtualTime ? t`You are viewing the past. A change here starts a new branch.` : t`Back to now`}
+      tooltip={
+        hasVirtualTime && !follows ? t`You are viewing the past. A change here starts a new branch.` : t`Back to now`
+      }
       className={`gap-0.5! px-1.5! ${showsPast ? '' : 'invisible'}`}
       onClick={() => void lookAt('now')}
     >

@@ -10,7 +10,7 @@ import { followedModel } from './followed-model.ts';
 import { followedRoute, machineOf } from './followed-route.ts';
 import { mechanismAt, packetModel } from './packet-model.ts';
 import { layoutRoute } from './route-layout.ts';
-import { dropShare, stepLines } from './step-lines.ts';
+import { restShare, stepLines } from './step-lines.ts';
 
 const touches = ({ x, y, w, h }: Box, at: Point): boolean => at.x >= x && at.x <= x + w && at.y >= y && at.y <= y + h;
 
@@ -34,7 +34,7 @@ async function pictures(viewer: Viewer, command: string, host?: string): Promise
       const line = stepLines(layout, followed, route.entry)(step);
       expect(line, what).not.toEqual([]);
       if (step.isLost && width === 1366) {
-        const at = pointAt(line, dropShare(layout, step, line));
+        const at = pointAt(line, restShare(layout, step, line));
         const { box } = layout.nodes.find(({ node }) => node.name === machineOf(step.way.at(-1)!))!;
         expect([touches(box, at), touches({ ...box, x: box.x - 14, w: box.w + 28 }, at)], what).toEqual([false, true]);
       }

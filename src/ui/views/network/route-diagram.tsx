@@ -22,7 +22,7 @@ import { layoutRoute, lostPathOf, type NodeLayout, overlayParts, pathOf, type Ro
 import type { RouteModel } from './route-model.ts';
 import { DnsRecords, PathNotes } from './route-notes.tsx';
 import { useSendRequest } from './send-request.ts';
-import { dropShare, stepLines } from './step-lines.ts';
+import { restShare, stepLines } from './step-lines.ts';
 
 const MAX_HEIGHT = 330;
 /** The picture is designed for this size, and magnified where there is more space. */
@@ -129,7 +129,7 @@ function FollowedPacket(props: {
         size={{ width, height: layout.height }}
         ends={ends}
         obstacles={obstacles}
-        dropAt={(one) => dropShare(layout, one, lineOf(one))}
+        restAt={(one) => restShare(layout, one, lineOf(one))}
         onward={onward}
       />
       {layout.isColumn && way.length > 0 && <InSight key={followed.index} y={pointAlong(way, lengthOf(way) / 2).y} />}

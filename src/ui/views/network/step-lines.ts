@@ -6,7 +6,7 @@ import { overlaps, type Point } from '../../state/geometry.ts';
 import { lengthOf, type Polyline } from '../canvas/geometry.ts';
 import { LOST_AT } from '../canvas/marks/mark.ts';
 import { dropIn } from '../canvas/request/step-labels.ts';
-import { boxAround, type LineOf, pointAt } from '../canvas/request/story-marks.ts';
+import { boxAround, type LineOf, pointAt, usualRest } from '../canvas/request/story-marks.ts';
 import { tileRef } from './followed-model.ts';
 import { goesBack, machineOf } from './followed-route.ts';
 import type { NodeLayout, RouteLayout } from './route-layout.ts';
@@ -45,8 +45,8 @@ export function stepLines(
 }
 
 /** Returns how far a dropped packet gets. A lost one stops at the edge of its own node or the next, never in a node between them. */
-export function dropShare(layout: RouteLayout, step: RequestStep, line: Polyline): number {
-  if (!step.isLost) return 1;
+export function restShare(layout: RouteLayout, step: RequestStep, line: Polyline): number {
+  if (!step.isLost) return usualRest(step);
   const [from, to] = [step.way.at(-2), step.way.at(-1)].map((place) => nodeNamed(layout, machineOf(place ?? null)));
   const detail = dropIn(step)?.detailCode;
   const isOwnFault = detail && 'node' in detail && detail.node === from?.node.name;

@@ -83,7 +83,7 @@ function Packet({
   size,
   ends = [],
   obstacles = [],
-  dropAt,
+  restAt,
   onward = [],
 }: Props & { line: Polyline }): JSX.Element {
   const { step, index } = followed;
@@ -99,7 +99,7 @@ function Packet({
   const isDrop = step.kind === 'drop';
   useLayoutEffect(() => {
     const { offsetWidth: width, offsetHeight: height, style } = packet.current!;
-    const end = dropAt?.(step);
+    const end = restAt?.(step);
     const rest = packetShare(step, stopOf(step), end);
     const cross = isDrop ? [boxAround(pointAt(line, rest), 2 * PACKET_RADIUS)] : [];
     const labelAt = labelCourse(line, rest, { width, height }, { size, ends: [...ends, ...cross], obstacles });

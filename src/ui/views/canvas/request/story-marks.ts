@@ -18,15 +18,19 @@ export const pointAt = (line: Polyline, share: number): Point => pointAlong(line
 export const boxAround = ({ x, y }: Point, w: number, h = w): Box => ({ x: x - w / 2, y: y - h / 2, w, h });
 
 /**
- * Returns how much of its line the packet has covered. It rests half-way, where its label can be read. A packet that is
- * dropped gets as far as `dropAt`.
+ * Returns how much of its line the packet has covered. It rests at the share `restAt`, where its label can be read. A packet
+ * that is dropped gets no further.
  */
-export function packetShare(step: RequestStep, ms: number, dropAt = step.isLost ? LOST_AT : 1): number {
+export function packetShare(step: RequestStep, ms: number, restAt = usualRest(step)): number {
   const { kind, startMs, endMs } = step;
   const elapsed = (ms - startMs) / (endMs - startMs);
   const part = (from: number): number => Math.max(0, Math.min(1, (elapsed - from) / MOVING));
-  if (kind === 'drop') return part(0) * dropAt;
-  return kind === 'balance' ? part(0) : (part(0) + part(1 - MOVING)) / 2;
+  return part(0) * restAt + (kind === 'drop' ? 0 : part(1 - MOVING) * (1 - restAt));
+}
+
+export function usualRest({ kind, isLost }: RequestStep): number {
+  if (isLost) return LOST_AT;
+  return kind === 'drop' || kind === 'balance' ? 1 : 0.5;
 }
 
 export interface TrailPart {
@@ -41,8 +45,8 @@ export interface TrailPart {
 export interface TrailSetting {
   /** The view's texts, which numbers and the label keep off where they can. */
   obstacles?: readonly Box[];
-  /** Returns the share of its line at which a `drop` ends. */
-  dropAt?: (step: RequestStep) => number;
+  /** Returns the share of its line at which the packet rests, or is dropped. */
+  restAt?: (step: RequestStep) => number;
 }
 
 /** Returns the steps before `index`. A number moves along its line, or else beside it, to where it covers nothing. */
@@ -50,7 +54,7 @@ export function trailOf(
   { steps }: RequestStory,
   index: number,
   lineOf: LineOf,
-  { obstacles = [], dropAt }: TrailSetting = {},
+  { obstacles = [], restAt }: TrailSetting = {},
 ): TrailPart[] {
   const parts: TrailPart[] = [];
   const taken = [...obstacles];
@@ -58,7 +62,7 @@ export function trailOf(
   for (const [position, step] of steps.slice(0, index).entries()) {
     const line = lineOf(step);
     if (line.length === 0) continue;
-    const share = packetShare(step, step.endMs, dropAt?.(step));
+    const share = packetShare(step, step.endMs, restAt?.(step));
     const atEnd = step.kind === 'drop' || step.kind === 'balance' ? [1] : [];
     const along = [...atEnd, 0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82].map((part) =>
       boxAround(pointAt(line, share * part), NUMBER_SIZE),

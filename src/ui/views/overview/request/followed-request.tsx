@@ -10,7 +10,7 @@ import { scrollWithin } from '../action-in-sight.ts';
 import { boxStyle, type StandingLabels } from '../labels/label.ts';
 import type { Layout } from '../layout/layout.ts';
 import { portBox } from '../layout/ports.ts';
-import { boxOf, dropShare, stepLine } from './step-lines.ts';
+import { boxOf, restShare, stepLine } from './step-lines.ts';
 import './followed-request.css';
 
 interface Props {
@@ -60,7 +60,7 @@ export default function FollowedRequest({ layout, labels, picture }: Props): JSX
         size={{ width, height }}
         ends={[...endsOf(layout, step), ...labels.all.filter(({ of }) => of === network)]}
         obstacles={[...obstacles, ...labels.all]}
-        dropAt={(one) => dropShare(layout, story, one)}
+        restAt={(one) => restShare(layout, story, one)}
         onward={onward ? lineOf({ ...step, way: [step.way.at(-1)!, onward] }) : undefined}
       />
     </>

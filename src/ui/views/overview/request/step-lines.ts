@@ -6,7 +6,7 @@ import type { Party, Place, RequestStep, RequestStory } from '../../../../protoc
 import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
 import { lengthOf, type Polyline, pointAlong } from '../../canvas/geometry.ts';
 import { LOST_AT } from '../../canvas/marks/mark.ts';
-import { boxAround } from '../../canvas/request/story-marks.ts';
+import { boxAround, usualRest } from '../../canvas/request/story-marks.ts';
 import type { PlacedTile } from '../layout/card-layout.ts';
 import type { Card, Layout } from '../layout/layout.ts';
 import { portBox, portOf, portPoint } from '../layout/ports.ts';
@@ -116,10 +116,24 @@ function tileExit({ tiles }: Card, { x, y, w, h }: Box): Polyline {
   return isLowest ? [{ x: x + w - INSET, y: y + h }] : [0, 4].map((out) => ({ x: x + w + out, y: y + h / 2 }));
 }
 
-/** Returns the share of its line at which a packet is dropped: at a partition, at the edge of a node, or at the end. */
-export function dropShare(layout: Layout, story: RequestStory, step: RequestStep): number {
-  if (step.kind !== 'drop') return 1;
+/** Returns the middle of the longest stretch on the step's network. Half-way can be where the packet only crosses another. */
+function shareOnNetwork({ model, rows }: Layout, step: RequestStep, line: Polyline): number {
+  const network = model.networks.find(({ name }) => name === step.network)?.id ?? '';
+  const stretches = line.flatMap(({ x, y }, index) => {
+    if (!rows.some(({ lines }) => lines.get(network) === y)) return [];
+    const next = line[index + 1];
+    return { from: lengthOf(line.slice(0, index + 1)), length: next?.y === y ? Math.abs(next.x - x) : 0 };
+  });
+  const [longest] = stretches.sort((a, b) => b.length - a.length);
+  return longest && line.length > 1 && step.kind !== 'balance'
+    ? (longest.from + longest.length / 2) / lengthOf(line)
+    : usualRest(step);
+}
+
+/** Returns the share of its line at which a packet rests. It is dropped at a partition, at the edge of a node, or at the end. */
+export function restShare(layout: Layout, story: RequestStory, step: RequestStep): number {
   const line = stepLine(layout, story, step);
+  if (step.kind !== 'drop') return shareOnNetwork(layout, step, line);
   const length = lengthOf(line);
   const [from, to] = [cardOf(layout, step.way.at(-2)), cardOf(layout, step.way.at(-1))];
   if (length === 0 || !to || from === to) return step.isLost ? LOST_AT : 1;
