@@ -45,7 +45,10 @@ export class FlowLog {
   }
 
   ended(flow: Flow, result: FlowResult, now: Micros): void {
-    if (isTyped(flow)) noteTyped(this.state.typed, flow, result.ok ? result.response : result.reason, now);
+    // A database's own client, such as psql, reaches its server without any network.
+    const isWithinContainer = result.ok && flow.origin.kind === 'container' && !flow.ends;
+    if (isTyped(flow) && !isWithinContainer)
+      noteTyped(this.state.typed, flow, result.ok ? result.response : result.reason, now);
     if (flow.ends) this.logOutcome(flow, flow.ends, result, now);
     const { tap } = this.traces;
     tap?.ended(flow, result);

@@ -176,3 +176,20 @@ test('a single request during another story is offered', async () => {
   await viewer.run('docker service scale -d web=7; curl node2');
   expect(shareOf(viewer)).toBe('offered');
 });
+
+test("a client that talks to its own container's server is no news", async () => {
+  const viewer = await example('voting-app');
+  const { containerId, machine } = viewer.snapshot.tasks.find(({ serviceName }) => serviceName === 'redis');
+  const { result } = await viewer.run(`docker exec ${containerId} redis-cli ping`, machine);
+  expect(result.stdout).toContain('PONG');
+  expect(viewer.snapshot.typedRequest).toBeUndefined();
+});
+
+test("a stand-in's inferred call is told as such", async () => {
+  const viewer = await example('3+2');
+  const stack =
+    'services: {app: {image: acme/app, ports: ["80:80"], environment: {REDIS_HOST: cache}}, cache: {image: redis}}';
+  await viewer.run(`echo '${stack}' > s.yml; docker stack deploy -d -c s.yml s; sleep 30`);
+  await follow(viewer, 'curl node2');
+  expect((await captionsOf(viewer)).join('\n')).toMatch(/app.1 calls cache.1. This call is inferred/);
+});

@@ -69,13 +69,16 @@ export default function RequestTrack({ followed: { story, index } }: { followed:
         {steps.map((step, position) => {
           const [whole, short] = chapterLabels(step, snapshot);
           const number = position + 1;
+          const cut = [8, 6, 4].map((letters) => `${number} ${short.slice(0, letters)}…`);
           return (
             <ChapterItem
               key={step.startMs}
               chapter={{ left: step.startMs / length, width: (step.endMs - step.startMs) / length }}
               look={step.kind === 'drop' ? 'stuck' : 'step'}
               row={row}
-              labels={step.kind === 'recap' ? [whole] : [`${number} ${whole}`, `${number} ${short}`, String(number)]}
+              labels={
+                step.kind === 'recap' ? [whole] : [`${number} ${whole}`, `${number} ${short}`, ...cut, String(number)]
+              }
               isCurrent={position === index}
             />
           );

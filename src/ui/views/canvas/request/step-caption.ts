@@ -19,7 +19,7 @@ import type { Handshake, RequestStep } from '../../../../protocol/request-story.
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { type Followed, followedAt } from '../../../state/followed.ts';
 import { dropText, routeText } from './route-text.ts';
-import { answerText, dropIn, lookupOf, placeName } from './step-labels.ts';
+import { answerText, dropIn, isInferred, lookupOf, placeName } from './step-labels.ts';
 
 export function stepCaption(followed: Followed, snapshot: Snapshot): CaptionText {
   const { step } = followed;
@@ -114,6 +114,8 @@ function sendText(followed: Followed, snapshot: Snapshot): CaptionText {
     );
   const way = retryText(followed) || wayText(followed);
   if (step.exchange === 0) return say(t`The request reaches ${receiver}.`, way);
+  if (isInferred(exchange, snapshot))
+    return say(t`${sender} calls ${receiver}.`, t`This call is inferred from the service's definition.`, way);
   const isDone = isAnswered(exchange) && !isRejected(exchange);
   if (isDone && isPush(exchange)) {
     const isTaken = story.exchanges.some(({ cause }) => cause === step.exchange);

@@ -37,6 +37,11 @@ export function lookupOf(
 const cut = (text: string): string =>
   text.length > LONGEST_CONTENT ? `${text.slice(0, LONGEST_CONTENT - 1).trimEnd()}…` : text;
 
+export const isInferred = ({ cause, caller, flow: { target } }: Exchange, { inferredCalls = [] }: Snapshot): boolean =>
+  cause !== null &&
+  caller.is === 'container' &&
+  inferredCalls.some(({ from, host, port }) => from === caller.service && host === target.host && port === target.port);
+
 /** Values are left out, because they can be long or private. */
 export function questionText(exchange: Exchange): string {
   const { protocol, port } = exchange.flow.target;
@@ -118,7 +123,8 @@ function contentOf(step: RequestStep, exchange: Exchange, snapshot: Snapshot): s
   }
   if (step.kind === 'handover') return t`queued item`;
   if (step.kind === 'poll') return t`new result`;
-  return step.kind === 'reply' ? answerText(exchange) : questionText(exchange);
+  if (step.kind === 'reply') return answerText(exchange);
+  return isInferred(exchange, snapshot) ? t`inferred call` : questionText(exchange);
 }
 
 /** The whole label first, and then a shorter one. */
