@@ -104,10 +104,15 @@ test('on a phone, nothing covers the Raft title or the ports @long', async ({ sw
       for (const control of [
         lesson.region.locator('fieldset [aria-pressed]').first(),
         lesson.region.locator('[data-move]'),
-        swarm.stage.getByRole('button', { name: 'Send a request', exact: true }),
       ]) {
         await swarm.painted();
         if (await control.isVisible()) await control.click();
+      }
+      await swarm.painted();
+      const send = swarm.stage.getByRole('button', { name: 'Send a request', exact: true });
+      if (await send.isVisible()) {
+        await send.click();
+        await swarm.page.getByRole('button', { name: 'Back to now' }).first().click();
       }
       await lesson.advanceUntilDone();
       await lesson.next.click();
