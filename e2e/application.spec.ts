@@ -30,7 +30,7 @@ const activeServices = (swarm: SwarmPage): Locator =>
 
 /** Pauses the followed request at a step, by a click on the time bar. */
 async function showStep(swarm: SwarmPage, number: number): Promise<void> {
-  await swarm.painted();
+  await swarm.timeBar.getByTitle('Recap').waitFor();
   // The slider lies over the chapters and takes the click.
   await swarm.page
     .getByRole('list', { name: 'Steps' })

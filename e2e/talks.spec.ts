@@ -167,8 +167,7 @@ test('the shorter plan shows a request cross the routing mesh @long', async ({ s
   await expect(balancer).toBeHidden();
   await presenter.stepTo(talk, first + 2);
   await expect(balancer).toBeInViewport();
-  await expect(page.locator('[data-flight=request][data-from=node1]')).toHaveAttribute('data-to', /./);
-  await expect(page.locator('.overview-trail')).toHaveCSS('opacity', '1');
+  await expect(page.locator('[data-request-layer=recap] [data-step-number]')).toHaveText(['1', '2', '3', '4']);
 });
 
 test("a teacher's file is presented once its mistake is fixed @long", async ({ swarm }) => {
