@@ -4,7 +4,7 @@ import { test } from './support/swarm-page.ts';
 
 test.use({ viewport: { width: 1366, height: 650 } });
 
-test('one click on "Kill the leader" reaches a recap at a readable pace, and a command typed afterwards works @journey', async ({
+test('one click on "Kill the leader" reaches a recap at a readable pace, and a command typed afterwards works', async ({
   swarm,
 }) => {
   test.setTimeout(120_000);

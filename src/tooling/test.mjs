@@ -2,7 +2,7 @@
 // three (see docs/testing.md). The last line is `N passed, N failed` over all steps.
 import { lookForChromium } from './chromium.mjs';
 import { ensurePackages } from './ensure.mjs';
-import { allBut, JOURNEY, SLOW_UNITS } from './testing/selection.mjs';
+import { allBut, JOURNEY, journeyFiles, SLOW_UNITS } from './testing/selection.mjs';
 import { SHARDS } from './testing/shards.mjs';
 import { browserTests, otherBrowsers, step, unitTests } from './testing/steps.mjs';
 import { workers } from './testing/workers.mjs';
@@ -62,7 +62,9 @@ async function quick() {
   };
   await Promise.all(Array.from({ length: workers }, work));
   tallies.push(await unitTests('unit tests', ['--tagsFilter=!long', ...allBut(SLOW_UNITS)]));
-  tallies.push(await inChromium('journeys', ['--grep', JOURNEY], { env: { SWARMSCOPE_BUILD: JOURNEY_SITE } }));
+  tallies.push(
+    await inChromium('journeys', ['--grep', JOURNEY, ...journeyFiles()], { env: { SWARMSCOPE_BUILD: JOURNEY_SITE } }),
+  );
 }
 
 async function rest() {
