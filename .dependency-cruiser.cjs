@@ -24,7 +24,18 @@ const mayImport = {
 };
 
 /** The layers of `src/engine`, from the bottom. A layer imports only from those before it. */
-const engineOrder = ['kernel', 'hardware', 'raft', 'store', 'manager', 'agent', 'runtime', 'network', 'dockerd'];
+const engineOrder = [
+  'kernel',
+  'hardware',
+  'raft',
+  'store',
+  'manager',
+  'agent',
+  'runtime',
+  'visitors',
+  'network',
+  'dockerd',
+];
 const above = (folder) => engineOrder.slice(engineOrder.indexOf(folder) + 1).join('|');
 
 /** The layers of `src/ui`, from the top. A layer imports only from those after it. */

@@ -493,7 +493,8 @@ export class Cluster {
   /**
    * Starts a load generator outside the cluster. Its requests are routed like any other, and counted. Returns its id.
    */
-  startLoad({ targets, path, perSecond, timeoutMs, ambient, follows, host, tls }: LoadOrder): number {
+  startLoad({ targets, path, perSecond, timeoutMs, ambient, visitors, follows, host, tls }: LoadOrder): number {
+    if (ambient && visitors !== undefined) this.fabric.visitors.switchTo(visitors);
     const request = httpGet(host ?? targets[0]?.host ?? 'localhost', path);
     return this.kernel.because(0, () =>
       this.fabric.startLoad({

@@ -1,9 +1,10 @@
 /**
- * Keeps the wiring of stand-ins up to date. It is part of the state, so it outlasts the managers, and it is inferred again only
- * when one of its inputs has changed.
+ * Keeps the wiring of stand-ins and the plan of visits up to date. They are part of the state, so they outlast the managers,
+ * and are inferred again only when one of their inputs has changed.
  *
  * Simplified: programs know the specs of all services. With several swarms, only the one that the page shows is wired.
  */
+
 import { decodeBase64Text } from '../lib/base64.ts';
 import { keep } from '../lib/keep-rows.ts';
 import type { InferredCall } from '../protocol/inferred-call.ts';
@@ -17,6 +18,8 @@ import { findInRegistry, parseReference } from './runtime/registry.ts';
 import type { SeenServer, ServiceFacts, Wiring, WiringSource } from './runtime/wiring.ts';
 import type { Config, Service } from './store/objects.ts';
 import type { StoreEvent, StoreReader } from './store/store.ts';
+import { planVisits } from './visitors/visit-plan.ts';
+import type { Visitors } from './visitors/visitors.ts';
 
 /** The parts of a cluster that the inference reads. */
 interface Cluster {
@@ -25,6 +28,7 @@ interface Cluster {
   readonly library: ImageLibrary;
   readonly commands: { readonly deployed: readonly { id: string; dependsOn?: readonly string[] }[] };
   readonly machines: readonly Machine[];
+  readonly fabric: { readonly visitors: Visitors };
   machine(name: string): Machine | undefined;
 }
 
@@ -58,7 +62,10 @@ export class Inference implements WiringSource {
   storeChanged(events: readonly StoreEvent[]): void {
     const changesSpec = ({ action, object, old }: StoreEvent): boolean =>
       object.kind === 'service' && (action !== 'update' || object.spec !== (old as Service).spec);
+    const changesPorts = ({ object, old }: StoreEvent): boolean =>
+      object.kind === 'service' && object.endpoint !== (old as Service).endpoint;
     if (events.some(changesSpec)) this.refresh();
+    else if (events.some(changesPorts)) this.planVisits();
   }
 
   serves({ config, listening }: Container, port: number | null): void {
@@ -87,9 +94,9 @@ export class Inference implements WiringSource {
 
   refresh(): void {
     const { cluster, state } = this;
-    const manager = cluster.start.noInference ? null : bestInformedManager(cluster.machines);
-    if (!manager?.isLeading) return;
-    const { store } = manager;
+    this.planVisits();
+    const store = cluster.start.noInference ? null : this.leaderStore();
+    if (!store) return;
     for (const id in state.seen) if (!store.get('service', id)) delete state.seen[id];
     const facts = Array.from(store.all('service'), (service) => this.factsOf(service, store));
     const before = state.wiring;
@@ -99,6 +106,24 @@ export class Inference implements WiringSource {
     const hasNewPort = (id: string): boolean =>
       state.wiring[id]!.ports.some((port) => !before[id]?.ports.includes(port));
     this.announce(new Set(Object.keys(state.wiring).filter(hasNewPort)));
+  }
+
+  private leaderStore(): StoreReader | null {
+    const manager = bestInformedManager(this.cluster.machines);
+    return manager?.isLeading ? manager.store : null;
+  }
+
+  private planVisits(): void {
+    const { library, fabric } = this.cluster;
+    const store = this.leaderStore();
+    if (!store) return;
+    const before = fabric.visitors.state.plan;
+    const plan = planVisits(
+      store.all('service'),
+      ({ spec: { task } }) => library.visitsOf(this.imageNamed(task.container.image), task.container.labels),
+      before,
+    );
+    fabric.visitors.replan(keep(before, plan));
   }
 
   /** Tells running tasks of new ports. That is an event of its own, because a program may be in the middle of a step. */

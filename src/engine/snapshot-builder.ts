@@ -12,6 +12,7 @@ import type { CommandsView } from '../protocol/command-report.ts';
 import type { EventId, Micros, TraceEvent } from '../protocol/events.ts';
 import type { Highlight } from '../protocol/highlight.ts';
 import type { ImageView, LinkView, NodeView, QuorumView, Snapshot } from '../protocol/snapshot.ts';
+import type { VisitorsView } from '../protocol/visitors.ts';
 import type { Hardware } from './hardware/hardware.ts';
 import type { InferenceState } from './inference.ts';
 import type { Kernel } from './kernel/kernel.ts';
@@ -32,6 +33,7 @@ import { RaftRows } from './snapshot/raft-rows.ts';
 import { ServiceRows } from './snapshot/service-rows.ts';
 import { TaskRows } from './snapshot/task-rows.ts';
 import type { Store } from './store/store.ts';
+import { visitorsView } from './visitors/visitors-view.ts';
 
 /** The parts of the simulation that the builder reads. */
 interface SnapshotSource {
@@ -75,6 +77,7 @@ export class SnapshotBuilder {
   private leaderlessSince: Micros | null = null;
   private pushedImages: ImageView[] = [];
   private highlights: Highlight[] = [];
+  private visitors: VisitorsView | null = null;
   private links: readonly LinkView[] = [];
 
   constructor(source: SnapshotSource) {
@@ -103,6 +106,9 @@ export class SnapshotBuilder {
     const pushed = Object.values(present[0]?.runtime.state.registry.pushed ?? {});
     this.pushedImages = keep(this.pushedImages, builtImageViews(pushed));
     const { nodes, services, tasks, cluster, networks } = manager ? this.swarmRows(manager) : NO_SWARM;
+    const network = this.network.build(nodeNetworks, fabric);
+    const isSending = network.loads.some(({ ambient, running }) => ambient && running);
+    this.visitors = visitorsView(fabric.visitors.state, isSending, kernel.now, this.visitors);
     return {
       now: kernel.now,
       epochMs,
@@ -124,7 +130,8 @@ export class SnapshotBuilder {
       lastWritten: hardware.state.lastWritten ?? 0,
       commands: this.source.commands,
       inferredCalls: this.source.inference.state.calls,
-      network: this.network.build(nodeNetworks, fabric),
+      visitors: this.visitors,
+      network,
       error: null,
     };
   }

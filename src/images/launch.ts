@@ -16,6 +16,7 @@ import {
   SERVER_EXITED,
 } from '../engine/runtime/program.ts';
 import { saysAbsent } from '../lib/says-absent.ts';
+import type { HeldData } from '../protocol/snapshot.ts';
 import { busyboxHttpd } from './busybox/httpd.ts';
 import {
   baseName,
@@ -259,6 +260,11 @@ export function runsStandIn(container: Container): boolean {
 export function ownPageOf(container: Container): string | undefined {
   const server = serverIn(container);
   return server?.name === OWN_PAGE ? (server.state as Site | null)?.file : undefined;
+}
+
+export function heldBy(container: Container): HeldData | undefined {
+  const server = serverIn(container);
+  return server?.state ? programNamed(server.name).holds?.(server.state) : undefined;
 }
 
 export const MAIN_SHELL = 'main-shell';

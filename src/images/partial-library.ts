@@ -12,9 +12,10 @@ import { platformsOf } from './catalogue/platforms.ts';
 import { contentOf, isPublished } from './catalogue/published.ts';
 import { withDefinedBehaviour } from './defined-program.ts';
 import { exampleRequests } from './examples/example-requests.ts';
+import { visitsOf } from './examples/visits.ts';
 import { excusesCheck } from './excused-checks.ts';
 import { inferWiring } from './inference/infer-wiring.ts';
-import { ownPageOf, runsServer, runsStandIn } from './launch.ts';
+import { heldBy, ownPageOf, runsServer, runsStandIn } from './launch.ts';
 import { programNamed } from './program-registry.ts';
 import { programFor } from './programs.ts';
 import { definedFailures, definesFailures } from './servers/defined-failures.ts';
@@ -47,6 +48,8 @@ export const imageLibrary: ImageLibrary = {
   ownPageOf,
   excusesCheck,
   dataIn,
+  heldBy,
+  visitsOf,
   inferWiring,
   exampleRequests,
 };

@@ -51,13 +51,15 @@ app.post('/posts', async ({ body: { title, body = '' } }, response) => {
 });
 
 app.get('/', async (request, response) => {
-  const posts = (await query('SELECT title, body FROM posts')).reverse();
+  const [{ total }] = await query('SELECT COUNT(*) AS total FROM posts');
+  const posts = (await query('SELECT title, body FROM posts LIMIT 10 OFFSET ?', [Math.max(0, total - 10)])).reverse();
   response.send(\`<h1>\${TITLE} <small>\${VERSION}</small></h1>
     <form method="POST" action="/posts">
       <label>Title <input name="title"></label>
       <label>Text <input name="body"></label>
       <button>Publish</button>
     </form>
+    <p>\${total} posts</p>
     \${posts.map(({ title, body }) => \`<h3>\${escapeHtml(title)}</h3><p>\${escapeHtml(body)}</p>\`).join('')}\`);
 });
 

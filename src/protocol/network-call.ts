@@ -79,6 +79,8 @@ export interface LoadOrder {
    * such load: a new one replaces it.
    */
   ambient?: true;
+  /** Turns the background clients into visitors, or back. Absent: they stay what they were. */
+  visitors?: boolean;
   /** The targets follow the nodes that are on and serve this published port, as behind a load balancer with health checks. */
   follows?: number;
   /** The `Host` header. Absent: the first target's name. */

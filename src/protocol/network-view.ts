@@ -232,8 +232,8 @@ export interface AmbientRequests {
 export interface LoadFailure {
   readonly machine: string;
   readonly room: PacketStage | '';
-  /** `server error`: the response had a status of 500 or more. */
-  readonly reason: DropReason | FlowFailureReason | 'server error';
+  /** `server error`: the response had a status of 500 or more. `bad answer`: it was not what a visitor expected. */
+  readonly reason: DropReason | FlowFailureReason | 'server error' | 'bad answer';
   readonly detail: string;
   readonly detailCode?: DropDetail;
   readonly count: number;

@@ -2,7 +2,7 @@
 import type { Micros } from './events.ts';
 
 /** Raise this with every change that alters the event hash of existing inputs. Format 1 was written by version 1. */
-export const ENGINE_VERSION = 11;
+export const ENGINE_VERSION = 12;
 /** The first version whose stand-ins infer their ports and calls. */
 export const INFERENCE_VERSION = 4;
 /** The first version that prebuilds services with ports, volumes and any program. */

@@ -17,6 +17,7 @@ import type { LinkFailure, VoteRefusal } from './reasons.ts';
 import type { RequestStory, TypedRequest } from './request-story.ts';
 import type { StaleCause } from './stale-cause.ts';
 import type { StoryView } from './story.ts';
+import type { VisitorsView } from './visitors.ts';
 
 /** Names of task states, as Docker spells them. */
 export const TASK_STATES = [
@@ -192,6 +193,8 @@ export interface ContainerView {
   standInPorts?: readonly number[];
   /** The source file of the user's own page, while the container serves it. */
   ownPage?: string;
+  /** The data of a running database or queue. */
+  holds?: HeldData;
   /** The settings that define its behaviour, as `name: value`. Absent if it has none. */
   behaviour?: readonly string[];
   /** An option of Docker's own among its arguments. A task leaves this to its service. */
@@ -207,6 +210,12 @@ export const SHOWN_PROBES = 3;
 /** The user's data in a volume. A database that has no rows counts its tables. */
 export interface VolumeContents {
   unit: 'row' | 'table' | 'key' | 'file';
+  count: number;
+}
+
+/** `queued`: elements of lists that wait to be taken. `item`: elements of lists that are only read. */
+export interface HeldData {
+  unit: 'row' | 'queued' | 'item' | 'key';
   count: number;
 }
 
@@ -541,6 +550,8 @@ export interface Snapshot {
   unsafeCommits?: readonly UnsafeCommit[] | null;
   /** The calls that stand-ins make by inference; the same object while none has changed. Absent: none. */
   inferredCalls?: readonly InferredCall[];
+  /** Absent or null: there are no visitors, and no published service has visits. */
+  visitors?: VisitorsView | null;
   /** The invariants, checked on this snapshot; the same object while no result has changed. Added by the worker. */
   checks?: readonly CheckView[];
   /** The story at this time, if there is one. Added by the worker, or by the watcher of a real swarm. */

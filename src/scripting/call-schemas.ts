@@ -192,6 +192,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
       perSecond: finite,
       timeoutMs: timeout,
       ambient: v.optional(v.literal(true)),
+      visitors: v.optional(flag),
     }),
   },
   'load-stop': { id: whole() },

@@ -2,8 +2,10 @@
  * A service's `x-swarmscope` block, which defines its image's behaviour. It reaches the daemon as container labels.
  * Simplified: Docker ignores the block.
  */
+
 import { LABEL_PREFIX, settingNamed, validateSetting } from '../../docker/behaviour/labels.ts';
 import { SETTINGS, type Setting } from '../../docker/behaviour/settings.ts';
+import { VISIT_FIELDS } from '../../docker/behaviour/visits.ts';
 import { PROBLEM_IDS } from '../../protocol/stack-problems.ts';
 import { closed, listOf, type } from './schema-builders.ts';
 import type { Rule } from './validate.ts';
@@ -18,6 +20,9 @@ const RULES: Readonly<Record<Setting['kind'], Rule>> = {
   duration: { types: ['string'], format: 'duration' },
   boolean: type('boolean'),
   reasons: closed(Object.fromEntries(PROBLEM_IDS.map((id) => [id, type('string')]))),
+  visits: listOf(
+    closed(Object.fromEntries(Object.entries(VISIT_FIELDS).map(([key, field]) => [key, type(field.type)]))),
+  ),
 };
 
 /** The block's keys, for completion. */

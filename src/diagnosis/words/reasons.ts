@@ -263,6 +263,7 @@ const dropReasons: Record<LoadFailure['reason'], string> = {
   'host unreachable': t`Host unreachable`,
   'network unreachable': t`Network unreachable`,
   'server error': t`Server error`,
+  'bad answer': t`Not the expected page`,
 };
 
 /** A label for why a packet was dropped or a request failed. */

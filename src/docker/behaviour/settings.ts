@@ -8,6 +8,7 @@ import { memoryBytesOrNull } from '../../lib/memory-bytes.ts';
 import { parseJson } from '../../lib/parse-json.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { PROBLEM_IDS, type ProblemId } from '../../protocol/stack-problems.ts';
+import { mistakeIn, VISITS_EXPECTED, type Visit } from './visits.ts';
 
 /** A service to connect to. */
 export interface Dependency {
@@ -33,6 +34,7 @@ export interface Behaviour {
   readonly unhealthy?: boolean;
   readonly unhealthy_after?: Micros;
   readonly stand_in?: boolean;
+  readonly visits?: readonly Visit[];
   /** An absolute folder without a trailing slash, or `none`. */
   readonly data?: string;
   readonly exclusive?: boolean;
@@ -42,14 +44,14 @@ export interface Behaviour {
 }
 
 export interface Setting<T = unknown> {
-  readonly kind: 'list' | 'text' | 'number' | 'duration' | 'boolean' | 'reasons';
+  readonly kind: 'list' | 'text' | 'number' | 'duration' | 'boolean' | 'reasons' | 'visits';
   /** Completes the sentence "must be ...". */
   readonly expected: string;
   /** Returns null for invalid text. */
   readonly parse: (text: string) => T | null;
   /** Returns a more exact error than `expected` gives, or null. */
   readonly explain?: (text: string) => string | null;
-  /** Only the failure test reads it, so the container runs as it would without it. */
+  /** Only the failure test or the visitors read it, so the container runs as it would without it. */
   readonly isForTest?: true;
 }
 
@@ -111,6 +113,15 @@ function explainReasons(text: string): string | null {
   return null;
 }
 
+function explainVisits(text: string): string | null {
+  const mistake = mistakeIn(parseJson(text));
+  if (!mistake) return null;
+  const [index, key = 'it'] = mistake.path;
+  return index === undefined
+    ? mistake.problem
+    : `has a mistake in visit ${Number(index) + 1}: ${key} ${mistake.problem}`;
+}
+
 const delay: Setting<Micros> = { kind: 'duration', expected: 'a duration such as 30s or 2m', parse: duration };
 const flag: Setting<boolean> = {
   kind: 'boolean',
@@ -141,6 +152,13 @@ export const SETTINGS: { readonly [Name in keyof Behaviour]-?: Setting<NonNullab
   unhealthy: flag,
   unhealthy_after: delay,
   stand_in: flag,
+  visits: {
+    kind: 'visits',
+    expected: VISITS_EXPECTED,
+    parse: (text) => (explainVisits(text) === null ? (parseJson(text) as Visit[]) : null),
+    explain: explainVisits,
+    isForTest: true,
+  },
   data: {
     kind: 'text',
     expected: 'an absolute folder such as /var/lib/app, or none',

@@ -3,7 +3,8 @@
  * `src/images` implements it. Its answers depend only on their arguments, so it is no part of a simulation's state.
  */
 
-import type { VolumeContents } from '../../protocol/snapshot.ts';
+import type { Visit } from '../../docker/behaviour/visits.ts';
+import type { HeldData, VolumeContents } from '../../protocol/snapshot.ts';
 import type { ExampleName, StartRequest } from '../../protocol/start.ts';
 import type { Container, ContainerConfig, Image, ProcessState } from './container.ts';
 import type { FileNode } from './container-files.ts';
@@ -62,6 +63,10 @@ export interface ImageLibrary {
   excusesCheck(container: Container): boolean;
   /** Counts the user's data in the files of a volume. */
   dataIn(files: readonly (readonly [path: string, file: FileNode])[]): VolumeContents;
+  /** Counts the data of the container's server. */
+  heldBy(container: Container): HeldData | undefined;
+  /** Returns the visits of a service with these container labels, or null if they depend on an image that is unknown. */
+  visitsOf(image: Image | null, labels: ContainerConfig['labels']): readonly Visit[] | null;
   /** Infers the ports and calls of stand-ins. `before` is the last result. */
   inferWiring(services: readonly ServiceFacts[], before: Wiring): Wiring;
 

@@ -6,6 +6,7 @@
 
 import type { Micros } from '../../protocol/events.ts';
 import type { HostNetworkInfo } from '../../protocol/network-call.ts';
+import type { HeldData } from '../../protocol/snapshot.ts';
 import type { Random } from '../kernel/random.ts';
 import type { StoreReader } from '../store/store.ts';
 import type { Container, ContainerConfig, Image } from './container.ts';
@@ -129,6 +130,8 @@ export interface Program<State = unknown> {
    * returns.
    */
   start(context: ProgramContext, argv: readonly string[]): State;
+  /** Counts its data for the snapshot, without changing anything. */
+  holds?(state: State): HeldData | undefined;
   timer?(context: ProgramContext, state: State, kind: string): void;
   /** Handles a request on a listening port. The program answers with `sockets.respond`. */
   request?(context: ProgramContext, state: State, incoming: IncomingRequest): void;

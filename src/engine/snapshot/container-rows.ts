@@ -1,8 +1,14 @@
 /** The rows of a machine's containers and volumes. */
 
 import { strayOptionIn } from '../../docker/stray-option.ts';
-import { keepList } from '../../lib/keep-rows.ts';
-import { type ContainerView, type ProbeResult, SHOWN_PROBES, type VolumeView } from '../../protocol/snapshot.ts';
+import { keep, keepList } from '../../lib/keep-rows.ts';
+import {
+  type ContainerView,
+  type HeldData,
+  type ProbeResult,
+  SHOWN_PROBES,
+  type VolumeView,
+} from '../../protocol/snapshot.ts';
 import { behaviourView } from '../runtime/behaviour-view.ts';
 import type { Container } from '../runtime/container.ts';
 import { failedCheckOf } from '../runtime/exit-evidence.ts';
@@ -22,13 +28,19 @@ export function containerViews(
     const shown = known[views.length];
     const isStandIn = library.runsStandIn(container);
     const ownPage = library.ownPageOf(container);
-    const isCurrent = shown && shown.ownPage === ownPage && describes(shown, container, isStandIn);
-    views.push(isCurrent ? shown : containerView(container, isStandIn, ownPage));
+    const holds = keep(shown?.holds, library.heldBy(container));
+    const isCurrent =
+      shown && shown.ownPage === ownPage && shown.holds === holds && describes(shown, container, isStandIn);
+    views.push(isCurrent ? shown : containerView(container, isStandIn, { ownPage, holds }));
   }
   return keepList(known, views);
 }
 
-function containerView(container: Container, isStandIn: boolean, ownPage: string | undefined): ContainerView {
+function containerView(
+  container: Container,
+  isStandIn: boolean,
+  { ownPage, holds }: { ownPage: string | undefined; holds: HeldData | undefined },
+): ContainerView {
   const { id, config, state, exitCode, taskId, startedAt, finishedAt } = container;
   const stopping = stoppingOf(container);
   const takenPort = takenPortOf(container);
@@ -51,6 +63,7 @@ function containerView(container: Container, isStandIn: boolean, ownPage: string
     ...(taskId === null && strayOptionIn(config.command)),
     ...behaviourView(container, isStandIn),
     ...(ownPage && { ownPage }),
+    ...(holds && { holds }),
   };
 }
 

@@ -6,8 +6,9 @@
 
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppResponse, httpResponse, type IncomingRequest } from '../../engine/runtime/sockets.ts';
+import type { SqlAnswer, SqlResult } from '../../lib/clients/psql.ts';
 import { escapeHtml } from '../../lib/escape-html.ts';
-import { type Call, callingServer, nodeError, type Replies, type Step } from '../servers/calling-server.ts';
+import { type Call, callingServer, nodeError, type Replies, type Reply, type Step } from '../servers/calling-server.ts';
 import { sqlAnswerOf, sqlRequest } from '../servers/database.ts';
 import { html, json, page, pathOf, secretVariable, variable } from '../servers/http-server.ts';
 import { quote } from '../servers/sql-text.ts';
@@ -18,6 +19,9 @@ interface Post {
   title: string;
   body: string;
 }
+
+const SELECT = 'SELECT title, body FROM posts';
+const PAGE_SIZE = 10;
 
 function constant({ image }: ProgramContext, name: 'TITLE' | 'VERSION'): string {
   return new RegExp(`\\b${name}\\s*=\\s*(['"\`])(.*)\\1`).exec(blogSourceOf(image) ?? '')?.[2] ?? '';
@@ -34,7 +38,7 @@ export const blog: Program = callingServer({
   handle,
 });
 
-function handle(context: ProgramContext, incoming: IncomingRequest, { db }: Replies): Step {
+function handle(context: ProgramContext, incoming: IncomingRequest, { db, newest }: Replies): Step {
   const { request } = incoming;
   const path = pathOf(incoming);
   const isPost = request.method === 'POST';
@@ -46,18 +50,37 @@ function handle(context: ProgramContext, incoming: IncomingRequest, { db }: Repl
     context,
     isPost
       ? `INSERT INTO posts (title, body) VALUES (${quote(title)}, ${quote(body)})`.replaceAll('\\', '\\\\')
-      : 'SELECT title, body FROM posts',
+      : path === '/'
+        ? `SELECT COUNT(*) FROM posts; ${SELECT} LIMIT ${PAGE_SIZE}`
+        : SELECT,
   );
   if (!db) return { calls: [call] };
-  if ('failure' in db) return failed(context, nodeError(call, db.failure));
-  const answer = sqlAnswerOf(db.body);
-  if (!answer?.ok) return failed(context, answer?.message ?? `${call.host} is not a MySQL server`);
+  const answer = resultOf(call, db);
+  if (typeof answer === 'string') return failed(context, answer);
   if (isPost) {
     context.log('stdout', `Published "${title}"`);
     return httpResponse(303, 'See Other. Redirecting to /\n', { Location: '/' });
   }
-  const posts = answer.rows.map(([title, body]): Post => ({ title: String(title), body: String(body ?? '') }));
-  return path === '/posts' ? json(200, posts) : blogPage(context, 200, postList(posts));
+  if (path === '/posts') return json(200, postsIn(answer));
+  const counted = answer.earlier?.at(-1);
+  const total = Number((counted?.ok && counted.rows[0]?.[0]) || 0);
+  if (total > PAGE_SIZE && !newest)
+    return {
+      calls: [{ ...query(context, `${SELECT} LIMIT ${PAGE_SIZE} OFFSET ${total - PAGE_SIZE}`), name: 'newest' }],
+    };
+  const shown = newest ? resultOf(call, newest) : answer;
+  return typeof shown === 'string' ? failed(context, shown) : blogPage(context, 200, postList(postsIn(shown), total));
+}
+
+/** Returns the database's result, or what went wrong. */
+function resultOf(call: Call, reply: Reply): (SqlAnswer & SqlResult) | string {
+  if ('failure' in reply) return nodeError(call, reply.failure);
+  const answer = sqlAnswerOf(reply.body);
+  return answer?.ok ? answer : (answer?.message ?? `${call.host} is not a MySQL server`);
+}
+
+function postsIn({ rows }: SqlResult): Post[] {
+  return rows.map(([title, body]) => ({ title: String(title), body: String(body ?? '') }));
 }
 
 function query(context: ProgramContext, statement: string): Call {
@@ -72,9 +95,10 @@ function failed(context: ProgramContext, problem: string): AppResponse {
   return blogPage(context, 500, [errorLine(`Database error: ${problem}`)]);
 }
 
-function postList(posts: readonly Post[]): string[] {
+function postList(posts: readonly Post[], total: number): string[] {
   if (posts.length === 0) return ['<p>No posts yet.</p>'];
-  return posts.map(({ title, body }) => `<h3>${escapeHtml(title)}</h3><p>${escapeHtml(body)}</p>`).reverse();
+  const list = posts.map(({ title, body }) => `<h3>${escapeHtml(title)}</h3><p>${escapeHtml(body)}</p>`);
+  return [`<p>${total} ${total === 1 ? 'post' : 'posts'}</p>`, ...list.reverse()];
 }
 
 function blogPage(context: ProgramContext, status: number, content: readonly string[]): AppResponse {

@@ -4,16 +4,34 @@
  */
 
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
-import { type AppResponse, httpGet, type IncomingRequest, textRequest } from '../../engine/runtime/sockets.ts';
+import {
+  type AppResponse,
+  type FlowFailureReason,
+  httpGet,
+  type IncomingRequest,
+  textRequest,
+} from '../../engine/runtime/sockets.ts';
 import { parseResp } from '../../lib/clients/redis-cli.ts';
 import { memoized } from '../../lib/memoized.ts';
-import { type Call, callingServer, nodeError, type Replies, type Reply, type Step } from '../servers/calling-server.ts';
+import {
+  type Call,
+  callingServer,
+  type Notes,
+  nodeError,
+  type Replies,
+  type Reply,
+  type Step,
+} from '../servers/calling-server.ts';
 import { imageParts, json, jsonObject, pathOf, perConfig, variable } from '../servers/http-server.ts';
 import { submittedFields } from './web-page.ts';
 
 export const API_PORT = 8080;
 export const COLLECTIONS = ['customers', 'products', 'invoices'] as const;
 export type Collection = (typeof COLLECTIONS)[number];
+
+const PAGE_SIZE = 10;
+/** The header that asks for only the end of a list. */
+export const NEWEST = { Range: `items=-${PAGE_SIZE}` };
 
 type Item = Readonly<Record<string, unknown>>;
 type Fields = ReturnType<typeof submittedFields>;
@@ -33,9 +51,9 @@ function addressOf(context: ProgramContext, collection: Collection): Pick<Call, 
 }
 
 /** Returns a GET to a service, named after it. */
-export function getFrom(context: ProgramContext, collection: Collection, path = `/${collection}`): Call {
+export function getFrom(context: ProgramContext, collection: Collection, path = `/${collection}`, headers = {}): Call {
   const { host, port } = addressOf(context, collection);
-  return { name: collection, host, port, request: httpGet(host, path) };
+  return { name: collection, host, port, request: httpGet(host, path, headers) };
 }
 
 const parseBody = memoized((text) => ({ body: jsonObject(text) }));
@@ -50,6 +68,12 @@ export function readReply(context: ProgramContext, collection: Collection, reply
 
 function refusal(status: number, error: string): AppResponse {
   return json(status, { error });
+}
+
+function unreachable(context: ProgramContext, redis: Call, failure: FlowFailureReason): AppResponse {
+  const problem = `Redis: ${nodeError(redis, failure)}`;
+  context.log('stderr', problem);
+  return refusal(503, problem);
 }
 
 function restService(
@@ -71,15 +95,39 @@ function restService(
       health: json(200, { status: 'ok', ...origin }),
       listAll: redisCall(context, `LRANGE ${collection} 0 -1`),
       listing: memoized((stored) => withItems(stored, (items) => json(200, { ...origin, [collection]: items })), 1),
+      /** Takes the number of skipped items, a space and the reply. */
+      lastPage: memoized((text) => {
+        const respond = (items: Item[]): AppResponse => json(200, { ...origin, [collection]: items.slice(-PAGE_SIZE) });
+        return withItems(text.slice(text.indexOf(' ') + 1), respond, Number.parseInt(text, 10));
+      }, 1),
     };
   });
-  const withItems = (reply: string, respond: (items: Item[]) => AppResponse): AppResponse => {
+  const withItems = (reply: string, respond: (items: Item[]) => AppResponse, skipped = 0): AppResponse => {
     const stored = parseResp(reply);
     if (stored.kind !== 'list') return refusal(500, `Redis: ${'text' in stored ? stored.text : 'no reply'}`);
     const items = [...samples, ...stored.items.map((item) => jsonObject('text' in item ? item.text : ''))];
-    return respond(items.map((item, index) => ({ id: index + 1, ...item })));
+    return respond(items.map((item, index) => ({ id: skipped + index + 1, ...item })));
   };
-  const handle = (context: ProgramContext, incoming: IncomingRequest, replies: Replies): Step => {
+  /** Reads from where the newest items began last time, and again from the start if the list has become shorter. */
+  const newest = (context: ProgramContext, { redis, whole }: Replies, notes: Notes, lasting: Notes): Step => {
+    const skipped = whole ? 0 : Number(notes.skipped ?? 0);
+    const call = redisCall(context, `LRANGE ${collection} ${skipped} -1`);
+    const reply = whole ?? redis;
+    if (!reply) return { calls: [call] };
+    if ('failure' in reply) return unreachable(context, call, reply.failure);
+    const { listAll, lastPage } = instanceOf(context);
+    const length = Number(/^\*(\d+)/.exec(reply.body)?.[1] ?? 0);
+    if (skipped > 0 && length < PAGE_SIZE) return { calls: [{ ...listAll, name: 'whole' }] };
+    lasting.skipped = String(Math.max(0, skipped + length - PAGE_SIZE));
+    return lastPage(`${skipped} ${reply.body}`);
+  };
+  const handle = (
+    context: ProgramContext,
+    incoming: IncomingRequest,
+    replies: Replies,
+    notes: Notes,
+    lasting: Notes,
+  ): Step => {
     const { request } = incoming;
     const { health, listAll, listing } = instanceOf(context);
     const path = pathOf(incoming);
@@ -90,17 +138,16 @@ function restService(
     if (!route || !(isPost || request.method === 'GET' || request.method === 'HEAD'))
       return refusal(404, `Cannot ${request.method} ${path}`);
 
+    if (!isPost && id === undefined && request.headers.Range === NEWEST.Range)
+      return newest(context, replies, notes, lasting);
+
     const added = isPost ? validate(submittedFields(request), context, replies) : null;
     if (added && !('item' in added)) return added;
     const redis = added
       ? redisCall(context, `RPUSH ${collection} ${JSON.stringify(JSON.stringify(added.item))}`)
       : listAll;
     if (!replies.redis) return { calls: [redis] };
-    if ('failure' in replies.redis) {
-      const problem = `Redis: ${nodeError(redis, replies.redis.failure)}`;
-      context.log('stderr', problem);
-      return refusal(503, problem);
-    }
+    if ('failure' in replies.redis) return unreachable(context, redis, replies.redis.failure);
 
     const length = added && parseResp(replies.redis.body);
     if (added && length?.kind === 'integer') {

@@ -8,7 +8,7 @@ import { httpResponse, type IncomingRequest } from '../../engine/runtime/sockets
 import { escapeHtml } from '../../lib/escape-html.ts';
 import { callingServer, type Replies, type Step } from '../servers/calling-server.ts';
 import { html, page, pathOf, perConfig } from '../servers/http-server.ts';
-import { COLLECTIONS, type Collection, getFrom, readReply } from './demo-api.ts';
+import { COLLECTIONS, type Collection, getFrom, NEWEST, readReply } from './demo-api.ts';
 import { errorLine, submittedFields } from './web-page.ts';
 
 type Row = Readonly<Record<string, unknown>>;
@@ -58,7 +58,11 @@ ${products.section}
   return html(errors.length > 0 ? 422 : 200, page('Shop', [...errors, content]));
 }
 
-const fetchLists = perConfig((context): Step => ({ calls: COLLECTIONS.map((name) => getFrom(context, name)) }));
+const fetchLists = perConfig(
+  (context): Step => ({
+    calls: COLLECTIONS.map((name) => getFrom(context, name, `/${name}`, name === 'invoices' ? NEWEST : {})),
+  }),
+);
 
 /** The HTML of a service's items, for a menu and as a section of the page. */
 interface List {
@@ -88,8 +92,13 @@ function renderList(collection: Collection, body: Row): List {
   return {
     collection,
     options: rows.map((row) => `<option value="${text(row.id)}">${text(row.name)}</option>`).join(''),
-    section: section(heading, table(collection === 'invoices' ? rows.toReversed() : rows)),
+    section: section(heading, collection === 'invoices' ? newestFirst(rows) : table(rows)),
   };
+}
+
+function newestFirst(rows: readonly Row[]): string {
+  const total = rows.length > 0 ? `<p>${text(rows.at(-1)!.id)} in total</p>\n` : '';
+  return total + table(rows.toReversed());
 }
 
 function text(value: unknown): string {

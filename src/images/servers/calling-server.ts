@@ -21,7 +21,7 @@ export type Replies = Readonly<Record<string, Reply | undefined>>;
 export type Step = AppResponse | { readonly calls: readonly Call[] };
 
 /** The values that a handler keeps for one request. They begin as those that the server has noted at its start. */
-type Notes = Record<string, string | undefined>;
+export type Notes = Record<string, string | undefined>;
 
 interface Exchange {
   notes: Notes;
@@ -43,14 +43,15 @@ interface Server {
   /** How long it waits for a reply. A caller must wait longer than the services that it calls. */
   timeoutSeconds: number;
   start(context: ProgramContext, argv: readonly string[], notes: Notes): void;
-  handle(context: ProgramContext, incoming: IncomingRequest, replies: Replies, notes: Notes): Step;
+  /** A change of `lasting` reaches the notes of later requests. */
+  handle(context: ProgramContext, incoming: IncomingRequest, replies: Replies, notes: Notes, lasting: Notes): Step;
 }
 
 export function callingServer({ name, timeoutSeconds, start, handle }: Server): Program {
   const options = { timeout: seconds(timeoutSeconds) };
   const proceed = (context: ProgramContext, state: ServerState, exchange: Exchange): void => {
     const { incoming } = exchange;
-    const step = handle(context, incoming, exchange.replies, exchange.notes);
+    const step = handle(context, incoming, exchange.replies, exchange.notes, state.notes);
     if (!('calls' in step)) {
       // A new table is cheaper than an old one that keeps changing; see `Renewal`.
       if (state.exchanges.size === 1 && state.exchanges.has(incoming.connection)) state.exchanges = new Map();

@@ -16,11 +16,12 @@ import { loginLine, type SqlAnswer } from '../../lib/clients/psql.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { metadataOfImage } from '../catalogue/metadata.ts';
-import { foreignData, noteOptions, readData, writeData } from './data-file.ts';
+import { foreignData, noteOptions } from './data-file.ts';
 import { type DatabaseImage, MYSQL, POSTGRES } from './database-images.ts';
 import { derived } from './derived-context.ts';
 import { endsOnSignal, jsonObject, variable } from './http-server.ts';
-import { runSql, SERVER_DATA, type ServerData, type Session } from './sql-server.ts';
+import { readServerData, writeServerData } from './sql-files.ts';
+import { runSql, type ServerData, type Session } from './sql-server.ts';
 import { SQL_FILE } from './stored-data.ts';
 
 export interface DatabaseState {
@@ -64,6 +65,10 @@ export function database(kind: DatabaseImage, initShell: Program): Program<Datab
       context.schedule(state.initFiles ? INITIALISE_TIME : START_TIME, CONTINUE);
       return state;
     },
+    holds: (state) =>
+      state?.data.tables.length
+        ? { unit: 'row', count: state.data.tables.reduce((sum, { rows }) => sum + rows.length, 0) }
+        : undefined,
     timer(context, state, timer) {
       if (!state) return;
       if (timer === CONTINUE) return continueStart(context, kind, state, initShell);
@@ -120,7 +125,7 @@ function open(context: ProgramContext, kind: DatabaseImage, argv: readonly strin
   const port = Number(settings.port ?? variable(context, kind.portVariable) ?? kind.port);
   const directory = kind.dataDirectory(context, settings);
   const file = `${directory}/${SQL_FILE}`;
-  const saved = readData(context, file, SERVER_DATA);
+  const saved = readServerData(context, file);
   if (saved === 'foreign') return foreignData(file);
   // An image outside the catalogue may have another entry point.
   const isKnown = !context.image || metadataOfImage(context.image) !== undefined;
@@ -132,7 +137,7 @@ function open(context: ProgramContext, kind: DatabaseImage, argv: readonly strin
     .list(directory)
     ?.some((name) => !name.startsWith(kind === POSTGRES ? MARKER_PREFIX : '.'));
   if (!saved && isKnown && hasOthers) return kind.notEmpty(directory);
-  const written = writeData(context, file, data);
+  const written = writeServerData(context, file, data);
   if (!written.ok) return `chown: changing ownership of '${directory}': ${written.message}`;
   context.log('stdout', kind.prefix + kind.begins(directory, !saved));
   const configs = kind === POSTGRES ? CONFIG_FILES.map((name) => `${directory}/${name}`) : [];
@@ -196,7 +201,7 @@ function continueStart(context: ProgramContext, kind: DatabaseImage, state: Data
 function skipInit(context: ProgramContext, { data, file }: DatabaseState, note: string): void {
   context.log('stderr', `swarmscope: ${note}`);
   data.skipped.push('database');
-  writeData(context, file, data);
+  writeServerData(context, file, data);
 }
 
 function listen(context: ProgramContext, kind: DatabaseImage, { port }: DatabaseState): void {
@@ -290,7 +295,7 @@ function query(
     isInit: initFiles !== null,
   };
   const answer = runSql(session, sql);
-  if (session.hasWritten) writeData(context, file, data);
+  if (session.hasWritten) writeServerData(context, file, data);
   return answer;
 }
 

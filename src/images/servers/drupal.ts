@@ -1,19 +1,31 @@
 /**
  * Drupal, before and after installation. The installer proceeds only once it reaches a database. Its settings are
- * stored in `sites`, so unless that is a volume, the next container starts over.
+ * stored in `sites`, so unless that is a volume, the next container starts over. So it does if the database is empty.
+ * Simplified: the site's name is its only content, and is read from the database for every page.
  */
 
 import * as v from 'valibot';
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppResponse, httpResponse, type IncomingRequest } from '../../engine/runtime/sockets.ts';
+import type { SqlResult } from '../../lib/clients/psql.ts';
 import { escapeHtml } from '../../lib/escape-html.ts';
 import { ownValue } from '../../lib/go-template/own-value.ts';
-import { callingServer, type Reply, type Step } from './calling-server.ts';
+import { type Call, callingServer, type Replies, type Reply, type Step } from './calling-server.ts';
 import { foreignData, readData, writeData } from './data-file.ts';
 import { sqlAnswerOf, sqlRequest } from './database.ts';
 import { formFields, html, imageVersion, page, pathOf, served } from './http-server.ts';
+import { quote } from './sql-text.ts';
 
-const SITE = v.object({ database: v.object({ host: v.string(), name: v.string() }), name: v.string() });
+const DATABASE = v.object({
+  host: v.string(),
+  port: v.number(),
+  name: v.string(),
+  user: v.string(),
+  password: v.string(),
+});
+const SETTINGS = v.object({ database: DATABASE });
+
+type Database = v.InferOutput<typeof DATABASE>;
 
 const SITE_FILE = '/var/www/html/sites/default/swarmscope.json';
 const INSTALLER = '/core/install.php';
@@ -26,34 +38,59 @@ export const drupal: Program = callingServer({
     context.log('stderr', 'AH00163: Apache/2.4.38 (Debian) PHP/7.3 configured -- resuming normal operations');
     context.sockets.listen(80);
   },
-  handle(context, incoming, { db }) {
-    const step = db ? install(context, formFields(incoming.request.body), db) : route(context, incoming);
+  handle(context, incoming, replies) {
+    const step = route(context, incoming, replies);
     return 'calls' in step ? step : served(context, 'Apache/2.4.38 (Debian)', step);
   },
 });
 
-function route(context: ProgramContext, incoming: IncomingRequest): Step {
-  const site = readData(context, SITE_FILE, SITE);
-  const path = pathOf(incoming);
-  if (site === 'foreign') return html(500, foreignData(SITE_FILE));
-  if (site) return path === INSTALLER ? redirect('/') : html(200, homePage(context, site));
-  if (path !== INSTALLER) return redirect(INSTALLER);
+function route(context: ProgramContext, incoming: IncomingRequest, { site, db }: Replies): Step {
+  const settings = readData(context, SITE_FILE, SETTINGS);
+  const isInstaller = pathOf(incoming) === INSTALLER;
+  if (settings === 'foreign') return html(500, foreignData(SITE_FILE));
+  if (settings && !db) {
+    if (!site) return { calls: [query('site', settings.database, 'SELECT site_name FROM drupal_config')] };
+    const rows = rowsOf(site);
+    if (typeof rows === 'string' && !/relation .* does not exist/.test(rows)) return failed(context, rows);
+    const name = typeof rows === 'string' ? undefined : rows.at(-1)?.[0];
+    if (name !== undefined)
+      return isInstaller ? redirect('/') : html(200, homePage(context, String(name), settings.database));
+  }
+  if (!isInstaller) return redirect(INSTALLER);
   if (incoming.request.method !== 'POST') return html(200, installerPage(context, {}, null));
-  const fields = formFields(incoming.request.body);
-  const port = Number(fields.port || (ownValue(PORTS, fields.driver ?? 'pgsql') ?? 5432));
-  const query = sqlRequest(fields.username ?? '', fields.password ?? '', fields.database ?? '', 'SELECT 1');
-  return { calls: [{ name: 'db', host: fields.host || 'localhost', port, request: query }] };
+  return install(context, formFields(incoming.request.body), db);
 }
 
-function install(context: ProgramContext, fields: Readonly<Record<string, string>>, db: Reply): AppResponse {
+function install(context: ProgramContext, fields: Readonly<Record<string, string>>, db: Reply | undefined): Step {
   const refuse = (problem: string): AppResponse => html(200, installerPage(context, fields, problem));
-  if ('failure' in db) return refuse(PROBLEMS[db.failure] ?? db.failure);
-  const answer = sqlAnswerOf(db.body);
-  if (!answer) return refuse('the server does not speak this protocol');
-  if (!answer.ok) return refuse(`${answer.severity}: ${answer.message}`);
-  const database = { host: fields.host ?? '', name: fields.database ?? '' };
-  const written = writeData(context, SITE_FILE, { database, name: fields.site_name || 'Drupal' });
+  const { database: name = '', username: user = '', password = '' } = fields;
+  const port = Number(fields.port || (ownValue(PORTS, fields.driver ?? 'pgsql') ?? 5432));
+  const database = { host: fields.host || 'localhost', port, name, user, password };
+  const title = quote(fields.site_name || 'Drupal');
+  const insert = `INSERT INTO drupal_config VALUES (${fields.driver === 'mysql' ? title.replaceAll('\\', '\\\\') : title})`;
+  if (!db)
+    return { calls: [query('db', database, `CREATE TABLE IF NOT EXISTS drupal_config (site_name TEXT); ${insert}`)] };
+  const rows = rowsOf(db);
+  if (typeof rows === 'string') return refuse(rows);
+  const written = writeData(context, SITE_FILE, { database });
   return written.ok ? redirect('/') : refuse(`${SITE_FILE}: ${written.message}`);
+}
+
+function query(call: string, { host, port, name, user, password }: Database, sql: string): Call {
+  return { name: call, host, port, request: sqlRequest(user, password, name, sql) };
+}
+
+/** Returns the rows of a reply, or what went wrong. */
+function rowsOf(reply: Reply): SqlResult['rows'] | string {
+  if ('failure' in reply) return PROBLEMS[reply.failure] ?? reply.failure;
+  const answer = sqlAnswerOf(reply.body);
+  if (!answer) return 'the server does not speak this protocol';
+  return answer.ok ? answer.rows : `${answer.severity}: ${answer.message}`;
+}
+
+function failed(context: ProgramContext, problem: string): AppResponse {
+  context.log('stderr', `PDOException: ${problem}`);
+  return html(500, page('Error', ['<p class="error">The website encountered an unexpected error.</p>']));
 }
 
 /** The database driver's error messages. */
@@ -100,6 +137,6 @@ function installerPage(
   ]);
 }
 
-function homePage(context: ProgramContext, { name, database }: v.InferOutput<typeof SITE>): string {
+function homePage(context: ProgramContext, name: string, database: Database): string {
   return `<!DOCTYPE html>\n<html>\n<head><title>Welcome to ${escapeHtml(name)} | ${escapeHtml(name)}</title></head>\n<body>\n<h1>Welcome to ${escapeHtml(name)}</h1>\n<p>No front page content has been created yet.</p>\n<footer>container ${context.hostname}, database ${escapeHtml(`${database.name} on ${database.host}`)}</footer>\n</body>\n</html>\n`;
 }

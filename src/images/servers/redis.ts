@@ -21,6 +21,8 @@ interface RedisState {
   /** From its configuration file and flags, by name. */
   settings: Record<string, string>;
   values: Record<string, Value>;
+  /** How its lists are used. They count as queues unless they have only been read. */
+  lists?: 'popped' | 'read';
   /** Blocked clients, longest waiting first. */
   blocked: { connection: number; key: string; side: 'left' | 'right'; until: number }[];
 }
@@ -75,6 +77,12 @@ export const redis: Program<RedisState> = {
     if (answer !== null) context.sockets.respond(connection, textResponse(answer));
     serveBlocked(context, state);
     if (state.settings.appendonly === 'yes' && query.isWrite) save(context, state);
+  },
+  holds({ values, lists }) {
+    const all = Object.values(values);
+    const count = all.reduce((sum, value) => sum + (Array.isArray(value) ? value.length : 0), 0);
+    if (count > 0 || lists === 'popped') return { unit: lists === 'read' ? 'item' : 'queued', count };
+    return all.length > 0 ? { unit: 'key', count: all.length } : undefined;
   },
   hungUp(_context, state, connection) {
     state.blocked = state.blocked.filter((one) => one.connection !== connection);
@@ -292,8 +300,8 @@ function listCommand(context: ProgramContext, state: RedisState, query: Query, c
       state.values[key] = [...rest.toReversed(), ...items];
       return integer(items.length + rest.length);
     case 'RPUSH':
-      state.values[key] = [...items, ...rest];
-      return integer(items.length + rest.length);
+      state.values[key] = items;
+      return integer(items.push(...rest));
     case 'LPOP':
     case 'RPOP': {
       if (rest.length > 0) return notSimulated(`${command} with a count`);
@@ -314,6 +322,7 @@ function listCommand(context: ProgramContext, state: RedisState, query: Query, c
     case 'LLEN':
       return integer(items.length);
     case 'LRANGE': {
+      state.lists ??= 'read';
       const place = (index: number): number => (index < 0 ? items.length + index : index);
       return array(items.slice(Math.max(0, place(Number(rest[0] ?? 0))), place(Number(rest[1] ?? -1)) + 1));
     }
@@ -324,12 +333,11 @@ function listCommand(context: ProgramContext, state: RedisState, query: Query, c
 }
 
 function pop(state: RedisState, key: string, side: 'left' | 'right'): string | null {
+  state.lists = 'popped';
   const items = state.values[key];
   if (!Array.isArray(items) || items.length === 0) return null;
-  const taken = side === 'left' ? items[0]! : items.at(-1)!;
-  const left = side === 'left' ? items.slice(1) : items.slice(0, -1);
-  if (left.length > 0) state.values[key] = left;
-  else delete state.values[key];
+  const taken = side === 'left' ? items.shift()! : items.pop()!;
+  if (items.length === 0) delete state.values[key];
   return taken;
 }
 

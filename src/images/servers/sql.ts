@@ -4,8 +4,10 @@
  * Simplified: there are no joins, expressions, types or transactions. A `WHERE` is a single equality, and the only
  * constraints are unique keys.
  */
+
 import * as v from 'valibot';
 import type { SqlResult } from '../../lib/clients/psql.ts';
+import { type Cell, rowsByValue } from './row-index.ts';
 import { type Dialect, listOf } from './sql-text.ts';
 
 const CELL = v.union([v.string(), v.number(), v.null()]);
@@ -18,11 +20,13 @@ export const TABLE = v.object({
   columns: v.array(v.object({ name: v.string(), fallback: v.optional(CELL), serial: v.optional(v.number()) })),
   /** The unique keys, as column positions. */
   keys: v.array(v.array(v.number())),
+  /** Only an insert changes this list; see `replaceRows`. */
   rows: v.array(v.array(CELL)),
+  /** How many of the first rows are in page files. */
+  paged: v.optional(v.number()),
 });
 
 type Table = v.InferOutput<typeof TABLE>;
-type Cell = v.InferOutput<typeof CELL>;
 
 export interface TableSession {
   dialect: Dialect;
@@ -75,7 +79,7 @@ export const TABLE_STATEMENTS: readonly Statement<TableSession>[] = [
   [pattern('DELETE FROM NAME(?: WHERE (...))?'), remove],
   [
     pattern(
-      'SELECT (...) FROM NAME(?: WHERE (...))?(?: GROUP BY (\\w+))?(?: ORDER BY (\\w+)(?: ASC|( DESC))?)?(?: LIMIT (\\d+))?',
+      'SELECT (...) FROM NAME(?: WHERE (...))?(?: GROUP BY (\\w+))?(?: ORDER BY (\\w+)(?: ASC|( DESC))?)?(?: LIMIT (\\d+)(?: OFFSET (\\d+))?)?',
     ),
     select,
   ],
@@ -187,13 +191,25 @@ function dropTable(session: TableSession, [, lenient, given = '']: RegExpExecArr
 const isSame = (a: Cell = null, b: Cell = null): boolean =>
   a !== null && b !== null && (typeof a === typeof b ? a === b : Number(a) === Number(b));
 
+/** A number also equals its other spellings, which the index keeps apart. */
+function rowsWith(rows: readonly Cell[][], place: number, wanted: Cell = null): Cell[][] {
+  if (Number.isNaN(Number(wanted))) return rowsByValue(rows, place).get(wanted) ?? [];
+  return rows.filter((row) => isSame(row[place], wanted));
+}
+
+/** A new list has no index yet, and is written whole. */
+function replaceRows(table: Table, rows: Cell[][]): void {
+  table.rows = rows;
+  delete table.paged;
+}
+
 function insert(session: TableSession, [, name = '', names, values = '', lenient]: RegExpExecArray): SqlResult {
   const table = tableNamed(session, name);
   const places = names ? listOf(names).map((one) => placeOf(table, one)) : table.columns.map((_, i) => i);
   const tuples = listOf(values).map((tuple) =>
     listOf(/^\((.*)\)$/s.exec(tuple)?.[1] ?? '').map((text) => cellOf(session, text)),
   );
-  const rows = [...table.rows];
+  const rows: Cell[][] = [];
   for (const given of tuples) {
     if (given.length > places.length || (given.length < places.length && (names || session.dialect === 'mysql'))) {
       const excess =
@@ -201,7 +217,11 @@ function insert(session: TableSession, [, name = '', names, values = '', lenient
       throw new SqlError(`INSERT has more ${excess}`, "1136 (21S01): Column count doesn't match value count at row 1");
     }
     const row = table.columns.map((column, i) => filled(session, column, given[places.indexOf(i)]));
-    const key = table.keys.find((one) => rows.some((other) => one.every((i) => isSame(other[i], row[i]))));
+    const key = table.keys.find((one) =>
+      [rows, table.rows].some((list) =>
+        rowsWith(list, one[0]!, row[one[0]!]).some((other) => one.every((i) => isSame(other[i], row[i]))),
+      ),
+    );
     if (!key) rows.push(row);
     else if (!lenient)
       throw new SqlError(
@@ -209,9 +229,8 @@ function insert(session: TableSession, [, name = '', names, values = '', lenient
         `1062 (23000): Duplicate entry '${key.map((i) => row[i]).join('-')}' for key '${table.name}.${table.columns[key[0]!]?.name}'`,
       );
   }
-  const added = rows.length - table.rows.length;
-  table.rows = rows;
-  return done(`INSERT 0 ${added}`);
+  for (const row of rows) table.rows.push(row);
+  return done(`INSERT 0 ${rows.length}`);
 }
 
 /** Returns the given value, or else the column's next number or its default. */
@@ -236,7 +255,7 @@ function equation(session: TableSession, table: Table, text: string): [number, C
 function matching(session: TableSession, table: Table, condition: string | undefined): Cell[][] {
   if (condition === undefined) return table.rows;
   const [place, wanted] = equation(session, table, condition);
-  return table.rows.filter((row) => isSame(row[place], wanted));
+  return rowsWith(table.rows, place, wanted);
 }
 
 function update(session: TableSession, [, name = '', changes = '', condition]: RegExpExecArray): SqlResult {
@@ -244,13 +263,17 @@ function update(session: TableSession, [, name = '', changes = '', condition]: R
   const rows = matching(session, table, condition);
   for (const [place, cell] of listOf(changes).map((change) => equation(session, table, change)))
     for (const row of rows) row[place] = cell;
+  replaceRows(table, [...table.rows]);
   return done(`UPDATE ${rows.length}`);
 }
 
 function remove(session: TableSession, [, name = '', condition]: RegExpExecArray): SqlResult {
   const table = tableNamed(session, name);
   const gone = new Set(matching(session, table, condition));
-  table.rows = table.rows.filter((row) => !gone.has(row));
+  replaceRows(
+    table,
+    table.rows.filter((row) => !gone.has(row)),
+  );
   return done(`DELETE ${gone.size}`);
 }
 
@@ -261,43 +284,44 @@ function titled(text: string): { expression: string; title: string | undefined }
 }
 
 function select(session: TableSession, match: RegExpExecArray): SqlResult {
-  const [, wanted = '', name = '', condition, group, order, descending, limit] = match;
+  const [, wanted = '', name = '', condition, group, order, descending, limit, offset = '0'] = match;
   const table = tableNamed(session, name);
   const asked = wanted === '*' ? table.columns.map((column) => column.name) : listOf(wanted);
   const outputs = asked.map(titled).map(({ expression, title }) => {
     const counted = /^COUNT ?\((\*|\w+)\)$/i.exec(expression)?.[1];
     const constant = literal(session, expression);
     const place = constant !== undefined || /^[*\d]/.test(counted ?? '') ? -1 : placeOf(table, counted ?? expression);
-    const value = (set: Cell[][]): Cell =>
-      counted ? set.filter((row) => row[place] !== null).length : (constant ?? set[0]?.[place] ?? null);
+    const value = (set: Cell[][]): Cell => {
+      if (!counted) return constant ?? set[0]?.[place] ?? null;
+      const hasNulls = place >= 0 && rowsByValue(table.rows, place).has(null);
+      return hasNulls ? set.filter((row) => row[place] !== null).length : set.length;
+    };
     const own = session.dialect === 'mysql' ? expression : counted ? 'count' : place < 0 ? '?column?' : expression;
     return { title: title ?? own, counted, value };
   });
   const rows = matching(session, table, condition);
-  const whole = outputs.some(({ counted }) => counted) ? [rows] : rows.map((row) => [row]);
-  const sets = group === undefined ? whole : groupsOf(rows, placeOf(table, group));
+  const limited = <Item>(all: readonly Item[]): Item[] =>
+    all.slice(Number(offset), Number(offset) + Number(limit ?? all.length));
+  const result = (sets: Cell[][][]): SqlResult => ({
+    tag: `SELECT ${sets.length}`,
+    columns: outputs.map(({ title }) => title),
+    rows: sets.map((set) => outputs.map(({ value }) => value(set))),
+  });
+  const isCounting = outputs.some(({ counted }) => counted);
+  if (!isCounting && (group ?? order) === undefined) return result(limited(rows).map((row) => [row]));
+  const groups = group === undefined ? null : [...rowsByValue(rows, placeOf(table, group)).values()];
+  const sets = groups ?? (isCounting ? [rows] : rows.map((row) => [row]));
   if (order !== undefined) {
     const output = outputs.find(({ title }) => title === order);
     const place = output ? -1 : placeOf(table, order);
     const keyOf = (set: Cell[][]): string | number => (output ? output.value(set) : set[0]?.[place]) ?? '';
     sets.sort((a, b) => compare(keyOf(a), keyOf(b)) * (descending ? -1 : 1));
   }
-  const out = sets.slice(0, Number(limit ?? sets.length)).map((set) => outputs.map(({ value }) => value(set)));
-  return { tag: `SELECT ${out.length}`, columns: outputs.map(({ title }) => title), rows: out };
+  return result(limited(sets));
 }
 
 function compare(a: string | number, b: string | number): number {
   return Number(a) - Number(b) || Number(a > b) - Number(a < b);
-}
-
-function groupsOf(rows: readonly Cell[][], place: number): Cell[][][] {
-  const groups = new Map<Cell | undefined, Cell[][]>();
-  for (const row of rows) {
-    const group = groups.get(row[place]);
-    if (group) group.push(row);
-    else groups.set(row[place], [row]);
-  }
-  return [...groups.values()];
 }
 
 /** `SELECT 1` */

@@ -24,6 +24,9 @@ function recordsIn(text: string): VolumeContents | null {
   const { tables, values } = jsonObject(text) ?? {};
   if (Array.isArray(values)) return { unit: 'key', count: values.length };
   if (!Array.isArray(tables)) return null;
-  const rows = tables.reduce<number>((sum, table) => sum + (Array.isArray(table?.rows) ? table.rows.length : 0), 0);
+  const rows = tables.reduce<number>(
+    (sum, table) => sum + (Array.isArray(table?.rows) ? table.rows.length + (Number(table.paged) || 0) : 0),
+    0,
+  );
   return rows > 0 ? { unit: 'row', count: rows } : { unit: 'table', count: tables.length };
 }

@@ -195,6 +195,7 @@ const loadOrder = v.pipe(
     timeoutMs: upTo(),
     targets: v.array(v.unknown()),
     ambient: v.optional(v.unknown()),
+    visitors: v.optional(v.boolean()),
     follows: v.optional(upTo(65_535)),
     host: v.optional(v.string()),
   }),

@@ -33,6 +33,7 @@ import type {
   ResolveResult,
   Transport,
 } from '../../runtime/sockets.ts';
+import { Visitors } from '../../visitors/visitors.ts';
 import { countFailure, isInRotation, isRemoved } from '../balancer.ts';
 import type { FabricApi, FlowRequest, LoadRequest, ReplyHandler } from '../fabric-api.ts';
 import { publicAddress } from '../internet.ts';
@@ -95,6 +96,7 @@ export class Fabric implements FabricApi, RoutingContext {
   private inspected: { id: number; view?: FlowView } | null = null;
   readonly connections: ConnectionLog;
   readonly traces: RequestTraces;
+  readonly visitors: Visitors;
   private readonly kernel: Kernel;
   private readonly hardware: Hardware;
   private readonly host: FabricHost;
@@ -126,7 +128,14 @@ export class Fabric implements FabricApi, RoutingContext {
     });
     this.fallback = new AddressFallback(kernel, state, this.hops);
     this.log = new FlowLog(state, this.connections, this.traces, this);
-    this.loadGenerators = new LoadGenerators(kernel, state, (request) => this.open(request), host.clientTargets);
+    this.visitors = new Visitors(kernel, state.visitors);
+    this.loadGenerators = new LoadGenerators(
+      kernel,
+      state,
+      (request) => this.open(request),
+      host.clientTargets,
+      this.visitors,
+    );
     kernel.on<number>('flow.step', (id) => this.advance(id));
     kernel.on<number>('flow.timeout', (id) => this.timedOut(id));
     kernel.on('flow.fail', (data) => {

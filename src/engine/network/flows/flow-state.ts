@@ -16,6 +16,7 @@ import type {
 } from '../../../protocol/network-view.ts';
 import { NO_REQUESTS } from '../../../protocol/request-history.ts';
 import type { AppRequest, AppResponse, FlowFailureReason, FlowTarget, Transport } from '../../runtime/sockets.ts';
+import type { VisitorState } from '../../visitors/visitor-state.ts';
 import type { Choice } from '../balancer.ts';
 import type { LoadRequest, ReplyTo } from '../fabric-api.ts';
 import type { Destination } from '../node-state.ts';
@@ -225,6 +226,7 @@ export interface FabricState {
   failedSample: FlowView | null;
   loads: Map<number, Load>;
   nextLoad: number;
+  visitors: VisitorState;
   ambientFailures: Omit<AmbientRequests, 'waiting'>;
   outsidePort: number;
   connections: Map<string, ConnectionRecord>;
@@ -249,6 +251,7 @@ export function initialFabric(): FabricState {
     failedSample: null,
     loads: new Map(),
     nextLoad: 1,
+    visitors: { plan: [], memory: null },
     ambientFailures: { failed: 0, failedSentAt: [] },
     outsidePort: 40_000,
     connections: new Map(),

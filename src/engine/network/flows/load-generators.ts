@@ -1,13 +1,16 @@
 /**
- * Load generators send requests at a fixed rate and count them by responder and by failure. A status of 500 or more is a failure. Their flows emit no events
+ * Load generators send requests at a fixed rate and count them by responder and by failure. A status of 500 or more is a failure,
+ * and so is any answer that a visitor rejects. Their flows emit no events
  * but are routed like any other. Every few seconds the hops of one request are recorded as a sample. The loop is open:
  * a slow response does not delay the next request.
  */
+
 import type { Micros } from '../../../protocol/events.ts';
 import type { LoadView } from '../../../protocol/network-view.ts';
 import { NO_REQUESTS, type RequestGroup, SLOW_ANSWER } from '../../../protocol/request-history.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
-import type { FlowResult } from '../../runtime/sockets.ts';
+import type { AppRequest, FlowResult, FlowTarget } from '../../runtime/sockets.ts';
+import type { Visitors } from '../../visitors/visitors.ts';
 import type { FlowRequest, LoadRequest } from '../fabric-api.ts';
 import type { FabricState, Flow, Load } from './flow-state.ts';
 import { addRequests } from './request-history.ts';
@@ -27,24 +30,27 @@ export type ClientTargets = (current: LoadRequest['targets'], port?: number) => 
 
 export type Responder = Pick<RequestGroup, 'service' | 'image' | 'shortage'>;
 
-type Failed = Extract<FlowResult, { ok: false }> | { reason: 'server error'; dropped: null };
+type Failed = Extract<FlowResult, { ok: false }> | { reason: 'server error' | 'bad answer'; dropped: null };
 
 export class LoadGenerators {
   private readonly kernel: Kernel;
   private readonly state: FabricState;
   private readonly open: (request: FlowRequest) => number;
   private readonly clientTargets: ClientTargets;
+  private readonly visitors: Visitors;
 
   constructor(
     kernel: Kernel,
     state: FabricState,
     open: (request: FlowRequest) => number,
     clientTargets: ClientTargets,
+    visitors: Visitors,
   ) {
     this.kernel = kernel;
     this.state = state;
     this.open = open;
     this.clientTargets = clientTargets;
+    this.visitors = visitors;
   }
 
   start(given: LoadRequest): number {
@@ -103,20 +109,22 @@ export class LoadGenerators {
     // Ten times a second is often enough, whatever the rate.
     const isFollowing = load.request.ambient || load.request.follows !== undefined;
     if (isFollowing && load.next % Math.ceil(load.request.perSecond / 10) === 0) this.followCluster(load);
-    const { perSecond, targets, origin, payload, timeout } = load.request;
+    const { perSecond, targets, origin, payload, timeout, ambient } = load.request;
     const pause = Math.max(SHORTEST_TICK, SECOND / perSecond);
     const batch = Math.max(1, Math.round((perSecond * pause) / SECOND));
     this.rollSecond(load);
     // An idle ambient load keeps looking for targets.
     if (targets.length === 0) load.next = 0;
-    for (let i = 0; i < batch && targets.length > 0; i++) {
-      const index = load.next++ % targets.length;
-      const target = targets[index]!;
+    const send = (index: number, target: FlowTarget, request: AppRequest): number => {
       const sampled = this.takeSample(load, index);
       load.sent++;
       load.second.sent++;
       load.inFlight++;
-      this.open({ origin, target, payload, timeout, traced: false, sampled, reply: null, load: id });
+      return this.open({ origin, target, payload: request, timeout, traced: false, sampled, reply: null, load: id });
+    };
+    for (let i = 0; i < batch && targets.length > 0; i++) {
+      const index = load.next++ % targets.length;
+      if (!(ambient && this.visitors.visit(targets, send))) send(index, targets[index]!, payload);
     }
     this.kernel.schedule(pause, 'flow.load', 'world', id, load.cause);
   }
@@ -131,7 +139,7 @@ export class LoadGenerators {
   }
 
   ended(id: number, result: FlowResult, { service, image, shortage }: Responder): void {
-    const isSuccess = result.ok && result.response.status < 500;
+    const isSuccess = this.visitors.judge(result) ?? (result.ok && result.response.status < 500);
     countRequest(this.state.tally, this.kernel.state.trace.lastId, isSuccess);
     const sentAt = this.kernel.now - result.took;
     const first = { flow: result.flow, sentAt, endedAt: this.kernel.now };
@@ -145,7 +153,7 @@ export class LoadGenerators {
     if (!load) return;
     this.rollSecond(load);
     load.inFlight--;
-    if (isSuccess) {
+    if (isSuccess && result.ok) {
       load.answered++;
       load.second.answered++;
       if (result.response.status >= 400) load.clientErrors = (load.clientErrors ?? 0) + 1;
@@ -159,7 +167,9 @@ export class LoadGenerators {
     load.second.failed++;
     const { from = sentAt, to = sentAt } = load.failedBetween ?? {};
     load.failedBetween = { from: Math.min(from, sentAt), to: Math.max(to, sentAt) };
-    const failure: Failed = result.ok ? { reason: 'server error', dropped: null } : result;
+    const failure: Failed = result.ok
+      ? { reason: result.response.status < 500 ? 'bad answer' : 'server error', dropped: null }
+      : result;
     const why = failure.dropped ? `${failure.reason} (${failure.dropped.reason})` : failure.reason;
     load.byFailure[why] = (load.byFailure[why] ?? 0) + 1;
     this.countFailure(load, failure);
