@@ -120,7 +120,8 @@ export class Inference implements WiringSource {
     const before = fabric.visitors.state.plan;
     const plan = planVisits(
       store.all('service'),
-      ({ spec: { task } }) => library.visitsOf(this.imageNamed(task.container.image), task.container.labels),
+      ({ spec: { task, annotations } }) =>
+        library.visitsOf(this.imageNamed(task.container.image), { ...annotations.labels, ...task.container.labels }),
       before,
     );
     fabric.visitors.replan(keep(before, plan));

@@ -16,6 +16,14 @@ it.each([
   ['{ accept: { pinned: } }', /needs a reason for "pinned"/],
   ['{ accept: [pinned] }', /mapping from problem to reason.*not a list/],
   ['{ accept: pinned }', /mapping from problem to reason/],
+  ['{ visits: [{ request: GET /, counts: orders, count: "{} orders", weight: 2 }] }', /^$/],
+  ['{ visits: GET / }', /visits must be a list/],
+  ['{ visits: [GET /] }', /visits.0 must be a mapping/],
+  ['{ visits: [{ name: Ordering }] }', /visits.0 needs a request/],
+  ['{ visits: [{ request: /orders }] }', /request must be a method and a path/],
+  ['{ visits: [{ request: GET /, counts: orders }] }', /counts needs "count"/],
+  ['{ visits: [{ request: GET /, expect: 200 }] }', /expect must be a text.*in quotes/],
+  ['{ visits: [{ request: GET /, show: "{} {}" }] }', /show must be.*between any two/],
 ])('checks %s', (block, message) => expect(said(block)).toMatch(message));
 
 it('warns of a top-level acceptance that no service uses', () => {

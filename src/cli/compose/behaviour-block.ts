@@ -5,9 +5,10 @@
 
 import { LABEL_PREFIX, settingNamed, validateSetting } from '../../docker/behaviour/labels.ts';
 import { SETTINGS, type Setting } from '../../docker/behaviour/settings.ts';
-import { VISIT_FIELDS } from '../../docker/behaviour/visits.ts';
+import { mistakeIn, VISIT_FIELDS } from '../../docker/behaviour/visits.ts';
 import { PROBLEM_IDS } from '../../protocol/stack-problems.ts';
 import { closed, listOf, type } from './schema-builders.ts';
+import { SourcePositions } from './source-positions.ts';
 import type { Rule } from './validate.ts';
 import { goText, isMapping, isNonStringKeyMapping, type Mapping, type Value } from './value.ts';
 
@@ -34,12 +35,18 @@ export const blockRule: Rule = closed(
 export function blockLabels(extras: Mapping): Record<string, string> {
   const block = extras.get(BLOCK);
   return Object.fromEntries(
-    [...(isMapping(block) ? block : [])].map(([key, value]) => [LABEL_PREFIX + key, textOf(value)]),
+    [...(isMapping(block) ? block : [])].map(([key, value]) => [
+      LABEL_PREFIX + key,
+      key === 'visits' ? JSON.stringify(jsonOf(value)) : textOf(value),
+    ]),
   );
 }
 
-/** Returns the first error in the blocks of an interpolated file, or null. Warns of blocks that have no effect. */
-export function validateBlocks(file: Mapping, warn: (message: string) => void): string | null {
+/**
+ * Returns the first error in the blocks of an interpolated file, or null. Warns of blocks that have no effect.
+ * Visits have no names to search for, so with the file's `text`, an error in one names its line.
+ */
+export function validateBlocks(file: Mapping, warn: (message: string) => void, text?: string): string | null {
   const section = file.get('services');
   const services = [...(isMapping(section) ? section : [])].flatMap(([name, service]) =>
     isMapping(service) && service.has(BLOCK) ? [{ name, block: service.get(BLOCK)! }] : [],
@@ -52,6 +59,13 @@ export function validateBlocks(file: Mapping, warn: (message: string) => void): 
     const path = `services.${name}.${BLOCK}`;
     if (!isMapping(block)) return `${path} must be a mapping, such as "ports: [8080]"`;
     for (const [key, value] of block) {
+      if (key === 'visits') {
+        const mistake = mistakeIn(jsonOf(value));
+        if (!mistake) continue;
+        const place = ['services', name, BLOCK, key, ...mistake.path.map(String)];
+        const line = text === undefined ? '' : ` (line ${new SourcePositions(text).ofPath(place)})`;
+        return `${place.join('.')}${line} ${mistake.problem}`;
+      }
       const problem = validateShape(key, value) ?? validateSetting(key, textOf(value));
       if (problem !== null) return `${path}.${key} ${problem}`;
     }
@@ -75,6 +89,12 @@ function validateShape(key: string, value: Value): string | null {
   if (items.some(Array.isArray)) return `must be ${setting.expected}, not a list`;
   const hasMapping = items.some((item) => isMapping(item) || isNonStringKeyMapping(item));
   return hasMapping ? `must be ${setting.expected}, not a mapping (quote a text that contains "{" or ": ")` : null;
+}
+
+function jsonOf(value: Value): unknown {
+  if (isMapping(value)) return Object.fromEntries([...value].map(([key, one]) => [key, jsonOf(one)]));
+  if (Array.isArray(value)) return value.map(jsonOf);
+  return typeof value === 'bigint' ? Number(value) : value;
 }
 
 function textOf(value: Value): string {

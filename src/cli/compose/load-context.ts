@@ -8,6 +8,8 @@ export interface SourceFile {
   /** As the user gave it. */
   name: string;
   config: Mapping;
+  /** Absent where the caller finds an error's line itself. */
+  text?: string;
 }
 
 /** The environment in which stack files are loaded. */

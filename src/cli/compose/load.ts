@@ -35,12 +35,12 @@ export function loadStackFiles(
 ): ParseResult<StackFile> {
   const version = versionOf(files[0]!.config);
   let merged: StackFile | null = null;
-  for (const { config } of files) {
-    const own = versionOf(config);
+  for (const file of files) {
+    const own = versionOf(file.config);
     if (own !== version) {
       return unparsable(`version mismatched between two composefiles : ${version} and ${own}`);
     }
-    const loaded = loadStackFile(config, version, context, options);
+    const loaded = loadStackFile(file, version, context, options);
     if (!loaded.ok) return loaded;
     merged = merged === null ? loaded.value : mergeFiles(merged, loaded.value);
   }
@@ -55,7 +55,7 @@ function versionOf(config: Mapping): string {
 }
 
 function loadStackFile(
-  config: Mapping,
+  { config, text }: SourceFile,
   version: string,
   context: LoadContext,
   { skipInterpolation = false }: LoadOptions,
@@ -68,7 +68,7 @@ function loadStackFile(
   const problem =
     jsonProblem(filled.value) ??
     validate(rules, filled.value) ??
-    (skipInterpolation ? null : validateBlocks(filled.value, context.warn));
+    (skipInterpolation ? null : validateBlocks(filled.value, context.warn, text));
   if (problem !== null) return unparsable(problem);
   return loadSections(filled.value, version, context);
 }

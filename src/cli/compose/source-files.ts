@@ -25,7 +25,7 @@ export async function readStackFiles(process: Process, names: readonly string[])
     const config = readYaml(text.value);
     if (!config.ok) return config;
     if (!isMapping(config.value)) return unparsable('top-level object must be a mapping');
-    files.push({ name, config: config.value });
+    files.push({ name, config: config.value, text: text.value });
   }
   const isStdinAlone = names.length === 1 && names[0] === '-';
   const workingDirectory = isStdinAlone ? process.cwd : parentOf(resolvePath(process.cwd, names[0]!));

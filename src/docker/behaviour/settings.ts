@@ -52,7 +52,7 @@ export interface Setting<T = unknown> {
   /** Returns a more exact error than `expected` gives, or null. */
   readonly explain?: (text: string) => string | null;
   /** Only the failure test or the visitors read it, so the container runs as it would without it. */
-  readonly isForTest?: true;
+  readonly isPassive?: true;
 }
 
 const MOST_ITEMS = 20;
@@ -157,26 +157,26 @@ export const SETTINGS: { readonly [Name in keyof Behaviour]-?: Setting<NonNullab
     expected: VISITS_EXPECTED,
     parse: (text) => (explainVisits(text) === null ? (parseJson(text) as Visit[]) : null),
     explain: explainVisits,
-    isForTest: true,
+    isPassive: true,
   },
   data: {
     kind: 'text',
     expected: 'an absolute folder such as /var/lib/app, or none',
     parse: dataFolder,
-    isForTest: true,
+    isPassive: true,
   },
-  exclusive: { ...flag, isForTest: true },
+  exclusive: { ...flag, isPassive: true },
   cluster: {
     kind: 'text',
     expected: 'a name such as orders-db',
     parse: (text) => (/^(?!(true|false)$)\w[\w.-]*$/.test(text) ? text : null),
-    isForTest: true,
+    isPassive: true,
   },
   accept: {
     kind: 'reasons',
     expected: 'a mapping from problem to reason, such as {"pinned": "it has a nightly backup"}',
     parse: (text) => (explainReasons(text) === null ? mapping(text) : null),
     explain: explainReasons,
-    isForTest: true,
+    isPassive: true,
   },
 };

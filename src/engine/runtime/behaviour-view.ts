@@ -8,7 +8,7 @@ export function behaviourView(
   isStandIn: boolean,
 ): Pick<ContainerView, 'standIn' | 'standInPorts' | 'behaviour'> {
   const behaviour = Object.entries(behaviourLabels(container.config.labels))
-    .filter(([key]) => !settingNamed(key.slice(LABEL_PREFIX.length))?.isForTest)
+    .filter(([key]) => !settingNamed(key.slice(LABEL_PREFIX.length))?.isPassive)
     .map(([key, value]) => `${key.slice(LABEL_PREFIX.length)}: ${value}`);
   return {
     ...(isStandIn && { standIn: true, standInPorts: container.listening.map(({ port }) => port) }),

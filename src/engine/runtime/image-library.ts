@@ -65,7 +65,7 @@ export interface ImageLibrary {
   dataIn(files: readonly (readonly [path: string, file: FileNode])[]): VolumeContents;
   /** Counts the data of the container's server. */
   heldBy(container: Container): HeldData | undefined;
-  /** Returns the visits of a service with these container labels, or null if they depend on an image that is unknown. */
+  /** Returns the visits of a service with these labels, or null if they depend on an image that is unknown. */
   visitsOf(image: Image | null, labels: ContainerConfig['labels']): readonly Visit[] | null;
   /** Infers the ports and calls of stand-ins. `before` is the last result. */
   inferWiring(services: readonly ServiceFacts[], before: Wiring): Wiring;

@@ -20,7 +20,9 @@ export interface VisitorMemory {
   /** By `tallyKey`. */
   tallies: Map<string, Tally>;
   /** By flow, oldest first. */
-  underWay: Map<number, { readonly planned: PlannedVisit; readonly sentAt: Micros; readonly url: string }>;
+  underWay: Map<number, Readonly<{ planned: PlannedVisit; sentAt: Micros; host: string; url: string }>>;
+  /** The nodes that were off when a request to them failed. */
+  deadHosts: Set<string>;
   troubles: readonly VisitorTrouble[];
 }
 
@@ -48,7 +50,7 @@ export const isPresent = (at: Micros | null, now: Micros): boolean => at !== nul
 export const tallyKey = (application: string, items: string): string => `${application} ${items}`;
 
 export function emptyMemory(): VisitorMemory {
-  return { turn: 0, records: new Map(), tallies: new Map(), underWay: new Map(), troubles: [] };
+  return { turn: 0, records: new Map(), tallies: new Map(), underWay: new Map(), deadHosts: new Set(), troubles: [] };
 }
 
 export function emptyRecord(): VisitRecord {

@@ -1,6 +1,9 @@
 /**
  * Turns the background clients into visitors: chooses each of their requests, and learns from its answer.
- * The load generator still sets the rate and counts. Nothing here looks inside the cluster.
+ * The load generator still sets the rate and counts.
+ *
+ * Simplified: once a request to a node without power has failed, they avoid that node until it is on again, as a load
+ * balancer's health check would. Without a quorum, nobody else would take it off their list.
  */
 import type { Visit } from '../../docker/behaviour/visits.ts';
 import { parseDuration } from '../../lib/go-template/go-duration.ts';
@@ -41,9 +44,11 @@ type Send = (index: number, target: FlowTarget, request: AppRequest) => number;
 export class Visitors {
   readonly state: VisitorState;
   private readonly kernel: Kernel;
+  private readonly isOn: (host: string) => boolean;
   private cache: { plan: VisitorState['plan']; targets: readonly FlowTarget[]; choices: Choice[] } | null = null;
 
-  constructor(kernel: Kernel, state: VisitorState) {
+  constructor(kernel: Kernel, state: VisitorState, isOn: (host: string) => boolean) {
+    this.isOn = isOn;
     this.kernel = kernel;
     this.state = state;
   }
@@ -80,14 +85,31 @@ export class Visitors {
     const record = memory.records.get(planned.key) ?? emptyRecord();
     memory.records.set(planned.key, record);
     record.turn = ++memory.turn;
-    const index = choice.targets[record.sent++ % choice.targets.length]!;
+    const usable = this.withoutDead(memory, choice.targets, targets);
+    const index = usable[record.sent++ % usable.length]!;
     const { host, protocol } = targets[index]!;
     const { visit, port } = planned;
     const request = visit ? requestOf(visit, record.sent, rng) : PLAIN;
     const url = `http://${host}${port === 80 ? '' : `:${port}`}${request.method === 'GET' ? request.path : '/'}`;
     if (visit?.adds) tallyOf(memory, planned, visit.adds).underWay++;
-    memory.underWay.set(send(index, { host, port, protocol }, request), { planned, sentAt: this.kernel.now, url });
+    memory.underWay.set(send(index, { host, port, protocol }, request), {
+      planned,
+      sentAt: this.kernel.now,
+      host,
+      url,
+    });
     return true;
+  }
+
+  private withoutDead(
+    { deadHosts }: VisitorMemory,
+    all: Choice['targets'],
+    targets: readonly FlowTarget[],
+  ): Choice['targets'] {
+    if (deadHosts.size === 0) return all;
+    for (const host of deadHosts) if (this.isOn(host)) deadHosts.delete(host);
+    const live = all.filter((index) => !deadHosts.has(targets[index]!.host));
+    return live.length > 0 ? live : all;
   }
 
   private choicesAmong(targets: readonly FlowTarget[]): Choice[] {
@@ -110,7 +132,8 @@ export class Visitors {
     const sent = memory?.underWay.get(result.flow);
     if (!memory || !sent) return null;
     memory.underWay.delete(result.flow);
-    const { planned, sentAt, url } = sent;
+    const { planned, sentAt, host, url } = sent;
+    if (!result.ok && !this.isOn(host)) memory.deadHosts.add(host);
     const { now } = this.kernel;
     const answer: SeenAnswer = { at: now, flow: result.flow, url, ...readAnswer(planned.visit, result) };
     this.count(memory, planned, answer, sentAt);

@@ -26,21 +26,19 @@ export const heap: Section = {
   name: 'heap',
   title: `Heap of a world of 5 machines (kept at most: ${count(TRACE_CAPACITY)} events, ${count(LOG_CAPACITY)} log entries per manager)`,
   run: () => {
-    setFlagsFromString('--expose-gc');
-    const collect = runInNewContext('gc') as () => void;
     const start = scenarioNamed(defaultScenario)!;
-    return [...grow('left alone', start, collect, false), ...grow('scaled every 8 s', start, collect, true)];
+    return [...grow('left alone', start, false), ...grow('scaled every 8 s', start, true)];
   },
 };
 
 /** Measures the heap in megabytes at the start, after one virtual hour, and over the following hours. */
-function grow(what: string, start: Start, collect: () => void, busy: boolean): Measurement[] {
-  const bare = megabytes(collect);
+function grow(what: string, start: Start, busy: boolean): Measurement[] {
+  const bare = heapMegabytes();
   const cluster = createCluster(start);
-  const fresh = megabytes(collect) - bare;
+  const fresh = heapMegabytes() - bare;
   const hours = Array.from({ length: HOURS }, () => {
     passHour(cluster, busy);
-    return megabytes(collect) - bare;
+    return heapMegabytes() - bare;
   });
   const { trace } = cluster.kernel.state;
   const fact = (name: string, value: number, unit = 'MB'): Measurement => ({
@@ -79,7 +77,8 @@ function count(number: number): string {
   return number.toLocaleString('en-US');
 }
 
-function megabytes(collect: () => void): number {
-  collect();
+export function heapMegabytes(): number {
+  setFlagsFromString('--expose-gc');
+  (runInNewContext('gc') as () => void)();
   return process.memoryUsage().heapUsed / 1e6;
 }

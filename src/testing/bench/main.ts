@@ -31,6 +31,7 @@ import { snapshots } from './snapshots.ts';
 import { start } from './start.ts';
 import { tabMemory } from './tab-memory.ts';
 import { virtualTime } from './virtual-time.ts';
+import { visitors } from './visitors.ts';
 import { watching } from './watching/watching.ts';
 
 // The heap section runs early, while the heap holds little else.
@@ -45,6 +46,7 @@ const sections: readonly Section[] = [
   seeking,
   requests,
   reopening,
+  visitors,
   opening,
   commandsSection,
   failureTest,

@@ -23,6 +23,9 @@ export const targets = {
   exampleUnderLoad: 100,
   /** From the link of a 90-minute class to its cluster. */
   reopeningSeconds: 3,
+  /** Reopening an hour with visitors, as a multiple of one without. Ten hours of them, as a multiple of one. */
+  visitorsReopeningRatio: 2,
+  visitorsTenHoursRatio: 12,
   /** Opening a large mixed cluster, and a long session with a crash loop, as multiples of the release's time. */
   largeOpeningRatio: 0.7,
   crashLoopOpeningRatio: 0.5,

@@ -77,7 +77,7 @@ async function timesOf(measure: () => Promise<number>): Promise<number[]> {
   return values;
 }
 
-async function replaySeconds({ link }: HistorySample): Promise<number> {
+export async function replaySeconds({ link }: Pick<HistorySample, 'link'>): Promise<number> {
   const call = connect(() => performance.now());
   const begin = performance.now();
   const { failure, replay } = await call({ call: 'open', moment: { link } });

@@ -97,7 +97,7 @@ function readSections(loading: ProjectLoader, file: string, text: string): Parse
   if (!isMapping(config.value)) return unparsable('top-level object must be a mapping');
   const filled = interpolate(config.value, loading.location.lookup, composeInterpolation(loading.warn));
   if (!filled.ok) return filled;
-  const problem = validate(projectRules, filled.value) ?? validateBlocks(filled.value, loading.warn);
+  const problem = validate(projectRules, filled.value) ?? validateBlocks(filled.value, loading.warn, text);
   if (problem !== null) return unparsable(`validating ${file}: ${problem}`);
   if (filled.value.has('version'))
     loading.warn(

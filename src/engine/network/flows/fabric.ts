@@ -128,7 +128,7 @@ export class Fabric implements FabricApi, RoutingContext {
     });
     this.fallback = new AddressFallback(kernel, state, this.hops);
     this.log = new FlowLog(state, this.connections, this.traces, this);
-    this.visitors = new Visitors(kernel, state.visitors);
+    this.visitors = new Visitors(kernel, state.visitors, (name) => hardware.state.machines[name]?.power ?? true);
     this.loadGenerators = new LoadGenerators(
       kernel,
       state,
