@@ -166,7 +166,10 @@ export class ContainerFiles {
 
   /** Returns the file or directory, or null if the path does not exist. */
   stat(path: string): FileNode | null {
-    const full = this.realPath(path);
+    return this.statReal(this.realPath(path));
+  }
+
+  private statReal(full: string): FileNode | null {
     const given = this.givenFile(full);
     if (given) return { ...given, writtenAt: this.container.createdAt };
     const { tree, path: inside } = this.locate(full);
@@ -230,12 +233,13 @@ export class ContainerFiles {
   /** Writes or appends to a file. */
   write(path: string, text: string, append = false): WriteResult {
     const full = this.realPath(path);
-    const isNew = this.isFree(full);
-    if (this.isKnownFolder(full)) return refused('Is a directory');
-    if (!this.isFolder(parentOf(full))) return refused('nonexistent directory');
+    const found = this.statReal(full);
+    const file = found?.text === null ? null : found;
+    if (!file && this.isKnownFolder(full)) return refused('Is a directory');
+    if (!file && !this.isFolder(parentOf(full))) return refused('nonexistent directory');
     const location = this.writable(full);
     if (!location) return refused(READ_ONLY);
-    const { gone: _, ...node } = (isNew ? null : this.stat(full)) ?? { mode: FILE_MODE, uid: '0', gid: '0', text: '' };
+    const { gone: _, ...node } = file ?? { mode: FILE_MODE, uid: '0', gid: '0', text: '' };
     const before = append ? (node.text ?? '') : '';
     location.tree[location.path] = { ...node, text: before + text, writtenAt: this.now };
     return WRITTEN;

@@ -34,6 +34,7 @@ export const EXAMPLE_VISITS: Readonly<Record<string, readonly Visit[]>> = {
     {
       name: 'The result page',
       request: 'GET /',
+      weight: 2,
       counts: 'votes',
       count: '"votes">{}</p>',
       // The page asks its database once a second.

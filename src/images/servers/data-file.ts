@@ -20,8 +20,11 @@ export function readData<Data>(
 }
 
 export function writeData({ files }: ProgramContext, path: string, data: object): WriteResult {
+  const text = `${JSON.stringify(data)}\n`;
+  const written = files.write(path, text);
+  if (written.ok) return written;
   const folder = files.makeFolder(path.slice(0, path.lastIndexOf('/')) || '/', true);
-  return folder.ok ? files.write(path, `${JSON.stringify(data)}\n`) : folder;
+  return folder.ok ? files.write(path, text) : folder;
 }
 
 /** Logs the names of a server's options that have no effect. */

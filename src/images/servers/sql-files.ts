@@ -9,7 +9,7 @@ import { readData, writeData } from './data-file.ts';
 import { TABLE } from './sql.ts';
 import { SERVER_DATA, type ServerData } from './sql-server.ts';
 
-const PAGE_ROWS = 200;
+const PAGE_ROWS = 64;
 const PAGE = v.pick(TABLE, ['rows']);
 
 const pageFile = (file: string, table: string, firstRow: number): string => `${file}.${table}.${firstRow}`;

@@ -59,9 +59,11 @@ export function runSql(session: Session, text: string): SqlAnswer {
   const keepsGoing = text.startsWith(KEEP_GOING);
   const outcomes: SqlOutcome[] = [];
   for (const statement of statementsOf(text.slice(keepsGoing ? KEEP_GOING.length : 0), session.dialect)) {
+    const tables = session.data.tables.length;
     const outcome = outcomeOf(session, statement);
+    const isNoOp = outcome.ok && outcome.tag === 'CREATE TABLE' && session.data.tables.length === tables;
     outcomes.push(outcome);
-    if (outcome.ok && outcome.columns.length === 0) session.hasWritten = true;
+    if (outcome.ok && outcome.columns.length === 0 && !isNoOp) session.hasWritten = true;
     if (!outcome.ok && !keepsGoing) break;
   }
   const last = outcomes.pop() ?? { ok: true, ...done('') };
