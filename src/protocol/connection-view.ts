@@ -81,7 +81,7 @@ export interface HopEnd {
 export interface RequestHop {
   /**
    * `request`: `from` asked `to`.
-   * `handover`: `to` answered a question that `from` had left open, such as a blocking pop.
+   * `handover`: `to` answered a question that `from` had left open, such as a blocking pop, or a later pop with the request's item.
    * `poll`: `from` repeated its last question after the request had passed `to`, and got a different answer.
    */
   readonly kind: 'request' | 'handover' | 'poll';

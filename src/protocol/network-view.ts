@@ -133,6 +133,8 @@ export interface FlowView {
   readonly outcome: string;
   /** The last HTTP status of 500 or more on this connection. */
   readonly serverError?: number;
+  /** A visitor did not get the expected page, although the status is below 500. */
+  readonly isBadAnswer?: true;
 }
 
 /** Where one finished request began, entered the cluster and ended. */
@@ -161,6 +163,8 @@ export interface RequestView {
   readonly failure: CallFailure | null;
   /** How long the answer took, if it was slow. */
   readonly slowAfter?: Micros;
+  /** A visitor did not get the expected page, although the status is below 500. */
+  readonly isBadAnswer?: true;
   readonly endedAt: Micros;
 }
 

@@ -8,6 +8,8 @@ import type { FlowFailureReason } from './network-view.ts';
 export interface VisitorsView {
   /** `available`: a published service has visits, but the clients only send `GET /`. `stopped`: they send nothing. */
   readonly mode: 'available' | 'visiting' | 'stopped';
+  /** When they began, or came back after a break. They know nothing of the time before. */
+  readonly since?: Micros;
   /** Empty unless they are visiting. Those with visits of their own come first. */
   readonly applications: readonly VisitedApplication[];
   /** The latest ones, in the order in which they began. */

@@ -15,6 +15,8 @@ export interface VisitorState {
 export interface VisitorMemory {
   /** The number of requests so far. */
   turn: number;
+  /** The first and the last request since the latest break. */
+  stay: { since: Micros; until: Micros } | null;
   /** By the key of the planned visit. */
   records: Map<string, VisitRecord>;
   /** By `tallyKey`. */
@@ -48,7 +50,7 @@ export const isPresent = (at: Micros | null, now: Micros): boolean => at !== nul
 export const tallyKey = (application: string, items: string): string => `${application} ${items}`;
 
 export function emptyMemory(): VisitorMemory {
-  return { turn: 0, records: new Map(), tallies: new Map(), underWay: new Map(), troubles: [] };
+  return { turn: 0, stay: null, records: new Map(), tallies: new Map(), underWay: new Map(), troubles: [] };
 }
 
 export function emptyRecord(): VisitRecord {

@@ -39,6 +39,7 @@ export function visitorsView(
   });
   return keep(before ?? undefined, {
     mode: isSending ? 'visiting' : 'stopped',
+    ...(memory.stay && { since: memory.stay.since }),
     applications: keepRows(before?.applications ?? [], applications, ({ id }) => id),
     troubles: memory.troubles,
   });

@@ -18,6 +18,7 @@ import {
   emptyMemory,
   emptyRecord,
   isPresent,
+  PRESENT,
   tallyKey,
   type VisitorMemory,
   type VisitorState,
@@ -74,6 +75,9 @@ export class Visitors {
     const { memory } = this.state;
     const choices = memory && this.choicesAmong(targets);
     if (!memory || !choices?.length) return false;
+    const { now } = this.kernel;
+    if (memory.stay && now - memory.stay.until <= PRESENT) memory.stay.until = now;
+    else memory.stay = { since: now, until: now };
     const rng = this.kernel.random('visitors');
     const choice = choose(choices, memory, rng);
     const { planned } = choice;

@@ -188,6 +188,7 @@ export class Fabric implements FabricApi, RoutingContext {
       connectedAfter: null,
       answeredBy: null,
       serverError: null,
+      isBadAnswer: false,
       timeout,
       timer: kernel.schedule(timeout, 'flow.timeout', 'world', id),
       remote: null,
@@ -600,6 +601,7 @@ export class Fabric implements FabricApi, RoutingContext {
       event: flow.event,
     };
     flow.answeredBy = server?.container ?? '';
+    flow.isBadAnswer = this.reportToLoad(flow, result) && response.status < 500;
     if (response.status >= 500) {
       flow.serverError = response.status;
       this.blameBackend(flow);
@@ -657,12 +659,17 @@ export class Fabric implements FabricApi, RoutingContext {
   }
 
   private finish(flow: Flow, result: FlowResult): void {
-    if (flow.load !== null) this.loadGenerators.ended(flow.load, result, this.responderOf(flow));
+    if (!result.ok) this.reportToLoad(flow, result);
     if (flow.traced) noteOutcome(this.state, flow, result, this.now, this.host);
     this.log.ended(flow, result, this.kernel.now);
     this.notifyClient(flow, flow.event, (handler, { machine, token, container = '' }) =>
       handler.done(machine, token, result, container),
     );
+  }
+
+  /** Hands a result to the flow's load generator, if it has one. Returns true if that counts it as a failure. */
+  private reportToLoad(flow: Flow, result: FlowResult): boolean {
+    return flow.load !== null && !this.loadGenerators.ended(flow.load, result, this.responderOf(flow));
   }
 
   private responderOf({ server, ends, destinations }: Flow): Responder {
@@ -708,7 +715,7 @@ export class Fabric implements FabricApi, RoutingContext {
     }
     if (!flow.traced) {
       this.state.sample = view;
-      if (!isAnswered || view.serverError) this.state.failedSample = view;
+      if (!isAnswered || view.serverError || view.isBadAnswer) this.state.failedSample = view;
       return;
     }
     this.hops.moves++;

@@ -146,6 +146,8 @@ export interface Flow {
   answeredBy: string | null;
   /** The last status of 500 or more on this connection. */
   serverError: number | null;
+  /** A visitor did not get the expected page, although the status is below 500. */
+  isBadAnswer: boolean;
   readonly timeout: Micros;
   timer: number;
   remote: { address: string; port: number } | null;

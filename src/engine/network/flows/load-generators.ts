@@ -138,8 +138,14 @@ export class LoadGenerators {
     return true;
   }
 
-  ended(id: number, result: FlowResult, { service, image, shortage }: Responder): void {
+  /** Returns whether the request was a success. */
+  ended(id: number, result: FlowResult, responder: Responder): boolean {
     const isSuccess = this.visitors.judge(result) ?? (result.ok && result.response.status < 500);
+    this.count(id, result, responder, isSuccess);
+    return isSuccess;
+  }
+
+  private count(id: number, result: FlowResult, { service, image, shortage }: Responder, isSuccess: boolean): void {
     countRequest(this.state.tally, this.kernel.state.trace.lastId, isSuccess);
     const sentAt = this.kernel.now - result.took;
     const first = { flow: result.flow, sentAt, endedAt: this.kernel.now };

@@ -82,8 +82,19 @@ export function replyPacket({ protocol, src, srcPort, dst, dstPort }: Packet): P
 export const EMPTY_HEADER: PacketHeader = { protocol: 'tcp', src: '', dst: '' };
 
 export function viewOf(
-  { id, origin, target, within, openedAt, state, hops, serverError }: Flow,
+  { id, origin, target, within, openedAt, state, hops, serverError, isBadAnswer }: Flow,
   outcome: string,
 ): FlowView {
-  return { id, origin, target, within, openedAt, state, hops, outcome, ...(serverError && { serverError }) };
+  return {
+    id,
+    origin,
+    target,
+    within,
+    openedAt,
+    state,
+    hops,
+    outcome,
+    ...(serverError && { serverError }),
+    ...(isBadAnswer && { isBadAnswer }),
+  };
 }

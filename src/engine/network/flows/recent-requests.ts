@@ -55,13 +55,14 @@ export function noteRequest(
     failure: result.ok ? null : result.reason,
   };
   if (recent.list.length >= THIN_AT) recent.list = latestRequests(recent);
-  recent.list.push(result.ok && result.took >= SLOW_ANSWER ? extended(request, { slowAfter: result.took }) : request);
+  const judged = flow.isBadAnswer ? extended(request, { isBadAnswer: true as const }) : request;
+  recent.list.push(result.ok && result.took >= SLOW_ANSWER ? extended(judged, { slowAfter: result.took }) : judged);
   sample(recent, recent.list.at(-1)!);
 }
 
 function sample({ samples }: RecentRequests, request: RequestView): void {
-  const { kind, failure, status, slowAfter, entry, endedAt } = request;
-  const list = samples[kind !== 'typed' && (failure || status >= 500 || slowAfter) ? 'troubled' : kind];
+  const { kind, failure, status, isBadAnswer, slowAfter, entry, endedAt } = request;
+  const list = samples[kind !== 'typed' && (failure || status >= 500 || isBadAnswer || slowAfter) ? 'troubled' : kind];
   const last = list.at(-1);
   const gap = kind === 'typed' ? 0 : SAMPLE_GAP[entry === last?.entry ? 'sameEntry' : 'otherEntry'];
   if (last && endedAt - last.endedAt < gap) return;

@@ -105,7 +105,7 @@ export class RequestTap {
     this.update(flow.id, () => ({ server: this.serverOf(flow), delivered: this.instant() }));
   }
 
-  ended({ id, hello }: Flow, result: FlowResult): void {
+  ended({ id, hello, isBadAnswer }: Flow, result: FlowResult): void {
     const { status = 0, body = '' } = result.ok ? result.response : {};
     const failure = result.ok ? null : result.reason;
     this.update(id, ({ flow }) => ({
@@ -117,6 +117,7 @@ export class RequestTap {
         outcome: failure ?? 'answered',
         endedAt: this.kernel.now,
         ...(status >= 500 && { serverError: status }),
+        ...(isBadAnswer && { isBadAnswer }),
       },
     }));
     this.open.delete(id);

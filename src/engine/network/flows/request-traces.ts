@@ -18,6 +18,9 @@ const TRACE_TIME: Micros = seconds(15);
 /** Requests and answers are cut to this many characters. */
 const MAX_TEXT_LENGTH = 240;
 
+const PUSH = /^[LR]PUSH \S+ (.+)/i;
+const POP = /^B?[LR]POP /i;
+
 export interface RequestTrace {
   view: RequestTraceView;
   readonly endsAt: Micros;
@@ -95,6 +98,7 @@ export class RequestTraces {
     if (tracing.hop) return;
     const handling = this.handled(now);
     if (handling) return this.join(handling, flow, 'handover', question, now, this.current!.index);
+    if (POP.test(question.body)) return this.popped(flow, question, body, now);
     if (lastAnswer === null || lastAnswer === body) return;
     const server = flow.ends?.to?.container;
     const isAtServer = ({ to }: RequestHop): boolean => to !== null && to.container === server;
@@ -102,6 +106,20 @@ export class RequestTraces {
       ({ view, endsAt, joined }) => now <= endsAt && !joined.includes(flow.id) && view.hops.some(isAtServer),
     );
     if (passed) this.join(passed, flow, 'poll', question, now, passed.view.hops.findIndex(isAtServer));
+  }
+
+  /** An item that has waited in its queue is known by its text. The consumer's other items are no part of the trace. */
+  private popped(flow: Flow, question: AppRequest, answer: string, now: Micros): void {
+    const hasPushed = ({ to, request }: RequestHop): boolean => {
+      const item = to && to.container === flow.ends?.to?.container && PUSH.exec(request)?.[1];
+      return item ? unquoted(answer).includes(unquoted(item)) : false;
+    };
+    for (const trace of this.traces) {
+      const { hops } = trace.view;
+      if (now > trace.endsAt || hops.some(({ kind }) => kind === 'handover')) continue;
+      const push = hops.findIndex(hasPushed);
+      if (push >= 0) return this.join(trace, flow, 'handover', question, now, push);
+    }
   }
 
   ended(flow: Flow, outcome: NonNullable<RequestHop['outcome']>): void {
@@ -157,6 +175,8 @@ export class RequestTraces {
     this.revision++;
   }
 }
+
+const unquoted = (text: string): string => text.replace(/[\\"']/g, '');
 
 function textOf({ protocol, method, path, body }: AppRequest): string {
   return (protocol === 'http' ? `${method} ${path} ${body}`.trim() : body).slice(0, MAX_TEXT_LENGTH);
