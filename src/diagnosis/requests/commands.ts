@@ -18,10 +18,10 @@ export const isProbe = ({ request, flow }: Exchange): boolean => request === '' 
 export const failsHandshake = ({ handshake }: Pick<Exchange, 'handshake'>): boolean =>
   handshake !== undefined && tlsError(handshake.hello, handshake) !== null;
 
-/** Returns true for an answer that is an error: of TLS, an HTTP server, Redis or a database. */
+/** Returns true for an answer that is an error: of TLS, an HTTP server, Redis or a database, or in a visitor's eyes. */
 export function isRejected(exchange: Exchange): boolean {
   const { ended } = exchange;
-  if (failsHandshake(exchange)) return true;
+  if (failsHandshake(exchange) || exchange.flow.isBadAnswer) return true;
   if (!ended || isProbe(exchange)) return false;
   return ended.status >= 400 || (ended.status === 0 && /^(-|\{"ok":false)/.test(ended.answer));
 }

@@ -26,7 +26,7 @@ export const stepsSoFar = ({ story, index, step }: Followed): RequestStep[] =>
 function flowSoFar({ step, exchange: { flow, began } }: Followed): FlowView {
   const whole = { ...flow, openedAt: Math.min(began.at, flow.hops[0]?.at ?? began.at) };
   if (step.kind === 'recap' || (goesBack(step) && step.kind !== 'drop')) return whole;
-  const { endedAt: _endedAt, serverError: _serverError, ...open } = whole;
+  const { endedAt: _endedAt, serverError: _serverError, isBadAnswer: _isBadAnswer, ...open } = whole;
   const hops = flow.hops.filter(({ order }) => order <= step.order);
   return { ...open, state: step.kind === 'drop' ? 'failed' : 'out', outcome: '', hops };
 }

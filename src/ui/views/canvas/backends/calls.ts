@@ -19,8 +19,8 @@ export interface Call {
 }
 
 /** A connection that was held open also ends in the state `failed`, when it is closed during a request. */
-export const hasFailed = ({ state, outcome, serverError }: FlowView): boolean =>
-  serverError !== undefined || (state === 'failed' && !outcome.startsWith('closed'));
+export const hasFailed = ({ state, outcome, serverError, isBadAnswer }: FlowView): boolean =>
+  serverError !== undefined || isBadAnswer || (state === 'failed' && !outcome.startsWith('closed'));
 
 const known = new WeakMap<readonly FlowView[], Call[]>();
 

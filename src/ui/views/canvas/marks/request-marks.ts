@@ -24,7 +24,8 @@ export function retraced(key: string, since: Micros, speed: number, restMs = 0, 
   return [journey, { key, phase: 'rests', since: until, until: until + shownFor(restMs, speed), start: 1, end: 1 }];
 }
 
-const hasFailed = ({ failure, status }: RequestView): boolean => failure !== null || status >= 500;
+const hasFailed = ({ failure, status, isBadAnswer }: RequestView): boolean =>
+  failure !== null || status >= 500 || isBadAnswer === true;
 
 /** `isCalmed`: something else is being shown, so the clients' requests get no label. */
 export function requestMarks({ now, recentRequests = [] }: Snapshot, speed: number, isCalmed: boolean): RequestMark[] {

@@ -44,10 +44,12 @@ export function routeText(snapshot: Snapshot, route: Route, caller: string | nul
   const error = String(flow.serverError ?? '');
   const answered = node ? t`${server} on ${node} answered.` : t`${server} answered.`;
   return {
-    lead: error ? t`${server} answered with the error ${error}.` : answered,
+    lead: error ? t`${server} answered with the error ${error}.` : flow.isBadAnswer ? badAnswerText(server) : answered,
     explanation: retryText(route) ?? pathText(snapshot, route, caller),
   };
 }
+
+export const badAnswerText = (server: string): string => t`${server} answered, but not with the expected page.`;
 
 const messagesOf = ({ hops, target }: FlowView): number =>
   target.protocol === 'tcp'

@@ -15,10 +15,10 @@ import { type CaptionText, duration, listOf, say } from '../../../../diagnosis/w
 import { numberText } from '../../../../lib/number-text.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import type { Hop } from '../../../../protocol/network-view.ts';
-import type { Handshake, RequestStep } from '../../../../protocol/request-story.ts';
+import type { Exchange, Handshake, RequestStep } from '../../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { type Followed, followedAt } from '../../../state/followed.ts';
-import { dropText, routeText } from './route-text.ts';
+import { badAnswerText, dropText, routeText } from './route-text.ts';
 import { answerText, dropIn, isInferred, lookupOf, placeName } from './step-labels.ts';
 
 export function stepCaption(followed: Followed, snapshot: Snapshot): CaptionText {
@@ -38,7 +38,9 @@ export function stepCaption(followed: Followed, snapshot: Snapshot): CaptionText
     case 'handover':
       return say(
         t`${receiver} takes the item from ${sender}.`,
-        t`It was waiting for one, on a connection that it keeps open.`,
+        hasWaited(followed)
+          ? t`The item has waited in the queue for its turn.`
+          : t`It was waiting for one, on a connection that it keeps open.`,
       );
     case 'poll':
       return say(
@@ -51,6 +53,9 @@ export function stepCaption(followed: Followed, snapshot: Snapshot): CaptionText
       return recapText(followed, snapshot);
   }
 }
+
+const hasWaited = ({ story, exchange: { cause, began } }: Followed): boolean =>
+  began.at > (story.exchanges[cause ?? 0]!.delivered?.at ?? began.at);
 
 const endsOf = ({ step: { sender, receiver }, exchange }: Followed, snapshot: Snapshot): [string, string] => [
   placeName(sender, snapshot),
@@ -117,15 +122,30 @@ function sendText(followed: Followed, snapshot: Snapshot): CaptionText {
   if (isInferred(exchange, snapshot))
     return say(t`${sender} calls ${receiver}.`, t`This call is inferred from the service's definition.`, way);
   const isDone = isAnswered(exchange) && !isRejected(exchange);
-  if (isDone && isPush(exchange)) {
-    const isTaken = story.exchanges.some(({ cause }) => cause === step.exchange);
+  const isTaken = story.exchanges.some(({ cause }) => cause === step.exchange);
+  if (isDone && isPush(exchange) && (isTaken || hasOtherCaller(exchange, snapshot))) {
     return say(
       t`${sender} puts an item into a queue in ${receiver}.`,
       isTaken ? way : t`No worker was waiting for it.`,
     );
   }
-  const isStored = isDone && isWrite(exchange) && exchange.ended?.status === 0;
-  return say(isStored ? t`${sender} writes to ${receiver}.` : t`${sender} calls ${receiver}.`, way);
+  const isStored = isDone && (isWrite(exchange) || isPush(exchange)) && exchange.ended?.status === 0;
+  if (isStored) return say(t`${sender} writes to ${receiver}.`, way);
+  const before = story.steps[story.steps.indexOf(step) - 1];
+  const isRepeated =
+    before?.kind === 'send' &&
+    before.receiver &&
+    placeName(before.sender, snapshot) === sender &&
+    placeName(before.receiver, snapshot) === receiver;
+  return say(isRepeated ? t`${sender} calls ${receiver} again.` : t`${sender} calls ${receiver}.`, way);
+}
+
+/** A list that only one service has ever used is its store, and no queue. */
+function hasOtherCaller({ caller, server }: Exchange, { network }: Snapshot): boolean {
+  const [own, store] = [caller, server].map((one) => one?.is === 'container' && (one.service ?? one.container));
+  return (network?.connections ?? []).some(
+    ({ from, to }) => to?.id === store && from?.kind === 'service' && from.id !== own,
+  );
 }
 
 function wayText({ step }: Followed): string {
@@ -153,6 +173,11 @@ function replyText({ step, exchange }: Followed, sender: string, receiver: strin
   if (isProbe(exchange)) return say(t`${sender} accepted the connection.`, t`Its port is open.`);
   const answer = answerText(exchange);
   const back = step.exchange === 0 ? t`The reply takes the same way back.` : t`${receiver} gets this error.`;
+  if (exchange.flow.isBadAnswer)
+    return {
+      ...say(t`${sender} answers with ${answer}.`, t`That is not the page that the visitor expected.`),
+      isAlarming: true,
+    };
   if (isRejected(exchange))
     return {
       ...say(exchange.ended?.status ? t`${sender} answers with ${answer}.` : t`${sender} answers with an error.`, back),
@@ -195,7 +220,11 @@ function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
   if (failsHandshake(request) || isProbe(request)) return replyText(followedAt(story, 0), name, '');
   const [took, answer] = [spanText(ended.at - began.at), answerText(request)];
   const lead =
-    ended.status >= 400 ? t`${name} answered with ${answer} after ${took}.` : t`${name} answered after ${took}.`;
+    ended.status >= 400
+      ? t`${name} answered with ${answer} after ${took}.`
+      : flow.isBadAnswer
+        ? badAnswerText(name)
+        : t`${name} answered after ${took}.`;
   if (failure) {
     const hosts = listOf([
       ...new Set(steps.filter(isFailure).map(({ exchange }) => exchanges[exchange]!.flow.target.host)),

@@ -52,7 +52,8 @@ export function questionText(exchange: Exchange): string {
     .replace(/^(?:CREATE [^;]*;\s*)+(?=\S)/, '');
   const table = /^SELECT .*?\b(FROM \w+)/is.exec(command)?.[1];
   const start = /^(?:AUTH\b|(?:INSERT INTO|DELETE FROM|[A-Z]{3,}\b)(?: [\w/.:-]+)?)/.exec(command)?.[0];
-  return cut(table ? `SELECT … ${table}` : (start ?? `${protocol.toUpperCase()} ${port}`));
+  const select = /^SELECT COUNT\(/i.test(command) ? 'SELECT COUNT' : 'SELECT';
+  return cut(table ? `${select} … ${table}` : (start ?? `${protocol.toUpperCase()} ${port}`));
 }
 
 export function answerText(exchange: Exchange): string {

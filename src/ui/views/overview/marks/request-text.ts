@@ -10,9 +10,14 @@ export function requestText({ origin, title, target }: RequestView, task: string
   return task === undefined ? asked : `${asked} → ${task}`;
 }
 
-export function outcomeText({ failure, status, slowAfter }: RequestView, task: string | undefined): string {
+export function outcomeText(
+  { failure, status, isBadAnswer, slowAfter }: RequestView,
+  task: string | undefined,
+): string {
   if (failure) return failureText(failure);
-  return task === undefined ? '' : withDelay(answerText(status, task), slowAfter);
+  return task === undefined
+    ? ''
+    : withDelay(isBadAnswer ? t`wrong page from ${task}` : answerText(status, task), slowAfter);
 }
 
 function answerText(status: number, task: string): string {
