@@ -16,6 +16,7 @@ import { exitStories } from './stories/exit/story.ts';
 import { jobStories } from './stories/job/story.ts';
 import { leaderStories } from './stories/leader/story.ts';
 import { lossStories } from './stories/loss/story.ts';
+import { noticedIn } from './stories/noticed.ts';
 import { quorumStories } from './stories/quorum/story.ts';
 import { returnStories } from './stories/return/story.ts';
 import { scaleStories } from './stories/scale/story.ts';
@@ -68,7 +69,9 @@ export function tell(situation: Situation, found: Found, countRequests?: Request
     .sort((a, b) => b.ended.at - a.ended.at || (b.action?.id ?? 0) - (a.action?.id ?? 0));
   return {
     story:
-      ended && holds(ended, situation, found) ? recapOf(withInterrupted(ended, situation), found, countRequests) : null,
+      ended && holds(ended, situation, found)
+        ? recapOf(withInterrupted(ended, situation), situation, found, countRequests)
+        : null,
     pacing: null,
   };
 }
@@ -136,9 +139,15 @@ function withInterrupted(story: Outline & Ended, { history, nodeWithId }: Situat
   return interrupted.length > 0 ? { ...story, outcome: { ...outcome, interrupted: interrupted.sort() } } : story;
 }
 
-function recapOf(story: Outline & Ended, found: Found, countRequests?: RequestCounter): StoryView {
+function recapOf(
+  story: Outline & Ended,
+  { snapshot, now }: Situation,
+  found: Found,
+  countRequests?: RequestCounter,
+): StoryView {
   const { trigger, steps, ended, stuck, outcome } = story;
   const requests = stuck || outcome.is === 'quorum' ? null : countRequests?.(trigger.id, ended.id);
+  const noticed = snapshot.visitors && noticedIn(snapshot.visitors, trigger.at, ended.at, now);
   return {
     ...viewOf(story, found),
     step: stuck ? Math.max(0, steps.indexOf(stuck.at)) : steps.length,
@@ -150,6 +159,7 @@ function recapOf(story: Outline & Ended, found: Found, countRequests?: RequestCo
       requests: requests?.total ? requests : null,
       endedAt: ended.at,
       blockedBy: stuck?.finding.id ?? null,
+      ...(noticed && { noticed }),
     },
   };
 }

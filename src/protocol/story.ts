@@ -282,6 +282,21 @@ export interface RequestCount {
   total: number;
 }
 
+/** `isPlain`: it is `GET /`, and has its service's name. */
+export interface NoticedVisit {
+  name: string;
+  isPlain: boolean;
+}
+
+/** The most important thing that the visitors have noticed. `visit` is null if several kinds of visit are affected. */
+export type Noticed =
+  /** `intact`: an earlier outage is over, and the counts show that it has cost no data. */
+  | { is: 'nothing-yet' | 'nothing' | 'slow' | 'works-again' | 'intact' | 'caught-up' | 'came-back' }
+  | { is: 'failing'; visit: NoticedVisit | null; isTotal: boolean }
+  | { is: 'failed'; visit: NoticedVisit | null; count: number; seconds: number }
+  /** Only `lost` is all the story's doing. `lost-in-all` may include earlier losses, and `still-lost` has not grown in it. */
+  | { is: 'uncounted' | 'missing' | 'lost' | 'lost-in-all' | 'still-lost'; items: string; count: number };
+
 export interface StoryRecap {
   is: 'recap';
   outcome: StoryOutcome;
@@ -291,6 +306,8 @@ export interface StoryRecap {
   endedAt: Micros;
   /** The id of the finding that keeps the story from its last step, if one does. */
   blockedBy: string | null;
+  /** From the story's start until now. Absent without visitors. */
+  noticed?: Noticed;
 }
 
 export interface StoryView {

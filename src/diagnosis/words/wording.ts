@@ -9,6 +9,8 @@ export interface CaptionText {
   lead: string;
   /** Its consequence, or the next step. */
   rest: string;
+  /** What the visitors have noticed. Its figure may change every second. */
+  visitors?: string;
   /** The object that "Why?" opens in the inspector. */
   why?: ObjectRef;
   /** The piece of code in `lead` that is marked as wrong. */

@@ -4,6 +4,7 @@ import { type Claims, isDuration, type Observation, requireClaims } from './obse
 import { phaseClaims } from './phase-claims.ts';
 import { outcomeClaims } from './recap-claims.ts';
 import { stepClaims } from './step-claims.ts';
+import { visitorClaims } from './visitor-claims.ts';
 
 const INVARIANT = 'E2 stories are true';
 
@@ -18,6 +19,7 @@ export function checkStory(observation: Observation): void {
   const claims = {
     'it has ended': phase.endedAt <= observation.truth.now,
     'it took that long': phase.blockedBy !== null || isDuration(phase.seconds, story.startedAt, phase.endedAt),
+    ...(phase.noticed && visitorClaims(phase.noticed, story.startedAt, phase.endedAt, observation)),
     // A story that is held up shows the words of its finding, and not its outcome.
     ...(phase.blockedBy === null && outcomeClaims(phase, story, observation)),
   };

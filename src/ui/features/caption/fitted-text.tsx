@@ -18,13 +18,13 @@ const withShrinkingNames = (text: string): ReactNode[] =>
   ));
 
 export function FittedText({
-  text: { lead, rest, isAlarming, misfit },
+  text: { lead, rest, visitors = '', isAlarming, misfit },
   className,
 }: {
   text: CaptionText;
   className: string;
 }) {
-  const box = useFittedType(SIZES, `${lead} ${rest}`);
+  const box = useFittedType(SIZES, `${lead} ${rest} ${visitors.replace(/\d/g, '0')}`);
   return (
     <div
       ref={box}
@@ -37,6 +37,8 @@ export function FittedText({
             <WithCode text={lead} misfit={misfit} prose={withShrinkingNames} />
           </b>{' '}
           <WithCode text={rest} prose={withShrinkingNames} />
+          {/* A screen reader would read the whole caption again for each new count. */}
+          {visitors && <b aria-live="off"> {visitors}</b>}
         </span>
       </p>
     </div>

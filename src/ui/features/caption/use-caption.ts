@@ -74,18 +74,25 @@ function useClusterCaption(choice: CaptionChoice, parts: StoryParts | null): Tol
   );
   const isTested = useCluster(({ snapshot }) => report !== null && (snapshot?.now ?? 0) >= report.at);
   const stepBeganAt = useGuide((state) => state.stepBeganAt);
+  const visitors = useCluster(({ snapshot, withheld }) =>
+    parts && !withheld ? parts.visitorsSentence(choice, snapshot?.visitors) : '',
+  );
   const isOnlyNote = choice.is === 'finding' && choice.finding.severity === 'note' && !choice.story;
   if (report && isTested && (choice.is === 'healthy' || (isOnlyNote && choice.finding.since <= report.at)))
     return { text: say(report.headline, report.lead), story: null };
   if (stepBeganAt !== null && !isNews(choice, stepBeganAt)) return { text: say(''), story: null };
-  if (choice.is === 'healthy') return { text: healthy, story: null };
+  if (choice.is === 'healthy')
+    return { text: parts?.withVisitors(healthy, choice, findings, visitors) ?? healthy, story: null };
   if (!parts) return { text: say(t`Loading the explanation…`), story: null };
   const reader = {
     level,
     isBrief,
     eventWithId: (id: number) => eventWithId(useCluster.getState().events.list, id),
   };
-  return { text: parts.describeChoice(choice, findings, reader), story: choice.story };
+  return {
+    text: parts.withVisitors(parts.describeChoice(choice, findings, reader), choice, findings, visitors),
+    story: choice.story,
+  };
 }
 
 /** A lesson's text describes the cluster that its step begins with, so the caption tells only what has happened since. */

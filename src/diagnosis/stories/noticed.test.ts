@@ -1,0 +1,19 @@
+import { expect, test } from 'vitest';
+import { noticedIn } from './noticed.ts';
+import { noticedText } from './noticed-words.ts';
+
+const trouble = (kind, from, to, count = 1) => ({
+  ...{ application: 'a', subject: 'web', kind, count },
+  ...{ from: from * 1e6, worsenedAt: to * 1e6, endedAt: (to + 5) * 1e6 },
+});
+
+test.each([
+  ['Visitors saw no errors.', trouble('failed', 1, 2)],
+  ['Visiting web failed once.', trouble('failed', 9.99, 9.99)],
+  ['Visiting web failed 6 times within 8\u00a0s.', trouble('failed', 11, 19, 6)],
+  ['Visits work again.', trouble('failed', 1, 19, 30)],
+  ['The visitors’ missing data is back.', trouble('lost', 1, 9)],
+])('a story from 10 s to 20 s ends with “%s”', (text, one) => {
+  const applications = [{ id: 'a', isPlain: true, visits: [{ name: 'web', state: 'works' }], tallies: [] }];
+  expect(noticedText(noticedIn({ since: 0, applications, troubles: [one] }, 10e6, 20e6, 40e6))).toBe(text);
+});

@@ -1,0 +1,103 @@
+/**
+ * Picks the one thing that a caption says of the visitors. What is wrong now comes before what is over. The rule knows
+ * only when a story began and ended, so it is the same for all stories, and it follows what the visitors learn afterwards.
+ */
+import type { Micros } from '../../protocol/events.ts';
+import type { Noticed } from '../../protocol/story.ts';
+import type { VisitedApplication, VisitorsView, VisitorTrouble, VisitState } from '../../protocol/visitors.ts';
+import { SECOND } from '../facts/history/event-ref.ts';
+
+/** The visitors need this long after the tasks run to see what has become of their data. */
+const LEARNING = 15 * SECOND;
+/** A fault also hits the requests that were sent just before it. */
+const UNDER_WAY = SECOND / 10;
+
+/** Returns what is wrong for the visitors now, without a word on its cause. */
+export const presentTrouble = (visitors: VisitorsView): Noticed | null =>
+  acuteTrouble(visitors, null) ?? shortfall(visitors, 'lost', 'still-lost');
+
+export function noticedIn(visitors: VisitorsView, startedAt: Micros, endedAt: Micros, now: Micros): Noticed | null {
+  const { applications, since = now } = visitors;
+  if (applications.length === 0) return null;
+  // Visitors who came later cannot say how the story went.
+  if (since > startedAt + SECOND) return presentTrouble(visitors);
+  const troubles = visitors.troubles.filter((one) => one.endedAt === null || one.endedAt > startedAt);
+  const older = troubles.filter(({ from }) => from < startedAt - UNDER_WAY);
+  const acute = acuteTrouble(visitors, lossSince(startedAt, visitors, older));
+  if (acute) return acute;
+
+  const has = (kind: VisitorTrouble['kind']): boolean => troubles.some((one) => one.kind === kind);
+  const stillLost = shortfall(visitors, 'lost', 'still-lost');
+  if (!stillLost && (has('lost') || has('missing'))) return { is: 'came-back' };
+  const failures = troubles.filter(({ kind }) => kind === 'failed');
+  const own = failures.filter((one) => !older.includes(one));
+  // Of an outage that began earlier, this story's share is unknown.
+  const endsOutage = failures.some((one) => older.includes(one) && one.worsenedAt >= startedAt);
+  if (own.length > 0 && !endsOutage) return pastFailure(own, applications);
+  if (stillLost) return stillLost;
+  if (has('uncounted')) return { is: 'caught-up' };
+  const isSettled = now - endedAt >= LEARNING;
+  if (failures.length === 0) return { is: isSettled ? 'nothing' : 'nothing-yet' };
+  const isChecked = ({ id, tallies }: VisitedApplication): boolean =>
+    tallies.length > 0 && failures.some(({ application }) => application === id);
+  return { is: isSettled && applications.some(isChecked) ? 'intact' : 'works-again' };
+}
+
+const isFailing = ({ state }: { state: VisitState }): boolean => state === 'fails' || state === 'unreliable';
+
+function acuteTrouble(visitors: VisitorsView, newLoss: Noticed | null): Noticed | null {
+  const visits = visitors.applications.flatMap(({ visits, isPlain }) => visits.map((one) => ({ ...one, isPlain })));
+  const has = (state: VisitState): boolean => visits.some((one) => one.state === state);
+  const first = visits.find(isFailing);
+  // A request that waits may yet fail, and the sentence should not change with each one.
+  const second = visits.find((one) => one !== first && (isFailing(one) || one.state === 'slow'));
+  const affected = visitors.applications.flatMap((one) => (one.visits.some(isFailing) ? one.visits : []));
+  const failing: Noticed | undefined = first && {
+    is: 'failing',
+    visit: second ? null : { name: first.name, isPlain: first.isPlain },
+    isTotal: (second ? affected : [first]).every(({ state }) => state === 'fails'),
+  };
+  if (failing && has('fails')) return failing;
+  return (
+    shortfall(visitors, 'missing', 'missing') ??
+    newLoss ??
+    shortfall(visitors, 'uncounted', 'uncounted') ??
+    failing ??
+    (has('slow') ? { is: 'slow' } : null)
+  );
+}
+
+function shortfall(
+  { applications }: VisitorsView,
+  field: 'uncounted' | 'missing' | 'lost',
+  is: 'uncounted' | 'missing' | 'still-lost',
+): Noticed | null {
+  const tally = applications.flatMap(({ tallies }) => tallies).find((one) => one[field] > 0);
+  return tally ? { is, items: tally.items, count: tally[field] } : null;
+}
+
+/** If the application was in trouble already, the story may only have revealed the loss, or added to it. */
+function lossSince(
+  startedAt: Micros,
+  { applications, troubles }: VisitorsView,
+  older: readonly VisitorTrouble[],
+): Noticed | null {
+  const loss = troubles.findLast((one) => one.kind === 'lost' && one.endedAt === null && one.worsenedAt >= startedAt);
+  const hit = applications.find(({ id }) => id === loss?.application);
+  const tally = hit?.tallies.find(({ items }) => items === loss?.subject);
+  if (!hit || !tally) return null;
+  const isShared = older.some(({ application }) => application === hit.id);
+  return { is: isShared ? 'lost-in-all' : 'lost', items: tally.items, count: tally.lost };
+}
+
+function pastFailure(failures: readonly VisitorTrouble[], applications: readonly VisitedApplication[]): Noticed {
+  const { subject: name, application } = failures[0]!;
+  const isPlain = applications.some((one) => one.id === application && one.isPlain);
+  const span = Math.max(...failures.map((one) => one.worsenedAt)) - Math.min(...failures.map((one) => one.from));
+  return {
+    is: 'failed',
+    visit: failures.every(({ subject }) => subject === name) ? { name, isPlain } : null,
+    count: failures.reduce((sum, { count }) => sum + count, 0),
+    seconds: Math.ceil(span / SECOND),
+  };
+}
