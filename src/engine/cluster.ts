@@ -686,6 +686,7 @@ export class Cluster {
       machines: () => Object.values(this.hardware.state.machines),
       notify: (name, container, message) => this.acting(name).runtime.deliver(container, message),
       container: (name, id) => at(name).runtime.state.containers.get(id),
+      cpu: (name) => at(name).runtime.cpu,
       hostProcess: (name, port, protocol) => hostProcess(at(name), port, protocol),
       updatingReplicas: (id) => {
         // This runs for every request, and `referenceManager` would visit every machine.

@@ -1,6 +1,6 @@
 /**
- * Keeps the wiring of stand-ins and the plan of visits up to date. They are part of the state, so they outlast the managers,
- * and are inferred again only when one of their inputs has changed.
+ * Keeps the wiring of stand-ins, the plan of visits and the services' CPU costs up to date. They are part of the state,
+ * so they outlast the managers, and are inferred again only when one of their inputs has changed.
  *
  * Simplified: programs know the specs of all services. With several swarms, only the one that the page shows is wired.
  */
@@ -12,7 +12,8 @@ import type { Start } from '../protocol/start.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import type { Machine } from './machine.ts';
 import { bestInformedManager } from './reference-manager.ts';
-import type { Container, Image } from './runtime/container.ts';
+import { type Container, type Image, SERVICE_ID } from './runtime/container.ts';
+import { type ServiceCosts, serviceCosts } from './runtime/cpu-cost.ts';
 import type { ImageLibrary } from './runtime/image-library.ts';
 import { findInRegistry, parseReference } from './runtime/registry.ts';
 import type { SeenServer, ServiceFacts, Wiring, WiringSource } from './runtime/wiring.ts';
@@ -35,15 +36,15 @@ interface Cluster {
 export interface InferenceState {
   wiring: Wiring;
   calls: readonly InferredCall[];
+  costs: ServiceCosts;
   /** By service id. */
   seen: Record<string, SeenServer>;
 }
 
 export function initialInference(): InferenceState {
-  return { wiring: {}, calls: [], seen: {} };
+  return { wiring: {}, calls: [], costs: {}, seen: {} };
 }
 
-const SERVICE_ID = 'com.docker.swarm.service.id';
 const configTexts = new WeakMap<Config, string>();
 
 export class Inference implements WiringSource {
@@ -95,6 +96,7 @@ export class Inference implements WiringSource {
   refresh(): void {
     const { cluster, state } = this;
     this.planVisits();
+    this.applyCosts();
     const store = cluster.start.noInference ? null : this.leaderStore();
     if (!store) return;
     for (const id in state.seen) if (!store.get('service', id)) delete state.seen[id];
@@ -111,6 +113,20 @@ export class Inference implements WiringSource {
   private leaderStore(): StoreReader | null {
     const manager = bestInformedManager(this.cluster.machines);
     return manager?.isLeading ? manager.store : null;
+  }
+
+  private applyCosts(): void {
+    const store = this.leaderStore();
+    if (!store) return;
+    const before = this.state.costs;
+    this.state.costs = keep(
+      before,
+      serviceCosts(store.all('service'), (name) => this.imageNamed(name)?.labels, before),
+    );
+    if (this.state.costs === before) return;
+    for (const machine of this.cluster.machines)
+      if (machine.hardwareState.power)
+        for (const container of machine.containers()) machine.runtime.cpu.review(container);
   }
 
   private planVisits(): void {

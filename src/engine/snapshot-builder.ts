@@ -7,11 +7,12 @@
  * A machine's row is rebuilt when its `activity` has risen, so every event that can change the row must count there.
  */
 
-import { keep } from '../lib/keep-rows.ts';
+import { keep, keepRows } from '../lib/keep-rows.ts';
 import type { CommandsView } from '../protocol/command-report.ts';
 import type { EventId, Micros, TraceEvent } from '../protocol/events.ts';
 import type { Highlight } from '../protocol/highlight.ts';
 import type { ImageView, LinkView, NodeView, QuorumView, Snapshot } from '../protocol/snapshot.ts';
+import type { TaskLoad } from '../protocol/task-load.ts';
 import type { VisitorsView } from '../protocol/visitors.ts';
 import type { Hardware } from './hardware/hardware.ts';
 import type { InferenceState } from './inference.ts';
@@ -25,6 +26,7 @@ import { NetworkViewBuilder } from './network/view-builder.ts';
 import { shownManager } from './reference-manager.ts';
 import { clusterView, networkViews } from './snapshot/cluster-rows.ts';
 import { builtImageViews } from './snapshot/image-rows.ts';
+import { taskLoads } from './snapshot/load-rows.ts';
 import { MachineRows } from './snapshot/machine-rows.ts';
 import { linkViews, messageViews } from './snapshot/message-rows.ts';
 import { NodeRows } from './snapshot/node-rows.ts';
@@ -78,6 +80,7 @@ export class SnapshotBuilder {
   private pushedImages: ImageView[] = [];
   private highlights: Highlight[] = [];
   private visitors: VisitorsView | null = null;
+  private taskLoads: TaskLoad[] = [];
   private links: readonly LinkView[] = [];
 
   constructor(source: SnapshotSource) {
@@ -107,6 +110,7 @@ export class SnapshotBuilder {
     this.pushedImages = keep(this.pushedImages, builtImageViews(pushed));
     const { nodes, services, tasks, cluster, networks } = manager ? this.swarmRows(manager) : NO_SWARM;
     const network = this.network.build(nodeNetworks, fabric);
+    this.taskLoads = keepRows(this.taskLoads, taskLoads(present, kernel.now), ({ container }) => container);
     const isSending = network.loads.some(({ ambient, running }) => ambient && running);
     this.visitors = visitorsView(fabric.visitors.state, isSending, kernel.now, this.visitors);
     return {
@@ -131,6 +135,7 @@ export class SnapshotBuilder {
       commands: this.source.commands,
       inferredCalls: this.source.inference.state.calls,
       visitors: this.visitors,
+      taskLoads: this.taskLoads,
       network,
       error: null,
     };

@@ -80,6 +80,7 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
     return derived(context, {
       config: { ...context.config, env: server.env },
       schedule: (delay, kind) => context.schedule(delay, prefix + kind),
+      compute: (kind, connection) => context.compute?.(prefix + kind, connection) ?? false,
       sockets: {
         ...sockets,
         listen(port, ...rest) {

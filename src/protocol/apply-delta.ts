@@ -55,6 +55,7 @@ export function applyDelta(before: Snapshot, delta: SnapshotDelta): Snapshot {
     ...(delta.pushedImages && { pushedImages: delta.pushedImages }),
     ...(delta.links && { links: delta.links }),
     ...(delta.visitors !== undefined && { visitors: delta.visitors }),
+    ...(delta.taskLoads && { taskLoads: delta.taskLoads }),
     ...(delta.inferredCalls && { inferredCalls: delta.inferredCalls }),
     network: delta.network ? mergeNetwork(before.network ?? noNetwork, delta.network) : before.network,
     ...(delta.stale !== undefined && { stale: delta.stale }),

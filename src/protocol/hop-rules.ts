@@ -16,7 +16,16 @@ export type DropDetail =
   | { code: 'idle-timeout'; node: string; service: string; idleSeconds: number }
   /** `address` is outside the network, but within its subnet. */
   | { code: 'subnet-overlap'; network: string; subnet: string; address: string; ingress: boolean }
-  | { code: 'overlay-address' | 'no-reply' | 'not-sent' | 'server-closed' | 'server-silent' };
+  | {
+      code:
+        | 'overlay-address'
+        | 'no-reply'
+        | 'not-sent'
+        | 'server-closed'
+        | 'server-silent'
+        | 'still-queued'
+        | 'queue-full';
+    };
 
 export type HopRule =
   // DNS and routing at the client.
@@ -65,7 +74,14 @@ export type HopRule =
   | { code: 'decapsulate'; vni: number; network: string }
   // The two ends. `by` is a container or a node.
   | {
-      code: 'loopback' | 'container-in' | 'container-out' | 'paused' | 'container-replies' | 'reply-at-container';
+      code:
+        | 'loopback'
+        | 'container-in'
+        | 'container-out'
+        | 'paused'
+        | 'queue-full'
+        | 'container-replies'
+        | 'reply-at-container';
       container: string;
     }
   | { code: 'no-ingress-port'; container: string; port: number }

@@ -58,6 +58,7 @@ export type DropReason =
   | 'port closed'
   | 'lost on the way'
   | 'does not answer'
+  | 'overloaded'
   | 'connection reset';
 
 /** Addresses of a packet: `10.0.1.5:43210`; without a port for icmp. */

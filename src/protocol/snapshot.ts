@@ -17,6 +17,7 @@ import type { LinkFailure, VoteRefusal } from './reasons.ts';
 import type { RequestStory, TypedRequest } from './request-story.ts';
 import type { StaleCause } from './stale-cause.ts';
 import type { StoryView } from './story.ts';
+import type { TaskLoad } from './task-load.ts';
 import type { VisitorsView } from './visitors.ts';
 
 /** Names of task states, as Docker spells them. */
@@ -552,6 +553,8 @@ export interface Snapshot {
   inferredCalls?: readonly InferredCall[];
   /** Absent or null: there are no visitors, and no published service has visits. */
   visitors?: VisitorsView | null;
+  /** The running containers that have a `cpu` setting. Absent: none. */
+  taskLoads?: readonly TaskLoad[];
   /** The invariants, checked on this snapshot; the same object while no result has changed. Added by the worker. */
   checks?: readonly CheckView[];
   /** The story at this time, if there is one. Added by the worker, or by the watcher of a real swarm. */

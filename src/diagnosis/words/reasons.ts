@@ -235,6 +235,10 @@ export function dropDetailText(detail: DropDetail): string {
       return t`Nothing was sent.`;
     case 'server-closed':
       return t`The server closed the connection.`;
+    case 'still-queued':
+      return t`The request was still waiting for the server's CPU.`;
+    case 'queue-full':
+      return t`The server's queue is full.`;
     case 'server-silent':
       return t`The server received the request but did not respond.`;
     default:
@@ -258,6 +262,7 @@ const dropReasons: Record<LoadFailure['reason'], string> = {
   'node unreachable': t`Node unreachable`,
   'port closed': t`Port blocked`,
   'lost on the way': t`Packet loss`,
+  overloaded: t`Overloaded`,
   'does not answer': t`No response`,
   'connection reset': t`Connection reset`,
   'host unreachable': t`Host unreachable`,

@@ -26,6 +26,8 @@ export interface Behaviour {
   readonly startup?: Micros;
   /** In bytes. */
   readonly memory?: number;
+  /** The CPU time of one request. */
+  readonly cpu?: Micros;
   readonly calls?: readonly Dependency[];
   readonly call_every?: Micros;
   readonly needs?: readonly Dependency[];
@@ -76,6 +78,13 @@ function duration(text: string, least: Micros = 0): Micros | null {
 /** A size needs a unit here, because `200` is more likely a mistake than 200 bytes. */
 function bytes(text: string): number | null {
   return /^\d{1,12}(\.\d+)? ?[kmg](i?b)?$/i.test(text) ? memoryBytesOrNull(text) : null;
+}
+
+/** It needs a unit, because `0.5` is more likely meant as cores than as seconds. Zero turns an image's setting off. */
+function cpuTime(text: string): Micros | null {
+  if (/^0(m?s)?$/.test(text)) return 0;
+  const time = text.endsWith('s') ? duration(text, 10) : null;
+  return time !== null && time <= 10_000_000 ? time : null;
 }
 
 function dependency(text: string): Dependency | null {
@@ -144,6 +153,11 @@ export const SETTINGS: { readonly [Name in keyof Behaviour]-?: Setting<NonNullab
   status: { kind: 'number', expected: 'an HTTP status from 200 to 599', parse: (text) => integer(text, 200, 599) },
   startup: delay,
   memory: { kind: 'text', expected: 'an amount with a unit, such as 200M or 1.5G', parse: bytes },
+  cpu: {
+    kind: 'duration',
+    expected: 'the CPU time of one request with its unit, from 0.01ms to 10s, such as 10ms',
+    parse: cpuTime,
+  },
   calls: dependencies,
   call_every: { kind: 'duration', expected: 'a duration of at least 1s', parse: (text) => duration(text, 1_000_000) },
   needs: dependencies,

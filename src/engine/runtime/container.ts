@@ -76,6 +76,9 @@ export interface ContainerConfig {
   carried?: Readonly<Record<string, unknown>>;
 }
 
+/** The label that names the service of a task's container. */
+export const SERVICE_ID = 'com.docker.swarm.service.id';
+
 /** A health check. Zero and an empty test mean the image's value, or else Docker's default. */
 export interface HealthCheck {
   test: readonly string[];

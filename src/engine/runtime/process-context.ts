@@ -8,6 +8,7 @@ import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds } from '../kernel/time.ts';
 import type { Container, Image, ProcessState } from './container.ts';
 import type { ContainerFiles } from './container-files.ts';
+import type { Cpu } from './cpu.ts';
 import type { ProcessNetwork, Program, ProgramContext } from './program.ts';
 import type { AppRequest, Sockets } from './sockets.ts';
 import type { Wiring, WiringSource } from './wiring.ts';
@@ -21,6 +22,7 @@ export const EXIT = 'exit';
 
 /** The runtime operations that processes need. */
 export interface ProcessesHost {
+  readonly cpu: Cpu;
   programNamed(name: string): Program;
   find(container: string): Container | undefined;
   image(container: Container): Image | null;
@@ -138,6 +140,10 @@ export class ProcessContext implements ProgramContext {
 
   get network(): ProgramContext['network'] {
     return this.services.wires.info(this.container);
+  }
+
+  compute(kind: string, connection: number | null): boolean {
+    return this.services.host.cpu.take(this.container, { timer: `${this.process.number}/${kind}` }, connection);
   }
 
   get architecture(): string {

@@ -3,10 +3,12 @@
  * Each process is a program name and its state, stored as plain data in the container. This class provides their
  * timers, sockets and network messages, and reports their exits to the runtime.
  */
+
 import type { Micros } from '../../protocol/events.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds } from '../kernel/time.ts';
 import type { Container, ProcessState } from './container.ts';
+import type { Work } from './cpu.ts';
 import { MountStalled } from './mounts.ts';
 import { askerOf, EXIT, ProcessContext, type ProcessesHost, type ProcessServices } from './process-context.ts';
 import type { ProcessMessage, ProcessNetwork, Program, ProgramContext } from './program.ts';
@@ -92,12 +94,19 @@ export class Processes {
       container.heldMessages = [...(container.heldMessages ?? []), message];
       return;
     }
-    if (message.kind === 'request') return this.request(container, message.incoming);
+    if (message.kind === 'request') {
+      const { incoming } = message;
+      const isQueued =
+        !incoming.request.connectOnly && this.host.cpu.take(container, { incoming }, incoming.connection);
+      return isQueued ? undefined : this.request(container, incoming);
+    }
     if (message.kind === 'addressed')
       return this.run(container, container.processes[0], (program, context, state) =>
         program.addressed?.(context, state),
       );
     if (message.kind === 'hung-up') {
+      const waiting = this.host.cpu.workOf(id, message.connection);
+      if (waiting) waiting.isHungUp = true;
       for (const process of [...container.processes])
         this.run(container, process, (program, context, state) => program.hungUp?.(context, state, message.connection));
       return;
@@ -110,6 +119,16 @@ export class Processes {
       else if (message.kind === 'chunk') program.chunk?.(context, state, token, message.body);
       else program.closed?.(context, state, token);
     });
+  }
+
+  /** Carries out work that has had its CPU time. Only then does the program learn that the client has left. */
+  computed(container: Container, work: Work): void {
+    const { connection } = work;
+    const act = (): void =>
+      'timer' in work ? this.timer(container.id, container.run, work.timer) : this.request(container, work.incoming);
+    if (connection === null || !this.network.resume) return act();
+    this.network.resume(connection, act);
+    if (work.isHungUp) this.deliver(container.id, { kind: 'hung-up', connection });
   }
 
   private request(container: Container, incoming: IncomingRequest): void {

@@ -58,6 +58,11 @@ export interface ProgramContext {
   log(stream: 'stdout' | 'stderr', line: string): void;
   /** Calls `timer(kind)` later, unless the program has ended. */
   schedule(delay: Micros, kind: string): void;
+  /**
+   * Spends the `cpu` setting on an item that came by this connection, and then calls `timer(kind)`. Returns false if
+   * items are free. Requests are computed before the program gets them.
+   */
+  compute?(kind: string, connection: number | null): boolean;
   exit(code: number): void;
   /** Replaces this process's program, as `exec` does. Not available during `start`. */
   exec(program: Program, argv: readonly string[]): void;
@@ -172,6 +177,8 @@ export type ProcessMessage =
  */
 export interface ProcessNetwork {
   sockets(container: Container): Omit<Sockets, 'listen' | 'unlisten'>;
+  /** Runs `work` as the handling of a connection's last message, so that its calls belong to that request. */
+  resume?(connection: number, work: () => void): void;
   /** Returns the container's interfaces and name server. */
   info(container: Container): NetworkInfo;
   /** Returns only that part of `info`, which costs much less. */

@@ -29,6 +29,8 @@ import { cannotRemove, NETWORKING_FAILED } from './container-errors.ts';
 import { ContainerFiles, type FileTree, fileNode, type MountedFile, type MountedTrees } from './container-files.ts';
 import { finishLines, logText } from './container-log.ts';
 import { searchPath } from './copied-command.ts';
+import { CPU_TIMER, Cpu, type CpuState, initialCpu } from './cpu.ts';
+import { costOf } from './cpu-cost.ts';
 import { exitEvidence } from './exit-evidence.ts';
 import { HealthChecks, PROBE } from './health-checks.ts';
 import { withImageDefaults } from './image-defaults.ts';
@@ -79,6 +81,7 @@ export interface RuntimeState extends ImageState {
   /** Operations that wait for a container to stop. */
   stopWaiters: { id: string; token: string }[];
   nextPid: number;
+  cpu: CpuState;
   /** Execs that are about to start, by token. */
   starting: Record<
     string,
@@ -109,6 +112,7 @@ export function initialRuntime(): RuntimeState {
     pulls: {},
     stopWaiters: [],
     nextPid: 2000,
+    cpu: initialCpu(),
     starting: {},
   };
 }
@@ -123,6 +127,7 @@ export class Runtime {
   readonly volumes: VolumeStore;
   readonly mounts: Mounts;
   readonly health: HealthChecks;
+  readonly cpu: Cpu;
   private readonly processes: Processes;
 
   constructor(kernel: Kernel, machine: string, state: RuntimeState, host: RuntimeHost) {
@@ -134,7 +139,14 @@ export class Runtime {
     this.images = new ImageStore(kernel, machine, state, host);
     this.volumes = new VolumeStore(kernel, machine, state.volumes, host);
     this.mounts = new Mounts(machine, state, this.volumes, host);
+    this.cpu = new Cpu(kernel, machine, state.cpu, {
+      cores: () => host.cpus(),
+      find: (id) => state.containers.get(id),
+      costOf: (container) => costOf(container, host.inference?.state.costs),
+      computed: (container, work) => this.processes.computed(container, work),
+    });
     this.processes = new Processes(kernel, machine, host.network, {
+      cpu: this.cpu,
       programNamed: host.library.programNamed,
       find: (id) => state.containers.get(id),
       image: (container) => this.images.ofContainer(container) ?? null,
@@ -330,6 +342,7 @@ export class Runtime {
     for (const text of container.early?.splice(0) ?? []) this.processes.input(container, process, text);
     const companion = this.library.companion(container.config);
     if (companion) this.processes.start(container, companion, [], COMPANION);
+    this.cpu.review(container);
     this.health.scheduleNext(container);
   }
 
@@ -573,6 +586,7 @@ export class Runtime {
 
   /** Marks running containers as exited after a power loss. The daemon does not know their real exit codes. */
   foundAfterPowerLoss(at: Micros): void {
+    this.state.cpu.accounts.clear();
     for (const container of this.state.containers.values()) {
       container.run++;
       if (!isUp(container)) continue;
@@ -590,6 +604,7 @@ export class Runtime {
   /** Handles a timer of a process, an exec or a health check. */
   timer(id: string, run: number, kind: string): void {
     if (kind.startsWith(BEGIN)) this.beginExec(kind.slice(BEGIN.length));
+    else if (kind === CPU_TIMER) this.cpu.tick();
     else if (kind === OUTGROWN) this.outgrown(id, run);
     else if (kind.startsWith(WIRE)) this.wire(id, run, kind.slice(WIRE.length));
     else if (kind.startsWith(PROBE)) this.health.timedOut(kind);
@@ -636,6 +651,7 @@ export class Runtime {
     const from = paused ? 'running' : 'paused';
     if (container.state !== from) return failed('conflict', `Container ${id} is not ${from}`);
     container.state = paused ? 'paused' : 'running';
+    this.cpu.review(container);
     if (paused) this.health.paused(container);
     else this.processes.resume(container);
     this.event(container, paused ? 'pause' : 'unpause');
@@ -726,6 +742,7 @@ export class Runtime {
     container.finishedAt = this.kernel.now;
     container.pid = 0;
     this.processes.endAll(container);
+    this.cpu.review(container);
     for (const line of finishLines(container, this.kernel.now)) this.host.logged(container, line);
     container.run++;
     this.kernel.begin('container.exited', this.machine, this.objectsOf(container), {

@@ -1,7 +1,9 @@
 /** How stand-ins are wired to the other services. The engine hands over `ServiceFacts`, and `src/images` infers the `Wiring`. */
+
 import type { InferredCall } from '../../protocol/inferred-call.ts';
 import type { Service } from '../store/objects.ts';
 import type { Container, Image } from './container.ts';
+import type { ServiceCosts } from './cpu-cost.ts';
 
 /** The server that a service's tasks have been seen to run. */
 export interface SeenServer {
@@ -45,7 +47,7 @@ export type Wiring = Readonly<Record<string, ServiceWiring>>;
 
 /** The inference, as a machine's processes use it. */
 export interface WiringSource {
-  readonly state: { readonly wiring: Wiring };
+  readonly state: { readonly wiring: Wiring; readonly costs?: ServiceCosts };
   /** Notes that a container's main process has opened a TCP port, or with null, that a stand-in has started in it. */
   serves(container: Container, port: number | null): void;
   servesOwnPage(container: Container): void;

@@ -140,6 +140,7 @@ export const worker: Program<WorkerState> = {
   },
   timer(context, state, kind) {
     if (kind === 'redis') connectRedis(context, state);
+    else if (kind === 'computed') write(context, state);
     else connectDatabase(context, state);
   },
   answer(context, state, token, result) {
@@ -212,7 +213,12 @@ function popped(context: ProgramContext, state: WorkerState, result: FlowResult)
   const [voter, chosen] = [String(given.voter_id), String(given.vote)];
   context.log('stderr', `Processing vote for '${chosen}' by '${voter}'`);
   state.writing = { voter, vote: chosen };
-  const insert = `INSERT INTO votes (id, vote) VALUES (${quote(voter)}, ${quote(chosen)})`;
+  if (!context.compute?.('computed', state.redis)) write(context, state);
+}
+
+function write(context: ProgramContext, state: WorkerState): void {
+  const { voter, vote } = state.writing!;
+  const insert = `INSERT INTO votes (id, vote) VALUES (${quote(voter)}, ${quote(vote)})`;
   context.sockets.send(state.database, 'insert', asPostgres(insert));
 }
 

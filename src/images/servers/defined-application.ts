@@ -52,9 +52,10 @@ export const definedApplication: Program<ApplicationState> = {
     if (behaviour.calls?.length && (ports.size === 0 || behaviour.call_every)) context.schedule(seconds(1), 'call');
     return { behaviour, rounds: {}, nextRound: 1, requests: 0 };
   },
-  timer(context, state) {
+  timer(context, state, kind) {
+    if (kind === 'computed') return startRound(context, state, null);
     context.schedule(state.behaviour.call_every ?? WORKER_INTERVAL, 'call');
-    startRound(context, state, null);
+    if (!context.compute?.('computed', null)) startRound(context, state, null);
   },
   request(context, state, incoming) {
     if (incoming.request.protocol !== 'http') return context.sockets.respond(incoming.connection, textResponse(''));

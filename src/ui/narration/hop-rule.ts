@@ -176,6 +176,8 @@ export function hopRuleText(rule: HopRule): string {
       return t`The packet arrives in ${container}.`;
     case 'container-out':
       return t`The reply leaves ${container}.`;
+    case 'queue-full':
+      return t`The queue of ${container} is full, so it ignores the new connection.`;
     case 'paused':
       return t`${container} is paused. It accepts the connection but does not respond.`;
     case 'container-replies':

@@ -80,6 +80,7 @@ export function diffSnapshots(before: Snapshot, after: Snapshot): SnapshotDelta 
     ...(before.pushedImages !== after.pushedImages && { pushedImages: after.pushedImages ?? [] }),
     ...(before.links !== after.links && { links: after.links ?? [] }),
     ...(before.visitors !== after.visitors && { visitors: after.visitors ?? null }),
+    ...(before.taskLoads !== after.taskLoads && { taskLoads: after.taskLoads ?? [] }),
     ...(before.inferredCalls !== after.inferredCalls && { inferredCalls: after.inferredCalls ?? [] }),
     ...(before.stale !== after.stale && { stale: after.stale ?? null }),
     ...(before.error !== after.error && { error: after.error }),

@@ -18,6 +18,8 @@ const all = boolFlag({ name: 'all', shorthand: 'a', description: 'Show those tha
 const noStream = boolFlag({ name: 'no-stream', description: 'Show it once' });
 
 const PERIOD_MS = 500;
+const NOTE =
+  'swarmscope: these figures are simulated. CPU follows the label swarmscope.cpu, and memory is an estimate.';
 
 export const statsCommand: Command = {
   kind: 'command',
@@ -144,6 +146,7 @@ async function showStats(context: CommandContext): Promise<number> {
 class StatsCollector {
   /** The daemon's errors for unknown containers. */
   readonly failures: string[] = [];
+  #hasPrinted = false;
   readonly #context: CommandContext;
   readonly #rows: StatsRow[] = [];
   readonly #streams: { cancel(): void; done: Promise<void> }[] = [];
@@ -182,6 +185,10 @@ class StatsCollector {
     if (!text.ok) return this.#context.fail(text.message);
     const isTerminal = this.#context.process.stdout.terminal !== null;
     this.#context.out(isTerminal ? text.value.replaceAll('\n', `${lineEnd}\n`) : text.value);
+    // A format is for a script. A terminal is drawn again from its top, so it needs the note each time.
+    const needsNote = !this.#context.flags.get(listFormatFlag) && (isTerminal || !this.#hasPrinted);
+    if (needsNote) this.#context.process.stderr.write(`${NOTE}${isTerminal ? lineEnd : ''}\n`);
+    this.#hasPrinted = true;
     return 0;
   }
 

@@ -1,9 +1,12 @@
 /**
  * Container resource usage. `moby: daemon/stats.go`, `api/types/container/stats.go`.
- * Simplified: programs use no CPU time or memory, so only the process count and the limits are real.
+ * Simplified: CPU time is that of the `cpu` setting, up to the last whole second, and memory is the catalogue's estimate.
+ * Throttling and I/O are not counted.
  */
+
 import { seconds } from '../../kernel/time.ts';
 import type { Container } from '../../runtime/container.ts';
+import { metered, secondAt } from '../../runtime/cpu.ts';
 import { ZERO_TIME } from '../convert/time.ts';
 import type { Daemon } from '../daemon.ts';
 import { isTrue } from '../filters.ts';
@@ -66,8 +69,15 @@ function reading(container: Container, daemon: Daemon): object {
       precpu_stats: { ...usage, ...throttling },
       memory_stats: {},
     };
+  const { runtime } = daemon.host;
+  const account = runtime.cpu.state.accounts.get(container.id);
+  const nanosBefore = (at: number): number =>
+    account ? Math.round((account.used - metered(account, 'used', secondAt(at))) * 1000) : 0;
+  const image = runtime.images.ofContainer(container);
+  const limit = container.config.memoryBytes || memoryBytes;
+  const need = image ? runtime.library.memoryNeed(container.config, image, container.processes[0]) : 0;
   const cpu = (at: number): object => ({
-    ...usage,
+    cpu_usage: { total_usage: nanosBefore(at), usage_in_kernelmode: 0, usage_in_usermode: nanosBefore(at) },
     system_cpu_usage: at * 1000 * cpus,
     online_cpus: cpus,
     ...throttling,
@@ -82,7 +92,7 @@ function reading(container: Container, daemon: Daemon): object {
     storage_stats: {},
     cpu_stats: cpu(now),
     precpu_stats: cpu(Math.max(0, now - PERIOD)),
-    memory_stats: { usage: 0, stats: {}, limit: container.config.memoryBytes || memoryBytes },
+    memory_stats: { usage: Math.min(need, limit), stats: {}, limit },
     networks: Object.fromEntries(
       container.attached.interfaces.map((_, i) => [
         `eth${i}`,

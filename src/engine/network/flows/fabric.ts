@@ -24,6 +24,7 @@ import type { Kernel } from '../../kernel/kernel.ts';
 import type { Random } from '../../kernel/random.ts';
 import { Renewal } from '../../kernel/renewal.ts';
 import type { Container } from '../../runtime/container.ts';
+import type { Cpu } from '../../runtime/cpu.ts';
 import type { ProcessMessage } from '../../runtime/program.ts';
 import type {
   AppRequest,
@@ -78,6 +79,7 @@ export interface FabricHost {
   notify(machine: string, container: string, message: ProcessMessage): void;
   /** Returns the container's state, its listening ports, its start and its configuration. */
   container(machine: string, id: string): Container | undefined;
+  cpu(machine: string): Pick<Cpu, 'admits' | 'workOf'>;
   /** Returns the host process that listens on a port, such as `dockerd`, or null. */
   hostProcess(machine: string, port: number, protocol: Transport): string | null;
   /** Returns the desired replicas of a service while it is updated or rolled back, and otherwise 0. */
@@ -313,6 +315,13 @@ export class Fabric implements FabricApi, RoutingContext {
     this.sendBack(flow, { kind: 'answer', response });
   }
 
+  /** Continues the handling of a flow's message, which has waited for the CPU. */
+  resume(id: number, work: () => void): void {
+    const flow = this.state.flows.get(id);
+    if (flow) this.withTracing(flow, this.kernel.cause, work);
+    else work();
+  }
+
   /** Pushes data to the client of a held connection. */
   push(id: number, body: string): void {
     const flow = this.state.flows.get(id);
@@ -404,7 +413,7 @@ export class Fabric implements FabricApi, RoutingContext {
     if (backend && !isInRotation(this.node(backend.machine).state, backend)) {
       restartAtClient(this.hops, flow, transit, backend);
       this.advance(id);
-    } else if (backend && flow.dropped?.room !== 'wire') {
+    } else if (backend ? flow.dropped?.room !== 'wire' : transit.path && flow.dropped?.reason === 'overloaded') {
       // A node discarded the SYN. That stage runs again, and records its leg anew.
       if (flow.recorded) flow.legs.pop();
       this.advance(id);
@@ -688,7 +697,10 @@ export class Fabric implements FabricApi, RoutingContext {
   private timedOut(id: number): void {
     const flow = this.state.flows.get(id);
     if (!flow) return;
-    if (!flow.dropped) this.blameLastHop(flow);
+    const { server } = flow;
+    if (server && this.host.cpu(server.machine).workOf(server.container, id))
+      noteDrop(flow, server.machine, 'app', 'overloaded', { code: 'still-queued' });
+    else if (!flow.dropped) this.blameLastHop(flow);
     this.kernel.because(flow.event, () => this.failed(flow, 'timed out'));
   }
 
@@ -778,6 +790,10 @@ export class Fabric implements FabricApi, RoutingContext {
     return this.host.container(machine, container)?.state === 'paused';
   }
 
+  admits(flow: Flow, machine: string, container: string): boolean {
+    return this.host.cpu(machine).admits(container, flow.dropped?.reason === 'overloaded');
+  }
+
   outsidePort(): number {
     const port = this.state.outsidePort;
     this.state.outsidePort = port >= 60_999 ? 40_000 : port + 1;
@@ -808,8 +824,8 @@ export class Fabric implements FabricApi, RoutingContext {
     this.hop(flow, transit, path, { room, rule, result: 'dropped', reason, detail });
     // A paused task has completed the handshake, so its client has nothing to retransmit.
     if (reason === 'does not answer') flow.connectedAfter = this.now - flow.openedAt;
-    const mayBeRebalanced = flow.backend && reason !== 'does not answer';
-    return mayBeRebalanced && scheduleRetransmission(this.kernel, flow, transit) ? 'wait' : 'end';
+    const mayYetArrive = reason === 'overloaded' || (flow.backend && reason !== 'does not answer');
+    return mayYetArrive && scheduleRetransmission(this.kernel, flow, transit) ? 'wait' : 'end';
   }
 
   refuse(

@@ -116,6 +116,8 @@ export function hopRuleText(rule: HopRule): string {
       return `${rule.container} takes no port ${rule.port} from ingress`;
     case 'not-listening':
       return `nothing listens on ${rule.address}`;
+    case 'queue-full':
+      return `the queue of ${rule.container} is full: it ignores the new connection`;
     case 'paused':
       return `${rule.container} is paused: it takes the connection, and says nothing`;
     case 'conntrack':
@@ -173,6 +175,10 @@ function dropDetailText(detail: DropDetail): string {
       return 'nothing has been sent';
     case 'server-closed':
       return 'who was to answer has ended the connection';
+    case 'still-queued':
+      return "the request was still waiting for the server's CPU";
+    case 'queue-full':
+      return "the server's queue is full";
     case 'server-silent':
       return 'it has the request, and has said nothing';
     default:

@@ -40,6 +40,8 @@ export interface RoutingContext {
   /** Returns why no process in the container listens on the port. */
   refusalBy(machine: string, container: string, port: number, protocol: Transport): ContainerRefusal;
   isPaused(machine: string, container: string): boolean;
+  /** Returns false if the container's queue is full. */
+  admits(flow: Flow, machine: string, container: string): boolean;
   /** Returns the host process that listens on a port, such as `dockerd`, or null. */
   hostProcess(machine: string, port: number, protocol: Transport): string | null;
   outsidePort(): number;
@@ -840,6 +842,10 @@ function app(context: RoutingContext, flow: Flow, transit: Transit, path: Path):
   }
   if (context.isPaused(path.machine, server.container))
     return context.drop(flow, transit, path, 'app', { code: 'paused', container: server.name }, 'does not answer');
+  if (!context.admits(flow, path.machine, server.container)) {
+    const rule = { code: 'queue-full', container: server.name } as const;
+    return context.drop(flow, transit, path, 'app', rule, 'overloaded', { code: 'queue-full' });
+  }
   return context.deliver(flow, transit, path, server);
 }
 
