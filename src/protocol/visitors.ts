@@ -95,3 +95,6 @@ export interface VisitorTrouble {
   /** Null while it lasts. Items that turn out to be lost end their time as uncounted or missing. */
   readonly endedAt: Micros | null;
 }
+
+/** Returns true if the background clients are visitors, even while they send nothing. */
+export const hasVisitors = (view: VisitorsView | null | undefined): boolean => !!view && view.mode !== 'available';

@@ -109,10 +109,13 @@ export interface RunResult {
   truncated: boolean;
 }
 
+/** Whether a scenario with published ports opens with background clients, and whether these are visitors. */
+export type OpeningClients = boolean | 'visitors';
+
 /** The requests that get an answer with the same `id`, each with its fields and those of its answer. */
 interface Calls {
   /** `paused` starts the simulation with time paused. `clients` sends client traffic to published ports. */
-  load(call: { start: Start | string; paused?: boolean; clients?: boolean }): { now: Micros };
+  load(call: { start: Start | string; paused?: boolean; clients?: OpeningClients }): { now: Micros };
   /**
    * `eventCount`: a snapshot with this many events shows the outcome. Here and below, `continues` makes the call part of
    * the action before it, so that one Undo takes back both.
@@ -243,7 +246,7 @@ interface Calls {
    * Opens saved work. `otherwise` is loaded if that fails and no cluster is loaded yet. `failure` is why it could not
    * be opened, or null on success.
    */
-  open(call: { moment: SessionSource; otherwise?: Start; clients?: boolean }): {
+  open(call: { moment: SessionSource; otherwise?: Start; clients?: OpeningClients }): {
     failure: string | null;
     lens: string | null;
     hash: string;

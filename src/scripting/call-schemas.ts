@@ -142,7 +142,11 @@ const importRequest = {
 };
 
 const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
-  load: { start: either(isText, text, start), paused: v.optional(flag), clients: v.optional(flag) },
+  load: {
+    start: either(isText, text, start),
+    paused: v.optional(flag),
+    clients: v.optional(v.union([flag, v.literal('visitors')])),
+  },
   button: {
     request: tagged('kind', {
       command: {
@@ -278,7 +282,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   open: {
     moment: v.union([only({ link: text }), only({ file: text }), only({ kept: v.array(text) }), only({ copy: text })]),
     otherwise: v.optional(start),
-    clients: v.optional(flag),
+    clients: v.optional(v.union([flag, v.literal('visitors')])),
   },
   'is-unused': { moment: v.union([only({ link: text }), only({ file: text })]) },
   keep: {},

@@ -78,7 +78,7 @@ export async function openCluster(
   if (moment === undefined) {
     const start = { ...written, ...marks, ...(decisions && { decisions }) };
     const travel = new TimeTravel(start, platform.createWorld(start));
-    startAmbientClients(travel, timeoutMs);
+    startAmbientClients(travel, { timeoutMs });
     return { start, travel, files: {} };
   }
   // Only the history that led to the saved moment is needed.

@@ -4,9 +4,12 @@ import type { SessionInput } from '../simulation/recording.ts';
 import type { TimeTravel } from './time-travel.ts';
 
 /** Starts the traffic as a recorded input, if any service publishes a port. */
-export function startAmbientClients({ branch: { world, recording } }: TimeTravel, timeoutMs?: number): void {
+export function startAmbientClients(
+  { branch: { world, recording } }: TimeTravel,
+  { timeoutMs, visitors }: { timeoutMs?: number; visitors?: boolean },
+): void {
   if (!world.snapshot().services.some(({ ports }) => ports.length > 0)) return;
-  const order = ambientOrder(DEFAULT_CLIENT_RATE, timeoutMs);
+  const order = { ...ambientOrder(DEFAULT_CLIENT_RATE, timeoutMs), ...(visitors && { visitors }) };
   recording.apply(world, { kind: 'load-start', order });
 }
 

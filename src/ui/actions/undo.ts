@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { retrying } from '../../lib/retry.ts';
 import type { Undoable, UserAction } from '../../protocol/undo.ts';
+import { hasVisitors } from '../../protocol/visitors.ts';
 import { type ActivityState, recordOf, useActivity } from '../state/activity/activity.ts';
 import { isAutosaved } from '../state/activity/first-record.ts';
 import type { Replacement } from '../state/activity/record.ts';
@@ -80,10 +81,10 @@ export const canStartOver = (): boolean => hasOwnWorker() && useActivity.getStat
 
 /** Starts the scenario again. With `keepsFiles`, the files of the terminals come along. */
 export async function startOver({ keepsFiles = false } = {}): Promise<void> {
-  const { start } = useCluster.getState();
+  const { start, snapshot } = useCluster.getState();
   if (!start) return;
   const files = keepsFiles ? (await call({ call: 'list-files' })).files : [];
-  await loadScenario(start, { clients: true });
+  await loadScenario(start, { clients: hasVisitors(snapshot?.visitors) ? 'visitors' : true });
   if (files.length === 0) return;
   const { moved } = await call({ call: 'return-files', files, inPlace: true });
   const places = moved.join(', ');

@@ -10,7 +10,7 @@ import { firstRecord } from '../state/activity/first-record.ts';
 import { type Activity, FREE_PLAY } from '../state/activity/record.ts';
 import type { Opening } from '../state/activity/what-opens.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
-import { requestedScenario } from '../state/requested-scenario.ts';
+import { requestedClients, requestedScenario } from '../state/requested-scenario.ts';
 import { connectServed, servedSession } from '../state/server-connection.ts';
 import type { WorkerConnection } from '../state/worker-client.ts';
 
@@ -63,12 +63,11 @@ function boot(): Booted {
   const { from } = first;
   // The worker would otherwise play for as long as the page takes to load.
   const paused = new URLSearchParams(location.search).has('paused');
+  const clients = requestedClients(location.search);
   const load: PageMessage | null = start && {
     type: 'call',
     id: 0,
-    call: from
-      ? { call: 'open', moment: from, otherwise: start, clients: true }
-      : { call: 'load', start, paused, clients: true },
+    call: from ? { call: 'open', moment: from, otherwise: start, clients } : { call: 'load', start, paused, clients },
   };
   const onBroken = (message: string): void => tell(message);
   const link = listening(served === null ? startWorker(onBroken) : connectServed(served, onBroken));
@@ -76,7 +75,7 @@ function boot(): Booted {
     if (load) link.postMessage(load);
   };
   const isNew = start !== null && from === null;
-  const isDefault = isNew && isSame(start, scenarioNamed(defaultScenario));
+  const isDefault = isNew && clients !== 'visitors' && isSame(start, scenarioNamed(defaultScenario));
   const cluster = isNew && bringsCluster(first.record.activity) ? 'linked' : isDefault ? 'recorded' : 'requested';
   if (cluster === 'requested') loadCluster();
   return {

@@ -4,13 +4,13 @@ import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
 import { useState } from 'react';
 import { masked } from '../actions/masked.ts';
+import { startOver } from '../actions/undo.ts';
 import { Button } from '../components/button.tsx';
 import { Dialog } from '../components/dialog.tsx';
 import { downloadText } from '../components/download.ts';
 import { ScrollRegion } from '../components/scroll-region.tsx';
 import { timeText } from '../narration/time-text.ts';
 import { type Crash, useCluster } from '../state/cluster-store.ts';
-import { loadScenario } from '../state/worker-client.ts';
 
 export default function CrashDialog({ crash }: { crash: Crash }) {
   // A recorded picture has no engine behind it that could restart.
@@ -53,12 +53,7 @@ export default function CrashDialog({ crash }: { crash: Crash }) {
         {!crash.session && (
           <Button size="large" variant="primary" onClick={() => location.reload()}>{t`Reload the page`}</Button>
         )}
-        {start && (
-          <Button
-            size="large"
-            onClick={() => void loadScenario(start, { clients: true })}
-          >{t`Restart the scenario`}</Button>
-        )}
+        {start && <Button size="large" onClick={() => void startOver()}>{t`Restart the scenario`}</Button>}
       </div>
       {reason && <p role="alert" className="mt-2">{t`The export failed. ${reason}`}</p>}
     </Dialog>

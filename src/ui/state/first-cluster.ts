@@ -6,7 +6,7 @@
 import type { PageCall } from '../../protocol/worker-messages.ts';
 import { useCluster } from './cluster-store.ts';
 import { storeUntil } from './first-paint.ts';
-import { requestedScenario } from './requested-scenario.ts';
+import { requestedClients, requestedScenario } from './requested-scenario.ts';
 
 /** Null once any cluster has been requested. */
 let loadFallback: (() => void) | null = null;
@@ -23,7 +23,7 @@ export function provideClusterFor(request: PageCall): PageCall {
   if (request.call !== 'load' && request.call !== 'open') loadFallback();
   loadFallback = null;
   return request.call === 'open'
-    ? { ...request, otherwise: requestedScenario(location.search).start, clients: true }
+    ? { ...request, otherwise: requestedScenario(location.search).start, clients: requestedClients(location.search) }
     : request;
 }
 

@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { defaultScenario, limitExceededBy, scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Start } from '../../protocol/start.ts';
+import type { OpeningClients } from '../../protocol/worker-messages.ts';
 import { parameterIn } from './requested-session.ts';
 
 /** The session storage key of a scenario that was imported from a watched swarm. */
@@ -18,6 +19,9 @@ export function scenarioFromUrl(search: string): Start | null {
   if (!start) throw new Error(limitExceededBy(name) ?? t`There is no scenario named "${name}".`);
   return start;
 }
+
+export const requestedClients = (search: string): OpeningClients =>
+  new URLSearchParams(search).has('visitors') ? 'visitors' : true;
 
 /** Returns the scenario to start with, and an error message if the URL names an unknown one. */
 export function requestedScenario(search: string): { start: Start; failure: string } {

@@ -11,6 +11,7 @@ import { NO_REQUESTS } from '../../protocol/request-history.ts';
 import type { Start } from '../../protocol/start.ts';
 import type {
   ComparisonMessage,
+  OpeningClients,
   PageCall,
   PageCallResult,
   PageMessage,
@@ -145,8 +146,11 @@ export const isReplacingCluster = (): boolean =>
   );
 
 /** Loads another cluster and resolves when its first snapshot is in the store. `clients` sends traffic to its published ports. */
-export async function loadScenario(start: Start | string, { clients = false, paused = false } = {}): Promise<void> {
-  await call({ call: 'load', start, paused, clients: clients && hasOwnWorker() });
+export async function loadScenario(
+  start: Start | string,
+  { clients = false, paused = false }: { clients?: OpeningClients; paused?: boolean } = {},
+): Promise<void> {
+  await call({ call: 'load', start, paused, clients: hasOwnWorker() && clients });
 }
 
 /** Injects a fault, or ends one. With `continues`, one Undo takes it back together with the action before it. */

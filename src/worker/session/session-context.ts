@@ -1,6 +1,7 @@
 /** The view of a session that its helpers get. */
 
 import type { Start } from '../../protocol/start.ts';
+import type { OpeningClients } from '../../protocol/worker-messages.ts';
 import type { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import type { LazyAutosave } from '../autosave/lazy-autosave.ts';
 import type { Restored } from '../playback/loaded-world.ts';
@@ -11,7 +12,7 @@ export interface SessionContext extends PlaybackHost {
   readonly autosave: LazyAutosave;
   readonly replays: ReplayMonitor;
   /** Begins a new cluster; `clients` starts client traffic to its published ports. */
-  loadNew(start: Start, clients: boolean): Promise<unknown>;
+  loadNew(start: Start, clients: OpeningClients): Promise<unknown>;
   /** Replaces the current simulation with a replayed one. */
   load(start: Start, travel: TimeTravel, restored: Restored): Playback;
   hasWorld(): boolean;

@@ -17,6 +17,7 @@ import type {
   AnswerOf,
   CallKind,
   CompareWith,
+  OpeningClients,
   PageCall,
   PageCallResult,
   PageMessage,
@@ -187,7 +188,7 @@ export class Session {
   }
 
   /** Loads a scenario and starts time, unless `paused` is set. Resolves to null if no scenario has this name. */
-  load(startOrName: Start | string, paused = false, clients = false): Promise<Snapshot | null> {
+  load(startOrName: Start | string, paused = false, clients: OpeningClients = false): Promise<Snapshot | null> {
     const start = typeof startOrName === 'string' ? this.#platform.startNamed(startOrName) : startOrName;
     this.#failureTest.stop();
     if (start) this.#context.replays.cancelOpening();
@@ -445,7 +446,7 @@ export class Session {
   }
 
   /** The current cluster stays until the new one has formed. If there is none, cancelling loads the default scenario. */
-  async #loadNew(start: Start, clients: boolean): Promise<Playback> {
+  async #loadNew(start: Start, clients: OpeningClients): Promise<Playback> {
     try {
       const world = await this.#former.form(start).catch((error: unknown) => this.#refuse(error));
       if (world) return this.#load(start, world, null, clients);
@@ -458,14 +459,19 @@ export class Session {
   }
 
   /** `from` is a new cluster, or the history of a replayed session, which starts paused. */
-  #load(start: Start, from: World | TimeTravel, restored: Restored | null = null, clients = false): Playback {
+  #load(
+    start: Start,
+    from: World | TimeTravel,
+    restored: Restored | null = null,
+    clients: OpeningClients = false,
+  ): Playback {
     this.#leaveEntry();
     this.#endCompare();
     const loaded = new LoadedWorld(this.#context, start, from, restored);
     this.#playback?.loaded.leave();
     this.#crashed = null;
     if (!this.#leader) this.#pacer.playing = !(from instanceof TimeTravel);
-    if (clients) startAmbientClients(loaded.travel);
+    if (clients) startAmbientClients(loaded.travel, { visitors: clients === 'visitors' });
     const playback = new Playback(this.#context, loaded);
     this.#playback = playback;
     playback.begin(restored !== null);

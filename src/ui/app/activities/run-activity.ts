@@ -9,7 +9,7 @@ import { recordIn } from '../../state/activity/record.ts';
 import { continueInCopy, duringActivity, type Runner } from '../../state/activity/switching.ts';
 import { useDock } from '../../state/dock.ts';
 import { anyCluster, isFirstClusterDeferred } from '../../state/first-cluster.ts';
-import { requestedScenario } from '../../state/requested-scenario.ts';
+import { requestedClients, requestedScenario } from '../../state/requested-scenario.ts';
 import { sessionInUrl, sheetInUrl } from '../../state/requested-session.ts';
 import { loadScenario } from '../../state/worker-client.ts';
 
@@ -57,7 +57,8 @@ export const runRecord: Runner = async ({ activity }, view, signal) => {
 /** Makes the cluster that the address names, for an entry of the browser's history that has no autosave. */
 async function openAddress(): Promise<void> {
   const link = sessionInUrl(location.hash);
-  if (link === null) await loadScenario(requestedScenario(location.search).start, { clients: true });
+  if (link === null)
+    await loadScenario(requestedScenario(location.search).start, { clients: requestedClients(location.search) });
   else await openSession({ link });
 }
 

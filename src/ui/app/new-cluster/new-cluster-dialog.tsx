@@ -47,7 +47,7 @@ export default function NewClusterDialog(): JSX.Element {
     setChosenTitle(start.title);
     setFailure('');
     isCancelled.current = false;
-    loadScenario(start, { clients: true }).then(close, (error: Error) => {
+    loadScenario(start, { clients: 'visitors' }).then(close, (error: Error) => {
       if (!isCancelled.current) setFailure(error.message);
     });
   };

@@ -75,7 +75,7 @@ export function entriesOf(snapshot: Snapshot, events: readonly TraceEvent[]): (q
         group: t`Scenario`,
         text: start.title,
         changes: true,
-        run: () => void loadScenario(start, { clients: true }),
+        run: () => void loadScenario(start, { clients: 'visitors' }),
       }),
     ),
   ];

@@ -4,7 +4,7 @@ import type { Activity } from './record.ts';
 
 const OF_ACTIVITY = ['step', 'homework', 'sheet', 'talk', 'scene', 'stop', 'compare'];
 /** These describe the cluster that the page opened with. */
-const OF_CLUSTER = ['start', 'simulate', 'view', 'lens', 'paused', 'play', 'filter'];
+const OF_CLUSTER = ['start', 'visitors', 'simulate', 'view', 'lens', 'paused', 'play', 'filter'];
 
 /** Reads a parameter that counts from 1. */
 function indexIn(search: string, name: string): number | undefined {
