@@ -7,8 +7,8 @@ export type UserAction =
   | { kind: 'command'; host: string; command: string }
   | { kind: 'fault'; fault: Fault }
   | { kind: 'add-node'; role: 'manager' | 'worker' }
-  /** With 0, the clients stop. */
-  | { kind: 'clients'; perSecond: number }
+  /** With 0, the clients stop. `visitors` is there if the action switches them. */
+  | { kind: 'clients'; perSecond: number; visitors?: boolean }
   | { kind: 'request'; method: string; path: string };
 
 export interface Undoable {

@@ -227,8 +227,9 @@ export class SessionInputs {
 
   startLoad({ order, continues }: PageCall<'load-start'>): number {
     const other = this.#mirror();
+    const { perSecond, visitors } = order;
     for (const side of [this, other])
-      if (side) side.#announce({ kind: 'clients', perSecond: order.perSecond }, continues);
+      if (side) side.#announce({ kind: 'clients', perSecond, ...(visitors !== undefined && { visitors }) }, continues);
     const id = this.#loaded.driver.startLoad(order);
     if (id === null)
       throw new CallError(t`a load generator needs a target, 1 to 1000 requests per second and a time limit`);
