@@ -22,7 +22,8 @@ export function actionName(action: Reversible, isBrief = false): string {
     case 'add-node':
       return action.role === 'manager' ? t`add a manager` : t`add a worker`;
     case 'clients': {
-      const { perSecond } = action;
+      const { perSecond, visitors } = action;
+      if (visitors !== undefined) return visitors ? t`send visitors` : t`stop the visitors`;
       return perSecond === 0 ? t`stop the clients` : t`send ${perSecond} req/s`;
     }
     case 'request':

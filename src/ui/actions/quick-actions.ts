@@ -86,3 +86,10 @@ export async function setClientRate(perSecond: number): Promise<void> {
   if (perSecond > 0) await startLoad(ambientOrder(perSecond));
   else if (load?.running) await stopLoad(load.id);
 }
+
+/** Lets the clients use the applications, or only send `GET /`. Stopped clients start again. */
+export async function switchVisitors(visitors: boolean): Promise<void> {
+  const load = ambientLoad(snapshotNow());
+  const order = load ? ambientOrder(load.perSecond, load.timeout / 1000) : ambientOrder(DEFAULT_CLIENT_RATE);
+  await startLoad({ ...order, visitors });
+}

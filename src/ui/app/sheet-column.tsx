@@ -3,16 +3,14 @@ import type { JSX } from 'react';
 import { retrying } from '../../lib/retry.ts';
 import { setPlaying } from '../actions/time-control.ts';
 import { SheetPanel } from '../features/sheet/sheet-panel.tsx';
-import { useBrowser } from '../features/terminal/browser/browser-state.ts';
-import { showTab } from '../state/dock.ts';
+import { openPage } from '../state/asked-page.ts';
 import { changeSettings } from '../state/settings.ts';
 
 function browse(url: string): void {
   // Presentation mode has no Browser.
   changeSettings({ presentationMode: false });
-  showTab('browser');
   setPlaying(true);
-  useBrowser.getState().go(url);
+  openPage(url);
 }
 
 async function draft(source: string): Promise<void> {

@@ -28,6 +28,7 @@ import type {
 import { hasSlot } from '../../../protocol/task-slot.ts';
 import { settingRows } from '../../narration/cluster-settings.ts';
 import { spanText, timeText } from '../../narration/time-text.ts';
+import { heldText } from '../../state/held-data.ts';
 import { openHostPorts, portText } from '../../state/host-ports.ts';
 import { amountText, reservationsOf, reservedByNode, reservedName, shareText } from '../../state/reservations.ts';
 import { locateTask, machineNamed, nodeWithId, refName, taskName, taskWithId } from '../../state/rows.ts';
@@ -247,6 +248,7 @@ function taskRows(snapshot: Snapshot, task: TaskView): DetailRows {
         nanoCpus > 0 && `${amountText('cpu', nanoCpus)} CPU`,
         memoryBytes > 0 && amountText('memory', memoryBytes),
       ),
+      row(t`Holds`, current?.holds && heldText(current.holds)),
       row(t`Health`, current?.health),
       row(t`Exit code`, hasExited && String(task.exitCode)),
       links(t`Next task`, successor ? [taskLink(successor)] : []),
@@ -375,6 +377,7 @@ function containerRows(snapshot: Snapshot, machine: MachineView, container: Cont
       links(t`Node`, [nodeLink(machine.name)]),
       links(t`Task`, task ? [taskLink(task)] : container.taskId ? [] : [{ text: t`None; Swarm does not manage it` }]),
       addressesRow(snapshot, container.id),
+      row(t`Holds`, machine.power && container.holds && heldText(container.holds)),
       row(t`Health`, machine.power && container.health),
       row(t`Exit code`, container.state === 'exited' && String(container.exitCode)),
     ],

@@ -6,8 +6,8 @@
 import type { ILink, Terminal } from '@xterm/xterm';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { palettes } from '../../look/palette.ts';
+import { openPage } from '../../state/asked-page.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { showTab } from '../../state/dock.ts';
 import { hasManual, manualAddress } from '../../state/manual.ts';
 import { keepMarked } from './marks.ts';
 import { type NameInLine, namesInLine } from './names-in-line.ts';
@@ -39,19 +39,13 @@ function linkOf({ from, to, target }: NameInLine, y: number, hovering: (ref: Obj
     text: '',
     decorations: { pointerCursor: true, underline: true },
     activate: () => {
-      if ('url' in target) void openPage(target.url);
+      if ('url' in target) openPage(target.url);
       else if ('manual' in target) window.open(manualAddress(target.manual), '_blank', 'noreferrer');
       else useCluster.getState().select(target.ref);
     },
     hover: () => ref && hovering(ref),
     leave: () => ref && hovering(null),
   };
-}
-
-async function openPage(url: string): Promise<void> {
-  showTab('browser');
-  const { useBrowser } = await import('./browser/browser-state.ts');
-  useBrowser.getState().go(url);
 }
 
 /** Marks every visible mention of the hovered object. */

@@ -6,12 +6,14 @@ import type { JSX } from 'react';
 import type { Place } from '../../../protocol/request-story.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
+import { useIsVisited } from '../canvas/visitors/use-visitors.ts';
 import { looks, PLAIN_PADDING } from './box-sizes.ts';
 import type { Box, Group } from './diagram.ts';
 import { fitText } from './fit-text.ts';
 import type { Density, Rect } from './layout/types.ts';
 import type { Prominence } from './prominence.ts';
 import { rectStyle } from './rect-style.ts';
+import { VisitedClients } from './visited-clients.tsx';
 
 interface Props {
   box: Exclude<Box, { kind: 'workload' }>;
@@ -32,6 +34,8 @@ export function PlainBox({ box, group, rect, density, prominence, caller }: Prop
   const look = looks[density];
   const [name, usual] = textsOf(box, group);
   const lines = caller && box.kind === 'clients' ? callerLines(caller) : usual;
+  const stack = group.stack ?? '';
+  const isVisited = useIsVisited(stack) && box.kind === 'clients' && !caller;
   const width = rect.width - PLAIN_PADDING;
   const frame =
     box.kind === 'clients' ? 'bg-node' : box.kind === 'vacancy' ? 'border-transparent' : 'border-dashed bg-stage';
@@ -59,7 +63,7 @@ export function PlainBox({ box, group, rect, density, prominence, caller }: Prop
       {content}
     </button>
   ) : (
-    <div {...props}>{content}</div>
+    <div {...props}>{isVisited ? <VisitedClients stack={stack} density={density} width={width} /> : content}</div>
   );
 }
 

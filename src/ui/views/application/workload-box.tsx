@@ -150,27 +150,33 @@ function Details(props: { workload: WorkloadInfo; density: Density; width: numbe
   const { workload, density, width } = props;
   const { text: size, nodeLines } = looks[density];
   const font: Font = { size };
-  const { image, running, nodes, note, isShort } = workload;
+  const { image, running, nodes, note, isShort, held } = workload;
   const shortImage = image.slice(image.lastIndexOf('/') + 1);
   const isDown = running === 0 || nodes.length === 0;
   const lines = note
     ? [fitText(note, width, font)]
     : isDown
       ? [firstThatFits([t`No running task`, t`Not running`], width, font)]
-      : nodeLinesOf(nodes, width, font, nodeLines);
+      : nodeLinesOf(nodes, width, font, held ? 1 : nodeLines);
   const isOneLine = nodeLines === 1;
   const room = isOneLine ? width - textWidth(lines[0]!, font) - 12 : width;
   const fitted = firstThatFits([image, shortImage], room, font, 0);
   const isWhole = fitted === image || fitted === shortImage;
   // A long image name takes the line that the nodes leave free. Beside the nodes it is shown whole or not at all.
-  const wrapped = !isWhole && lines.length < nodeLines ? onTwoLines(shortImage, room, font) : null;
+  const wrapped = !isWhole && !held && lines.length < nodeLines ? onTwoLines(shortImage, room, font) : null;
+  const heldFont: Font = { size, style: 'bold' };
+  // On one line, the data goes before the nodes but after a note.
+  const isCrowded = isOneLine && held !== '' && textWidth(held, heldFont) > room;
   const imageLines = wrapped ?? [isWhole || !isOneLine ? fitted : ''];
   return (
     <span
       className={`flex min-w-0 flex-1 leading-snug ${isOneLine ? 'flex-row-reverse items-center justify-between' : 'flex-col justify-center'}`}
     >
-      <span className="whitespace-pre text-t2">{imageLines.join('\n')}</span>
-      {lines.map((line) => (
+      {!(held && isOneLine) && <span className="whitespace-pre text-t2">{imageLines.join('\n')}</span>}
+      {held && !(isCrowded && note) && (
+        <b className={isOneLine ? '' : 'order-last'}>{fitText(held, width, heldFont)}</b>
+      )}
+      {(isCrowded && !note ? [] : lines).map((line) => (
         <span key={line} className={(isDown || note) && isShort ? 'text-danger' : ''}>
           {line}
         </span>
@@ -208,7 +214,10 @@ function Volumes({ mounts, stack, width }: Pick<WorkloadInfo, 'mounts' | 'stack'
 }
 
 /** Everything that the box knows, including what it has no room for. */
-function factsOf({ replicas, note, image, nodes, mounts }: WorkloadInfo, networks: readonly NetworkInfo[]): string[] {
+function factsOf(
+  { replicas, note, image, nodes, mounts, held }: WorkloadInfo,
+  networks: readonly NetworkInfo[],
+): string[] {
   const { achieved = 0, desired = 0, isJob } = replicas ?? {};
   const tasks = isJob ? t`${achieved} of ${desired} tasks completed` : t`${achieved} of ${desired} tasks running`;
   const names = nodes.join(', ');
@@ -222,6 +231,7 @@ function factsOf({ replicas, note, image, nodes, mounts }: WorkloadInfo, network
     ...(nodes.length > 0 ? [where] : []),
     ...(image ? [t`Image ${image}`] : []),
     ...stored,
+    ...(held ? [held] : []),
     ...networks.map(({ name }) => t`Network ${name}`),
   ];
 }

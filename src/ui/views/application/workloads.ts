@@ -3,7 +3,8 @@ import type { ObjectRef } from '../../../protocol/events.ts';
 import type { EndpointView } from '../../../protocol/network-view.ts';
 import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
-import { machineNamed } from '../../state/rows.ts';
+import { heldText } from '../../state/held-data.ts';
+import { machineNamed, taskWithId } from '../../state/rows.ts';
 import { hostsRunning, taskCounts } from '../../state/running-count.ts';
 import { missingTasks, statusIn } from '../../state/service-status.ts';
 
@@ -28,6 +29,8 @@ export interface WorkloadInfo {
   readonly networks: readonly string[];
   /** Its name and its aliases in lower case, as other containers may dial it. */
   readonly dnsNames: readonly string[];
+  /** The data in each of its containers, such as `41 rows`. May be empty. */
+  readonly held: string;
   /** Volumes and bind mounts. */
   readonly mounts: NonNullable<ServiceView['mounts']>;
   readonly ports: EndpointView['ports'];
@@ -57,6 +60,7 @@ export function networksOf({ networks = [], network }: Snapshot): Map<string, Ne
 
 export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, NetworkInfo>): WorkloadInfo[] {
   const known = (ids: readonly string[]): string[] => [...new Set(ids)].filter((id) => networks.has(id));
+  const held = heldByService(snapshot);
   const services = snapshot.services.map((service): WorkloadInfo => {
     const { id, name, image, hueIndex, desired, completed, ports, networks: attached = [], mounts = [] } = service;
     const counts = taskCounts(snapshot, service);
@@ -78,6 +82,7 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
       nodes: hostsRunning(snapshot, service),
       networks: known(attached.map((network) => network.id)),
       dnsNames: [name, ...attached.flatMap(({ aliases }) => aliases)].map((one) => one.toLowerCase()),
+      held: held.get(id)?.join(', ') ?? '',
       mounts: mounts.filter(({ type }) => type === 'volume' || type === 'bind'),
       ports: ports.filter(({ published }) => published > 0),
     };
@@ -102,12 +107,24 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
         nodes: [machine.name],
         networks: known(interfaces.map(({ network }) => network)),
         dnsNames: [name, container.compose?.service ?? name].map((one) => one.toLowerCase()),
+        held: container.holds ? heldText(container.holds) : '',
         mounts: volumes.map((volume) => ({ type: 'volume', source: volume.name, target: '' })),
         ports,
       },
     ];
   });
   return [...services, ...containers];
+}
+
+/** Replicas do not share their data, so their counts are not added up. */
+function heldByService(snapshot: Snapshot): Map<string, string[]> {
+  const held = new Map<string, string[]>();
+  for (const { power, containers } of snapshot.machines)
+    for (const { holds, taskId } of power ? containers : []) {
+      const service = holds && taskWithId(snapshot, taskId)?.serviceId;
+      if (service) held.set(service, [...(held.get(service) ?? []), heldText(holds)]);
+    }
+  return held;
 }
 
 const isStandalone = ({ service }: EndpointView): boolean => service === null;

@@ -6,10 +6,11 @@ import { duration } from '../../../../diagnosis/words/wording.ts';
 import { CLIENT_TIMEOUT_MS } from '../../../../protocol/network-call.ts';
 import type { LoadView } from '../../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import { setClientRate, useCanFault } from '../../../actions/quick-actions.ts';
-import { Menu } from '../../../components/menu.tsx';
+import { setClientRate, switchVisitors, useCanFault } from '../../../actions/quick-actions.ts';
+import { Menu, type MenuSection } from '../../../components/menu.tsx';
 import { stopLoad } from '../../../state/client-requests.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
+import { useVisitorSwitch } from '../visitors/use-visitors.ts';
 
 const RATES = [0, 1, 2, 5, 20, 100];
 
@@ -30,16 +31,30 @@ export function useClientTimeout(): string {
   return useMemo(() => [...new Set(seconds)].map(duration).join(', ') || duration(CLIENT_TIMEOUT_MS / 1000), [seconds]);
 }
 
+export const visitorsHint = (): string => t`They use the application, and notice what breaks.`;
+
 export function ClientRateMenu(): JSX.Element | null {
   const isSimulated = useCanFault();
   const rate = useCluster(({ snapshot }) => runningLoads(snapshot).reduce((sum, load) => sum + load.perSecond, 0));
   const timeout = useClientTimeout();
+  const visitors = useVisitorSwitch();
   if (!isSimulated) return null;
   const items = RATES.map((perSecond) => ({
     label: rateText(perSecond),
     checked: perSecond === rate,
     onAction: () => void chooseRate(perSecond),
   }));
+  const sections: MenuSection[] = [
+    { title: t`Requests to published ports (timeout: ${timeout})`, selection: 'single', items },
+  ];
+  if (visitors) {
+    const checked = visitors === 'on' && rate > 0;
+    const onAction = (): void => void switchVisitors(!checked);
+    sections.push({
+      selection: 'multiple',
+      items: [{ label: t`Visitors`, description: visitorsHint(), checked, onAction }],
+    });
+  }
   const current = rateText(rate);
   return (
     <Menu
@@ -48,7 +63,7 @@ export function ClientRateMenu(): JSX.Element | null {
       size="small"
       aria-label={t`Request rate: ${current}`}
       placement="top end"
-      sections={[{ title: t`Requests to published ports (timeout: ${timeout})`, selection: 'single', items }]}
+      sections={sections}
     >
       {current}
     </Menu>

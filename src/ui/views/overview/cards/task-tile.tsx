@@ -6,6 +6,7 @@ import type { JSX } from 'react';
 import { killContainer, killTask } from '../../../actions/quick-actions.ts';
 import { Tooltip } from '../../../components/tooltip.tsx';
 import type { Point } from '../../../state/geometry.ts';
+import { heldText } from '../../../state/held-data.ts';
 import { splitRef } from '../../../state/rows.ts';
 import { useHueStyle } from '../../canvas/hue-style.ts';
 import type { PlacedTile } from '../layout/card-layout.ts';
@@ -47,6 +48,7 @@ export function TaskTile({ placed, origin, form, canKill }: Props): JSX.Element 
       ? icons[tile.look]
       : undefined;
   const style = { left: box.x - origin.x, top: box.y - origin.y, width: box.w, height: box.h };
+  const held = tile.holds ? [heldText(tile.holds)] : [];
   const description = `${name}, ${tile.states[0]}`;
   return (
     <div
@@ -70,7 +72,9 @@ export function TaskTile({ placed, origin, form, canKill }: Props): JSX.Element 
         </div>
       )}
       {tile.probes && <Probes probes={tile.probes} hasRoom={placed.hasProbeRoom === true} />}
-      <Tooltip content={[description, ...tile.facts, ...(tile.probes ? [probesText(tile.probes)] : [])].join(' · ')}>
+      <Tooltip
+        content={[description, ...held, ...tile.facts, ...(tile.probes ? [probesText(tile.probes)] : [])].join(' · ')}
+      >
         <button
           type="button"
           aria-label={description}

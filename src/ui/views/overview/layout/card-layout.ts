@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { hueMark } from '../../../look/identity.ts';
 import type { Box } from '../../../state/geometry.ts';
+import { heldText } from '../../../state/held-data.ts';
 import type { Measure } from '../../canvas/geometry.ts';
 import { wordsOf, wrapName } from '../../canvas/short-names.ts';
 import { type Holdings, namesRole, VOLUMES_NAMED } from '../model/holdings.ts';
@@ -92,6 +93,8 @@ const ICON_WIDTH = 16;
 const PROBES_WIDTH = 60;
 /** On a tile of two lines, they reach about this far to both sides of its lower edge. */
 export const PROBES_OVERHANG = 8;
+/** Enough for "1000 queued". */
+const HELD_WIDTH = 76;
 const DIGIT_EM = 0.62;
 /** The width of a detail's icon and margins. */
 const DETAIL_FRAME = 24;
@@ -212,6 +215,10 @@ function planGrid(tiles: readonly Tile[], inner: number, density: Density, measu
       width: takesRow ? inner - gutter : tileWidth,
     };
   });
+  // A store whose data shares a line with the kill button takes room that its row leaves free.
+  for (const [index, place] of places.entries())
+    if (task !== 'cell' && hasTallButton(density) && tiles[index]!.holds && places[index + 1]?.row !== place.row)
+      place.width = Math.min(inner - place.x, place.width + HELD_WIDTH);
   return { columns, wirePitch, ...fitNames(tiles, places, density, measure) };
 }
 
@@ -356,10 +363,12 @@ export function placeTiles(plan: CardPlan, x: number, y: number, density: Densit
   });
 }
 
+const hasTallButton = ({ killButton, tileHeight }: Density): boolean => killButton > tileHeight * 0.7;
+
 function stateThatFits(tile: Tile, name: FittedName, width: number, density: Density, measure: Measure): string {
-  const { task, taskName, taskState, killButton, tileHeight } = density;
+  const { task, taskName, taskState, killButton } = density;
   if (task === 'cell') return '';
-  const isButtonBeside = tile.canBeKilled && name.hasButtonRoom && killButton > tileHeight * 0.7;
+  const isButtonBeside = tile.canBeKilled && name.hasButtonRoom && hasTallButton(density);
   const beside = task === 'chip' ? Math.max(...name.lines.map((line) => measure(line, taskName, 700))) + 6 : 0;
   const room = width - beside - (isButtonBeside ? killButton : 3);
   const { version, look, isPlain } = tile;
@@ -372,7 +381,15 @@ function stateThatFits(tile: Tile, name: FittedName, width: number, density: Den
   const isChanging = look === 'starting' || look === 'pending';
   const generation = isChanging && tile.generation ? [tile.generation === 'old' ? t`old` : t`new`] : [];
   const wordings = version ? [...withVersion, ...states, ...generation, version] : [...states, ...generation];
-  return wordings.find((state) => measure(state, taskState, 400) <= room) ?? '';
+  return withHeldData(tile, wordings).find((state) => measure(state, taskState, 400) <= room) ?? '';
+}
+
+/** A store's contents say more than that it runs, but less than its version during an update. */
+function withHeldData({ holds, look, version }: Tile, wordings: string[]): string[] {
+  if (!holds || look !== 'running') return wordings;
+  const held = heldText(holds);
+  const both = wordings.map((state) => `${state}, ${held}`);
+  return version ? [...both, ...wordings] : [...both, held, ...wordings, String(holds.count)];
 }
 
 /** Counts the lines of a text that wraps between words. */

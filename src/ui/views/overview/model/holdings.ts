@@ -4,6 +4,7 @@ import { plural, t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../../../protocol/events.ts';
 import type { MachineView, Snapshot, VolumeContents, VolumeView } from '../../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../../look/identity.ts';
+import { heldText } from '../../../state/held-data.ts';
 import { nodeWithId, serviceWithId } from '../../../state/rows.ts';
 import type { Tile } from './tiles.ts';
 
@@ -86,17 +87,19 @@ function heldVolume(volume: VolumeView, host: string, { findings = [], services,
     name,
     fill: isEmpty || lacksRows ? 'none' : hasData(volume) && !isNew ? 'full' : 'some',
     isShared: shared === true,
-    states: remark ? [`${remark}, ${amount}`, isEmpty || lacksRows ? amount : remark, amount] : [amount],
+    states: remark
+      ? [`${remark}, ${amount}`, isEmpty || lacksRows || (hasRows(volume) && !shared) ? amount : remark, amount]
+      : [amount],
     isParted: isLeft || isNew,
     hueIndex: owner?.hueIndex ?? NO_SERVICE,
   };
 }
 
 function contentsText({ unit, count }: VolumeContents): string {
-  if (unit === 'row') return plural(count, { one: '# row', other: '# rows' });
+  if (unit === 'row') return heldText({ unit, count });
   if (count === 0) return t`initialised`;
   if (unit === 'table') return plural(count, { one: '# table', other: '# tables' });
-  if (unit === 'key') return plural(count, { one: '# key', other: '# keys' });
+  if (unit === 'key') return heldText({ unit, count });
   return plural(count, { one: '# file', other: '# files' });
 }
 

@@ -59,6 +59,8 @@ export interface Tile {
   generation?: 'old' | 'new';
   /** Its latest health checks, while it runs or if they have ended it. */
   probes?: ContainerView['probes'];
+  /** The data of a database or a queue, while it runs. */
+  holds?: ContainerView['holds'];
   details?: Detail[];
 }
 
@@ -117,6 +119,7 @@ export function taskTile(task: TaskView, context: TaskContext): Tile {
     networks: runs ? context.networksOf(container.id) : reportedNetworks(task, context),
     canBeKilled: runs,
     probes: probesOf(container, runs),
+    ...(runs && container.holds && { holds: container.holds }),
   };
 }
 
@@ -244,6 +247,7 @@ export function containerTile(
     networks: runs ? networksOf(id) : [],
     canBeKilled: runs,
     probes: probesOf(container, runs),
+    ...(runs && container.holds && { holds: container.holds }),
   };
 }
 

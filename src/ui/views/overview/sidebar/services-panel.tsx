@@ -16,17 +16,12 @@ import { useHiddenParts } from '../../../state/hidden-parts.ts';
 import { FilterControl } from '../../canvas/controls/filter-control.tsx';
 import { MAX_CARDS } from './service-groups.ts';
 import { ServiceList } from './service-list.tsx';
+import { ADD_MENU_HEIGHT, AROUND_LIST, GROUP_HEADING, NUMBERED_HEIGHT, ROW_HEIGHT } from './sidebar-heights.ts';
 import { STORY_SLOTS_HEIGHT, StorySlots } from './story-slots.tsx';
 import { VipMenu } from './vip-menu.tsx';
 
 const noServices: readonly ServiceView[] = [];
 
-/** The height of a service with numbered slots, and of all else in the sidebar. */
-const NUMBERED_HEIGHT = { card: 102, row: 56 } as const;
-const AROUND_LIST = { low: 100, usual: 130, withoutButtons: 36 } as const;
-const ROW_HEIGHT = 31;
-const ADD_MENU_HEIGHT = 26;
-const GROUP_HEADING = 18;
 const MOST_NUMBERED = 4;
 
 interface Props {

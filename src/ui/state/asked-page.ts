@@ -1,0 +1,11 @@
+/** Opens an address in the Browser tab, whose code may not have loaded yet. */
+import { create } from 'zustand';
+import { showTab } from './dock.ts';
+
+/** The Browser takes the address and clears it. */
+export const useAskedPage = create<{ url: string | null }>()(() => ({ url: null }));
+
+export function openPage(url: string): void {
+  showTab('browser');
+  useAskedPage.setState({ url });
+}

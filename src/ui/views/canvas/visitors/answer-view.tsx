@@ -1,0 +1,64 @@
+/** A small view of the newest answer that a visitor got. A click opens that page in the Browser. */
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import { dropReasonText } from '../../../../diagnosis/words/reasons.ts';
+import { itemCount } from '../../../../diagnosis/words/visits.ts';
+import type { SeenAnswer, VisitedApplication } from '../../../../protocol/visitors.ts';
+import { setPlaying } from '../../../actions/time-control.ts';
+import { openPage } from '../../../state/asked-page.ts';
+import { useSettings } from '../../../state/settings.ts';
+import { ShareBar, versionShares } from './share-bar.tsx';
+
+interface Props {
+  application: VisitedApplication;
+  onOpen?: () => void;
+}
+
+export function AnswerView({ application, onOpen }: Props): JSX.Element {
+  const { answer } = application;
+  const hasBrowser = !useSettings(({ presentationMode }) => presentationMode);
+  const colours = answer?.outcome === 'bad' ? 'border-danger bg-danger-soft text-danger' : 'border-line2 bg-stage';
+  const frame = `relative flex h-11 w-full flex-col justify-center overflow-hidden rounded-control border px-1 text-center text-small ${colours}`;
+  const content = answer && <Content answer={answer} versions={versionShares(application)} />;
+  if (!answer || !hasBrowser) return <div className={frame}>{content}</div>;
+  const hint = t`What a visitor sees. Open it in the Browser.`;
+  const open = (): void => {
+    onOpen?.();
+    setPlaying(true);
+    openPage(answer.url);
+  };
+  return (
+    <button
+      type="button"
+      data-hint={hint}
+      aria-description={hint}
+      className={`${frame} hover:border-t1`}
+      onClick={open}
+    >
+      {content}
+    </button>
+  );
+}
+
+function Content({ answer, versions }: { answer: SeenAnswer; versions: SeenAnswer['bar'] | null }): JSX.Element {
+  const { bar, count, version } = answer;
+  // The result page draws equal halves before the first vote.
+  const parts = versions ?? (bar?.length ? (count?.value === 0 ? [] : bar) : null);
+  const foot = [count && itemCount(count.value, count.items), !versions && version].filter(Boolean).join(' · ');
+  const text = answerText(answer);
+  if (!parts && !foot) return <span className="line-clamp-2 wrap-anywhere">{text}</span>;
+  return (
+    <>
+      {parts ? <ShareBar parts={parts} /> : <span className="truncate">{text}</span>}{' '}
+      <span className="truncate font-bold">{foot || text}</span>
+    </>
+  );
+}
+
+function answerText({ outcome, status, text, lacks }: SeenAnswer): string {
+  if (typeof status === 'string') return dropReasonText(status);
+  if (outcome === 'setup') return t`Installation page`;
+  if (lacks) return t`The page lacks “${lacks}”`;
+  if (!text) return status === 0 ? t`Connected` : `HTTP ${status}`;
+  return status >= 400 && !text.includes(String(status)) ? `${status} ${text}` : text;
+}

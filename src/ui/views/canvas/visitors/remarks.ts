@@ -1,0 +1,82 @@
+/** Says how things are for the visitors now, and chooses the application to say it of. */
+import { plural, t } from '@lingui/core/macro';
+import { itemCount, visitName } from '../../../../diagnosis/words/visits.ts';
+import type { VisitedApplication, VisitState } from '../../../../protocol/visitors.ts';
+
+const SHORTFALLS = ['missing', 'uncounted', 'lost'] as const;
+type Shortfall = (typeof SHORTFALLS)[number];
+type Kind = VisitState | Shortfall;
+
+export interface Remark {
+  kind: Kind;
+  text: string;
+}
+
+/** A loss stays true for good, so it must not hide what goes wrong later. */
+const ACUTE: readonly Kind[] = ['fails', 'missing', 'uncounted', 'unreliable', 'slow'];
+const WORST_FIRST: readonly Kind[] = [...ACUTE, 'lost', 'setup', 'works'];
+
+export const isTrouble = ({ kind }: Remark): boolean => kind === 'lost' || ACUTE.includes(kind);
+
+/** Returns at least one remark, worst first. */
+export function remarksOn({ visits, tallies }: VisitedApplication): Remark[] {
+  const remarks: Remark[] = [
+    ...visits.flatMap(({ name, state }) =>
+      state === 'unknown' ? [] : { kind: state, text: visitText(visitName(name), state) },
+    ),
+    ...tallies.flatMap((tally) =>
+      SHORTFALLS.flatMap((kind) => (tally[kind] ? { kind, text: shortfallText(kind, tally[kind], tally.items) } : [])),
+    ),
+  ];
+  if (remarks.length === 0) return [{ kind: 'unknown', text: t`No answer yet` }];
+  return remarks
+    .filter(({ text }, index) => remarks.findIndex((one) => one.text === text) === index)
+    .sort((a, b) => WORST_FIRST.indexOf(a.kind) - WORST_FIRST.indexOf(b.kind));
+}
+
+/** The remark for a single line. After a loss, it also says that the application works again. */
+export function briefRemarkOn(application: VisitedApplication): Remark {
+  const [worst, next] = remarksOn(application);
+  const tally = application.tallies.find(({ lost }) => lost > 0);
+  if (!tally || worst!.kind !== 'lost' || next?.kind !== 'works') return worst!;
+  const items = itemCount(tally.lost, tally.items);
+  return { kind: 'lost', text: t`Works, ${items} lost` };
+}
+
+/** Returns the application in the worst trouble, or else the first. Among equals in trouble, `shownId` stays. */
+export function applicationToShow(
+  applications: readonly VisitedApplication[],
+  shownId?: string,
+): VisitedApplication | undefined {
+  const ranks = applications.map((application) => {
+    const worst = remarksOn(application)[0]!;
+    if (!isTrouble(worst)) return 0;
+    return (worst.kind === 'lost' || worst.kind === 'slow' ? 2 : 6) + preference(application, shownId);
+  });
+  return applications[ranks.indexOf(Math.max(...ranks))];
+}
+
+const preference = ({ id, isPlain }: VisitedApplication, shownId?: string): number =>
+  (isPlain ? 0 : 2) + Number(id === shownId);
+
+function visitText(visit: string, state: Exclude<VisitState, 'unknown'>): string {
+  switch (state) {
+    case 'works':
+      return t`${visit} works`;
+    case 'slow':
+      return t`${visit} is slow`;
+    case 'unreliable':
+      return t`${visit} fails at times`;
+    case 'fails':
+      return t`${visit} fails`;
+    case 'setup':
+      return t`${visit} is not installed yet`;
+  }
+}
+
+function shortfallText(kind: Shortfall, count: number, noun: string): string {
+  const items = itemCount(count, noun);
+  if (kind === 'lost') return plural(count, { one: `${items} was lost`, other: `${items} were lost` });
+  if (kind === 'missing') return plural(count, { one: `${items} is missing`, other: `${items} are missing` });
+  return plural(count, { one: `${items} is not yet counted`, other: `${items} are not yet counted` });
+}

@@ -1,0 +1,42 @@
+/** A bar that is divided into named shares, such as votes or versions. */
+import type { JSX } from 'react';
+import type { SeenAnswer, VisitedApplication } from '../../../../protocol/visitors.ts';
+
+type Parts = NonNullable<SeenAnswer['bar']>;
+
+const FILLS = ['bg-accent', 'bg-t2', 'bg-inverse'];
+
+/** Null unless several versions answer. */
+export const versionShares = ({ versions }: VisitedApplication): Parts | null =>
+  versions.length > 1 ? versions.map(({ name, share }) => ({ label: name, value: share })) : null;
+
+/** A thin bar has no labels. In another, a small share is as wide as its label needs. */
+export function ShareBar({ parts, isThin = false }: { parts: Parts; isThin?: boolean }): JSX.Element {
+  const total = parts.reduce((sum, { value }) => sum + value, 0);
+  return (
+    <span
+      data-shares
+      className={`flex flex-none gap-px overflow-hidden rounded-sm bg-raise text-caption font-bold text-on-inverse ${isThin ? 'h-1' : 'h-4.5'}`}
+    >
+      {parts.map(({ label, value }, index) => {
+        const percent = Math.round((100 * value) / total);
+        return (
+          value > 0 && (
+            <span
+              // biome-ignore lint/suspicious/noArrayIndexKey: a page may repeat a label.
+              key={index}
+              className={`flex min-w-min basis-0 flex-wrap justify-center gap-x-1 px-0.5 leading-4.5 ${FILLS[index % FILLS.length]}`}
+              style={{ flexGrow: percent }}
+            >
+              {!isThin && (
+                <>
+                  <span className="max-w-16 truncate">{label}</span> <span>{`${percent}%`}</span>
+                </>
+              )}
+            </span>
+          )
+        );
+      })}
+    </span>
+  );
+}

@@ -1,0 +1,35 @@
+/** Reads the visitors from the snapshot. */
+import { useState } from 'react';
+import type { VisitedApplication } from '../../../../protocol/visitors.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { useRemedies } from '../../../state/findings.ts';
+import { applicationToShow } from './remarks.ts';
+
+const NONE: readonly VisitedApplication[] = [];
+
+export const useApplications = (): readonly VisitedApplication[] =>
+  useCluster(({ snapshot }) => snapshot?.visitors?.applications ?? NONE);
+
+/** Both hooks consider only the applications of `stack`, if it is given. */
+export const useIsVisited = (stack?: string): boolean =>
+  useCluster(({ snapshot }) => snapshot?.visitors?.applications.some(isIn(stack)) ?? false);
+
+export function useShownApplication(stack?: string): VisitedApplication | undefined {
+  const [shownId, setShownId] = useState<string>();
+  const shown = applicationToShow(useApplications().filter(isIn(stack)), shownId);
+  if (shown?.id !== shownId) setShownId(shown?.id);
+  return shown;
+}
+
+const isIn =
+  (stack?: string) =>
+  (application: VisitedApplication): boolean =>
+    stack === undefined || application.stack === stack;
+
+/** Null if there is nothing to switch. Graded work keeps the clients that it was written for. */
+export function useVisitorSwitch(): 'on' | 'off' | null {
+  const mode = useCluster(({ snapshot }) => snapshot?.visitors?.mode);
+  const isFixed = useRemedies(({ areHidden, isGraded }) => areHidden || isGraded);
+  if (!mode || isFixed) return null;
+  return mode === 'available' ? 'off' : 'on';
+}

@@ -1,0 +1,54 @@
+/** How many of the clients' requests have succeeded and failed. */
+import { t } from '@lingui/core/macro';
+import type { JSX } from 'react';
+import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { useClientTimeout } from '../../canvas/controls/client-rate-menu.tsx';
+
+/** Adds up the requests of every load generator, because the picture draws them all. */
+export function RequestCounters(): JSX.Element {
+  const total =
+    (field: 'answered' | 'clientErrors' | 'slow' | 'waiting' | 'failed') =>
+    (state: ReturnType<typeof useCluster.getState>) =>
+      state.snapshot?.network?.loads.reduce((sum, load) => sum + (load[field] ?? 0), 0) ?? 0;
+  const answered = useCluster(total('answered'));
+  const failed = useCluster(total('failed'));
+  const slow = useCluster(total('slow'));
+  const waiting = useCluster(total('waiting'));
+  const timeout = useClientTimeout();
+  const hasClientErrors = useCluster(total('clientErrors')) > 0;
+  const hasPorts = useCluster(({ snapshot }) => snapshot?.services.some(({ ports }) => ports.length > 0) ?? false);
+  const isUnlisted = useCluster(({ snapshot }) => snapshot !== null && hasNoRunningManager(snapshot));
+  const hasNoTarget = useCluster(
+    ({ snapshot }) =>
+      snapshot?.network?.loads.some(({ ambient, running, targets }) => ambient && running && targets.length === 0) ??
+      false,
+  );
+  const isSending = useCluster(({ snapshot }) => snapshot?.network?.loads.some(({ running }) => running) ?? false);
+  if (!hasPorts && !isUnlisted && answered + failed === 0)
+    return <p className="text-small text-t2">{t`No service has a port`}</p>;
+  if (hasPorts && hasNoTarget) return <p className="text-small text-t2">{t`Nothing to call`}</p>;
+  // Typed requests are not counted here, so zeros would contradict them.
+  if (answered + failed + waiting === 0 && !isSending)
+    return <p className="text-small text-t2">{t`No steady traffic`}</p>;
+  const hasBoth = waiting > 0 && failed > 0;
+  return (
+    <p
+      className="text-small text-t2 tabular-nums *:whitespace-nowrap"
+      data-hint={t`A request fails if it has no answer after ${timeout}.`}
+    >
+      <span>
+        {hasClientErrors ? t`${answered} replies` : t`${answered} OK`}
+        {/* There is room for three counts. */}
+        {slow > 0 && !hasBoth && <SlowCount count={slow} />},
+      </span>{' '}
+      {waiting > 0 && <span className="font-bold text-t1">{t`${waiting} waiting`}</span>}
+      {hasBoth && ', '}
+      {(failed > 0 || waiting === 0) && (
+        <span className={failed > 0 ? 'font-bold text-danger' : ''}>{t`${failed} failed`}</span>
+      )}
+    </p>
+  );
+}
+
+const SlowCount = ({ count }: { count: number }): JSX.Element => <span className="text-t1"> ({t`${count} slow`})</span>;
