@@ -32,7 +32,7 @@ test('votes pile up without the worker and die with redis, in a box that holds s
   await button(page, 'db.1, Running').click();
   await expect(swarm.inspector).toContainText(/Stored data\s*\d+ rows/);
   await swarm.view('Application').click();
-  await expect(page.locator('[data-visitors]')).toContainText(/\d\d votes (were )?lost/);
+  await expect(page.locator('[data-visitors]')).toContainText(/Works, \d\d votes lost/);
   await expect(swarm.stage.getByText(/^\d+ rows$/)).toBeVisible();
 });
 

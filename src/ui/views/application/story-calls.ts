@@ -75,6 +75,7 @@ export function withAbsent(
       nodes: [],
       networks: [...networks.values()].filter(({ name }) => used.includes(name)).map(({ id }) => id),
       dnsNames: [],
+      held: '',
       mounts: [],
       ports: [],
     });

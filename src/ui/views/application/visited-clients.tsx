@@ -1,7 +1,8 @@
 /** The inside of a group's Clients box while it has visitors. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { RemarkLines, toneOf } from '../canvas/visitors/remark-lines.tsx';
+import { AnswerView } from '../canvas/visitors/answer-view.tsx';
+import { toneOf } from '../canvas/visitors/remark-lines.tsx';
 import { briefRemarkOn, isTrouble } from '../canvas/visitors/remarks.ts';
 import { ShareBar, versionShares } from '../canvas/visitors/share-bar.tsx';
 import { useShownApplication } from '../canvas/visitors/use-visitors.ts';
@@ -27,7 +28,7 @@ export function VisitedClients({ stack, density, width }: Props): JSX.Element | 
   const title = <b style={{ fontSize: name }}>{t`Clients`}</b>;
   const bar = shares && <ShareBar parts={shares} />;
   const words = (
-    <p className={`${nodeLines > 0 ? 'line-clamp-3' : 'line-clamp-2'} leading-[13px] ${toneOf(remark)}`}>
+    <p className={`${nodeLines === 1 ? 'line-clamp-3' : 'line-clamp-2'} leading-[1.1] ${toneOf(remark)}`}>
       {remark.text}
     </p>
   );
@@ -49,8 +50,8 @@ export function VisitedClients({ stack, density, width }: Props): JSX.Element | 
       {nodeLines > 1 && (
         <>
           {title}
-          {bar}
-          <RemarkLines application={application} className={`mt-0.5 gap-0.5 ${bar ? 'h-[3.7em]' : 'h-[4.9em]'}`} />
+          <AnswerView application={application} />
+          <div className="flex h-[2.3em] flex-none items-center justify-center">{words}</div>
         </>
       )}
     </div>
