@@ -137,3 +137,29 @@ test('an unknown scenario is reported beside those that exist @long', async ({ s
   await swarm.scenarioButton.click();
   await expect(dialog.getByRole('alert')).toBeHidden();
 });
+
+test('the address and the dialog turn visitors on, and Reload, Start over and Undo keep them', async ({
+  swarm,
+  page,
+}) => {
+  const expectMode = (mode: string) => expect.poll(async () => (await swarm.snapshot()).visitors?.mode).toBe(mode);
+  await swarm.openRunning('./?start=voting-app');
+  await expectMode('available');
+  await swarm.openRunning('./?start=voting-app&visitors');
+  await expectMode('visiting');
+  await swarm.scenarioButton.click();
+  await page.getByRole('list', { name: 'Scenarios' }).getByRole('button', { name: /^Blog/ }).click();
+  await expect(swarm.scenarioButton).toHaveText(/^Blog/);
+  await expect(page).not.toHaveURL(/visitors/);
+  await expectMode('visiting');
+  await page.reload();
+  await expect(swarm.scenarioButton).toHaveText(/^Blog/);
+  await expectMode('visiting');
+  await swarm.more('Start over');
+  const undo = page.getByRole('button', { name: 'Undo: start over' });
+  await expect(undo).toBeVisible();
+  await expectMode('visiting');
+  await undo.click();
+  await expect(page.getByRole('button', { name: 'Redo: start over' })).toBeVisible();
+  await expectMode('visiting');
+});

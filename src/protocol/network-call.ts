@@ -96,8 +96,8 @@ export const DEFAULT_CLIENT_RATE = 2;
 export const CLIENT_TIMEOUT_MS = 10_000;
 
 /** The order for the background clients. */
-export function ambientOrder(perSecond: number, timeoutMs = CLIENT_TIMEOUT_MS): LoadOrder {
-  return { targets: [], path: '/', perSecond, timeoutMs, ambient: true };
+export function ambientOrder(perSecond: number, timeoutMs = CLIENT_TIMEOUT_MS, visitors?: boolean): LoadOrder {
+  return { targets: [], path: '/', perSecond, timeoutMs, ambient: true, ...(visitors !== undefined && { visitors }) };
 }
 
 /** Where a call comes from: a shell on a machine, a process in one of its containers (by id), or a client outside (a browser). */

@@ -66,6 +66,11 @@ export interface Scripting {
   traffic(perSecond: number, ...targets: string[]): Promise<number>;
   stopTraffic(id: number): Promise<void>;
   /**
+   * `true` makes visitors of the background clients, and starts them if necessary. What they notice is in `snapshot().visitors`.
+   * `false` returns them to `GET /`.
+   */
+  visitors(isOn: boolean): Promise<void>;
+  /**
    * Replaces the cluster with the one that a Compose file or docker's output describes. `notes` names what was left out or
    * changed. If the text cannot be imported, it rejects with the cause and the cluster stays.
    */
@@ -133,6 +138,7 @@ export function createScripting(port: ScriptingPort): Scripting {
     async stopTraffic(id) {
       await call({ call: 'load-stop', id });
     },
+    visitors: async (isOn) => (await retrying(() => import('./visitors.ts'))).switchVisitors(port, isOn),
     importSwarm: async (source) => (await loadStacks()).importSwarm(port, source),
     deploy: async (paths, options) => (await loadStacks()).deploy(port, paths, options),
     waitFor: async (condition, options) =>

@@ -9,7 +9,7 @@ export function startAmbientClients(
   { timeoutMs, visitors }: { timeoutMs?: number; visitors?: boolean },
 ): void {
   if (!world.snapshot().services.some(({ ports }) => ports.length > 0)) return;
-  const order = { ...ambientOrder(DEFAULT_CLIENT_RATE, timeoutMs), ...(visitors && { visitors }) };
+  const order = ambientOrder(DEFAULT_CLIENT_RATE, timeoutMs, visitors || undefined);
   recording.apply(world, { kind: 'load-start', order });
 }
 

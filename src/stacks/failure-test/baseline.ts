@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { TRAITS } from '../../diagnosis/findings/finding-traits.ts';
 import { CallError } from '../../protocol/call-error.ts';
+import { ambientOrder } from '../../protocol/network-call.ts';
 import type { NodeView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
@@ -48,6 +49,7 @@ const SLOW_START = 120 * SECOND;
 export async function prepare(trial: Trial, setting: Setting): Promise<Baseline> {
   const { start, places, criteria } = setting;
   const { world } = trial;
+  dismissVisitors(trial);
   const earlier = world.snapshot();
   const look = observer(trial, { plan: startPlan(), judges: () => true, loads: new Map(), earlier, criteria });
   let settled = null;
@@ -88,6 +90,13 @@ export async function prepare(trial: Trial, setting: Setting): Promise<Baseline>
     suspect: probed.filter((route) => isBroken(route) || (isFaulty && works(route))),
     markers: writtenMarkers(trial, written).filter(({ serviceId }) => !broken.has(serviceId)),
   };
+}
+
+/** Visitors write data and call further services, so they become plain clients, as in a cluster that never had any. */
+function dismissVisitors(trial: Trial): void {
+  const { visitors, network } = trial.world.snapshot();
+  const load = network?.loads.find(({ ambient }) => ambient);
+  if (load && visitors?.mode === 'visiting') trial.startLoad(ambientOrder(load.perSecond, load.timeout / 1000, false));
 }
 
 /** Without a health check, a task counts as running before its program listens. The trial waits only if that helps. */
