@@ -23,7 +23,7 @@ import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
 import type { RecordedInput, SessionInput } from '../../sandbox/simulation/recording.ts';
 import type { WorldCheckpoint } from '../../sandbox/simulation/world.ts';
 import { type Step, solutionOf } from '../format/lesson.ts';
-import { moveOf } from '../format/move.ts';
+import { isVisitorsMove, type Move, moveOf } from '../format/move.ts';
 import type { Challenge } from '../grading/challenge.ts';
 import { TrialPlayer } from '../trials/trials.ts';
 
@@ -89,10 +89,19 @@ export async function openCluster(
   return { start, travel, files: readSavedFiles(session.files) };
 }
 
+/**
+ * The visitors of an earlier step only illustrate it. They are left out, with the wait that lets them arrive, so that
+ * adding them to a lesson changes no result. A challenge gets visitors from the setup or from its own `run`.
+ */
+function withoutVisitors(moves: readonly Move[]): Move[] {
+  return moves.filter((move, index) => !isVisitorsMove(move.kind === 'wait' ? (moves[index - 1] ?? move) : move));
+}
+
 class Preparer extends TrialPlayer {
   async solve(step: Step): Promise<void> {
     this.watch({ ...step, hints: [] });
-    for (const move of [...(step.run ?? []).map(moveOf), ...solutionOf(step)]) await this.attempt(move);
+    for (const move of [(step.run ?? []).map(moveOf), solutionOf(step)].flatMap(withoutVisitors))
+      await this.attempt(move);
     for (let left = TIMEOUT_SECONDS; left > 0 && !(await this.finish()).done; left--) await this.pass(1);
   }
 }

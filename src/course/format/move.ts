@@ -16,15 +16,17 @@ export type Move =
   | { kind: 'command'; host: string; command: string }
   | { kind: 'fault'; fault: Fault; words: string }
   | { kind: 'wait'; seconds: number }
-  /** Sets the requests per second of the background clients. */
-  | { kind: 'clients'; perSecond: number };
+  /** Sets the requests per second of the background clients. `visitors` also makes visitors of them. */
+  | { kind: 'clients'; perSecond: number; visitors?: true };
 
-/** Parses `node1: docker node ls`, `!power-off node1`, `wait 30` or `clients 2`. Throws on anything else. */
+export type ClientsMove = Extract<Move, { kind: 'clients' }>;
+
+/** Parses `node1: docker node ls`, `!power-off node1`, `wait 30`, `clients 2` or `visitors 2`. Throws on anything else. */
 export function moveOf(text: string): Move {
   const seconds = /^wait (\d+(?:\.\d{1,6})?)$/.exec(text)?.[1];
   if (seconds) return { kind: 'wait', seconds: Number(seconds) };
-  const rate = /^clients (\d+)$/.exec(text)?.[1];
-  if (rate) return { kind: 'clients', perSecond: Number(rate) };
+  const [, who, rate] = /^(clients|visitors) (\d+)$/.exec(text) ?? [];
+  if (rate) return { kind: 'clients', perSecond: Number(rate), ...(who === 'visitors' && { visitors: true }) };
   if (text.startsWith('!')) {
     const fault = readFault(text.slice(1));
     return { kind: 'fault', fault, words: faultLabel(fault) };
@@ -34,7 +36,11 @@ export function moveOf(text: string): Move {
   return { kind: 'command', host: command[1]!, command: command[2]! };
 }
 
+export const isVisitorsMove = (move: Move): move is ClientsMove & { visitors: true } =>
+  move.kind === 'clients' && move.visitors === true;
+
 export function moveLabel(move: Move): string {
+  if (isVisitorsMove(move)) return t`Set the visitors' requests per second to ${move.perSecond}`;
   if (move.kind === 'clients') return t`Set the clients' requests per second to ${move.perSecond}`;
   if (move.kind !== 'wait') return move.kind === 'fault' ? faultLabel(move.fault) : move.command;
   const { seconds } = move;

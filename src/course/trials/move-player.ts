@@ -44,7 +44,7 @@ export class MovePlayer<Simulation extends World = World> {
   async play(written: Move): Promise<CommandResult | null> {
     const move = await this.resolve(written);
     if (move.kind === 'wait') await this.pass(move.seconds);
-    else if (move.kind === 'clients') this.setClientRate(move.perSecond);
+    else if (move.kind === 'clients') this.setClientRate(move.perSecond, move.visitors);
     else {
       const result = move.kind === 'fault' ? this.#cause(move) : await this.#type(move);
       // As in the page, no time passes between the moves of a hold.
@@ -84,10 +84,11 @@ export class MovePlayer<Simulation extends World = World> {
     this.stepWatch?.observe(this.world.snapshot(), events);
   }
 
-  protected setClientRate(perSecond: number): void {
+  protected setClientRate(perSecond: number, visitors?: boolean): void {
     const { driver } = this.sandbox.runner;
     const load = this.world.snapshot().network?.loads.find(({ ambient }) => ambient);
-    if (perSecond > 0) driver.apply({ kind: 'load-start', order: ambientOrder(perSecond, this.clientTimeoutMs) });
+    if (perSecond > 0)
+      driver.apply({ kind: 'load-start', order: ambientOrder(perSecond, this.clientTimeoutMs, visitors) });
     else if (load) driver.apply({ kind: 'load-stop', id: load.id });
     driver.touch();
   }

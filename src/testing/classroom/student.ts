@@ -1,7 +1,7 @@
 /** Takes a graded challenge through the calls that the page makes. */
 
 import { resolveFault } from '../../course/format/fault-text.ts';
-import { joinTokens, type Move, withRoles } from '../../course/format/move.ts';
+import { type ClientsMove, joinTokens, type Move, withRoles } from '../../course/format/move.ts';
 import type { Challenge } from '../../course/grading/challenge.ts';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
 import { ambientOrder } from '../../protocol/network-call.ts';
@@ -36,7 +36,7 @@ export class Student {
     for (const written of moves) {
       const move = withRoles(written, this.#start!);
       if (move.kind === 'wait') await this.wait(move.seconds);
-      else if (move.kind === 'clients') await this.#setClients(move.perSecond);
+      else if (move.kind === 'clients') await this.#setClients(move);
       else if (move.kind === 'fault')
         await this.call({ call: 'fault', fault: resolveFault(move.fault, await this.snapshot()) });
       else
@@ -69,9 +69,9 @@ export class Student {
     return replay;
   }
 
-  async #setClients(perSecond: number): Promise<void> {
+  async #setClients({ perSecond, visitors }: ClientsMove): Promise<void> {
     const load = (await this.snapshot()).network?.loads.find(({ ambient }) => ambient);
-    if (perSecond > 0) await this.call({ call: 'load-start', order: ambientOrder(perSecond) });
+    if (perSecond > 0) await this.call({ call: 'load-start', order: ambientOrder(perSecond, undefined, visitors) });
     else if (load) await this.call({ call: 'load-stop', id: load.id });
   }
 

@@ -1,7 +1,7 @@
 /** Lesson files of both formats keep opening whole. The samples are never written again. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { solutionOf } from '../../course/format/lesson.ts';
+import { movesOf, solutionOf } from '../../course/format/lesson.ts';
 import { readLessonFile } from '../../course/format/lesson-formats.ts';
 import { solve } from '../lessons/solve.ts';
 import { connect } from './page-calls.ts';
@@ -65,6 +65,14 @@ test('a scored test has its pass mark, its share of the questions, its values, i
 
 test('a step keeps the drawings that it asks for', () => {
   expect(sample('saved-v2/drawings.lesson.md').steps[0].draw).toEqual({ backends: 'web node2', requests: '' });
+});
+
+test('a step still starts and stops its visitors', () => {
+  expect(movesOf(sample('saved-v2/visitors.lesson.md').steps[0])).toEqual([
+    { kind: 'clients', perSecond: 0, visitors: true },
+    { kind: 'clients', perSecond: 5, visitors: true },
+    { kind: 'wait', seconds: 10 },
+  ]);
 });
 
 test('a step still follows its request', () => {

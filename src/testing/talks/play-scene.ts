@@ -34,7 +34,7 @@ export async function playScene(scene: Scene): Promise<PlayedStep[]> {
   let command: CommandResult | undefined;
   const play = async (move: Move): Promise<void> => {
     if (move.kind === 'fault') expect(driver.fault(resolveFault(move.fault, world.snapshot()))).toEqual({ ok: true });
-    else if (move.kind === 'clients') world.startLoad(ambientOrder(move.perSecond));
+    else if (move.kind === 'clients') world.startLoad(ambientOrder(move.perSecond, undefined, move.visitors));
     else if (move.kind === 'command') {
       const index = steps.length;
       command = undefined;

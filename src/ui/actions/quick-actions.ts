@@ -81,8 +81,8 @@ function ambientLoad(snapshot: Snapshot | null): LoadView | undefined {
 }
 
 /** Sets the clients' requests per second; 0 stops them. A new rate resets their counters. */
-export async function setClientRate(perSecond: number): Promise<void> {
+export async function setClientRate(perSecond: number, visitors?: boolean): Promise<void> {
   const load = ambientLoad(snapshotNow());
-  if (perSecond > 0) await startLoad(ambientOrder(perSecond));
+  if (perSecond > 0) await startLoad(ambientOrder(perSecond, undefined, visitors));
   else if (load?.running) await stopLoad(load.id);
 }

@@ -23,7 +23,7 @@ export function writeMove(move: Move): string {
     case 'wait':
       return `wait ${move.seconds}`;
     case 'clients':
-      return `clients ${move.perSecond}`;
+      return `${move.visitors ? 'visitors' : 'clients'} ${move.perSecond}`;
   }
 }
 

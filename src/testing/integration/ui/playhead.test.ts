@@ -31,7 +31,8 @@ async function perform(start, steps, wait) {
     const before = viewer.snapshot;
     for (const move of moves.map((one) => withRoles(one, before))) {
       if (move.kind === 'wait') await wait(viewer, viewer.snapshot.now + Math.round(move.seconds * 1e6));
-      else if (move.kind === 'clients') await viewer.call({ call: 'load-start', order: ambientOrder(move.perSecond) });
+      else if (move.kind === 'clients')
+        await viewer.call({ call: 'load-start', order: ambientOrder(move.perSecond, undefined, move.visitors) });
       else if (move.kind === 'fault') await viewer.fault(resolveFault(move.fault, viewer.snapshot));
       else if (move.isSetup) await viewer.run(move.command, move.host);
       else viewer.type(move.command, move.host);

@@ -96,7 +96,7 @@ export async function playStep(scene: Scene, index: number, take: Take): Promise
 
 async function perform(move: Move, take: Take): Promise<void> {
   if (move.kind === 'wait') return waitFor(move.seconds, take);
-  if (move.kind === 'clients') return setClientRate(move.perSecond);
+  if (move.kind === 'clients') return setClientRate(move.perSecond, move.visitors);
   if (move.kind === 'fault') {
     const snapshot = await latestSnapshot();
     const fault = resolveFault(move.fault, snapshot);

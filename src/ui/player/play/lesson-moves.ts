@@ -40,7 +40,7 @@ export async function performQuietly(move: Move): Promise<string> {
   }
   if (move.kind === 'fault') await causeFault(resolveFault(move.fault, await latestSnapshot()));
   else if (move.kind === 'wait') await advance(move.seconds);
-  else await setClientRate(move.perSecond);
+  else await setClientRate(move.perSecond, move.visitors);
   return '';
 }
 
@@ -87,7 +87,7 @@ const DETACHED = /^docker (service|stack) [^;|&]* (-d|--detach)( [^;|&]*)?$/;
 export async function perform(move: Move): Promise<Outcome> {
   if (move.kind === 'command') return runInTerminal(move.host, await withTokens(move.command));
   if (move.kind !== 'fault') {
-    await (move.kind === 'wait' ? skipTime(move.seconds) : setClientRate(move.perSecond));
+    await (move.kind === 'wait' ? skipTime(move.seconds) : setClientRate(move.perSecond, move.visitors));
     return 'done';
   }
   const host = 'machine' in move.fault ? move.fault.machine : null;
