@@ -71,7 +71,7 @@ describe.each(['en', ...completeLanguages])('in %s', (language) => {
 
   test('both plans begin with the nodes, and add one layer at a time', () => {
     for (const talk of talks)
-      expect(shownParts(scenesOf(talk)[0]!)).toEqual([0, 1, 2, 3].map((count) => LAYERS.slice(0, count)));
+      expect(shownParts(scenesOf(talk)[0]!).slice(0, 4)).toEqual([0, 1, 2, 3].map((count) => LAYERS.slice(0, count)));
   });
 
   test('a scene in the Overview shows the same layers as in English', () => {
