@@ -17,7 +17,7 @@ interface Props {
 }
 
 /** A text of up to this many times the box's width wraps onto two lines. */
-const TWO_LINES = 1.6;
+const TWO_LINES = 1.7;
 
 export function VisitedClients({ stack, density, width }: Props): JSX.Element | null {
   const application = useShownApplication(stack);
@@ -28,7 +28,7 @@ export function VisitedClients({ stack, density, width }: Props): JSX.Element | 
   const title = <b style={{ fontSize: name }}>{t`Clients`}</b>;
   const bar = shares && <ShareBar parts={shares} />;
   const words = (
-    <p className={`${nodeLines === 1 ? 'line-clamp-3' : 'line-clamp-2'} leading-[1.1] ${toneOf(remark)}`}>
+    <p className={`${nodeLines > 0 ? 'line-clamp-3' : 'line-clamp-2'} leading-[1.1] ${toneOf(remark)}`}>
       {remark.text}
     </p>
   );
@@ -49,9 +49,9 @@ export function VisitedClients({ stack, density, width }: Props): JSX.Element | 
       )}
       {nodeLines > 1 && (
         <>
-          {title}
+          {isShort && title}
           <AnswerView application={application} />
-          <div className="flex h-[2.3em] flex-none items-center justify-center">{words}</div>
+          <div className="flex min-h-[2.3em] flex-none items-center justify-center">{words}</div>
         </>
       )}
     </div>
