@@ -31,6 +31,7 @@ describe('the manual', () => {
     ...new URL(link!).searchParams,
   ]);
   const exists: Record<string, (value: string) => boolean> = {
+    visitors: (value) => value === '',
     lesson: (id) => lessons.includes(id) || incidentWithId(id) !== undefined,
     scene: (id) => SCENE_IDS.some((scene) => scene === id),
     talk: (id) => TALK_IDS.some((talk) => talk === id),
