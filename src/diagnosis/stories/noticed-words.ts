@@ -28,7 +28,7 @@ export function noticedText(noticed: Noticed): string {
     }
     case 'failed': {
       const [count, time] = [noticed.count, duration(noticed.seconds)];
-      if (!noticed.visit) return t`${count} visits failed within ${time}.`;
+      if (!noticed.visit) return t`${count} visits failed within ${time}, but now they work.`;
       const visit = subjectOf(noticed.visit);
       return plural(count, { one: `${visit} failed once.`, other: `${visit} failed # times within ${time}.` });
     }

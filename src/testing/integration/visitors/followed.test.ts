@@ -28,12 +28,17 @@ const insertsIn = ({ exchanges }) => exchanges.flatMap(({ request }) => request.
 describe.each([2, 20])('at %i requests a second', (perSecond) => {
   it('a vote reaches the result, and no other vote is told', async () => {
     const viewer = await visited('voting-app', perSecond);
-    // The first is sent at the same instant as a visitor's.
-    for (const [pause, handover] of [
-      [0, 'The item has waited'],
-      [0.02, 'It was waiting'],
+    // The first has to wait for the paused worker, behind the votes of visitors.
+    const { snapshot } = await viewer.call({ call: 'snapshot' });
+    const { machine, containerId } = snapshot.tasks.findLast(
+      (task) => task.serviceName === 'worker' && task.state === 'running',
+    );
+    const docker = `ssh ${machine} docker`;
+    for (const [command, handover] of [
+      [`${docker} pause ${containerId}; sleep 5; ${VOTE}; ${docker} unpause ${containerId}`, 'The item has waited'],
+      [`sleep 1; ${VOTE.replace('mine', 'mine2')}`, 'It was waiting'],
     ]) {
-      const story = await follow(viewer, `sleep ${pause}; ${VOTE.replace('mine', `mine${pause}`)}`);
+      const story = await follow(viewer, command);
       expect(insertsIn(story)).toEqual([expect.stringContaining('mine')]);
       expect(await told(viewer)).toMatch(
         new RegExp(`queue in redis.1.*worker.1 takes.*${handover}.*writes to db.1.*result.1 reads`, 's'),
