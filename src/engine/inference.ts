@@ -121,7 +121,7 @@ export class Inference implements WiringSource {
     const plan = planVisits(
       store.all('service'),
       ({ spec: { task, annotations } }) =>
-        library.visitsOf(this.imageNamed(task.container.image), { ...annotations.labels, ...task.container.labels }),
+        library.visitsOf(this.imageNamed(task.container.image), { ...task.container.labels, ...annotations.labels }),
       before,
     );
     fabric.visitors.replan(keep(before, plan));

@@ -4,7 +4,12 @@ export function escapeHtml(text: string): string {
   return text.replace(/[&<>"]/g, (c) => ({ '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' })[c]!);
 }
 
-/** Undoes `escapeHtml`. */
+const NAMED: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'", nbsp: ' ' };
+
+/** Undoes `escapeHtml`, and numeric references. Other names, such as `&eacute;`, stay as they are. */
 export function unescapeHtml(html: string): string {
-  return html.replace(/&(amp|lt|gt|quot);/g, (_, name: string) => ({ amp: '&', lt: '<', gt: '>' })[name] ?? '"');
+  return html.replace(
+    /&(amp|lt|gt|quot|apos|nbsp|#\d{1,6}|#x[\da-fA-F]{1,5});/g,
+    (_, name: string) => NAMED[name] ?? String.fromCodePoint(Number(name.replace('#', '0'))),
+  );
 }

@@ -20,7 +20,7 @@ it.each([
   ['{ visits: GET / }', /visits must be a list/],
   ['{ visits: [GET /] }', /visits.0 must be a mapping/],
   ['{ visits: [{ name: Ordering }] }', /visits.0 needs a request/],
-  ['{ visits: [{ request: /orders }] }', /request must be a method and a path/],
+  ['{ visits: [{ request: /orders }] }', /request must be a method in capitals and a path/],
   ['{ visits: [{ request: GET /, counts: orders }] }', /counts needs "count"/],
   ['{ visits: [{ request: GET /, expect: 200 }] }', /expect must be a text.*in quotes/],
   ['{ visits: [{ request: GET /, show: "{} {}" }] }', /show must be.*between any two/],

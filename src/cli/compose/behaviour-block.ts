@@ -1,11 +1,11 @@
 /**
- * A service's `x-swarmscope` block, which defines its image's behaviour. It reaches the daemon as container labels.
+ * A service's `x-swarmscope` block, which defines its image's behaviour. It reaches the daemon as labels.
  * Simplified: Docker ignores the block.
  */
 
 import { LABEL_PREFIX, settingNamed, validateSetting } from '../../docker/behaviour/labels.ts';
 import { SETTINGS, type Setting } from '../../docker/behaviour/settings.ts';
-import { mistakeIn, VISIT_FIELDS } from '../../docker/behaviour/visits.ts';
+import { mistakeIn, VISIT_FIELDS, type Visit } from '../../docker/behaviour/visits.ts';
 import { PROBLEM_IDS } from '../../protocol/stack-problems.ts';
 import { closed, listOf, type } from './schema-builders.ts';
 import { SourcePositions } from './source-positions.ts';
@@ -31,15 +31,22 @@ export const blockRule: Rule = closed(
   Object.fromEntries(Object.entries(SETTINGS).map(([name, { kind }]) => [name, RULES[kind]])),
 );
 
-/** Returns the labels for the validated block among a service's `x-` fields. */
+/** Returns the container labels for the validated block among a service's `x-` fields. */
 export function blockLabels(extras: Mapping): Record<string, string> {
   const block = extras.get(BLOCK);
-  return Object.fromEntries(
-    [...(isMapping(block) ? block : [])].map(([key, value]) => [
-      LABEL_PREFIX + key,
-      key === 'visits' ? JSON.stringify(jsonOf(value)) : textOf(value),
-    ]),
-  );
+  const settings = [...(isMapping(block) ? block : [])].filter(([key]) => key !== 'visits');
+  return Object.fromEntries(settings.map(([key, value]) => [LABEL_PREFIX + key, textOf(value)]));
+}
+
+/** Visits are a label of the service, so that changing them restarts no task. */
+export function visitLabels(extras: Mapping): Record<string, string> {
+  const visits = visitsIn(extras.get(BLOCK));
+  return visits ? { [`${LABEL_PREFIX}visits`]: JSON.stringify(visits) } : {};
+}
+
+/** The block must be valid. */
+function visitsIn(block: Value | undefined): Visit[] | null {
+  return jsonOf((isMapping(block) && block.get('visits')) || null) as Visit[] | null;
 }
 
 /**
@@ -70,6 +77,11 @@ export function validateBlocks(file: Mapping, warn: (message: string) => void, t
       if (problem !== null) return `${path}.${key} ${problem}`;
     }
   }
+  const counted = services.flatMap(({ block }) => visitsIn(block) ?? []).flatMap(({ counts }) => counts ?? []);
+  for (const { name, block } of counted.length > 0 ? services : [])
+    for (const [index, { adds }] of (visitsIn(block) ?? []).entries())
+      if (adds && !counted.includes(adds))
+        warn(`services.${name}.${BLOCK}.visits.${index} adds ${adds}, but the visits count only ${counted.join(', ')}`);
   return null;
 }
 

@@ -25,7 +25,7 @@ import { parseDecimalInt } from '../opts/go-number.ts';
 import { parseNanoCpus } from '../opts/nano-cpus.ts';
 import { unlessEmpty, withoutEmpty } from '../spec/omit-empty.ts';
 import { privilegesWith, sentContainerSpec, sentHealthConfig, sentUpdateConfig } from '../spec/spec-parts.ts';
-import { blockLabels } from './behaviour-block.ts';
+import { blockLabels, visitLabels } from './behaviour-block.ts';
 import { convertMounts } from './convert-mounts.ts';
 import { defaultNetwork } from './convert-networks.ts';
 import { imageLabel, recordOf, scoped, stackLabels } from './namespace.ts';
@@ -82,7 +82,7 @@ export function convertService(
   return parsed(
     withoutEmpty({
       Name: scoped(stack, name),
-      Labels: stackLabels(stack, deploy.labels, { [imageLabel]: service.image }),
+      Labels: stackLabels(stack, deploy.labels, { [imageLabel]: service.image, ...visitLabels(service.extras) }),
       TaskTemplate: task,
       Mode: mode.value,
       UpdateConfig: convertUpdateConfig(deploy.update_config),

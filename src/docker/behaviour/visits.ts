@@ -72,7 +72,7 @@ const items = matching('a plural noun such as orders', /^\p{L}[\p{L} -]{0,23}$/u
 const wanted = pattern('a text to look for, such as "Thank you", with * between any two {}', 0, 4);
 
 export const VISIT_FIELDS: { readonly [Key in keyof Visit]-?: Field } = {
-  request: matching('a method and a path, such as "GET /orders"', /^(GET|POST|PUT|PATCH|DELETE) \/\S*$/),
+  request: matching('a method in capitals and a path, such as "GET /orders"', /^(GET|POST|PUT|PATCH|DELETE) \/\S*$/),
   name: matching('a name of up to 30 characters, such as Ordering', /^\S.{0,29}$/),
   body: text('a text such as "item=book"', () => true),
   host: matching('a host name such as shop.example.com', /^\w[\w.-]*$/),
@@ -84,7 +84,7 @@ export const VISIT_FIELDS: { readonly [Key in keyof Visit]-?: Field } = {
   adds: items,
   counts: items,
   count: pattern('a text with one {} for the number, such as "{} orders"', 1, 1),
-  lag: text('a duration of up to 10s', (value) => {
+  lag: text('a duration of up to 10s, with its unit', (value) => {
     const nanos = parseDuration(value);
     return nanos.ok && nanos.value >= 0 && nanos.value <= LONGEST_LAG_NS;
   }),
@@ -127,6 +127,6 @@ function problemWith(key: string, value: unknown): string | null {
   if (!field) return `is not a key of a visit; the keys are ${Object.keys(VISIT_FIELDS).join(', ')}`;
   if (typeof value === 'string' && value.length > LONGEST_TEXT) return `is longer than ${LONGEST_TEXT} characters`;
   if (field.accepts(value)) return null;
-  const needsQuotes = field.type === 'string' && typeof value !== 'string' && value !== null;
+  const needsQuotes = field.type === 'string' && key !== 'lag' && typeof value !== 'string' && value !== null;
   return `must be ${field.expected}${needsQuotes ? ' (put a text in quotes)' : ''}`;
 }

@@ -1,23 +1,19 @@
-/** Assigns visits to the published ports, and groups the services into applications. */
+/** Assigns visits to the published ports. */
+
 import type { Visit } from '../../docker/behaviour/visits.ts';
 import type { Service } from '../store/objects.ts';
+import { type FrontEnd, groupFrontEnds } from './applications.ts';
 
 export interface PlannedVisit {
   /** Stays the same while the service keeps this visit. */
   readonly key: string;
   readonly name: string;
-  readonly service: { readonly id: string; readonly name: string; readonly stack: string };
+  readonly service: FrontEnd['service'];
   readonly application: string;
   /** A published port. */
   readonly port: number;
   /** Null for the `GET /` of a port without visits. */
   readonly visit: Visit | null;
-}
-
-interface FrontEnd {
-  readonly service: PlannedVisit['service'];
-  readonly ports: readonly { readonly publishedPort: number; readonly targetPort: number }[];
-  readonly visits: readonly Visit[];
 }
 
 /** A service for which `visitsOf` returns null keeps its visits, because an update to a missing image leaves old tasks running. */
@@ -26,7 +22,8 @@ export function planVisits(
   visitsOf: (service: Service) => readonly Visit[] | null,
   before: readonly PlannedVisit[],
 ): PlannedVisit[] {
-  const fronts = [...services].flatMap((service): FrontEnd[] => {
+  const all = [...services];
+  const fronts = all.flatMap((service): FrontEnd[] => {
     const { id, spec, endpoint } = service;
     const ports = endpoint?.ports.filter(({ protocol, publishedPort }) => protocol === 'tcp' && publishedPort) ?? [];
     if (ports.length === 0) return [];
@@ -35,8 +32,13 @@ export function planVisits(
       { service: { id, name: spec.annotations.name, stack: spec.annotations.labels[STACK] ?? '' }, ports, visits },
     ];
   });
+  const applicationOf = groupFrontEnds(
+    fronts,
+    all,
+    new Map(before.flatMap((old) => (old.visit ? [[old.service.id, old.application]] : []))),
+  );
   return fronts
-    .flatMap((front) => planFor(front, applicationOf(front, fronts)))
+    .flatMap((front) => planFor(front, applicationOf(front)))
     .sort((a, b) => Number(!a.visit) - Number(!b.visit) || a.port - b.port);
 }
 
@@ -57,21 +59,4 @@ function planFor({ service, ports, visits }: FrontEnd, application: string): Pla
     return own.some((one) => one.port === port) ? [] : [{ key, name, service, application: key, port, visit: null }];
   });
   return [...own, ...plain];
-}
-
-/** Returns the items that a service only adds, or only counts. */
-function sharedItems({ visits }: FrontEnd): string | undefined {
-  const added = visits.flatMap(({ adds }) => adds ?? []);
-  const counted = visits.flatMap(({ counts }) => counts ?? []);
-  return [...added, ...counted].find((items) => added.includes(items) !== counted.includes(items));
-}
-
-/** Services of one stack that share items are one application, unless several count them and so the pairs are unknown. */
-function applicationOf(front: FrontEnd, all: readonly FrontEnd[]): string {
-  const { id, stack } = front.service;
-  const items = sharedItems(front);
-  if (items === undefined) return id;
-  const sharing = all.filter((other) => other.service.stack === stack && sharedItems(other) === items);
-  const counting = sharing.filter(({ visits }) => visits.some(({ counts }) => counts === items));
-  return counting.length > 1 ? id : `${stack}/${items}`;
 }

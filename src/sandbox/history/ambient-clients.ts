@@ -3,12 +3,12 @@ import { ambientOrder, DEFAULT_CLIENT_RATE } from '../../protocol/network-call.t
 import type { SessionInput } from '../simulation/recording.ts';
 import type { TimeTravel } from './time-travel.ts';
 
-/** Starts the traffic as a recorded input, if any service publishes a port. */
+/** Starts the traffic as a recorded input, if any service publishes a port. Visitors wait for one. */
 export function startAmbientClients(
   { branch: { world, recording } }: TimeTravel,
   { timeoutMs, visitors }: { timeoutMs?: number; visitors?: boolean },
 ): void {
-  if (!world.snapshot().services.some(({ ports }) => ports.length > 0)) return;
+  if (!visitors && !world.snapshot().services.some(({ ports }) => ports.length > 0)) return;
   const order = ambientOrder(DEFAULT_CLIENT_RATE, timeoutMs, visitors || undefined);
   recording.apply(world, { kind: 'load-start', order });
 }

@@ -8,6 +8,8 @@ const ABOUT =
 const PATH = /^[.~]{0,2}\/([a-z\d_./-]*|[\w./-]*\.\w{2,4})$/;
 /** A variable or a template that a program fills in. */
 const REFERENCE = /^\$([({]|[A-Z_]+$|[a-z_]+$)|^\{\{/;
+/** A random choice in a visit. */
+const CHOICE = /^\{([^{}|]*\|[^{}]*)\}/;
 const ADDRESS = /^[a-z][\w+:]{0,30}:\/\//i;
 /** A quantity, a version, a host name, an address with a port, or a word that is plainly no password. */
 const SETTING =
@@ -22,7 +24,7 @@ const CONFIGURATION =
 const VALUE = String.raw`(?:"([^"\n]+)"|'([^'\n]+)'|([^\s"'=>-][^\s"',;&]*))`;
 /** It consumes only the name, because the value may hold further assignments. */
 const ASSIGNED = new RegExp(
-  String.raw`(?<![\w.-])([\w.-]{1,80})["']?[ \t]*(?:=|:(?!\d{2,5}\b))[ \t]*(?=${VALUE})`,
+  String.raw`(?<![\w.-])([\w.-]{1,80})["']?\]?[ \t]*(?:=|:(?!\d{2,5}\b))[ \t]*(?=${VALUE})`,
   'g',
 );
 const OPTION = new RegExp(String.raw`(?<![\w-])(--?[\w.-]{2,80}) +(?=${VALUE})`, 'g');
@@ -111,9 +113,10 @@ export function credentialsIn(text: string): Credential[] {
       })),
   );
   const byForm = FORMS.flatMap((form) => groups(text, form));
+  const choices = named.flatMap(({ value }) => CHOICE.exec(value)?.[1]?.split('|').filter(Boolean) ?? []);
   return [
     ...named.filter(({ value }) => !PATH.test(value) && !ADDRESS.test(value) && !/^[[{|/]|^-----/.test(value)),
-    ...[...byForm, ...hashParts(text), ...pemLines(text)].map((value) => ({ value, before: '' })),
+    ...[...byForm, ...choices, ...hashParts(text), ...pemLines(text)].map((value) => ({ value, before: '' })),
   ].filter(({ value }) => !REFERENCE.test(value));
 }
 

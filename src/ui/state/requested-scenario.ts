@@ -32,3 +32,7 @@ export function requestedScenario(search: string): { start: Start; failure: stri
     return { start: fallback, failure: (error as Error).message };
   }
 }
+
+/** An empty scenario gets none, so that the user's first requests are the only ones. */
+export const clientsFromMenu = ({ example, requests, services }: Start): OpeningClients =>
+  example || requests || services.some(({ publish }) => publish) ? 'visitors' : true;

@@ -181,3 +181,24 @@ it('visits an application that was deployed by hand under other names, and sends
   expect(user.complaints()).toEqual(['votes uncounted']);
   expect(user.applications[1]).toMatchObject({ isPlain: true, answer: { text: 'Welcome to nginx!' } });
 });
+
+it('keeps two voting apps apart by their networks, also when services are removed', async () => {
+  const user = new Visited('3+2');
+  for (const app of ['a', 'b']) {
+    for (const net of ['front', 'back']) await user.ok('node1', `docker network create -d overlay ${app}${net}`);
+    for (const words of [
+      `queue --network name=${app}front,alias=redis redis:7`,
+      `store --network name=${app}back,alias=db -e POSTGRES_HOST_AUTH_METHOD=trust postgres:15`,
+      `poll --network ${app}front -p 80 dockersamples/examplevotingapp_vote`,
+      `score --network ${app}back -p 80 dockersamples/examplevotingapp_result`,
+      `work --network ${app}front --network ${app}back dockersamples/examplevotingapp_worker`,
+    ])
+      await user.ok('node1', `docker service create --name ${app}${words}`);
+  }
+  await user.ok('node1', 'docker service rm bwork');
+  await user.wait(20);
+  expect(user.applications.map(({ tallies }) => tallies[0]?.uncounted > 0)).toEqual([false, true]);
+  await user.ok('node1', 'docker service rm ascore bpoll');
+  await user.wait(20);
+  expect(user.applications.map(({ visits }) => visits.map(({ service }) => service))).toEqual([['apoll'], ['bscore']]);
+});

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { ambientOrder } from '../../../protocol/network-call.ts';
+import { credentialsIn } from '../../../stacks/masking/credentials.ts';
 import { Visited } from '../../fixtures/visited.ts';
 
 const STACK = /```yaml\r?\n(.*?)```/s.exec(readFileSync('docs/visitors.md', 'utf8'))[1];
@@ -55,4 +56,24 @@ it('keeps the visitors through a change of rate, and only offers them once they 
   await user.wait(10);
   expect(user.held('db')).toBe(rows);
   expect(user.world.snapshot().visitors.mode).toBe('available');
+});
+
+it('changes a visit without restarting the tasks', async () => {
+  const { user } = await deployed(STACK);
+  const { id } = user.containerOf('own_shop');
+  user.file('node1', 'stack.yml', STACK.replace('Ordering', 'Buying'));
+  await user.ok('node1', 'docker stack deploy -c stack.yml own');
+  await user.wait(30);
+  expect([user.containerOf('own_shop').id, user.applications[0].visits[0].name]).toEqual([id, 'Buying']);
+});
+
+it('warns of items that are added, while others are counted', async () => {
+  const lines = ['adds: order', 'counts: orders', 'count: v{}'].join('\n          ');
+  const { screen } = await deployed(STACK.replace('expect: Thank you', lines));
+  expect(screen).toMatch(/adds order, but the visits count only orders/);
+});
+
+it("takes the passwords in a visit's body for private", () => {
+  const found = credentialsIn('body: user[password]=Rails33abc&pass={Alpha11abc|Beta22abc}&item={book|pen}');
+  expect(found.map(({ value }) => value).sort()).toEqual(['Alpha11abc', 'Beta22abc', 'Rails33abc']);
 });

@@ -12,6 +12,7 @@ import { isAutosaved } from '../../state/activity/first-record.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog, openDialog, useDialog } from '../../state/dialog.ts';
+import { clientsFromMenu } from '../../state/requested-scenario.ts';
 import { loadScenario, send } from '../../state/worker-client.ts';
 import { FormingDialog } from './forming-dialog.tsx';
 import { ImportForm } from './import-form.tsx';
@@ -47,7 +48,7 @@ export default function NewClusterDialog(): JSX.Element {
     setChosenTitle(start.title);
     setFailure('');
     isCancelled.current = false;
-    loadScenario(start, { clients: 'visitors' }).then(close, (error: Error) => {
+    loadScenario(start, { clients: clientsFromMenu(start) }).then(close, (error: Error) => {
       if (!isCancelled.current) setFailure(error.message);
     });
   };

@@ -28,6 +28,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { compare, compareBranch, useComparison } from '../../state/comparison.ts';
 import { openDialog } from '../../state/dialog.ts';
 import { showTerminal, useDock } from '../../state/dock.ts';
+import { clientsFromMenu } from '../../state/requested-scenario.ts';
 import { splitRef, taskName } from '../../state/rows.ts';
 import { changeSettings, useSettings } from '../../state/settings.ts';
 import { useSidePanel } from '../../state/side-panel.ts';
@@ -75,7 +76,7 @@ export function entriesOf(snapshot: Snapshot, events: readonly TraceEvent[]): (q
         group: t`Scenario`,
         text: start.title,
         changes: true,
-        run: () => void loadScenario(start, { clients: 'visitors' }),
+        run: () => void loadScenario(start, { clients: clientsFromMenu(start) }),
       }),
     ),
   ];

@@ -46,7 +46,7 @@ function Content({ answer, versions }: { answer: SeenAnswer; versions: SeenAnswe
   const parts = versions ?? (bar?.length ? (count?.value === 0 ? [] : bar) : null);
   const foot = [count && itemCount(count.value, count.items), !versions && version].filter(Boolean).join(' · ');
   const text = answerText(answer);
-  if (!parts && !foot) return <span className="line-clamp-2 wrap-anywhere">{text}</span>;
+  if (!parts && (!foot || foot === text)) return <span className="line-clamp-2 wrap-anywhere">{text}</span>;
   return (
     <>
       {parts ? <ShareBar parts={parts} /> : <span className="truncate">{text}</span>}{' '}

@@ -21,6 +21,13 @@ export function useShownApplication(stack?: string): VisitedApplication | undefi
   return shown;
 }
 
+/** Returns the stack or service by which to tell an application from others, or null if its remarks do that. */
+export function useApplicationName({ id, stack, visits }: VisitedApplication): string | null {
+  const { name, service } = visits[0]!;
+  const hasTwin = useApplications().some((other) => other.id !== id && other.visits.some((one) => one.name === name));
+  return hasTwin ? stack || service : null;
+}
+
 const isIn =
   (stack?: string) =>
   (application: VisitedApplication): boolean =>
