@@ -81,6 +81,8 @@ export function readBack(tally: Tally, reading: Reading, now: Micros): void {
 
 export function tallyView(items: string, { acknowledged, last, short, lost, hasFallen }: Tally): TallyView {
   const open = Math.max(0, short - lost);
-  const missing = hasFallen ? open : 0;
-  return { items, acknowledged, counted: last?.count ?? 0, uncounted: open - missing, missing, lost };
+  const counted = last?.count ?? 0;
+  // The count may now come from a database that has the items that seemed lost.
+  if (hasFallen && open > 0) return { items, acknowledged, counted, uncounted: 0, missing: short, lost: 0 };
+  return { items, acknowledged, counted, uncounted: open, missing: 0, lost };
 }

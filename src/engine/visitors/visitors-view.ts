@@ -32,30 +32,42 @@ export function visitorsView(
     if (now - sentAt < SLOW_ANSWER) break;
     waiting.add(planned.key);
   }
+  const since = memory.stay && isPresent(memory.stay.until, now) ? memory.stay.since : null;
   const ids = new Set(isSending ? plan.map(({ application }) => application) : []);
   const applications = [...ids].map((id) => {
     const own = plan.filter(({ application }) => application === id);
-    return applicationView(own, memory, waiting, now);
+    return applicationView(own, memory, waiting, since ?? now + 1, now);
   });
   return keep(before ?? undefined, {
     mode: isSending ? 'visiting' : 'stopped',
-    ...(memory.stay && { since: memory.stay.since }),
+    ...(since !== null && { since }),
     applications: keepRows(before?.applications ?? [], applications, ({ id }) => id),
     troubles: memory.troubles,
   });
 }
 
+/** Answers from before `since`, the end of the latest break, say nothing about the present. */
 function applicationView(
   plan: readonly PlannedVisit[],
   { records, tallies }: VisitorMemory,
   waiting: ReadonlySet<string>,
+  since: Micros,
   now: Micros,
 ): VisitedApplication {
   const { application: id, service, visit: first } = plan[0]!;
   const made = plan.map(({ key, name, service, visit }) => {
-    const record = records.get(key) ?? emptyRecord();
+    const known = records.get(key) ?? emptyRecord();
+    const record =
+      known.answer && known.answer.at < since ? { ...known, answer: null, streak: 0, versions: [] } : known;
     const isShown = Boolean(visit?.show ?? visit?.bar ?? visit?.count ?? visit?.version);
-    return { name, service: service.name, record, isShown, state: stateOf(record, waiting.has(key), now) };
+    return {
+      name,
+      service: service.name,
+      counts: visit?.counts,
+      record,
+      isShown,
+      state: stateOf(record, waiting.has(key), now),
+    };
   });
   const rank = ({ state, isShown }: (typeof made)[number]): number => 2 * Number(state === 'fails') + Number(isShown);
   const [shown] = made
@@ -75,7 +87,8 @@ function applicationView(
     })),
     tallies: [...new Set(plan.flatMap(({ visit }) => visit?.counts ?? []))].flatMap((items) => {
       const tally = tallies.get(tallyKey(id, items));
-      return tally?.last ? tallyView(items, tally) : [];
+      const isRead = made.some(({ counts, record, state }) => counts === items && record.answer && state !== 'fails');
+      return tally?.last ? tallyView(items, isRead ? tally : { ...tally, short: 0 }) : [];
     }),
     answer: shown?.record.answer ?? null,
     versions: [...new Set(versions)]

@@ -202,3 +202,23 @@ it('keeps two voting apps apart by their networks, also when services are remove
   await user.wait(20);
   expect(user.applications.map(({ visits }) => visits.map(({ service }) => service))).toEqual([['apoll'], ['bscore']]);
 });
+
+describe('old knowledge is not stated as the present', () => {
+  it('after a break', async () => {
+    const user = await busy('voting-app');
+    user.world.stopLoad(1);
+    await user.wait(30);
+    user.world.startLoad(ambientOrder(2));
+    expect(user.applications[0]).toMatchObject({ answer: null, visits: [{ state: 'unknown' }, { state: 'unknown' }] });
+    expect(user.world.snapshot().visitors.since).toBeUndefined();
+  });
+
+  it('while the count cannot be read', async () => {
+    const user = await busy('voting-app');
+    for (const change of ['worker=0', 'result=0', 'worker=1']) {
+      await user.ok('node1', `docker service scale ${change}`);
+      await user.wait(15);
+    }
+    expect(user.complaints()).toEqual(['The result page fails']);
+  });
+});

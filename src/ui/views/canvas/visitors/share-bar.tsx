@@ -12,14 +12,16 @@ export const versionShares = ({ versions }: VisitedApplication): Parts | null =>
 
 /** A thin bar has no labels. In another, a small share is as wide as its label needs. */
 export function ShareBar({ parts, isThin = false }: { parts: Parts; isThin?: boolean }): JSX.Element {
-  const total = parts.reduce((sum, { value }) => sum + value, 0);
+  const sumBefore = (index: number): number => parts.slice(0, index).reduce((sum, { value }) => sum + value, 0);
+  // Rounding the borders makes the shares add up to 100.
+  const border = (index: number): number => Math.round((100 * sumBefore(index)) / sumBefore(parts.length));
   return (
     <span
       data-shares
       className={`flex flex-none gap-px overflow-hidden rounded-sm bg-raise text-caption font-bold text-on-inverse ${isThin ? 'h-1' : 'h-4.5'}`}
     >
       {parts.map(({ label, value }, index) => {
-        const percent = Math.round((100 * value) / total);
+        const percent = border(index + 1) - border(index);
         return (
           value > 0 && (
             <span

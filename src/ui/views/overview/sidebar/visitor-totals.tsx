@@ -51,6 +51,7 @@ function Totals({ close }: { close: () => void }): JSX.Element {
             {stack && !isPlain && <b>{t`Stack ${stack}`}</b>}
             <AnswerView application={application} onOpen={close} />
             <RemarkLines application={application} />
+            <b>{t`Since the visitors came`}</b>
             {visits.map((visit) => (
               <VisitTotal key={`${visit.service} ${visit.name}`} {...visit} />
             ))}
