@@ -81,8 +81,15 @@ function ambientLoad(snapshot: Snapshot | null): LoadView | undefined {
 }
 
 /** Sets the clients' requests per second; 0 stops them. A new rate resets their counters. */
-export async function setClientRate(perSecond: number): Promise<void> {
+export async function setClientRate(perSecond: number, visitors?: boolean): Promise<void> {
   const load = ambientLoad(snapshotNow());
-  if (perSecond > 0) await startLoad(ambientOrder(perSecond));
+  if (perSecond > 0) await startLoad(ambientOrder(perSecond, undefined, visitors));
   else if (load?.running) await stopLoad(load.id);
+}
+
+/** Lets the clients use the applications, or only send `GET /`. Stopped clients start again. */
+export async function switchVisitors(visitors: boolean): Promise<void> {
+  const load = ambientLoad(snapshotNow());
+  const order = load ? ambientOrder(load.perSecond, load.timeout / 1000) : ambientOrder(DEFAULT_CLIENT_RATE);
+  await startLoad({ ...order, visitors });
 }

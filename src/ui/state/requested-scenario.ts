@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { defaultScenario, limitExceededBy, scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Start } from '../../protocol/start.ts';
+import type { OpeningClients } from '../../protocol/worker-messages.ts';
 import { parameterIn } from './requested-session.ts';
 
 /** The session storage key of a scenario that was imported from a watched swarm. */
@@ -19,6 +20,9 @@ export function scenarioFromUrl(search: string): Start | null {
   return start;
 }
 
+export const requestedClients = (search: string): OpeningClients =>
+  new URLSearchParams(search).has('visitors') ? 'visitors' : true;
+
 /** Returns the scenario to start with, and an error message if the URL names an unknown one. */
 export function requestedScenario(search: string): { start: Start; failure: string } {
   const fallback = scenarioNamed(defaultScenario) as Start;
@@ -28,3 +32,7 @@ export function requestedScenario(search: string): { start: Start; failure: stri
     return { start: fallback, failure: (error as Error).message };
   }
 }
+
+/** An empty scenario gets none, so that the user's first requests are the only ones. */
+export const clientsFromMenu = ({ example, requests, services }: Start): OpeningClients =>
+  example || requests || services.some(({ publish }) => publish) ? 'visitors' : true;
