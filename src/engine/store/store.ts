@@ -35,6 +35,11 @@ export interface StoreState {
   tables: Tables;
   /** Raft index of the last applied entry, which becomes the version of the next write. */
   version: number;
+  /**
+   * By node: its task ids up to the latest assignment, in the order in which it got them. The table cannot tell that order,
+   * and a copy of the simulation must keep it. A Raft snapshot has none.
+   */
+  assigned?: Map<string, Set<string>>;
 }
 
 export function initialStore(): StoreState {
@@ -140,6 +145,7 @@ export class Store implements StoreReader {
   restore(state: StoreState): void {
     this.state.tables = cloneTables(state.tables);
     this.state.version = state.version;
+    delete this.state.assigned;
     this.indexes = null;
     this.bySlot = new Map();
   }
@@ -168,11 +174,10 @@ export class Store implements StoreReader {
     table.set(object.id, object);
     if (object.kind === 'task') {
       // The service's list keeps its order, so that it is the same as after a restore.
-      if (old && (old as Task).nodeId !== object.nodeId)
-        this.indexed()
-          .byNode.get((old as Task).nodeId)
-          ?.delete(old.id);
+      const isAssigned = old && (old as Task).nodeId !== object.nodeId;
+      if (isAssigned) this.leaveNode(old as Task);
       this.index(object);
+      if (isAssigned && object.nodeId) this.noteAssignment(object);
       const slots = old ? undefined : this.bySlot.get(object.serviceId);
       if (slots) addToSlot(slots, object);
     }
@@ -182,6 +187,8 @@ export class Store implements StoreReader {
   private indexed(): NonNullable<Store['indexes']> {
     if (this.indexes) return this.indexes;
     this.indexes = { byService: new Map(), byNode: new Map() };
+    for (const [node, ids] of this.state.assigned ?? [])
+      for (const id of ids) into(this.indexes.byNode, node, this.state.tables.task.get(id)!);
     for (const task of this.state.tables.task.values()) this.index(task);
     return this.indexes;
   }
@@ -191,8 +198,19 @@ export class Store implements StoreReader {
     if (task.nodeId) into(this.indexed().byNode, task.nodeId, task);
   }
 
+  private noteAssignment({ id, nodeId }: Task): void {
+    const assigned = (this.state.assigned ??= new Map<string, Set<string>>());
+    const onNode = this.indexed().byNode.get(nodeId)!;
+    if (assigned.get(nodeId)?.add(id).size !== onNode.size) assigned.set(nodeId, new Set(onNode.keys()));
+  }
+
+  private leaveNode({ id, nodeId }: Task): void {
+    this.indexed().byNode.get(nodeId)?.delete(id);
+    this.state.assigned?.get(nodeId)?.delete(id);
+  }
+
   private unindex(task: Task): void {
-    this.indexed().byNode.get(task.nodeId)?.delete(task.id);
+    this.leaveNode(task);
     const slots = this.bySlot.get(task.serviceId);
     if (slots) removeFromSlot(slots, task);
     const ofService = this.indexed().byService.get(task.serviceId);
