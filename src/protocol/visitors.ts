@@ -48,7 +48,7 @@ export interface VisitView {
   readonly failed: number;
 }
 
-/** Compares the acknowledged writes with the count that was read back. The shortfalls are never overstated. */
+/** Compares the acknowledged writes with the count that was read back. */
 export interface TallyView {
   /** A plural noun, such as `votes`. */
   readonly items: string;

@@ -25,8 +25,18 @@ export interface Tally {
   short: number;
   hasFallen: boolean;
   lost: number;
-  /** The shortfalls that fit all readings since `from`, and how often the count has risen in that time. */
-  steady: { from: Micros; least: number; most: number; rises: number } | null;
+  steady: SteadyRun | null;
+}
+
+/** The latest readings that one fixed shortfall would explain. */
+interface SteadyRun {
+  readonly from: Micros;
+  /** The bounds of that shortfall. */
+  least: number;
+  most: number;
+  /** The latest rises of the count. */
+  rises: number[];
+  isOverdue: boolean;
 }
 
 export interface Reading {
@@ -38,8 +48,9 @@ export interface Reading {
 
 /** Covers the longest lag and the wait for an answer. */
 const MEMORY = seconds(25);
-/** How long a count must follow the writes. One without a lag has no queue before it. */
-const PROOF = { queued: { rises: 6, time: seconds(6) }, direct: { rises: 2, time: seconds(2) } };
+/** A worker may take this long over an item. Until one is later than that, no shortfall is claimed. */
+const GRACE = seconds(1);
+const RISES_KEPT = 20;
 
 export function emptyTally(): Tally {
   const counts = { acknowledged: 0, underWay: 0, others: 0, peak: 0, short: 0, lost: 0 };
@@ -55,28 +66,41 @@ export function acknowledge(tally: Tally, now: Micros): void {
 export function readBack(tally: Tally, reading: Reading, now: Micros): void {
   const { count, sentAt, lag } = reading;
   const { last, recent, acknowledged, underWay } = tally;
-  if ((last && sentAt < last.sentAt) || sentAt - lag < now - MEMORY) return;
-  const tooNew = recent.length - 1 - recent.findLastIndex((at) => at <= sentAt - lag);
+  if ((last && sentAt < last.sentAt) || sentAt - lag - GRACE < now - MEMORY) return;
+  const newerThan = (age: Micros): number => recent.length - 1 - recent.findLastIndex((at) => at <= sentAt - age);
+  const tooNew = newerThan(lag);
   tally.others = Math.max(tally.others, count - acknowledged - underWay);
   const most = tally.others + acknowledged + underWay - count;
   const least = Math.max(0, most - underWay - tooNew);
-  const hasRisen = last !== null && count > last.count;
+  const rise = count - (last?.count ?? count);
   tally.last = reading;
-  tally.short = least;
   tally.lost = Math.min(tally.lost, most);
 
+  const isOverdue = most - underWay - newerThan(lag && lag + GRACE) > tally.lost;
   const { steady } = tally;
-  if (!steady || least > steady.most || most < steady.least) tally.steady = { from: now, least, most, rises: 0 };
+  if (!steady || least > steady.most || most < steady.least)
+    tally.steady = { from: now, least, most, rises: [], isOverdue };
   else {
-    const proof = lag > 0 ? PROOF.queued : PROOF.direct;
+    if (rise > 0 && steady.rises.push(rise) > RISES_KEPT) steady.rises.shift();
     // This reading's own bound is used only after a further rise, because the worker may just have stopped.
-    if (hasRisen && ++steady.rises >= proof.rises && now - steady.from >= proof.time)
+    if (rise > 0 && steady.isOverdue && followsWrites(steady, lag, now))
       tally.lost = Math.max(tally.lost, steady.least);
+    steady.isOverdue ||= isOverdue;
     steady.least = Math.max(steady.least, least);
     steady.most = Math.min(steady.most, most);
   }
-  tally.hasFallen = least > tally.lost && (tally.hasFallen || lag === 0 || count + tally.lost + tooNew < tally.peak);
+  tally.short = tally.steady!.isOverdue ? least : 0;
+  tally.hasFallen =
+    tally.short > tally.lost && (tally.hasFallen || lag === 0 || count + tally.lost + tooNew < tally.peak);
   tally.peak = Math.max(tally.peak, count + tally.lost);
+}
+
+/** A count without a lag has no queue before it. A worker that only just keeps pace makes the count rise evenly. */
+function followsWrites({ from, rises }: SteadyRun, lag: Micros, now: Micros): boolean {
+  const needed = lag > 0 ? 6 : 2;
+  const smallest = Math.min(...rises);
+  const isUneven = Math.max(...rises) - smallest >= Math.min(4, smallest - 1);
+  return rises.length >= needed && now - from >= seconds(needed) && (lag === 0 || isUneven);
 }
 
 export function tallyView(items: string, { acknowledged, last, short, lost, hasFallen }: Tally): TallyView {

@@ -15,7 +15,7 @@ const PAIRS = 3;
 
 type Figures = Record<'s' | 'MB', number>;
 
-interface Workload {
+export interface Workload {
   readonly start: string;
   readonly cause: { command: string } | { perSecond: number; target: string };
   readonly seconds: number;
@@ -44,27 +44,42 @@ export const busyClusters: Section = {
   name: 'busy-clusters',
   title: `Busy clusters relative to ${RELEASE} (the library, in new processes)`,
   async *run() {
-    const root = projectRoot();
-    const earlier = buildEarlier(root, RELEASE, 'library', bundler);
-    if (earlier === null) return;
-    const today = join(root, 'node_modules', '.cache', 'swarmscope', 'library');
-    execFileSync(process.execPath, bundler(today), { cwd: root });
-    for (const workload of WORKLOADS) yield* compare(today, earlier, workload);
+    yield* compareLibraries({ commit: RELEASE, pairs: PAIRS, aim: targets.releaseRatio }, WORKLOADS);
   },
 };
+
+interface Comparison {
+  readonly commit: string;
+  readonly pairs: number;
+  readonly aim: number;
+}
+
+export function* compareLibraries(comparison: Comparison, workloads: readonly Workload[]): Generator<Measurement> {
+  const root = projectRoot();
+  const earlier = buildEarlier(root, comparison.commit, 'library', bundler);
+  if (earlier === null) return;
+  const today = join(root, 'node_modules', '.cache', 'swarmscope', 'library');
+  execFileSync(process.execPath, bundler(today), { cwd: root });
+  for (const workload of workloads) yield* compare(today, earlier, workload, comparison);
+}
 
 function bundler(folder: string): string[] {
   return ['-e', "import('./src/tooling/bundle-for-node.mjs').then((it) => it.bundleForNode(process.argv[1]))", folder];
 }
 
-function compare(today: string, earlier: string, workload: Workload): Measurement[] {
-  const pairs = Array.from({ length: PAIRS }, () => [today, earlier].map((folder) => inNewProcess(folder, workload)));
+function compare(
+  today: string,
+  earlier: string,
+  workload: Workload,
+  { pairs: length, aim }: Comparison,
+): Measurement[] {
+  const pairs = Array.from({ length }, () => [today, earlier].map((folder) => inNewProcess(folder, workload)));
   return workload.rows.map(({ what, unit }) => ({
     what: `${workload.start}: ${what}`,
     unit: 'times',
     values: pairs.map(([now, before]) => now![unit] / before![unit]),
     better: 'less',
-    aim: targets.releaseRatio,
+    aim,
     beside: `${[0, 1].map((side) => median(pairs.map((pair) => pair[side]![unit])).toFixed(1)).join(' against ')} ${unit}`,
   }));
 }

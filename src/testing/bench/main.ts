@@ -18,6 +18,7 @@ import { links } from './first-screen/links.ts';
 import { grading } from './grading.ts';
 import { heap } from './heap.ts';
 import { largeClusters, mixedClusters } from './large-clusters/large-clusters.ts';
+import { load } from './load.ts';
 import { type Measurement, reaches, report, reportRow, type Section } from './measurement.ts';
 import { opening } from './opening.ts';
 import { placement } from './placement.ts';
@@ -47,6 +48,7 @@ const sections: readonly Section[] = [
   requests,
   reopening,
   visitors,
+  load,
   opening,
   commandsSection,
   failureTest,

@@ -26,6 +26,9 @@ export const targets = {
   /** Reopening an hour with visitors, as a multiple of one without. Ten hours of them, as a multiple of one. */
   visitorsReopeningRatio: 2,
   visitorsTenHoursRatio: 12,
+  /** Virtual seconds per second with CPU costs, and the time without any as a multiple of that before the CPU model. */
+  withCosts: 20,
+  withoutCostsRatio: 1.05,
   /** Opening a large mixed cluster, and a long session with a crash loop, as multiples of the release's time. */
   largeOpeningRatio: 0.7,
   crashLoopOpeningRatio: 0.5,

@@ -57,6 +57,7 @@ export const SLOW_UNITS = [
   'src/testing/integration/engine/determinism.test.ts',
   'src/testing/integration/engine/live-invariants.test.ts',
   'src/testing/integration/engine/prebuilt.test.ts',
+  'src/testing/integration/load/cpu-random.test.ts',
   'src/testing/integration/ui/answers-under-faults.test.ts',
   'src/testing/integration/ui/application-story.test.ts',
   'src/testing/integration/ui/map-follows.test.ts',

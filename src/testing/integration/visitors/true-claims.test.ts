@@ -33,7 +33,8 @@ async function breakSomething(user, rng, favourites) {
 describe.each(APPLICATIONS)('$scenario', ({ scenario, store, queue, query }) => {
   it.each(SEEDS)('seed %i', async (seed) => {
     const rng = new Random(seedStream(seed, scenario));
-    const user = new Visited(scenario, { seed, perSecond: [1, 2, 2, 10][rng.int(4)] });
+    const perSecond = [1, 2, 2, 10][rng.int(4)];
+    const user = new Visited(scenario, { seed, perSecond });
     await user.wait(20);
     // A write that has failed for its visitor may have been stored.
     const doubtful = () => user.applications[0].visits.find(({ name }) => /^(Vot|Post|Invoic)ing/.test(name)).failed;
@@ -71,7 +72,9 @@ describe.each(APPLICATIONS)('$scenario', ({ scenario, store, queue, query }) => 
     const { host, id } = user.containerOf(store);
     const stored = Number((await user.ok(host, `docker exec ${id} ${query}`)).match(/\d+/g).at(-1));
     expect(user.held(store)).toBe(stored);
-    expect(lost).toBeGreaterThanOrEqual(acknowledged - stored);
+    // Behind a queue, a loss of less than a second's votes can pass for the worker's delay.
+    const unseen = queue ? Math.floor(perSecond / 3) : 0;
+    expect(lost).toBeGreaterThanOrEqual(acknowledged - stored - unseen);
     expect(lost).toBeLessThanOrEqual(acknowledged - stored + slack);
   });
 });
