@@ -37,7 +37,7 @@ export type TrialCheck =
 
 type CheckOf<Forms extends readonly GenericSchema[]> = InferOutput<Forms[number]>;
 
-const TRIAL_FIELDS = ['connects', 'isolated', 'request', 'inspect', 'after', 'keepsData', 'failureTest'];
+const TRIAL_FIELDS = ['connects', 'isolated', 'request', 'inspect', 'after', 'keepsData', 'failureTest', 'serves'];
 
 export const isTrial = (check: Check): check is TrialCheck => TRIAL_FIELDS.some((field) => field in check);
 

@@ -3,10 +3,11 @@
  * where they are an error. `lesson-file.ts` turns the issues into messages.
  */
 import * as v from 'valibot';
+import { SETTINGS } from '../../docker/behaviour/settings.ts';
 import type { RaftDecision } from '../../protocol/raft-messages.ts';
 import type { NodeView, ServiceView, TaskStateName } from '../../protocol/snapshot.ts';
 import type { Check } from './check.ts';
-import { isMove } from './move.ts';
+import { isMove, MAX_CLIENT_RATE } from './move.ts';
 
 /** The most characters in a file. The saved session that a lesson starts from takes most of them. */
 export const MAX_LESSON = 2_000_000;
@@ -52,6 +53,10 @@ const MAX_REQUESTS = 30;
 const upTo = (max: number) => v.pipe(v.number(), v.integer(), v.minValue(1), v.maxValue(max));
 const port = upTo(65_535);
 const url = v.pipe(name, v.regex(/^https?:\/\//), v.url());
+const cpuTime = v.pipe(
+  name,
+  v.check((cost) => Boolean(SETTINGS.cpu.parse(cost))),
+);
 const actions = v.pipe(list(v.pipe(v.string(), v.check(isMove)), MAX_OPERANDS), v.readonly());
 
 const form = <Required extends v.ObjectEntries, Optional extends v.ObjectEntries = Record<never, never>>(
@@ -90,6 +95,8 @@ export const stateChecks = [
   form({ tasks: name, count }, { on: name, state: taskState, desired: taskState, err: name, image: name }),
   /** The tasks of a service that run are on so many machines. */
   form({ spread: name, machines: count }),
+  /** So many requests wait at the tasks of a service. */
+  form({ queued: name, count }),
   /** A machine's node in the swarm. */
   form(
     { node: name },
@@ -196,6 +203,18 @@ export const trialChecks = [
   /** A file in this folder of a task is still there after the actions, or else after a crash of that task. */
   form({ keepsData: name, path: v.pipe(name, v.startsWith('/')) }, { after: actions }),
   form({ failureTest: v.picklist(['survives', 'passes']) }),
+  /** Visitors who send so many requests a second are served. */
+  form(
+    { serves: upTo(MAX_CLIENT_RATE) },
+    {
+      /** They are also served after any one such node has failed. */
+      losing: v.literal('worker'),
+      /** The cost that a service must keep, and the share of the requests that it must get. */
+      work: list(form({ service: name, cpu: cpuTime, perSecond: number }), MAX_OPERANDS),
+      /** The most that a node may have. */
+      cores: number,
+    },
+  ),
 ] as const;
 
 const simpleChecks = [...stateChecks, ...historyChecks, ...timeChecks, ...trialChecks];

@@ -10,7 +10,7 @@ import { faultLabel } from './fault-text.ts';
 export const joinTokens = { '{{worker-token}}': 'Worker', '{{manager-token}}': 'Manager' } as const;
 
 const MAX_WAIT_SECONDS = 3600;
-const MAX_CLIENT_RATE = 100;
+export const MAX_CLIENT_RATE = 100;
 
 export type Move =
   | { kind: 'command'; host: string; command: string }

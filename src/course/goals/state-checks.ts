@@ -5,6 +5,7 @@ import { listOf } from '../../diagnosis/words/wording.ts';
 import { withoutDigest } from '../../docker/image-reference.ts';
 import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
+import type { TaskLoad } from '../../protocol/task-load.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
 import { fits, type LogCheck, type RoleCheck, type StateCheck } from '../format/check.ts';
 import { logVerdict } from './raft-checks.ts';
@@ -35,6 +36,7 @@ function leaderText(leader: string | null, snapshot: Snapshot): string {
 function aspectsOf(check: Exclude<StateCheck, LogCheck | RoleCheck>, snapshot: Snapshot): Aspect[] {
   if ('service' in check) return serviceAspects(check, snapshot);
   if ('tasks' in check) return [[fits(check.count, tasksOf(check, snapshot).length), () => tasksText(check, snapshot)]];
+  if ('queued' in check) return [queueAspect(check, snapshot)];
   if ('spread' in check) {
     const machines = new Set(runningTasks(check.spread, snapshot).map(({ machine }) => machine));
     return [[fits(check.machines, machines.size), () => placesText(check.spread, snapshot)]];
@@ -280,4 +282,18 @@ function overlayAspect({ overlay, machines, encrypted }: With<'overlay'>, { netw
     });
   };
   return [fits(machines, count), saw];
+}
+
+export function taskLoadsOf(name: string, { services, taskLoads = [] }: Snapshot): TaskLoad[] {
+  const id = services.find((service) => service.name === name)?.id;
+  return taskLoads.filter(({ service }) => service === id);
+}
+
+function queueAspect(check: With<'queued'>, snapshot: Snapshot): Aspect {
+  const { queued: name } = check;
+  if (!snapshot.services.some((service) => service.name === name))
+    return [false, () => missingServiceText(name, snapshot)];
+  const count = taskLoadsOf(name, snapshot).reduce((sum, { waiting }) => sum + waiting, 0);
+  const saw = (): string => plural(count, { one: `# request waits at ${name}.`, other: `# requests wait at ${name}.` });
+  return [fits(check.count, count), saw];
 }

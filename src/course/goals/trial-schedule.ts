@@ -18,12 +18,14 @@ export type TrialVerdict = Verdict & { isOutdated?: boolean };
 export type Freshness = 'verdict' | 'note';
 
 const INTERVAL: Micros = 2_000_000;
-/** The failure test takes a second or more, and waits for the cluster to settle by itself. */
-const FAILURE_TEST_INTERVAL: Micros = 30_000_000;
+const LONG_INTERVAL: Micros = 30_000_000;
 /** For this long after a change, a note is renewed at the shortest interval. */
 const SETTLING: Micros = 60_000_000;
 
 const CHANGE = /^(task\.state|container\.|node\.|machine\.|raft\.role)/;
+
+/** These take a second or more, and wait for the cluster to settle by themselves. */
+const isLong = (check: TrialCheck): boolean => 'failureTest' in check || 'serves' in check;
 
 export class TrialSchedule {
   readonly #results = new Map<TrialCheck, { verdict: Verdict; at: Micros; actions: number; changes: number }>();
@@ -56,8 +58,8 @@ export class TrialSchedule {
   verdictOf(check: TrialCheck): TrialVerdict | null {
     const result = this.#results.get(check);
     if (result?.actions !== this.#actions) return null;
-    // The failure test describes the settled cluster, and not this moment.
-    const isCurrent = result.changes === this.#changes || 'failureTest' in check;
+    // A long trial describes the settled cluster, and not this moment.
+    const isCurrent = result.changes === this.#changes || isLong(check);
     return isCurrent ? result.verdict : { holds: result.verdict.holds, saw: '', isOutdated: true };
   }
 
@@ -65,7 +67,7 @@ export class TrialSchedule {
     const result = this.#results.get(check);
     if (result?.actions !== this.#actions) return true;
     const [age, calm] = [now - result.at, result.at - this.#changedAt];
-    if ('failureTest' in check) return age >= Math.max(FAILURE_TEST_INTERVAL, calm);
+    if (isLong(check)) return age >= Math.max(LONG_INTERVAL, calm);
     if (freshness === 'verdict') return age >= Math.max(INTERVAL, calm);
     return result.changes !== this.#changes || age >= (calm < SETTLING ? INTERVAL : calm);
   }

@@ -13,6 +13,7 @@ import type { StepState } from '../goals/step-watch.ts';
 import { askDaemon, liveTasks, requireTasks, TrialError } from './calls.ts';
 import { tryFailures } from './failure-trial.ts';
 import { tryInspect } from './inspect-trial.ts';
+import { tryLoad } from './load-trial.ts';
 import { ImpossibleMove, MovePlayer } from './move-player.ts';
 import { tryConnection, tryIsolation, tryRequest } from './network-trials.ts';
 
@@ -36,6 +37,7 @@ export async function runTrial(check: TrialCheck, original: Sandbox): Promise<Ve
     if ('isolated' in check) return await tryIsolation(check, sandbox);
     if ('request' in check) return await tryRequest(check, sandbox);
     if ('inspect' in check) return await tryInspect(check, sandbox);
+    if ('serves' in check) return await tryLoad(check, sandbox);
     if ('keepsData' in check) return await tryData(check, sandbox);
     return await ('after' in check ? tryActions(check, sandbox) : tryFailures(check, sandbox));
   } catch (error) {

@@ -75,6 +75,13 @@ test('a step still starts and stops its visitors', () => {
   ]);
 });
 
+test('a step still checks queues and a rush hour', () => {
+  expect(sample('saved-v2/load.lesson.md').steps[0].goals.map(({ check }) => check)).toEqual([
+    { queued: 'web', count: 0 },
+    { serves: 70, losing: 'worker', cores: 2, work: [{ service: 'web', cpu: '100ms', perSecond: 70 }] },
+  ]);
+});
+
 test('a step still follows its request', () => {
   expect(sample('saved-v2/follow.lesson.md').steps[0].follow).toBe(true);
 });

@@ -1,0 +1,153 @@
+/** The trial that sends a rush of visitors, and then repeats it without each worker node in turn. */
+import { plural, t } from '@lingui/core/macro';
+import { SETTINGS } from '../../docker/behaviour/settings.ts';
+import { ambientOrder, CLIENT_TIMEOUT_MS, DEFAULT_CLIENT_RATE } from '../../protocol/network-call.ts';
+import type { LoadView } from '../../protocol/network-view.ts';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import { RATE_SECONDS } from '../../protocol/task-load.ts';
+import type { Verdict } from '../../protocol/verdict.ts';
+import { copySandbox, type Sandbox } from '../../sandbox/copy/sandbox.ts';
+import { createYield, SECOND } from '../../sandbox/copy/trial.ts';
+import { standingsOf } from '../../stacks/failure-test/standing.ts';
+import type { TrialCheck } from '../format/check.ts';
+import { taskLoadsOf } from '../goals/state-checks.ts';
+import { requireTasks, TrialError } from './calls.ts';
+
+type LoadCheck = Extract<TrialCheck, { serves: number }>;
+
+const SETTLING_SECONDS = 180;
+const RUSH_SECONDS = 16;
+/**
+ * By then, the load balancers have dropped a dead node's tasks. Requests to the node itself fail for twice the visitors'
+ * timeout, whatever the learner does, so failures count only in the last period.
+ */
+const GRACE_SECONDS = 14;
+const LOSS_SECONDS = 12;
+/** Visitors come at random, so a few wait even if there is capacity to spare, and a service's share of them varies. */
+const SLOW_SHARE = 0.1;
+const LEAST_WORK = 0.85;
+
+export async function tryLoad(check: LoadCheck, sandbox: Sandbox): Promise<Verdict> {
+  const { serves: rate } = check;
+  await settle(sandbox);
+  requireAssumptions(check, sandbox.world.snapshot());
+  sendVisitors(sandbox, rate);
+  const rush = await watch(sandbox, RUSH_SECONDS);
+  const problem = failuresIn(rush) ?? delaysIn(rush) ?? missingWork(check, rush);
+  if (problem) return { holds: false, saw: t`Tried on a copy: a rush hour. ${problem}` };
+  const workers = rush.at(-1)!.nodes.filter(({ role, state }) => role === check.losing && state === 'ready');
+  for (const { machine } of workers) {
+    const copy = copySandbox(sandbox);
+    const result = copy.runner.driver.fault({ kind: 'power-off', machine });
+    if (!result.ok) throw new TrialError(result.error.message);
+    await pass(copy, GRACE_SECONDS);
+    const loss = await watch(copy, LOSS_SECONDS);
+    const problem = failuresIn(loss.slice(-2)) ?? delaysIn(loss);
+    if (problem) return { holds: false, saw: t`Tried on a copy: ${machine} fails in a rush hour. ${problem}` };
+  }
+  return { holds: true, saw: t`Tried on a copy: the visitors stay served.` };
+}
+
+function sendVisitors({ runner: { driver } }: Sandbox, perSecond: number): void {
+  driver.apply({ kind: 'load-start', order: ambientOrder(perSecond, CLIENT_TIMEOUT_MS, true) });
+  driver.touch();
+}
+
+async function pass({ world, runner, platform }: Sandbox, seconds: number): Promise<void> {
+  const yieldIfDue = createYield(platform);
+  for (let left = seconds; left > 0; left--) {
+    await runner.driver.advance(world.now + SECOND);
+    world.takeEvents();
+    await yieldIfDue();
+  }
+}
+
+/** Returns a snapshot of the beginning, and one for each period that a task's rates cover. */
+async function watch(sandbox: Sandbox, seconds: number): Promise<Snapshot[]> {
+  const snapshots = [sandbox.world.snapshot()];
+  for (let passed = 0; passed < seconds; passed += RATE_SECONDS) {
+    await pass(sandbox, RATE_SECONDS);
+    snapshots.push(sandbox.world.snapshot());
+  }
+  return snapshots;
+}
+
+/** Lets updates and old queues end, so that the verdict does not depend on the moment. */
+async function settle(sandbox: Sandbox): Promise<void> {
+  sendVisitors(sandbox, DEFAULT_CLIENT_RATE);
+  for (let passed = 0; passed < SETTLING_SECONDS; passed += RATE_SECONDS) {
+    await pass(sandbox, RATE_SECONDS);
+    const snapshot = sandbox.world.snapshot();
+    const hasConverged = [...standingsOf(snapshot).values()].every(
+      ({ service, live, wanted }) => live.length === wanted && service.updateStatus?.state !== 'updating',
+    );
+    const isQueued = snapshot.taskLoads?.some(({ waiting }) => waiting > 0) || shortfallOf(snapshot, 'uncounted') > 0;
+    if (hasConverged && !isQueued && !clientsOf(snapshot).waiting) return;
+  }
+}
+
+/** Throws `TrialError` if the learner has made the requests cheaper or the nodes larger. */
+function requireAssumptions({ work = [], cores = Infinity }: LoadCheck, snapshot: Snapshot): void {
+  for (const { name, cpus, nodeId } of snapshot.machines)
+    if (nodeId && cpus > cores) throw new TrialError(t`${name} has ${cpus} cores, but this goal allows only ${cores}.`);
+  for (const { service: name, cpu } of work) {
+    const costly = taskLoadsOf(name, snapshot).filter(({ cost }) => cost >= SETTINGS.cpu.parse(cpu)!);
+    if (costly.length < requireTasks(name, snapshot).length)
+      throw new TrialError(t`${name} must keep its cost, the label \`swarmscope.cpu=${cpu}\`.`);
+  }
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
+
+const clientsOf = ({ network }: Snapshot): LoadView => network!.loads.find(({ ambient }) => ambient)!;
+
+const shortfallOf = ({ visitors }: Snapshot, kind: 'uncounted' | 'missing' | 'lost'): number =>
+  sum(visitors?.applications.flatMap(({ tallies }) => tallies.map((tally) => tally[kind])) ?? []);
+
+const growthIn = (snapshots: readonly Snapshot[], figure: (snapshot: Snapshot) => number): number =>
+  figure(snapshots.at(-1)!) - figure(snapshots[0]!);
+
+function failuresIn(snapshots: readonly Snapshot[]): string | null {
+  const count = growthIn(snapshots, (one) => clientsOf(one).failed);
+  if (count === 0) return null;
+  return withQueue(
+    plural(count, { one: '# request has failed.', other: '# requests have failed.' }),
+    snapshots.at(-1)!,
+  );
+}
+
+function delaysIn(snapshots: readonly Snapshot[]): string | null {
+  const last = snapshots.at(-1)!;
+  const sent = growthIn(snapshots, (one) => clientsOf(one).sent);
+  const slow = growthIn(snapshots, (one) => clientsOf(one).slow ?? 0);
+  if (sent === 0) return t`The clients are not sending requests.`;
+  if (slow > SLOW_SHARE * sent) return withQueue(t`${slow} of ${sent} requests took half a second or more.`, last);
+  const count = growthIn(
+    snapshots,
+    (one) => shortfallOf(one, 'uncounted') + shortfallOf(one, 'missing') + shortfallOf(one, 'lost'),
+  );
+  // A worker that dies takes its item along, and a burst is counted a little later.
+  return count > clientsOf(last).perSecond / 2
+    ? t`The visitors get answers, but the count that they read is ${count} too low.`
+    : null;
+}
+
+function withQueue(complaint: string, { taskLoads = [], services }: Snapshot): string {
+  const [longest] = taskLoads.toSorted((a, b) => b.waiting - a.waiting);
+  const name = services.find(({ id }) => id === longest?.service)?.name;
+  if (!longest?.waiting || !name) return complaint;
+  const { machine } = longest;
+  return `${complaint} ${t`The longest queue is at ${name} on ${machine}.`}`;
+}
+
+/** Another published port would thin the visitors out, and a copy of a service without its cost would work for free. */
+function missingWork({ work = [] }: LoadCheck, [, ...periods]: readonly Snapshot[]): string | null {
+  for (const { service: name, perSecond } of work) {
+    const mean =
+      sum(periods.flatMap((one) => taskLoadsOf(name, one).map(({ answering }) => answering))) / periods.length;
+    const rate = Math.round(mean);
+    if (mean < LEAST_WORK * perSecond)
+      return t`${name} must handle ${perSecond} requests a second, but handled only ${rate}.`;
+  }
+  return null;
+}
