@@ -26,8 +26,8 @@ test('the intro is offered until a lesson has been opened @long', async ({ swarm
 test('Learn opens on Essentials, and its search reaches the tracks', async ({ swarm }) => {
   await swarm.open('./?lesson=none');
   const map = swarm.page.getByRole('dialog', { name: 'Learn' });
-  await expect(map).toContainText('Essentials: 0 of 11 completed');
-  await expect(map.getByRole('listitem')).toHaveCount(11);
+  await expect(map).toContainText('Essentials: 0 of 12 completed');
+  await expect(map.getByRole('listitem')).toHaveCount(12);
   await map.getByRole('searchbox').fill('xyzzy');
   await expect(map).toContainText('No results');
   await map.getByRole('searchbox').fill('VIP');
@@ -39,7 +39,7 @@ test('Learn opens on Essentials, and its search reaches the tracks', async ({ sw
 const essentials = paths[0]!.chapters[0]!.lessons;
 
 for (const [last, text, button] of [
-  ['ten-minutes', 'Essentials: 1 of 11 completed', 'Next: Create a swarm'],
+  ['ten-minutes', 'Essentials: 1 of 12 completed', 'Next: Create a swarm'],
   ['shop', 'You have completed Essentials.', 'Choose what comes next'],
 ] as const)
   test(`the end of ${last} counts against Essentials @long`, async ({ swarm }) => {
@@ -76,7 +76,7 @@ test('a progress file is merged, and the course continues from it @long', async 
   };
   await input.setInputFiles(asFile(JSON.stringify(progress)));
   await expect(map).toContainText('In total: 2.');
-  await expect(map.getByRole('region', { name: 'Essentials', exact: true })).toContainText('1/11');
+  await expect(map.getByRole('region', { name: 'Essentials', exact: true })).toContainText('1/12');
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     map.getByRole('button', { name: 'Export progress' }).click(),

@@ -168,5 +168,5 @@ test('can be finished with Tab and Enter @long', async ({ swarm }) => {
   await press(lesson.next, 'Shift+Tab');
   await next();
   await expect(lesson.step).toHaveText('Lesson complete');
-  await expect(lesson.region).toContainText('Essentials: 1 of 11 completed');
+  await expect(lesson.region).toContainText('Essentials: 1 of 12 completed');
 });

@@ -19,7 +19,7 @@ export const outline: readonly Chapter[] = [
   {
     id: 'services',
     title: t`Running services`,
-    lessons: ['create-and-scale', 'self-healing', 'global-and-labels', 'drain', 'test-services'],
+    lessons: ['create-and-scale', 'rush-hour', 'self-healing', 'global-and-labels', 'drain', 'test-services'],
   },
   {
     id: 'consensus',
@@ -128,6 +128,7 @@ const ESSENTIALS: readonly string[] = [
   'init-and-join',
   'who-is-who',
   'create-and-scale',
+  'rush-hour',
   'leader-dies',
   'drupal-and-postgres',
   'routing-mesh',
@@ -136,6 +137,10 @@ const ESSENTIALS: readonly string[] = [
   'voting-stack',
   'shop',
 ];
+
+/** Essentials was released without these, so whoever has completed all the others has completed it. */
+export const LATER_ESSENTIALS: readonly string[] = ['rush-hour'];
+export const FIRST_ESSENTIALS: readonly string[] = ESSENTIALS.filter((id) => !LATER_ESSENTIALS.includes(id));
 
 /** A sequence of lessons with its own progress and its own end. */
 export interface Path {

@@ -24,6 +24,7 @@ export const SCENE_IDS = [
   'routing-mesh',
   'service-discovery',
   'failing-health-check',
+  'rush-hour',
 ] as const;
 
 /** This is long enough for Swarm to replace the tasks of a failed node. */

@@ -88,6 +88,25 @@ function expectOneLeaderOfThree({ after }: PlayedStep): void {
 
 type Checks = Record<string, (stop: PlayedStep) => void | Promise<void>>;
 
+const totalOf = ({ taskLoads }: Snapshot, field: 'waiting' | 'answering' | 'cores') =>
+  taskLoads!.reduce((sum, load) => sum + load[field], 0);
+const queuedTasks = ({ taskLoads }: Snapshot) =>
+  taskLoads!
+    .flatMap(({ task, waiting }) => (waiting > 4 ? [task] : []))
+    .sort()
+    .join();
+
+const scalingToSeven: Record<string, (stop: PlayedStep) => void> = {
+  'The command changes only the desired state.': (stop) =>
+    expect(eventsOf(stop, 'service.updated').map(({ data }) => data)).toEqual([
+      { name: 'web', replicas: { from: 4, to: 7 } },
+    ]),
+  'The orchestrator creates the missing tasks, and the scheduler gives each to a node with the fewest.': (stop) => {
+    expect(eventsOf(stop, 'task.created')).toHaveLength(3);
+    expect(stop.after.machines.map(({ name }) => containers(stop.after, name).length).sort()).toEqual([1, 1, 1, 2, 2]);
+  },
+};
+
 /** By scene, a check for each sentence of its notes and of the feedback that the class sees. */
 const checks: Record<string, Checks> = {
   'leader-dies': {
@@ -310,16 +329,18 @@ const checks: Record<string, Checks> = {
   },
   'scale-up': {
     'Four tasks run on five nodes.': expectFourTasksOnFiveNodes,
-    'The command changes only the desired state.': (stop) =>
-      expect(eventsOf(stop, 'service.updated').map(({ data }) => data)).toEqual([
-        { name: 'web', replicas: { from: 4, to: 7 } },
-      ]),
-    'The orchestrator creates the missing tasks, and the scheduler gives each to a node with the fewest.': (stop) => {
-      expect(eventsOf(stop, 'task.created')).toHaveLength(3);
-      expect(stop.after.machines.map(({ name }) => containers(stop.after, name).length).sort()).toEqual([
-        1, 1, 1, 2, 2,
-      ]);
-    },
+    ...scalingToSeven,
+  },
+  'rush-hour': {
+    ...scalingToSeven,
+    'We assume that a request takes 200 ms of CPU time.': ({ after }) =>
+      expect(after.taskLoads).toMatchObject(Array(4).fill({ cost: 200_000, capacity: 5 })),
+    'Swarm never scales by itself, so the requests queue.': ({ after }) =>
+      expect(queuedTasks(after)).toBe(taskIds(after)),
+    'Only new requests are shared, so the old queues shrink slowly.': ({ before, after }) =>
+      expect(totalOf(after, 'waiting')).toBeLessThan(totalOf(before, 'waiting')),
+    'A core answers five a second, however many tasks share it.': ({ after }) =>
+      expect([running(after).length, Math.round(totalOf(after, 'cores'))]).toEqual([15, 10]),
   },
   'worker-dies': {
     'Five tasks run on five nodes.': ({ after }) =>
@@ -643,6 +664,22 @@ const outcomes: Record<string, Outcome[]> = {
         'Only on the two workers': containers(stop.after, 'node1').length === 0,
         'One or two on each of them': counts.every((count) => count === 1 || count === 2),
       };
+    },
+  ],
+  'rush-hour': [
+    (stop) => ({
+      'It adds two replicas': running(stop.after).length > 4,
+      'It changes nothing': taskIds(stop.after) === taskIds(stop.before),
+      'It restarts tasks': newTasks(stop).length > 0,
+    }),
+    (stop) => ({
+      'All seven tasks': queuedTasks(stop.after) === taskIds(stop.after),
+      'The three new tasks': newTasks(stop).some(({ id }) => queuedTasks(stop.after).includes(id)),
+      'The four old tasks': queuedTasks(stop.after) === taskIds(stop.before),
+    }),
+    ({ after }) => {
+      const isNear = (rate: number) => Math.abs(totalOf(after, 'answering') - rate) < 2;
+      return { 'About 50': isNear(50), 'About 55': isNear(55), 'All of them': isNear(60) };
     },
   ],
   'worker-dies': [

@@ -1,8 +1,9 @@
 import { expect, it } from 'vitest';
 import { paths } from '../../../course/outline.ts';
 import { fadedCommand, formOf } from '../../../course/steps/fading.ts';
-import { essentials, summaries } from '../../player/store/course.ts';
-import { standingIn } from '../../player/store/standing.ts';
+import { essentials, requiredLessons, summaries } from '../../player/store/course.ts';
+import { readProgress } from '../../player/store/progress.ts';
+import { lessonToContinue, standingIn, statusOf } from '../../player/store/standing.ts';
 import { metBefore } from './met-commands.ts';
 
 const ids = essentials.lessons.map(({ id }) => id);
@@ -16,6 +17,25 @@ it('every lesson is on exactly one path', () => {
 it('Essentials keeps the order of the outline, and stays short', () => {
   expect(paths[0]!.chapters[0]!.lessons).toEqual(ids);
   expect(standingIn(essentials.lessons, after([])).minutes).toBeLessThan(100);
+});
+
+const RELEASED = `ten-minutes init-and-join who-is-who create-and-scale leader-dies drupal-and-postgres routing-mesh
+  stack blog voting-stack shop`.split(/\s+/);
+
+it.each([
+  ['Essentials', essentials.lessons, RELEASED],
+  ['Essentials with a merged lesson', essentials.lessons, RELEASED.with(6, 'one-port-one-service')],
+  ['the course', requiredLessons, requiredLessons.flatMap(({ id }) => (id === 'rush-hour' ? [] : id))],
+])('%s, completed in an earlier release, stays complete', (_, lessons, done) => {
+  const progress = readProgress(JSON.stringify({ swarmscopeProgress: 1, ...after(done), last: 'shop' }));
+  expect(standingIn(lessons, progress)).toMatchObject({ done: done.length, total: done.length, minutesLeft: 0 });
+  expect(lessonToContinue(lessons, progress)).toBeNull();
+  expect(statusOf('rush-hour', progress)).toBe('new');
+});
+
+it('a later lesson counts while Essentials is unfinished, and once it is done', () => {
+  expect(lessonToContinue(essentials.lessons, after(RELEASED.slice(0, 4)))?.id).toBe('rush-hour');
+  expect(standingIn(essentials.lessons, after(ids))).toMatchObject({ done: 12, total: 12 });
 });
 
 it.each([

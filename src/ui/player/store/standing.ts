@@ -1,6 +1,6 @@
 /** Where a learner stands in the course. */
 import type { LessonSummary } from '../../../course/format/markdown/read-summary.ts';
-import { MERGED_LESSONS } from '../../../course/outline.ts';
+import { FIRST_ESSENTIALS, LATER_ESSENTIALS, MERGED_LESSONS } from '../../../course/outline.ts';
 import type { Progress } from './progress.ts';
 
 export type LessonStatus = 'new' | 'started' | 'done';
@@ -14,6 +14,13 @@ export function statusOf(id: string, { done, steps, results }: Progress): Lesson
   return Object.entries(steps).some(([other, step]) => currentId(other) === id && step > 0) ? 'started' : 'new';
 }
 
+/** Leaves out the unfinished lessons that would make a completed path incomplete again. */
+function counted(lessons: readonly LessonSummary[], progress: Progress): readonly LessonSummary[] {
+  const isDone = (id: string): boolean => statusOf(id, progress) === 'done';
+  if (!FIRST_ESSENTIALS.every(isDone)) return lessons;
+  return lessons.filter(({ id }) => isDone(id) || !LATER_ESSENTIALS.includes(id));
+}
+
 export interface Standing {
   done: number;
   total: number;
@@ -21,7 +28,8 @@ export interface Standing {
   minutesLeft: number;
 }
 
-export function standingIn(lessons: readonly LessonSummary[], progress: Progress): Standing {
+export function standingIn(listed: readonly LessonSummary[], progress: Progress): Standing {
+  const lessons = counted(listed, progress);
   const left = lessons.filter(({ id }) => statusOf(id, progress) !== 'done');
   const minutesOf = (some: readonly LessonSummary[]): number => some.reduce((sum, { minutes = 0 }) => sum + minutes, 0);
   return {
@@ -38,7 +46,9 @@ export function lessonToContinue(lessons: readonly LessonSummary[], progress: Pr
     0,
     lessons.findIndex(({ id }) => id === progress.last),
   );
-  return [...lessons.slice(last), ...lessons].find(({ id }) => statusOf(id, progress) !== 'done') ?? null;
+  return (
+    counted([...lessons.slice(last), ...lessons], progress).find(({ id }) => statusOf(id, progress) !== 'done') ?? null
+  );
 }
 
 /** Returns the lesson to offer at the end of this one: the next unfinished one, or on a completed path simply the next. */
