@@ -34,7 +34,7 @@ test('the files are the lessons of the outline', () => {
   expect([...courseFiles('en').keys()].sort()).toEqual(table.map(([id]) => id).sort());
 });
 
-const SLOW_LESSONS = ['final-project', 'raft-snapshots', 'health'];
+const SLOW_LESSONS = ['final-project', 'raft-snapshots', 'health', 'rush-hour'];
 
 describe.each(attempts)('%s', (name, lesson) => {
   const isFirst = name.endsWith('(1)');

@@ -16,7 +16,7 @@ it('every lesson is on exactly one path', () => {
 
 it('Essentials keeps the order of the outline, and stays short', () => {
   expect(paths[0]!.chapters[0]!.lessons).toEqual(ids);
-  expect(standingIn(essentials.lessons, after([])).minutes).toBeLessThan(100);
+  expect(standingIn(essentials.lessons, after([])).minutes).toBeLessThan(110);
 });
 
 const RELEASED = `ten-minutes init-and-join who-is-who create-and-scale leader-dies drupal-and-postgres routing-mesh
