@@ -162,6 +162,8 @@ export interface RequestView {
   /** HTTP status of the answer, else 0. */
   readonly status: number;
   readonly failure: CallFailure | null;
+  /** The container in whose queue it timed out, or whose queue was full. */
+  readonly overloaded?: RequestView['server'];
   /** How long the answer took, if it was slow. */
   readonly slowAfter?: Micros;
   /** A visitor did not get the expected page, although the status is below 500. */

@@ -24,6 +24,8 @@ export interface RequestGroup {
   readonly shortage: { readonly serving: number; readonly desired: number } | null;
   readonly count: number;
   readonly first: PastRequest;
+  /** The one that took longest. It is noted from the first request on that has met a task with a CPU cost. */
+  readonly longest?: PastRequest;
 }
 
 export interface RequestHistory {
@@ -34,6 +36,8 @@ export interface RequestHistory {
 }
 
 export const NO_REQUESTS: RequestHistory = { interval: 500_000, groups: [] };
+
+export const waitOf = ({ sentAt, endedAt }: PastRequest): Micros => endedAt - sentAt;
 
 export const intervalOf = ({ first }: RequestGroup, interval: Micros): number => Math.floor(first.sentAt / interval);
 

@@ -79,7 +79,7 @@ export interface FabricHost {
   notify(machine: string, container: string, message: ProcessMessage): void;
   /** Returns the container's state, its listening ports, its start and its configuration. */
   container(machine: string, id: string): Container | undefined;
-  cpu(machine: string): Pick<Cpu, 'admits' | 'workOf'>;
+  cpu(machine: string): Pick<Cpu, 'admits' | 'workOf' | 'state'>;
   /** Returns the host process that listens on a port, such as `dockerd`, or null. */
   hostProcess(machine: string, port: number, protocol: Transport): string | null;
   /** Returns the desired replicas of a service while it is updated or rolled back, and otherwise 0. */
@@ -791,7 +791,11 @@ export class Fabric implements FabricApi, RoutingContext {
   }
 
   admits(flow: Flow, machine: string, container: string): boolean {
-    return this.host.cpu(machine).admits(container, flow.dropped?.reason === 'overloaded');
+    const cpu = this.host.cpu(machine);
+    if (cpu.state.accounts.has(container)) this.state.history.notesWaits = true;
+    const isAdmitted = cpu.admits(container, flow.dropped?.reason === 'overloaded');
+    if (!isAdmitted) flow.turnedAwayBy = { machine, container };
+    return isAdmitted;
   }
 
   outsidePort(): number {

@@ -148,6 +148,8 @@ export interface Flow {
   serverError: number | null;
   /** A visitor did not get the expected page, although the status is below 500. */
   isBadAnswer: boolean;
+  /** The container whose queue it last found full. */
+  turnedAwayBy?: { machine: string; container: string };
   readonly timeout: Micros;
   timer: number;
   remote: { address: string; port: number } | null;

@@ -150,7 +150,8 @@ export class LoadGenerators {
     const sentAt = this.kernel.now - result.took;
     const first = { flow: result.flow, sentAt, endedAt: this.kernel.now };
     const outcome = !isSuccess ? 'failed' : result.took >= SLOW_ANSWER ? 'slow' : 'answered';
-    addRequests(this.state.history, { load: id, outcome, service, image, shortage, count: 1, first });
+    const longest = this.state.history.notesWaits && first;
+    addRequests(this.state.history, { load: id, outcome, service, image, shortage, count: 1, first, longest });
     if (!isSuccess && this.isAmbient(id)) {
       const { failed, failedSentAt } = this.state.ambientFailures;
       this.state.ambientFailures = { failed: failed + 1, failedSentAt: [...failedSentAt, sentAt].slice(-MAX_LISTED) };

@@ -55,7 +55,10 @@ export function noteRequest(
     failure: result.ok ? null : result.reason,
   };
   if (recent.list.length >= THIN_AT) recent.list = latestRequests(recent);
-  const judged = flow.isBadAnswer ? extended(request, { isBadAnswer: true as const }) : request;
+  const overloaded =
+    dropped?.reason === 'overloaded' && request.failure === 'timed out' && (request.server ?? flow.turnedAwayBy);
+  const blamed = overloaded ? extended(request, { overloaded }) : request;
+  const judged = flow.isBadAnswer ? extended(blamed, { isBadAnswer: true as const }) : blamed;
   recent.list.push(result.ok && result.took >= SLOW_ANSWER ? extended(judged, { slowAfter: result.took }) : judged);
   sample(recent, recent.list.at(-1)!);
 }

@@ -4,7 +4,7 @@
  * It only observes: no event, timer or random draw.
  */
 import type { Micros } from '../../../protocol/events.ts';
-import { intervalOf, type RequestGroup } from '../../../protocol/request-history.ts';
+import { intervalOf, type PastRequest, type RequestGroup, waitOf } from '../../../protocol/request-history.ts';
 
 export const MAX_INTERVALS = 256;
 
@@ -12,6 +12,8 @@ export interface RequestHistoryState {
   interval: Micros;
   /** A group is replaced, never edited, so `===` finds those that a page lacks. */
   groups: RequestGroup[];
+  /** A request has met a task with a CPU cost. */
+  notesWaits?: true;
 }
 
 export function addRequests(history: RequestHistoryState, added: RequestGroup): void {
@@ -27,11 +29,15 @@ export function addRequests(history: RequestHistoryState, added: RequestGroup): 
     if (!areAlike(group, added)) continue;
     // A spread of a spread gets a new hidden class every time.
     const { load, outcome, service, image, shortage, count, first } = group;
-    groups[index] = { load, outcome, service, image, shortage, count: count + added.count, first };
+    const longest = longerOf(group.longest, added.longest);
+    groups[index] = { load, outcome, service, image, shortage, count: count + added.count, first, longest };
     return;
   }
   groups.splice(last + 1, 0, added);
 }
+
+const longerOf = (a?: PastRequest, b?: PastRequest): PastRequest | undefined =>
+  !b || (a && waitOf(a) > waitOf(b)) ? a : b;
 
 const areAlike = (a: RequestGroup, b: RequestGroup): boolean =>
   a.load === b.load &&
