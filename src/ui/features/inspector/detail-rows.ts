@@ -1,6 +1,7 @@
 /** The rows of the Details tab. `main` is what a newcomer needs; `more` opens on demand. Rows without a value are not shown. */
 
 import { plural, t } from '@lingui/core/macro';
+import { i18n } from '#i18n';
 import { isWanted } from '../../../diagnosis/facts/situation/task-index.ts';
 import type { Inspected } from '../../../diagnosis/why/inspected.ts';
 import {
@@ -25,6 +26,7 @@ import type {
   TaskStateName,
   TaskView,
 } from '../../../protocol/snapshot.ts';
+import type { TaskLoad } from '../../../protocol/task-load.ts';
 import { hasSlot } from '../../../protocol/task-slot.ts';
 import { settingRows } from '../../narration/cluster-settings.ts';
 import { spanText, timeText } from '../../narration/time-text.ts';
@@ -32,6 +34,7 @@ import { heldText } from '../../state/held-data.ts';
 import { openHostPorts, portText } from '../../state/host-ports.ts';
 import { amountText, reservationsOf, reservedByNode, reservedName, shareText } from '../../state/reservations.ts';
 import { locateTask, machineNamed, nodeWithId, refName, taskName, taskWithId } from '../../state/rows.ts';
+import { loadOf, loadsOn, percentText, queueText, totalOf } from '../../state/task-loads.ts';
 
 export interface DetailValue {
   text: string;
@@ -128,6 +131,7 @@ function nodeRows(snapshot: Snapshot, machine: MachineView, node: NodeView | und
   const reservations = reservedByNode(tasks).size > 0 ? reservationsOf(machine, tasks) : [];
   const { raft, cpus } = machine;
   const memory = amountText('memory', machine.memoryBytes);
+  const loads = loadsOn(snapshot, machine);
   const standalone = machine.containers.filter(({ taskId }) => taskId === null);
   return {
     main: [
@@ -136,6 +140,7 @@ function nodeRows(snapshot: Snapshot, machine: MachineView, node: NodeView | und
       row(t`Raft role`, raft && raftRoleText(raftRoles[raft.role], raft.term)),
       row(t`Role change`, node?.becomes && (node.becomes === 'manager' ? t`Being promoted` : t`Being demoted`)),
       links(t`Tasks`, own.filter(isWanted).map(taskLink)),
+      row(t`CPUs in use`, loads.length > 0 && `${figure(totalOf(loads, 'cores'))} / ${cpus}`),
       ...reservations.map((one) => row(reservedName(one.resource), shareText(one))),
       hostPortsRow(snapshot, own, (task, port) => `${port} (${task.serviceName})`),
       links(
@@ -216,6 +221,24 @@ function addressesRow({ network }: Snapshot, containerId: string | null): Detail
   );
 }
 
+const figure = (value: number): string =>
+  value.toLocaleString(i18n.locale, { maximumFractionDigits: value < 1 ? 2 : 1 });
+
+function loadRows(load: TaskLoad | undefined): DetailRow[] {
+  if (!load) return [];
+  const { isWorker, busy, waiting, arriving, capacity, boundBy } = load;
+  const cost = spanText(load.cost);
+  const perSecond = (rate: string): string => t`${rate} a second`;
+  const bounds = { core: null, limit: t`(held back by its CPU limit)`, node: t`(shares the node's CPUs)` };
+  return [
+    row(t`CPU time`, isWorker ? t`${cost} per item (assumed)` : t`${cost} per request (assumed)`),
+    row(t`Busy`, percentText(busy)),
+    row(t`Gets`, perSecond(figure(arriving))),
+    row(t`Can handle`, perSecond(figure(capacity)), bounds[boundBy]),
+    row(t`Queue`, !isWorker && queueText(waiting)),
+  ];
+}
+
 /** In any other state, Docker's exit code of 0 is only a default. */
 const EXITED: readonly TaskStateName[] = ['complete', 'failed', 'shutdown'];
 
@@ -248,6 +271,7 @@ function taskRows(snapshot: Snapshot, task: TaskView): DetailRows {
         nanoCpus > 0 && `${amountText('cpu', nanoCpus)} CPU`,
         memoryBytes > 0 && amountText('memory', memoryBytes),
       ),
+      ...loadRows(loadOf(snapshot, container?.id ?? null)),
       row(t`Stored data`, current?.holds && heldText(current.holds)),
       row(t`Health`, current?.health),
       row(t`Exit code`, hasExited && String(task.exitCode)),
@@ -377,6 +401,7 @@ function containerRows(snapshot: Snapshot, machine: MachineView, container: Cont
       links(t`Node`, [nodeLink(machine.name)]),
       links(t`Task`, task ? [taskLink(task)] : container.taskId ? [] : [{ text: t`None; Swarm does not manage it` }]),
       addressesRow(snapshot, container.id),
+      ...loadRows(loadOf(snapshot, container.id)),
       row(t`Stored data`, machine.power && container.holds && heldText(container.holds)),
       row(t`Health`, machine.power && container.health),
       row(t`Exit code`, container.state === 'exited' && String(container.exitCode)),

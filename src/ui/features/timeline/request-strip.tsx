@@ -24,6 +24,7 @@ import {
 } from './request-bars.ts';
 import { endOf, shownOf } from './track-axis.ts';
 import { TrackMap } from './track-map.ts';
+import { waitAt, waitCurve, waitText } from './waiting-time.ts';
 
 /** While time plays, the strip is drawn this rarely. In between, a linear one is squeezed, down to this scale, to stay on the axis. */
 const REDRAW = { afterMs: 400, withoutNewsMs: 700, belowScale: 0.9 } as const;
@@ -79,9 +80,12 @@ export default function RequestStrip({ ref, width, chapters, sizeName }: Props):
       const unended = overdue.filter(
         (at) => !isPast(state) || !history.groups.some(({ first }) => first.sentAt === at),
       );
+      const waits = waitCurve(history, end).map(({ at, wait }) => ({ x: Math.round(map.shareOf(at) * width), wait }));
       const strip = {
         bars: bars.current,
-        waiting: waitingBars(unended, map, width),
+        waiting: waits.length > 0 ? [] : waitingBars(unended, map, width),
+        waits,
+        wait: waits.length > 0 ? waitAt(history, snapshot.now) : 0,
         width,
         size,
         snapshot,
@@ -153,7 +157,7 @@ function sizedContext(canvas: HTMLCanvasElement, width: number, size: Strip['siz
 }
 
 /** Gives screen readers the totals and the bar at the playhead. */
-function describe(canvas: HTMLCanvasElement, { bars, snapshot }: Strip): void {
+function describe(canvas: HTMLCanvasElement, { bars, snapshot, wait }: Strip): void {
   const { now, network } = snapshot;
   // A focused slider is read out at every change.
   if (document.activeElement === canvas && useCluster.getState().time.playing) return;
@@ -165,6 +169,7 @@ function describe(canvas: HTMLCanvasElement, { bars, snapshot }: Strip): void {
   const totals = t`Requests over time: ${answered} answered (${slow} slow), ${failed} failed`;
   const waiting = waitingCount(snapshot);
   canvas.ariaLabel = waiting > 0 ? `${totals}, ${waitingText(waiting)}` : totals;
+  if (wait > 0) canvas.ariaLabel += `. ${waitText(wait)}`;
   canvas.ariaValueMax = String(bars.length);
   canvas.ariaValueNow = String(index + 1);
   canvas.ariaValueText = bars[index] ? barText(bars[index]) : null;

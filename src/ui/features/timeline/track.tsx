@@ -21,6 +21,7 @@ import type { RequestStripHandle } from './request-strip.tsx';
 import { CLICK_SLACK, endOf, reportedEndOf, shownOf } from './track-axis.ts';
 import { TrackMap } from './track-map.ts';
 import { useChapters } from './use-chapters.ts';
+import { hasWaits } from './waiting-time.ts';
 import './track.css';
 
 const OutageMarks = lazyWithRetry(() => import('./outage-marks.tsx'));
@@ -37,6 +38,12 @@ function readMilestones(): Milestone[] {
 }
 
 export type TrackHeight = 'tall' | 'low' | 'thin';
+
+const STRIPS = {
+  tall: { usual: 'small', withPlot: 'medium' },
+  low: { usual: 'small', withPlot: 'small' },
+  thin: { usual: 'thin', withPlot: 'small' },
+} as const;
 
 interface Props {
   height: TrackHeight;
@@ -63,6 +70,7 @@ function SessionTrack({ height, hasLargeStrip, isLinear = false, className }: Pr
   const chapters = useChapters({ isHeld: isDragging, isLinear });
   const strip = useRef<RequestStripHandle>(null);
   const hasRequests = useRequestHistory(({ groups }) => groups.length > 0);
+  const hasPlot = useRequestHistory(hasWaits) && !hasLargeStrip;
   const isWithheld = useCluster(({ withheld }) => withheld !== null);
   const [slider, { width }] = useElementSize<HTMLDivElement>();
   const milestones = useThrottled(subscribeToEvents, readMilestones, 500);
@@ -92,7 +100,7 @@ function SessionTrack({ height, hasLargeStrip, isLinear = false, className }: Pr
     else scrub(event);
   };
   return (
-    <div data-track={height} className={`isolate ${className}`}>
+    <div data-track={height} data-plot={hasPlot || undefined} className={`isolate ${className}`}>
       <div
         className="h-full cursor-pointer touch-none select-none"
         onPointerDown={(event) => {
@@ -148,7 +156,7 @@ function SessionTrack({ height, hasLargeStrip, isLinear = false, className }: Pr
             ref={strip}
             chapters={chapters}
             width={width}
-            sizeName={hasLargeStrip ? 'large' : height === 'thin' ? 'thin' : 'small'}
+            sizeName={hasLargeStrip ? 'large' : STRIPS[height][hasPlot ? 'withPlot' : 'usual']}
           />
         )}
         <div data-transient="" className="track-playhead" />

@@ -21,6 +21,7 @@ type Lines = ReadonlyMap<string, Polyline>;
 const LOOKS = {
   answered: { className: 'size-2.5 text-t1 data-arrow:z-10', travelMs: 1100, end: 1 },
   failed: { className: 'z-1 size-2.5 text-danger data-arrow:z-11', travelMs: 700, end: LOST_AT },
+  overloaded: { className: 'z-1 size-2.5 text-danger data-arrow:z-11', travelMs: 1100, end: 1 },
 } as const;
 
 interface Dot extends Mark {
@@ -34,12 +35,15 @@ export function trafficFrame(lines: Lines, moment: Moment): MarkFrame {
   const oldest = now - shownFor(LOOKS.answered.travelMs + CONNECTION_SAMPLE_MS, speed);
   const lanes = new Map([...lines].map(([key, line]) => [line, key]));
   const connections = showsRoutine(speed) ? (snapshot.network?.connections ?? []) : [];
-  const dots = connections.flatMap(({ key, successTimes, failureTimes }) => {
+  const dots = connections.flatMap(({ key, successTimes, failureTimes, lastFailure }) => {
     const line = lines.get(key);
     if (!line) return [];
     const dotsAt = (times: readonly Micros[], look: Dot['look']): Dot[] =>
       times.filter((at) => at >= oldest).flatMap((at) => journey(key, at, line, look, speed));
-    return [...dotsAt(successTimes, 'answered'), ...dotsAt(failureTimes, 'failed')];
+    return [
+      ...dotsAt(successTimes, 'answered'),
+      ...dotsAt(failureTimes, lastFailure?.drop === 'overloaded' ? 'overloaded' : 'failed'),
+    ];
   });
   const sample = firstInEachInterval(
     dots.sort((a, b) => a.since - b.since || (a.key < b.key ? -1 : 1)),

@@ -16,6 +16,7 @@ import { NetworkMarks, useHighlight } from './network-marks.tsx';
 import type { Prominence } from './prominence.ts';
 import { rectStyle } from './rect-style.ts';
 import type { TestMark } from './test-marks.ts';
+import { WorkloadLoad } from './workload-load.tsx';
 import type { NetworkInfo, WorkloadInfo } from './workloads.ts';
 
 interface Props {
@@ -130,6 +131,7 @@ export function WorkloadBox(props: Props): JSX.Element {
           )}
         </span>
         {mounts.length > 0 && !hasInlineVolume && <Volumes mounts={mounts} stack={stack} width={rect.width} />}
+        {workload.hasCost && <WorkloadLoad of={ref} header={look.header} />}
         {testMark && (
           <span
             data-test-mark={testMark}

@@ -31,6 +31,8 @@ export interface WorkloadInfo {
   readonly dnsNames: readonly string[];
   /** The data in each of its containers, such as `41 rows`. May be empty. */
   readonly held: string;
+  /** Its requests take CPU time. */
+  readonly hasCost?: boolean;
   /** Volumes and bind mounts. */
   readonly mounts: NonNullable<ServiceView['mounts']>;
   readonly ports: EndpointView['ports'];
@@ -61,6 +63,7 @@ export function networksOf({ networks = [], network }: Snapshot): Map<string, Ne
 export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, NetworkInfo>): WorkloadInfo[] {
   const known = (ids: readonly string[]): string[] => [...new Set(ids)].filter((id) => networks.has(id));
   const held = heldByService(snapshot);
+  const costly = new Set(snapshot.taskLoads?.map(({ service, container }) => service ?? container));
   const services = snapshot.services.map((service): WorkloadInfo => {
     const { id, name, image, hueIndex, desired, completed, ports, networks: attached = [], mounts = [] } = service;
     const counts = taskCounts(snapshot, service);
@@ -83,6 +86,7 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
       networks: known(attached.map((network) => network.id)),
       dnsNames: [name, ...attached.flatMap(({ aliases }) => aliases)].map((one) => one.toLowerCase()),
       held: held.get(id)?.join(', ') ?? '',
+      hasCost: costly.has(id),
       mounts: mounts.filter(({ type }) => type === 'volume' || type === 'bind'),
       ports: ports.filter(({ published }) => published > 0),
     };
@@ -108,6 +112,7 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
         networks: known(interfaces.map(({ network }) => network)),
         dnsNames: [name, container.compose?.service ?? name].map((one) => one.toLowerCase()),
         held: container.holds ? heldText(container.holds) : '',
+        hasCost: costly.has(id),
         mounts: volumes.map((volume) => ({ type: 'volume', source: volume.name, target: '' })),
         ports,
       },

@@ -22,6 +22,7 @@ export const decapsulates = ({ ruleCode: { code } }: Hop): boolean =>
   code === 'decapsulate' || code === 'decapsulate-reply';
 
 export function hopTitle(hop: Hop): string {
+  if (hop.reason === 'overloaded') return dropReasonText(hop.reason);
   if (hop.result === 'dropped') {
     const reason = dropReasonText(hop.reason ?? 'timed out');
     return t`Dropped: ${reason}`;

@@ -28,7 +28,11 @@ const hasFailed = ({ failure, status, isBadAnswer }: RequestView): boolean =>
   failure !== null || status >= 500 || isBadAnswer === true;
 
 /** `isCalmed`: something else is being shown, so the clients' requests get no label. */
-export function requestMarks({ now, recentRequests = [] }: Snapshot, speed: number, isCalmed: boolean): RequestMark[] {
+export function requestMarks(
+  { now, recentRequests = [], taskLoads = [] }: Snapshot,
+  speed: number,
+  isCalmed: boolean,
+): RequestMark[] {
   const travel = shownFor(TRAVEL_MS, speed);
   // A call ends before its cause does. So of a chain, only the first call is drawn, and those for the user's own request are left to its story.
   const isInnerCall = ({ origin, endedAt, id }: RequestView): boolean =>
@@ -49,12 +53,14 @@ export function requestMarks({ now, recentRequests = [] }: Snapshot, speed: numb
   );
   const ofClients = isCalmed ? [] : requests.filter(({ kind }) => kind === 'load');
   const named = firstInEachInterval(ofClients, shownFor(LABEL_GAP_MS, speed), ({ endedAt }) => ['', endedAt]);
+  // Where requests queue, slow answers are too many for a label each.
+  const namesSlow = !isCalmed && taskLoads.length === 0;
   // The user's own requests get their labels first, and of those the latest.
   requests.sort((a, b) => (b.kind === 'typed' ? b.id : 0) - (a.kind === 'typed' ? a.id : 0));
   return requests.flatMap((request) => {
     const { id, kind, slowAfter, endedAt } = request;
     const isLabelled =
-      kind === 'typed' || (!isCalmed && kind === 'load' && slowAfter !== undefined) || named.includes(request);
+      kind === 'typed' || (namesSlow && kind === 'load' && slowAfter !== undefined) || named.includes(request);
     const rest = kind === 'typed' ? 'typed' : hasFailed(request) ? 'failed' : isLabelled ? 'answered' : null;
     // A container's call waits until the request that may have caused it has arrived.
     const since = kind === 'internal' ? endedAt + travel : endedAt;

@@ -150,6 +150,7 @@ function hasOtherCaller({ caller, server }: Exchange, { network }: Snapshot): bo
 
 function wayText({ step }: Followed): string {
   const { tunnel, network, receiver, explainsTunnel } = step;
+  if (dropIn(step)?.reason === 'overloaded') return t`The task's queue was full at first, so TCP tried again.`;
   if (dropIn(step)) return t`A packet was lost on the way, and TCP sent it again.`;
   if (network === null) return t`It uses no overlay network.`;
   if (!tunnel) {
@@ -191,6 +192,7 @@ function dropLead(followed: Followed, snapshot: Snapshot): string {
   const [sender, receiver] = endsOf(followed, snapshot);
   const drop = dropIn(followed.step);
   if (!drop) return t`No answer comes from ${receiver}.`;
+  if (drop.reason === 'overloaded') return t`The queue of ${receiver} is full.`;
   if (drop.room === 'resolver') return t`${sender} gets no address for ${receiver}.`;
   if (drop.way === 'back') return t`The reply of ${sender} is lost.`;
   return followed.step.isLost ? t`The packet for ${receiver} is lost.` : t`The call to ${receiver} fails.`;

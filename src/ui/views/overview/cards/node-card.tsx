@@ -16,6 +16,7 @@ import { useHighlight } from '../parts/highlight.ts';
 import { CapacityBar } from './capacity-bar.tsx';
 import { CountdownText, ElectionRing } from './clocks.tsx';
 import { HoldingLines, TailFirst } from './holding-lines.tsx';
+import { CoresLine } from './load-marks.tsx';
 import { TaskTile } from './task-tile.tsx';
 
 const noteTones = {
@@ -79,6 +80,7 @@ export function NodeCard({ card, density, canKill }: { card: Card; density: Dens
       {node.notes.map((note) => (
         <NoteLine key={note.text} node={name} note={note} />
       ))}
+      {node.mayFillCores && <CoresLine node={name} />}
       {card.capacity && <CapacityBar plan={card.capacity} />}
       <HoldingLines holdings={node.holdings} details={node.details} plan={card.volumes} />
       {card.tiles.map((placed) => (

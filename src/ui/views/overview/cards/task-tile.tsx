@@ -15,6 +15,7 @@ import type { Tile, TileLook } from '../model/tiles.ts';
 import { useTileHighlight } from '../parts/highlight.ts';
 import { markStyle } from '../parts/hue-mark.ts';
 import { DetailLines } from './holding-lines.tsx';
+import { BusyMeter, TaskQueue } from './load-marks.tsx';
 import { Probes, probesText } from './probes.tsx';
 
 /** Stand for the state where its word has no room. */
@@ -71,6 +72,8 @@ export function TaskTile({ placed, origin, form, canKill }: Props): JSX.Element 
           <DetailLines details={details} />
         </div>
       )}
+      {tile.load && !placed.meterWidth && <BusyMeter placed={placed} />}
+      {tile.load === 'server' && <TaskQueue placed={placed} />}
       {tile.probes && <Probes probes={tile.probes} hasRoom={placed.hasProbeRoom === true} />}
       <Tooltip
         content={[description, ...held, ...tile.facts, ...(tile.probes ? [probesText(tile.probes)] : [])].join(' · ')}
@@ -84,6 +87,7 @@ export function TaskTile({ placed, origin, form, canKill }: Props): JSX.Element 
         >
           <b>{lines.join('\n')}</b>
           {state && <span>{state}</span>}
+          {placed.meterWidth && <BusyMeter placed={placed} />}
           {image && <span>{image}</span>}
           {Icon && <Icon aria-hidden="true" size={13} className="flex-none" />}
         </button>

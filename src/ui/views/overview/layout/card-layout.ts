@@ -11,6 +11,7 @@ import type { NodeModel } from '../model/model.ts';
 import type { Tile } from '../model/tiles.ts';
 import { CAPACITY_LINES, type CapacityPlan, planCapacity } from './capacity-layout.ts';
 import { type Density, sharesWires } from './density.ts';
+import { planQueue, type QueuePlan } from './queue-layout.ts';
 
 interface FittedName {
   /** The tile's whole label, line by line. */
@@ -27,6 +28,9 @@ export interface PlacedTile extends FittedName {
   /** Empty if there is no room for it. */
   image: string;
   hasProbeRoom?: boolean;
+  /** Set if the meter of its load has a line of its own. Otherwise that lies on the lower edge. */
+  meterWidth?: number;
+  queue?: QueuePlan;
 }
 
 /** Where the power button has room for its word, seen from its icon. */
@@ -63,6 +67,8 @@ export interface CardPlan {
   columns: number;
   /** The height of each row of tiles. */
   rows: number[];
+  /** The height of the queues below each row. */
+  queues: number[];
   spots: Spot[];
   /** The distance between the wires that run down beside stacked tiles; 0 if the tiles are not stacked. */
   wirePitch: number;
@@ -135,7 +141,7 @@ function planHeader(node: NodeModel, inner: number, density: Density, measure: M
   const hasWord = withWord <= free;
   const noteLines = node.notes.reduce(
     (sum, note) => sum + (note.icon ? 1 : lineCount(note.text, inner, status, measure)),
-    0,
+    Number(node.mayFillCores),
   );
   const roleLines = isRoleBeside ? 0 : lineCount(node.role, inner - roleIcon, status, measure);
   const capacity = node.capacity && planCapacity(node.capacity, inner, density.taskState, measure);
@@ -177,7 +183,7 @@ function planVolumes({ volumes }: Holdings, inner: number, density: Density, mea
   return task === 'tile' || isList || (volumes[0]!.isParted && !small.texts[0]!.state) ? plan(true) : small;
 }
 
-type Grid = Pick<CardPlan, 'columns' | 'rows' | 'spots' | 'wirePitch'>;
+type Grid = Pick<CardPlan, 'columns' | 'rows' | 'spots' | 'wirePitch' | 'queues'>;
 
 function planGrid(tiles: readonly Tile[], inner: number, density: Density, measure: Measure): Grid | null {
   const { task, tileGap, taskName, isList } = density;
@@ -250,21 +256,26 @@ function fitNames(
   places: readonly Omit<Spot, 'name'>[],
   density: Density,
   measure: Measure,
-): Pick<Grid, 'rows' | 'spots'> {
+): Pick<Grid, 'rows' | 'spots' | 'queues'> {
   const rows: number[] = [];
+  const queues: number[] = [];
   const spots = places.map((place, index) => {
     const { height, ...name } = fitName(tiles[index]!, place.width, density, measure);
     rows[place.row] = Math.max(rows[place.row] ?? 0, height);
+    queues[place.row] = Math.max(queues[place.row] ?? 0, queueHeightOf(tiles[index]!, density));
     return { ...place, name };
   });
-  return { rows, spots };
+  return { rows, queues, spots };
 }
+
+const queueHeightOf = ({ load, probes }: Tile, { queue, task }: Density): number =>
+  load === 'server' ? queue + (probes && task === 'tile' ? PROBES_OVERHANG : 0) : 0;
 
 const markWidthOf = ({ hueIndex }: Tile): number => (hueMark(hueIndex) ? MARK_WIDTH : 0);
 
 /** Returns the width of everything in a tile but its name. */
 function frameOf(tile: Tile, density: Density, hasButtonRoom = true): number {
-  const end = hasButtonRoom ? density.killButton : tile.canBeKilled ? 2 : ICON_WIDTH;
+  const end = hasButtonRoom || tile.load === 'server' ? density.killButton : tile.canBeKilled ? 2 : ICON_WIDTH;
   // A chip has its version beside its name.
   const version = tile.version && density.task === 'chip' ? tile.version.length * density.taskState * DIGIT_EM + 8 : 0;
   return tileInset(density) + markWidthOf(tile) + version + end + 1;
@@ -330,14 +341,17 @@ export function fitName(
 export const nameLineOf = ({ task, taskName }: Density): number => (task === 'chip' ? taskName : taskName * 1.25);
 
 /** Returns the height of a card's tiles, with a gap after each row. An empty card is as high as one with a task. */
-export const gridHeightOf = ({ rows }: CardPlan, { tileHeight, tileGap }: Density): number =>
-  Math.max(tileHeight + tileGap, Math.ceil(rows.reduce((sum, height) => sum + height + tileGap, 0)));
+export const gridHeightOf = ({ rows, queues }: CardPlan, { tileHeight, tileGap }: Density): number =>
+  Math.max(
+    tileHeight + tileGap,
+    Math.ceil(rows.reduce((sum, height, row) => sum + height + queues[row]! + tileGap, 0)),
+  );
 
 /** Places the tiles row by row from the point `x`, `y`. */
 export function placeTiles(plan: CardPlan, x: number, y: number, density: Density, measure: Measure): PlacedTile[] {
-  const { rows, spots } = plan;
+  const { rows, queues, spots } = plan;
   const tops = [y];
-  for (const height of rows) tops.push(tops.at(-1)! + height + density.tileGap);
+  for (const [row, height] of rows.entries()) tops.push(tops.at(-1)! + height + queues[row]! + density.tileGap);
   return plan.node.tiles.map((tile, index) => {
     const { row, x: offset, width, name } = spots[index]!;
     const box = { x: x + offset, y: tops[row]!, w: width, h: rows[row]! };
@@ -352,13 +366,24 @@ export function placeTiles(plan: CardPlan, x: number, y: number, density: Densit
         ? measure(tile.label, density.taskName, 700) + PROBES_WIDTH + density.killButton <= room
         : density.task === 'tile');
     const forProbes = isChip && hasProbeRoom ? PROBES_WIDTH + (tile.canBeKilled ? 0 : density.killButton) : 0;
+    // The marks of the health checks already say that it is healthy.
+    const hasMeterLine =
+      tile.load &&
+      density.task === 'tile' &&
+      !hasTallButton(density) &&
+      tile.look === 'running' &&
+      !tile.version &&
+      !tile.holds;
+    const below = queueHeightOf(tile, density);
     return {
       tile,
       box,
       ...name,
-      state: stateThatFits(tile, name, room - forProbes, density, measure),
+      state: hasMeterLine ? '' : stateThatFits(tile, name, room - forProbes, density, measure),
       image,
       hasProbeRoom,
+      ...(hasMeterLine && { meterWidth: room - tileInset(density) }),
+      ...(below > 0 && { queue: planQueue(box.h + below - density.queue, width, density, measure) }),
     };
   });
 }

@@ -19,6 +19,8 @@ export interface Density {
   killButton: number;
   statusLine: number;
   tileHeight: number;
+  /** The height for the requests that wait below a task with a CPU cost. With 0, the tile shows their number. */
+  queue: number;
   /** Between two network lines. */
   pitch: number;
   /** For scarce height. The cards also keep their width and their left edge, whatever the swarm runs. */
@@ -48,6 +50,7 @@ const large: Density = {
   killButton: 32,
   statusLine: 25,
   tileHeight: 72,
+  queue: 50,
   pitch: 28,
 };
 
@@ -66,6 +69,7 @@ const normal: Density = {
   killButton: 24,
   statusLine: 18,
   tileHeight: 42,
+  queue: 36,
   pitch: 18,
 };
 
@@ -82,6 +86,7 @@ const small: Density = {
   powerButton: 26,
   statusLine: 16,
   tileHeight: 36,
+  queue: 32,
   pitch: 16,
 };
 
@@ -99,16 +104,32 @@ const chips: Density = {
   powerButton: 24,
   statusLine: 15,
   tileHeight: 24,
+  queue: 26,
   pitch: 15,
 };
 
-const low: Density = { ...chips, name: 'low', isPinned: true, gap: 5, padding: 4, tileGap: 2, pitch: 7 };
+const low: Density = { ...chips, name: 'low', isPinned: true, gap: 5, padding: 4, tileGap: 2, pitch: 7, queue: 14 };
 const list: Density = { ...low, name: 'list', isList: true };
-const tight: Density = { ...low, name: 'tight', hasLowHeader: true, squeezesNames: true, tileGap: 1, taskName: 12 };
+const tight: Density = {
+  ...low,
+  name: 'tight',
+  hasLowHeader: true,
+  squeezesNames: true,
+  tileGap: 1,
+  taskName: 12,
+  queue: 0,
+};
 
 export const trayDensity: Density = { ...chips, taskName: 12 };
 
-const asCells = (density: Density): Density => ({ ...density, name: 'cells', task: 'cell', tileGap: 2, taskName: 12 });
+const asCells = (density: Density): Density => ({
+  ...density,
+  name: 'cells',
+  task: 'cell',
+  tileGap: 2,
+  taskName: 12,
+  queue: 0,
+});
 
 /** Returns true if one wire per network leaves a card's block of tiles, instead of one from each tile. */
 export const sharesWires = ({ task, isPacked }: Density): boolean => task === 'cell' || isPacked === true;

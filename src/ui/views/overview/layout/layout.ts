@@ -33,7 +33,7 @@ export interface Space {
   measure: Measure;
 }
 
-export interface Card extends Omit<CardPlan, 'columns' | 'rows' | 'spots'> {
+export interface Card extends Omit<CardPlan, 'columns' | 'rows' | 'spots' | 'queues'> {
   box: Box;
   row: Row;
   tiles: PlacedTile[];
@@ -130,10 +130,13 @@ export function layoutOverview(model: OverviewModel, space: Space): Layout | nul
     return isLong ? lowest(LANE.arcs) : squeezed;
   };
   const tiles = model.nodes.reduce((sum, node) => sum + node.tiles.length, 0);
+  const hasQueues = model.nodes.some((node) => node.tiles.some(({ load }) => load === 'server'));
   const mayScroll = model.nodes.length <= SCROLLS.nodes;
   return (
     // A tall lane gives way before the type becomes smaller.
     attempt(roomy, 2, Math.min(lane, LANE.ample)) ??
+    // Queues are worth more than the lane.
+    (hasQueues ? attempt([...roomy.slice(-1), ...compact], 1, Math.min(lane, LANE.sessions)) : null) ??
     attempt([...roomy, ...compact, tightest], MOST_ROWS, lane) ??
     (lane >= LANE.full ? attempt([tightest, ...packing], 1, LANE.full) : null) ??
     attempt([tightest], MOST_ROWS, LANE.squeezed) ??
@@ -238,6 +241,7 @@ function place(model: OverviewModel, space: Space, plan: RowPlan, lane: number, 
         tiles,
         filledTo: Math.max(
           tilesTopOf(card),
+          ...tiles.flatMap(({ box, queue }) => (queue ? box.y + queue.top + queue.height : [])),
           ...tiles.map(
             ({ box, hasProbeRoom }) => box.y + box.h + (hasProbeRoom && density.task === 'tile' ? PROBES_OVERHANG : 0),
           ),

@@ -163,7 +163,8 @@ export interface RequestRoute {
 
 /** Returns the way of a request as far as it really got; null if it began or ended outside the picture. */
 export function requestRoute(layout: Layout, request: RequestView): RequestRoute | null {
-  const { origin, server } = request;
+  const { origin } = request;
+  const server = request.overloaded ?? request.server;
   const sender = origin.kind === 'container' ? tileOf(layout, origin.machine, origin.container) : null;
   const receiver = server && tileOf(layout, server.machine, server.container);
   const entry = entryOf(layout, request);

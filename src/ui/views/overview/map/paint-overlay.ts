@@ -1,4 +1,4 @@
-/** Paints the upper canvas with all that moves or reaches beyond a card: timers, missed heartbeats, messages, titles and the tray. */
+/** Paints the upper canvas with all that moves or reaches beyond a card: loads, timers, missed heartbeats, messages, titles and the tray. */
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../../protocol/events.ts';
 import { serviceIdentity } from '../../../look/identity.ts';
@@ -10,6 +10,7 @@ import type { MessageMark } from '../../canvas/marks/message-marks.ts';
 import { placed } from '../../canvas/marks/sprite.ts';
 import { planCard } from './card-plan.ts';
 import { drawCross, drawHeart, drawTimer } from './draw-glyphs.ts';
+import { drawLoads } from './draw-loads.ts';
 import { drawTile } from './draw-tile.ts';
 import { drawBox, drawLine, drawText, type Frame } from './frame.ts';
 import { raftArc, sessionDrop, sessionPath } from './routes.ts';
@@ -22,6 +23,7 @@ const HEART_PITCH = 14;
 export function paintOverlay(frame: Frame, flights: readonly MessageMark[], now: Micros, reducedMotion: boolean): void {
   const { ctx, scene, view, palette } = frame;
   ctx.clearRect(0, 0, scene.width, scene.height);
+  drawLoads(frame);
   for (const node of scene.nodes) {
     const raft = node.hasTimer && machineNamed(scene.shown, node.name)?.raft;
     if (!raft) continue;

@@ -186,7 +186,9 @@ function passageParts({ layout, theme }: Setting, { snapshot }: Moment, marks: r
 }
 
 function requestParts(mark: RequestMark, layout: Layout, moment: Moment): Parts {
-  const { key, request, isLabelled, hasFailed } = mark;
+  const { key, request, isLabelled } = mark;
+  // A bare cross or a red way would blame the network, which has delivered this request.
+  const hasFailed = mark.hasFailed && !request.overloaded;
   const route = requestRoute(layout, request);
   if (!route) return {};
   const { line, target } = route;
@@ -199,7 +201,9 @@ function requestParts(mark: RequestMark, layout: Layout, moment: Moment): Parts 
     ? { at: pointAlong(line, hasFailed ? reach : Math.min(reach, route.labelledFor) - STILL_LEAD) }
     : placed({ ...mark, start: mark.start * end, end }, line, moment);
   const task = target?.tile.label;
-  const label = isLabelled ? (isThere && !isStill && outcomeText(request, task)) || requestText(request, task) : '';
+  const label = isLabelled
+    ? (isThere && (!isStill || mark.hasFailed) && outcomeText(request, task)) || requestText(request, task)
+    : '';
   const { kind, origin, entry, server } = request;
   const flight = origin.kind === 'container' && kind !== 'typed' ? 'internal' : 'request';
   // Of several ports, only one may fail.
@@ -208,7 +212,7 @@ function requestParts(mark: RequestMark, layout: Layout, moment: Moment): Parts 
   const sprite: TravellingLabel = {
     key,
     isOptional: !isThere || !isLabelled || (kind !== 'typed' && request.endedAt !== moment.now),
-    className: isThere && hasFailed ? 'overview-flight failed' : 'overview-flight',
+    className: isThere && mark.hasFailed ? 'overview-flight failed' : 'overview-flight',
     data: { flight, layer: 'network', from: entry ?? '', to: server?.container ?? '' },
     text: isThere && hasFailed ? `✕ ${port}${outcomeText(request, task)}`.trim() : label,
     ...place,

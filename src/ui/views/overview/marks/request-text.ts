@@ -11,9 +11,10 @@ export function requestText({ origin, title, target }: RequestView, task: string
 }
 
 export function outcomeText(
-  { failure, status, isBadAnswer, slowAfter }: RequestView,
+  { failure, status, isBadAnswer, slowAfter, overloaded }: RequestView,
   task: string | undefined,
 ): string {
+  if (overloaded && task) return t`${task} is overloaded`;
   if (failure) return failureText(failure);
   return task === undefined
     ? ''

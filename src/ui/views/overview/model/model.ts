@@ -12,6 +12,7 @@ import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
 import { eventsUpTo, firstEventAt } from '../../../state/event-log.ts';
 import { openHostPorts } from '../../../state/host-ports.ts';
 import { nodeOfMachine, nodeWithId } from '../../../state/rows.ts';
+import { loadsOn } from '../../../state/task-loads.ts';
 import { dispatcherOf } from '../../canvas/dispatcher-of.ts';
 import { isOffOverlay } from '../../canvas/node-problems.ts';
 import { shortNames, withoutSharedPrefix } from '../../canvas/short-names.ts';
@@ -54,6 +55,8 @@ export interface NodeModel extends NodeStatus {
   island: number;
   capacity: Capacity | null;
   tiles: Tile[];
+  /** It has enough tasks with a CPU cost to use all its cores. */
+  mayFillCores: boolean;
   ports: number[];
   /** Those of `ports` that are published in host mode and bypass the routing mesh. */
   hostPorts: number[];
@@ -192,6 +195,7 @@ export function overviewModel(
         island: islands.findIndex(({ hosts }) => hosts.includes(name)),
         capacity: capacityOf(machine, snapshot, waiting),
         tiles: underTheirVolumes(tiles.get(name) ?? [], machine, snapshot),
+        mayFillCores: loadsOn(snapshot, machine).length >= Math.max(1, machine.cpus),
         ...portsOf(machine, snapshot),
       };
     })

@@ -5,6 +5,7 @@ import { isOutOfContact, isUnreachable } from '../../../../diagnosis/facts/actua
 import type { Micros } from '../../../../protocol/events.ts';
 import type { ContainerView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { machineNamed, nodeWithId, serviceWithId, taskWithId } from '../../../state/rows.ts';
+import { loadOf } from '../../../state/task-loads.ts';
 import { GHOST_MICROS, hasEnded, isVisible, isWantedDown, replacementHost } from '../../canvas/task-states.ts';
 import { tileDetails } from './details.ts';
 import { containerTile, type ServiceLook, slotOf, type Tile, taskTile } from './tiles.ts';
@@ -26,6 +27,8 @@ export function tilesByMachine(
     const host = machineNamed(snapshot, machine);
     const details = host ? tileDetails(asked, host, tile, task) : [];
     if (details.length > 0) tile.details = details;
+    const load = loadOf(snapshot, tile.container);
+    if (load) tile.load = load.isWorker ? 'worker' : 'server';
     if (!tiles.get(machine)?.push(tile)) tiles.set(machine, [tile]);
   };
 

@@ -62,6 +62,8 @@ export interface Tile {
   /** The data of a database or a queue, while it runs. */
   holds?: ContainerView['holds'];
   details?: Detail[];
+  /** Set if it has a CPU cost. A worker's items wait elsewhere, so it has no queue. */
+  load?: 'server' | 'worker';
 }
 
 type State = Pick<Tile, 'look' | 'states' | 'isPlain'>;

@@ -1,0 +1,49 @@
+/**
+ * The clients' waiting time: the longest among the requests that have just ended. It goes by their end, because of those
+ * that have just been sent only the quick ones are known, and every overload would seem to be over.
+ */
+import { t } from '@lingui/core/macro';
+import { duration } from '../../../diagnosis/words/wording.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import { type RequestHistory, waitOf } from '../../../protocol/request-history.ts';
+
+/** A request counts for at least this long after its end. */
+const LEAST_WINDOW: Micros = 2_000_000;
+
+export interface WaitPoint {
+  at: Micros;
+  wait: Micros;
+}
+
+export const hasWaits = ({ groups }: RequestHistory): boolean => groups.at(-1)?.longest !== undefined;
+
+const windowOf = ({ interval }: RequestHistory): Micros => Math.max(LEAST_WINDOW, 2 * interval);
+
+/** Returns 0 if no request has ended shortly before. */
+export function waitAt(history: RequestHistory, at: Micros): Micros {
+  const from = at - windowOf(history);
+  let wait = 0;
+  for (const { longest } of history.groups)
+    if (longest && longest.endedAt > from && longest.endedAt <= at) wait = Math.max(wait, waitOf(longest));
+  return wait;
+}
+
+/** Has about one point for each of the history's intervals, at most. */
+export function waitCurve(history: RequestHistory, end: Micros): WaitPoint[] {
+  if (!hasWaits(history)) return [];
+  const ends = history.groups.flatMap(({ longest }) => longest?.endedAt ?? []);
+  const last = Math.min(end, Math.max(...ends) + windowOf(history));
+  const moments: Micros[] = [];
+  for (let at = Math.min(...ends); at < last; at += windowOf(history) / 2) moments.push(at);
+  return [...moments, last].map((at) => ({ at, wait: waitAt(history, at) }));
+}
+
+export function waitFigure(wait: Micros): string {
+  const milliseconds = Math.ceil(wait / 1000);
+  return milliseconds < 100 ? t`${milliseconds} ms` : duration(Math.round(wait / 1e5) / 10);
+}
+
+export function waitText(current: Micros): string {
+  const wait = waitFigure(current);
+  return current > 0 ? t`Waiting time: up to ${wait}` : t`Waiting time`;
+}

@@ -1,0 +1,18 @@
+/** A bar that fills up with how busy a task or a service is. It lies on a service's hue, so its colours suit both themes. */
+import type { JSX } from 'react';
+import { palettes } from '../../look/palette.ts';
+import { isFull } from '../../state/task-loads.ts';
+
+export const BUSY_TRACK: string = palettes.light.stage;
+export const busyColour = (busy: number): string => palettes.light[isFull(busy) ? 'danger' : 't1'];
+
+export function BusyBar({ busy, className }: { busy: number; className: string }): JSX.Element {
+  const colour = busyColour(busy);
+  return (
+    <i
+      data-busy={isFull(busy) ? 'full' : busy}
+      className={`pointer-events-none rounded-full border ${className}`}
+      style={{ borderColor: colour, background: `linear-gradient(90deg, ${colour} ${busy * 100}%, ${BUSY_TRACK} 0)` }}
+    />
+  );
+}

@@ -1,0 +1,41 @@
+/** Marks the tasks with a CPU cost on the map: a bar for how busy each is, and the length of a long queue where it fits. */
+
+import type { TaskLoad } from '../../../../protocol/task-load.ts';
+import { type Box, overlaps } from '../../../state/geometry.ts';
+import { LONG_QUEUE, loadOf, queueText } from '../../../state/task-loads.ts';
+import { BUSY_TRACK, busyColour } from '../../canvas/busy-bar.tsx';
+import { planCard, tileBox } from './card-plan.ts';
+import { drawBox, drawText, type Frame } from './frame.ts';
+import { cardBox } from './scene.ts';
+
+/** A lower tile is marked only while it has a long queue. */
+const BAR_FROM = 10;
+
+export function drawLoads(frame: Frame): void {
+  const { scene, view } = frame;
+  if (!scene.shown.taskLoads?.length) return;
+  for (const node of scene.nodes) {
+    const card = cardBox(scene, node.name, view);
+    if (!overlaps(card, { x: 0, y: 0, w: scene.width, h: scene.height })) continue;
+    const plan = planCard(node, card);
+    for (const [index, { container }] of node.tiles.entries()) {
+      const load = loadOf(scene.shown, container);
+      if (load) drawLoad(frame, load, tileBox(plan, index));
+    }
+  }
+}
+
+function drawLoad(frame: Frame, { busy, waiting }: TaskLoad, { x, y, w, h }: Box): void {
+  const { ctx, palette } = frame;
+  const isQueued = waiting >= LONG_QUEUE;
+  if (h < BAR_FROM && !isQueued) return;
+  const bar = Math.min(4, h / 2);
+  ctx.fillStyle = BUSY_TRACK;
+  ctx.fillRect(x, y + h - bar, w, bar);
+  ctx.fillStyle = busyColour(busy);
+  ctx.fillRect(x, y + h - bar, w * busy, bar);
+  if (!isQueued || h < 36) return;
+  const foot = { x, y: y + h - 14, w, h: 14 };
+  drawBox(frame, foot, 0, palette.danger);
+  drawText(frame, [queueText(waiting), String(waiting)], foot, { color: palette.onInverse, weight: 700, align: 0.5 });
+}
