@@ -29,6 +29,8 @@ export interface ChapterFocus {
   isStuck: boolean;
   /** See `lastGapGrowth`. */
   growth: number;
+  /** Long gaps are wider, for the plot of the waiting time. */
+  favoursGaps?: boolean;
 }
 
 /** A step that is not listed weighs 1. */
@@ -49,6 +51,7 @@ const MIN_OPEN_SHARE = 0.7;
 /** So does one election: the open story's, or else the latest. */
 const MIN_ELECTION_SHARE = 0.15;
 const SHORT_GAP: Micros = 30_000_000;
+const FAVOURED_GAP = { from: 10_000_000, factor: 4 } as const;
 const NEVER = Number.POSITIVE_INFINITY;
 
 const START: Beat = { at: 0, story: null, highlight: null, stop: null };
@@ -124,11 +127,14 @@ function grouped(beats: readonly Beat[], showsStep: (beat: Beat) => boolean): Ch
   return chapters;
 }
 
-function weightOf({ kind, story, beats, from, until }: Chapter, { growth }: ChapterFocus): number {
+function weightOf({ kind, story, beats, from, until }: Chapter, { growth, favoursGaps }: ChapterFocus): number {
   if (story) return kind === 'closed' ? CLOSED_WEIGHT : (STEP_WEIGHTS[story.step] ?? 1);
   const { least, perDoubling, perHighlight, most } = GAP_WEIGHTS;
   const length = until === null ? growth : doublings(until - from);
-  return Math.min(most, least + perDoubling * length + perHighlight * beats.filter((beat) => beat.highlight).length);
+  const factor = favoursGaps && (until ?? NEVER) - from >= FAVOURED_GAP.from ? FAVOURED_GAP.factor : 1;
+  return (
+    factor * Math.min(most, least + perDoubling * length + perHighlight * beats.filter((beat) => beat.highlight).length)
+  );
 }
 
 /** Scales the widths to a sum of 1, of which the chosen chapters have at least `least`. */

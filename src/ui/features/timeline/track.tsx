@@ -67,10 +67,10 @@ export function Track(props: Props): JSX.Element {
 
 function SessionTrack({ height, hasLargeStrip, isLinear = false, className }: Props) {
   const [isDragging, setDragging] = useState(false);
-  const chapters = useChapters({ isHeld: isDragging, isLinear });
+  const hasPlot = useRequestHistory(hasWaits);
+  const chapters = useChapters({ isHeld: isDragging, isLinear, hasPlot });
   const strip = useRef<RequestStripHandle>(null);
   const hasRequests = useRequestHistory(({ groups }) => groups.length > 0);
-  const hasPlot = useRequestHistory(hasWaits) && !hasLargeStrip;
   const isWithheld = useCluster(({ withheld }) => withheld !== null);
   const [slider, { width }] = useElementSize<HTMLDivElement>();
   const milestones = useThrottled(subscribeToEvents, readMilestones, 500);
@@ -100,7 +100,7 @@ function SessionTrack({ height, hasLargeStrip, isLinear = false, className }: Pr
     else scrub(event);
   };
   return (
-    <div data-track={height} data-plot={hasPlot || undefined} className={`isolate ${className}`}>
+    <div data-track={height} data-plot={(hasPlot && !hasLargeStrip) || undefined} className={`isolate ${className}`}>
       <div
         className="h-full cursor-pointer touch-none select-none"
         onPointerDown={(event) => {

@@ -14,15 +14,22 @@ export function stuckStepOf({ snapshot }: ClusterState): StoryStep | undefined {
 }
 
 /** While `isHeld`, as during a drag, they stay as they are. */
-export function useChapters({ isHeld = false, isLinear = false } = {}): readonly Chapter[] {
+export function useChapters({ isHeld = false, isLinear = false, hasPlot = false } = {}): readonly Chapter[] {
   const last = useRef<ChapterFocus & { beats: readonly Beat[] }>(null);
   const inputs = useCluster(
     useShallow((state) => {
       if (isHeld && last.current) return last.current;
       const beats = isLinear ? NO_BEATS : beatsShown(state);
-      const open = storyAt(beats, state.snapshot?.now ?? 0);
+      const now = state.snapshot?.now ?? 0;
       const isStuck = stuckStepOf(state) !== undefined;
-      return { beats, open, isStuck, growth: lastGapGrowth(beats, reportedEndOf(state)) };
+      // The milliseconds of a story that is over would leave no room for the queues' rise and fall.
+      const favoursGaps =
+        hasPlot &&
+        !isStuck &&
+        Boolean(state.snapshot?.taskLoads?.length) &&
+        !beats.findLast(({ at }) => at <= now)?.story;
+      const open = favoursGaps ? null : storyAt(beats, now);
+      return { beats, open, isStuck, favoursGaps, growth: lastGapGrowth(beats, reportedEndOf(state)) };
     }),
   );
   last.current = inputs;
