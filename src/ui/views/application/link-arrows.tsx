@@ -137,6 +137,8 @@ function PortLabel(props: { arrow: PlacedArrow; link: Link; status: LinkStatus; 
   const isIngress = link.from === null && link.to?.ports.every(({ mode }) => mode === 'ingress');
   const isLabelAbove = arrow.label !== null && arrow.label.y + arrow.label.height <= middle.y + 1;
   const hasRoomForRoute = isIngress && arrow.points.length === 2 && end.x - start.x >= ROUTE_NOTE_WIDTH && isLabelAbove;
+  // The way to an overloaded service is not broken.
+  const isBroken = status === 'failing' && link.ports[0]!.connection?.lastFailure?.drop !== 'overloaded';
   const isActive = link === emphasis.active;
   // A label without a place of its own appears over its line while it is chosen or has the focus.
   const width = ports.length * 8 + 8;
@@ -144,7 +146,7 @@ function PortLabel(props: { arrow: PlacedArrow; link: Link; status: LinkStatus; 
   const unplaced = isActive ? 'z-2' : 'pointer-events-none z-2 not-focus-visible:opacity-0';
   return (
     <>
-      {status === 'failing' && <Cross at={middle} label={arrow.label} />}
+      {isBroken && <Cross at={middle} label={arrow.label} />}
       {hasRoomForRoute && (
         <span
           data-hint={t`Routing mesh: it takes a request from any node to a task`}

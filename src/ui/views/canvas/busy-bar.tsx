@@ -3,7 +3,7 @@ import type { JSX } from 'react';
 import { palettes } from '../../look/palette.ts';
 import { isFull } from '../../state/task-loads.ts';
 
-export const BUSY_TRACK: string = palettes.light.stage;
+const BUSY_TRACK: string = palettes.light.stage;
 export const busyColour = (busy: number): string => palettes.light[isFull(busy) ? 'danger' : 't1'];
 
 export function BusyBar({ busy, className }: { busy: number; className: string }): JSX.Element {

@@ -89,7 +89,13 @@ export function RouteDiagram({ model, route, followed, size, canSend, pathRoom }
           />
         ))}
         {lostPath.length > 0 && (
-          <DropMark at={lostPath.at(-1)!} radius={10} label={t`An earlier attempt was lost here`} />
+          <DropMark
+            at={lostPath.at(-1)!}
+            radius={10}
+            label={
+              still?.retry?.lost.drop?.hop.reason === 'overloaded' ? t`Overloaded` : t`An earlier attempt was lost here`
+            }
+          />
         )}
         {followed && <FollowedPacket {...{ followed, layout, width }} entry={route?.entry ?? null} />}
         {still && (still.drop || still.status === 'failed') && (

@@ -43,6 +43,21 @@ function expectSound(layout: Layout) {
 }
 
 describe('the layout of the Overview', () => {
+  it.each([6, 12, 20])('reserves room for the queues of %i tasks, whatever their length', (replicas) => {
+    const cluster = testCluster(3, 2, web(replicas));
+    const loaded = (waiting: number) => ({
+      ...cluster,
+      taskLoads: cluster.machines.flatMap(({ containers }) => containers.map(({ id }) => ({ container: id, waiting }))),
+    });
+    expect(modelOf(loaded(128))).toEqual(modelOf(loaded(0)));
+    for (const space of [{}, { height: 240 }, { width: 1600, height: 620 }, { width: 390, touch: true }]) {
+      const layout = layoutOf(loaded(0), space)!;
+      for (const { tiles } of layout.cards.values())
+        for (const { box, queue } of tiles) box.h = queue!.top + queue!.height;
+      expectSound(layout);
+    }
+  });
+
   it.each(Object.entries(clusters))('shows %s in one row, with names, on the smallest laptop', (_, snapshot) => {
     const layout = layoutOf(snapshot)!;
     expect(layout.rows).toHaveLength(1);

@@ -3,7 +3,7 @@
 import type { TaskLoad } from '../../../../protocol/task-load.ts';
 import { type Box, overlaps } from '../../../state/geometry.ts';
 import { LONG_QUEUE, loadOf, queueText } from '../../../state/task-loads.ts';
-import { BUSY_TRACK, busyColour } from '../../canvas/busy-bar.tsx';
+import { busyColour } from '../../canvas/busy-bar.tsx';
 import { planCard, tileBox } from './card-plan.ts';
 import { drawBox, drawText, type Frame } from './frame.ts';
 import { cardBox } from './scene.ts';
@@ -30,8 +30,6 @@ function drawLoad(frame: Frame, { busy, waiting }: TaskLoad, { x, y, w, h }: Box
   const isQueued = waiting >= LONG_QUEUE;
   if (h < BAR_FROM && !isQueued) return;
   const bar = Math.min(4, h / 2);
-  ctx.fillStyle = BUSY_TRACK;
-  ctx.fillRect(x, y + h - bar, w, bar);
   ctx.fillStyle = busyColour(busy);
   ctx.fillRect(x, y + h - bar, w * busy, bar);
   if (!isQueued || h < 36) return;

@@ -44,6 +44,13 @@ function frameOf(all: MessageView[], later = 0, changes: Partial<RequestView>[] 
 const centreOf = (node) => layout.cards.get(node).box.x + layout.cards.get(node).box.w / 2;
 const midway = (centreOf('node1') + centreOf('node2')) / 2;
 
+it('leads a request that found a queue full to its task, and marks nothing on the network', () => {
+  const overloaded = { machine: 'node4', container: 'c-web.4' };
+  const { sprites, trails } = frameOf([], 1_500_000, [{ server: null, status: 0, failure: 'timed out', overloaded }]);
+  expect(sprites.flatMap(({ text }) => text || [])).toEqual(['web.4 is overloaded']);
+  expect(trails).toMatchObject([{ className: 'overview-trail' }]);
+});
+
 describe('a Raft message in the Overview', () => {
   const vote = messageOf('raft.vote-request', 'node1', 'node2', now, now + 400, { term: 4 });
 

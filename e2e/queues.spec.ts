@@ -1,0 +1,48 @@
+// Busy tasks, their queues and the waiting time, in the pictures, the inspector and the time bar.
+import { expect } from '@playwright/test';
+import { seriousFindings } from './support/axe.ts';
+import { type SwarmPage, test } from './support/swarm-page.ts';
+
+test.use({ viewport: { width: 1366, height: 650 } });
+
+const setCost = (swarm: SwarmPage, cost: string) =>
+  swarm.run('node1', `docker service update -d --label-add swarmscope.cpu=${cost} web`);
+
+async function overload(swarm: SwarmPage): Promise<void> {
+  await setCost(swarm, '200ms');
+  await swarm.page.evaluate(() => window.swarmscope.traffic(36, 'node1:80'));
+  await swarm.advance(15);
+}
+
+test('requests queue before full tasks, until the cost is gone', async ({ swarm, page }) => {
+  await swarm.open();
+  await swarm.advance(3);
+  const strip = page.getByRole('slider', { name: /^Requests over time/ });
+  await expect(strip).not.toHaveAccessibleName(/Waiting time/);
+  await overload(swarm);
+  await expect(page.locator('[data-queue]')).toHaveText(Array(6).fill(/^\d\d waiting$/));
+  await expect(page.locator('[data-busy="full"]')).toHaveCount(6);
+  await expect(page.getByText('All CPUs busy')).toHaveCount(1);
+  await expect(strip).toHaveAccessibleName(/Waiting time: up to [34]/);
+
+  await setCost(swarm, '0');
+  await swarm.advance(5);
+  await expect(page.locator('[data-queue], [data-busy]')).toHaveCount(0);
+  await expect(strip).toHaveAccessibleName(/Waiting time: up to \d ms/);
+});
+
+test('the inspector and the Application view have the figures, and a story leaves room for the plot @long', async ({
+  swarm,
+  page,
+}) => {
+  await swarm.open();
+  await overload(swarm);
+  await swarm.run('node1', 'docker service scale -d web=7');
+  await swarm.advance(10);
+  await expect(page.locator('[data-chapter="closed"]')).toHaveCount(1);
+  await page.getByRole('button', { name: 'web.3, Running' }).click();
+  await expect(page.getByText('200 ms per request (assumed)')).toBeVisible();
+  expect(await seriousFindings(swarm)).toEqual([]);
+  await page.getByText('Application', { exact: true }).click();
+  await expect(page.locator('[data-queue]')).toHaveText([/^\d{3} waiting$/]);
+});
