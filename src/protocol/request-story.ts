@@ -93,6 +93,8 @@ export interface Exchange {
   readonly began: Instant;
   /** When the server's program got the question. */
   readonly delivered: Instant | null;
+  /** Its time in the queue of a server with a CPU cost, and on the CPU. Unless `isDone`, the caller gave up meanwhile. */
+  readonly cpu?: { readonly waited: Micros; readonly computed: Micros; readonly isDone: boolean };
   /** Null if it is unanswered so far. Without a `failure`, it was answered. */
   readonly ended:
     | (Instant & { readonly failure: CallFailure | null; readonly status: number; readonly answer: string })

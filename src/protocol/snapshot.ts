@@ -17,7 +17,7 @@ import type { LinkFailure, VoteRefusal } from './reasons.ts';
 import type { RequestStory, TypedRequest } from './request-story.ts';
 import type { StaleCause } from './stale-cause.ts';
 import type { StoryView } from './story.ts';
-import type { TaskLoad } from './task-load.ts';
+import type { Backlog, TaskLoad } from './task-load.ts';
 import type { VisitorsView } from './visitors.ts';
 
 /** Names of task states, as Docker spells them. */
@@ -180,6 +180,8 @@ export interface ContainerView {
   memoryLimit?: number;
   /** The kernel has killed it for lack of memory. */
   isOutOfMemory?: true;
+  /** It ended with a long queue for its CPU, or just after one. */
+  wasOverloaded?: true;
   /** The result of its health check. Absent if it has none. */
   health?: 'starting' | 'healthy' | 'unhealthy';
   /** Its latest health checks, oldest first. Absent if it has no health check. */
@@ -218,6 +220,8 @@ export interface VolumeContents {
 export interface HeldData {
   unit: 'row' | 'queued' | 'item' | 'key';
   count: number;
+  /** Absent if its workers have always kept up. */
+  backlog?: Backlog;
 }
 
 /** A volume. Its contents outlive containers and stay on its machine. */

@@ -7,6 +7,24 @@ export const BACKLOG = 128;
 /** `arriving` and `answering` are averages over this many whole seconds, so those of several tasks add up. */
 export const RATE_SECONDS = 4;
 
+/** Arrivals are kept for this many whole seconds, which evens out the visitors' randomness. */
+export const ARRIVAL_SECONDS = 20;
+
+/** A queue that empties within this time has only met a burst. */
+export const BEHIND_AFTER: Micros = 3_000_000;
+
+/** The latest time in which a queue was long. It lasts until the queue is empty, and `until` is null meanwhile. */
+export interface Behind {
+  readonly since: Micros;
+  readonly until: Micros | null;
+}
+
+/** The items that a queue server holds for its workers. `arrivals` counts them in each second, back from `second`. */
+export interface Backlog extends Behind {
+  readonly second: number;
+  readonly arrivals: readonly number[];
+}
+
 export interface TaskLoad {
   readonly machine: string;
   readonly container: string;
@@ -24,6 +42,10 @@ export interface TaskLoad {
   /** Requests a second, including those that found the queue full. */
   readonly arriving: number;
   readonly answering: number;
+  /** The requests of each of the last `ARRIVAL_SECONDS`, newest first. */
+  readonly arrivals?: readonly number[];
+  /** Absent if it has always kept up. */
+  readonly behind?: Behind;
   /** The requests a second that it could answer, if the other tasks on its node went on as they do. */
   readonly capacity: number;
   /** What sets `capacity`. `core`: a task computes one request at a time. */

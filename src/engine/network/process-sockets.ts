@@ -48,7 +48,7 @@ export function processNetwork(
 ): ProcessNetwork {
   return {
     sockets: (container) => socketsOf(kernel, fabric, node, container),
-    resume: (connection, work) => fabric.resume(connection, work),
+    resume: (connection, work, startedAt) => fabric.resume(connection, work, startedAt),
     info: (container) => networkInfoOf(node, container, host),
     listening: ({ id }) => {
       const sandbox = node.sandboxOf(id);

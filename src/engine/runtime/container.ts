@@ -165,6 +165,8 @@ export interface Probe {
 }
 
 export interface Container {
+  /** It ended with a long queue for its CPU, or just after one. */
+  wasOverloaded?: true;
   id: string;
   config: ContainerConfig;
   imageId: string;

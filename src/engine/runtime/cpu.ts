@@ -9,7 +9,7 @@
  * else is free, including Docker itself and the process of a health check. CPU shares and sets have no effect.
  */
 import type { EventId, Micros } from '../../protocol/events.ts';
-import { BACKLOG, RATE_SECONDS } from '../../protocol/task-load.ts';
+import { ARRIVAL_SECONDS, BACKLOG, BEHIND_AFTER, type Behind } from '../../protocol/task-load.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
 import type { Container } from './container.ts';
@@ -21,6 +21,8 @@ export const PERIOD = milliseconds(100);
 const SECOND = seconds(1);
 /** Shares are fractions, so less CPU time than this counts as none. */
 const ROUNDING = 1e-3;
+/** A container that is being stopped gets no requests, so it may empty its queue within its grace period. */
+const STOPS_WITHIN = seconds(10);
 
 /** A request to handle, or a process's timer to fire, once it has been computed. */
 export type Work = ({ incoming: IncomingRequest } | { timer: string }) & {
@@ -28,6 +30,8 @@ export type Work = ({ incoming: IncomingRequest } | { timer: string }) & {
   readonly connection: number | null;
   readonly cause: EventId;
   isHungUp?: true;
+  /** When its turn came. */
+  startedAt?: Micros;
 };
 
 export interface Meter {
@@ -51,6 +55,9 @@ export interface CpuAccount {
   /** Of the latest seconds in which anything happened, oldest first. */
   meters: Meter[];
   isWorker: boolean;
+  /** When the queue was last empty. */
+  idleAt?: Micros;
+  behind?: Behind;
 }
 
 export interface CpuState {
@@ -99,6 +106,9 @@ export class Cpu {
     const cost = isAlive ? this.host.costOf(container) : 0;
     if (!account && cost === 0) return;
     this.charge();
+    const { now } = this.kernel;
+    if (!isAlive && account?.behind && now - (account.behind.until ?? now) < STOPS_WITHIN)
+      container.wasOverloaded = true;
     if (!isAlive) accounts.delete(container.id);
     else if (account) account.cost = cost;
     else accounts.set(container.id, emptyAccount(cost));
@@ -119,6 +129,7 @@ export class Cpu {
     meterOf(account, this.kernel.now).arrived++;
     account.isWorker = 'timer' in job && connection !== null;
     if (connection === null && account.queue.length > BACKLOG) return true;
+    noteBacklog(account, container, this.kernel.now);
     if (account.queue.push({ ...job, connection, cause: this.kernel.cause }) === 1) this.plan();
     return true;
   }
@@ -147,6 +158,8 @@ export class Cpu {
       account.progress = 0;
       meterOf(account, this.kernel.now).done++;
       finished.push([this.host.find(id)!, account.queue.shift()!]);
+      if (account.queue.length === 0 && account.behind?.until === null)
+        account.behind = { ...account.behind, until: this.kernel.now };
     }
     this.plan();
     for (const [container, work] of finished)
@@ -178,6 +191,7 @@ export class Cpu {
       const container = account.queue.length > 0 ? this.host.find(id) : undefined;
       if (container?.state !== 'running') continue;
       hasWork = true;
+      account.queue[0]!.startedAt ??= kernel.now;
       if (account.period !== period) account.quota = (limitOf(container) || 1) * PERIOD;
       account.period = period;
       if (account.quota > ROUNDING) computing.push(account);
@@ -196,6 +210,15 @@ export class Cpu {
 /** The CPU time until the request or the quota ends. */
 const usable = ({ cost, progress, quota }: CpuAccount): Micros => Math.max(0, Math.min(cost - progress, quota));
 
+/** A container falls behind when it has had no rest for a while, and a new request has to wait a second or behind many. */
+function noteBacklog(account: CpuAccount, container: Container, now: Micros): void {
+  const { length } = account.queue;
+  if (length === 0) account.idleAt = now;
+  if (length < 3 || account.behind?.until === null || now - (account.idleAt ?? now) < BEHIND_AFTER) return;
+  const wait = (length * account.cost) / Math.min(account.share || 1, limitOf(container) || 1);
+  if (wait >= SECOND || length >= BACKLOG / 4) account.behind = { since: now, until: null };
+}
+
 function emptyAccount(cost: Micros): CpuAccount {
   return { cost, queue: [], progress: 0, share: 0, period: -1, quota: 0, used: 0, meters: [], isWorker: false };
 }
@@ -203,7 +226,7 @@ function emptyAccount(cost: Micros): CpuAccount {
 function meterOf({ meters }: CpuAccount, time: Micros): Meter {
   const second = secondAt(time);
   if (meters.at(-1)?.second !== second) meters.push({ second, arrived: 0, done: 0, used: 0 });
-  if (meters.length > RATE_SECONDS + 1) meters.shift();
+  if (meters.length > ARRIVAL_SECONDS + 1) meters.shift();
   return meters.at(-1)!;
 }
 

@@ -127,7 +127,7 @@ export class Processes {
     const act = (): void =>
       'timer' in work ? this.timer(container.id, container.run, work.timer) : this.request(container, work.incoming);
     if (connection === null || !this.network.resume) return act();
-    this.network.resume(connection, act);
+    this.network.resume(connection, act, 'incoming' in work ? work.startedAt : undefined);
     if (work.isHungUp) this.deliver(container.id, { kind: 'hung-up', connection });
   }
 

@@ -178,7 +178,7 @@ export type ProcessMessage =
 export interface ProcessNetwork {
   sockets(container: Container): Omit<Sockets, 'listen' | 'unlisten'>;
   /** Runs `work` as the handling of a connection's last message, so that its calls belong to that request. */
-  resume?(connection: number, work: () => void): void;
+  resume?(connection: number, work: () => void, startedAt?: Micros): void;
   /** Returns the container's interfaces and name server. */
   info(container: Container): NetworkInfo;
   /** Returns only that part of `info`, which costs much less. */

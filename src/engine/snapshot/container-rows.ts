@@ -63,6 +63,7 @@ function containerView(
     ...(taskId === null && strayOptionIn(config.command)),
     ...behaviourView(container, isStandIn),
     ...(ownPage && { ownPage }),
+    ...(container.wasOverloaded && { wasOverloaded: true }),
     ...(holds && { holds }),
   };
 }

@@ -1,10 +1,10 @@
 /** The rows that say how busy a machine's containers are. */
 import type { Micros } from '../../protocol/events.ts';
-import { RATE_SECONDS, type TaskLoad } from '../../protocol/task-load.ts';
+import { ARRIVAL_SECONDS, RATE_SECONDS, type TaskLoad } from '../../protocol/task-load.ts';
 import { seconds } from '../kernel/time.ts';
 import type { Machine } from '../machine.ts';
 import { SERVICE_ID } from '../runtime/container.ts';
-import { limitOf, metered, secondAt } from '../runtime/cpu.ts';
+import { type CpuAccount, limitOf, metered, secondAt } from '../runtime/cpu.ts';
 
 const SECOND = seconds(1);
 const rounded = (value: number): number => Math.round(value * 1000) / 1000;
@@ -44,6 +44,8 @@ function loadsOn({ name, runtime, hardwareState }: Machine, second: number): Tas
       waiting: Math.max(0, account.queue.length - 1),
       arriving: rate('arrived'),
       answering: rate('done'),
+      arrivals: arrivalsOf(account, second),
+      ...(account.behind && { behind: account.behind }),
       capacity: (available * SECOND) / account.cost,
       boundBy: rounded(most - fair) > 0 ? 'node' : most < 1 ? 'limit' : 'core',
       cores: rounded(cores),
@@ -58,4 +60,11 @@ function fairShare(cores: number, othersAscending: readonly { demand: number }[]
     (left, { demand }, i) => left - Math.min(demand, left / (othersAscending.length + 1 - i)),
     cores,
   );
+}
+
+function arrivalsOf({ meters }: CpuAccount, now: number): number[] {
+  const counts = new Array<number>(ARRIVAL_SECONDS).fill(0);
+  for (const { second, arrived } of meters)
+    if (second < now && second >= now - ARRIVAL_SECONDS) counts[now - 1 - second] = arrived;
+  return counts;
 }

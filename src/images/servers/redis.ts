@@ -4,6 +4,7 @@
  * and with `appendonly yes` after every command. A first line `AUTH PASSWORD` logs the request in.
  * A `swarmscope:` note is a line before the reply. A command that is not simulated gets only the note.
  */
+
 import * as v from 'valibot';
 import { byId } from '../../engine/kernel/by-id.ts';
 import { seconds } from '../../engine/kernel/time.ts';
@@ -13,11 +14,12 @@ import { ownValue } from '../../lib/go-template/own-value.ts';
 import { memoized } from '../../lib/memoized.ts';
 import { foreignData, noteOptions, readData, writeData } from './data-file.ts';
 import { imageVersion } from './http-server.ts';
+import { noteEmpty, notePush, type QueueMeter } from './queue-meter.ts';
 import { REDIS_FILE } from './stored-data.ts';
 
 type Value = string | string[];
 
-interface RedisState {
+interface RedisState extends QueueMeter {
   /** From its configuration file and flags, by name. */
   settings: Record<string, string>;
   values: Record<string, Value>;
@@ -76,12 +78,15 @@ export const redis: Program<RedisState> = {
     const answer = refusal(state, query.login) ?? run(context, state, query, connection);
     if (answer !== null) context.sockets.respond(connection, textResponse(answer));
     serveBlocked(context, state);
+    if (state.filling && !Object.values(state.values).some((value) => Array.isArray(value) && value.length > 0))
+      noteEmpty(state, context.now);
     if (state.settings.appendonly === 'yes' && query.isWrite) save(context, state);
   },
-  holds({ values, lists }) {
+  holds({ values, lists, backlog }) {
     const all = Object.values(values);
     const count = all.reduce((sum, value) => sum + (Array.isArray(value) ? value.length : 0), 0);
-    if (count > 0 || lists === 'popped') return { unit: lists === 'read' ? 'item' : 'queued', count };
+    if (count > 0 || lists === 'popped')
+      return { unit: lists === 'read' ? 'item' : 'queued', count, ...(backlog && { backlog }) };
     return all.length > 0 ? { unit: 'key', count: all.length } : undefined;
   },
   hungUp(_context, state, connection) {
@@ -300,6 +305,7 @@ function listCommand(context: ProgramContext, state: RedisState, query: Query, c
       state.values[key] = [...rest.toReversed(), ...items];
       return integer(items.length + rest.length);
     case 'RPUSH':
+      if (state.lists === 'popped') notePush(state, items.length, rest.length, context.now);
       state.values[key] = items;
       return integer(items.push(...rest));
     case 'LPOP':

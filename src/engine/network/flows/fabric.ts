@@ -316,7 +316,8 @@ export class Fabric implements FabricApi, RoutingContext {
   }
 
   /** Continues the handling of a flow's message, which has waited for the CPU. */
-  resume(id: number, work: () => void): void {
+  resume(id: number, work: () => void, startedAt?: Micros): void {
+    if (startedAt !== undefined) this.traces.tap?.queued(id, startedAt, true);
     const flow = this.state.flows.get(id);
     if (flow) this.withTracing(flow, this.kernel.cause, work);
     else work();
@@ -698,8 +699,9 @@ export class Fabric implements FabricApi, RoutingContext {
     const flow = this.state.flows.get(id);
     if (!flow) return;
     const { server } = flow;
-    if (server && this.host.cpu(server.machine).workOf(server.container, id))
-      noteDrop(flow, server.machine, 'app', 'overloaded', { code: 'still-queued' });
+    const work = server && this.host.cpu(server.machine).workOf(server.container, id);
+    if (work) this.traces.tap?.queued(id, work.startedAt ?? this.now, false);
+    if (work) noteDrop(flow, server.machine, 'app', 'overloaded', { code: 'still-queued' });
     else if (!flow.dropped) this.blameLastHop(flow);
     this.kernel.because(flow.event, () => this.failed(flow, 'timed out'));
   }

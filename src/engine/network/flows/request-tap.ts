@@ -2,7 +2,9 @@
  * Records every hop of one request's trace, which `RequestTraces` delimits. It changes no event, but it does change what
  * the cluster remembers of other requests, so it is only for a replay that is thrown away.
  */
+
 import type { RequestHop } from '../../../protocol/connection-view.ts';
+import type { Micros } from '../../../protocol/events.ts';
 import type { FlowOrigin, FlowView, Hop } from '../../../protocol/network-view.ts';
 import {
   type Exchange,
@@ -103,6 +105,13 @@ export class RequestTap {
 
   delivered(flow: Flow): void {
     this.update(flow.id, () => ({ server: this.serverOf(flow), delivered: this.instant() }));
+  }
+
+  /** The request has had its CPU time, or has timed out before that. */
+  queued(flow: number, startedAt: Micros, isDone: boolean): void {
+    this.update(flow, ({ delivered }) => ({
+      cpu: { waited: startedAt - (delivered?.at ?? startedAt), computed: this.kernel.now - startedAt, isDone },
+    }));
   }
 
   ended({ id, hello, isBadAnswer }: Flow, result: FlowResult): void {
