@@ -186,6 +186,37 @@ export type Obstacle =
   | { is: 'logs' | 'node'; service: string; node: string }
   | { is: 'tasks'; service: string };
 
+/** The change that ends an overload. `spread` replaces the tasks, so that they use all nodes. `limit` is in cores. */
+export type Relief =
+  | { is: 'scale'; replicas: number }
+  | { is: 'limit'; limit: number; replicas?: number }
+  | { is: 'spread' }
+  | { is: 'nodes'; count: number };
+
+export interface OverloadFigures {
+  /** Requests or items a second. With `isLocal`, both are those of its tasks on `node`, and the service has enough in all. */
+  arriving: number;
+  capacity: number;
+  isLocal?: true;
+  tasks: number;
+  /**
+   * What holds back its slowest task, which is on `node`. `core`: it computes one request at a time. `cluster`: its node
+   * is full, and the others have too little to spare. `uneven`: it gets more than its share.
+   */
+  bound: 'core' | 'limit' | 'node' | 'cluster' | 'uneven';
+  node: string;
+  limit: number;
+  /** Why it cannot be given more replicas. */
+  fixed?: 'data' | 'global';
+  /** The services in front of it that keep up themselves. */
+  callers: string[];
+  /** It is a worker, whose items wait in this service. */
+  queue?: string;
+  /** It has been scaled up since it fell behind. */
+  isScaled?: true;
+  relief: Relief | null;
+}
+
 export interface FindingFigures {
   'swarm-unreadable': { cause: Exclude<StaleCause, 'lost-quorum'>; reason: string; manager: string; wasRead: boolean };
   /** `quorum` is null if no manager can tell the figures. `containers` is null on a watched swarm. */
@@ -324,6 +355,10 @@ export interface FindingFigures {
   'address-unreachable': { address: string };
   /** The subject opened the connection. */
   'idle-timeout': { target: string; idleSeconds: number };
+  overloaded: OverloadFigures;
+  /** `hasNewTasks`: some have started since it fell behind. */
+  'catching-up': Pick<OverloadFigures, 'tasks' | 'queue'> & { hasNewTasks: boolean };
+  'caught-up': Pick<OverloadFigures, 'tasks' | 'queue'>;
   /** `from` is the calling service, or null for clients. `target` is the name that it dialled. */
   'server-errors': { port: number; status: number };
   'requests-failing': {
@@ -469,6 +504,8 @@ export interface FindingFigures {
     stopped: number;
     others?: number;
     output: string;
+    /** The check had to wait in a long queue of requests. */
+    isOverloaded?: true;
   };
   /** `policy` is null on a watched swarm. `exit` is null if the task was lost with its node. */
   'not-restarted': {

@@ -322,6 +322,8 @@ export interface ServiceView {
   healthCheck?: string;
   /** Its updates pause between slots. Absent if they do not, and on a watched swarm. */
   hasUpdateDelay?: true;
+  /** Its limit of replicas per node. Absent: none. */
+  maxPerNode?: number;
   /** It has placement constraints. */
   isConstrained?: true;
   constraints?: readonly string[];

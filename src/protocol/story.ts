@@ -244,7 +244,7 @@ export type StoryOutcome =
   | { is: 'job'; service: string; completed: number; problem: TaskProblem | null; unfinished?: string[] }
   /** The spec changed, and no task was replaced. */
   /** New constraints give a global service tasks on `added` more nodes, and end those on `stopped` others. */
-  | { is: 'changed'; service: string; changes: SpecChanges; stopped?: number; added?: number }
+  | { is: 'changed'; service: string; changes: SpecChanges; stopped?: number; added?: number; cost?: Micros }
   /** `isFinal`: too few of the missing managers can return. */
   | {
       is: 'quorum';

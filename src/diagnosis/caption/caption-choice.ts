@@ -4,7 +4,7 @@
  */
 import type { Finding } from '../../protocol/finding.ts';
 import type { StoryView } from '../../protocol/story.ts';
-import { isBetweenAttempts, TRAITS } from '../findings/finding-traits.ts';
+import { isBehind, isBetweenAttempts, TRAITS } from '../findings/finding-traits.ts';
 
 export type CaptionChoice =
   /** `note` is a surprise that the story brought about and does not tell. */
@@ -58,6 +58,8 @@ function chooseAmong(story: StoryView | null, findings: readonly Finding[]): Cap
   if (refusal) return { is: 'finding', finding: refusal, story: moving };
   if (hang?.isNew && !moving) return { is: 'finding', finding: hang, story: null };
   const notes = findings.filter(({ severity, isNew }) => severity === 'note' && isNew);
+  const load = loadInstead(story, findings);
+  if (load) return { is: 'finding', finding: worstBeside(load, findings), story: moving };
   if (moving) {
     const note = hang ?? notes.find(({ code, since }) => TRAITS[code].told === 'at-once' && since >= moving.startedAt);
     return { is: 'story', story: moving, note: note ?? null };
@@ -82,11 +84,28 @@ function chooseAmong(story: StoryView | null, findings: readonly Finding[]): Cap
   return finding ? { is: 'finding', finding: worstBeside(finding, findings), story: null } : { is: 'healthy' };
 }
 
+/** Returns the finding about load that says more than the story: why a task was replaced, or whether a change was enough. */
+function loadInstead(story: StoryView | null, findings: readonly Finding[]): Finding | undefined {
+  if (!story) return undefined;
+  const { phase, steps } = story;
+  if (steps.includes('task-fails'))
+    return findings.find(
+      ({ id, code, figures }) => code === 'unhealthy' && figures.isOverloaded && story.findings.includes(id),
+    );
+  if (phase.is !== 'recap' || phase.blockedBy || phase.outcome.is === 'quorum') return undefined;
+  const isScaling = phase.outcome.is === 'service' && phase.outcome.services[0]?.from !== null;
+  return findings.find((one) => isBehind(one) && (isScaling || story.findings.includes(one.id)));
+}
+
 export const effectsOf = ({ id }: Finding, findings: readonly Finding[]): Finding[] =>
   findings.filter(({ cause }) => cause && 'finding' in cause && cause.finding === id);
 
 /** One fault can leave several services without tasks. One whose requests fail comes first. */
 function worstBeside(finding: Finding, findings: readonly Finding[]): Finding {
+  // An overload ends and begins again with each task that is replaced, whereas the finding about that lasts.
+  const isReplacing = ({ code, subject, figures }: Finding): boolean =>
+    code === 'unhealthy' && subject.id === finding.subject.id && figures.isOverloaded === true && figures.stopped > 0;
+  if (finding.code === 'overloaded') return findings.find(isReplacing) ?? finding;
   const isMissed = (one: Finding): boolean =>
     one.code === finding.code &&
     !isBetweenAttempts(one, findings) &&

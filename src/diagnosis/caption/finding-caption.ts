@@ -1,7 +1,7 @@
 /** The caption for a finding: its symptom, and the one sentence that helps most. The problem list has the others. */
 import { t } from '@lingui/core/macro';
 import type { Finding } from '../../protocol/finding.ts';
-import { allowsRecovery, TRAITS } from '../findings/finding-traits.ts';
+import { allowsRecovery, isBehind, TRAITS } from '../findings/finding-traits.ts';
 import { causeOf, subjectOf, wordsOf } from '../findings/finding-words.ts';
 import { mayStillRunText } from '../words/findings/node-words.ts';
 import { type CaptionText, listOf, say } from '../words/wording.ts';
@@ -11,15 +11,21 @@ export function describeFinding(chosen: Finding, findings: readonly Finding[]): 
   // Failing requests are told by what makes them fail.
   const finding = (chosen.code === 'requests-failing' && causeOf(chosen, findings)) || chosen;
   const { symptom, cause, misfit } = wordsOf(finding, findings);
+  const overload =
+    finding.code === 'unhealthy' &&
+    findings.find(({ code, subject }) => code === 'overloaded' && subject.id === finding.subject.id);
+  const { fix } = wordsOf(overload || finding, findings);
   const effects = effectsOf(finding, findings);
   const pause = effects.find(({ code }) => code === 'update-paused');
   const hint = finding.code === 'quorum-lost' ? outageIn(findings) : hintFor(finding, findings);
   const reason = hint ? wordsOf(hint, findings).symptom : pause ? wordsOf(pause, findings).cause : cause;
   // A service that fails by itself is better served by the reason than by the obvious result.
-  const result = TRAITS[finding.code].failure ? '' : failingText(effects) || recoveryText(finding, findings);
+  const result =
+    TRAITS[finding.code].failure || isBehind(finding) ? '' : failingText(effects) || recoveryText(finding, findings);
   return {
     ...say(pause ? wordsOf(pause, findings).symptom : symptom, result || reason),
     ...(misfit && { misfit }),
+    ...(fix && { fix }),
     why: subjectOf(finding),
     isAlarming: chosen.severity === 'problem',
   };

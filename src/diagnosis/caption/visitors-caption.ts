@@ -2,7 +2,7 @@
 import type { Finding } from '../../protocol/finding.ts';
 import type { Noticed } from '../../protocol/story.ts';
 import type { VisitorsView } from '../../protocol/visitors.ts';
-import { TRAITS } from '../findings/finding-traits.ts';
+import { isBehind, TRAITS } from '../findings/finding-traits.ts';
 import { wordsOf } from '../findings/finding-words.ts';
 import { presentTrouble } from '../stories/noticed.ts';
 import { noticedText } from '../stories/noticed-words.ts';
@@ -14,8 +14,17 @@ const MOST_WORDS = 20;
 
 /** Returns an empty string while a story moves, and beside the answer to a command. */
 export function visitorsSentence(choice: CaptionChoice, visitors: VisitorsView | null | undefined): string {
-  const noticed = visitors && noticedFor(choice, visitors);
+  const noticed = visitors && !isAboutLoad(choice) && noticedFor(choice, visitors);
   return noticed ? noticedText(noticed) : '';
+}
+
+/** Under load, what the visitors notice changes several times a second, and lags behind the queues. */
+function isAboutLoad(choice: CaptionChoice): boolean {
+  if (choice.is === 'healthy') return false;
+  const finding = choice.is === 'finding' ? choice.finding : choice.note;
+  if (finding) return isBehind(finding) || finding.code === 'caught-up';
+  const phase = choice.story?.phase;
+  return phase?.is === 'recap' && phase.outcome.is === 'changed' && phase.outcome.cost !== undefined;
 }
 
 function noticedFor(choice: CaptionChoice, visitors: VisitorsView): Noticed | null {

@@ -1,5 +1,7 @@
 // Generated from the folders by `npx vitest run src/diagnosis/findings/tables.test.ts --update`.
 export { traits as 'address-unreachable' } from './address-unreachable/traits.ts';
+export { traits as 'catching-up' } from './catching-up/traits.ts';
+export { traits as 'caught-up' } from './caught-up/traits.ts';
 export { traits as 'check-needs-own-name' } from './check-needs-own-name/traits.ts';
 export { traits as 'clock-wrong' } from './clock-wrong/traits.ts';
 export { traits as 'command-failed' } from './command-failed/traits.ts';
@@ -34,6 +36,7 @@ export { traits as 'node-removed' } from './node-removed/traits.ts';
 export { traits as 'node-silent' } from './node-silent/traits.ts';
 export { traits as 'not-restarted' } from './not-restarted/traits.ts';
 export { traits as 'option-after-image' } from './option-after-image/traits.ts';
+export { traits as overloaded } from './overloaded/traits.ts';
 export { traits as 'partition' } from './partition/traits.ts';
 export { traits as 'port-blocked' } from './port-blocked/traits.ts';
 export { traits as 'port-not-published' } from './port-not-published/traits.ts';

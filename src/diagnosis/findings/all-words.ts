@@ -1,5 +1,7 @@
 // Generated from the folders by `npx vitest run src/diagnosis/findings/tables.test.ts --update`.
 export { words as 'address-unreachable' } from './address-unreachable/words.ts';
+export { words as 'catching-up' } from './catching-up/words.ts';
+export { words as 'caught-up' } from './caught-up/words.ts';
 export { words as 'check-needs-own-name' } from './check-needs-own-name/words.ts';
 export { words as 'clock-wrong' } from './clock-wrong/words.ts';
 export { words as 'command-failed' } from './command-failed/words.ts';
@@ -34,6 +36,7 @@ export { words as 'node-removed' } from './node-removed/words.ts';
 export { words as 'node-silent' } from './node-silent/words.ts';
 export { words as 'not-restarted' } from './not-restarted/words.ts';
 export { words as 'option-after-image' } from './option-after-image/words.ts';
+export { words as overloaded } from './overloaded/words.ts';
 export { words as 'partition' } from './partition/words.ts';
 export { words as 'port-blocked' } from './port-blocked/words.ts';
 export { words as 'port-not-published' } from './port-not-published/words.ts';

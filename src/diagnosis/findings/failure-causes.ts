@@ -5,6 +5,7 @@ import type { FindingCode } from '../../protocol/finding.ts';
 import type { ContainerView, ServiceView } from '../../protocol/snapshot.ts';
 import { earliest, isAfter, SECOND } from '../facts/history/event-ref.ts';
 import type { TaskRecord } from '../facts/history/task-record.ts';
+import { chainFrom } from '../facts/load/calls.ts';
 import type { ReturnedMachine } from '../facts/situation/returned-nodes.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import { CLUSTER, type Entry, type Found } from './rule.ts';
@@ -34,11 +35,25 @@ interface FailedCall {
 export function explain(call: FailedCall, situation: Situation, found: Found): Failing {
   const { run, caller, target } = call;
   if (run.reason === 'name not found' && !shareNetwork(caller, target)) return { run, cause: null, isPassedOn: false };
+  const load = isSilent(run) && !found.get(target?.id, 'task-paused') && loadBehind(target, situation, found);
+  if (load) return { run, cause: unlessOver(load), isPassedOn: load.subject.id !== target?.id };
   const direct = causeOf(call, situation, found);
   if (direct !== null) return { run, cause: direct, isPassedOn: false };
   const behind = target && isSilent(run) ? causeBehind(target, situation, found) : undefined;
   const cause = behind ?? blockedGossip(call, situation, found) ?? frozenCaller(call, situation, found) ?? null;
   return { run, cause, isPassedOn: behind !== undefined };
+}
+
+const loadOf = (id: string | undefined, found: Found): Entry | undefined =>
+  found.get(id, 'overloaded', 'catching-up', 'caught-up');
+
+const unlessOver = (load: Entry): Entry | undefined => (load.code === 'caught-up' ? undefined : load);
+
+/** Returns the finding about the load of this service, or of one that it waits for. A recovery counts while its failures do. */
+export function loadBehind(service: ServiceView | undefined, situation: Situation, found: Found): Entry | undefined {
+  if (!service || situation.strains.length === 0) return undefined;
+  const loads = chainFrom(service.id, situation.snapshot).flatMap((id) => loadOf(id, found) ?? []);
+  return loads.findLast(unlessOver) ?? loads.find(({ since }) => situation.now - since.at < RECENT);
 }
 
 export function targetOf({ from, to, target }: ConnectionView, situation: Situation): ServiceView | undefined {
@@ -85,6 +100,10 @@ const lockedEntry = (via: FailureRun['via'], found: Found): Entry | undefined =>
 
 function causeOf({ run, port, target: service }: FailedCall, situation: Situation, found: Found): Failing['cause'] {
   const { detail, drop, via, refusal } = run;
+  if (drop === 'overloaded') {
+    const load = loadOf(service?.id, found);
+    return load ? unlessOver(load) : null;
+  }
   const update = found.get(service?.id, 'update-running', 'update-paused');
   const byPort = service && update && containersByPort(service, port, situation);
   if (refusal?.is === 'old-task') return byPort?.old ? update : undefined;

@@ -15,13 +15,14 @@ const WORDS: { [Code in FindingCode]: Words<Code> } = allWords;
 type ShownWords = Record<'symptom' | 'cause' | 'details' | 'command' | 'remedy', string> & {
   host?: string;
   misfit?: string;
+  fix?: FindingWords['fix'];
 };
 
 /** `findings` are all current ones. */
 export function wordsOf(finding: Finding, findings: readonly Finding[]): ShownWords {
   const { kind, name } = finding.subject;
   const listing = kind === 'service' ? servicePs(name) : 'docker node ls';
-  const { symptom, cause, details, command = listing, host, misfit } = ownWords(finding, findings);
+  const { symptom, cause, details, command = listing, host, misfit, fix } = ownWords(finding, findings);
   // No command can be typed on a host that is off.
   const isOff = findings.some(
     ({ subject, figures }) => subject.name === host && 'outage' in figures && figures.outage === 'power',
@@ -35,6 +36,7 @@ export function wordsOf(finding: Finding, findings: readonly Finding[]): ShownWo
     host,
     remedy,
     ...(misfit && { misfit }),
+    ...(fix && !findings.some(({ code }) => code === 'quorum-lost') && { fix }),
   };
 }
 

@@ -2,6 +2,8 @@
 
 import type { FindingCode } from '../../protocol/finding.ts';
 import { addressUnreachable } from './address-unreachable/rule.ts';
+import { catchingUp } from './catching-up/rule.ts';
+import { caughtUp } from './caught-up/rule.ts';
 import { checkNeedsOwnName } from './check-needs-own-name/rule.ts';
 import { clockWrong } from './clock-wrong/rule.ts';
 import { commandFailed } from './command-failed/rule.ts';
@@ -36,6 +38,7 @@ import { nodeRemoved } from './node-removed/rule.ts';
 import { nodeSilent } from './node-silent/rule.ts';
 import { notRestarted } from './not-restarted/rule.ts';
 import { optionAfterImage } from './option-after-image/rule.ts';
+import { overloaded } from './overloaded/rule.ts';
 import { partition } from './partition/rule.ts';
 import { portBlocked } from './port-blocked/rule.ts';
 import { portNotPublished } from './port-not-published/rule.ts';
@@ -103,6 +106,9 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   unallocated: unallocated,
   'task-rejected': taskRejected,
   'crash-loop': crashLoop,
+  overloaded: overloaded,
+  'catching-up': catchingUp,
+  'caught-up': caughtUp,
   unhealthy: unhealthy,
   'task-paused': taskPaused,
   'task-failed': taskFailed,

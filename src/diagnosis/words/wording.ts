@@ -4,6 +4,9 @@ import { i18n } from '#i18n';
 import { numberText } from '../../lib/number-text.ts';
 import type { ObjectRef } from '../../protocol/events.ts';
 
+/** A remedy that one click carries out: a command for any manager, or a number of workers to add. */
+export type QuickFix = { label: string } & ({ command: string } | { nodes: number });
+
 export interface CaptionText {
   /** The most important fact, which is set in bold. */
   lead: string;
@@ -17,6 +20,7 @@ export interface CaptionText {
   misfit?: string;
   /** It states a problem. */
   isAlarming?: boolean;
+  fix?: QuickFix;
 }
 
 export const say = (lead: string, ...rest: string[]): CaptionText => ({ lead, rest: rest.filter(Boolean).join(' ') });

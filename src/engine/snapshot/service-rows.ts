@@ -50,6 +50,7 @@ export class ServiceRows {
       ...strayOptionIn(service.spec.task.container.args),
       ...soleArgumentIn(service.spec.task.container.args),
       ...policyFields(service.spec.task.placement.constraints, service.spec.task.restart),
+      ...(service.spec.task.placement.maxReplicas > 0 && { maxPerNode: service.spec.task.placement.maxReplicas }),
       ...(Boolean(service.spec.update?.delay) && { hasUpdateDelay: true as const }),
       updateStatus: service.updateStatus
         ? { state: service.updateStatus.state, message: service.updateStatus.message }

@@ -60,7 +60,7 @@ export async function experiment(seed: number): Promise<Experiment> {
   return { script, remedies: tried.size, violations };
 }
 
-const findingsOf = ({ world }: LessonPlayer): readonly Finding[] => diagnose(world, world.snapshot()).findings;
+export const findingsOf = ({ world }: LessonPlayer): readonly Finding[] => diagnose(world, world.snapshot()).findings;
 
 async function isPlayed(player: LessonPlayer, move: string): Promise<boolean> {
   try {

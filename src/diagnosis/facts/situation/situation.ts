@@ -1,4 +1,5 @@
 /** One snapshot with its history, and the views of them that several rules and stories share. Each view is computed on first use. */
+
 import type { Micros } from '../../../protocol/events.ts';
 import type { QuorumFigures } from '../../../protocol/finding.ts';
 import { type Reachability, reachabilityOf } from '../../../protocol/reachability.ts';
@@ -17,6 +18,7 @@ import type { History } from '../history/history.ts';
 import { hasFailedOnDisk } from '../history/node-history.ts';
 import type { ServiceRecord } from '../history/service-history.ts';
 import { predecessorOf, type TaskRecord } from '../history/task-record.ts';
+import { type Strain, strains } from '../load/strains.ts';
 import { type AbsentNode, absentNodes, hasDeparted, lostMembers } from './absent-nodes.ts';
 import { type DeadTask, deadTasks } from './dead-tasks.ts';
 import { type ReturnedMachine, returnedMachines } from './returned-nodes.ts';
@@ -48,6 +50,7 @@ export class Situation {
   readonly #selections: Selections;
   #absent?: AbsentNode[];
   #returned?: ReturnedMachine[];
+  #strains?: Strain[];
   #dead?: DeadTask[];
   #withUnknownTasks?: Set<string>;
   #withStaleCount?: Set<string | null>;
@@ -173,6 +176,11 @@ export class Situation {
       this.#failures.get(service.id) ?? slotFailures(service, this.historyOf(service), this.tasks, this.now);
     this.#failures.set(service.id, found);
     return found;
+  }
+
+  get strains(): Strain[] {
+    this.#strains ??= strains(this);
+    return this.#strains;
   }
 
   get deadTasks(): DeadTask[] {

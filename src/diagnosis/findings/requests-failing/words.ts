@@ -5,6 +5,7 @@ import { outageText } from '../../words/findings/outage-text.ts';
 import type { Words } from '../../words/findings/words.ts';
 import { dropDetailText, dropReasonText } from '../../words/reasons.ts';
 import { listOf } from '../../words/wording.ts';
+import { isBehind } from '../finding-traits.ts';
 
 export const words: Words<'requests-failing'> = ({ subject: { name: service }, figures }, cause) => {
   const { from, target, detail } = figures;
@@ -14,15 +15,21 @@ export const words: Words<'requests-failing'> = ({ subject: { name: service }, f
       ? detail.node
       : (figures.via ?? ((detail && 'from' in detail && detail.from) || 'localhost'));
   const address = figures.port > 0 ? `${target}:${port}` : target;
-  const isExplained = cause || figures.refusal || figures.reason === 'name not found' || detail?.code === 'firewall';
+  const isExplained =
+    cause ||
+    figures.refusal ||
+    figures.reason === 'overloaded' ||
+    figures.reason === 'name not found' ||
+    detail?.code === 'firewall';
   return {
     symptom:
       from === null
         ? t`Client requests to ${service} on port ${port} fail.`
         : t`Requests from ${from} to ${address} fail.`,
-    cause: figures.isPassedOn
-      ? t`${service} cannot answer in time, because a request between the services fails.`
-      : failureCause(figures, cause),
+    cause:
+      figures.isPassedOn && !(cause && isBehind(cause))
+        ? t`${service} cannot answer in time, because a request between the services fails.`
+        : failureCause(figures, cause),
     details: !isExplained && !figures.isRemoved && !figures.isPassedOn && t`The cause is unknown.`,
     command: from === null ? `curl -m 2 ${entry}:${port}` : `docker service logs ${from}`,
     ...(figures.tryFrom && { host: figures.tryFrom }),
@@ -53,6 +60,7 @@ function failureRemedy(
   if (refusal?.is === 'loopback') return t`Make the program listen on 0.0.0.0.`;
   if (refusal)
     return t`Check the command and the log of the service that is called. Its program may still be starting.`;
+  if (reason === 'overloaded') return t`Give the service more CPU time, or make each request cheaper.`;
   if (isUnlearned)
     return t`Gossip carries that news, which can take a minute. If it lasts, check port 7946 between the nodes.`;
   if (reason === 'name not found')
@@ -78,6 +86,7 @@ function failureCause(figures: FindingFigures['requests-failing'], cause: Findin
   if (!cause) return seen;
   const { name: service } = cause.subject;
   const node = service;
+  if (isBehind(cause)) return t`They wait too long, because ${service} is behind with its work.`;
   if (cause.code === 'port-blocked' && cause.figures.carries === 'gossip')
     return t`Gossip is blocked on ${node}, so some nodes do not know where the tasks are.`;
   if (cause.code === 'partition' && !detail)

@@ -1,6 +1,6 @@
 /** Every recent reply of a service is a server error. */
 import { SECOND } from '../../facts/history/event-ref.ts';
-import { targetOf } from '../failure-causes.ts';
+import { loadBehind, targetOf } from '../failure-causes.ts';
 import { type Rule, serviceSubject } from '../rule.ts';
 
 /** A load balancer goes round the tasks, so a few errors in a row may come from one of them. */
@@ -17,6 +17,7 @@ export const serverErrors: Rule<'server-errors'> = {
       if (!service || service.id !== to?.id || situation.runningOf(service) <= 0) return [];
       // The failure of its own requests says more.
       if (found.withCode('requests-failing').some(({ figures }) => figures.from === service.name)) return [];
+      if (loadBehind(service, situation, found)) return [];
       return {
         severity: 'problem',
         subject: serviceSubject(service),

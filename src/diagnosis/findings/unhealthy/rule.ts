@@ -2,11 +2,24 @@
  * A task fails its health check. Once Swarm has stopped it for that, the finding lasts until a later one has proved
  * healthy.
  */
+
 import { nameOf } from '../../../protocol/task-slot.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
 import { unreachedBy } from '../exit-causes.ts';
+import { loadBehind } from '../failure-causes.ts';
+import { isBehind } from '../finding-traits.ts';
 import { serviceRule } from '../rule.ts';
 
-export const unhealthy = serviceRule<'unhealthy'>('api', (service, situation) => {
+const TIMEOUT = /timeout|timed out/i;
+
+export const unhealthy = serviceRule<'unhealthy'>('api', (service, situation, found) => {
+  const load = loadBehind(service, situation, found);
+  /** A check may also wait for a service further back. */
+  const byLoad = (taskId: string, node: string | null, output: string): { isOverloaded: true } | undefined =>
+    hadLongQueue(taskId, node, situation) ||
+    (load && isBehind(load) && load.subject.id !== service.id && TIMEOUT.test(output))
+      ? { isOverloaded: true }
+      : undefined;
   const [stopped, ...others] = situation.failuresOf(service).filter(({ failure }) => failure.kind === 'unhealthy');
   if (stopped) {
     const { record, failure, current, isRepeating } = stopped;
@@ -22,6 +35,7 @@ export const unhealthy = serviceRule<'unhealthy'>('api', (service, situation) =>
         stopped: failure.streak,
         ...(others.length > 0 && { others: others.length }),
         output: failure.checkOutput,
+        ...byLoad(record.id, record.node, failure.checkOutput),
         ...unreachedBy(service, failure.at, situation),
       },
     };
@@ -40,7 +54,18 @@ export const unhealthy = serviceRule<'unhealthy'>('api', (service, situation) =>
       stopped: 0,
       ...(more.length > 0 && { others: more.length }),
       output,
+      ...byLoad(task.id, task.machine, output),
       ...unreachedBy(service, situation.now, situation, since),
     },
   };
 });
+
+function hadLongQueue(id: string, node: string | null, { snapshot, machineNamed }: Situation): boolean {
+  const container = machineNamed(node ?? '')?.containers.find(({ taskId }) => taskId === id);
+  const load = snapshot.taskLoads?.find(({ task }) => task === id);
+  if (!load) return container?.wasOverloaded === true;
+  const { since = Infinity, output = '' } = container?.failedCheck ?? {};
+  return (
+    (load.waiting > 0 && TIMEOUT.test(output)) || (load.behind !== undefined && (load.behind.until ?? since) >= since)
+  );
+}

@@ -21,6 +21,11 @@ export const words: Words<'unhealthy'> = ({ figures }) => {
     details: output && effect,
     ...(node && stopped === 0 && { command: 'docker ps', host: node }),
     remedy: healthRemedy(figures),
+    ...(figures.isOverloaded && {
+      cause: t`Load is the cause: the check waits in the same queue as the requests.`,
+      details: t`Replacing a busy task leaves even more work for the others.`,
+      remedy: t`End the overload, and allow the check more time with \`--health-timeout\`.`,
+    }),
   };
 };
 

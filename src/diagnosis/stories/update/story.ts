@@ -50,8 +50,10 @@ function changeStory(
   const last = row.mode === 'global' ? [...slots.values()].flatMap((slot) => slot.slice(-1)) : [];
   const stopped = last.filter((task) => follows(task.stopped) && !task.failure).length;
   const added = last.filter((task) => task.opensSlot && follows(task.created)).length;
+  const load = situation.snapshot.taskLoads?.find(({ service }) => service === row.id);
   const outcome: StoryOutcome = {
     is: 'changed',
+    ...(load && { cost: load.cost }),
     service: row.name,
     changes: changed.changes,
     ...(stopped > 0 && { stopped }),

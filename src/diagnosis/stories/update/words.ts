@@ -1,4 +1,6 @@
 import { t } from '@lingui/core/macro';
+import { i18n } from '#i18n';
+import { numberText } from '../../../lib/number-text.ts';
 import type { SpecChanges } from '../../../protocol/event-payloads.ts';
 import { changePhrases, changesText } from '../../words/change-summary.ts';
 import { newTaskFailure } from '../../words/findings/service-words.ts';
@@ -52,8 +54,12 @@ function firstPhrases(changes: SpecChanges): string[] {
 const watchedChangesText = (changes: SpecChanges): string =>
   changes.settings || changes.previousImage ? changesText(firstPhrases(changes)) : '';
 
-export function changeRecap({ service, changes, stopped, added }: Outcome<'changed'>): CaptionText {
+export function changeRecap({ service, changes, stopped, added, cost }: Outcome<'changed'>): CaptionText {
   const summary = firstPhrases(changes).join(', ');
+  if (cost && !summary && !stopped && !added) {
+    const time = `${numberText(cost / 1000, i18n.locale)}\u00a0ms`;
+    return say(t`${service} has changed without a restart.`, t`Each request is assumed to take ${time} of CPU time.`);
+  }
   return say(
     summary ? t`${service} changed: ${summary}.` : t`The update of ${service} is stored.`,
     stopped || added ? t`That changes which nodes get a task.` : t`No task was replaced.`,

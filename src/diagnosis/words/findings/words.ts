@@ -1,6 +1,7 @@
 /** The shape of a finding's words. Each is a whole sentence, or empty if there is nothing to say. */
 
 import type { Finding, FindingCode, FindingOf } from '../../../protocol/finding.ts';
+import type { QuickFix } from '../wording.ts';
 import type { Remedy } from './remedy.ts';
 
 export interface FindingWords {
@@ -16,6 +17,8 @@ export interface FindingWords {
   /** The host to run the command on. Absent: any manager. */
   host?: string;
   remedy?: Remedy;
+  /** The caption offers it as a button. */
+  fix?: QuickFix;
   /** For the failure test. `isUpdate`: its experiment updates the service. Null if the remedy is all there is. */
   prevention?(isUpdate: boolean): Prevention | null;
 }

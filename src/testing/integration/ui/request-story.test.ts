@@ -36,6 +36,23 @@ describe('the steps', () => {
     expect(viewer.wallMs - began).toBeLessThan(30_000);
   });
 
+  test('under load say how long the request waited, and go on to its later calls', async () => {
+    const viewer = await example('voting-app');
+    await viewer.run('docker service update --replicas 1 --label-add swarmscope.cpu=2s vote');
+    await viewer.run('curl -m 1 node2');
+    await follow(viewer, 'curl -d vote=a node2');
+    expect((await captionsOf(viewer)).join('\n')).toMatch(
+      /It waits .* in the queue, and takes 2 s to compute.*writes to db.1.*in the queue of vote.\d, which then computed for 2 s/s,
+    );
+  });
+
+  test('of a front end that times out name the busy back end', async () => {
+    const viewer = await example('voting-app');
+    await viewer.run('docker service update --label-add swarmscope.cpu=2s redis');
+    await follow(viewer, 'curl -m 1 -d vote=a node2');
+    expect((await captionsOf(viewer)).at(-1)).toMatch(/^The request failed.*redis.1.* computed/);
+  });
+
   test("of the shop's page explain each mechanism once, within 45 s", async () => {
     const story = await follow(await example('microservices'), 'curl localhost');
     expect(kindsOf(story)).toBe(`enter balance send lookup ${'send '.repeat(7)}reply recap`);

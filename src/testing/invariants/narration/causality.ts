@@ -1,4 +1,5 @@
 /** E4: the cause of a finding precedes it, and can produce it. In particular, a worker never costs the quorum. */
+import { isBehind } from '../../../diagnosis/findings/finding-traits.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { Finding, FindingCode, FindingFigures } from '../../../protocol/finding.ts';
 import { concernsHost, idIn } from './full-trace.ts';
@@ -26,6 +27,8 @@ const POSSIBLE_CAUSES: Partial<Record<FindingCode, readonly FindingCode[]>> = {
   'node-down': [...SILENCERS, 'several-swarms'],
   'tasks-missing': [...ABSENCES, 'node-drained'],
   unschedulable: [...ABSENCES, 'node-drained'],
+  overloaded: [...ABSENCES, 'node-drained'],
+  'catching-up': [...ABSENCES, 'node-drained'],
   'update-paused': FAILURES,
 };
 
@@ -109,6 +112,7 @@ function requestClaims({ reason, refusal }: FindingFigures['requests-failing'], 
   return {
     'a paused task only keeps silent':
       cause.code !== 'task-paused' || reason === 'does not answer' || reason === 'timed out',
+    'only load explains a long queue': reason !== 'overloaded' || isBehind(cause),
     'a program that has started is not made to refuse': refusal?.is !== 'other-port' && refusal?.is !== 'idle',
   };
 }

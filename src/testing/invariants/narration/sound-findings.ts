@@ -7,6 +7,7 @@ import type { DeployedService } from '../../../protocol/command-report.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { ExitFigures, Finding, FindingCode, FindingOf, NodeOutage } from '../../../protocol/finding.ts';
 import { idIn } from './full-trace.ts';
+import { loadClaims } from './load-claims.ts';
 import { type Claims, isDuration, type Observation, requireClaims, SECOND } from './observation.ts';
 import { isWanted, raftOf } from './true-state.ts';
 
@@ -342,6 +343,9 @@ const CLAIMS: { [Code in FindingCode]: ClaimsOf<Code> } = {
         ),
     ),
   }),
+  overloaded: loadClaims,
+  'catching-up': loadClaims,
+  'caught-up': loadClaims,
   'server-errors': ({ subject, figures: { port, status } }, { truth }) => ({
     'its latest reply to a client has that status': truth.connections.some(
       ({ from, to, target, lastStatus }) =>

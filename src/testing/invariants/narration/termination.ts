@@ -1,4 +1,5 @@
 /** E5: in a cluster at rest no story is in progress, and a healthy one has nothing but notes. */
+import { isBehind } from '../../../diagnosis/findings/finding-traits.ts';
 import { type Service, TaskState } from '../../../engine/store/objects.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import { Violation } from '../violation.ts';
@@ -35,8 +36,8 @@ function mayLinger(finding: Finding, { truth, trace, findings }: Observation): b
     0,
     ...[...truth.cluster.fabric.state.connections.values()].map(({ lastFailure }) => lastFailure?.at ?? 0),
   );
-  // A program can report errors in a healthy cluster.
-  if (finding.code === 'server-errors') return true;
+  // A program can report errors or be overloaded in a healthy cluster.
+  if (finding.code === 'server-errors' || isBehind(finding)) return true;
   if (finding.code === 'requests-failing')
     return (
       truth.now - lastFailure < REQUESTS_FORGOTTEN ||

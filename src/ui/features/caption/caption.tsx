@@ -40,6 +40,8 @@ function StoryCaption({ count }: { count: ReactNode }) {
   const { text, story, offer } = useCaption(parts);
   const follows = useCluster(isFollowing);
   const isSimulated = useCanFault();
+  // In a lesson, finding the remedy is the student's part.
+  const fix = !useIsGuided() && isSimulated && text.fix;
   return (
     <div data-caption data-control="caption" className="@container flex-none in-data-reading:hidden">
       <div className="flex h-14 gap-x-2 px-5 py-px @max-[640px]:h-auto @max-[640px]:flex-col @max-[640px]:px-3 @max-[640px]:py-0 compact:h-[52px] compact:flex-row compact:py-px desktop:low:px-2">
@@ -48,7 +50,8 @@ function StoryCaption({ count }: { count: ReactNode }) {
           {count}
         </div>
         <div className="flex items-center justify-end gap-1 @max-[640px]:min-h-9 phone:min-h-11!">
-          {offer && parts && <parts.FollowButton offer={offer} />}
+          {fix && parts && <parts.FixButton fix={fix} />}
+          {offer && !(fix && offer === 'failed') && parts && <parts.FollowButton offer={offer} />}
           {story && parts && !(offer === 'typed' && story.phase.is === 'recap') && <parts.StoryButtons story={story} />}
           <div className="flex items-center @max-[640px]:-order-1 @max-[640px]:mr-auto">
             {text.why && <WhyButton subject={text.why} />}
@@ -57,7 +60,7 @@ function StoryCaption({ count }: { count: ReactNode }) {
           </div>
           {follows
             ? parts && <parts.FollowingButtons />
-            : isSimulated && <KillLeaderButton isPrimary={!story && !offer} />}
+            : isSimulated && <KillLeaderButton isPrimary={!story && !offer && !fix} />}
         </div>
       </div>
     </div>

@@ -5,5 +5,6 @@ export { visitorsSentence, withVisitors } from '../../../diagnosis/caption/visit
 export { stepCaption } from '../../views/canvas/request/step-caption.ts';
 export { typedCaption } from '../../views/canvas/request/typed-caption.ts';
 export { describeChoice } from './caption-text.ts';
+export { FixButton } from './fix-button.tsx';
 export { FollowButton, FollowingButtons } from './request-controls.tsx';
 export { StoryButtons } from './story-controls.tsx';

@@ -1,7 +1,10 @@
 /** Says in words what a link carries and, if it fails, why. */
+
 import { plural, t } from '@lingui/core/macro';
+import { isBehind } from '../../../diagnosis/findings/finding-traits.ts';
 import type { ConnectionFailure, ConnectionView } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
+import type { Finding } from '../../../protocol/finding.ts';
 import type { FlowGoal } from '../../../protocol/network-view.ts';
 import { describeSource } from '../../../stacks/report/inferred-calls.ts';
 import { inferredCallsOf, type Link, worstPort } from './diagram.ts';
@@ -11,6 +14,19 @@ import { shareNetwork } from './workloads.ts';
 export interface Explanation {
   readonly headline: string;
   readonly detail: string;
+}
+
+/** Names the overloaded service for which the link's target waits in vain, or returns an empty string. */
+export function bottleneckText(link: Link, findings: readonly Finding[]): string {
+  const [from, { port }] = [link.from?.name ?? null, worstPort(link).target];
+  const causes = findings.flatMap(({ code, subject, figures, cause }) => {
+    if (code !== 'requests-failing' || !figures.isPassedOn || !cause || !('finding' in cause)) return [];
+    return figures.from === from && figures.port === port && subject.id === worstPort(link).connection?.to?.id
+      ? cause.finding
+      : [];
+  });
+  const service = findings.find((one) => isBehind(one) && causes.includes(one.id))?.subject.name;
+  return service ? t`It waits for ${service}, which is overloaded.` : '';
 }
 
 export function explainLink(link: Link): Explanation {
@@ -143,6 +159,8 @@ function explainFailure(
       return t`The request timed out, because the network lost its packets.`;
     case 'not decrypted':
       return t`The request timed out, because two nodes had different encryption keys.`;
+    case 'overloaded':
+      return t`The request timed out, because ${name} was overloaded.`;
     case 'does not answer':
       return t`The request timed out: ${name} did not answer.`;
     case 'not on this network':

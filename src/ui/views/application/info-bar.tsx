@@ -80,7 +80,9 @@ function problemsOf(diagram: Diagram): Link[] {
 function Situation(props: { diagram: Diagram; picked: Link | undefined; hasTraffic: boolean }): JSX.Element {
   const { diagram, picked, hasTraffic } = props;
   const link = picked ?? problemsOf(diagram)[0];
-  const { headline, detail } = link ? explainLink(link) : legendOf(diagram, hasTraffic);
+  const bottleneck = useCluster(({ snapshot }) => (link ? bottleneckText(link, snapshot?.findings ?? []) : ''));
+  const { headline, detail: own } = link ? explainLink(link) : legendOf(diagram, hasTraffic);
+  const detail = bottleneck ? `${own} ${bottleneck}` : own;
   return (
     <>
       <p className={`font-bold ${link && isProblem(worstPort(link).status) ? 'text-danger' : ''}`}>{headline}</p>

@@ -72,6 +72,8 @@ export function endNotes({ flow, via, attempt, delivery }: Route): { client: str
 
 function lostText({ retry, entry }: Route): string {
   const { name: task, machine: node } = retry?.lost.task ?? {};
+  if (retry?.lost.drop?.hop.reason === 'overloaded')
+    return task && entry ? t`${entry} first chose ${task}, whose queue was full.` : '';
   return task && node && entry ? t`${entry} first chose ${task} on ${node}, which was unreachable.` : '';
 }
 
@@ -165,6 +167,8 @@ export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: 
       return cause || t`A firewall silently dropped the packet for port ${port}.`;
     case 'lost on the way':
       return t`The packet was lost on an unreliable link.`;
+    case 'overloaded':
+      return t`${server} was overloaded, and its queue had no room for another request.`;
     case 'does not answer':
       return t`${server} was paused, so it accepted the connection but did not answer.`;
     default:

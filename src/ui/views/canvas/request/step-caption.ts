@@ -117,7 +117,7 @@ function sendText(followed: Followed, snapshot: Snapshot): CaptionText {
       t`The ping ends at the load balancer.`,
       t`It answers for the virtual IP, so this says nothing about the tasks.`,
     );
-  const way = retryText(followed) || wayText(followed);
+  const way = retryText(followed) || cpuText(exchange) || wayText(followed);
   if (step.exchange === 0) return say(t`The request reaches ${receiver}.`, way);
   if (isInferred(exchange, snapshot))
     return say(t`${sender} calls ${receiver}.`, t`This call is inferred from the service's definition.`, way);
@@ -148,8 +148,35 @@ function hasOtherCaller({ caller, server }: Exchange, { network }: Snapshot): bo
   );
 }
 
+function cpuText({ cpu }: Exchange): string {
+  if (!cpu?.isDone) return '';
+  const [waited, computed] = [spanText(cpu.waited), spanText(cpu.computed)];
+  return cpu.waited > 0
+    ? t`It waits ${waited} in the queue, and takes ${computed} to compute.`
+    : t`It finds no queue, and takes ${computed} to compute.`;
+}
+
+/** Names the server whose CPU took most of an exchange's time. That may be one further back. */
+function delayText(exchanges: readonly Exchange[], index: number, snapshot: Snapshot): string {
+  const follows = (at: number | null): boolean =>
+    at === index || (at !== null && exchanges[at]!.kind === 'request' && follows(exchanges[at]!.cause));
+  const spent = ({ cpu }: Exchange): Micros => (cpu ? cpu.waited + cpu.computed : 0);
+  const own = exchanges.filter((_, at) => follows(at));
+  const { cpu, server } = own.reduce((a, b) => (spent(b) > spent(a) ? b : a));
+  const { began, ended, flow } = exchanges[index]!;
+  if (!cpu || !server) return '';
+  const took = (ended?.at ?? flow.endedAt ?? Infinity) - began.at;
+  if (cpu.isDone && own.reduce((total, one) => total + spent(one), 0) < took / 2) return '';
+  const [name, waited, computed] = [placeName(server, snapshot), spanText(cpu.waited), spanText(cpu.computed)];
+  if (cpu.waited === 0) return t`${name} computed for ${computed}.`;
+  return cpu.computed > 0
+    ? t`It waited ${waited} in the queue of ${name}, which then computed for ${computed}.`
+    : t`${name} is overloaded: after ${waited}, the request was still in its queue.`;
+}
+
 function wayText({ step }: Followed): string {
   const { tunnel, network, receiver, explainsTunnel } = step;
+  if (dropIn(step)?.reason === 'overloaded') return t`The queue was full at first, so TCP tried again.`;
   if (dropIn(step)) return t`A packet was lost on the way, and TCP sent it again.`;
   if (network === null) return t`It uses no overlay network.`;
   if (!tunnel) {
@@ -196,12 +223,14 @@ function dropLead(followed: Followed, snapshot: Snapshot): string {
   return followed.step.isLost ? t`The packet for ${receiver} is lost.` : t`The call to ${receiver} fails.`;
 }
 
-function reasonText({ step, exchange: { flow, server } }: Followed, snapshot: Snapshot): string {
+function reasonText({ story, step, exchange: { flow, server } }: Followed, snapshot: Snapshot): string {
   const drop = dropIn(step);
   const hops = drop ? flow.hops.filter((hop) => hop.step <= drop.step) : flow.hops;
   const route = routeOf(snapshot, { ...flow, hops });
   const known = { ...route, task: route.task ?? server };
   if (drop) return dropText(snapshot, known, drop);
+  const delay = delayText(story.exchanges, step.exchange, snapshot);
+  if (delay) return delay;
   return route.status === 'pending' ? t`The caller is still waiting.` : routeText(snapshot, known).explanation;
 }
 
@@ -229,7 +258,10 @@ function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
     const hosts = listOf([
       ...new Set(steps.filter(isFailure).map(({ exchange }) => exchanges[exchange]!.flow.target.host)),
     ]);
-    return { ...say(lead, t`Calls that failed on the way: ${hosts}.`), isAlarming: true };
+    return {
+      ...say(lead, delayText(exchanges, 0, snapshot) || t`Calls that failed on the way: ${hosts}.`),
+      isAlarming: true,
+    };
   }
   const reached = steps.flatMap(({ kind, receiver, exchange }) =>
     exchange > 0 && kind !== 'reply' && kind !== 'drop' && kind !== 'balance' && receiver
@@ -242,5 +274,8 @@ function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
     : request.reused
       ? ''
       : routeText(snapshot, routeOf(snapshot, flow)).explanation;
-  return { ...say(lead, rest, isCut ? t`Further calls are not shown.` : ''), isAlarming: isRejected(request) };
+  return {
+    ...say(lead, delayText(exchanges, 0, snapshot) || rest, isCut ? t`Further calls are not shown.` : ''),
+    isAlarming: isRejected(request),
+  };
 }

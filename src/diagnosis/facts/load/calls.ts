@@ -1,0 +1,18 @@
+/** Which services have called which. */
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+
+/** Returns the ids of the workloads that this one has called, or that have called it. */
+export function neighbours(id: string, side: 'called' | 'calling', { network }: Snapshot): string[] {
+  const ids = (network?.connections ?? []).flatMap(({ from, to }) => {
+    const [own, other] = side === 'called' ? [from, to] : [to, from];
+    return own?.id === id && other && other.id !== id ? other.id : [];
+  });
+  return [...new Set(ids)];
+}
+
+/** Returns the service's id and those of all behind it, the nearest first. */
+export function chainFrom(id: string, snapshot: Snapshot): string[] {
+  const chain = new Set([id]);
+  for (const one of chain) for (const next of neighbours(one, 'called', snapshot)) chain.add(next);
+  return [...chain];
+}

@@ -1,0 +1,154 @@
+/** Compares demand and capacity for each service that is behind with its work, or just was. */
+import type { Micros } from '../../../protocol/events.ts';
+import type { ServiceView } from '../../../protocol/snapshot.ts';
+import { ARRIVAL_SECONDS, type Behind, RATE_SECONDS, type TaskLoad } from '../../../protocol/task-load.ts';
+import { isAfter, latest, SECOND } from '../history/event-ref.ts';
+import type { TaskRecord } from '../history/task-record.ts';
+import type { Situation } from '../situation/situation.ts';
+import { neighbours } from './calls.ts';
+import { type Job, mostCores, rateEach, type Site, siteOf, sustainedRate } from './capacity.ts';
+import { steadyRate, sum } from './steady-rate.ts';
+
+/** From this share of the capacity, a queue hardly shrinks. */
+const FULL = 0.95;
+/** A task with this multiple of an equal share is not served in turn. */
+const UNEVEN = 1.5;
+const RECOVERY_TOLD_FOR = 30 * SECOND;
+
+/** A queue server whose workers are behind, or just were. */
+interface Queue extends Behind {
+  service: ServiceView;
+  arriving: number;
+  waiting: number;
+}
+
+export interface Strain {
+  service: ServiceView;
+  stage: 'overloaded' | 'catching-up' | 'caught-up';
+  /** When it fell behind, or caught up. */
+  since: Micros;
+  arriving: number;
+  loads: TaskLoad[];
+  job: Job;
+  /** The nodes of its tasks, the slowest first. */
+  sites: Site[];
+  /** Where its items wait, if it is a worker. */
+  queue: Queue | undefined;
+  /** A task that is overloaded only because it gets more than its share. */
+  favoured: TaskLoad | undefined;
+}
+
+const isRecent = ({ until }: Behind, now: Micros): boolean => until === null || now - until < RECOVERY_TOLD_FOR;
+
+export const recordsOf = (service: ServiceView, situation: Situation): TaskRecord[] =>
+  [...(situation.historyOf(service)?.slots.values() ?? [])].flat();
+
+export function strains(situation: Situation): Strain[] {
+  const { taskLoads, services } = situation.snapshot;
+  if (!taskLoads?.length) return [];
+  const queues = longQueues(situation);
+  return services.flatMap((service) => strainOf(service, queues, situation) ?? []);
+}
+
+function longQueues(situation: Situation): Queue[] {
+  const { snapshot, tasks, now } = situation;
+  const queues: Queue[] = [];
+  for (const { power, containers } of snapshot.machines)
+    for (const { holds, taskId } of power ? containers : []) {
+      if (!holds?.backlog || !isRecent(holds.backlog, now)) continue;
+      const service = situation.serviceWithId(tasks.get(taskId ?? '')?.serviceId ?? '');
+      const { since, until, second, arrivals } = holds.backlog;
+      const silent = new Array<number>(Math.min(ARRIVAL_SECONDS, Math.max(0, Math.floor(now / SECOND) - second))).fill(
+        0,
+      );
+      // The newest and the oldest second are incomplete.
+      const arriving = steadyRate([...silent, ...arrivals].slice(1, -1));
+      if (service) queues.push({ service, since, until, arriving, waiting: holds.count });
+    }
+  return queues;
+}
+
+function strainOf(service: ServiceView, queues: readonly Queue[], situation: Situation): Strain | null {
+  const { snapshot, now } = situation;
+  const all = snapshot.taskLoads ?? [];
+  const loads = all.filter((load) => {
+    const task = load.service === service.id && situation.tasks.get(load.task ?? '');
+    return task && situation.runs(task);
+  });
+  if (loads.length === 0) return null;
+  const isWorker = loads.some((load) => load.isWorker);
+  const queue = isWorker ? queueOf(service.id, queues, situation) : queueHeldUp(service, loads, queues, situation);
+  const spells = [queue, ...loads.map(({ behind }) => behind)].flatMap((one) => (one && isRecent(one, now) ? one : []));
+  if (spells.length === 0) return null;
+  const others = all.filter((load) => load.service !== service.id);
+  const job = {
+    cost: loads[0]!.cost,
+    most: Math.min(...loads.map(mostCores)),
+    pause: isWorker ? pauseOf(service, situation) : null,
+  };
+  const sites = [...new Set(loads.map(({ machine }) => machine))]
+    .map((name) =>
+      siteOf(name, situation.machineNamed(name)!.cpus, loads.filter(({ machine }) => machine === name).length, others),
+    )
+    .sort((a, b) => rateEach(a, job) - rateEach(b, job));
+  const arriving = Math.max(queue?.arriving ?? 0, isWorker ? 0 : arrivingAt(service, situation));
+  const isShort = arriving >= FULL * sustainedRate(sites, job);
+  const favoured = isShort ? undefined : favouredAmong(loads, service, situation);
+  const open = spells.filter(({ until }) => until === null);
+  const strain = { service, arriving, loads, job, sites, queue: isWorker ? queue : undefined, favoured };
+  if (open.length > 0) {
+    const since = Math.min(...open.map((spell) => spell.since));
+    return { ...strain, stage: isShort || favoured ? 'overloaded' : 'catching-up', since };
+  }
+  return isShort ? null : { ...strain, stage: 'caught-up', since: Math.max(...spells.map(({ until }) => until ?? 0)) };
+}
+
+const queueOf = (id: string, queues: readonly Queue[], { snapshot }: Situation): Queue | undefined =>
+  queues.find(({ service }) => neighbours(id, 'called', snapshot).includes(service.id));
+
+/** A worker sends its database one request at a time, so the backlog of a slow database is in the worker's queue. */
+function queueHeldUp(
+  { id }: ServiceView,
+  loads: readonly TaskLoad[],
+  queues: readonly Queue[],
+  situation: Situation,
+): Queue | undefined {
+  const capacity = sum(loads.map((load) => load.capacity));
+  const isSaturated = sum(loads.map(({ answering }) => answering)) >= FULL * capacity;
+  const heldUp = queues.filter(({ until, arriving }) => until === null && (isSaturated || arriving >= FULL * capacity));
+  if (heldUp.length === 0) return undefined;
+  return neighbours(id, 'calling', situation.snapshot)
+    .filter((caller) => situation.serviceWithId(caller)?.running)
+    .flatMap((caller) => queueOf(caller, heldUp, situation) ?? [])[0];
+}
+
+function pauseOf({ id }: ServiceView, { snapshot }: Situation): number {
+  const costOf = (called: string): Micros => snapshot.taskLoads?.find(({ service }) => service === called)?.cost ?? 0;
+  return sum(neighbours(id, 'called', snapshot).map(costOf)) / SECOND;
+}
+
+/** A task takes its counts with it, so only the seconds since the last one ended are complete. */
+function arrivingAt(service: ServiceView, situation: Situation): number {
+  const own = (situation.snapshot.taskLoads ?? []).filter((load) => load.service === service.id);
+  const loss = latest(recordsOf(service, situation).flatMap(({ stopped, exited }) => [stopped, exited]));
+  const complete = loss ? Math.floor(situation.now / SECOND) - Math.ceil(loss.at / SECOND) : ARRIVAL_SECONDS;
+  const length = Math.min(ARRIVAL_SECONDS, Math.max(2, complete));
+  const rate = steadyRate(Array.from({ length }, (_, at) => sum(own.map(({ arrivals }) => arrivals?.[at] ?? 0))));
+  // Until there are such seconds, a task that has failed is taken to have had an equal share.
+  const from = (Math.floor(situation.now / SECOND) - 1) * SECOND;
+  const failed = recordsOf(service, situation).filter(
+    ({ running, exited, stopped }) => running && exited && exited.at >= from && !isAfter(exited, stopped ?? exited),
+  );
+  return rate * (1 + failed.length / own.length);
+}
+
+function favouredAmong(loads: readonly TaskLoad[], service: ServiceView, situation: Situation): TaskLoad | undefined {
+  const start = latest(recordsOf(service, situation).map(({ running }) => running));
+  if (start && situation.now - start.at < (RATE_SECONDS + 2) * SECOND) return undefined;
+  const share = sum(loads.map(({ arriving }) => arriving)) / loads.length;
+  const isPassedOver = loads.some(({ arrivals = [] }) => sum(arrivals) === 0);
+  return loads.find(
+    ({ behind, arriving, capacity }) =>
+      isPassedOver && behind?.until === null && arriving >= Math.max(FULL * capacity, UNEVEN * share),
+  );
+}

@@ -1,0 +1,15 @@
+import { plural, t } from '@lingui/core/macro';
+import type { Words } from '../../words/findings/words.ts';
+
+export const words: Words<'catching-up'> = ({
+  subject: { name: service },
+  figures: { tasks, queue, hasNewTasks },
+}) => ({
+  symptom: plural(tasks, { one: `${service} now keeps up.`, other: `# tasks of ${service} now keep up.` }),
+  cause: queue
+    ? t`The backlog in ${queue} still has to be worked off.`
+    : hasNewTasks
+      ? t`The old ones still have to work off their queues.`
+      : t`Earlier requests are still waiting.`,
+  details: hasNewTasks && !queue && t`A waiting request never moves to another task.`,
+});

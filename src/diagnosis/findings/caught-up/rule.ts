@@ -1,0 +1,15 @@
+/** A service has worked off its queues within the last 30 s. */
+import { type Rule, serviceSubject } from '../rule.ts';
+
+export const caughtUp: Rule<'caught-up'> = {
+  needs: 'simulator',
+  find: ({ strains }) =>
+    strains
+      .filter(({ stage }) => stage === 'caught-up')
+      .map(({ service, since, loads, queue }) => ({
+        severity: 'note',
+        subject: serviceSubject(service),
+        since: { id: 0, at: since },
+        figures: { tasks: loads.length, ...(queue && { queue: queue.service.name }) },
+      })),
+};

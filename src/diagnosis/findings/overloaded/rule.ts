@@ -1,0 +1,94 @@
+/** A service gets more work than its tasks can compute, so its queues are long. */
+import type { OverloadFigures } from '../../../protocol/finding.ts';
+import { SECOND } from '../../facts/history/event-ref.ts';
+import { neighbours } from '../../facts/load/calls.ts';
+import { coresEach, rateEach } from '../../facts/load/capacity.ts';
+import { sum } from '../../facts/load/steady-rate.ts';
+import { recordsOf, type Strain } from '../../facts/load/strains.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { type Entry, type Found, type Rule, serviceSubject } from '../rule.ts';
+import { lacksNodes, reliefOf } from './relief.ts';
+
+const DATABASE =
+  /(^|\/)(postgres(ql)?|postgis|mysql|mariadb|mongo(db)?|redis|valkey|memcached|rabbitmq|elasticsearch|cassandra|couchdb|influxdb)([:@]|$)/;
+/** An overload that begins later than this after a node's loss has another reason. */
+const FOLLOWS_WITHIN = 40 * SECOND;
+
+export const overloaded: Rule<'overloaded'> = {
+  needs: 'simulator',
+  find(situation, found) {
+    const all = situation.strains.filter(({ stage }) => stage === 'overloaded');
+    const isOverloaded = (id: string): boolean => all.some(({ service }) => service.id === id);
+    return all.flatMap((strain) => {
+      const { service, since, queue, loads } = strain;
+      // A worker waits for its database, so more workers would not help.
+      if (queue && neighbours(service.id, 'called', situation.snapshot).some(isOverloaded)) return [];
+      const scaled = situation.historyOf(service)?.scaled;
+      const isScaled = scaled && scaled.at > since && loads.length > (scaled.from ?? Infinity);
+      const fixed = fixedBy(strain, situation);
+      const callers = neighbours((queue?.service ?? service).id, 'calling', situation.snapshot)
+        .filter((id) => !isOverloaded(id))
+        .flatMap((id) => situation.serviceWithId(id)?.name ?? []);
+      return {
+        severity: 'problem',
+        subject: serviceSubject(service),
+        since: { id: 0, at: isScaled ? scaled.at : since },
+        causes: [lossBefore(strain, situation, found)],
+        figures: {
+          ...ratesOf(strain),
+          tasks: loads.length,
+          bound: !fixed && lacksNodes(strain, situation) ? 'cluster' : boundOf(strain),
+          limit: loads[0]!.limit,
+          callers,
+          relief: reliefOf(strain, fixed, situation),
+          ...(fixed && { fixed }),
+          ...(queue && { queue: queue.service.name }),
+          ...(isScaled && { isScaled }),
+        },
+      };
+    });
+  },
+};
+
+/** Whole numbers change less often, so decimals appear only where they matter. */
+function rounded(arriving: number, capacity: number): Pick<OverloadFigures, 'arriving' | 'capacity'> {
+  const fine = (rate: number): number => (rate < 10 ? Number(rate.toPrecision(2)) : Math.round(rate));
+  const isClear = arriving >= 2 && Math.round(arriving) > fine(capacity);
+  return { arriving: isClear ? Math.round(arriving) : fine(arriving), capacity: fine(capacity) };
+}
+
+type Rates = Pick<OverloadFigures, 'arriving' | 'capacity' | 'node' | 'isLocal'>;
+
+function ratesOf({ arriving, sites, job, loads, favoured }: Strain): Rates {
+  const site = sites.find(({ name }) => name === favoured?.machine) ?? sites[0]!;
+  const capacity = sum(sites.map((one) => one.tasks * rateEach(one, job)));
+  const isEven = job.pause !== null || rateEach(site, job) === rateEach(sites.at(-1)!, job);
+  if (!favoured && (isEven || arriving > capacity)) return { node: site.name, ...rounded(arriving, capacity) };
+  const share = favoured?.arriving ?? arriving / loads.length;
+  return { node: site.name, ...rounded(share, rateEach(site, job)), isLocal: true };
+}
+
+function boundOf({ sites, job, favoured }: Strain): OverloadFigures['bound'] {
+  if (favoured) return 'uneven';
+  // A neighbour that takes a little is not what holds it back.
+  if (coresEach(sites[0]!) < 0.9 * job.most) return 'node';
+  return job.most < 1 ? 'limit' : 'core';
+}
+
+function fixedBy({ service, loads }: Strain, { machineNamed }: Situation): OverloadFigures['fixed'] {
+  const keepsData =
+    DATABASE.test(service.image) ||
+    (service.desired === 1 && service.mounts?.some(({ type }) => type === 'volume')) ||
+    loads.some(({ machine, container }) => machineNamed(machine)?.containers.find(({ id }) => id === container)?.holds);
+  return keepsData ? 'data' : service.mode === 'replicated' ? undefined : 'global';
+}
+
+/** Returns the finding of a node whose task the service lost just before it fell behind. */
+export function lossBefore({ service, since }: Strain, situation: Situation, found: Found): Entry | undefined {
+  const changedAt = situation.historyOf(service)?.changed?.at ?? 0;
+  return recordsOf(service, situation).flatMap(({ nodeId, stopped }) => {
+    const loss = found.absenceOf(nodeId) ?? found.get(nodeId, 'node-drained');
+    if (!loss || loss.origin.at < changedAt) return [];
+    return !stopped || (stopped.at >= loss.origin.at && since - stopped.at < FOLLOWS_WITHIN) ? loss : [];
+  })[0];
+}

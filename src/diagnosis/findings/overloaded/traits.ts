@@ -1,0 +1,13 @@
+import type { Traits } from '../traits.ts';
+
+export const traits: Traits = {
+  isDated: false,
+  harm: 'requests',
+  isFleeting: false,
+  told: 'beside-recap',
+  outage: null,
+  aspect: null,
+  failure: null,
+  shortage: null,
+  silencesRequests: false,
+};

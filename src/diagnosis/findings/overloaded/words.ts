@@ -1,0 +1,108 @@
+import { plural, t } from '@lingui/core/macro';
+import { i18n } from '#i18n';
+import { numberText } from '../../../lib/number-text.ts';
+import type { OverloadFigures, Relief } from '../../../protocol/finding.ts';
+import { type Remedy, run } from '../../words/findings/remedy.ts';
+import { sentences, type Words } from '../../words/findings/words.ts';
+import { listOf, type QuickFix } from '../../words/wording.ts';
+
+export const words: Words<'overloaded'> = ({ subject: { name: service }, figures }, loss) => {
+  const { bound, fixed, isScaled, relief, tasks } = figures;
+  const node = loss?.subject.name;
+  const isPlain = bound === 'core' && !fixed;
+  const [own, front] = [boundText(figures), frontText(figures)];
+  const [cause = '', ...details] = [
+    node ? t`Without ${node}, the load is too much for the rest.` : '',
+    isPlain && isScaled ? t`${tasks} tasks are still not enough.` : '',
+    ...(isPlain ? [front, own] : [own, front]),
+  ].filter(Boolean);
+  const fix = relief && fixOf(service, relief);
+  return {
+    symptom: symptomOf(service, figures),
+    cause,
+    details: sentences(...details),
+    command: 'docker stats --no-stream',
+    host: figures.node,
+    remedy: fix ? remedyOf(fix, figures) : adviceOf(figures),
+    // One click must not cost a database its data.
+    ...(fix && fixed !== 'data' && { fix }),
+  };
+};
+
+function symptomOf(service: string, figures: OverloadFigures): string {
+  const [arriving, capacity] = [numberText(figures.arriving, i18n.locale), numberText(figures.capacity, i18n.locale)];
+  const { node, queue, isLocal } = figures;
+  if (figures.arriving <= figures.capacity) return t`${service} has no CPU time to spare, so its backlog stays.`;
+  if (queue) return t`${service} gets ${arriving} items a second and can process ${capacity}.`;
+  return isLocal
+    ? t`A ${service} task on ${node} gets ${arriving} requests a second and can answer ${capacity}.`
+    : t`${service} gets ${arriving} requests a second and can answer ${capacity}.`;
+}
+
+function boundText({ bound, fixed, node, limit }: OverloadFigures): string {
+  const cpus = numberText(limit, i18n.locale);
+  switch (bound) {
+    case 'limit':
+      return t`Each task is limited to ${cpus} CPUs.`;
+    case 'cluster':
+      return t`More replicas cannot fix that, because its nodes have too little room.`;
+    case 'uneven':
+      return t`Its callers keep to that task, while another gets nothing.`;
+    case 'node':
+      return fixed
+        ? t`It shares the cores of ${node} with other busy tasks.`
+        : t`${node} is full, and other nodes help only once they get more tasks.`;
+    case 'core':
+      if (fixed === 'data') return t`It stores data, which more replicas would not share.`;
+      return fixed
+        ? t`A global service has only one task on each node.`
+        : t`It needs more replicas, and Swarm does not add them by itself.`;
+  }
+}
+
+function frontText(figures: OverloadFigures): string {
+  const [callers, queue] = [listOf(figures.callers), figures.queue];
+  if (!callers) return '';
+  return queue
+    ? t`They pile up in ${queue}, and scaling ${callers} does not help.`
+    : t`It is the bottleneck, so scaling ${callers} does not help.`;
+}
+
+function fixOf(service: string, relief: Relief): QuickFix {
+  switch (relief.is) {
+    case 'scale': {
+      const { replicas } = relief;
+      return { label: t`Scale to ${replicas}`, command: `docker service scale -d ${service}=${replicas}` };
+    }
+    case 'limit': {
+      const flags = `--limit-cpu ${relief.limit}${relief.replicas ? ` --replicas ${relief.replicas}` : ''}`;
+      const label = relief.replicas ? t`Raise the limit and scale` : t`Raise the limit`;
+      return { label, command: `docker service update -d ${flags} ${service}` };
+    }
+    case 'spread':
+      return { label: t`Spread the tasks`, command: `docker service update -d --force ${service}` };
+    case 'nodes': {
+      const { count } = relief;
+      return { label: plural(count, { one: 'Add # node', other: 'Add # nodes' }), nodes: count };
+    }
+  }
+}
+
+function remedyOf(fix: QuickFix, { fixed }: OverloadFigures): Remedy {
+  if ('nodes' in fix) return [`${fix.label}.`, !fixed && t`A new node helps only once it gets tasks.`];
+  return [
+    run(fix.command),
+    fixed === 'data' && t`That replaces the task, so first make sure that the new one finds its data.`,
+  ];
+}
+
+function adviceOf({ bound, fixed, node }: OverloadFigures): string {
+  if (bound === 'uneven') return t`Swarm balances connections, not requests, so make the callers open new ones.`;
+  if (fixed === 'data')
+    return bound === 'node'
+      ? t`Move the other busy tasks off ${node}.`
+      : t`Send it fewer requests, for example with a cache, or make each one cheaper.`;
+  return fixed || bound === 'cluster'
+    ? t`Give it more nodes that it may run on, or send it fewer requests.`
+    : t`It keeps up once all of its replicas run.`;
+}
