@@ -190,7 +190,7 @@ export type Obstacle =
 export type Relief =
   | { is: 'scale'; replicas: number }
   | { is: 'limit'; limit: number; replicas?: number }
-  | { is: 'spread' }
+  | { is: 'spread'; replicas?: number }
   | { is: 'nodes'; count: number };
 
 export interface OverloadFigures {

@@ -36,7 +36,7 @@ export { traits as 'node-removed' } from './node-removed/traits.ts';
 export { traits as 'node-silent' } from './node-silent/traits.ts';
 export { traits as 'not-restarted' } from './not-restarted/traits.ts';
 export { traits as 'option-after-image' } from './option-after-image/traits.ts';
-export { traits as overloaded } from './overloaded/traits.ts';
+export { traits as 'overloaded' } from './overloaded/traits.ts';
 export { traits as 'partition' } from './partition/traits.ts';
 export { traits as 'port-blocked' } from './port-blocked/traits.ts';
 export { traits as 'port-not-published' } from './port-not-published/traits.ts';

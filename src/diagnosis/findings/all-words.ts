@@ -36,7 +36,7 @@ export { words as 'node-removed' } from './node-removed/words.ts';
 export { words as 'node-silent' } from './node-silent/words.ts';
 export { words as 'not-restarted' } from './not-restarted/words.ts';
 export { words as 'option-after-image' } from './option-after-image/words.ts';
-export { words as overloaded } from './overloaded/words.ts';
+export { words as 'overloaded' } from './overloaded/words.ts';
 export { words as 'partition' } from './partition/words.ts';
 export { words as 'port-blocked' } from './port-blocked/words.ts';
 export { words as 'port-not-published' } from './port-not-published/words.ts';

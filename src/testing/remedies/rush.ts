@@ -16,9 +16,12 @@ const WORKS_WITHIN = 60;
 export const cost = (service: string, ms: number): string =>
   `node1: docker service update -d --label-add swarmscope.cpu=${ms}ms ${service}`;
 
+const join = (name: string): string => `${name}: docker swarm join --token {{worker-token}} node1:2377`;
+
+/** The node has as many cores as one that the page's button adds. */
 export const addNode = (name: string): string[] => [
-  `node1: docker-machine create ${name}`,
-  `${name}: docker swarm join --token {{worker-token}} node1:2377`,
+  `node1: docker-machine create --virtualbox-cpu-count 2 ${name}`,
+  join(name),
 ];
 
 function randomRush(random: Random): [scenario: string, ...moves: string[]] {
@@ -60,7 +63,10 @@ export async function rush(seed: number): Promise<{ script: string[]; remedies: 
   };
   let [fix, remedies] = [said()[0]?.fix, 0];
   if (fix && 'nodes' in fix) {
-    for (let added = 0; added < fix.nodes; added++) await play(copy, ...addNode(`new${added}`));
+    // The button skips the provisioning, during which the queues would grow.
+    const names = Array.from({ length: fix.nodes }, (_, at) => `new${at}`);
+    for (const name of names) copy.sandbox.runner.createMachine({ name });
+    await play(copy, 'wait 10', ...names.map(join));
     await play(copy, 'wait 8');
     [fix, remedies] = [said()[0]?.fix, 1];
   }

@@ -1,7 +1,13 @@
 /** Compares demand and capacity for each service that is behind with its work, or just was. */
 import type { Micros } from '../../../protocol/events.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
-import { ARRIVAL_SECONDS, type Behind, RATE_SECONDS, type TaskLoad } from '../../../protocol/task-load.ts';
+import {
+  ARRIVAL_SECONDS,
+  BEHIND_AFTER,
+  type Behind,
+  RATE_SECONDS,
+  type TaskLoad,
+} from '../../../protocol/task-load.ts';
 import { isAfter, latest, SECOND } from '../history/event-ref.ts';
 import type { TaskRecord } from '../history/task-record.ts';
 import type { Situation } from '../situation/situation.ts';
@@ -92,15 +98,30 @@ function strainOf(service: ServiceView, queues: readonly Queue[], situation: Sit
     )
     .sort((a, b) => rateEach(a, job) - rateEach(b, job));
   const arriving = Math.max(queue?.arriving ?? 0, isWorker ? 0 : arrivingAt(service, situation));
-  const isShort = arriving >= FULL * sustainedRate(sites, job);
+  const full = FULL * sustainedRate(sites, job);
+  const isShort = arriving >= full;
   const favoured = isShort ? undefined : favouredAmong(loads, service, situation);
-  const open = spells.filter(({ until }) => until === null);
+  const changedAt = situation.historyOf(service)?.lastEvent.at ?? 0;
+  const told = spells.filter(
+    (spell) => isShort || favoured || spell === queue || spell.since <= changedAt || !isBurst(spell, loads, full, now),
+  );
+  if (told.length === 0) return null;
+  const open = told.filter(({ until }) => until === null);
   const strain = { service, arriving, loads, job, sites, queue: isWorker ? queue : undefined, favoured };
   if (open.length > 0) {
     const since = Math.min(...open.map((spell) => spell.since));
     return { ...strain, stage: isShort || favoured ? 'overloaded' : 'catching-up', since };
   }
-  return isShort ? null : { ...strain, stage: 'caught-up', since: Math.max(...spells.map(({ until }) => until ?? 0)) };
+  return isShort ? null : { ...strain, stage: 'caught-up', since: Math.max(...told.map(({ until }) => until ?? 0)) };
+}
+
+/** The nodes balance independently, so many can choose the same task in a row while the service has time to spare. */
+function isBurst({ since, until }: Behind, loads: readonly TaskLoad[], full: number, now: Micros): boolean {
+  const [age, span] = [Math.floor(now / SECOND) - Math.floor(since / SECOND), BEHIND_AFTER / SECOND];
+  if (age + span > ARRIVAL_SECONDS) return (until ?? now) - since < (ARRIVAL_SECONDS - span - 1) * SECOND;
+  const rateAt = (at: number): number =>
+    sum(loads.flatMap(({ arrivals = [] }) => arrivals.slice(at, at + span))) / span;
+  return Array.from({ length: age + 1 }, (_, at) => rateAt(at)).every((rate) => rate < full);
 }
 
 const queueOf = (id: string, queues: readonly Queue[], { snapshot }: Situation): Queue | undefined =>

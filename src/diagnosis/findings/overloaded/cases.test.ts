@@ -28,7 +28,7 @@ testSentences([
     moves: [...create('--limit-cpu 0.1'), cost('web', 20), 'clients 8', 'wait 8'],
     says: /^web gets 8 requests a second and can answer 5\. Each task is limited to 0\.1 CPUs.*--limit-cpu 0\.5 web/s,
   },
-  { name: 'a full cluster needs nodes', start: '1+2', moves: FULL, says: /More replicas cannot fix that.*Add 2 nodes/ },
+  { name: 'a full cluster needs nodes', start: '1+2', moves: FULL, says: /More replicas cannot fix that.*Add 3 nodes/ },
   {
     name: 'new nodes need tasks',
     start: '1+2',
@@ -39,7 +39,7 @@ testSentences([
     name: 'a global service is not scaled',
     start: '1+2',
     moves: [...create('--mode global'), cost('web', 500), 'clients 8', 'wait 10'],
-    says: /A global service has only one task on each node\. Add 3 nodes/,
+    says: /A global service has only one task on each node\. Add 4 nodes/,
   },
   {
     name: 'scaling vote does not help its worker',

@@ -10,7 +10,7 @@ import type { Situation } from '../../facts/situation/situation.ts';
 /** Multiples of the demand. With the first, a queue drains at all, and with the second in a few seconds. */
 const [ENOUGH, AMPLE] = [1.1, 2];
 /** New nodes take a second step, by which time the queues are longer. */
-const WITH_NEW_NODES = 1.35;
+const WITH_NEW_NODES = 1.6;
 const DRAIN_SECONDS = 10;
 const MOST_NEW_TASKS = 60;
 const MOST_NEW_NODES = 8;
@@ -36,7 +36,11 @@ export function reliefOf(strain: Strain, fixed: OverloadFigures['fixed'], situat
   if (fixed === 'data') return null;
   if (!fixed) {
     const { replicas, rate } = scaled(sites, unlimited, ample);
-    if (spreadRate(sites, job) >= Math.max(enough, Math.min(rate, ample))) return { is: 'spread' };
+    if (sustainedRate(spread(sites) ?? sites, job) >= Math.max(enough, Math.min(rate, ample))) return { is: 'spread' };
+    // Tasks on crowded nodes stay slow, so that it would take many more to make their share small enough.
+    const afresh = scaled(spread(sites) ?? sites, job, ample);
+    if (afresh.rate >= Math.max(enough, 0.95 * rate) && afresh.replicas > service.desired && afresh.replicas < replicas)
+      return { is: 'spread', replicas: afresh.replicas };
     // The missing tasks are on their way, or have a finding of their own.
     if (rate >= enough && replicas <= service.desired) return null;
     if (rate >= enough) return job.most < 1 ? { is: 'limit', limit: 1, replicas } : { is: 'scale', replicas };
@@ -46,7 +50,7 @@ export function reliefOf(strain: Strain, fixed: OverloadFigures['fixed'], situat
   for (let count = 1; count <= MOST_NEW_NODES; count++) {
     sites.push({ name: '', cores: NEW_NODE_CORES, tasks: fixed ? 1 : 0, rivals: [], room, others: 0 });
     const rate = fixed ? sustainedRate(sites, unlimited) : scaled(sites, unlimited, ample).rate;
-    if (rate >= WITH_NEW_NODES * arriving) return { is: 'nodes', count };
+    if (rate >= (count < MOST_NEW_NODES ? WITH_NEW_NODES * arriving : enough)) return { is: 'nodes', count };
   }
   return null;
 }
@@ -109,11 +113,11 @@ function scaled(present: readonly Candidate[], job: Job, goal: number): { replic
   return plans.find(({ rate }) => rate >= 0.95 * best)!;
 }
 
-/** Returns 0 if the tasks are spread already. */
-function spreadRate(present: readonly Candidate[], job: Job): number {
+/** Places the same number of tasks anew. Returns null if the tasks are spread already. */
+function spread(present: readonly Candidate[]): Candidate[] | null {
   const fullest = Math.max(...present.map(({ tasks }) => tasks));
-  if (!present.some(({ tasks, room }) => tasks < room && tasks < fullest - 1)) return 0;
+  if (!present.some(({ tasks, room }) => tasks < room && tasks < fullest - 1)) return null;
   const sites = present.map((site) => ({ ...site, tasks: 0 }));
-  for (let left = tasksOn(present); left > 0; left--) if (!place(sites)) return 0;
-  return sustainedRate(sites, job);
+  for (let left = tasksOn(present); left > 0; left--) if (!place(sites)) return null;
+  return sites;
 }

@@ -69,18 +69,22 @@ function frontText(figures: OverloadFigures): string {
 }
 
 function fixOf(service: string, relief: Relief): QuickFix {
+  const scaling = 'replicas' in relief ? ` --replicas ${relief.replicas}` : '';
   switch (relief.is) {
     case 'scale': {
       const { replicas } = relief;
       return { label: t`Scale to ${replicas}`, command: `docker service scale -d ${service}=${replicas}` };
     }
     case 'limit': {
-      const flags = `--limit-cpu ${relief.limit}${relief.replicas ? ` --replicas ${relief.replicas}` : ''}`;
+      const flags = `--limit-cpu ${relief.limit}${scaling}`;
       const label = relief.replicas ? t`Raise the limit and scale` : t`Raise the limit`;
       return { label, command: `docker service update -d ${flags} ${service}` };
     }
     case 'spread':
-      return { label: t`Spread the tasks`, command: `docker service update -d --force ${service}` };
+      return {
+        label: scaling ? t`Spread and scale` : t`Spread the tasks`,
+        command: `docker service update -d --force${scaling} ${service}`,
+      };
     case 'nodes': {
       const { count } = relief;
       return { label: plural(count, { one: 'Add # node', other: 'Add # nodes' }), nodes: count };

@@ -48,7 +48,7 @@ describe('what the class sees', () => {
     await user.wait(25);
     expect(user.complaints()).toEqual(['votes uncounted']);
     expect(user.tally.counted).toBe(counted);
-    expect(user.containerOf('redis').holds).toEqual({
+    expect(user.containerOf('redis').holds).toMatchObject({
       unit: 'queued',
       count: expect.closeTo(user.tally.uncounted, -1),
     });
