@@ -215,6 +215,8 @@ export interface OverloadFigures {
   /** It has been scaled up since it fell behind. */
   isScaled?: true;
   relief: Relief | null;
+  /** The numbers of replicas to pass on the way to those of `relief`, so that empty nodes are filled evenly. */
+  via: number[];
 }
 
 export interface FindingFigures {

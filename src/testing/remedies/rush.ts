@@ -10,7 +10,7 @@ import { NarrationChecker } from '../invariants/narration/narration-checker.ts';
 import { findingsOf } from './experiment.ts';
 import { pick } from './mischief.ts';
 
-/** Seconds, which include a rolling update. */
+/** Seconds for each remedy. They include a rolling update, and the queues that grow while new nodes join. */
 const WORKS_WITHIN = 60;
 
 export const cost = (service: string, ms: number): string =>
@@ -74,7 +74,7 @@ export async function rush(seed: number): Promise<{ script: string[]; remedies: 
     await play(copy, `node1: ${fix.command}`);
     remedies++;
   }
-  for (let passed = 0; passed < WORKS_WITHIN && said().length > 0; passed += 5) await play(copy, 'wait 5');
+  for (let passed = 0; passed < remedies * WORKS_WITHIN && said().length > 0; passed += 5) await play(copy, 'wait 5');
   // Replacing a task ends its queue, whether or not the new one keeps up.
   await play(copy, 'wait 15');
   return { script, remedies, left: said().map(({ symptom, cause }) => `${symptom} ${cause}`) };

@@ -168,8 +168,14 @@ function favouredAmong(loads: readonly TaskLoad[], service: ServiceView, situati
   if (start && situation.now - start.at < (RATE_SECONDS + 2) * SECOND) return undefined;
   const share = sum(loads.map(({ arriving }) => arriving)) / loads.length;
   const isPassedOver = loads.some(({ arrivals = [] }) => sum(arrivals) === 0);
+  const seconds = Math.floor((situation.now - (start?.at ?? 0)) / SECOND) - 2;
+  // Each node's load balancer may give it a request before any comes to the next task.
+  const mostInTurn = 2 * situation.snapshot.nodes.length;
   return loads.find(
-    ({ behind, arriving, capacity }) =>
-      isPassedOver && behind?.until === null && arriving >= Math.max(FULL * capacity, UNEVEN * share),
+    ({ behind, arriving, capacity, arrivals = [] }) =>
+      isPassedOver &&
+      sum(arrivals.slice(0, seconds)) > mostInTurn &&
+      behind?.until === null &&
+      arriving >= Math.max(FULL * capacity, UNEVEN * share),
   );
 }

@@ -55,6 +55,20 @@ export function reliefOf(strain: Strain, fixed: OverloadFigures['fixed'], situat
   return null;
 }
 
+/** The scheduler passes over the nodes once for a batch of tasks, so nodes that lag by several need a batch for each. */
+export function stepsTo(relief: Relief | null, strain: Strain, situation: Situation): number[] {
+  const goal = (relief && 'replicas' in relief && relief.replicas) || 0;
+  const sites = candidates(strain, situation);
+  const levels = (): number[] => sites.flatMap(({ tasks, room }) => (tasks < room ? tasks : []));
+  const steps: number[] = [];
+  for (let level = Math.min(...levels()); level + 1 < Math.max(...levels()); level++) {
+    const lagging = sites.filter(({ tasks, room }) => tasks === level && tasks < room);
+    for (const site of lagging) site.tasks++;
+    if (lagging.length > 1) steps.push(tasksOn(sites));
+  }
+  return steps.filter((replicas) => replicas > strain.service.desired && replicas < goal);
+}
+
 /** Returns true if no number of replicas is enough on the nodes that the service may use. */
 export const lacksNodes = (strain: Strain, situation: Situation): boolean =>
   scaled(candidates(strain, situation), { ...strain.job, most: 1 }, AMPLE * strain.arriving).rate <

@@ -7,7 +7,7 @@ import { sum } from '../../facts/load/steady-rate.ts';
 import { recordsOf, type Strain } from '../../facts/load/strains.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { type Entry, type Found, type Rule, serviceSubject } from '../rule.ts';
-import { lacksNodes, reliefOf } from './relief.ts';
+import { lacksNodes, reliefOf, stepsTo } from './relief.ts';
 
 const DATABASE =
   /(^|\/)(postgres(ql)?|postgis|mysql|mariadb|mongo(db)?|redis|valkey|memcached|rabbitmq|elasticsearch|cassandra|couchdb|influxdb)([:@]|$)/;
@@ -26,6 +26,7 @@ export const overloaded: Rule<'overloaded'> = {
       const scaled = situation.historyOf(service)?.scaled;
       const isScaled = scaled && scaled.at > since && loads.length > (scaled.from ?? Infinity);
       const fixed = fixedBy(strain, situation);
+      const relief = reliefOf(strain, fixed, situation);
       const callers = neighbours((queue?.service ?? service).id, 'calling', situation.snapshot)
         .filter((id) => !isOverloaded(id))
         .flatMap((id) => situation.serviceWithId(id)?.name ?? []);
@@ -40,7 +41,8 @@ export const overloaded: Rule<'overloaded'> = {
           bound: !fixed && lacksNodes(strain, situation) ? 'cluster' : boundOf(strain),
           limit: loads[0]!.limit,
           callers,
-          relief: reliefOf(strain, fixed, situation),
+          relief,
+          via: stepsTo(relief, strain, situation),
           ...(fixed && { fixed }),
           ...(queue && { queue: queue.service.name }),
           ...(isScaled && { isScaled }),

@@ -16,7 +16,7 @@ export const words: Words<'overloaded'> = ({ subject: { name: service }, figures
     isPlain && isScaled ? t`${tasks} tasks are still not enough.` : '',
     ...(isPlain ? [front, own] : [own, front]),
   ].filter(Boolean);
-  const fix = relief && fixOf(service, relief);
+  const fix = relief && inSteps(fixOf(service, relief), service, figures);
   return {
     symptom: symptomOf(service, figures),
     cause,
@@ -90,6 +90,11 @@ function fixOf(service: string, relief: Relief): QuickFix {
       return { label: plural(count, { one: 'Add # node', other: 'Add # nodes' }), nodes: count };
     }
   }
+}
+
+function inSteps(fix: QuickFix, service: string, { via }: OverloadFigures): QuickFix {
+  const steps = via.map((replicas) => `docker service scale -d ${service}=${replicas}`);
+  return 'command' in fix ? { ...fix, command: [...steps, fix.command].join(' && sleep 1 && ') } : fix;
 }
 
 function remedyOf(fix: QuickFix, { fixed }: OverloadFigures): Remedy {
