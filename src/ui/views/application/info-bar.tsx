@@ -4,13 +4,14 @@ import { plural, t } from '@lingui/core/macro';
 import type { JSX, ReactNode } from 'react';
 import { Button } from '../../components/button.tsx';
 import { useCapability } from '../../state/capabilities.ts';
+import { useCluster } from '../../state/cluster-store.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { ClientRateMenu } from '../canvas/controls/client-rate-menu.tsx';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import { AskedBackends } from './asked-backends.tsx';
 import { type Diagram, isInferred, type Link, linksOf, worstPort } from './diagram.ts';
 import { entrancesOf } from './entrances.ts';
-import { type Explanation, explainLink } from './explain-link.ts';
+import { bottleneckText, type Explanation, explainLink } from './explain-link.ts';
 import { FailingMenu } from './failing-menu.tsx';
 import { FailureTestButton } from './failure-test-button.tsx';
 import { FollowButtons } from './follow-buttons.tsx';
@@ -80,7 +81,9 @@ function problemsOf(diagram: Diagram): Link[] {
 function Situation(props: { diagram: Diagram; picked: Link | undefined; hasTraffic: boolean }): JSX.Element {
   const { diagram, picked, hasTraffic } = props;
   const link = picked ?? problemsOf(diagram)[0];
-  const { headline, detail } = link ? explainLink(link) : legendOf(diagram, hasTraffic);
+  const bottleneck = useCluster(({ snapshot }) => (link ? bottleneckText(link, snapshot?.findings ?? []) : ''));
+  const { headline, detail: own } = link ? explainLink(link) : legendOf(diagram, hasTraffic);
+  const detail = bottleneck ? `${own} ${bottleneck}` : own;
   return (
     <>
       <p className={`font-bold ${link && isProblem(worstPort(link).status) ? 'text-danger' : ''}`}>{headline}</p>
