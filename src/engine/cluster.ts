@@ -493,7 +493,8 @@ export class Cluster {
   /**
    * Starts a load generator outside the cluster. Its requests are routed like any other, and counted. Returns its id.
    */
-  startLoad({ targets, path, perSecond, timeoutMs, ambient, visitors, follows, host, tls }: LoadOrder): number {
+  startLoad(order: LoadOrder): number {
+    const { targets, path, perSecond, timeoutMs, ambient, visitors, rushHour, follows, host, tls } = order;
     if (ambient && visitors !== undefined) this.fabric.visitors.switchTo(visitors);
     const request = httpGet(host ?? targets[0]?.host ?? 'localhost', path);
     return this.kernel.because(0, () =>
@@ -504,6 +505,7 @@ export class Cluster {
         perSecond,
         timeout: milliseconds(timeoutMs),
         ...(ambient && { ambient }),
+        ...(rushHour && { rushHour }),
         ...(follows !== undefined && { follows }),
       }),
     );

@@ -6,6 +6,7 @@
 
 import type { ApiReply } from './api.ts';
 import type { Firewall } from './firewall.ts';
+import type { RushHour } from './rush-hour.ts';
 
 /** The first message on a connection. With `text`, `body` holds the message of a protocol other than HTTP. */
 export interface CallRequest {
@@ -81,6 +82,7 @@ export interface LoadOrder {
   ambient?: true;
   /** Turns the background clients into visitors, or back. Absent: they stay what they were. */
   visitors?: boolean;
+  rushHour?: RushHour;
   /** The targets follow the nodes that are on and serve this published port, as behind a load balancer with health checks. */
   follows?: number;
   /** The `Host` header. Absent: the first target's name. */

@@ -3,10 +3,12 @@
  * networks, endpoints, load balancers). Rows are immutable and replaced when they change. `pointers` are kept apart
  * because they change with every request.
  */
+
 import type { ConnectionView, ContainerRefusal, RequestTraceView } from './connection-view.ts';
 import type { EventId, Micros } from './events.ts';
 import type { DropDetail, HopRule } from './hop-rules.ts';
 import type { CallFailure, CallTarget } from './network-call.ts';
+import type { RushHour } from './rush-hour.ts';
 
 /** Where a flow begins. */
 export type FlowOrigin =
@@ -196,6 +198,7 @@ export interface LoadView {
   readonly targets: readonly FlowGoal[];
   /** Marks the cluster's background clients, whose targets follow the nodes and published ports. They are listed last. */
   readonly ambient?: true;
+  readonly rushHour?: RushHour;
   readonly running: boolean;
   readonly sent: number;
   readonly answered: number;

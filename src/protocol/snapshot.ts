@@ -178,6 +178,8 @@ export interface ContainerView {
   takenPort?: number;
   /** In bytes. Absent if it has none. */
   memoryLimit?: number;
+  /** In cores. Absent if it has none. */
+  cpuLimit?: number;
   /** The kernel has killed it for lack of memory. */
   isOutOfMemory?: true;
   /** The result of its health check. Absent if it has none. */

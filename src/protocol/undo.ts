@@ -9,6 +9,7 @@ export type UserAction =
   | { kind: 'add-node'; role: 'manager' | 'worker' }
   /** With 0, the clients stop. `visitors` is there if the action switches them. */
   | { kind: 'clients'; perSecond: number; visitors?: boolean }
+  | { kind: 'rush-hour'; service: string }
   | { kind: 'request'; method: string; path: string };
 
 export interface Undoable {

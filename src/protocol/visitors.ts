@@ -12,6 +12,8 @@ export interface VisitorsView {
   readonly since?: Micros;
   /** Empty unless they are visiting. Those with visits of their own come first. */
   readonly applications: readonly VisitedApplication[];
+  /** The summed weights of each published service's visits, by its id. Absent while they are only `available`. */
+  readonly weights?: Readonly<Record<string, number>>;
   /** The latest ones, in the order in which they began. */
   readonly troubles: readonly VisitorTrouble[];
 }

@@ -130,8 +130,8 @@ interface Calls {
    * if the page cancelled the request first.
    */
   browse(call: { channel: number; connect: ConnectCall }): { result: CallResult | null };
-  'load-start'(call: { order: LoadOrder; continues?: boolean }): { id: number };
-  'load-stop'(call: { id: number }): void;
+  'load-start'(call: { order: LoadOrder; continues?: boolean; beginsRushHour?: boolean }): { id: number };
+  'load-stop'(call: { id: number; continues?: boolean }): void;
   /** A question about a file that is open in an editor. The answer is null if the editor has been closed meanwhile. */
   editor(call: { editor: number; question: EditorQuestion }): { answer: EditorAnswer | null };
   /** With `of`, it is that of an earlier moment of this or another branch, and the playhead stays. */

@@ -194,6 +194,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
       targets: v.array(v.looseObject({ host: text, port })),
       path: text,
       perSecond: finite,
+      rushHour: v.optional(v.object({ service: text, calmRate: v.pipe(finite, v.minValue(0), v.maxValue(1000)) })),
       timeoutMs: timeout,
       ambient: v.optional(v.literal(true)),
       visitors: v.optional(flag),

@@ -3,8 +3,10 @@
  * A *flow* is one TCP connection with its request and response, one datagram, or one ping. Results go to the handler
  * registered for `reply.kind`, with the given token. Flows hold only data, so the simulation can be cloned at any time.
  */
+
 import type { Micros } from '../../protocol/events.ts';
 import type { FlowOrigin, FlowView, LoadView } from '../../protocol/network-view.ts';
+import type { RushHour } from '../../protocol/rush-hour.ts';
 import type { AppRequest, FlowResult, FlowTarget, ResolveResult } from '../runtime/sockets.ts';
 
 /** The recipient of a flow's result. */
@@ -53,6 +55,7 @@ export interface LoadRequest {
   readonly targets: readonly FlowTarget[];
   readonly payload: AppRequest;
   readonly perSecond: number;
+  readonly rushHour?: RushHour;
   readonly timeout: Micros;
   /** The targets follow the cluster (`FabricHost.clientTargets`). */
   readonly ambient?: true;

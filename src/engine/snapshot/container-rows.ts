@@ -11,6 +11,7 @@ import {
 } from '../../protocol/snapshot.ts';
 import { behaviourView } from '../runtime/behaviour-view.ts';
 import type { Container } from '../runtime/container.ts';
+import { limitOf } from '../runtime/cpu.ts';
 import { failedCheckOf } from '../runtime/exit-evidence.ts';
 import type { ImageLibrary } from '../runtime/image-library.ts';
 import type { Runtime } from '../runtime/runtime.ts';
@@ -56,6 +57,7 @@ function containerView(
     ...(container.isRerun && { isRerun: true }),
     ...(takenPort && { takenPort }),
     ...(config.memoryBytes > 0 && { memoryLimit: config.memoryBytes }),
+    ...(limitOf(container) > 0 && { cpuLimit: limitOf(container) }),
     ...(container.oomKilled && exitCode === 137 && { isOutOfMemory: true }),
     ...healthOf(container),
     ...(stopping && { stopping }),
@@ -87,6 +89,7 @@ function describes(view: ContainerView, container: Container, isStandIn: boolean
     (!isStandIn || view.standInPorts?.length === container.listening.length) &&
     view.takenPort === takenPortOf(container) &&
     (view.memoryLimit ?? 0) === container.config.memoryBytes &&
+    (view.cpuLimit ?? 0) === limitOf(container) &&
     view.health === health &&
     view.probes?.join() === probes?.join() &&
     view.failedCheck?.output === failedCheck?.output &&

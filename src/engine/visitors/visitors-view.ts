@@ -38,10 +38,13 @@ export function visitorsView(
     const own = plan.filter(({ application }) => application === id);
     return applicationView(own, memory, waiting, since ?? now + 1, now);
   });
+  const weights: Record<string, number> = {};
+  for (const { service, visit } of plan) weights[service.id] = (weights[service.id] ?? 0) + (visit?.weight ?? 1);
   return keep(before ?? undefined, {
     mode: isSending ? 'visiting' : 'stopped',
     ...(since !== null && { since }),
     applications: keepRows(before?.applications ?? [], applications, ({ id }) => id),
+    weights: keep(before?.weights, weights),
     troubles: memory.troubles,
   });
 }

@@ -14,6 +14,7 @@ export const actionSchema = v.variant('kind', [
   v.object({ kind: v.literal('fault'), fault: v.object({ kind: v.custom(isFaultKind) }) }),
   v.object({ kind: v.literal('add-node'), role: v.picklist(['manager', 'worker']) }),
   v.object({ kind: v.literal('clients'), perSecond: v.number(), visitors: v.optional(v.boolean()) }),
+  v.object({ kind: v.literal('rush-hour'), service: v.string() }),
   v.object({ kind: v.literal('request'), method: v.string(), path: v.string() }),
 ]);
 const logged = v.object({ action: actionSchema, after: count, serial: count, position: positionSchema });

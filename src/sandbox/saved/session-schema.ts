@@ -192,6 +192,7 @@ export const branchSchema = v.object({
 const loadOrder = v.pipe(
   v.object({
     perSecond: v.pipe(upTo(1000), v.minValue(1)),
+    rushHour: v.optional(v.object({ service: v.string(), calmRate: upTo(1000) })),
     timeoutMs: upTo(),
     targets: v.array(v.unknown()),
     ambient: v.optional(v.unknown()),

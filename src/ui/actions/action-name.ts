@@ -26,6 +26,10 @@ export function actionName(action: Reversible, isBrief = false): string {
       if (visitors !== undefined) return visitors ? t`send visitors` : t`stop the visitors`;
       return perSecond === 0 ? t`stop the clients` : t`send ${perSecond} req/s`;
     }
+    case 'rush-hour': {
+      const { service } = action;
+      return isBrief ? t`rush hour` : t`rush hour for ${service}`;
+    }
     case 'request':
       return `${action.method} ${action.path}`;
   }

@@ -225,11 +225,14 @@ export class SessionInputs {
     return result;
   }
 
-  startLoad({ order, continues }: PageCall<'load-start'>): number {
+  startLoad({ order, continues, beginsRushHour }: PageCall<'load-start'>): number {
     const other = this.#mirror();
-    const { perSecond, visitors } = order;
-    for (const side of [this, other])
-      if (side) side.#announce({ kind: 'clients', perSecond, ...(visitors !== undefined && { visitors }) }, continues);
+    const { perSecond, visitors, rushHour } = order;
+    const action: UserAction =
+      beginsRushHour && rushHour
+        ? { kind: 'rush-hour', service: rushHour.service }
+        : { kind: 'clients', perSecond, ...(visitors !== undefined && { visitors }) };
+    for (const side of [this, other]) if (side) side.#announce(action, continues);
     const id = this.#loaded.driver.startLoad(order);
     if (id === null)
       throw new CallError(t`a load generator needs a target, 1 to 1000 requests per second and a time limit`);
@@ -237,10 +240,10 @@ export class SessionInputs {
     return id;
   }
 
-  stopLoad(id: number): void {
+  stopLoad(id: number, continues = false): void {
     if (!this.#context.hasWorld()) return;
     const other = this.#mirror();
-    for (const side of [this, other]) if (side) side.#announce({ kind: 'clients', perSecond: 0 });
+    for (const side of [this, other]) if (side) side.#announce({ kind: 'clients', perSecond: 0 }, continues);
     this.#loaded.driver.apply({ kind: 'load-stop', id });
     if (!other) return;
     // Both sides may have had their ambient clients before the comparison began.

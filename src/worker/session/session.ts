@@ -319,7 +319,7 @@ export class Session {
     fault: (call) => ({ result: this.#inputs.fault(call) }),
     browse: async ({ channel, connect }, page) => ({ result: await this.#inputs.browse(page, channel, connect) }),
     'load-start': (call) => ({ id: this.#inputs.startLoad(call) }),
-    'load-stop': ({ id }) => this.#inputs.stopLoad(id),
+    'load-stop': ({ id, continues }) => this.#inputs.stopLoad(id, continues),
     editor: ({ editor, question }) => ({ answer: this.#loaded.editors.answer(editor, question) }),
     snapshot: ({ of }) => ({ snapshot: of ? this.#loaded.travel.worldAt(of).snapshot() : this.#current.snapshot() }),
     inventory: () => ({ inventory: this.#loaded.travel.shown.inventory() }),

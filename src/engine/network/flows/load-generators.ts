@@ -247,6 +247,7 @@ export class LoadGenerators {
         timeout: load.request.timeout,
         targets: load.request.targets,
         ...(load.request.ambient && { ambient: true }),
+        ...(load.request.rushHour && { rushHour: load.request.rushHour }),
         running,
         sent,
         answered,
