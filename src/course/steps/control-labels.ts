@@ -37,7 +37,12 @@ export const CONTROL_LABELS: Readonly<Partial<Record<PagePart, Readonly<Record<s
     'Roll back the last update': 'Letztes Update zurückrollen',
   },
   filter: { Filter: 'Filter' },
-  clients: { 'Request rate: {current}': 'Anfragerate: {current}' },
+  clients: {
+    'Request rate: {current}': 'Anfragerate: {current}',
+    'Request rate': 'Anfragerate',
+    'Rush hour': 'Stoßzeit',
+    'End rush hour': 'Stoßzeit beenden',
+  },
   story: {
     Replay: 'Nochmal',
     'Step by step': 'Schrittweise',

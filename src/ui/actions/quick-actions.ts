@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import type { ButtonResult } from '../../protocol/buttons.ts';
 import { ambientOrder, DEFAULT_CLIENT_RATE } from '../../protocol/network-call.ts';
 import type { LoadView } from '../../protocol/network-view.ts';
+import type { RushHour } from '../../protocol/rush-hour.ts';
 import type { ContainerView, MachineView, Snapshot } from '../../protocol/snapshot.ts';
 import { hasLesson } from '../state/activity/activity.ts';
 import { type Capability, useCapability } from '../state/capabilities.ts';
@@ -76,8 +77,26 @@ export async function addService(command: string, publishesPort: boolean): Promi
 }
 
 /** Returns the load generator of the background clients, running or not. */
-function ambientLoad(snapshot: Snapshot | null): LoadView | undefined {
+export function ambientLoad(snapshot: Snapshot | null): LoadView | undefined {
   return snapshot?.network?.loads.find(({ ambient }) => ambient);
+}
+
+export function rushHourIn(snapshot: Snapshot | null): RushHour | undefined {
+  const load = ambientLoad(snapshot);
+  return load?.running ? load.rushHour : undefined;
+}
+
+/** The picture draws every load generator, including those of the browser and of a repeated experiment. */
+export const runningLoads = (snapshot: Snapshot | null): LoadView[] =>
+  snapshot?.network?.loads.filter(({ running }) => running) ?? [];
+
+/** Makes this the rate of all traffic, in one action. A rush hour lasts until the rate is back where it was. */
+export async function chooseRate(perSecond: number, continues = false): Promise<void> {
+  const rushHour = rushHourIn(snapshotNow());
+  const order = { ...ambientOrder(perSecond), ...(rushHour && perSecond > rushHour.calmRate && { rushHour }) };
+  const stopped = runningLoads(snapshotNow()).filter(({ ambient }) => !ambient || perSecond === 0);
+  if (perSecond > 0) await startLoad(order, continues);
+  for (const [index, { id }] of stopped.entries()) await stopLoad(id, continues || perSecond > 0 || index > 0);
 }
 
 /** Sets the clients' requests per second; 0 stops them. A new rate resets their counters. */
@@ -91,5 +110,6 @@ export async function setClientRate(perSecond: number, visitors?: boolean): Prom
 export async function switchVisitors(visitors: boolean): Promise<void> {
   const load = ambientLoad(snapshotNow());
   const order = load ? ambientOrder(load.perSecond, load.timeout / 1000) : ambientOrder(DEFAULT_CLIENT_RATE);
-  await startLoad({ ...order, visitors });
+  const rushHour = rushHourIn(snapshotNow());
+  await startLoad({ ...order, visitors, ...(rushHour && { rushHour }) });
 }

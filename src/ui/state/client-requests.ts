@@ -48,6 +48,6 @@ export async function startLoad(order: LoadOrder, continues = false): Promise<nu
   return (await call({ call: 'load-start', order, continues })).id;
 }
 
-export async function stopLoad(id: number): Promise<void> {
-  await call({ call: 'load-stop', id });
+export async function stopLoad(id: number, continues = false): Promise<void> {
+  await call({ call: 'load-stop', id, continues });
 }

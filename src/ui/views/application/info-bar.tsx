@@ -5,7 +5,7 @@ import type { JSX, ReactNode } from 'react';
 import { Button } from '../../components/button.tsx';
 import { useCapability } from '../../state/capabilities.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
-import { ClientRateMenu } from '../canvas/controls/client-rate-menu.tsx';
+import { ClientRateButton } from '../canvas/controls/client-controls.tsx';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import { AskedBackends } from './asked-backends.tsx';
 import { type Diagram, isInferred, type Link, linksOf, worstPort } from './diagram.ts';
@@ -61,7 +61,7 @@ export function InfoBar({ diagram, emphasis, collapsing, children }: Props): JSX
             {active && <InferredSwitch link={active} />}
             <FailingMenu diagram={diagram} collapsing={collapsing} />
             <NextProblem problems={problems} emphasis={emphasis} />
-            {entrances.length > 0 && <ClientRateMenu />}
+            {entrances.length > 0 && <ClientRateButton />}
             {children}
             <FilterControl />
           </>

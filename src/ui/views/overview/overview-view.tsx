@@ -19,7 +19,7 @@ import { extended, ShownList, useWantedList, withRoomBelow } from './networks/op
 import { ClientsBox } from './sidebar/clients-box.tsx';
 import { FILE_WIDTH, FileSheet } from './sidebar/file-sheet.tsx';
 import { AddMenu, ServicesBar, ServicesPanel } from './sidebar/services-panel.tsx';
-import { CLIENTS_EXTRA, useClientsSize } from './sidebar/sidebar-heights.ts';
+import { useClientsRoom } from './sidebar/sidebar-heights.ts';
 import { sidebarWidth, useHasLongNames } from './sidebar/sidebar-width.ts';
 
 const ClusterMap = lazyWithRetry(() => import('./map/cluster-map.tsx'));
@@ -53,7 +53,7 @@ export function Overview(): JSX.Element {
   const hasLongNames = useHasLongNames();
   const showsFile = useDrawings(({ file }) => file !== undefined);
   const isLow = height < LOW_BELOW;
-  const clientsSize = useClientsSize(height, isLow);
+  const clients = useClientsRoom(height, isLow);
   const isStaged = useGuide((state) => state.stage !== null);
   const isSmall = model !== 'too large' && (model?.nodes.length ?? 0) <= SMALL.nodes;
   const isStacked = width < (isSmall && !isPhone && !hasLesson && !isStaged ? SMALL.stackedBelow : STACKED_BELOW);
@@ -134,8 +134,8 @@ export function Overview(): JSX.Element {
           className={`flex flex-none flex-col justify-between ${isLow ? 'gap-1 pb-0.5 pl-2' : 'gap-2 py-1.5 pl-5'}`}
           style={{ width: sidebar - fileWidth }}
         >
-          <ServicesPanel hasAddMenu isLow={isLow} height={height - CLIENTS_EXTRA[clientsSize]} />
-          <ClientsBox form={isLow ? 'low' : 'box'} size={clientsSize} />
+          <ServicesPanel hasAddMenu isLow={isLow} height={height - clients.extra} />
+          <ClientsBox form={isLow ? 'low' : 'box'} size={clients.size} hasControls={clients.hasControls} />
         </div>
       )}
       <div

@@ -1,6 +1,6 @@
 /** The panel for a node's links: delay, jitter and loss as sliders, and cuts by direction. The view stays usable beside it. */
 import { t } from '@lingui/core/macro';
-import { type JSX, useEffect, useState } from 'react';
+import type { JSX } from 'react';
 import { defaultLink } from '../../../../protocol/snapshot.ts';
 import { carryOut } from '../../../actions/effects.ts';
 import {
@@ -13,7 +13,7 @@ import {
   qualityOf,
 } from '../../../actions/link-effects.ts';
 import { Button, CloseButton } from '../../../components/button.tsx';
-import { InputRest } from '../../../components/input-rest.ts';
+import { Slider } from '../../../components/slider.tsx';
 import { usePanelFocus } from '../../../components/use-panel-focus.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { type LinkChoice, useTools } from '../../../state/tools.ts';
@@ -121,39 +121,21 @@ function apply(field: QualityField, from: string, to: string | null, value: numb
   if (snapshot) carryOut(qualityEffects(snapshot, from, to, { [field]: value }));
 }
 
-/** Takes effect when it is released, or when the keys that move it rest. */
 function QualitySlider({ scale, from, to }: { scale: Scale } & LinkChoice): JSX.Element {
   const { field, name, stops, text } = scale;
   const value = useCluster(({ snapshot }) => (snapshot ? qualityOf(snapshot, from, to)[field] : stops[0]!));
-  // The chosen stop is shown until the snapshot has caught up with it.
-  const [chosen, setChosen] = useState<number | null>(null);
-  const [isPressed, setPressed] = useState(false);
-  const [keys] = useState(() => new InputRest('keys'));
-  const wanted = chosen === null ? value : stops[chosen]!;
-  useEffect(() => {
-    if (isPressed) return;
-    if (wanted === value) return setChosen(null);
-    keys.moved(() => apply(field, from, to, wanted));
-    return keys.cancel;
-  }, [keys, isPressed, wanted, value, field, from, to]);
-  const nearest = stops.findIndex((stop) => stop >= value);
   return (
-    <label className="flex items-center gap-2">
+    <div className="flex items-center gap-2">
       <span className="min-w-12 flex-none text-t2">{name}</span>
-      <input
-        type="range"
-        min={0}
-        max={stops.length - 1}
-        value={chosen ?? (nearest < 0 ? stops.length - 1 : nearest)}
-        aria-valuetext={text(wanted)}
-        onChange={({ target }) => setChosen(Number(target.value))}
-        onPointerDown={() => setPressed(true)}
-        onPointerUp={() => setPressed(false)}
-        onPointerCancel={() => setPressed(false)}
-        className="h-7 min-w-0 flex-1 accent-accent phone:h-11"
+      <Slider
+        label={name}
+        stops={stops}
+        value={value}
+        text={text}
+        onChoose={(stop) => apply(field, from, to, stop)}
+        textClassName="w-16 flex-none text-right font-mono text-caption"
       />
-      <span className="w-16 flex-none text-right font-mono text-caption">{text(wanted)}</span>
-    </label>
+    </div>
   );
 }
 

@@ -18,9 +18,10 @@ const WORST_FIRST: readonly Kind[] = [...ACUTE, 'lost', 'setup', 'works'];
 
 export const isTrouble = ({ kind }: Remark): boolean => kind === 'lost' || ACUTE.includes(kind);
 
-/** Returns at least one remark, worst first. */
-export function remarksOn({ visits, tallies }: VisitedApplication): Remark[] {
+/** Returns at least one remark, worst first. `wait` says how long the queues are, which tells more than "is slow". */
+export function remarksOn({ visits, tallies }: VisitedApplication, wait: string | null = null): Remark[] {
   const remarks: Remark[] = [
+    ...(wait ? [{ kind: 'slow', text: wait } as const] : []),
     ...visits.flatMap(({ name, state }) =>
       state === 'unknown' ? [] : { kind: state, text: visitText(visitName(name), state) },
     ),
@@ -35,8 +36,8 @@ export function remarksOn({ visits, tallies }: VisitedApplication): Remark[] {
 }
 
 /** The remark for a single line. After a loss, it also says that the application works again. */
-export function briefRemarkOn(application: VisitedApplication): Remark {
-  const [worst, next] = remarksOn(application);
+export function briefRemarkOn(application: VisitedApplication, wait: string | null = null): Remark {
+  const [worst, next] = remarksOn(application, wait);
   const tally = application.tallies.find(({ lost }) => lost > 0);
   if (!tally || worst!.kind !== 'lost' || next?.kind !== 'works') return worst!;
   const items = itemCount(tally.lost, tally.items);

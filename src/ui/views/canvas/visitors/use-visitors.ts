@@ -4,6 +4,7 @@ import type { VisitedApplication } from '../../../../protocol/visitors.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useRemedies } from '../../../state/findings.ts';
 import { applicationToShow } from './remarks.ts';
+import { waitText } from './wait-text.ts';
 
 const NONE: readonly VisitedApplication[] = [];
 
@@ -27,6 +28,9 @@ export function useApplicationName({ id, stack, visits }: VisitedApplication): s
   const hasTwin = useApplications().some((other) => other.id !== id && other.visits.some((one) => one.name === name));
   return hasTwin ? stack || service : null;
 }
+
+export const useWaitText = (application?: VisitedApplication): string | null =>
+  useCluster(({ snapshot }) => snapshot && waitText(snapshot, application));
 
 const isIn =
   (stack?: string) =>

@@ -5,11 +5,16 @@ import { Users } from 'lucide-react';
 import { type JSX, memo } from 'react';
 import { switchVisitors, useCanFault } from '../../../actions/quick-actions.ts';
 import { Button } from '../../../components/button.tsx';
-import { ClientRateMenu, visitorsHint } from '../../canvas/controls/client-rate-menu.tsx';
+import { ClientControls, ClientRateButton, visitorsHint } from '../../canvas/controls/client-controls.tsx';
 import { useElementSize } from '../../canvas/element-size.ts';
 import { AnswerView } from '../../canvas/visitors/answer-view.tsx';
-import { BriefRemark, RemarkLines } from '../../canvas/visitors/remark-lines.tsx';
-import { useIsVisited, useShownApplication, useVisitorSwitch } from '../../canvas/visitors/use-visitors.ts';
+import { BriefRemark, RemarkLines, TROUBLE_TONE } from '../../canvas/visitors/remark-lines.tsx';
+import {
+  useIsVisited,
+  useShownApplication,
+  useVisitorSwitch,
+  useWaitText,
+} from '../../canvas/visitors/use-visitors.ts';
 import { Term } from '../parts/term.tsx';
 import { RequestCounters } from './request-counters.tsx';
 import type { ClientsSize } from './sidebar-heights.ts';
@@ -28,13 +33,14 @@ interface Props {
   /** `bar`: the box shares a bar under the picture, so the words run on under the menu's label. The menu keeps the full height for a finger. */
   form: keyof typeof forms;
   size?: ClientsSize;
+  hasControls?: boolean;
 }
 
 export const ClientsBox = memo(function ClientsBox(props: Props): JSX.Element | null {
   return useCanFault() ? <Box {...props} /> : null;
 });
 
-function Box({ form, size = 'line' }: Props): JSX.Element {
+function Box({ form, size = 'line', hasControls = false }: Props): JSX.Element {
   const [box, { width }] = useElementSize<HTMLElement>('border');
   const isVisited = useIsVisited();
   const isOffered = useVisitorSwitch() === 'off';
@@ -46,23 +52,24 @@ function Box({ form, size = 'line' }: Props): JSX.Element {
       data-layer="network"
       data-clients
       aria-label={t`Clients`}
-      className={`rounded-card border border-node-edge bg-node pr-1 pl-2.5 ${forms[form]}`}
+      className={`relative rounded-card border border-node-edge bg-node pr-1 pl-2.5 ${forms[form]}`}
     >
       <div className={`relative ${isBar ? 'grid grow grid-cols-1 items-center *:leading-tight' : ''}`}>
         <div
           className={
             isBar
               ? 'contents *:leading-tight [&>button]:absolute [&>button]:top-0 [&>button]:-right-1 [&>button]:h-full [&>button]:bg-transparent! [&>button]:pb-5'
-              : 'flex items-center justify-between [&>button]:relative'
+              : 'flex min-h-6 items-center justify-between [&>button]:relative'
           }
         >
           <h2 className="text-lens font-bold">{isVisited ? <TotalsButton /> : <Title />}</h2>
           {isOffered && !isBar && size !== 'offer' && <Offer hasLabel={false} />}
-          <ClientRateMenu />
+          {!hasControls && <ClientRateButton />}
         </div>
-        {isVisited ? <Visited size={size} isWide={isWide} /> : <RequestCounters />}
+        {isVisited ? <Visited size={size} isWide={isWide} /> : <Unvisited hasTwoLines={hasControls} />}
         {size === 'offer' && <Offer hasLabel className="mt-0.5 -ml-1.5 flex! w-[calc(100%+6px)]" />}
       </div>
+      {hasControls && <ClientControls />}
       {isVisited && isWide && <AnswerBeside />}
       {isOffered && isBar && <Offer hasLabel={false} className="self-center" />}
     </section>
@@ -92,6 +99,16 @@ function Offer({ hasLabel, className }: { hasLabel: boolean; className?: string 
     >
       {hasLabel ? label : undefined}
     </Button>
+  );
+}
+
+function Unvisited({ hasTwoLines }: { hasTwoLines: boolean }): JSX.Element {
+  const wait = useWaitText();
+  return (
+    <>
+      {(hasTwoLines || !wait) && <RequestCounters />}
+      {wait && <p className={`truncate text-small ${TROUBLE_TONE}`}>{wait}</p>}
+    </>
   );
 }
 

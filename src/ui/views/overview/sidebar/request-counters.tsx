@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { useClientTimeout } from '../../canvas/controls/client-rate-menu.tsx';
+import { useClientTimeout } from '../../canvas/controls/client-controls.tsx';
 
 /** Adds up the requests of every load generator, because the picture draws them all. */
 export function RequestCounters(): JSX.Element {

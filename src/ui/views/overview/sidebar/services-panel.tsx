@@ -16,13 +16,18 @@ import { useHiddenParts } from '../../../state/hidden-parts.ts';
 import { FilterControl } from '../../canvas/controls/filter-control.tsx';
 import { MAX_CARDS } from './service-groups.ts';
 import { ServiceList } from './service-list.tsx';
-import { ADD_MENU_HEIGHT, AROUND_LIST, GROUP_HEADING, NUMBERED_HEIGHT, ROW_HEIGHT } from './sidebar-heights.ts';
+import {
+  ADD_MENU_HEIGHT,
+  AROUND_LIST,
+  GROUP_HEADING,
+  MOST_NUMBERED,
+  NUMBERED_HEIGHT,
+  ROW_HEIGHT,
+} from './sidebar-heights.ts';
 import { STORY_SLOTS_HEIGHT, StorySlots } from './story-slots.tsx';
 import { VipMenu } from './vip-menu.tsx';
 
 const noServices: readonly ServiceView[] = [];
-
-const MOST_NUMBERED = 4;
 
 interface Props {
   /** The height of the sidebar, if the panel is in one. */

@@ -1,0 +1,105 @@
+/**
+ * Chooses a cost and a rate at which a service gets a little more than it can answer: about one task's worth. Its queues
+ * then grow visibly, and a few more replicas work them off. Calls from other services are not counted.
+ */
+import { workingQuorum } from '../../diagnosis/facts/working-quorum.ts';
+import { DEFAULT_CLIENT_RATE } from '../../protocol/network-call.ts';
+import type { RushHour } from '../../protocol/rush-hour.ts';
+import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
+
+export const COST_LABEL = 'swarmscope.cpu';
+/** The end of the slider. Only a service that cannot be overloaded otherwise gets more. */
+export const USUAL_MAX_RATE = 200;
+const MAX_RATE = 1000;
+const COSTS_MS = [0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000];
+/** The time of one answer. At the ideal one, single requests can be seen to queue. At the longest, a few fit in the timeout. */
+const ANSWER_MS = { ideal: 200, longest: 2000 } as const;
+/** The share of the capacity by which it is exceeded. */
+const EXCESS = { least: 0.15, most: 0.3 } as const;
+
+export interface RushPlan extends RushHour {
+  costMs: number;
+  perSecond: number;
+  /** Null if the service has that cost already. */
+  command: string | null;
+}
+
+export type RushObstacle = 'no-task' | 'no-leader' | 'too-fast';
+
+const portsOf = ({ ports }: ServiceView): ServiceView['ports'] =>
+  ports.filter(({ protocol, published }) => protocol === 'tcp' && published > 0);
+
+export const publishedServices = ({ services }: Snapshot): ServiceView[] =>
+  services.filter((service) => portsOf(service).length > 0);
+
+/** Returns 0 for a service without a cost. */
+export const costMsOf = ({ taskLoads }: Snapshot, { id }: ServiceView): number =>
+  (taskLoads?.find(({ service }) => service === id)?.cost ?? 0) / 1000;
+
+export function planRushHour(snapshot: Snapshot, service: ServiceView): RushPlan | RushObstacle {
+  const { tasks, cores } = resourcesOf(snapshot, service);
+  const share = shareOf(snapshot, service);
+  if (tasks === 0 || !share) return 'no-task';
+  const current = snapshot.network?.loads.find(({ ambient, running }) => ambient && running)?.perSecond ?? 0;
+  const excess = Math.min(EXCESS.most, Math.max(EXCESS.least, 1 / tasks));
+  const fullRate = (costMs: number): number => (1000 * cores) / costMs / share;
+  const rushRate = (costMs: number): number => roundedUp(fullRate(costMs) * (1 + excess));
+  const answerMs = (costMs: number): number => (costMs * tasks) / cores;
+  const offIdeal = (costMs: number): number => Math.abs(Math.log(answerMs(costMs) / ANSWER_MS.ideal));
+
+  const own = costMsOf(snapshot, service);
+  // A container label would override the service's.
+  const isFixed = own > 0 && service.labels?.[COST_LABEL] === undefined;
+  const others = COSTS_MS.filter((cost) => !isFixed && answerMs(cost) <= ANSWER_MS.longest);
+  const costs = [...(own > 0 ? [own] : []), ...others.sort((a, b) => offIdeal(a) - offIdeal(b))];
+  const usual = costs.filter((cost) => rushRate(cost) <= USUAL_MAX_RATE);
+  const costMs =
+    usual.find((cost) => cost === own || fullRate(cost) > current) ??
+    usual[0] ??
+    costs.findLast((cost) => rushRate(cost) <= MAX_RATE);
+  if (costMs === undefined) return 'too-fast';
+  if (costMs !== own && !workingQuorum(snapshot)?.leader) return 'no-leader';
+  return {
+    service: service.name,
+    costMs,
+    perSecond: rushRate(costMs),
+    calmRate: [current, DEFAULT_CLIENT_RATE].find((rate) => rate < fullRate(costMs)) ?? 0,
+    command: costMs === own ? null : `docker service update -d --label-add ${COST_LABEL}=${costMs}ms ${service.name}`,
+  };
+}
+
+function roundedUp(rate: number): number {
+  const step = rate <= 16 ? 1 : rate <= 30 ? 2 : rate <= 100 ? 5 : 10;
+  // A round rate must not go up a step for a floating-point error.
+  return step * Math.ceil(rate / step - 1e-9);
+}
+
+/** Counts the tasks that really run, their nodes, and the cores that they can use. */
+function resourcesOf(snapshot: Snapshot, service: ServiceView): { tasks: number; nodes: number; cores: number } {
+  const running = new Set<string | null>();
+  for (const { id, serviceId, state, desiredState } of snapshot.tasks)
+    if (serviceId === service.id && state === 'running' && desiredState === 'running') running.add(id);
+  const total = { tasks: 0, nodes: 0, cores: 0 };
+  for (const { power, cpus, containers } of snapshot.machines) {
+    const own = containers.filter(({ taskId, state }) => power && state === 'running' && running.has(taskId));
+    const wanted = own.reduce((sum, { cpuLimit = 1 }) => sum + Math.min(1, cpuLimit), 0);
+    total.tasks += own.length;
+    total.nodes += Math.sign(own.length);
+    total.cores += Math.min(cpus, wanted);
+  }
+  return total;
+}
+
+/** Visitors choose by weight, and other clients take each address in turn. See `engine/client-targets.ts`. */
+function shareOf(snapshot: Snapshot, service: ServiceView): number {
+  const inUse = new Set(snapshot.network?.loads.find(({ ambient }) => ambient)?.targets.map(({ port }) => port));
+  const nodes = snapshot.nodes.filter(({ state }) => state !== 'down').length;
+  const weightOf = (one: ServiceView): number => {
+    const addresses = portsOf(one).reduce((sum, { mode, published }) => {
+      if (mode === 'host') return sum + resourcesOf(snapshot, one).nodes;
+      return one.running > 0 || inUse.has(published) ? sum + nodes : sum;
+    }, 0);
+    return addresses && (snapshot.visitors?.weights?.[one.id] ?? addresses);
+  };
+  return weightOf(service) / snapshot.services.reduce((sum, one) => sum + weightOf(one), 0);
+}

@@ -1,0 +1,110 @@
+/** Chooses how many requests the clients send to the published ports. A watched swarm has no clients. */
+import { t } from '@lingui/core/macro';
+import { ChevronDown } from 'lucide-react';
+import { type JSX, useMemo } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import { duration } from '../../../../diagnosis/words/wording.ts';
+import { CLIENT_TIMEOUT_MS } from '../../../../protocol/network-call.ts';
+import { chooseRate, runningLoads, switchVisitors, useCanFault } from '../../../actions/quick-actions.ts';
+import { USUAL_MAX_RATE } from '../../../actions/rush-plan.ts';
+import { Checkbox } from '../../../components/fields.tsx';
+import { Popover } from '../../../components/popover.tsx';
+import { Slider } from '../../../components/slider.tsx';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { useVisitorSwitch } from '../visitors/use-visitors.ts';
+import { AssumedCost, RushHourButton, RushHourChoices } from './rush-hour-controls.tsx';
+
+const RATES = [0, 1, 2, 3, 5, 7, 10, 15, 20, 25, 30, 35, 40, 50, 60, 80, 100, 120, 150, USUAL_MAX_RATE];
+
+const rateText = (perSecond: number): string => (perSecond === 0 ? t`Off` : t`${perSecond} req/s`);
+
+const useRate = (): number =>
+  useCluster(({ snapshot }) => runningLoads(snapshot).reduce((sum, load) => sum + load.perSecond, 0));
+
+/** Returns the timeouts in use, as text. Saved sessions and experiments bring their own. */
+export function useClientTimeout(): string {
+  const seconds = useCluster(useShallow(({ snapshot }) => runningLoads(snapshot).map(({ timeout }) => timeout / 1e6)));
+  return useMemo(() => [...new Set(seconds)].map(duration).join(', ') || duration(CLIENT_TIMEOUT_MS / 1000), [seconds]);
+}
+
+export const visitorsHint = (): string => t`They use the application, and notice what breaks.`;
+
+/** For the foot of the Clients box, in whose top corner it writes the rate. */
+export function ClientControls(): JSX.Element {
+  const hasVisitors = useVisitorSwitch() === 'on';
+  return (
+    <div data-control="clients" className="text-small">
+      <AssumedCost />
+      <RateSlider textClassName="pointer-events-none absolute top-0.5 right-2.5 leading-6 text-t2 tabular-nums" />
+      <div className="-ml-1.5 flex flex-wrap-reverse">
+        <RushHourButton />
+        {hasVisitors && <VisitorsCheckbox className="h-6 gap-1 px-1.5" />}
+      </div>
+    </div>
+  );
+}
+
+/** Shows the rate, and opens the controls where there is no room for them. */
+export function ClientRateButton(): JSX.Element | null {
+  const current = rateText(useRate());
+  if (!useCanFault()) return null;
+  return (
+    <Popover
+      data-control="clients"
+      variant="quiet"
+      size="small"
+      aria-label={t`Request rate: ${current}`}
+      title={t`Request rate`}
+      placement="top end"
+      content={(close) => <OpenedControls close={close} />}
+    >
+      {current}
+      <ChevronDown size={14} aria-hidden="true" className="-mr-0.5 flex-none" />
+    </Popover>
+  );
+}
+
+function OpenedControls({ close }: { close: () => void }): JSX.Element {
+  const timeout = useClientTimeout();
+  const canSwitch = useVisitorSwitch() !== null;
+  return (
+    <div className="grid w-64 grid-cols-1 gap-2 text-small">
+      <div>
+        <p className="text-t2">{t`Requests to published ports (timeout: ${timeout})`}</p>
+        <RateSlider textClassName="w-19 flex-none text-right font-semibold tabular-nums" />
+      </div>
+      <RushHourChoices onDone={close} />
+      {canSwitch && (
+        <div className="border-t border-line pt-1">
+          <VisitorsCheckbox className="h-6 gap-2 text-body phone:h-11" />
+          <p className="text-t2">{visitorsHint()}</p>
+        </div>
+      )}
+    </div>
+  );
+}
+
+function RateSlider({ textClassName }: { textClassName: string }): JSX.Element {
+  const rate = useRate();
+  return (
+    <div className="flex items-center pr-1.5">
+      <Slider
+        label={t`Request rate`}
+        stops={RATES}
+        value={rate}
+        text={rateText}
+        onChoose={(perSecond) => void chooseRate(perSecond)}
+        textClassName={textClassName}
+      />
+    </div>
+  );
+}
+
+function VisitorsCheckbox({ className }: { className: string }): JSX.Element {
+  const isVisiting = useCluster(({ snapshot }) => snapshot?.visitors?.mode === 'visiting');
+  return (
+    <Checkbox checked={isVisiting} onChange={(isOn) => void switchVisitors(isOn)} className={className}>
+      {t`Visitors`}
+    </Checkbox>
+  );
+}

@@ -1,0 +1,134 @@
+/** The buttons that begin and end a rush hour, and the reasons why one cannot begin. */
+import { t } from '@lingui/core/macro';
+import { TrendingDown, TrendingUp } from 'lucide-react';
+import { type JSX, useId, useState } from 'react';
+import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.ts';
+import type { ServiceView, Snapshot } from '../../../../protocol/snapshot.ts';
+import { rushHourIn } from '../../../actions/quick-actions.ts';
+import { beginRushHour, endRushHour } from '../../../actions/rush-hour.ts';
+import {
+  costMsOf,
+  planRushHour,
+  publishedServices,
+  type RushObstacle,
+  type RushPlan,
+} from '../../../actions/rush-plan.ts';
+import { Button } from '../../../components/button.tsx';
+import { AnchoredPopover } from '../../../components/popover.tsx';
+import { singlePress } from '../../../components/single-press.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
+
+/** Acts at once, unless there is a service to choose or a reason to give. */
+export function RushHourButton({ onDone }: { onDone?: () => void }): JSX.Element {
+  const isOn = useCluster(({ snapshot }) => rushHourIn(snapshot) !== undefined);
+  const [anchor, setAnchor] = useState<Element | null>(null);
+  const close = (): void => setAnchor(null);
+  const press = (button: Element): void => {
+    const { snapshot } = useCluster.getState();
+    if (!snapshot) return;
+    const rushHour = rushHourIn(snapshot);
+    const [only, second] = publishedServices(snapshot);
+    const plan = only && !second && planRushHour(snapshot, only);
+    if (rushHour) void endRushHour(rushHour);
+    else if (typeof plan === 'object') void beginRushHour(plan);
+    else setAnchor(button);
+    onDone?.();
+  };
+  return (
+    <>
+      <Button
+        {...singlePress}
+        size="small"
+        icon={isOn ? TrendingDown : TrendingUp}
+        tooltip={
+          isOn ? t`Lowers the rate again. The replicas stay.` : t`Sends more requests than a service can answer.`
+        }
+        className="grow"
+        onClick={({ currentTarget }) => press(currentTarget)}
+      >
+        {isOn ? t`End rush hour` : t`Rush hour`}
+      </Button>
+      {anchor && (
+        <AnchoredPopover anchor={anchor} title={t`Rush hour`} placement="top start" onClose={close}>
+          <RushHourChoices onDone={close} />
+        </AnchoredPopover>
+      )}
+    </>
+  );
+}
+
+export function RushHourChoices({ onDone }: { onDone: () => void }): JSX.Element | null {
+  const snapshot = useCluster((state) => state.snapshot);
+  if (!snapshot) return null;
+  const services = publishedServices(snapshot);
+  return (
+    <div className="grid w-64 grid-cols-1 gap-2 text-small">
+      {rushHourIn(snapshot) ? (
+        <>
+          <AssumedCost />
+          <RushHourButton onDone={onDone} />
+        </>
+      ) : services.length > 0 ? (
+        services.map((service) => <Choice key={service.id} snapshot={snapshot} row={service} onDone={onDone} />)
+      ) : (
+        <p className="text-t2">
+          {hasNoRunningManager(snapshot)
+            ? planText('no-leader')
+            : t`Rush hour needs a service with a published TCP port.`}
+        </p>
+      )}
+    </div>
+  );
+}
+
+function Choice({ snapshot, row, onDone }: { snapshot: Snapshot; row: ServiceView; onDone: () => void }): JSX.Element {
+  const id = useId();
+  const plan = planRushHour(snapshot, row);
+  const service = row.name;
+  const begin = (): void => {
+    if (typeof plan === 'object') void beginRushHour(plan);
+    onDone();
+  };
+  return (
+    <div>
+      <Button
+        icon={TrendingUp}
+        disabled={typeof plan === 'string'}
+        aria-describedby={id}
+        className="flex! w-full"
+        onClick={begin}
+      >
+        <span className="truncate">{t`Rush hour for ${service}`}</span>
+      </Button>
+      <p id={id} className="mt-0.5 text-t2">
+        {planText(plan)}
+      </p>
+    </div>
+  );
+}
+
+function planText(plan: RushPlan | RushObstacle): string {
+  if (plan === 'no-task') return t`The service has no running task.`;
+  if (plan === 'no-leader') return t`Rush hour updates the service, which needs a quorum and a leader.`;
+  if (plan === 'too-fast') return t`The service can answer more than the clients can send.`;
+  const { perSecond, costMs } = plan;
+  return t`${perSecond} req/s, assuming ${costMs} ms of CPU each`;
+}
+
+/** Is shown during a rush hour. */
+export function AssumedCost(): JSX.Element | null {
+  const service = useCluster(({ snapshot }) => rushHourIn(snapshot)?.service);
+  const costMs = useCluster(({ snapshot }) => {
+    const row = service && snapshot?.services.find(({ name }) => name === service);
+    return snapshot && row ? costMsOf(snapshot, row) : 0;
+  });
+  if (!service || costMs === 0) return null;
+  return (
+    <p
+      className="text-caption tracking-tight text-t2"
+      data-hint={t`Rush hour assumes that a request to ${service} takes ${costMs} ms of CPU time.`}
+    >
+      {t`Assumed: ${costMs} ms per request`}
+    </p>
+  );
+}
