@@ -185,7 +185,7 @@ test('Watch it repeats each experiment from the tested moment, and a link opens 
   await page.evaluate(() => window.swarmscope.time.pause());
   await swarm.advance(40);
   await expect(swarm.stage).toContainText('HTTP 502');
-  await expect(page.getByRole('button', { name: 'Request rate: 2 req/s' })).toBeVisible();
+  await expect(page.getByText('2 req/s', { exact: true })).toBeVisible();
   await page.getByRole('button', { name: 'Share this moment' }).click();
   const other = new SwarmPage(await context.newPage());
   await other.openRunning(await page.getByLabel('Link to this moment').inputValue());

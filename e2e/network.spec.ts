@@ -259,9 +259,12 @@ test('a request to a dead task is answered late, and the lost attempt is drawn @
     'node1',
     'docker service create -q --name two --replicas 2 --constraint node.role==worker -p 81:80 nginx',
   );
+  await swarm.view('Application').click();
   await swarm.page.getByRole('button', { name: /^Request rate/ }).click();
-  await expect(swarm.page.getByRole('menu')).toContainText(/timeout: 10\ss/);
-  await swarm.page.getByRole('menuitemradio', { name: 'Off' }).click();
+  await expect(swarm.page.getByRole('dialog')).toContainText(/timeout: 10\ss/);
+  await swarm.page.getByRole('slider', { name: 'Request rate' }).press('Home');
+  await swarm.page.keyboard.press('Escape');
+  await expect(swarm.page.getByRole('button', { name: 'Request rate: Off' })).toBeVisible();
   const network = await Network.open(swarm);
   await swarm.run('node1', 'curl -s localhost:81');
   await expect(swarm.caption).toContainText(/two\.\d on node\d answered/);

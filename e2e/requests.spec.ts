@@ -29,7 +29,7 @@ test('failures stand where they were sent, and a click opens the request', async
   const { now: killedAt } = await swarm.snapshot();
   await kill(swarm);
   await swarm.advance(5);
-  await expect(swarm.page.getByRole('region', { name: 'Clients' })).toContainText(/\d waiting$/);
+  await expect(swarm.page.getByRole('region', { name: 'Clients' }).getByRole('paragraph')).toContainText(/\d waiting$/);
   await expect(strip(swarm)).toHaveAccessibleName(/ 0 failed, \d waiting$/);
   expect(await failures(swarm)).not.toEqual([]);
   await swarm.advance(55);

@@ -53,9 +53,8 @@ test('a dead node shows in the replica count and in failed requests until the sw
   await swarm.advance(10);
   await expect(clients(page)).toContainText(failed);
 
-  await button(page, 'Request rate: 2 req/s').click();
-  await page.getByRole('menuitemradio', { name: 'Off' }).click();
-  await expect(button(page, 'Request rate: Off')).toBeVisible();
+  await page.getByRole('slider', { name: 'Request rate' }).press('Home');
+  await expect(button(page, 'Undo: stop the clients')).toBeVisible();
   expect((await swarm.snapshot()).network?.loads).toMatchObject([{ running: false }]);
 });
 
@@ -72,7 +71,7 @@ test('blank hosts become a swarm with a service and clients, by mouse alone @lon
   await page.getByRole('menuitem', { name: 'Service' }).click();
   await button(page, 'API').click();
   await button(page, 'Create service').click();
-  await expect(button(page, 'Request rate: 2 req/s')).toBeVisible();
+  await expect(clients(page)).toContainText('2 req/s');
   await swarm
     .terminal('node1')
     .expectText('docker service create -d --name api --replicas 2 -p 8080:80 traefik/whoami');

@@ -47,7 +47,8 @@ test('Clients offers visitors, has their totals, and sends them away @long', asy
   await page.keyboard.press('Escape');
 
   await button(page, 'Request rate: 2 req/s').click();
-  await page.getByRole('menuitemcheckbox', { name: 'Visitors' }).click();
+  await page.getByRole('checkbox', { name: 'Visitors' }).click();
+  await page.keyboard.press('Escape');
   await expect(button(page, 'Send visitors')).toBeVisible();
   await page.getByRole('button', { name: /^Undo: stop the visitors/ }).click();
   await expect(clients(page)).toContainText('Voting works');

@@ -38,7 +38,8 @@ test.each([
     await user.wait(5);
     await user.ok('node1', `docker service scale -d ${service}=${replicas}`);
     await user.wait(30);
-    expect(Math.max(...queuesOf(user))).toBeLessThanOrEqual(2);
+    // Each node has its own round robin, so a task can get several requests in a row.
+    expect(Math.max(...queuesOf(user))).toBeLessThan(4);
   },
 );
 

@@ -4,6 +4,7 @@ import type { JSX } from 'react';
 import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useClientTimeout } from '../../canvas/controls/client-controls.tsx';
+import { useWaitText } from '../../canvas/visitors/use-visitors.ts';
 
 /** Adds up the requests of every load generator, because the picture draws them all. */
 export function RequestCounters(): JSX.Element {
@@ -13,8 +14,12 @@ export function RequestCounters(): JSX.Element {
       state.snapshot?.network?.loads.reduce((sum, load) => sum + (load[field] ?? 0), 0) ?? 0;
   const answered = useCluster(total('answered'));
   const failed = useCluster(total('failed'));
-  const slow = useCluster(total('slow'));
-  const waiting = useCluster(total('waiting'));
+  const hasLongWaits = useWaitText() !== null;
+  const slow = useCluster((state) => (hasLongWaits ? 0 : total('slow')(state)));
+  // This counts only the unusually late requests, so it would contradict the queues in the picture.
+  const waiting = useCluster((state) =>
+    state.snapshot?.taskLoads?.some((load) => load.waiting > 0) ? 0 : total('waiting')(state),
+  );
   const timeout = useClientTimeout();
   const hasClientErrors = useCluster(total('clientErrors')) > 0;
   const hasPorts = useCluster(({ snapshot }) => snapshot?.services.some(({ ports }) => ports.length > 0) ?? false);
