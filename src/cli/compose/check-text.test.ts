@@ -27,7 +27,7 @@ describe('reports each problem at its line', () => {
     [
       'a misspelt behaviour setting',
       'services:\n  web:\n    image: a\n    x-swarmscope:\n      startup: 5s\n      port: 80\n',
-      '6 error: services.web.x-swarmscope.port is not a setting; the settings are ports, response, status, startup, memory, calls, call_every, needs, crash_after, exit_code, unhealthy, unhealthy_after, stand_in, data, exclusive, cluster, accept',
+      '6 error: services.web.x-swarmscope.port is not a setting; the settings are ports, response, status, startup, memory, cpu, calls, call_every, needs, crash_after, exit_code, unhealthy, unhealthy_after, stand_in, visits, data, exclusive, cluster, accept',
     ],
     [
       'an unquoted placeholder in a response',

@@ -127,7 +127,7 @@ export class Cpu {
     if (!account?.cost) return false;
     this.charge();
     meterOf(account, this.kernel.now).arrived++;
-    account.isWorker = 'timer' in job && connection !== null;
+    account.isWorker ||= 'timer' in job && connection !== null;
     if (connection === null && account.queue.length > BACKLOG) return true;
     noteBacklog(account, container, this.kernel.now);
     if (account.queue.push({ ...job, connection, cause: this.kernel.cause }) === 1) this.plan();

@@ -70,7 +70,7 @@ function reading(container: Container, daemon: Daemon): object {
       memory_stats: {},
     };
   const { runtime } = daemon.host;
-  const account = runtime.cpu.state.accounts.get(container.id);
+  const account = runtime.state.cpu.accounts.get(container.id);
   const nanosBefore = (at: number): number =>
     account ? Math.round((account.used - metered(account, 'used', secondAt(at))) * 1000) : 0;
   const image = runtime.images.ofContainer(container);
