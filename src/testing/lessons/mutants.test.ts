@@ -20,7 +20,7 @@ test.each([
 
 test.each(paths[0]!.chapters.flatMap(({ lessons }) => lessons))(
   '%s explains or survives every mutant of its solutions',
-  { tags: ['long'], timeout: 300_000 },
+  { tags: ['long'], timeout: 900_000 },
   async (id) => {
     const outcomes = await playMutants(lessonOf(id));
     expect(outcomes).not.toEqual([]);

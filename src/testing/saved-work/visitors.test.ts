@@ -21,3 +21,12 @@ test("opening with visitors is not the user's work, and cannot be undone", async
   const { link } = await call({ call: 'share', lens: 'cluster' });
   expect(await isUnused({ link })).toBe(true);
 });
+
+test('a link keeps its rush hour, with the queues', async () => {
+  const link = readFileSync(new URL('../testdata/saved-v2/rush-hour.link.txt', import.meta.url), 'utf8').trim();
+  const call = connect();
+  expect(await call({ call: 'open', moment: { link } })).toMatchObject({ failure: null });
+  const { network, taskLoads } = (await call({ call: 'snapshot' })).snapshot;
+  expect(network.loads[0].rushHour).toEqual({ service: 'web', calmRate: 2 });
+  expect(taskLoads.filter(({ waiting }) => waiting > 10)).toHaveLength(6);
+});

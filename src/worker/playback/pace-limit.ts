@@ -34,13 +34,17 @@ const SCREEN_MS = { task: 1600, other: 1250 } as const;
 
 /** Without a quorum or during a hold no election succeeds by itself, so a missing leader is no reason to slow down. */
 export function limitsIn(
-  snapshot: Pick<Snapshot, 'now' | 'machines' | 'quorum' | 'links' | 'highlights' | 'raftHold'>,
+  snapshot: Pick<Snapshot, 'now' | 'machines' | 'quorum' | 'links' | 'highlights' | 'raftHold' | 'taskLoads'>,
   { shownMessages }: { shownMessages: ShownMessages },
 ): Limit[] {
   const { leader, hasQuorum } = reachabilityOf(snapshot);
   const isElecting = leader === null && hasQuorum && !snapshot.raftHold;
+  // Under overload the user waits for the queues to shrink, so scheduling is not drawn out.
+  const isBehind = snapshot.taskLoads?.some(({ behind }) => behind?.until === null);
   const isShown = ({ topic }: Highlight): boolean =>
-    isOfSession(topic) ? shownMessages === 'sessions' && leader !== null : !isOfLog(topic) || shownMessages === 'raft';
+    isOfSession(topic)
+      ? shownMessages === 'sessions' && leader !== null && !isBehind
+      : !isOfLog(topic) || shownMessages === 'raft';
   return [
     ...(isElecting ? [limitOf('leaderless')] : []),
     ...(snapshot.highlights ?? []).filter(isShown).map((highlight) => limitFor(highlight, isElecting)),

@@ -1,4 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
+import { createCluster } from '../../images/clusters.ts';
 import type { QuorumView } from '../../protocol/snapshot.ts';
 import { limitOf, limitsIn, type PaceReason } from './pace-limit.ts';
 import { Pacer } from './pacer.ts';
@@ -197,4 +199,14 @@ describe('a tick', () => {
     for (let i = 0; i < 50; i++) pacer.finish(16, 8);
     expect(pacer.state(0)).toMatchObject({ rate: 500, slowed: 'CPU limit' });
   });
+});
+
+test('scheduling is not slowed while a task is behind with its requests', () => {
+  const snapshot = createCluster(scenarioNamed('1+2')).snapshot();
+  const limits = (until) =>
+    limitsIn(
+      { ...snapshot, highlights: [highlight('decision')], taskLoads: [{ behind: { since: 0, until } }] },
+      { shownMessages: 'sessions' },
+    );
+  expect([limits(null).length, limits(1).length]).toEqual([0, 1]);
 });
