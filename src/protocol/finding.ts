@@ -670,3 +670,6 @@ export interface WatchedLoss {
   /** The manager that has taken over from one of them. */
   newLeader?: string;
 }
+
+/** Its service has long queues. */
+export const isBehind = ({ code }: Pick<Finding, 'code'>): boolean => code === 'overloaded' || code === 'catching-up';

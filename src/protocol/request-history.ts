@@ -4,6 +4,9 @@ import type { Micros } from './events.ts';
 /** An answer is slow from this duration on. One lost SYN already costs twice as much. */
 export const SLOW_ANSWER: Micros = 500_000;
 
+/** A wait is shown as trouble from this duration on. Shorter ones also occur while a service keeps up. */
+export const LONG_WAIT: Micros = 1_000_000;
+
 export type RequestOutcome = 'answered' | 'slow' | 'failed';
 
 /** Identifies a request well enough to replay it. */

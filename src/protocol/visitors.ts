@@ -34,7 +34,7 @@ export interface VisitedApplication {
 }
 
 /**
- * `slow`: requests take `SLOW_ANSWER` or longer, or still wait. `unreliable`: some have failed in the last seconds.
+ * `slow`: requests take `LONG_WAIT` or longer, or still wait. `unreliable`: some have failed in the last seconds.
  * `setup`: the application has never worked, and redirects to its installer.
  */
 export type VisitState = 'unknown' | 'works' | 'slow' | 'unreliable' | 'fails' | 'setup';

@@ -3,8 +3,9 @@
  * snapshot. A caption is a headline and at most one more sentence, about 25 words in all.
  */
 import type { Finding } from '../../protocol/finding.ts';
+import { isBehind } from '../../protocol/finding.ts';
 import type { StoryView } from '../../protocol/story.ts';
-import { isBehind, isBetweenAttempts, TRAITS } from '../findings/finding-traits.ts';
+import { isBetweenAttempts, TRAITS } from '../findings/finding-traits.ts';
 
 export type CaptionChoice =
   /** `note` is a surprise that the story brought about and does not tell. */

@@ -1,7 +1,8 @@
 /** The caption for a finding: its symptom, and the one sentence that helps most. The problem list has the others. */
 import { t } from '@lingui/core/macro';
 import type { Finding } from '../../protocol/finding.ts';
-import { allowsRecovery, isBehind, TRAITS } from '../findings/finding-traits.ts';
+import { isBehind } from '../../protocol/finding.ts';
+import { allowsRecovery, TRAITS } from '../findings/finding-traits.ts';
 import { causeOf, subjectOf, wordsOf } from '../findings/finding-words.ts';
 import { mayStillRunText } from '../words/findings/node-words.ts';
 import { type CaptionText, listOf, say } from '../words/wording.ts';

@@ -1,8 +1,9 @@
 /** Adds what the visitors have noticed to a caption. */
 import type { Finding } from '../../protocol/finding.ts';
+import { isBehind } from '../../protocol/finding.ts';
 import type { Noticed } from '../../protocol/story.ts';
 import type { VisitorsView } from '../../protocol/visitors.ts';
-import { isBehind, TRAITS } from '../findings/finding-traits.ts';
+import { TRAITS } from '../findings/finding-traits.ts';
 import { wordsOf } from '../findings/finding-words.ts';
 import { presentTrouble } from '../stories/noticed.ts';
 import { noticedText } from '../stories/noticed-words.ts';

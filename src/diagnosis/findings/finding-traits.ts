@@ -17,9 +17,6 @@ export const allowsRecovery = ({ code, severity }: Pick<Finding, 'code' | 'sever
     ? code !== 'volume-left-behind' && TRAITS[code].failure === null
     : TRAITS[code].aspect === 'absence' || (code === 'requests-failing' && severity === 'progress');
 
-/** Its service has long queues. */
-export const isBehind = ({ code }: Pick<Finding, 'code'>): boolean => code === 'overloaded' || code === 'catching-up';
-
 type Stated = Pick<Finding, 'code' | 'subject'>;
 
 /** The Pending tasks of a service in a crash loop keep being replaced by younger ones, so the loop speaks for them. */

@@ -5,8 +5,8 @@
 import type { Micros } from '../../protocol/events.ts';
 import type { Noticed } from '../../protocol/story.ts';
 import type { VisitedApplication, VisitorsView, VisitorTrouble, VisitState } from '../../protocol/visitors.ts';
-import { SECOND } from '../facts/history/event-ref.ts';
 
+const SECOND: Micros = 1_000_000;
 /** The visitors need this long after the tasks run to see what has become of their data. */
 const LEARNING = 15 * SECOND;
 /** A fault also hits the requests that were sent just before it. */

@@ -97,7 +97,7 @@ export class Processes {
     if (message.kind === 'request') {
       const { incoming } = message;
       const isQueued =
-        !incoming.request.connectOnly && this.host.cpu.take(container, { incoming }, incoming.connection);
+        incoming.request.connectOnly !== true && this.host.cpu.take(container, { incoming }, incoming.connection);
       return isQueued ? undefined : this.request(container, incoming);
     }
     if (message.kind === 'addressed')

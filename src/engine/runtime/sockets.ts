@@ -27,8 +27,8 @@ export interface AppRequest {
   readonly tls?: TlsHello;
   /** The connection is held only for further requests, so an HTTP proxy routes each of them. */
   readonly keepAlive?: true;
-  /** The client only tests whether the port is open, so the listening program sees no request. */
-  readonly connectOnly?: true;
+  /** The listening program sees no request. The client tests the port, or makes a `guessed` call, which takes CPU time. */
+  readonly connectOnly?: true | 'guessed';
   /** A container may be stopped if it fails, so no stand-in on its way makes a guessed call. Proxies pass this on. */
   readonly isCheck?: true;
 }

@@ -1,7 +1,7 @@
 /** The snapshot's account of how things are for the visitors now. */
 import { keep, keepRows } from '../../lib/keep-rows.ts';
 import type { Micros } from '../../protocol/events.ts';
-import { SLOW_ANSWER } from '../../protocol/request-history.ts';
+import { LONG_WAIT } from '../../protocol/request-history.ts';
 import type { VisitedApplication, VisitorsView, VisitState } from '../../protocol/visitors.ts';
 import { tallyView } from './tally.ts';
 import type { PlannedVisit } from './visit-plan.ts';
@@ -29,7 +29,7 @@ export function visitorsView(
   if (!memory) return plan.some(({ visit }) => visit) ? AVAILABLE : null;
   const waiting = new Set<string>();
   for (const { planned, sentAt } of memory.underWay.values()) {
-    if (now - sentAt < SLOW_ANSWER) break;
+    if (now - sentAt < LONG_WAIT) break;
     waiting.add(planned.key);
   }
   const since = memory.stay && isPresent(memory.stay.until, now) ? memory.stay.since : null;

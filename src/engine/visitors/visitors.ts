@@ -8,7 +8,7 @@
 import type { Visit } from '../../docker/behaviour/visits.ts';
 import { parseDuration } from '../../lib/go-template/go-duration.ts';
 import { memoized } from '../../lib/memoized.ts';
-import { SLOW_ANSWER } from '../../protocol/request-history.ts';
+import { LONG_WAIT } from '../../protocol/request-history.ts';
 import type { SeenAnswer } from '../../protocol/visitors.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Random } from '../kernel/random.ts';
@@ -158,7 +158,7 @@ export class Visitors {
     record.streak = 0;
     record.succeededAt = now;
     if (answer.outcome === 'good') record.succeeded++;
-    if (now - sentAt >= SLOW_ANSWER) record.slowAt = now;
+    if (now - sentAt >= LONG_WAIT) record.slowAt = now;
     if (answer.version && record.versions.push(answer.version) > VERSION_SAMPLES) record.versions.shift();
     if (!isPresent(record.failedAt, now)) memory.troubles = ended(memory.troubles, topic, now);
     return true;

@@ -26,7 +26,7 @@ export function callDependency(
   { headers = {}, timeout = TIMEOUT, connectOnly, isCheck }: CallOptions,
 ): number {
   const request = path === null ? textRequest('') : httpGet(port === 80 ? host : `${host}:${port}`, path, headers);
-  const sent = { ...request, ...(connectOnly && { connectOnly }), ...(isCheck && { isCheck }) };
+  const sent = { ...request, ...(connectOnly && { connectOnly: 'guessed' as const }), ...(isCheck && { isCheck }) };
   return sockets.connect(token, { host, port, protocol: 'tcp' }, sent, { timeout });
 }
 

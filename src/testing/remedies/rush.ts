@@ -2,9 +2,9 @@
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Lesson } from '../../course/format/lesson.ts';
 import { moveOf } from '../../course/format/move.ts';
-import { isBehind } from '../../diagnosis/findings/finding-traits.ts';
 import { wordsOf } from '../../diagnosis/findings/finding-words.ts';
 import { Random, seedStream } from '../../engine/kernel/random.ts';
+import { isBehind } from '../../protocol/finding.ts';
 import { LessonPlayer } from '../fixtures/lesson-player.ts';
 import { NarrationChecker } from '../invariants/narration/narration-checker.ts';
 import { findingsOf } from './experiment.ts';

@@ -74,6 +74,8 @@ export const SLOW_UNITS = [
   'src/testing/integration/ui/true-answers.test.ts',
   'src/testing/integration/ui/view-frames.test.ts',
   'src/testing/integration/ui/views-agree.test.ts',
+  'src/testing/integration/visitors/captions.test.ts',
+  'src/testing/integration/visitors/followed.test.ts',
   'src/testing/integration/visitors/true-claims.test.ts',
   'src/testing/lessons/',
   'src/testing/manual/examples.test.ts',

@@ -36,10 +36,11 @@ test.each([
     await user.wait(5);
     expect(Math.max(...queuesOf(user))).toBeGreaterThanOrEqual(4);
     await user.wait(5);
+    expect(Math.max(...queuesOf(user))).toBeGreaterThan(user.world.machines.length);
     await user.ok('node1', `docker service scale -d ${service}=${replicas}`);
     await user.wait(30);
-    // Each node has its own round robin, so a task can get several requests in a row.
-    expect(Math.max(...queuesOf(user))).toBeLessThan(4);
+    // Each node has its own round robin, so a task can get one request from each in a row.
+    expect(Math.max(...queuesOf(user))).toBeLessThan(user.world.machines.length);
   },
 );
 

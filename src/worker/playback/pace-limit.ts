@@ -42,13 +42,11 @@ export function limitsIn(
   // Under overload the user waits for the queues to shrink, so scheduling is not drawn out.
   const isBehind = snapshot.taskLoads?.some(({ behind }) => behind?.until === null);
   const isShown = ({ topic }: Highlight): boolean =>
-    isOfSession(topic)
-      ? shownMessages === 'sessions' && leader !== null && !isBehind
-      : !isOfLog(topic) || shownMessages === 'raft';
+    isOfSession(topic) ? shownMessages === 'sessions' && leader !== null : !isOfLog(topic) || shownMessages === 'raft';
   return [
     ...(isElecting ? [limitOf('leaderless')] : []),
     ...(snapshot.highlights ?? []).filter(isShown).map((highlight) => limitFor(highlight, isElecting)),
-  ];
+  ].filter(({ mood }) => !isBehind || REASONS[mood].change !== 'scheduling');
 }
 
 function limitFor(highlight: Highlight, isElecting: boolean): Limit {

@@ -18,12 +18,12 @@ import type { History } from '../history/history.ts';
 import { hasFailedOnDisk } from '../history/node-history.ts';
 import type { ServiceRecord } from '../history/service-history.ts';
 import { predecessorOf, type TaskRecord } from '../history/task-record.ts';
-import { type Strain, strains } from '../load/strains.ts';
 import { type AbsentNode, absentNodes, hasDeparted, lostMembers } from './absent-nodes.ts';
 import { type DeadTask, deadTasks } from './dead-tasks.ts';
 import { type ReturnedMachine, returnedMachines } from './returned-nodes.ts';
 import type { Selections } from './selections.ts';
 import { type SlotFailure, slotFailures } from './slot-failures.ts';
+import { type Strain, strains } from './strains.ts';
 import { isRunning, isWanted, type TaskIndex } from './task-index.ts';
 
 /** A wanted task whose container runs and has failed its latest health check. */

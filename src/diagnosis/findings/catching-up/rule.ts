@@ -1,6 +1,6 @@
 /** A service has enough capacity again, and works off its queues. */
 import { latest } from '../../facts/history/event-ref.ts';
-import { recordsOf } from '../../facts/load/strains.ts';
+import { recordsOf } from '../../facts/situation/strains.ts';
 import { lossBefore } from '../overloaded/rule.ts';
 import { type Rule, serviceSubject } from '../rule.ts';
 

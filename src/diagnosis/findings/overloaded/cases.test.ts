@@ -30,6 +30,20 @@ testSentences([
   },
   { name: 'a full cluster needs nodes', start: '1+2', moves: FULL, says: /More replicas cannot fix that.*Add 3 nodes/ },
   {
+    name: 'replicas are not advised for the cores that they would take from a neighbour',
+    start: '1+2',
+    moves: [
+      ...create('--replicas 6'),
+      docker('service create -d --name other --replicas 3 -p 81:80 nginx'),
+      'wait 8',
+      cost('web', 500),
+      cost('other', 250),
+      'clients 18',
+      'wait 25',
+    ],
+    says: /web gets 9 .*Add \d nodes/s,
+  },
+  {
     name: 'new nodes need tasks',
     start: '1+2',
     moves: [...FULL, ...addNode('node4'), ...addNode('node5'), 'wait 15'],

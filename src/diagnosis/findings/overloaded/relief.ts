@@ -3,9 +3,9 @@ import type { OverloadFigures, Relief } from '../../../protocol/finding.ts';
 import type { NodeView, ResourcesView } from '../../../protocol/snapshot.ts';
 import { coresEach, type Job, type Site, siteOf, sustainedRate, tasksOn } from '../../facts/load/capacity.ts';
 import { sum } from '../../facts/load/steady-rate.ts';
-import type { Strain } from '../../facts/load/strains.ts';
 import { meetsConstraints } from '../../facts/situation/meets-constraints.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
+import type { Strain } from '../../facts/situation/strains.ts';
 
 /** Multiples of the demand. With the first, a queue drains at all, and with the second in a few seconds. */
 const [ENOUGH, AMPLE] = [1.1, 2];
@@ -121,8 +121,12 @@ function scaled(present: readonly Candidate[], job: Job, goal: number): { replic
     replicas: tasksOn(sites),
     rate: sustainedRate(sites, job),
   });
+  const fullest = Math.max(...sites.map(({ tasks }) => tasks));
+  // On nodes that are equally full, a replica gains only what it takes from other services.
+  const mayGain = (): boolean =>
+    sites.some(({ tasks, room, cores }) => tasks < room && (tasks < Math.max(fullest, cores / job.most) || job.pause));
   const plans = [plan()];
-  while (plans.length <= MOST_NEW_TASKS && plans.at(-1)!.rate < goal && place(sites)) plans.push(plan());
+  while (plans.length <= MOST_NEW_TASKS && plans.at(-1)!.rate < goal && mayGain() && place(sites)) plans.push(plan());
   const best = Math.max(...plans.map(({ rate }) => rate));
   return plans.find(({ rate }) => rate >= 0.95 * best)!;
 }

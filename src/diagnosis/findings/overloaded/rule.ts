@@ -4,8 +4,8 @@ import { SECOND } from '../../facts/history/event-ref.ts';
 import { neighbours } from '../../facts/load/calls.ts';
 import { coresEach, rateEach } from '../../facts/load/capacity.ts';
 import { sum } from '../../facts/load/steady-rate.ts';
-import { recordsOf, type Strain } from '../../facts/load/strains.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
+import { recordsOf, type Strain } from '../../facts/situation/strains.ts';
 import { type Entry, type Found, type Rule, serviceSubject } from '../rule.ts';
 import { lacksNodes, reliefOf, stepsTo } from './relief.ts';
 

@@ -1,11 +1,11 @@
 import { plural, t } from '@lingui/core/macro';
 import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
 import type { Finding, FindingFigures } from '../../../protocol/finding.ts';
+import { isBehind } from '../../../protocol/finding.ts';
 import { outageText } from '../../words/findings/outage-text.ts';
 import type { Words } from '../../words/findings/words.ts';
 import { dropDetailText, dropReasonText } from '../../words/reasons.ts';
 import { listOf } from '../../words/wording.ts';
-import { isBehind } from '../finding-traits.ts';
 
 export const words: Words<'requests-failing'> = ({ subject: { name: service }, figures }, cause) => {
   const { from, target, detail } = figures;

@@ -3,11 +3,11 @@
  * healthy.
  */
 
+import { isBehind } from '../../../protocol/finding.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { unreachedBy } from '../exit-causes.ts';
 import { loadBehind } from '../failure-causes.ts';
-import { isBehind } from '../finding-traits.ts';
 import { serviceRule } from '../rule.ts';
 
 const TIMEOUT = /timeout|timed out/i;

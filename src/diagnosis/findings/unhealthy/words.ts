@@ -23,7 +23,7 @@ export const words: Words<'unhealthy'> = ({ figures }) => {
     remedy: healthRemedy(figures),
     ...(figures.isOverloaded && {
       cause: t`Load is the cause: the check waits in the same queue as the requests.`,
-      details: t`Replacing a busy task leaves even more work for the others.`,
+      details: t`While a busy task is replaced, the service can answer even fewer.`,
       remedy: t`End the overload, and allow the check more time with \`--health-timeout\`.`,
     }),
   };

@@ -92,3 +92,22 @@ it('docker stats estimates the memory, and says that it is simulated', async () 
   const user = await serving('-e MYSQL_ROOT_PASSWORD=x mysql:8.4');
   expect(await user.ok('node1', 'docker stats --no-stream')).toMatch(/0\.00% +[\d.]+MiB.*figures are simulated/s);
 });
+
+it("a stand-in's inferred call takes the database's CPU time", async () => {
+  const user = swarmOf(1, 0);
+  await user.ok('node1', 'docker network create -d overlay net');
+  const create = 'docker service create --network net --name';
+  await user.ok('node1', `${create} db -e POSTGRES_PASSWORD=x --label swarmscope.cpu=50ms postgres`);
+  await user.ok('node1', `${create} api -e DB_HOST=db -p 80:80 example/api`);
+  expect(await throughput(user)).toBeCloseTo(20, 0);
+});
+
+it('visitors do not complain of the short queues of a service that keeps up', async () => {
+  const user = new Visited('voting-app', { perSecond: 40 });
+  await user.ok('node1', 'docker service update --replicas 6 --label-add swarmscope.cpu=200ms vote');
+  await user.wait(20);
+  for (let second = 0; second < 30; second++) {
+    await user.wait(1);
+    expect(user.complaints()).toEqual([]);
+  }
+});

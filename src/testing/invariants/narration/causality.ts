@@ -1,7 +1,8 @@
 /** E4: the cause of a finding precedes it, and can produce it. In particular, a worker never costs the quorum. */
-import { isBehind } from '../../../diagnosis/findings/finding-traits.ts';
+
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { Finding, FindingCode, FindingFigures } from '../../../protocol/finding.ts';
+import { isBehind } from '../../../protocol/finding.ts';
 import { concernsHost, idIn } from './full-trace.ts';
 import { type Claims, type Observation, requireClaims } from './observation.ts';
 

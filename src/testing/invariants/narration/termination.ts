@@ -1,7 +1,8 @@
 /** E5: in a cluster at rest no story is in progress, and a healthy one has nothing but notes. */
-import { isBehind } from '../../../diagnosis/findings/finding-traits.ts';
+
 import { type Service, TaskState } from '../../../engine/store/objects.ts';
 import type { Finding } from '../../../protocol/finding.ts';
+import { isBehind } from '../../../protocol/finding.ts';
 import { Violation } from '../violation.ts';
 import { type Observation, SECOND } from './observation.ts';
 import { isWanted, raftOf, type TrueState } from './true-state.ts';

@@ -6,7 +6,7 @@
  */
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
-import { type RequestGroup, type RequestOutcome, SLOW_ANSWER } from '../../../protocol/request-history.ts';
+import { LONG_WAIT, type RequestGroup, type RequestOutcome } from '../../../protocol/request-history.ts';
 import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { serviceIdentity } from '../../look/identity.ts';
 import { palettes, type Theme } from '../../look/palette.ts';
@@ -147,7 +147,7 @@ function drawLabels(
     ctx.font = `bold ${font}`;
     for (const text of [waitText(wait), waitFigure(wait)]) {
       const places = (textWidth: number): number[] => [Math.max(0, x - LABEL_GAP - textWidth), x + LABEL_GAP, 0];
-      if (write(text, wait >= SLOW_ANSWER ? danger : t1, places) !== null) break;
+      if (write(text, wait >= LONG_WAIT ? danger : t1, places) !== null) break;
     }
     ctx.font = font;
   }
@@ -173,8 +173,7 @@ function drawLabels(
   const above = (places: number[]) => (textWidth: number) =>
     places.map((x) => Math.min(x, Math.floor(width - textWidth)));
   const peak = waits[0] && peakOf(waits);
-  if (peak && peak.wait >= wait + SLOW_ANSWER)
-    write(waitFigure(peak.wait), t2, (textWidth) => [peak.x - textWidth / 2]);
+  if (peak && peak.wait >= wait + LONG_WAIT) write(waitFigure(peak.wait), t2, (textWidth) => [peak.x - textWidth / 2]);
   if (bars[0] && !peak)
     write(t`Requests`, t2, (textWidth) => [
       bars[0]!.x - 3 * LABEL_GAP - textWidth,

@@ -1,6 +1,6 @@
 /** Plots the waiting time behind the strip's bars. The curve is red where answers are slow. */
 import type { Micros } from '../../../protocol/events.ts';
-import { SLOW_ANSWER } from '../../../protocol/request-history.ts';
+import { LONG_WAIT } from '../../../protocol/request-history.ts';
 import type { Palette } from '../../look/palette.ts';
 
 /** The strip's height stands for at least this, so that quick answers stay low. */
@@ -27,7 +27,7 @@ export function drawWaits(
   ctx.lineWidth = 1.5;
   for (const [index, to] of points.slice(1).entries()) {
     const from = points[index]!;
-    const colour = Math.max(from.wait, to.wait) >= SLOW_ANSWER ? palette.danger : palette.t2;
+    const colour = Math.max(from.wait, to.wait) >= LONG_WAIT ? palette.danger : palette.t2;
     ctx.strokeStyle = colour;
     ctx.fillStyle = `${colour}30`;
     ctx.beginPath();

@@ -19,12 +19,12 @@ export const hasWaits = ({ groups }: RequestHistory): boolean => groups.at(-1)?.
 
 const windowOf = ({ interval }: RequestHistory): Micros => Math.max(LEAST_WINDOW, 2 * interval);
 
-/** Returns 0 if no request has ended shortly before. */
+/** A request that ended after `at` counts with its wait up to then. Returns 0 if there is none, and none just before. */
 export function waitAt(history: RequestHistory, at: Micros): Micros {
   const from = at - windowOf(history);
   let wait = 0;
   for (const { longest } of history.groups)
-    if (longest && longest.endedAt > from && longest.endedAt <= at) wait = Math.max(wait, waitOf(longest));
+    if (longest && longest.endedAt > from) wait = Math.max(wait, waitOf(longest) - Math.max(0, longest.endedAt - at));
   return wait;
 }
 
@@ -45,5 +45,5 @@ export function waitFigure(wait: Micros): string {
 
 export function waitText(current: Micros): string {
   const wait = waitFigure(current);
-  return current > 0 ? t`Waiting time: up to ${wait}` : t`Waiting time`;
+  return current > 0 ? t`Recent requests waited up to ${wait}` : t`Waiting time`;
 }

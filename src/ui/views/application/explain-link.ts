@@ -1,10 +1,10 @@
 /** Says in words what a link carries and, if it fails, why. */
 
 import { plural, t } from '@lingui/core/macro';
-import { isBehind } from '../../../diagnosis/findings/finding-traits.ts';
 import type { ConnectionFailure, ConnectionView } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { Finding } from '../../../protocol/finding.ts';
+import { isBehind } from '../../../protocol/finding.ts';
 import type { FlowGoal } from '../../../protocol/network-view.ts';
 import { describeSource } from '../../../stacks/report/inferred-calls.ts';
 import { inferredCallsOf, type Link, worstPort } from './diagram.ts';

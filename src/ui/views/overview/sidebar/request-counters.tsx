@@ -4,7 +4,6 @@ import type { JSX } from 'react';
 import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useClientTimeout } from '../../canvas/controls/client-controls.tsx';
-import { useWaitText } from '../../canvas/visitors/use-visitors.ts';
 
 /** Adds up the requests of every load generator, because the picture draws them all. */
 export function RequestCounters(): JSX.Element {
@@ -14,8 +13,8 @@ export function RequestCounters(): JSX.Element {
       state.snapshot?.network?.loads.reduce((sum, load) => sum + (load[field] ?? 0), 0) ?? 0;
   const answered = useCluster(total('answered'));
   const failed = useCluster(total('failed'));
-  const hasLongWaits = useWaitText() !== null;
-  const slow = useCluster((state) => (hasLongWaits ? 0 : total('slow')(state)));
+  // With CPU costs, the present waiting time is shown instead.
+  const slow = useCluster((state) => (state.snapshot?.taskLoads?.length ? 0 : total('slow')(state)));
   // This counts only the unusually late requests, so it would contradict the queues in the picture.
   const waiting = useCluster((state) =>
     state.snapshot?.taskLoads?.some((load) => load.waiting > 0) ? 0 : total('waiting')(state),

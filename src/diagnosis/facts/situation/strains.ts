@@ -10,10 +10,10 @@ import {
 } from '../../../protocol/task-load.ts';
 import { isAfter, latest, SECOND } from '../history/event-ref.ts';
 import type { TaskRecord } from '../history/task-record.ts';
-import type { Situation } from '../situation/situation.ts';
-import { neighbours } from './calls.ts';
-import { type Job, mostCores, rateEach, type Site, siteOf, sustainedRate } from './capacity.ts';
-import { steadyRate, sum } from './steady-rate.ts';
+import { neighbours } from '../load/calls.ts';
+import { type Job, mostCores, rateEach, type Site, siteOf, sustainedRate } from '../load/capacity.ts';
+import { steadyRate, sum } from '../load/steady-rate.ts';
+import type { Situation } from './situation.ts';
 
 /** From this share of the capacity, a queue hardly shrinks. */
 const FULL = 0.95;
