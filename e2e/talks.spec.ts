@@ -113,24 +113,24 @@ test('a link opens a talk, Page Up walks back into a scene, and a reload keeps t
   const talk = shippedTalks()[0]!;
   await page.goto('./?talk=class-45');
   await presenter.expectAt(1);
-  for (const index of [1, 2, 3, 4, 5, 6, 7]) {
+  for (let index = 1; index <= 11; index++) {
     await presenter.stepTo(talk, index);
     await expectReadable(swarm, presenter, talk, index);
   }
   const { hash } = await page.evaluate(() => window.swarmscope.share());
-  await presenter.stepTo(talk, 8);
+  await presenter.stepTo(talk, 12);
   await page.keyboard.press('PageUp');
-  await presenter.expectAt(8);
-  await presenter.expectOutput('docker service scale -d web=7');
+  await presenter.expectAt(12);
+  await presenter.expectOutput('docker service scale -d web=15');
   expect((await page.evaluate(() => window.swarmscope.share())).hash).toBe(hash);
   await page.keyboard.press('PageUp');
-  await presenter.expectAt(7);
-  expect(await swarm.desiredTasks()).toHaveLength(4);
+  await presenter.expectAt(11);
+  expect(await swarm.desiredTasks()).toHaveLength(7);
   await page.reload();
-  await presenter.expectAt(7);
+  await presenter.expectAt(11);
   // A scene that is called up in between is a detour.
   await page.keyboard.press('Shift+Digit5');
-  await expect(presenter.bar).toContainText('A follower is far behind 9/');
+  await expect(presenter.bar).toContainText('A follower is far behind 13/');
 });
 
 test('a talk adds one layer with each press, and gives the speaker everything on request @long', async ({ swarm }) => {
