@@ -7,7 +7,7 @@ import { type Measurement, median, type Section } from './measurement.ts';
 import { targets } from './reference-figures.ts';
 import { replaySeconds } from './reopening.ts';
 
-const PAIRS = 3;
+const PAIRS = 7;
 
 export const visitors: Section = {
   name: 'visitors',
