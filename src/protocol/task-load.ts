@@ -48,7 +48,7 @@ export interface TaskLoad {
   readonly behind?: Behind;
   /** The requests a second that it could answer, if the other tasks on its node went on as they do. */
   readonly capacity: number;
-  /** What sets `capacity`. `core`: a task computes one request at a time. */
+  /** The constraint on `capacity`. `core`: a task computes one request at a time. */
   readonly boundBy: 'core' | 'limit' | 'node';
   /** The cores that it used in the last whole second, as `docker stats` shows them. */
   readonly cores: number;

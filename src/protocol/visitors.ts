@@ -75,7 +75,7 @@ export interface SeenAnswer {
   readonly outcome: 'good' | 'bad' | 'setup';
   /** An HTTP status, 0 for another protocol, or the reason why no answer came. */
   readonly status: number | FlowFailureReason;
-  /** What the visit shows, or the page's error message, title or first line. */
+  /** The text that `show` captures, or the page's error message, title or first line. */
   readonly text: string;
   /** The pattern that a bad answer should have contained. */
   readonly lacks?: string;

@@ -12,7 +12,7 @@ export interface CaptionText {
   lead: string;
   /** Its consequence, or the next step. */
   rest: string;
-  /** What the visitors have noticed. Its figure may change every second. */
+  /** The sentence about the visitors. Its count may change every second. */
   visitors?: string;
   /** The object that "Why?" opens in the inspector. */
   why?: ObjectRef;

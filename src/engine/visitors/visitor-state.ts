@@ -1,4 +1,4 @@
-/** What the visitors remember, as plain data of a bounded size. */
+/** The visitors' state, as plain data of a bounded size. */
 import type { Micros } from '../../protocol/events.ts';
 import type { SeenAnswer, VisitorTrouble } from '../../protocol/visitors.ts';
 import { seconds } from '../kernel/time.ts';

@@ -1,4 +1,4 @@
-/** What the lesson on load says is true at any pace, and its challenge cannot be dodged. */
+/** Checks that the lesson on load is true at any pace, and its challenge cannot be dodged. */
 import { describe, expect, test } from 'vitest';
 import { solutionOf } from '../../course/format/lesson.ts';
 import { moveOf } from '../../course/format/move.ts';

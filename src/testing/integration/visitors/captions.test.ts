@@ -1,4 +1,4 @@
-/** What the caption says of the visitors. The narration checker watches each run. */
+/** Tests the captions about visitors. The narration checker watches each run. */
 import { expect, it } from 'vitest';
 import { ambientOrder } from '../../../protocol/network-call.ts';
 import { diagnose } from '../../../sandbox/simulation/world-diagnosis.ts';

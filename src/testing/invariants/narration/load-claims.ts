@@ -1,4 +1,4 @@
-/** What must be true whenever a finding speaks of a service's load. */
+/** The invariants of findings about a service's load. */
 import { SERVICE_ID } from '../../../engine/runtime/container.ts';
 import type { FindingOf } from '../../../protocol/finding.ts';
 import type { Claims, Observation } from './observation.ts';

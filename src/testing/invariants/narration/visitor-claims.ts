@@ -1,4 +1,4 @@
-/** What a recap says of the visitors agrees with their own account, and reassures only if nothing is wrong for them. */
+/** Checks that a recap agrees with the visitors' state, and reassures only if nothing is wrong for them. */
 import type { Micros } from '../../../protocol/events.ts';
 import type { Noticed } from '../../../protocol/story.ts';
 import { type Claims, type Observation, SECOND } from './observation.ts';
