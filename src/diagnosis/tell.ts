@@ -11,11 +11,13 @@ import { isAfter, SECOND, toSeconds } from './facts/history/event-ref.ts';
 import type { Situation } from './facts/situation/situation.ts';
 import { harmOf } from './find.ts';
 import { CLUSTER, type Entry, type Found, isEntry } from './findings/rule.ts';
+import { acceptedStories } from './stories/accepted/story.ts';
 import { drainStories } from './stories/drain/story.ts';
 import { exitStories } from './stories/exit/story.ts';
 import { jobStories } from './stories/job/story.ts';
 import { leaderStories } from './stories/leader/story.ts';
 import { lossStories } from './stories/loss/story.ts';
+import { memberStories } from './stories/member/story.ts';
 import { noticedIn } from './stories/noticed.ts';
 import { quorumStories } from './stories/quorum/story.ts';
 import { returnStories } from './stories/return/story.ts';
@@ -34,6 +36,8 @@ const TELLERS: readonly Teller[] = [
   scaleStories,
   jobStories,
   exitStories,
+  memberStories,
+  acceptedStories,
 ];
 
 /** A recap is shown for this long before an older problem takes the caption back. */

@@ -186,7 +186,7 @@ export type SpecChanges = {
   image?: Change<string> | string;
   previousImage?: string;
   forced?: boolean;
-  /** Watched swarms only: the other settings that changed. */
+  /** The other settings that changed. */
   settings?: SettingChange[];
   /** The task template changed, which usually starts a rolling update. */
   newTemplate?: true;
@@ -204,6 +204,9 @@ export type SettingName =
   | 'secrets'
   | 'configs'
   | 'constraints'
+  | 'placement'
+  | 'endpoint-mode'
+  | 'container-options'
   | 'resources'
   | 'health-check'
   | 'restart-policy'
@@ -347,7 +350,7 @@ type Attachment = { container: string; hostname: string };
 
 /** Networks, gossip and lost control messages. */
 export interface NetworkPayloads {
-  'network.created': { name: string; driver: string };
+  'network.created': { name: string; driver: string; isIngress?: true };
   'network.removed': Named;
   'network.allocated': { name: string; subnet: string; vni: number | null };
   'network.present': { name: string; vni: number; balancer: string };

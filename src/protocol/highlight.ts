@@ -10,7 +10,8 @@ const LOG_TOPICS = ['append', 'append-reply', 'repair'] as const;
 /** These travel between the leader and a node's agent. */
 const SESSION_TOPICS = ['session', 'certificate', 'assignment'] as const;
 
-export type Topic = 'vote' | 'decision' | (typeof LOG_TOPICS)[number] | (typeof SESSION_TOPICS)[number];
+/** `log-copy` brings a new manager the whole log. */
+export type Topic = 'vote' | 'log-copy' | 'decision' | (typeof LOG_TOPICS)[number] | (typeof SESSION_TOPICS)[number];
 
 export const isOfLog = (topic: Topic): boolean => LOG_TOPICS.some((one) => one === topic);
 export const isOfSession = (topic: Topic): boolean => SESSION_TOPICS.some((one) => one === topic);

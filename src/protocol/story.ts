@@ -2,12 +2,34 @@
  * A story says how findings with one cause began and ended, such as a leader's failure and everything that follows from it. It
  * crosses to the page as codes and figures; the page supplies the words.
  */
-import type { SpecChanges } from './event-payloads.ts';
+import type { NodeChanges, SpecChanges, SwarmPayloads } from './event-payloads.ts';
 import type { EventId, Micros } from './events.ts';
 import type { NodeOutage, QuorumFigures, WatchedLoss } from './finding.ts';
 
+export type MemberChange = 'init' | 'join' | 'promote' | 'demote' | 'leave';
+export type MemberStep =
+  | 'founded'
+  | 'authority'
+  | 'token'
+  | 'certificate'
+  | 'new-role'
+  | 'joins-raft'
+  | 'log-copied'
+  | 'registers'
+  | 'leaves-raft';
+
+/** The difference that an accepted request has made to one object in the store. */
+export type StoreChange = { name: string } & /** `isOverlay`: a new network that services can share across nodes. */
+(
+  | { is: 'created' | 'removed'; isOverlay?: boolean; object: 'service' | 'node' | 'network' | 'secret' | 'config' }
+  | { is: 'updated'; object: 'service'; changes: SpecChanges }
+  | { is: 'updated'; object: 'node'; changes: NodeChanges }
+  | { is: 'updated'; object: 'swarm'; changes: SwarmPayloads['cluster.updated'] }
+);
+
 /** One chapter of the time bar. */
 export type StoryStep =
+  | MemberStep
   | 'leader-fails'
   | 'node-fails'
   | 'timers'
@@ -140,6 +162,7 @@ export type StoryPhase =
    * `rejoined`: a host that gets a task, and whose old entry had one of those that are replaced.
    */
   | { is: 'rescheduling'; placements: Placement[]; isDelayed: boolean; awaitsStop?: true; rejoined?: string }
+  | { is: 'membership'; change: MemberChange; step: MemberStep; node: string }
   | { is: 'draining'; node: string; tasks: string[]; delayed?: string[] }
   | { is: 'quorum-lost'; nodes: string[]; quorum: QuorumFigures }
   | { is: 'stepping-down'; leader: string }
@@ -233,12 +256,28 @@ export type StoryOutcome =
       interrupted?: string[];
       /** Nothing is wrong after a loss, except that nodes are missing. */
       hasRecovered?: true;
+      /** A manager has left, and still counts for the quorum. */
+      leftAsManager?: true;
       watched?: WatchedLoss;
       /** The background clients still wait for requests that they sent to the lost nodes. */
       hasWaitingRequests?: true;
     }
   /** `docker swarm init --force-new-cluster` has made one manager the leader. */
   | { is: 'new-cluster'; leader: string }
+  /** `newLeader`: a demoted leader has handed over. `staysEmpty`: the last of the nodes gets none of the running tasks. */
+  | {
+      is: 'membership';
+      change: Exclude<MemberChange, 'leave'>;
+      nodes: string[];
+      role: 'manager' | 'worker';
+      quorum: QuorumFigures;
+      newLeader?: string;
+      staysEmpty?: true;
+    }
+  /** The last host has left. */
+  | { is: 'dissolved'; node: string }
+  /** Any other command that the leader has accepted. `changes` is empty if it made no difference. */
+  | { is: 'accepted'; changes: StoreChange[] }
   | { is: 'drain'; node: string; moved: Placement[]; globalTasks: number; problem: TaskProblem | null }
   /** `unfinished` are the nodes on which the task of a global job ended without completing. */
   | { is: 'job'; service: string; completed: number; problem: TaskProblem | null; unfinished?: string[] }
@@ -256,7 +295,15 @@ export type StoryOutcome =
       failsRequests?: true;
     }
   | { is: 'container'; task: string; exitCode: number | null; node: string | null; problem: TaskProblem | null }
-  | { is: 'service'; services: ServiceChange[]; started: number; nodes: number; problem: TaskProblem | null }
+  /** `file`: the stack file whose count has replaced another. */
+  | {
+      is: 'service';
+      file?: string;
+      services: ServiceChange[];
+      started: number;
+      nodes: number;
+      problem: TaskProblem | null;
+    }
   | {
       is: 'update';
       service: string;

@@ -1,10 +1,14 @@
 /** Picks the services whose last change may still be told. */
 
-import { isAfter } from '../facts/history/event-ref.ts';
+import { isAfter, SECOND } from '../facts/history/event-ref.ts';
 import type { ServiceRecord } from '../facts/history/service-history.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import type { Found } from '../findings/rule.ts';
 import { PATIENCE } from './telling.ts';
+
+/** The updater reacts within this time, if there is a task to replace. A watched swarm is read less often. */
+export const UPDATES_WITHIN = SECOND;
+export const SEEN_WITHIN = 4 * SECOND;
 
 /** A story about any other service has stopped moving, and its recap has been overtaken. Without a leader, all of them wait. */
 export function recentServices({ history, now, hasLeader }: Situation): ServiceRecord[] {

@@ -1,16 +1,19 @@
 /** The caption of a story is a headline and at most one more sentence. The picture shows placements, votes, timers and requests. */
+
 import type { StoryPhase, StoryRecap } from '../../protocol/story.ts';
 import { type CaptionText, duration } from '../words/wording.ts';
+import { acceptedRecap, changeRecap } from './accepted/words.ts';
 import { drainPhases, drainRecap } from './drain/words.ts';
 import { exitPhases, exitRecap } from './exit/words.ts';
 import { jobPhases, jobRecap } from './job/words.ts';
 import { leaderPhases, leaderRecap, newClusterRecap } from './leader/words.ts';
 import { lossPhases, lossRecap } from './loss/words.ts';
+import { dissolvedRecap, memberPhases, memberRecap } from './member/words.ts';
 import { quorumPhases, quorumRecap } from './quorum/words.ts';
 import { returnPhases, returnRecap } from './return/words.ts';
 import { scalePhases, scaleRecap } from './scale/words.ts';
 import type { Phase, PhaseWords } from './shared-words.ts';
-import { changeRecap, updatePhases, updateRecap } from './update/words.ts';
+import { updatePhases, updateRecap } from './update/words.ts';
 
 const PHASES: PhaseWords = {
   ...drainPhases,
@@ -18,6 +21,7 @@ const PHASES: PhaseWords = {
   ...jobPhases,
   ...leaderPhases,
   ...lossPhases,
+  ...memberPhases,
   ...quorumPhases,
   ...returnPhases,
   ...scalePhases,
@@ -47,6 +51,12 @@ export function describeRecap({ outcome, seconds }: StoryRecap): CaptionText {
       return jobRecap(outcome, duration(seconds));
     case 'service':
       return scaleRecap(outcome);
+    case 'membership':
+      return memberRecap(outcome);
+    case 'dissolved':
+      return dissolvedRecap(outcome);
+    case 'accepted':
+      return acceptedRecap(outcome);
     case 'changed':
       return changeRecap(outcome);
     case 'update':

@@ -9,6 +9,12 @@ export function changePhrases(changes: SpecChanges): string[] {
   return [...mainChanges(changes), ...settings.map(settingPhrase), ...(forced && !rollback ? [t`forced update`] : [])];
 }
 
+/** The event log has the other changes. */
+export function firstPhrases(changes: SpecChanges): string[] {
+  const phrases = changePhrases(changes);
+  return phrases.length > 2 ? [...phrases.slice(0, 2), '…'] : phrases;
+}
+
 /** Returns an empty string if there are no phrases. */
 export function changesText(phrases: readonly string[]): string {
   const summary = phrases.join(', ');
@@ -44,6 +50,9 @@ function settingName(setting: SettingName): string {
     secrets: t`secrets`,
     configs: t`configs`,
     constraints: t`constraints`,
+    placement: t`placement`,
+    'endpoint-mode': t`endpoint mode`,
+    'container-options': t`container options`,
     resources: t`resources`,
     'health-check': t`health check`,
     'restart-policy': t`restart policy`,

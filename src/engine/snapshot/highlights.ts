@@ -35,6 +35,7 @@ const LIMITS: Record<Topic, { stretches: number; ways: number }> = {
   certificate: { stretches: 6, ways: 3 },
   append: { stretches: 1, ways: 6 },
   'append-reply': { stretches: 1, ways: 6 },
+  'log-copy': { stretches: 1, ways: 2 },
   repair: { stretches: 3, ways: 6 },
 };
 
@@ -83,8 +84,8 @@ export function highlightMessage(
   envelope: Envelope,
   findLeader: () => string | null,
 ): Highlight | null {
-  const { id, kind, label, departs, arrives } = envelope;
-  const topic = kind === 'raft.append-reply' && label.ok === false ? 'repair' : TOPICS.get(kind);
+  const { id, label, departs, arrives } = envelope;
+  const topic = topicOf(envelope);
   if (!topic || (topic === 'append' && !label.note)) return null;
   const own = topicAt(state, topic, departs);
   // A relayed message's second leg departs as its first arrives.
@@ -98,6 +99,13 @@ export function highlightMessage(
   if (!isOpen) beginStretch(state, own);
   if (leg.start === 0) own.ways.push(way);
   return add(state, own, departs, { topic, id, from: departs, until: arrives, share: leg.end - leg.start });
+}
+
+function topicOf({ kind, label, payload }: Envelope): Topic | undefined {
+  if (kind === 'raft.append-reply' && label.ok === false) return 'repair';
+  if (kind === 'raft.append' && (payload as { message: { prevIndex: number } }).message.prevIndex === 0)
+    return 'log-copy';
+  return TOPICS.get(kind);
 }
 
 /** Returns null for a message that the picture leaves out. */

@@ -4,14 +4,11 @@
  * Source: Engine API 1.41, `ServiceSpec`.
  */
 import { createHash } from 'node:crypto';
-import { entryChanges } from '../../protocol/entry-changes.ts';
-import type { SettingChange, SettingName, SpecChanges } from '../../protocol/event-payloads.ts';
+import type { SpecChanges } from '../../protocol/event-payloads.ts';
+import { portName, type Settings, STACK_IMAGE, settingChanges } from '../../protocol/setting-changes.ts';
 import type { ServiceView } from '../../protocol/snapshot.ts';
 import { type Fields, inner, labels, list, number, text, texts } from '../../protocol/untrusted.ts';
 import { mask } from './mask-credentials.ts';
-
-/** The digests of a setting's entries by name, or one digest for a setting without named entries. */
-type Setting = Readonly<Record<string, string>> | string;
 
 export interface SpecSummary {
   /** The digest of the whole spec. */
@@ -19,7 +16,7 @@ export interface SpecSummary {
   /** The digest of the task template. */
   template: string;
   forceUpdate: number;
-  settings: Readonly<Record<SettingName, Setting>>;
+  settings: Settings;
 }
 
 const digestOf = (value: unknown): string =>
@@ -29,9 +26,6 @@ const digestOf = (value: unknown): string =>
 
 const entriesOf = (entries: readonly (readonly [string, unknown])[]): Record<string, string> =>
   Object.fromEntries(entries.map(([name, value]) => [name, digestOf(value)]));
-
-/** `docker stack deploy` repeats the image in this label. */
-const STACK_IMAGE = 'com.docker.stack.image';
 
 export function summariseSpec(spec: Fields): SpecSummary {
   const template = inner(spec, 'TaskTemplate');
@@ -46,7 +40,9 @@ export function summariseSpec(spec: Fields): SpecSummary {
       'image-digest': digestOf(container.Image),
       environment: entriesOf(texts(container, 'Env').map((variable) => [variable.split('=', 1)[0] ?? '', variable])),
       command: digestOf([container.Command, container.Args]),
-      ports: named(list(inner(spec, 'EndpointSpec'), 'Ports'), portName),
+      ports: named(list(inner(spec, 'EndpointSpec'), 'Ports'), (port) =>
+        portName(number(port, 'PublishedPort'), number(port, 'TargetPort'), text(port, 'Protocol', 'tcp')),
+      ),
       networks: digestOf([template.Networks, spec.Networks]),
       mounts: named(list(container, 'Mounts'), (mount) => text(mount, 'Target')),
       secrets: named(list(container, 'Secrets'), (secret) => text(secret, 'SecretName')),
@@ -65,11 +61,6 @@ export function summariseSpec(spec: Fields): SpecSummary {
   };
 }
 
-function portName(port: Fields): string {
-  const [published, target] = [number(port, 'PublishedPort'), number(port, 'TargetPort')];
-  return `${published > 0 ? `${published}:` : ''}${target}/${text(port, 'Protocol', 'tcp')}`;
-}
-
 interface Version {
   view: Pick<ServiceView, 'mode' | 'image'>;
   replicas: number | null;
@@ -80,13 +71,9 @@ export function specChanges(old: Version, next: Version): SpecChanges {
   const [from, to] = [old.replicas, next.replicas];
   const isScaled = next.view.mode === 'replicated' && from !== null && to !== null && from !== to;
   const hasNewImage = old.view.image !== next.view.image;
-  const settings = (Object.keys(next.spec.settings) as SettingName[]).flatMap((setting): SettingChange[] => {
-    const [before, after] = [old.spec.settings[setting], next.spec.settings[setting]];
-    if (setting === 'image-digest' && hasNewImage) return [];
-    if (typeof before === 'string' || typeof after === 'string') return before === after ? [] : [{ setting }];
-    const entries = entryChanges(before, after);
-    return entries ? [{ setting, ...entries }] : [];
-  });
+  const settings = settingChanges(old.spec.settings, next.spec.settings).filter(
+    ({ setting }) => setting !== 'image-digest' || !hasNewImage,
+  );
   return {
     ...(isScaled && { replicas: { from, to } }),
     image: next.view.image,

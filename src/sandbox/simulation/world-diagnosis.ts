@@ -43,8 +43,8 @@ function catchUp(diagnosis: Diagnosis, world: Source): boolean {
 }
 
 const OPENERS =
-  /^(input\.(fault|request)|service\.|container\.exited|manager\.|daemon\.|swarm\.|node\.(state|availability))/;
-const MOVERS = /^(raft\.(election|vote|leader|stepped)|store\.commit|task\.state)/;
+  /^(input\.(fault|request)|service\.|container\.exited|manager\.|daemon\.|swarm\.|node\.(state|availability|joined|updated|role))/;
+const MOVERS = /^(raft\.(election|vote|leader|stepped|member)|store\.commit|task\.state)/;
 
 /** Returns true if the event may start a story, or, with `hasStory`, change the phase of one. */
 export function concernsStories({ kind }: TraceEvent, hasStory: boolean): boolean {

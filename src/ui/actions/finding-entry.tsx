@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
 import { subjectOf, wordsOf } from '../../diagnosis/findings/finding-words.ts';
+import { spanText } from '../../diagnosis/words/span-text.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Finding, FindingCode, Severity } from '../../protocol/finding.ts';
 import { Button } from '../components/button.tsx';
@@ -10,7 +11,6 @@ import { copyText } from '../components/copy-text.ts';
 import { SEVERITY_ICONS } from '../components/severity-icons.ts';
 import { singlePress } from '../components/single-press.ts';
 import { WithCode } from '../components/with-code.tsx';
-import { spanText } from '../narration/time-text.ts';
 import { onlyShell, useCapability } from '../state/capabilities.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { showTerminal, useDock } from '../state/dock.ts';

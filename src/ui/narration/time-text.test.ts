@@ -1,5 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { decimalsFor, rateText, setWallClock, spanText, timeText } from './time-text.ts';
+import { spanText } from '../../diagnosis/words/span-text.ts';
+import { decimalsFor, rateText, setWallClock, timeText } from './time-text.ts';
 
 describe('times', () => {
   it.each([

@@ -6,8 +6,10 @@
 import type { EventId, TraceEvent } from '../../../protocol/events.ts';
 import type { AllocationFailure } from '../../../protocol/reasons.ts';
 import type { TaskView } from '../../../protocol/snapshot.ts';
+import { ChangeHistory } from './change-history.ts';
 import { append, type EventRef, objectId, refOf } from './event-ref.ts';
 import { LinkHistory, SLOW_FROM_MS } from './link-history.ts';
+import { MemberHistory } from './member-history.ts';
 import { NodeHistory } from './node-history.ts';
 import { Proposals } from './proposals.ts';
 import { RaftHistory } from './raft-history.ts';
@@ -32,6 +34,8 @@ export class History {
   readonly raft = new RaftHistory();
   readonly proposals = new Proposals();
   readonly services = new ServiceHistory(this.nodes, this.proposals);
+  readonly changes = new ChangeHistory(this.proposals);
+  readonly members = new MemberHistory();
   /** When each network was created, by id, and why the allocator could not give it a subnet. */
   readonly networks = new Map<string, EventRef & { unallocated?: AllocationFailure }>();
   /** The nodes that have joined another swarm on the same hosts, by id. */
@@ -68,6 +72,8 @@ export class History {
     const input = this.#inputs.findLast(({ id }) => id === event.cause);
     this.nodes.note(event, input ?? refOf(event));
     this.links.note(event);
+    this.changes.note(event);
+    this.members.note(event);
     if (event.kind === 'network.created') this.networks.set(objectId(event, 'network') ?? '', refOf(event));
     if (event.kind === 'network.removed') this.networks.delete(objectId(event, 'network') ?? '');
     if (event.kind === 'volume.created' && !event.data.anonymous) {

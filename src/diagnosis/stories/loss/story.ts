@@ -300,6 +300,7 @@ function replacing(
         seconds: nodes[0].outage ? toSeconds(down.at - trigger.at) : null,
         left: nodes.every(({ outage }) => outage === 'left'),
       },
+      ...(nodes.some(({ outage, role }) => outage === 'left' && role === 'manager') && { leftAsManager: true }),
       stillRunning,
       ...(situation.isWatched && { watched }),
       ...(hasRecovered && { hasRecovered }),

@@ -62,7 +62,10 @@ export function lossRecap(outcome: Outcome<'nodes'>, lost: readonly string[]): C
         : t`The swarm carries on without ${nodes}.`,
     hasRecovered && outcome.hasWaitingRequests
       ? t`Requests sent to ${nodes} earlier are still timing out.`
-      : aftermathText(outcome),
+      : outcome.leftAsManager
+        ? t`A manager that has left still counts for the quorum, until you demote it.`
+        : aftermathText(outcome) ||
+          (outcome.down?.left ? t`The entry stays in the list as Down until you remove it.` : ''),
   );
 }
 

@@ -200,6 +200,7 @@ function ending(rollout: Rollout, situation: Situation, found: Found): Moving | 
     started: started.length,
     nodes: new Set(started.map(({ nodeId }) => nodeId)).size,
     problem: problemOf(obstacle),
+    ...fileBehind(rollout, situation),
   } as const;
   if (obstacle) {
     const at = rollout.shrinks ? 'stopped' : stepBlockedBy(obstacle);
@@ -226,6 +227,14 @@ function ending(rollout: Rollout, situation: Situation, found: Found): Moving | 
     phase: { is: 'verifying', tasks: sorted(started.filter(isYoung)).map(nameOf) },
     pacing: { ...scheduling(`verifying ${trigger.id}`, 2200, 3), until: toldAt },
   };
+}
+
+/** Returns the stack file, if its deployment has made this change of replicas. */
+function fileBehind({ services: [change], action }: Rollout, { snapshot }: Situation): { file?: string } {
+  const { stack, services = [], paths = [], after = 0 } = snapshot.commands?.file ?? {};
+  const entry = services.find(({ name }) => `${stack}_${name}` === change?.name);
+  const isOwn = entry && after >= action.id && entry.before === change?.from && (entry.replicas ?? 1) === change?.to;
+  return isOwn ? { file: paths.join(', ') } : {};
 }
 
 function stepBlockedBy(obstacle: Entry): StoryStep {

@@ -44,7 +44,7 @@ function desiredText(changes: readonly ServiceChange[]): string {
   return plural(to, { one: `${services} should have # replica.`, other: `${services} should have # replicas.` });
 }
 
-export function scaleRecap({ services: changes, started }: Outcome<'service'>): CaptionText {
+export function scaleRecap({ services: changes, started, file }: Outcome<'service'>): CaptionText {
   const services = listOf(changes.map(({ name }) => name));
   const [{ from, to } = { from: null, to: null }] = changes;
   const isScaled = changes.length === 1 && from !== null && to !== null;
@@ -54,6 +54,8 @@ export function scaleRecap({ services: changes, started }: Outcome<'service'>): 
         other: `${services} was scaled from ${from} to # replicas.`,
       })
     : plural(changes.length, { one: `${services} was deployed.`, other: `${services} were deployed.` });
+  if (file !== undefined)
+    return say(lead, t`The count in the stack file replaces any other, even one that was set by hand.`);
   if (started > 0) return say(lead, plural(started, { one: 'One new task started.', other: '# new tasks started.' }));
   if (isScaled && to === 0) return say(lead, t`The service still exists, but wants no tasks.`);
   return say(lead, isScaled && to < from ? t`Scaling down restarts no other task.` : t`No task had to be started.`);

@@ -1,6 +1,5 @@
 /** A service's spec changes. A rolling update or a rollback replaces its tasks slot by slot, and then completes, pauses or rolls back. */
 
-import type { SpecChanges } from '../../../protocol/event-payloads.ts';
 import { imageChange } from '../../../protocol/image-change.ts';
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import type { StoryOutcome, StoryStep } from '../../../protocol/story.ts';
@@ -13,13 +12,10 @@ import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';
 import { isWanted } from '../../facts/situation/task-index.ts';
 import type { Entry, Found } from '../../findings/rule.ts';
-import { hasTrouble, isStalled, recentServices } from '../recent-changes.ts';
+import { hasTrouble, isStalled, recentServices, SEEN_WITHIN, UPDATES_WITHIN } from '../recent-changes.ts';
 import { hasAwaitedItsNode, hasFailed, NOTHING_REPLACED, slotProgress, sorted } from '../slot-progress.ts';
 import { type Ended, isTold, type Moving, scheduling, type Teller, type Telling } from '../telling.ts';
 
-/** The updater reacts within this time, if there is a task to replace. A watched swarm is read less often. */
-const UPDATES_WITHIN = SECOND;
-const SEEN_WITHIN = 4 * SECOND;
 /** In a crowded cluster a new task waits for a while and then gets a node, so only a longer wait blocks an update. */
 const BLOCKED_AFTER = 20 * SECOND;
 /** A longer pause between two slots is the update delay. */
@@ -28,47 +24,8 @@ const DELAY_FROM = 2 * SECOND;
 export const updateStories: Teller = (situation, found) =>
   recentServices(situation).flatMap((record) => {
     const row = situation.serviceWithId(record.id);
-    if (!row || isJob(row)) return [];
-    return [updateStory(row, record, situation, found) ?? [], changeStory(row, record, situation, found) ?? []].flat();
+    return (row && !isJob(row) && updateStory(row, record, situation, found)) || [];
   });
-
-/** The spec has changed, and no task was replaced. */
-function changeStory(
-  row: ServiceView,
-  { changed, update, slots }: ServiceRecord,
-  situation: Situation,
-  found: Found,
-): Telling | null {
-  if (!changed?.changes || changed.changes.replicas || !isTold(changed, situation) || !isAfter(changed, update))
-    return null;
-  const toldAt = changed.at + (situation.isWatched ? SEEN_WITHIN : UPDATES_WITHIN);
-  if (situation.now < toldAt || isAfter(update?.stateSet, changed) || hasTrouble(row.id, found)) return null;
-  // The command has repeated a running update, or is part of a deployment that is about other services too.
-  if (update?.state === 'updating' || update?.state === 'rollback_started') return null;
-  if (isEmpty(changed.changes) && isInDeployment(changed, situation)) return null;
-  const follows = (ref: EventRef | null): boolean => ref !== null && isAfter(ref, changed) && ref.at <= toldAt;
-  const last = row.mode === 'global' ? [...slots.values()].flatMap((slot) => slot.slice(-1)) : [];
-  const stopped = last.filter((task) => follows(task.stopped) && !task.failure).length;
-  const added = last.filter((task) => task.opensSlot && follows(task.created)).length;
-  const load = situation.snapshot.taskLoads?.find(({ service }) => service === row.id);
-  const outcome: StoryOutcome = {
-    is: 'changed',
-    ...(load && { cost: load.cost }),
-    service: row.name,
-    changes: changed.changes,
-    ...(stopped > 0 && { stopped }),
-    ...(added > 0 && { added }),
-  };
-  return { trigger: changed, action: changed, steps: ['stored'], findings: [], ended: changed, toldAt, outcome };
-}
-
-const isEmpty = (changes: SpecChanges): boolean => !Object.values(changes).some(Boolean);
-
-function isInDeployment({ id, at }: EventRef, { history }: Situation): boolean {
-  return [...history.services.services.values()].some(
-    ({ changed }) => changed && changed.id !== id && Math.abs(changed.at - at) < UPDATES_WITHIN,
-  );
-}
 
 function updateStory(row: ServiceView, record: ServiceRecord, situation: Situation, found: Found): Telling | null {
   const { update } = record;

@@ -1,8 +1,6 @@
 import { t } from '@lingui/core/macro';
-import { i18n } from '#i18n';
-import { numberText } from '../../../lib/number-text.ts';
 import type { SpecChanges } from '../../../protocol/event-payloads.ts';
-import { changePhrases, changesText } from '../../words/change-summary.ts';
+import { changesText, firstPhrases } from '../../words/change-summary.ts';
 import { newTaskFailure } from '../../words/findings/service-words.ts';
 import { type CaptionText, listOf, say } from '../../words/wording.ts';
 import { type Outcome, type Phase, type PhaseWords, taskList } from '../shared-words.ts';
@@ -11,7 +9,7 @@ export const updatePhases = {
   'update-started': ({ service, image, changes }) =>
     say(
       t`A rolling update of ${service} begins.`,
-      watchedChangesText(changes) || t`New tasks with ${image} replace the old ones.`,
+      differenceText(changes) || t`New tasks with ${image} replace the old ones.`,
     ),
   updating: (phase) => {
     const { service, done, total } = phase;
@@ -39,32 +37,16 @@ function progressText(phase: Phase<'updating'>): string {
   if (error) return t`A new task finds no node: “${error}”.`;
   if (phase.awaitsUnplaced) return unplacedWaitText();
   const work = tasks ? t`Now replacing ${tasks}.` : phase.isDelayed ? t`The updater waits for the update delay.` : '';
-  return newTaskFailure(phase) || watchedChangesText(phase.changes) || work;
+  // On a watched swarm, the viewer has not typed the change and may have missed its beginning.
+  const isWatched = typeof phase.changes.image === 'string';
+  return newTaskFailure(phase) || (isWatched && differenceText(phase.changes)) || work;
 }
 
 const unplacedWaitText = (): string => t`A new task waits up to a minute for an old one that never got a node.`;
 
-/** The event log has the other changes. */
-function firstPhrases(changes: SpecChanges): string[] {
-  const phrases = changePhrases(changes);
-  return phrases.length > 2 ? [...phrases.slice(0, 2), '…'] : phrases;
-}
-
-/** Only a watched swarm lists its changed settings. In the simulator, the user has just typed them. */
-const watchedChangesText = (changes: SpecChanges): string =>
+/** Returns an empty string if only a simulated service's image has changed, for which there are plainer words. */
+const differenceText = (changes: SpecChanges): string =>
   changes.settings || changes.previousImage ? changesText(firstPhrases(changes)) : '';
-
-export function changeRecap({ service, changes, stopped, added, cost }: Outcome<'changed'>): CaptionText {
-  const summary = firstPhrases(changes).join(', ');
-  if (cost && !summary && !stopped && !added) {
-    const time = `${numberText(cost / 1000, i18n.locale)}\u00a0ms`;
-    return say(t`${service} has changed without a restart.`, t`Each request is assumed to take ${time} of CPU time.`);
-  }
-  return say(
-    summary ? t`${service} changed: ${summary}.` : t`The update of ${service} is stored.`,
-    stopped || added ? t`That changes which nodes get a task.` : t`No task was replaced.`,
-  );
-}
 
 export function updateRecap(outcome: Outcome<'update'>, time: string): CaptionText {
   const { service, image, keepsImage, changes, result } = outcome;
@@ -79,7 +61,7 @@ export function updateRecap(outcome: Outcome<'update'>, time: string): CaptionTe
   if (result === 'completed')
     return say(
       t`${service} was updated in ${time}.`,
-      skipped || watchedChangesText(changes) || (keepsImage ? '' : t`Its tasks run ${image}.`),
+      skipped || differenceText(changes) || (keepsImage ? '' : t`Its tasks run ${image}.`),
     );
   return say(
     keepsImage

@@ -29,7 +29,11 @@ export function createNetwork({ tx, leader }: WriteContext, spec: NetworkSpec): 
   const { name } = spec.annotations;
   if (tx.byName('network', name)) return refuse('Unknown', 'name conflicts with an existing object');
   const id = leader.newId(`network ${name}`);
-  leader.begin('network.created', [`network:${id}`], { name, driver: spec.driver });
+  leader.begin('network.created', [`network:${id}`], {
+    name,
+    driver: spec.driver,
+    ...(spec.ingress && { isIngress: true }),
+  });
   tx.create({
     kind: 'network',
     id,

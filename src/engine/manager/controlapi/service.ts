@@ -6,7 +6,6 @@
  */
 
 import { deepEqual } from '../../../lib/deep-equal.ts';
-import type { SpecChanges } from '../../../protocol/event-payloads.ts';
 import { type Service, type ServiceSpec, type Task, TaskState } from '../../store/objects.ts';
 import { withRegistryAuth } from '../../store/registry-auth.ts';
 import type { StoreReader } from '../../store/store.ts';
@@ -15,6 +14,7 @@ import type { ControlRequest, ControlResult, Filters, ServiceWithCounts } from '
 import { checkEndpointLimit, checkTaskLimit } from './limits.ts';
 import { among, hasLabels, startsWith } from './list-filters.ts';
 import { find } from './lookup.ts';
+import { specChanges } from './spec-changes.ts';
 import { checkFiles, checkIngress, checkNetworks, checkPorts } from './validate-references.ts';
 import { isJob, validateServiceSpec } from './validate-service.ts';
 import type { WriteContext } from './write-context.ts';
@@ -123,7 +123,7 @@ export function updateService(context: WriteContext, request: Update): ControlRe
   const { name } = spec.annotations;
   leader.begin(request.rollback ? 'service.rolled-back' : 'service.updated', [`service:${old.id}`], {
     name,
-    ...changes(old.spec, changed.spec),
+    ...specChanges(tx, old.spec, changed.spec),
   });
   tx.update(nextIteration(changed, leader.wallClock));
   return { ok: true, value: null };
@@ -170,18 +170,6 @@ function rolledBack({ leader }: WriteContext, old: Service): Service | ControlFa
 function nextIteration(service: Service, now: number): Service {
   if (service.lastExecution === null) return service;
   return { ...service, jobIteration: service.jobIteration + 1, lastExecution: now };
-}
-
-/** Returns what an update changed, for the trace. */
-function changes(old: ServiceSpec, spec: ServiceSpec): SpecChanges {
-  const payload: SpecChanges = {};
-  if (old.mode.kind === 'replicated' && spec.mode.kind === 'replicated' && old.mode.replicas !== spec.mode.replicas)
-    payload.replicas = { from: old.mode.replicas, to: spec.mode.replicas };
-  if (old.task.container.image !== spec.task.container.image)
-    payload.image = { from: old.task.container.image, to: spec.task.container.image };
-  if (old.task.forceUpdate !== spec.task.forceUpdate) payload.forced = true;
-  if (!deepEqual(old.task, spec.task)) payload.newTemplate = true;
-  return payload;
 }
 
 export function removeService({ tx, leader }: WriteContext, ref: string): ControlResult {

@@ -39,7 +39,7 @@ async function writeFiles(swarm: Swarm, { files = {}, steps }: TerminalCase): Pr
     }
 }
 
-async function playStep(swarm: Swarm, step: CaseStep, print?: (text: string) => void): Promise<string | null> {
+export async function playStep(swarm: Swarm, step: CaseStep, print?: (text: string) => void): Promise<string | null> {
   if ('wait' in step) {
     await swarm.time.advance(step.wait);
     return null;

@@ -26,7 +26,8 @@ export function outcomeClaims(
   const { tally } = observation.truth.cluster.fabric.state;
   return {
     'that many requests were sent': !requests || (requests.failed <= tally.failed && requests.total <= tally.total),
-    'the swarm has a leader': outcome.is === 'quorum' || observation.truth.leader !== undefined,
+    'the swarm has a leader':
+      outcome.is === 'quorum' || outcome.is === 'dissolved' || observation.truth.leader !== undefined,
     ...own?.(outcome, observation, { startedAt, endedAt }),
   };
 }
@@ -161,6 +162,19 @@ const CLAIMS: { [Name in StoryOutcome['is']]?: ClaimsOf<Name> } = {
         !truth.tasksOf(job).some((task) => isWanted(task) && task.status.state <= TaskState.running),
     };
   },
+  membership: ({ change, nodes, role, quorum, newLeader }, { truth }) => ({
+    'they have that role': nodes.every((host) => truth.nodesOn(host).some((node) => node.role === role)),
+    'that is the quorum': (change === 'join' && role === 'worker') || truth.isQuorum(quorum),
+    'that manager leads': !newLeader || truth.leader?.name === newLeader,
+  }),
+  dissolved: (_, { truth }) => ({
+    'no host is in a swarm': truth.machines.every(({ swarm }) => !swarm.state.identity),
+  }),
+  accepted: ({ changes }, { truth }) => ({
+    'exactly the removed services are gone': changes.every(
+      ({ is, object, name }) => object !== 'service' || (is === 'removed') === !truth.serviceNamed(name),
+    ),
+  }),
   changed: ({ service }, { truth, trace }, { startedAt }) => ({
     'no task was replaced for it': !trace.has(startedAt, 'service.update.started', ({ data }) => data.name === service),
     'the service exists': truth.serviceNamed(service) !== undefined,

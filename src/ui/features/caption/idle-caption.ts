@@ -1,6 +1,7 @@
 /** Describes a cluster in which nothing is wrong or under way, as the current view shows it. */
 
 import { plural, t } from '@lingui/core/macro';
+import { toleranceText } from '../../../diagnosis/words/tolerance.ts';
 import { type CaptionText, code, say } from '../../../diagnosis/words/wording.ts';
 import { type Reachability, reachabilityOf } from '../../../protocol/reachability.ts';
 import type { ContainerView, Snapshot } from '../../../protocol/snapshot.ts';
@@ -52,20 +53,10 @@ function describeUnknownNodes({ nodes }: Cluster): CaptionText | null {
 function describeRaft({ quorum }: Cluster, reach: Reachability): CaptionText {
   const leader = reach.leader ?? '';
   const term = quorum?.term ?? 0;
-  return say(term > 0 ? t`${leader} is the leader in term ${term}.` : t`${leader} is the leader.`, tolerance(reach));
-}
-
-function tolerance({ group, needed, total }: Reachability): string {
-  if (total === 1) return t`With one manager, nobody can take over.`;
-  const spare = group.length - needed;
-  if (spare === 0)
-    return group.length < total
-      ? t`One more manager failure would cost the quorum.`
-      : t`A change needs both managers, so the swarm tolerates no manager failure.`;
-  return plural(spare, {
-    one: `A change needs ${needed} of the ${total} managers, so the swarm tolerates one manager failure.`,
-    other: `A change needs ${needed} of the ${total} managers, so the swarm tolerates # manager failures.`,
-  });
+  return say(
+    term > 0 ? t`${leader} is the leader in term ${term}.` : t`${leader} is the leader.`,
+    toleranceText({ ...reach, reachable: reach.group.length }),
+  );
 }
 
 function describeView({ services, nodes, networks }: Cluster, view: ViewId): CaptionText | null {

@@ -36,9 +36,11 @@ export function StoryButtons({ story }: { story: StoryView }) {
   if (story.phase.is !== 'recap') return stepByStep && <NextButton />;
   return (
     <>
-      <Button data-control="story" icon={RotateCcw} onClick={() => void replay(story)}>
-        {t`Replay`}
-      </Button>
+      {story.steps.length > 1 && (
+        <Button data-control="story" icon={RotateCcw} onClick={() => void replay(story)}>
+          {t`Replay`}
+        </Button>
+      )}
       <Button
         data-control="story"
         variant="quiet"

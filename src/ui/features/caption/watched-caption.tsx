@@ -5,9 +5,10 @@
 import { t } from '@lingui/core/macro';
 import { ClockAlert } from 'lucide-react';
 import { type JSX, type ReactNode, useEffect } from 'react';
+import { spanText } from '../../../diagnosis/words/span-text.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { StaleView } from '../../../protocol/snapshot.ts';
-import { spanText, timeText } from '../../narration/time-text.ts';
+import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { OptionsButton, WhyButton } from './caption.tsx';
 import { FittedText } from './fitted-text.tsx';

@@ -4,6 +4,7 @@ import { plural, t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
 import { isWanted } from '../../../diagnosis/facts/situation/task-index.ts';
 import type { Inspected } from '../../../diagnosis/why/inspected.ts';
+import { settingRows } from '../../../diagnosis/words/cluster-settings.ts';
 import {
   errorText,
   nodeStateText,
@@ -13,6 +14,7 @@ import {
   taskStateText,
   withoutPrefixLength,
 } from '../../../diagnosis/words/docker-terms.ts';
+import { spanText } from '../../../diagnosis/words/span-text.ts';
 import type { Micros, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type {
   ClusterView,
@@ -28,8 +30,7 @@ import type {
 } from '../../../protocol/snapshot.ts';
 import type { TaskLoad } from '../../../protocol/task-load.ts';
 import { hasSlot } from '../../../protocol/task-slot.ts';
-import { settingRows } from '../../narration/cluster-settings.ts';
-import { spanText, timeText } from '../../narration/time-text.ts';
+import { timeText } from '../../narration/time-text.ts';
 import { heldText } from '../../state/held-data.ts';
 import { openHostPorts, portText } from '../../state/host-ports.ts';
 import { amountText, reservationsOf, reservedByNode, reservedName, shareText } from '../../state/reservations.ts';

@@ -1,13 +1,22 @@
 /** The label and the duration of a chapter. */
 import { t } from '@lingui/core/macro';
+import { spanText } from '../../../diagnosis/words/span-text.ts';
 import type { ChapterStep } from '../../../protocol/beat.ts';
 import type { Micros } from '../../../protocol/events.ts';
-import { spanText } from '../../narration/time-text.ts';
 
 /** Returns the label, and a short form for a narrow chapter. */
 export function stepLabels(step: ChapterStep, nodes: readonly string[]): [whole: string, ...short: string[]] {
   const node = nodes.length === 1 && nodes[0]!.length <= 12 ? nodes[0] : undefined;
   const labels: Record<ChapterStep, [string, ...string[]]> = {
+    founded: [t`Swarm founded`, t`Founded`],
+    authority: [t`Join tokens created`, t`Tokens`],
+    token: [t`Join token`, t`Token`],
+    certificate: [t`Certificate`],
+    'new-role': [t`New certificate`, t`Certificate`],
+    'joins-raft': [t`Joins the Raft group`, t`Raft`],
+    'log-copied': [t`Copy of the log`, t`Log`],
+    registers: [t`Registers`],
+    'leaves-raft': [t`Leaves the Raft group`, t`Raft`],
     'leader-fails': [t`Leader fails`, t`Failure`],
     'node-fails': [t`Node fails`, t`Failure`],
     timers: [t`Timers run out`, t`Timers`],

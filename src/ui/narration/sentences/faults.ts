@@ -1,9 +1,9 @@
 /** Sentences for the faults that the user injects. */
 import { plural, t } from '@lingui/core/macro';
+import { spanText } from '../../../diagnosis/words/span-text.ts';
 import { type CaptionText, listOf, say } from '../../../diagnosis/words/wording.ts';
 import { type Fault, isRaftMove, type RaftMove } from '../../../protocol/faults.ts';
 import type { Names } from '../event-subjects.ts';
-import { spanText } from '../time-text.ts';
 
 export function faultSentence(fault: Fault, names: Names): CaptionText {
   if (isRaftMove(fault)) return say(raftMoveSentence(fault));

@@ -3,10 +3,10 @@ import { t } from '@lingui/core/macro';
 import { settingPhrase } from '../../../diagnosis/words/change-summary.ts';
 import { nodeStateText } from '../../../diagnosis/words/docker-terms.ts';
 import { sessionEndText } from '../../../diagnosis/words/reasons.ts';
+import { spanText } from '../../../diagnosis/words/span-text.ts';
 import { say } from '../../../diagnosis/words/wording.ts';
 import type { NodePayloads } from '../../../protocol/event-payloads.ts';
 import type { SentenceTable } from '../event-subjects.ts';
-import { spanText } from '../time-text.ts';
 
 const availabilityEffects = {
   active: t`It can get new tasks whenever its status is Ready.`,

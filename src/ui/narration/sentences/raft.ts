@@ -2,11 +2,11 @@
 import { plural, t } from '@lingui/core/macro';
 import { shortId } from '../../../diagnosis/words/docker-terms.ts';
 import { dockerErrorText, voteRefusalText } from '../../../diagnosis/words/reasons.ts';
+import { spanText } from '../../../diagnosis/words/span-text.ts';
 import { listed, say } from '../../../diagnosis/words/wording.ts';
 import type { RaftPayloads } from '../../../protocol/event-payloads.ts';
 import { majorityOf } from '../../../protocol/reachability.ts';
 import type { Names, SentenceTable } from '../event-subjects.ts';
-import { spanText } from '../time-text.ts';
 
 /** The votes that win an election among this many managers. */
 

@@ -1,15 +1,9 @@
 /** Sentences for membership, settings, certificates, keys, secrets and configs. */
 import { plural, t } from '@lingui/core/macro';
+import { rotationText, settingChanges } from '../../../diagnosis/words/cluster-settings.ts';
 import { say } from '../../../diagnosis/words/wording.ts';
-import type { SwarmCredential, SwarmPayloads } from '../../../protocol/event-payloads.ts';
-import { settingChanges } from '../cluster-settings.ts';
+import type { SwarmPayloads } from '../../../protocol/event-payloads.ts';
 import type { SentenceTable } from '../event-subjects.ts';
-
-const rotations: Record<SwarmCredential, string> = {
-  'worker token': t`The worker join token was rotated.`,
-  'manager token': t`The manager join token was rotated.`,
-  'unlock key': t`The unlock key was rotated.`,
-};
 
 export const swarmSentences: SentenceTable<SwarmPayloads> = {
   'swarm.init': (_, { host }) => say(t`${host} initialised a swarm.`),
@@ -30,7 +24,7 @@ export const swarmSentences: SentenceTable<SwarmPayloads> = {
       ? say(t`${host} turned autolock on.`, t`It will need the unlock key after a restart.`)
       : say(t`${host} turned autolock off.`),
   'cluster.updated': (data) =>
-    say(t`The swarm was updated.`, ...data.rotated.map((credential) => rotations[credential]), ...settingChanges(data)),
+    say(t`The swarm was updated.`, ...data.rotated.map(rotationText), ...settingChanges(data)),
   'ca.rotation.started': () => say(t`A root CA rotation started.`, t`Every node needs a new certificate.`),
   'ca.rotation.asked': ({ nodes }) =>
     say(

@@ -30,6 +30,7 @@ export function messageLook(message: MessageView, snapshot: Snapshot, shown: Sho
   if (type.includes('vote') || type === 'timeout-now') return { kind: 'vote', label: messageLabel(type, ok) };
   if (type === 'heartbeat' || (type === 'heartbeat-reply' && shown === 'raft')) return { kind: 'heartbeat', label: '' };
   if (shown === 'raft') return { kind: 'entries', label: messageLabel(type, ok) };
+  if (message.raft?.previous?.index === 0) return { kind: 'entries', label: t`Copy of the log` };
   return type === 'append' && note ? { kind: 'entries', label: '' } : null;
 }
 

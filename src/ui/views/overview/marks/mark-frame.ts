@@ -103,6 +103,7 @@ const INSTANTS: readonly unknown[] = [
   'election',
   'majority',
   'down',
+  'membership',
   'storing',
   'stored',
   'created',

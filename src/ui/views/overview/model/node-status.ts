@@ -3,13 +3,13 @@ import { plural, t } from '@lingui/core/macro';
 import { hasLeft, isOutOfContact, isStranger, isUnreachable } from '../../../../diagnosis/facts/actual-state.ts';
 import { isCountdownIdle, workingQuorum } from '../../../../diagnosis/facts/working-quorum.ts';
 import { nodeStateText } from '../../../../diagnosis/words/docker-terms.ts';
+import { spanText } from '../../../../diagnosis/words/span-text.ts';
 import { duration } from '../../../../diagnosis/words/wording.ts';
 import { cached } from '../../../../lib/cached.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import type { ClosedPort } from '../../../../protocol/firewall.ts';
 import type { MachineView, NodeView, RaftView, Snapshot } from '../../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../../protocol/start.ts';
-import { spanText } from '../../../narration/time-text.ts';
 import {
   isNearlyFull,
   percentText,

@@ -1,8 +1,8 @@
 /** The settings of `docker swarm update`, named as `docker info` names them. */
 import { plural, t } from '@lingui/core/macro';
-import type { SettingChanges } from '../../protocol/event-payloads.ts';
+import type { SettingChanges, SwarmCredential } from '../../protocol/event-payloads.ts';
 import type { ClusterSettings } from '../../protocol/snapshot.ts';
-import { spanText } from './time-text.ts';
+import { spanText } from './span-text.ts';
 
 type Key = keyof ClusterSettings;
 
@@ -37,3 +37,10 @@ export function settingChanges(changes: SettingChanges): string[] {
     return change ? [`${settings[key].name}: ${valueText(key, change.from)} → ${valueText(key, change.to)}.`] : [];
   });
 }
+
+export const rotationText = (credential: SwarmCredential): string =>
+  ({
+    'worker token': t`The worker join token was rotated.`,
+    'manager token': t`The manager join token was rotated.`,
+    'unlock key': t`The unlock key was rotated.`,
+  })[credential];

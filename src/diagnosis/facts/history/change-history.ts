@@ -1,0 +1,71 @@
+/** Remembers what the latest command has added to the store, changed in it or removed from it. */
+import type { Micros, TraceEvent } from '../../../protocol/events.ts';
+import type { StoreChange } from '../../../protocol/story.ts';
+import { type EventRef, objectId, refOf } from './event-ref.ts';
+import type { Proposals } from './proposals.ts';
+
+export interface Accepted extends EventRef {
+  change: StoreChange;
+  serviceId: string | undefined;
+}
+
+/** The requests of one command follow each other faster than this, and the next command waits longer. */
+const ONE_COMMAND: Micros = 45_000;
+
+export class ChangeHistory {
+  latest: readonly Accepted[] = [];
+  readonly #proposals: Proposals;
+
+  constructor(proposals: Proposals) {
+    this.#proposals = proposals;
+  }
+
+  note(event: TraceEvent): void {
+    const change = changeOf(event);
+    if (!change) return;
+    const add = (): void => {
+      const earlier = event.at - (this.latest.at(-1)?.at ?? 0) < ONE_COMMAND ? this.latest : [];
+      this.latest = [...earlier, { ...refOf(event), change, serviceId: objectId(event, 'service') }];
+    };
+    // The removal of a node is traced only when it has been committed.
+    if (event.kind === 'node.removed') add();
+    else this.#proposals.propose(event, this, add);
+  }
+}
+
+function changeOf({ kind, data }: TraceEvent): StoreChange | null {
+  switch (kind) {
+    case 'service.created':
+    case 'service.removed':
+    case 'network.removed':
+    case 'secret.created':
+    case 'secret.removed':
+    case 'config.created':
+    case 'config.removed': {
+      const [object, is] = kind.split('.') as ['service' | 'network' | 'secret' | 'config', 'created' | 'removed'];
+      return { is, object, name: data.name };
+    }
+    case 'network.created':
+      return {
+        is: 'created',
+        object: 'network',
+        name: data.name,
+        isOverlay: data.driver === 'overlay' && !data.isIngress,
+      };
+    case 'node.removed':
+      return { is: 'removed', object: 'node', name: data.hostname ?? '' };
+    case 'service.updated':
+    case 'service.rolled-back': {
+      const { name, ...changes } = data;
+      return { is: 'updated', object: 'service', name, changes };
+    }
+    case 'node.updated': {
+      const { hostname: name, ...changes } = data;
+      return { is: 'updated', object: 'node', name, changes };
+    }
+    case 'cluster.updated':
+      return { is: 'updated', object: 'swarm', name: '', changes: data };
+    default:
+      return null;
+  }
+}

@@ -1,0 +1,75 @@
+/** The general rule for a command that has changed the store. It has only a recap, so a story that follows from the change comes first. */
+import type { SpecChanges } from '../../../protocol/event-payloads.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import type { StoryOutcome } from '../../../protocol/story.ts';
+import type { Accepted } from '../../facts/history/change-history.ts';
+import { type EventRef, isAfter } from '../../facts/history/event-ref.ts';
+import type { Situation } from '../../facts/situation/situation.ts';
+import { isJob } from '../../facts/situation/slot-failures.ts';
+import type { Found } from '../../findings/rule.ts';
+import { hasTrouble, SEEN_WITHIN, UPDATES_WITHIN } from '../recent-changes.ts';
+import { isTold, type Teller } from '../telling.ts';
+
+export const acceptedStories: Teller = (situation, found) => {
+  const { history, hasLeader, isWatched, now } = situation;
+  const all = history.changes.latest.filter((one) => isTold(one, situation));
+  const [trigger, action] = [all[0], all.at(-1)];
+  if (!trigger || !action || !hasLeader || isAfter(history.lastInput, action) || history.proposals.has(action.id))
+    return [];
+  const toldAt = action.at + (all.some(mayReplaceTasks) ? (isWatched ? SEEN_WITHIN : UPDATES_WITHIN) : 0);
+  if (now < toldAt || all.some((one) => isToldElsewhere(one, situation, found))) return [];
+  const telling = { trigger, action, steps: ['stored' as const], findings: [], ended: action, toldAt };
+  const effective = all.filter(hasEffect);
+  const [only] = all.length === 1 ? all : effective.length === 1 ? effective : [];
+  if (only?.change.is === 'updated' && only.change.object === 'service')
+    return [{ ...telling, outcome: serviceOutcome(only, only.change.name, only.change.changes, toldAt, situation) }];
+  // A finding that the change has raised says more.
+  if (found.all.some(({ origin, since, severity }) => (severity === 'note' ? since : origin).at >= trigger.at))
+    return [];
+  return [{ ...telling, outcome: { is: 'accepted', changes: effective.map(({ change }) => change) } }];
+};
+
+/** A deployment also updates the services that its file leaves as they are. */
+const hasEffect = ({ change }: Accepted): boolean => change.is !== 'updated' || Object.keys(change.changes).length > 0;
+
+function mayReplaceTasks({ change }: Accepted): boolean {
+  if (change.is !== 'updated' || change.object !== 'service') return false;
+  const { newTemplate = false, settings = [] } = change.changes;
+  return newTemplate || settings.some(({ setting }) => setting === 'ports' || setting === 'endpoint-mode');
+}
+
+function isToldElsewhere(one: Accepted, situation: Situation, found: Found): boolean {
+  const { change, serviceId = '' } = one;
+  if (change.is === 'updated' && change.object === 'node')
+    return change.changes.role !== undefined || change.changes.availability?.to === 'drain';
+  if (change.object !== 'service' || change.is === 'removed') return false;
+  const row = situation.serviceWithId(serviceId);
+  if (change.is !== 'updated' || change.changes.replicas || !row || isJob(row) || hasTrouble(row.id, found))
+    return true;
+  const { update } = situation.historyOf(row) ?? {};
+  return !isAfter(one, update?.stateSet) || update?.state === 'updating' || update?.state === 'rollback_started';
+}
+
+function serviceOutcome(
+  one: Accepted,
+  service: string,
+  changes: SpecChanges,
+  until: Micros,
+  situation: Situation,
+): StoryOutcome {
+  const row = situation.serviceWithId(one.serviceId ?? '');
+  const follows = (ref: EventRef | null): boolean => ref !== null && isAfter(ref, one) && ref.at <= until;
+  const slots = (row?.mode === 'global' && situation.historyOf(row)?.slots.values()) || [];
+  const last = [...slots].flatMap((slot) => slot.slice(-1));
+  const stopped = last.filter((task) => follows(task.stopped) && !task.failure).length;
+  const added = last.filter((task) => task.opensSlot && follows(task.created)).length;
+  const cost = situation.snapshot.taskLoads?.find((load) => load.service === one.serviceId)?.cost;
+  return {
+    is: 'changed',
+    service,
+    changes,
+    ...(cost && { cost }),
+    ...(stopped > 0 && { stopped }),
+    ...(added > 0 && { added }),
+  };
+}
