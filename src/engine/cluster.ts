@@ -730,6 +730,7 @@ export class Cluster {
       preVote: world.start.preVote ?? false,
       noOwnPages: world.start.noOwnPages,
       lenientJoins: world.start.lenientJoins ?? false,
+      endlessJoins: world.start.endlessJoins ?? false,
       sharedEndpoints: sharedEndpointsOf(world.start),
       outside: new OutsideStorage(world.start.provisions, world.outside),
       registryUsers: (port) => registryUsers(this.machines, port),
@@ -802,6 +803,7 @@ export class Cluster {
       'swarm.force-renewal',
       'swarm.start-manager',
       'swarm.join-refused',
+      'swarm.raft-refused',
     ])
       kernel.on<{ machine: string; token?: string; attempt?: number }>(kind, (data) =>
         at(data.machine).swarm.event(kind, data),

@@ -4,6 +4,7 @@ import { blockOf, closingRule, type FilteredPacket, replyTo, ruleText } from '..
 import { deepEqual } from '../lib/deep-equal.ts';
 import { type ClosedPort, type FilteredPort, type Firewall, NO_FIREWALL } from '../protocol/firewall.ts';
 import type { MachineView } from '../protocol/snapshot.ts';
+import { MANAGER_PORT } from '../protocol/swarm-ports.ts';
 import { hostNetworkInfo } from './client-connections.ts';
 import { noteOrigin } from './hardware/fault-origins.ts';
 import type { Hardware } from './hardware/hardware.ts';
@@ -45,7 +46,11 @@ export function blockedPortsOf(machine: Machine): Pick<MachineView, 'closedPorts
   const { listening, forwards = [] } = hostNetworkInfo(machine);
   const clients = outsideAddress(dst);
   const others = machine.network.otherHosts();
-  for (const { port, protocol, process } of listening) {
+  // A manager that waits to enter the Raft group needs its port already, for the leader's health check.
+  const awaited = machine.swarm.state.joinIncarnation
+    ? [{ port: MANAGER_PORT, protocol: 'tcp', process: 'dockerd' } as const]
+    : [];
+  for (const { port, protocol, process } of [...listening, ...awaited]) {
     if (process === 'sshd' || [...closed, ...filtered].some((one) => one.port === port && one.protocol === protocol))
       continue;
     const forward = forwards.find((one) => one.port === port && one.protocol === protocol);

@@ -72,6 +72,8 @@ export interface MachineOutlet {
   readonly preVote: boolean;
   /** The value of `Start.lenientJoins`. */
   readonly lenientJoins: boolean;
+  /** The value of `Start.endlessJoins`. */
+  readonly endlessJoins: boolean;
   /** The value of `Start.noOwnPages`. */
   readonly noOwnPages?: boolean | undefined;
   /** In a prebuilt scenario, the number of endpoints that its nodes share. */
@@ -233,6 +235,7 @@ export class Machine {
       executor: this.executor,
       profile: state.profile,
       preVote: outlet.preVote,
+      endlessJoins: outlet.endlessJoins,
       lenientJoins: outlet.lenientJoins,
       sharedEndpoints: outlet.sharedEndpoints,
     });
@@ -527,7 +530,9 @@ export class Machine {
       get extraAddresses() {
         return hardware.machine(state.name).extraAddresses ?? [];
       },
-      lookUp: (name) => addressOfHost(hardware, state.name, name),
+      // Earlier work joined `localhost` at the host's own address, which refused it.
+      lookUp: (name) =>
+        name === 'localhost' && !outlet.endlessJoins ? '127.0.0.1' : addressOfHost(hardware, state.name, name),
       get cpus(): number {
         return hardware.machine(state.name).cpus;
       },

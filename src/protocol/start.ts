@@ -146,6 +146,11 @@ export interface Start {
    * Work that was saved while they did gets this when it is opened.
    */
   lenientJoins?: boolean;
+  /**
+   * A host keeps trying to join at a loopback address, or as a manager that the leader cannot reach. Work that was saved
+   * while it did gets this when it is opened.
+   */
+  endlessJoins?: boolean;
   /** A user's own page stays a stand-in. Work that was saved before such pages were served gets this when it is opened. */
   noOwnPages?: boolean;
   /** The only images outside the catalogue that a registry has before any is pushed. Absent: all, as stand-ins. */

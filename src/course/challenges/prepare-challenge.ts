@@ -6,6 +6,7 @@ import {
   CLIENT_TIMEOUT_VERSION,
   type Decisions,
   ENGINE_VERSION,
+  FAILING_JOINS_VERSION,
   type Outcome,
   OWN_PAGES_VERSION,
   STRICT_JOINS_VERSION,
@@ -50,6 +51,7 @@ export async function prepareChallenge(
   const marks = {
     ...(engine < STRICT_JOINS_VERSION && { lenientJoins: true }),
     ...(engine < OWN_PAGES_VERSION && { noOwnPages: true }),
+    ...(engine < FAILING_JOINS_VERSION && { endlessJoins: true }),
   };
   const { start, travel, files } = await openCluster(challenge, platform, onProgress, timeoutMs, decisions, marks);
   const { world, recording } = travel.branch;
@@ -73,7 +75,7 @@ export async function openCluster(
   onProgress: OnProgress,
   timeoutMs: number,
   decisions?: Decisions,
-  marks: Pick<Start, 'lenientJoins' | 'noOwnPages'> = {},
+  marks: Pick<Start, 'lenientJoins' | 'noOwnPages' | 'endlessJoins'> = {},
 ): Promise<{ start: Start; travel: TimeTravel; files: SavedFiles }> {
   if (moment === undefined) {
     const start = { ...written, ...marks, ...(decisions && { decisions }) };

@@ -19,7 +19,7 @@ import type { MemberContext } from './raft-node-state.ts';
 const WOULD_LOSE_QUORUM = 'raft: member cannot be removed, because removing it may result in loss of quorum';
 
 const LOST_LEADERSHIP = 'raft: failed to process the request: node lost leader status';
-const UNREACHABLE = 'could not connect to prospective new cluster member using its advertised address';
+export const UNREACHABLE = 'could not connect to prospective new cluster member using its advertised address';
 const EARLIER_JOIN = 'raft: this node is being added since an earlier request';
 
 /** Whether the change makes this node a member. */

@@ -29,6 +29,8 @@ const RENEWAL_PAUSE: Micros = milliseconds(500);
 export interface CertificateOwner {
   /** The value of `Start.lenientJoins`. */
   readonly lenientJoins: boolean;
+  /** The value of `Start.endlessJoins`. */
+  readonly endlessJoins: boolean;
   controlAvailable(): boolean;
   /** Called when a joining node has received and saved its first certificate. */
   admitted(identity: Identity): void;
@@ -67,7 +69,7 @@ export class CertificateClient {
     const { joining, identity } = this.state;
     const attempt = ++this.state.certificateAttempt;
     const address = joining && this.io.pick(joining.addresses);
-    const to = joining ? this.io.at(address) : this.authority();
+    const to = joining ? this.joinTarget(address) : this.authority();
     const port = address ? portOf(address) : MANAGER_PORT;
     if (joining) joining.request = swarmId(this.kernel.random('join-requests'));
     const manager = joining && to && this.io.loadIdentity(to.name);
@@ -83,6 +85,12 @@ export class CertificateClient {
     };
     if (to) this.io.dial(to.name, 'ca.request', request, port);
     this.io.schedule(REQUEST_TIMEOUT, 'swarm.certificate-timeout', { attempt });
+  }
+
+  /** A loopback address is the joining host itself, where no manager listens. */
+  private joinTarget(address: string | null): { name: string } | undefined {
+    const isOwn = /^(127\.|0\.0\.0\.0:)/.test(address ?? '') && !this.node.endlessJoins;
+    return isOwn ? { name: this.machine } : this.io.at(address);
   }
 
   /** Chooses the manager to ask for a new certificate: the local one, or else one of the others. */

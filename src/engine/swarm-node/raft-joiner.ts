@@ -1,10 +1,13 @@
+import type { Micros } from '../../protocol/events.ts';
 import type { TimingProfile } from '../../protocol/start.ts';
 import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
 import type { Envelope, Hardware } from '../hardware/hardware.ts';
 import { swarmId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import { milliseconds } from '../kernel/time.ts';
 import type { Manager } from '../manager/manager.ts';
 import { initialManager, type ManagerState } from '../manager/manager-state.ts';
+import { UNREACHABLE } from '../manager/membership.ts';
 import type { ManagerMessages, RaftJoinReply } from '../manager/messages.ts';
 import { HEALTH, HEALTH_ANSWERS } from '../manager/raft-node.ts';
 import { joiningMember } from '../manager/raft-node-state.ts';
@@ -12,9 +15,16 @@ import { initialStore } from '../store/store.ts';
 import { type NodeIo, REQUEST_TIMEOUT, RETRY } from './node-io.ts';
 import type { SwarmNodeState } from './swarm-node-state.ts';
 
+/** The time for a refused manager to stop. The reply to a repeated request can still admit it meanwhile. */
+const STOP_TIME: Micros = milliseconds(500);
+/** Simplified: the error ends in a timeout, also where a real connection is refused or has no route. */
+const UNREACHABLE_TEXT = `manager stopped: can't initialize raft node: rpc error: code = Unknown desc = ${UNREACHABLE}: rpc error: code = DeadlineExceeded desc = context deadline exceeded`;
+
 /** The swarm node, as its Raft joiner sees it. */
 export interface RaftJoinerOwner {
   readonly profile: TimingProfile;
+  /** The value of `Start.endlessJoins`. */
+  readonly endlessJoins: boolean;
   manager(): Manager | null;
   startManager(state: ManagerState): void;
   stopManager(): void;
@@ -77,6 +87,9 @@ export class RaftJoiner {
     // its call.
     if (reply.incarnation !== this.state.joinIncarnation) return;
     this.state.attempt++;
+    // Only `docker swarm join` gives up. The daemon keeps restarting the manager of a promoted node.
+    if (!reply.ok && reply.message === UNREACHABLE && this.state.pending?.kind === 'join' && !this.node.endlessJoins)
+      return this.io.schedule(STOP_TIME, 'swarm.raft-refused', { message: UNREACHABLE_TEXT });
     if (!reply.ok) return this.io.schedule(RETRY, 'swarm.join-raft', {});
     this.node.stopManager();
     this.state.joinIncarnation = '';

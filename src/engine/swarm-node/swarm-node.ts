@@ -70,6 +70,8 @@ export interface SwarmNodeHost {
   readonly preVote: boolean;
   /** The value of `Start.lenientJoins`. */
   readonly lenientJoins: boolean;
+  /** The value of `Start.endlessJoins`. */
+  readonly endlessJoins: boolean;
   /** In a prebuilt scenario, the number of endpoints that its nodes share. */
   readonly sharedEndpoints?: number | undefined;
 }
@@ -112,6 +114,7 @@ export class SwarmNode {
     this.io = new NodeIo(kernel, hardware, machine, state);
     this.certificates = new CertificateClient(kernel, hardware, machine, state, this.io, {
       lenientJoins: host.lenientJoins,
+      endlessJoins: host.endlessJoins,
       controlAvailable: () => this.controlAvailable,
       admitted: (identity) => this.admitted(identity),
       failJoin: (message) => this.failJoin(message),
@@ -120,6 +123,7 @@ export class SwarmNode {
     });
     this.raftJoiner = new RaftJoiner(kernel, hardware, machine, state, this.io, {
       profile: host.profile,
+      endlessJoins: host.endlessJoins,
       manager: () => this.manager,
       startManager: (manager) => this.startManager(manager),
       stopManager: () => this.stopManager(),
@@ -353,6 +357,14 @@ export class SwarmNode {
     if (pending) this.host.swarmDone(pending.token, { ok: false, status: 500, message });
   }
 
+  /** The node already has a certificate and a session, so its entry stays in the managers' list, as after any leave. */
+  private refusedByRaft(message: string): void {
+    if (this.manager) return;
+    this.kernel.begin('swarm.leave', this.machine, [`machine:${this.machine}`], {});
+    this.failJoin(message);
+    this.host.removeTaskContainers();
+  }
+
   // ---- role changes
 
   /** Locks this manager's disk with the key in the cluster object. `swarmkit: manager/manager.go updateKEK` */
@@ -475,6 +487,8 @@ export class SwarmNode {
         return;
       case 'swarm.join-refused':
         return this.state.joining ? this.failJoin(data.message!) : undefined;
+      case 'swarm.raft-refused':
+        return this.refusedByRaft(data.message!);
       case 'swarm.raft-timeout':
         if (data.attempt === this.state.attempt) this.raftJoiner.join();
         return;

@@ -1,5 +1,6 @@
 import {
   ENGINE_VERSION,
+  FAILING_JOINS_VERSION,
   INFERENCE_VERSION,
   OWN_PAGES_VERSION,
   PREBUILDING_VERSION,
@@ -20,6 +21,7 @@ export function markedStart({ start, outcome, inputs, branches = [] }: SavedSess
     marked = { ...marked, lenientJoins: true };
   if (engine < OWN_PAGES_VERSION && requests(/\/(build|commit|images\/load)$/))
     marked = { ...marked, noOwnPages: true };
+  if (engine < FAILING_JOINS_VERSION && requests(/\/swarm\/join$/)) marked = { ...marked, endlessJoins: true };
   return engine < PREBUILDING_VERSION && start.prebuilt ? { ...marked, copiesOnlyIdle: true } : marked;
 }
 

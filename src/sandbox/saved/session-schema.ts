@@ -150,6 +150,7 @@ const start = v.pipe(
     requests: v.optional(v.array(request)),
     noInference: v.optional(v.boolean()),
     lenientJoins: v.optional(v.boolean()),
+    endlessJoins: v.optional(v.boolean()),
     noOwnPages: v.optional(v.boolean()),
     standIns: v.optional(v.array(v.string())),
     prebuilt: v.optional(v.boolean()),

@@ -1,21 +1,25 @@
 import { docker, join, joinSwarm, testSentences } from '../../../testing/fixtures/ui/sentence-cases.ts';
 
+/** The command times out before the leader refuses the address, so the node keeps trying. */
+const LATE_JOIN = [
+  docker('swarm init'),
+  '!port-close node1 2377 tcp',
+  joinSwarm('manager', '--advertise-addr 192.168.99.120 node1'),
+  '!port-open node1 2377 tcp',
+  'wait 10',
+];
+
 testSentences([
   {
     name: 'a manager joins with an address that is not its own',
     start: 'blank',
-    moves: [docker('swarm init'), joinSwarm('manager', '--advertise-addr 192.168.99.120 node1'), 'wait 5'],
+    moves: LATE_JOIN,
     says: /node2 has not finished joining a swarm\. It has a manager’s certificate, but is not in the Raft group/,
   },
   {
     name: 'the swarm that a host is joining has dissolved',
     start: 'blank',
-    moves: [
-      docker('swarm init'),
-      docker('swarm join --advertise-addr 192.168.99.177 --token {{manager-token}} node1:2377; true', 2),
-      docker('swarm leave --force'),
-      'wait 20',
-    ],
+    moves: [...LATE_JOIN, docker('swarm leave --force'), 'wait 20'],
     says: /node2 has not finished joining.*No other host is a manager.*Run docker swarm leave --force on node2\.$/m,
   },
   {
