@@ -392,10 +392,10 @@ describe('jobs', () => {
   test('report their start and end, and print above the current line', async () => {
     const typist = new Typist();
     await typist.type('(sleep 2; echo out) &\r', 'half a li');
-    expect(typist.lines).toEqual(['$ (sleep 2; echo out) &', '[1] 2001', '$ half a li']);
+    expect(typist.lines).toEqual(['$ (sleep 2; echo out) &', '[1] 52001', '$ half a li']);
     await typist.fixture.clock.pass(2000);
     await settle();
-    expect(typist.lines).toEqual(['$ (sleep 2; echo out) &', '[1] 2001', 'out', '$ half a li']);
+    expect(typist.lines).toEqual(['$ (sleep 2; echo out) &', '[1] 52001', 'out', '$ half a li']);
     await typist.type(ctrl('c'), '\r');
     expect(typist.lines.slice(-2)).toEqual(['[1]+  Done                    (sleep 2; echo out)', '$']);
   });

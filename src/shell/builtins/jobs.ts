@@ -2,11 +2,11 @@
 
 import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
 import { waitInForeground } from '../interpreter/job-control.ts';
-import { type Job, stateOf } from '../interpreter/jobs.ts';
+import { FIRST_PID, type Job, stateOf } from '../interpreter/jobs.ts';
 import { signalShell } from '../interpreter/traps.ts';
 import { INTERRUPTED } from '../os/exit-status.ts';
 import { signalList, signalName, signalNumber } from '../os/signals.ts';
-import { DAEMON_PID, signalDaemon } from '../tools/daemon-signals.ts';
+import { signalProcess } from '../tools/host-processes.ts';
 import { builtinOptions, reportError } from './builtin-support.ts';
 
 const NOT_FOUND = 127;
@@ -143,7 +143,7 @@ async function waitForAny(call: BuiltinCall, specs: readonly string[], variable:
 
 const killUsage = 'kill: usage: kill [-s sigspec | -n signum | -sigspec] pid | jobspec ... or kill -l [sigspec]\n';
 
-export const kill: Builtin = (call) => {
+export const kill: Builtin = async (call) => {
   const args = [...call.args];
   if (args[0] === '-l' || args[0] === '-L') return listSignals(call, args.slice(1));
   let signal = 15;
@@ -161,13 +161,15 @@ export const kill: Builtin = (call) => {
   }
   let status = 0;
   for (const spec of args) {
-    const problem = killOne(call, spec, signal);
+    const sent = killOne(call, spec, signal);
+    // A job must not run between the signals of one command.
+    const problem = sent instanceof Promise ? await sent : sent;
     if (problem !== null) status = reportError(call, problem);
   }
   return call.shell.unwinding ? call.shell.state.lastStatus : status;
 };
 
-function killOne(call: BuiltinCall, spec: string, signal: number): string | null {
+function killOne(call: BuiltinCall, spec: string, signal: number): Promise<string | null> | string | null {
   const table = tableOf(call);
   const job = table.find(spec.replace(/^-(?=\d)/, ''));
   if (job && job.status === null) {
@@ -180,7 +182,7 @@ function killOne(call: BuiltinCall, spec: string, signal: number): string | null
     Number(spec) === call.shell.state.shellPid && call.shell.state.depth === 0
       ? call.shell
       : call.shell.services.shells.get(Number(spec));
-  if (!shell && Number(spec) === DAEMON_PID) return signalDaemon(call.shell.services.host, signal);
+  if (!shell && Number(spec) < FIRST_PID) return signalProcess(call.shell.services.host, Number(spec), signal);
   if (!shell) return `(${spec}) - No such process`;
   if (signal !== 0) signalShell(shell, signal);
   return null;

@@ -35,7 +35,8 @@ export type JobEvent = { kind: 'ended'; status: number } | { kind: 'stopped' } |
 /** Delivers a signal to a job's trap. Returns false if its shell has no trap for the signal. */
 export type Deliver = (signal: number) => boolean;
 
-const FIRST_PID = 2001;
+/** Far above the PIDs of containers, so that `kill` never takes one for the other. */
+export const FIRST_PID = 52_001;
 
 /** The limit on live jobs, which defuses fork bombs. */
 const MAX_JOBS = 500;

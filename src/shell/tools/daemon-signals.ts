@@ -1,5 +1,5 @@
 /**
- * `pidof`, `pkill` and `killall` for the Docker daemon, the only host process that is really simulated.
+ * `pidof`, `pkill` and `killall` for the Docker daemon, the only process that they find.
  * Simplified: a killed daemon shuts down gracefully, and systemd restarts it as on a real host.
  */
 
@@ -30,7 +30,8 @@ async function signalByName(process: Process, tool: string): Promise<number> {
   const name = process.args.findLast((word) => !word.startsWith('-')) ?? '';
   const signal = option ? signalNumber(option.slice(1)) : 15;
   if (signal === null) return fail(process, tool, `${option!.slice(1)}: unknown signal`, 2);
-  if (!NAMES.test(name)) note(process, 'dockerd is the only process that can be signalled by name.');
+  if (!NAMES.test(name))
+    note(process, 'dockerd is the only process that can be signalled by name. Use kill with a PID from ps aux.');
   if (!NAMES.test(name) || !isRunning(process.host))
     return tool === 'pkill' ? 1 : fail(process, name, 'no process found');
   const why = signalDaemon(process.host, signal);

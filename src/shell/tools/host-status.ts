@@ -8,7 +8,7 @@ import { formatDate } from '../../lib/text/date-format.ts';
 import { parseOptions } from '../../lib/text/getopt.ts';
 import { resolvePath } from '../os/paths.ts';
 import type { Process, Program } from '../process.ts';
-import { DAEMON_PID } from './daemon-signals.ts';
+import { hostProcesses } from './host-processes.ts';
 import { fail, note } from './tool-input.ts';
 
 interface Row {
@@ -58,7 +58,8 @@ export const ps: Program = async (process) => {
     process.stdout.write(`    PID TTY          TIME CMD\n${rows.join('')}`);
     return 0;
   }
-  const rows = [...(await daemons(process)), ...own];
+  const others = await hostProcesses(process.host);
+  const rows = [...others.map((one): Row => ({ ...one, user: 'root', terminal: '?' })), ...own];
   const head = letters.includes('f')
     ? 'UID          PID    PPID  C STIME TTY          TIME CMD'
     : 'USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND';
@@ -70,28 +71,6 @@ export const ps: Program = async (process) => {
   process.stdout.write(`${[head, ...lines].join('\n')}\n`);
   return 0;
 };
-
-async function daemons({ host }: Process): Promise<Row[]> {
-  const always: Row[] = [
-    { pid: 1, user: 'root', terminal: '?', command: '/sbin/init' },
-    { pid: 612, user: 'root', terminal: '?', command: 'sshd: /usr/sbin/sshd -D' },
-  ];
-  const answer = await host.api.request({ method: 'GET', path: '/containers/json' }).catch(() => null);
-  if (answer === null) return always;
-  const dockerd: Row = { pid: DAEMON_PID, user: 'root', terminal: '?', command: '/usr/bin/dockerd' };
-  const containers = Array.isArray(answer.body) ? (answer.body as { Id: string }[]) : [];
-  const rows = await Promise.all(
-    containers.map(async ({ Id }): Promise<Row[]> => {
-      const found = await host.api.request({ method: 'GET', path: `/containers/${Id}/json` });
-      const body = found.body as { Path?: string; Args?: string[]; State?: { Pid?: number } };
-      const pid = body.State?.Pid ?? 0;
-      return pid > 0
-        ? [{ pid, user: 'root', terminal: '?', command: [body.Path, ...(body.Args ?? [])].join(' ') }]
-        : [];
-    }),
-  );
-  return [...always, dockerd, ...rows.flat().sort((a, b) => a.pid - b.pid)];
-}
 
 const KIB = 1024;
 const MIB = 1024 * KIB;
