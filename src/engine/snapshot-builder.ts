@@ -24,6 +24,7 @@ import type { Fabric } from './network/flows/fabric.ts';
 import type { NodeNetwork } from './network/node-network.ts';
 import { NetworkViewBuilder } from './network/view-builder.ts';
 import { shownManager } from './reference-manager.ts';
+import type { ImageLibrary } from './runtime/image-library.ts';
 import { clusterView, networkViews } from './snapshot/cluster-rows.ts';
 import { builtImageViews } from './snapshot/image-rows.ts';
 import { taskLoads } from './snapshot/load-rows.ts';
@@ -44,6 +45,7 @@ interface SnapshotSource {
   readonly hardware: Hardware;
   readonly machines: readonly Machine[];
   readonly fabric: Fabric;
+  readonly library: ImageLibrary;
   readonly commands: CommandsView;
   readonly highlights: Highlight[];
   readonly inference: { readonly state: Pick<InferenceState, 'calls'> };
@@ -168,7 +170,7 @@ export class SnapshotBuilder {
     if (known?.store === store && known.version === version) return known.rows;
     this.tasks.follow(store);
     const rows: StoreRows = {
-      services: this.services.build(store, this.tasks),
+      services: this.services.build(store, this.tasks, this.source.library),
       cluster: keep(known?.rows.cluster, clusterView(store)),
       networks: keep(known?.rows.networks, networkViews(store)),
     };

@@ -1,4 +1,5 @@
 /** Adds the remaining programs to the registry when it is imported. */
+
 import type { Program } from '../engine/runtime/program.ts';
 import { wrongPlatform } from '../engine/runtime/wrong-platform.ts';
 import { isExecutable } from './busybox/dispatch.ts';
@@ -6,6 +7,7 @@ import { busyboxHttpd } from './busybox/httpd.ts';
 import { memoryHog } from './busybox/memory-hog.ts';
 import { script } from './busybox/script.ts';
 import { waitingProgram } from './busybox/wait-for-it.ts';
+import { unreplicatedDataOf } from './catalogue/unreplicated-data.ts';
 import { mysql, postgres } from './databases.ts';
 import { slowStart } from './defined-program.ts';
 import { blog } from './examples/blog.ts';
@@ -71,4 +73,4 @@ const PROGRAMS: readonly Program[] = [
   memoryHog,
 ] as readonly Program[];
 
-addPrograms(PROGRAMS, isExecutable);
+addPrograms(PROGRAMS, isExecutable, unreplicatedDataOf);

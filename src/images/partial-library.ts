@@ -6,6 +6,7 @@ import { memoryDemandOf, memoryHog } from './busybox/memory-hog.ts';
 import { lacksAccount } from './catalogue/accounts.ts';
 import { isUsersOwn } from './catalogue/example-images.ts';
 import { filesOfImage } from './catalogue/image-files.ts';
+import { imageLacks } from './catalogue/image-tools.ts';
 import { memoryNeedOf } from './catalogue/memory-need.ts';
 import { knownRepositories, metadataOf } from './catalogue/metadata.ts';
 import { platformsOf } from './catalogue/platforms.ts';
@@ -16,7 +17,7 @@ import { visitsOf } from './examples/visits.ts';
 import { excusesCheck } from './excused-checks.ts';
 import { inferWiring } from './inference/infer-wiring.ts';
 import { heldBy, ownPageOf, runsServer, runsStandIn } from './launch.ts';
-import { programNamed } from './program-registry.ts';
+import { programNamed, unreplicatedData } from './program-registry.ts';
 import { programFor } from './programs.ts';
 import { definedFailures, definesFailures } from './servers/defined-failures.ts';
 import { dataIn } from './servers/stored-data.ts';
@@ -30,6 +31,8 @@ export const imageLibrary: ImageLibrary = {
   platformsOf,
   filesOf: filesOfImage,
   lacksAccount,
+  lacksTool: imageLacks,
+  unreplicatedData,
   programNamed,
   mainProcess(config, image) {
     const usual = programFor(image, config.entrypoint, config.command, config.mounts);

@@ -2,16 +2,27 @@
  * The programs by name. It begins with those of the default scenario, so that the page can start without the others.
  * Importing `further-programs.ts` adds them, which has to happen before a container with another image or command exists.
  */
+import type { ImageLibrary } from '../engine/runtime/image-library.ts';
 import type { Program } from '../engine/runtime/program.ts';
 import { nginx } from './proxies/nginx/nginx.ts';
 
 const programs = new Map<string, Program>([[nginx.name, nginx as Program]]);
 let shellHas: ((path: string) => boolean) | null = null;
+let readData: ImageLibrary['unreplicatedData'] | null = null;
 
-export function addPrograms(further: readonly Program[], isShellCommand: (path: string) => boolean): void {
+export function addPrograms(
+  further: readonly Program[],
+  isShellCommand: (path: string) => boolean,
+  dataOf: ImageLibrary['unreplicatedData'],
+): void {
   for (const program of further) programs.set(program.name, program);
   shellHas = isShellCommand;
+  readData = dataOf;
 }
+
+/** The table of databases comes with the further programs, before which none of them can run. */
+export const unreplicatedData: ImageLibrary['unreplicatedData'] = (spec, configText) =>
+  readData?.(spec, configText) ?? null;
 
 export const hasAllPrograms = (): boolean => shellHas !== null;
 

@@ -314,6 +314,8 @@ export interface ServiceView {
     /** On a watched swarm: it is a writable named volume, for which the spec names no shared storage. */
     readonly mayHoldLocalData?: true;
   }[];
+  /** The data folder of a database that nothing tells to replicate. Absent for a single task, and on a watched swarm. */
+  unreplicatedData?: string;
   /** The names of the secrets in its spec. Absent: none, or a watched swarm. */
   secrets?: readonly string[];
   /** An option of Docker's own among its arguments. */

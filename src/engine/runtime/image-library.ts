@@ -6,6 +6,7 @@
 import type { Visit } from '../../docker/behaviour/visits.ts';
 import type { HeldData, VolumeContents } from '../../protocol/snapshot.ts';
 import type { ExampleName, StartRequest } from '../../protocol/start.ts';
+import type { Service } from '../store/objects.ts';
 import type { Container, ContainerConfig, Image, ProcessState } from './container.ts';
 import type { FileNode } from './container-files.ts';
 import type { Program } from './program.ts';
@@ -43,6 +44,13 @@ export interface ImageLibrary {
   filesOf(config: Pick<ContainerConfig, 'image' | 'hostname'>, image: Image | null): Readonly<Record<string, string>>;
   /** Returns true if the image is known to have no user or group of this name. */
   lacksAccount(image: Image, name: string): boolean;
+  /** Returns true if the image is known to have no executable of this name. */
+  lacksTool(image: Image, name: string): boolean;
+  /**
+   * Returns the data folder of a server that nothing tells to replicate. Returns null for any other service, and if the
+   * folder is in doubt. `configText` reads a config by its ID.
+   */
+  unreplicatedData(spec: Service['spec'], configText: (id: string) => string | null): string | null;
 
   /** Looks up a program by the name stored in a process's state. */
   programNamed(name: string): Program;

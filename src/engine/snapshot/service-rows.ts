@@ -1,9 +1,11 @@
 /** The rows of the services. */
 
 import { soleArgumentIn, strayOptionIn } from '../../docker/stray-option.ts';
+import { decodeBase64Text } from '../../lib/base64.ts';
 import { keepRows } from '../../lib/keep-rows.ts';
 import { labelFields, policyFields, type ServiceView } from '../../protocol/snapshot.ts';
 import { isJob } from '../manager/orchestrator/service.ts';
+import type { ImageLibrary } from '../runtime/image-library.ts';
 import type { Service } from '../store/objects.ts';
 import type { Store } from '../store/store.ts';
 import { type TaskRows, withoutDigest } from './task-rows.ts';
@@ -16,14 +18,19 @@ const COLOUR_IN_NAME = /(?:^|[_-])(blue|green)$/;
 export class ServiceRows {
   private readonly hues = new Map<string, number>();
   private readonly takenHues = new Set<number>();
+  private readonly dataFolders = new WeakMap<Service['spec'], string | null>();
   private nextHue = 0;
   private views: ServiceView[] = [];
 
   /** `tasks` must have followed the store. */
-  build(store: Store, tasks: TaskRows): ServiceView[] {
+  build(store: Store, tasks: TaskRows, library: ImageLibrary): ServiceView[] {
     const downNodes: string[] = [];
     for (const { id, status } of store.all('node')) if (status.state === 'down') downNodes.push(id);
-    const views = [...store.all('service')].map((service) => this.serviceView(service, tasks, downNodes));
+    const views = [...store.all('service')].map((service) => {
+      const view = this.serviceView(service, tasks, downNodes);
+      const folder = view.desired > 1 && !isJob(service) && this.unreplicatedData(service, store, library);
+      return folder ? { ...view, unreplicatedData: folder } : view;
+    });
     this.views = keepRows(this.views, views, ({ id }) => id);
     return this.views;
   }
@@ -57,6 +64,15 @@ export class ServiceRows {
         : null,
       hueIndex: this.hueOf(service),
     };
+  }
+
+  private unreplicatedData({ spec }: Service, store: Store, library: ImageLibrary): string | null {
+    const configText = (id: string): string | null => {
+      const config = store.get('config', id);
+      return config ? decodeBase64Text(config.spec.data) : null;
+    };
+    if (!this.dataFolders.has(spec)) this.dataFolders.set(spec, library.unreplicatedData(spec, configText));
+    return this.dataFolders.get(spec) ?? null;
   }
 
   private hueOf({ id, spec }: Service): number {

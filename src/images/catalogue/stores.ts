@@ -40,7 +40,13 @@ export interface Store {
   cluster: { name: string; needs: 'majority' | 'one' } | null;
 }
 
-type Container = Pick<ContainerInspect, 'Config' | 'Mounts'>;
+interface Container {
+  Config: Pick<
+    ContainerInspect['Config'],
+    'Image' | 'Entrypoint' | 'Cmd' | 'Env' | 'Labels' | 'WorkingDir' | 'Hostname'
+  >;
+  Mounts?: readonly { Name?: string | undefined; Destination: string }[] | null | undefined;
+}
 type Place = Pick<Store, 'folder' | 'mountAt'>;
 
 const PLAIN_PATH = /^(\/[\w@-][\w.@-]*)+$/;

@@ -3,6 +3,7 @@
  * by the edition that introduced it. Only this file knows the editions: other code asks for the one rule that it applies.
  * A new rule that can change a verdict gets a field, which `SURVIVES` turns off.
  */
+import { isOneDatabase } from '../../images/catalogue/separate-data.ts';
 import type { ExperimentKind } from '../../protocol/failure-test.ts';
 
 export interface Criteria {
@@ -62,9 +63,6 @@ export interface Criteria {
   checksJointStops: boolean;
 }
 
-/** These may well collect the data of their own node. */
-const COLLECTORS = ['prometheus', 'victoriametrics', 'defined'];
-
 /** The test of the page and of `swarmscope check`. */
 export const CURRENT: Criteria = {
   runsExperiment: () => true,
@@ -87,7 +85,7 @@ export const CURRENT: Criteria = {
   checksContainerRules: true,
   readsStores: true,
   knowsUngradedStores: true,
-  isOneDatabase: ({ family, isVolatile }) => !isVolatile && !COLLECTORS.includes(family),
+  isOneDatabase,
   judgesMountsByPath: true,
   checksTransactionLogs: true,
   knowsImageVolumes: true,

@@ -25,7 +25,7 @@ import type { Call } from '../state.ts';
 import { withCopied } from './copied-files.ts';
 import { emptyImage } from './image-archives.ts';
 import { absent } from './images.ts';
-import { filesAfterRun } from './run-step.ts';
+import { filesAfterRun, missingTool } from './run-step.ts';
 
 /** The state of a build between two steps, as plain data. */
 interface Build {
@@ -148,6 +148,13 @@ function nextStep(daemon: Daemon, call: Call): void {
   const signal =
     instruction.name === 'STOPSIGNAL' ? validateStopSignal(expand(instruction.rest, build.variables)) : null;
   if (signal !== null) return daemon.endStream(call, signal);
+  const tool = instruction.name === 'RUN' && missingTool(daemon.host.runtime.library, build.image, instruction);
+  if (tool)
+    writeOutput(
+      daemon,
+      call,
+      `swarmscope: this image has no ${tool}, so the command would fail in a real build (exit code 127). Here the build goes on.\n`,
+    );
   const isCopy = instruction.name === 'COPY' || instruction.name === 'ADD';
   const container = isCopy ? '' : hexId(daemon.host.random('build')).slice(0, 12);
   // Without the cache, a command may give a different result each time.

@@ -46,6 +46,28 @@ export function filesAfterRun(step: RunStep): Image['files'] {
   return { ...before, ...Object.fromEntries(Object.entries(tree).filter(([, { text }]) => text !== '')) };
 }
 
+const PACKAGE_MANAGER = /^(apk|apt|apt-get|yum|dnf|microdnf)$/;
+
+/**
+ * Returns a program for lack of which a real step would fail. A script with branches may expect that, and gets no verdict.
+ * An earlier step or command may have installed anything but another distribution's package manager.
+ */
+export function missingTool(library: ImageLibrary, image: Image, { list, rest }: Instruction): string | undefined {
+  const line = list?.[0] ?? rest.replace(/^(--\S+\s+)+/, '').replace(/"[^"]*"|'[^']*'/g, 'X');
+  if (/\|\||\b(if|case|while|until)\s/.test(line)) return undefined;
+  const isAsPulled = !image.history?.some(({ createdBy }) => /^\/bin\/sh -c (?!#\(nop\))|--from=/.test(createdBy));
+  return line
+    .split(/&&|;/)
+    .map(
+      (command) =>
+        command
+          .trim()
+          .split(/\s+/)
+          .find((word) => !/^(\w+=|sudo$)/.test(word)) ?? '',
+    )
+    .find((tool, at) => (PACKAGE_MANAGER.test(tool) || (isAsPulled && at === 0)) && library.lacksTool(image, tool));
+}
+
 /** A here-document on its own is the script. Otherwise the shell reads the here-documents. */
 function commandOf({ list, rest, documents }: Instruction): readonly string[] {
   const line = rest.replace(/^(--\S+\s+)+/, '');

@@ -1,6 +1,8 @@
 /** The failures in which data is lost or corrupted. */
+
 import { t } from '@lingui/core/macro';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
+import { isApartOnPurpose } from '../../../images/catalogue/separate-data.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Baseline } from '../baseline.ts';
 import { hostFolderOf, type LostMarker } from '../data-markers.ts';
@@ -96,10 +98,8 @@ export function splitDatabases(evidence: Evidence): Failure[] {
     const folders = markers.filter(
       ({ serviceId, isExclusive, isShared }) => serviceId === id && isExclusive && !isShared,
     );
-    const isNodeCache =
-      store?.isCache && service.ports.length > 0 && service.ports.every(({ mode }) => mode === 'host');
-    // A template gives each task an identity of its own, which is done on purpose.
-    const isDeliberate = cluster || isNodeCache || store?.isCopy || JSON.stringify(spec.TaskTemplate).includes('{{');
+    const portModes = service.ports.map(({ mode }) => mode);
+    const isDeliberate = cluster || (store && isApartOnPurpose(store, portModes, spec.TaskTemplate));
     if (new Set(folders.map(({ node }) => node)).size < 2 || isDeliberate || !criteria.isOneDatabase(store!)) return [];
     return failure(subject, evidence, {
       is: 'data-lost',
