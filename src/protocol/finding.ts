@@ -103,6 +103,10 @@ export type Refusal =
   | 'locked'
   | 'bad-token'
   | 'no-manager-there'
+  | 'join-at-loopback'
+  | 'joiner-unreachable'
+  | 'no-ingress'
+  | 'second-ingress'
   | 'no-leader'
   | 'timed-out'
   | 'lost-leadership'
@@ -349,6 +353,8 @@ export interface FindingFigures {
     carries: 'management' | 'gossip' | 'published';
     /** Gossip's other protocol is blocked too, and has a finding of its own. */
     also?: 'tcp' | 'udp';
+    /** The node has a manager's certificate, and is not in the Raft group yet. */
+    isJoining?: true;
     by?: BlockedBy;
     from?: string[];
   };
@@ -636,6 +642,12 @@ export interface FindingFigures {
     others?: number;
   };
   'update-drops-requests': Record<never, never>;
+  /** `count` is the number of data folders. It is 1 if all tasks use the same one. */
+  'separate-databases': { count: number };
+  /** The subject is the last of `services` to have got the name. */
+  'name-shared': { name: string; network: string; services: string[] };
+  /** The subject is the container's node. `container` is its ID. */
+  'container-unmanaged': { container: string; name: string };
 }
 
 export type FindingCode = keyof FindingFigures;

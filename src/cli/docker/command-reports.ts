@@ -33,6 +33,7 @@ export class CommandReports {
   #variables: readonly string[] = [];
   #misfit: Misfit | null = null;
   #hasChanged = false;
+  #hasForgiven = false;
 
   constructor(api: ApiClient, command: string) {
     this.#api = api;
@@ -78,6 +79,11 @@ export class CommandReports {
     this.wrote(line);
   }
 
+  /** The command has printed an error that does not change its exit status. */
+  forgave(): void {
+    this.#hasForgiven = true;
+  }
+
   /** The coming failure is due to these variables in `.env`. */
   lacks(variables: readonly string[]): void {
     this.#variables = variables;
@@ -95,7 +101,11 @@ export class CommandReports {
   ended(words: readonly string[], hasFailed: boolean, misfitOf: (message: string) => Misfit | null): void {
     for (const end of this.#waits) end();
     this.#waits.clear();
-    this.#reporter?.ended(this.#command, words.join(' '), hasFailed ? this.#error(misfitOf) : null);
+    this.#reporter?.ended(
+      this.#command,
+      words.join(' '),
+      hasFailed || this.#hasForgiven ? this.#error(misfitOf) : null,
+    );
   }
 
   #error(misfitOf: (message: string) => Misfit | null): CommandError | null {

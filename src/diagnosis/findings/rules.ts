@@ -9,6 +9,7 @@ import { clockWrong } from './clock-wrong/rule.ts';
 import { commandFailed } from './command-failed/rule.ts';
 import { commandRefused } from './command-refused/rule.ts';
 import { commandWaiting } from './command-waiting/rule.ts';
+import { containerUnmanaged } from './container-unmanaged/rule.ts';
 import { crashLoop } from './crash-loop/rule.ts';
 import { demotionBlocked } from './demotion-blocked/rule.ts';
 import { dependsOnIgnored } from './depends-on-ignored/rule.ts';
@@ -24,6 +25,7 @@ import { linkDegraded } from './link-degraded/rule.ts';
 import { managerStopped } from './manager-stopped/rule.ts';
 import { mtuMismatch } from './mtu-mismatch/rule.ts';
 import { nameAsImage } from './name-as-image/rule.ts';
+import { nameShared } from './name-shared/rule.ts';
 import { noEligibleNode } from './no-eligible-node/rule.ts';
 import { noLeader } from './no-leader/rule.ts';
 import { noManager } from './no-manager/rule.ts';
@@ -50,6 +52,7 @@ import { requestsFailing } from './requests-failing/rule.ts';
 import { rotationBlocked } from './rotation-blocked/rule.ts';
 import type { Rule } from './rule.ts';
 import { scaledToZero } from './scaled-to-zero/rule.ts';
+import { separateDatabases } from './separate-databases/rule.ts';
 import { serverErrors } from './server-errors/rule.ts';
 import { serviceFinished } from './service-finished/rule.ts';
 import { severalSwarms } from './several-swarms/rule.ts';
@@ -123,6 +126,9 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'tasks-missing': tasksMissing,
   'volume-left-behind': volumeLeftBehind,
   'volume-not-reused': volumeNotReused,
+  'separate-databases': separateDatabases,
+  'name-shared': nameShared,
+  'container-unmanaged': containerUnmanaged,
   'requests-failing': requestsFailing,
   'server-errors': serverErrors,
   'node-idle': nodeIdle,

@@ -34,6 +34,7 @@ async function runRemove(context: CommandContext): Promise<number> {
     else if (isForgiven) context.err(`${line}\n`);
     else errors.push(line);
   }
+  if (outcomes.some(({ isForgiven }) => isForgiven)) context.reports.forgave();
   return errors.length === 0 ? 0 : context.fail(errors.join('\n'));
 }
 

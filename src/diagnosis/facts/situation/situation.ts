@@ -97,11 +97,12 @@ export class Situation {
     );
   }
 
-  /** The machines with a container that fails its health check, is paused, is being stopped or has a stray option. */
+  /** The machines with a container that fails its health check, is paused, is being stopped, has outlived its task or has a stray option. */
   get withAilingContainers(): readonly MachineView[] {
     return this.#selections.withAilingContainers.select(this.snapshot.machines, ({ containers }) =>
       containers.some(
-        ({ state, failedCheck, stopping, strayOption }) => failedCheck || stopping || strayOption || state === 'paused',
+        ({ state, failedCheck, stopping, strayOption, isRerun }) =>
+          failedCheck || isRerun || stopping || strayOption || state === 'paused',
       ),
     );
   }

@@ -36,6 +36,14 @@ function counterpartText(given: string, name: string): string {
   return option ? t`Use \`${option}\` in place of \`${name}\`.` : t`The option \`${name}\` belongs to \`${command}\`.`;
 }
 
+/** Returns the command that does to a service what this one does to a container, if there is one. */
+function serviceCommandFor(command: string, service: string): string | null {
+  const verb = command.split(' ').at(-1) ?? '';
+  if (['rm', 'logs', 'inspect', 'update'].includes(verb)) return `docker service ${verb} ${service}`;
+  if (verb === 'restart') return `docker service update --force ${service}`;
+  return ['start', 'stop', 'kill'].includes(verb) ? 'docker service scale' : null;
+}
+
 /** `node` is the host whose daemon the command was for. */
 export function explainRefusal(
   { command, reason, names, user, similar, manager, isOnLaptop, hasAutolock }: FindingFigures['command-refused'],
@@ -90,6 +98,34 @@ export function explainRefusal(
         t`${node} could not connect to that address, which has to be a running manager's, by default with port 2377.`,
         joinRemedy(node),
         JOIN_TOKEN,
+      );
+    case 'join-at-loopback':
+      return explain(
+        t`${name} is ${node} itself, so use the manager's address on the network.`,
+        joinRemedy(node),
+        JOIN_TOKEN,
+      );
+    case 'joiner-unreachable':
+      return explain(
+        t`The leader could not connect back to ${node} on port 2377: check its firewall and advertised address.`,
+        t`Open 2377/tcp on ${node}, or correct its \`--advertise-addr\`, and join again.`,
+        'sudo iptables -S INPUT',
+        node,
+      );
+    case 'no-ingress':
+      return explain(
+        t`The routing mesh needs an ingress network: \`docker network create -d overlay --ingress ingress\`.`,
+        [
+          run('docker network create -d overlay --ingress ingress'),
+          t`A port with \`mode=host\` needs no such network.`,
+        ],
+        'docker network ls',
+      );
+    case 'second-ingress':
+      return explain(
+        t`The routing mesh has only one ingress network, so remove the old one first.`,
+        t`It can be removed once no service publishes a port through it.`,
+        'docker network ls',
       );
     case 'no-leader':
       if (command === 'docker swarm join')
@@ -251,12 +287,16 @@ export function explainRefusal(
         'docker ps -a',
         node,
       );
-    case 'service-as-container':
+    case 'service-as-container': {
+      const instead = serviceCommandFor(command, name);
       return explain(
-        t`${name} is a service, not a container, so use a \`docker service\` command.`,
+        instead
+          ? t`${name} is a service, not a container, so use \`${instead}\`.`
+          : t`${name} is a service, not a container, so use a name from \`docker ps\`.`,
         t`On a manager, use a command for services, such as \`docker service logs ${name}\`. On the task's node, use a name that \`docker ps\` shows.`,
         `docker service ps ${name}`,
       );
+    }
     case 'no-volume':
       return explain(
         orSimilar(t`${node} has no volume named ${name}, and cannot see those of other nodes.`),

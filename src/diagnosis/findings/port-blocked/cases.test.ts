@@ -63,4 +63,14 @@ testSentences([
     says: /^A firewall on node5 blocks port 80\/tcp\..*Requests to web are failing as a result/,
     never: /cause is unknown/,
   },
+  ...['DROP', 'REJECT'].map((target) => ({
+    name: `a node is promoted behind a rule with ${target}`,
+    moves: [
+      `node4: sudo iptables -A INPUT -p tcp --dport 2377 -j ${target}`,
+      'wait 5',
+      docker('node promote node4'),
+      'wait 15',
+    ],
+    says: /^.*2377.*node4 cannot become a manager until/,
+  })),
 ]);

@@ -6,7 +6,7 @@ import { isWanted, type TaskIndex } from '../../facts/situation/task-index.ts';
 import { droppedPorts } from '../dropped-ports.ts';
 import { faultRule } from '../rule.ts';
 
-export const portBlocked = faultRule<'port-blocked'>((machine, { snapshot, tasks }) =>
+export const portBlocked = faultRule<'port-blocked'>((machine, { snapshot, tasks, nodeWithId }) =>
   droppedPorts(machine, snapshot.machines).flatMap(({ port, protocol, by, from }, _index, dropped) => {
     const carries = machine.nodeId && trafficOn(port, protocol, machine, snapshot.services, tasks);
     if (!carries) return [];
@@ -15,7 +15,16 @@ export const portBlocked = faultRule<'port-blocked'>((machine, { snapshot, tasks
       (one) => one.port === port && one.protocol !== protocol && one.from?.join() === from?.join(),
     );
     const also = carries === 'gossip' && twin?.protocol;
-    const figures = { port, protocol, carries, ...(also && { also }), ...(by && { by }), ...(from && { from }) };
+    const isJoining = carries === 'management' && !machine.raft && nodeWithId(machine.nodeId ?? '')?.manager === null;
+    const figures = {
+      port,
+      protocol,
+      carries,
+      ...(also && { also }),
+      ...(isJoining && { isJoining }),
+      ...(by && { by }),
+      ...(from && { from }),
+    };
     return { fault: `port-close ${key}`, key, figures };
   }),
 );

@@ -12,7 +12,9 @@ export const words: Words<'port-blocked'> = ({ subject: { name: node }, figures 
   };
   return {
     symptom: firewallText(node, figures.also ? listOf([port, `${figures.port}/${figures.also}`]) : port, figures.from),
-    cause: uses[figures.carries],
+    cause: figures.isJoining
+      ? t`${node} cannot become a manager until the leader reaches it on that port.`
+      : uses[figures.carries],
     command: listRules(figures.by ?? (figures.carries === 'published' ? 'DOCKER-USER' : 'INPUT')),
     host: node,
     remedy: { is: 'open-port', node, port, by: figures.by },

@@ -26,6 +26,13 @@ const build = (version) => `node1: printf 'FROM nginx\\nENV V=${version}\\n' > D
 
 /** Each case has a code, the moves that lead to it, and figures that would be untrue. */
 const CASES = [
+  ['separate-databases', create('--replicas 2 redis'), { count: 3 }],
+  [
+    'name-shared',
+    [...create('nginx'), docker('service create --name other --network name=net,alias=app nginx')],
+    { name: 'other' },
+  ],
+  ['container-unmanaged', [...create('nginx'), docker('restart $(docker ps -q)'), 'wait 10'], { container: 'other' }],
   ['several-swarms', [INIT, docker('swarm init', 2), 'wait 5'], { forced: 'node1' }],
   ['node-orphaned', [INIT, JOIN, 'wait 5', docker('swarm leave -f'), INIT, 'wait 30'], null],
   ['mtu-mismatch', [INIT, JOIN, 'wait 5', '!mtu node2 1000'], { needed: 1400 }],

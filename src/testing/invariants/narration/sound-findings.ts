@@ -529,6 +529,26 @@ const CLAIMS: { [Code in FindingCode]: ClaimsOf<Code> } = {
     'the first has one unless it is lost': isLost === !truth.machine(from)?.runtime.state.volumes.has(volume),
     'the task is on the second': truth.tasksNamed(task, to).some(isWanted),
   }),
+  'separate-databases': ({ subject, figures: { count } }, { truth }) => ({
+    'at least that many tasks run':
+      truth.tasksOf(truth.service(subject.id)).filter(truth.runs).length >= Math.max(2, count),
+  }),
+  'name-shared': ({ figures: { name, services } }, { truth }) => {
+    const [first = [], ...others] = services.map((service) =>
+      (truth.serviceNamed(service)?.spec.task.networks ?? [])
+        .filter(({ aliases }) => service === name || aliases.includes(name))
+        .map(({ target }) => target),
+    );
+    return {
+      'they have that name on one network':
+        others.length > 0 && first.some((id) => others.every((ids) => ids.includes(id))),
+    };
+  },
+  'container-unmanaged': ({ subject, figures: { container } }, { truth }) => ({
+    'the container runs there again': truth
+      .containers([truth.machine(subject.name)])
+      .some(({ id, isRerun }) => id === container && isRerun),
+  }),
   'volume-not-reused': ({ figures: { task, volume, from, to } }, { truth, trace }) => {
     const createdOn = (host: string): number | undefined =>
       trace.last('volume.created', ({ machine, data }) => machine === host && data.volume === volume)?.id;

@@ -1,0 +1,16 @@
+import { t } from '@lingui/core/macro';
+import { shortContainerName, shortId } from '../../words/docker-terms.ts';
+import { run } from '../../words/findings/remedy.ts';
+import type { Words } from '../../words/findings/words.ts';
+
+export const words: Words<'container-unmanaged'> = ({ subject: { name: node }, figures: { container, name } }) => {
+  const task = shortContainerName(name);
+  return {
+    symptom: t`The old container of ${task} still runs on ${node}, restarted by hand.`,
+    cause: t`Its task ended when it stopped, so Swarm no longer counts it.`,
+    details: t`To restart a service, use \`docker service update --force\`.`,
+    command: 'docker ps',
+    host: node,
+    remedy: run(`docker rm -f ${shortId(container)}`, { host: node }),
+  };
+};

@@ -1,0 +1,15 @@
+import { t } from '@lingui/core/macro';
+import type { Words } from '../../words/findings/words.ts';
+import { listOf } from '../../words/wording.ts';
+
+export const words: Words<'name-shared'> = ({ figures }) => {
+  const { name, network } = figures;
+  const services = listOf(figures.services);
+  return {
+    symptom: t`${services} have the same name on the network ${network}: ${name}.`,
+    cause: t`A request to ${name} can reach any of them.`,
+    details: t`A stack gives each service its short name as an alias on all its networks.`,
+    command: `docker service inspect -f '{{json .Spec.TaskTemplate.Networks}}' ${figures.services.join(' ')}`,
+    remedy: t`Unless that is intended, call each by a name that only it has, or keep them on separate networks.`,
+  };
+};

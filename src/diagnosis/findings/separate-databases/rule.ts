@@ -1,0 +1,26 @@
+/** A database runs several tasks, which have separate data or write to the same files. Clusters and followers are left out. */
+import { latest } from '../../facts/history/event-ref.ts';
+import { serviceRule } from '../rule.ts';
+
+export const separateDatabases = serviceRule<'separate-databases'>('simulator', (service, situation) => {
+  const { unreplicatedData: folder, mounts = [] } = service;
+  const history = folder && situation.historyOf(service);
+  if (!history) return null;
+  const records = [...history.slots.values()].flat();
+  const tasks = records.flatMap(({ id }) => situation.tasks.get(id) ?? []).filter(situation.runs);
+  if (tasks.length < 2) return null;
+  const [mount] = mounts
+    .filter(({ target }) => `${folder}/`.startsWith(target.replace(/\/*$/, '/')))
+    .sort((a, b) => b.target.length - a.target.length);
+  const places = tasks.map(({ id, machine }) => {
+    if (!mount?.source) return id;
+    const volume = situation.machineNamed(machine ?? '')?.volumes?.find(({ name }) => name === mount.source);
+    return volume?.shared ? null : machine;
+  });
+  return {
+    severity: 'note',
+    // A task that only replaces another is no news.
+    since: latest([history.created, ...records.map(({ opensSlot, running }) => (opensSlot ? running : null))]),
+    figures: { count: new Set(places).size },
+  };
+});

@@ -1,0 +1,17 @@
+import { t } from '@lingui/core/macro';
+import type { Words } from '../../words/findings/words.ts';
+
+export const words: Words<'separate-databases'> = ({ subject: { name: service }, figures: { count } }) => ({
+  ...(count === 1
+    ? {
+        symptom: t`The tasks of ${service} are separate servers on one data folder.`,
+        cause: t`They can overwrite each other's data.`,
+        details: t`A real server may find the files locked, and fail to start.`,
+      }
+    : {
+        symptom: t`The tasks of ${service} keep ${count} separate sets of data.`,
+        cause: t`Swarm replicates containers, but not their data or volumes.`,
+        details: t`What a client writes to one of them is missing from the others.`,
+      }),
+  remedy: t`Run one task, or configure the servers as a cluster.`,
+});
