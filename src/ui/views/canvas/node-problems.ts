@@ -2,12 +2,11 @@
 
 import { t } from '@lingui/core/macro';
 import { hasLeft } from '../../../diagnosis/facts/actual-state.ts';
-import { cached } from '../../../lib/cached.ts';
 import type { Micros } from '../../../protocol/events.ts';
-import { outageOf, reachabilityOf } from '../../../protocol/reachability.ts';
-import type { LinkView, MachineView, NodeView, Snapshot } from '../../../protocol/snapshot.ts';
+import type { MachineView, NodeView, Snapshot } from '../../../protocol/snapshot.ts';
 import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
+import { cutPeers, isCutOff } from './cut-off.ts';
 
 /** Each problem is a word or two, and the most telling comes first. Empty for a healthy node. */
 export function nodeProblems(snapshot: Snapshot, machine: MachineView): string[] {
@@ -43,17 +42,6 @@ export function isOffOverlay(snapshot: Snapshot, machine: MachineView): boolean 
   );
 }
 
-/** Of two sides, the one without the quorum is cut off, or else the smaller one. */
-function isCutOff(snapshot: Snapshot, name: string): boolean {
-  const { machines, links } = snapshot;
-  const peers = cutPeers(links, name);
-  if (peers.size === 0) return false;
-  const reach = reachabilityOf(snapshot);
-  if (!reach.hasQuorum) return peers.size > 1 ? peers.size > (machines.length - 1) / 2 : machines.length === 2;
-  const side = machines.filter((one) => outageOf(one, reach, links) === null).map((one) => one.name);
-  return !side.includes(name) && side.filter((one) => peers.has(one)).length > side.length / 2;
-}
-
 /** Leaves out the peers that are cut off, because they say so themselves. */
 function cutLinksText(snapshot: Snapshot, name: string): string {
   const peers = [...cutPeers(snapshot.links, name)].filter((other) => !isCutOff(snapshot, other));
@@ -61,23 +49,6 @@ function cutLinksText(snapshot: Snapshot, name: string): string {
   const count = peers.length;
   if (!peer) return '';
   return count === 1 ? t`No link to ${peer}` : t`${count} links cut`;
-}
-
-const NO_PEERS: ReadonlySet<string> = new Set();
-const peersByLinks = new WeakMap<readonly LinkView[], Map<string, Set<string>>>();
-
-/** A request needs both directions of a link, so one cut direction counts. */
-function cutPeers(links: Snapshot['links'], name: string): ReadonlySet<string> {
-  return (links && cached(peersByLinks, links, allCutPeers).get(name)) ?? NO_PEERS;
-}
-
-function allCutPeers(links: readonly LinkView[]): Map<string, Set<string>> {
-  const peers = new Map<string, Set<string>>();
-  for (const { from, to } of links.filter(({ cut }) => cut)) {
-    peers.set(from, (peers.get(from) ?? new Set<string>()).add(to));
-    peers.set(to, (peers.get(to) ?? new Set<string>()).add(from));
-  }
-  return peers;
 }
 
 /** Returns when the heartbeats were due that the leader has not received. */

@@ -1,0 +1,44 @@
+/** Finds the nodes that cut links separate from the swarm. */
+import { cached } from '../../../lib/cached.ts';
+import { outageOf, reachabilityOf } from '../../../protocol/reachability.ts';
+import type { LinkView, Snapshot } from '../../../protocol/snapshot.ts';
+
+/** Of two sides, the one without the quorum is cut off, or else the smaller one. */
+export function isCutOff(snapshot: Snapshot, name: string): boolean {
+  const { machines, links } = snapshot;
+  const peers = cutPeers(links, name);
+  if (peers.size === 0) return false;
+  const side = cached(sideBySnapshot, snapshot, quorumSide).hosts;
+  if (!side) return peers.size > 1 ? peers.size > (machines.length - 1) / 2 : machines.length === 2;
+  return !side.has(name) && [...peers].filter((peer) => side.has(peer)).length > side.size / 2;
+}
+
+/** `hosts` is null without a quorum. */
+type QuorumSide = { hosts: ReadonlySet<string> | null };
+
+/** The map asks for each of a thousand nodes. */
+const sideBySnapshot = new WeakMap<Snapshot, QuorumSide>();
+
+function quorumSide(snapshot: Snapshot): QuorumSide {
+  const reach = reachabilityOf(snapshot);
+  if (!reach.hasQuorum) return { hosts: null };
+  const reached = snapshot.machines.filter((machine) => outageOf(machine, reach, snapshot.links) === null);
+  return { hosts: new Set(reached.map(({ name }) => name)) };
+}
+
+const NO_PEERS: ReadonlySet<string> = new Set();
+const peersByLinks = new WeakMap<readonly LinkView[], Map<string, Set<string>>>();
+
+/** A request needs both directions of a link, so one cut direction counts. */
+export function cutPeers(links: Snapshot['links'], name: string): ReadonlySet<string> {
+  return (links && cached(peersByLinks, links, allCutPeers).get(name)) ?? NO_PEERS;
+}
+
+function allCutPeers(links: readonly LinkView[]): Map<string, Set<string>> {
+  const peers = new Map<string, Set<string>>();
+  for (const { from, to } of links.filter(({ cut }) => cut)) {
+    peers.set(from, (peers.get(from) ?? new Set<string>()).add(to));
+    peers.set(to, (peers.get(to) ?? new Set<string>()).add(from));
+  }
+  return peers;
+}

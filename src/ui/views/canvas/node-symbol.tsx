@@ -1,0 +1,38 @@
+/** Draws a node's condition, at the size of the surrounding text. */
+import type { JSX } from 'react';
+import { conditionNote, type NodeCondition, SYMBOL, symbolPaths } from './node-condition.ts';
+
+/** The look of a node that does not run. One that is only cut off, Down or drained keeps its usual fill and a solid edge. */
+export const DEAD_NODE = 'border-2 border-dashed border-danger bg-danger-soft';
+
+export function NodeSymbol({ condition }: { condition: NodeCondition }): JSX.Element {
+  return (
+    <svg
+      aria-hidden="true"
+      data-condition={condition}
+      viewBox={`0 0 ${SYMBOL.size} ${SYMBOL.size}`}
+      className="size-[calc(1em+1px)] flex-none"
+      fill="none"
+      stroke="currentColor"
+      strokeWidth={SYMBOL.strokeWidth}
+      strokeLinecap="round"
+      strokeLinejoin="round"
+    >
+      <path d={symbolPaths[condition]} />
+    </svg>
+  );
+}
+
+/** The symbol with its word, in its colour. */
+export function ConditionLabel({ condition }: { condition: NodeCondition }): JSX.Element {
+  const { text, hint, tone } = conditionNote(condition);
+  return (
+    <span
+      data-hint={hint}
+      className={`inline-flex items-center gap-1 font-semibold whitespace-nowrap ${tone === 'danger' ? 'text-danger' : 'text-accent'}`}
+    >
+      <NodeSymbol condition={condition} />
+      {text}
+    </span>
+  );
+}
