@@ -14,6 +14,8 @@ import { openHostPorts } from '../../../state/host-ports.ts';
 import { nodeOfMachine, nodeWithId } from '../../../state/rows.ts';
 import { loadsOn } from '../../../state/task-loads.ts';
 import { dispatcherOf } from '../../canvas/dispatcher-of.ts';
+import { type Island, islandsOf } from '../../canvas/islands.ts';
+import { nodeOrder } from '../../canvas/node-order.ts';
 import { isOffOverlay } from '../../canvas/node-problems.ts';
 import { shortNames, withoutSharedPrefix } from '../../canvas/short-names.ts';
 import { cutsOf, type OddLink } from '../../canvas/tools/cuts.ts';
@@ -21,7 +23,6 @@ import { type Zone, zonesOf } from '../../canvas/zones.ts';
 import { type Capacity, capacityOf, waitingForRoom } from './capacity.ts';
 import { cardDetails, tokenDetails } from './details.ts';
 import { type Holdings, holdingsOf, underTheirVolumes } from './holdings.ts';
-import { type Island, islandsOf } from './islands.ts';
 import { type Loop, loopOf } from './loop.ts';
 import { type NamedMark, namedMarks } from './named-marks.ts';
 import { isAlive, type NodeStatus, type Note, nodeStatus } from './node-status.ts';
@@ -148,10 +149,6 @@ export function overviewModel(
   let earlier: readonly TraceEvent[] | undefined;
   const past = (): readonly TraceEvent[] => (earlier ??= eventsUpTo(events, eventCount));
   const zones = asked.zone === undefined ? [] : zonesOf(snapshot, asked.zone);
-  const zoneOf = ({ name, isManager }: NodeModel): number => {
-    const at = zones.findIndex(({ hosts }) => hosts.includes(name));
-    return at < 0 && !isManager ? zones.length : at;
-  };
   const leader = dispatcherOf(snapshot);
   const topics = snapshot.highlights?.map(({ topic }) => topic) ?? [];
   const isSending =
@@ -199,7 +196,7 @@ export function overviewModel(
         ...portsOf(machine, snapshot),
       };
     })
-    .sort((a, b) => a.island - b.island || zoneOf(a) - zoneOf(b) || Number(b.isManager) - Number(a.isManager));
+    .sort(nodeOrder(snapshot, zones));
   const showsComponents = asked.leader !== undefined;
   const loop = asked.loop === undefined || showsComponents ? null : loopOf(snapshot, past(), asked.loop);
   return {

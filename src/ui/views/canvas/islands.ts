@@ -1,6 +1,6 @@
 /** The sides of a network partition. */
-import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import { cutsOf } from '../../canvas/tools/cuts.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { cutsOf } from './tools/cuts.ts';
 
 export interface Island {
   hosts: string[];
