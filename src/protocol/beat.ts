@@ -1,6 +1,6 @@
 /** A branch's history as the viewer meets it. The time bar makes its chapters of beats, and Previous and Next go to their stops. */
 import type { EventId, Micros } from './events.ts';
-import type { Topic } from './highlight.ts';
+import { type ShownMessages, type Topic, TURN_STAGES } from './highlight.ts';
 import type { StoryStep } from './story.ts';
 
 /** A story's step `election` is two chapters: the votes take milliseconds, and the winner's `takeover` takes seconds. */
@@ -31,10 +31,17 @@ export interface Beat {
 
 export const NO_BEATS: readonly Beat[] = [];
 
-const stopsOf = (beats: readonly Beat[]): Micros[] => beats.flatMap(({ stop }) => stop ?? []).sort((a, b) => a - b);
+function stopsIn({ at, stop, highlight }: Beat, shown: ShownMessages): Micros[] {
+  if (stop === null) return [];
+  if (shown !== 'decisions' || highlight?.topic !== 'decision' || stop === at) return [stop];
+  return TURN_STAGES.map((_, index) => at + Math.floor((highlight.span * (index + 0.5)) / TURN_STAGES.length));
+}
 
-export const stopAfter = (beats: readonly Beat[], now: Micros): Micros | undefined =>
-  stopsOf(beats).find((stop) => stop > now);
+const stopsOf = (beats: readonly Beat[], shown: ShownMessages): Micros[] =>
+  beats.flatMap((beat) => stopsIn(beat, shown)).sort((a, b) => a - b);
 
-export const stopBefore = (beats: readonly Beat[], now: Micros): Micros | undefined =>
-  stopsOf(beats).findLast((stop) => stop < now);
+export const stopAfter = (beats: readonly Beat[], now: Micros, shown: ShownMessages): Micros | undefined =>
+  stopsOf(beats, shown).find((stop) => stop > now);
+
+export const stopBefore = (beats: readonly Beat[], now: Micros, shown: ShownMessages): Micros | undefined =>
+  stopsOf(beats, shown).findLast((stop) => stop < now);

@@ -15,8 +15,11 @@ export type Topic = 'vote' | 'decision' | (typeof LOG_TOPICS)[number] | (typeof 
 export const isOfLog = (topic: Topic): boolean => LOG_TOPICS.some((one) => one === topic);
 export const isOfSession = (topic: Topic): boolean => SESSION_TOPICS.some((one) => one === topic);
 
-/** The messages that a view draws besides votes. */
-export type ShownMessages = 'sessions' | 'raft' | 'none';
+/** The messages that a view draws besides votes. With `decisions` it draws none, and shows each decision stage by stage. */
+export type ShownMessages = 'sessions' | 'raft' | 'decisions' | 'none';
+
+/** These share a decision's turn equally. */
+export const TURN_STAGES = ['filter', 'rank', 'assign'] as const;
 
 export interface Highlight {
   readonly topic: Topic;

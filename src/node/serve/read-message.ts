@@ -27,7 +27,7 @@ const MESSAGES: Readonly<Record<PageMessage['type'], v.ObjectEntries>> = {
     speed: v.optional(finite),
     autoSlow: toggle,
     pace: v.optional(v.record(text, flag)),
-    shownMessages: v.optional(v.picklist(['sessions', 'raft', 'none'])),
+    shownMessages: v.optional(v.picklist(['sessions', 'raft', 'decisions', 'none'])),
     stepByStep: toggle,
     pauseAt: v.nullish(finite),
   },

@@ -81,7 +81,9 @@ function CaptionAndView({ isWall }: { isWall: boolean }) {
       leave();
     };
   }, []);
-  const shownMessages = useCluster(({ view }) => (view === 'cluster' ? 'sessions' : view === 'raft' ? 'raft' : 'none'));
+  const shownMessages = useCluster(({ view }) =>
+    view === 'cluster' ? 'sessions' : view === 'raft' ? 'raft' : view === 'orchestration' ? 'decisions' : 'none',
+  );
   useEffect(() => send({ type: 'time', shownMessages }), [shownMessages]);
   const count = <ProblemCount hasControls={!isWall} />;
   return (

@@ -30,7 +30,7 @@ export interface Limit {
 export const limitOf = (mood: PaceReason): Limit => ({ mood, rate: REASONS[mood].rate });
 
 /** A highlight is on screen for at least this long. */
-const SCREEN_MS = { task: 1600, other: 1250 } as const;
+const SCREEN_MS = { task: 1600, stages: 4500, other: 1250 } as const;
 
 /** Without a quorum or during a hold no election succeeds by itself, so a missing leader is no reason to slow down. */
 export function limitsIn(
@@ -45,15 +45,16 @@ export function limitsIn(
     isOfSession(topic) ? shownMessages === 'sessions' && leader !== null : !isOfLog(topic) || shownMessages === 'raft';
   return [
     ...(isElecting ? [limitOf('leaderless')] : []),
-    ...(snapshot.highlights ?? []).filter(isShown).map((highlight) => limitFor(highlight, isElecting)),
+    ...(snapshot.highlights ?? []).filter(isShown).map((highlight) => limitFor(highlight, isElecting, shownMessages)),
   ].filter(({ mood }) => !isBehind || REASONS[mood].change !== 'scheduling');
 }
 
-function limitFor(highlight: Highlight, isElecting: boolean): Limit {
+function limitFor(highlight: Highlight, isElecting: boolean, shown: ShownMessages): Limit {
   const { topic, from, until, share } = highlight;
   const isOfTask = topic === 'decision' || topic === 'assignment';
   const ofRaft = topic === 'vote' && isElecting ? 'voting' : 'raft message';
   const mood = isOfTask ? 'deciding' : isOfSession(topic) ? 'session message' : ofRaft;
-  const rate = (until - from) / share / (SCREEN_MS[isOfTask ? 'task' : 'other'] * 1000);
+  const isStaged = topic === 'decision' && shown === 'decisions';
+  const rate = (until - from) / share / (SCREEN_MS[isStaged ? 'stages' : isOfTask ? 'task' : 'other'] * 1000);
   return { mood, rate: Math.min(REASONS[mood].rate, rate), highlight };
 }

@@ -333,7 +333,7 @@ export class Session {
       this.#exclusive(async () => ({ isMet: await this.#current.waitFor(condition, seconds) })),
     step: () => this.#exclusive(async () => ({ event: await this.#current.step() })),
     'step-beat': ({ direction, bound }) =>
-      this.#exclusive(async () => ({ at: await stepBeat(this.#current, direction, bound) })),
+      this.#exclusive(async () => ({ at: await stepBeat(this.#current, direction, this.#pacer.shownMessages, bound) })),
     'play-frame': ({ ms, until }) => this.#exclusive(async () => ({ at: await this.#current.playFrame(ms, until) })),
     look: ({ target, startsOver }) => this.#exclusive(async () => ({ at: this.#current.look(target, startsOver) })),
     follow: ({ request, ms }) =>
