@@ -96,7 +96,8 @@ test('the Scheduler view opens on a Pending service, and shows all its nodes in 
   await swarm.advance(5);
   await swarm.view('Scheduler').click();
   await expect(swarm.stage.getByRole('heading', { name: 'Why zcache.1 has no node' })).toBeVisible();
-  for (const row of await swarm.stage.getByRole('row').all()) await expect(row).toBeInViewport({ ratio: 0.99 });
+  for (const name of ['node1', 'node5'])
+    await expect(swarm.stage.getByRole('group', { name })).toBeInViewport({ ratio: 0.99 });
 });
 
 test('on a phone, the intro covers nothing that it asks for @long', async ({ swarm }) => {

@@ -7,10 +7,42 @@ import { lowStages, resizeStage } from './support/low-stages.ts';
 import { deployRealStacks } from './support/real-stacks.ts';
 import { test } from './support/swarm-page.ts';
 
-test('an update goes through the slots two at a time, and failed tasks are replaced', async ({ swarm }) => {
+test('the picture follows a lost node, and Next goes through the decision', async ({ swarm }) => {
+  const { page, stage } = swarm;
+  await swarm.open('./?view=scheduler&start=voting-app&paused');
+  const heading = stage.getByRole('heading');
+  const node3 = stage.getByRole('group', { name: 'node3' });
+  const step = stage.locator('[aria-current=step]');
+  await stage.getByText('vote.2', { exact: true }).click();
+  await expect(heading).toContainText('Why vote.2 went to');
+  await page.keyboard.press('Escape');
+  await stage.getByRole('button', { name: 'Kill node3' }).click();
+  await expect(heading).toHaveText('Nothing to reschedule until node3 is Down');
+  await expect(node3).toContainText(/Powered off.*db\.1/);
+
+  await swarm.nextUntilDrawn(stage.getByText('Which node gets db.1?'));
+  await expect(step).toContainText('Eligible nodes: 4 of 5');
+  await expect(node3).toContainText('Its status is Down.');
+  await page.getByRole('button', { name: 'Next moment' }).click();
+  await expect(step).toContainText('Rank');
+  await page.getByRole('button', { name: 'Next moment' }).click();
+  await expect(stage.locator('[data-standing=chosen]').getByText('db.1')).toBeVisible();
+  await page.getByRole('button', { name: 'Previous moment' }).click();
+  await expect(step).toContainText('Rank');
+
+  await stage.getByRole('button', { name: /^db \d/ }).click();
+  await page.getByRole('menuitemradio', { name: 'vote' }).click();
+  await expect(heading).toContainText('Earlier: Why vote.2');
+  await expect(node3).toContainText(/Now:.*Powered off/);
+  await stage.getByRole('button', { name: 'Follow the story' }).click();
+  await expect(heading).toHaveText('Which node gets db.1?');
+});
+
+test('an update goes through the slots two at a time, and failed tasks are replaced @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await swarm.view('Scheduler').click();
+  await swarm.stage.getByRole('button', { name: 'Details' }).click();
   const lane = (slot: number) => page.getByRole('button', { name: new RegExp(`^web\\.${slot}: `) });
   await expect(lane(6)).toBeVisible();
   await expect(swarm.stage.getByText('This view shows what the managers believe.')).toBeVisible();
@@ -52,7 +84,9 @@ test('a global service has a lane for each node, and axe finds nothing serious @
   );
   await swarm.advance(10);
   await page.getByRole('tab', { name: 'Scheduler' }).click();
-  await page.getByRole('button', { name: /^agent 5\/5/ }).click();
+  await expect(swarm.stage).toContainText('there is nothing to rank');
+  expect((await new AxeBuilder({ page }).include('#stage').analyze()).violations).toEqual([]);
+  await swarm.stage.getByRole('button', { name: 'Details' }).click();
   await expect(page.getByRole('button', { name: 'node5: Running on node5' })).toBeVisible();
   const { violations } = await new AxeBuilder({ page }).analyze();
   expect(violations.filter(({ impact }) => impact === 'serious' || impact === 'critical').map(({ id }) => id)).toEqual(
@@ -66,6 +100,7 @@ test('a node that misses heartbeats counts down to Down @long', async ({ swarm }
   await swarm.view('Scheduler').click();
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node5'));
   await swarm.advance(11);
+  await swarm.stage.getByRole('button', { name: 'Details' }).click();
   await page.getByRole('tab', { name: 'Node heartbeats' }).click();
   const chart = page.getByRole('region', { name: 'Node heartbeats' });
   await expect(chart.getByRole('button', { name: /^node5 Down in \d+ s$/ })).toBeVisible();
@@ -91,8 +126,11 @@ test('a task without a suitable node is explained, and the filter narrows servic
   const decision = page.getByRole('region', { name: 'Scheduling decision' });
   await expect(decision).toContainText('Why gpu.1 has no node');
   await expect(decision).toContainText('Eligible nodes: 0 of 5');
+  await expect(decision.getByRole('group')).toHaveText([/^node2.*requires node.labels.gpu==yes/]);
+  await swarm.stage.getByRole('button', { name: 'Details' }).click();
   await expect(decision.locator('tbody tr')).toHaveText([/^node2Constraints: The task requires node.labels.gpu==yes/]);
-  await expect(page.getByRole('button', { name: /^web 6/ })).toBeHidden();
+  await decision.getByRole('button', { name: 'gpu 0/1' }).click();
+  await expect(page.getByRole('menuitemradio')).toHaveText(['gpu 0/1']);
 });
 
 for (const start of ['first-swarm', 'voting-app', '10x40']) {
@@ -108,7 +146,7 @@ for (const start of ['first-swarm', 'voting-app', '10x40']) {
 }
 
 for (const start of ['first-swarm', 'microservices']) {
-  test(`a low view shows the whole decision and history in ${start} @long`, async ({ swarm }) => {
+  test(`a low view shows the whole decision in ${start} @long`, async ({ swarm }) => {
     await swarm.open(`./?lens=orchestration&start=${start}`);
     await swarm.advance(5);
     await expect(swarm.page.getByRole('region', { name: 'Scheduling decision' })).toContainText('Rank');
@@ -123,9 +161,9 @@ test('a low view writes the stack of a long name once @long', async ({ swarm }) 
   await swarm.open('./?lens=orchestration');
   await deployRealStacks(swarm);
   for (const service of ['storefront-frontend', 'synonyms-database']) {
-    await page.getByRole('button', { name: /^production-\S+ \d+\/\d+$/ }).click();
+    await swarm.stage.getByRole('button', { name: /^(Service|\S+ \d+\/\d+)$/ }).click();
     await page.getByRole('menuitemradio', { name: service }).click();
-    await expect(page.getByRole('heading', { name: new RegExp(`^Why ${service}\\.\\d `) })).toBeVisible();
+    await expect(page.getByRole('heading', { name: new RegExp(`Why ${service}\\.\\d `) })).toBeVisible();
     for (const { mayScroll, ...size } of lowStages) {
       const name = await resizeStage(page, size);
       await expectCleanLayout(page.locator('#stage'), `${service} at ${name}`, { mayScroll });
@@ -168,7 +206,7 @@ test("a lesson's step chooses the service, and keeps its history in sight @long"
   await swarm.advance(90);
   const decision = swarm.stage.getByRole('region', { name: 'Scheduling decision' });
   await expect(swarm.stage.getByRole('region', { name: 'Task history of web' })).toContainText(/1:20.*Created/);
-  await expect(decision).toBeHidden();
+  await expect(decision.getByRole('table')).toBeHidden();
   await lesson.next.click();
   await expect(decision).toContainText('insufficient resources');
   await expect(swarm.stage.getByRole('row', { name: /^Pending big\.\d/ })).toBeVisible();

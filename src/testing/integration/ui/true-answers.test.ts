@@ -9,7 +9,7 @@ import type { ObjectRef } from '../../../protocol/events.ts';
 import { roleLabel } from '../../../ui/views/raft/labels.ts';
 import { managersOf } from '../../../ui/views/raft/managers.ts';
 import { raftStatus } from '../../../ui/views/raft/status-text.ts';
-import { decisionsOf, filterText, headingText, placementOf, rankText } from '../../../ui/views/scheduler/placement.ts';
+import { filterText, hasDetails, headingText, placementOf, rankText } from '../../../ui/views/scheduler/placement.ts';
 import { slotLanes } from '../../../ui/views/scheduler/slot-lanes.ts';
 import { LessonPlayer } from '../../fixtures/lesson-player.ts';
 import { readInspector } from '../../fixtures/ui/inspector-reader.ts';
@@ -26,7 +26,11 @@ async function playOn(scenario: string, ...moves: string[]) {
     ...reader,
     log: (kind: string) => events.filter((event) => event.kind === kind).map(reader.sentence),
     decision: (service: string) =>
-      decisionsOf(events, snapshot.services.find(({ name }) => name === service)!.id).at(-1)!,
+      events
+        .filter(hasDetails)
+        .findLast(({ objects }) =>
+          objects.includes(`service:${snapshot.services.find(({ name }) => name === service)!.id}`),
+        )!,
     raft(): string {
       const { title, detail } = raftStatus(managersOf(snapshot), snapshot, snapshot.now);
       return `${title}: ${detail}`;
@@ -213,13 +217,13 @@ describe('the scheduler', () => {
       'wait 2',
     );
     expect(placementOf(decision('api'), snapshot, 'api').requirements).toEqual([]);
-    expect(rankText(placementOf(decision('api'), null, 'api'), 'api')).toContain('preference');
+    expect(rankText(placementOf(decision('api'), null, 'api'))).toContain('preference');
   });
 
   test('names the failures of the empty node that it passes over', async () => {
     const kill = ['node4: docker kill $(docker ps -q)', 'wait 7'];
     const { decision } = await play(...kill, ...kill, ...kill, ...kill, ...kill);
-    expect(rankText(placementOf(decision('web'), null, 'web'), 'web')).toContain('recent failures');
+    expect(rankText(placementOf(decision('web'), null, 'web'))).toContain('recent failures');
   });
 
   test('does not count the nodes that the same batch has filled as eligible', async () => {

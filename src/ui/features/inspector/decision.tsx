@@ -29,7 +29,7 @@ export function Decision({ event }: { event: TraceEvent }) {
   const counts = Object.entries((event.kind === 'scheduler.decision' && event.data.filters) || {})
     .map(([filter, count]) => `${filterName(filter as SchedulerFilter)} (${count})`)
     .join(', ');
-  const outcome = sentences(`${filterText(placement)}.`, chosen && `${rankText(placement, service)}.`);
+  const outcome = sentences(`${filterText(placement)}.`, chosen && rankText(placement));
   const note = sentences(t`Made at ${time}.`, outcome, filled > 0 && filledText(filled));
   return (
     <Evidence title={t`The scheduler's decision`} note={note}>

@@ -10,7 +10,6 @@ import { filledText } from './placement.ts';
 
 interface Props {
   placement: Placement;
-  service: string;
   nodes: ReadonlySet<string>;
   look: Identity;
   isCompact: boolean;
@@ -21,8 +20,8 @@ const MAX_SQUARES = 6;
 /** A compact table does not repeat a service name longer than this. The heading above it has the name. */
 const LONGEST_COMPACT_NAME = 8;
 
-export function NodeTable({ placement, service, nodes, look, isCompact }: Props): JSX.Element {
-  const { ranked, rejected, eligible, filled, chosen, task, decidedBy } = placement;
+export function NodeTable({ placement, nodes, look, isCompact }: Props): JSX.Element {
+  const { ranked, rejected, eligible, filled, chosen, task, service, decidedBy } = placement;
   const hasName = !isCompact || service.length <= LONGEST_COMPACT_NAME;
   const columns: { criterion: Criterion; title: string }[] = [
     ...(ranked.some(({ failures }) => failures > 0) ? [{ criterion: 'failures', title: t`Failures` } as const] : []),
@@ -40,9 +39,8 @@ export function NodeTable({ placement, service, nodes, look, isCompact }: Props)
       </span>
     </td>
   );
-  // The stages of a Pending task fill their column, so the footnote stays under the table.
   return (
-    <div className={ranked.length > 0 ? 'contents' : undefined}>
+    <div>
       <table className="w-full border-separate border-spacing-0 text-left text-small in-data-compact:text-caption">
         <thead className="text-caption text-t2">
           <tr className="h-6 *:px-2 *:font-normal in-data-compact:h-4 in-data-compact:*:px-1">
@@ -106,7 +104,7 @@ export function NodeTable({ placement, service, nodes, look, isCompact }: Props)
           )}
         </tbody>
       </table>
-      <p className="border-t border-line px-2 pt-1 text-caption text-t2 in-data-compact:col-span-full in-data-compact:border-0 in-data-compact:px-0 in-data-compact:pt-0.5 in-data-compact:leading-3.5">
+      <p className="border-t border-line px-2 pt-1 text-caption text-t2 in-data-compact:border-0 in-data-compact:px-0 in-data-compact:pt-0.5 in-data-compact:leading-3.5">
         {unlisted > 0 &&
           `${plural(unlisted, { one: '# more node is eligible.', other: '# more nodes are eligible.' })} `}
         {filled > 0 && `${filledText(filled)} `}

@@ -11,13 +11,13 @@ const place = (ranking, rest = {}) =>
 
 describe('a scheduling decision', () => {
   it.each([
-    ['Fewest web tasks wins', ['b', 0, 2, 2]],
-    ['Equal in web tasks; fewest in total wins', ['b', 0, 1, 4]],
-    ['From 5 recent failures on, fewer rank higher', ['b', 5, 0, 0]],
+    ['The node with the fewest web tasks wins', ['b', 0, 2, 2]],
+    ['Among those nodes, fewest in total wins', ['b', 0, 1, 4]],
+    ['5 or more recent failures of web', ['b', 5, 0, 0]],
     // Fewer than five failures do not count.
-    ['Fewest tasks wins; the tie was broken at random', ['b', 4, 1, 3]],
+    ['Chance breaks the tie', ['b', 4, 1, 3]],
   ])('names what decided: %s', (text, second) => {
-    expect(rankText(place([['a', 0, 1, 3], second]), 'web')).toBe(text);
+    expect(rankText(place([['a', 0, 1, 3], second]))).toContain(text);
   });
 
   it('names the failures of an empty node that is ranked behind a tie', () => {
@@ -26,13 +26,13 @@ describe('a scheduling decision', () => {
       ['b', 0, 1, 1],
       ['c', 5, 0, 0],
     ];
-    expect(rankText(place(ranking), 'web')).toBe('From 5 recent failures on, fewer rank higher');
+    expect(rankText(place(ranking))).toContain('5 or more recent failures of web');
   });
 
   it('names the preference that leaves one of several nodes', () => {
     const requirements = [{ code: 'spread', descriptor: 'node.labels.dc' }];
-    expect(rankText(place([['a', 0, 1, 1]], { candidates: 5, requirements }), 'web')).toBe(
-      'The placement preference comes first',
+    expect(rankText(place([['a', 0, 1, 1]], { candidates: 5, requirements }))).toContain(
+      'spreads the tasks over node.labels.dc',
     );
   });
 

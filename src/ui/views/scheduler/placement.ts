@@ -9,7 +9,7 @@ import {
 } from '../../../diagnosis/facts/decision-figures.ts';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import { filterName, rejectionText, requirementText } from '../../../diagnosis/words/reasons.ts';
-import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
+import type { TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { objectId } from '../../narration/event-subjects.ts';
 import { taskName, taskWithId } from '../../state/rows.ts';
@@ -33,6 +33,11 @@ export interface RejectedNode {
 export interface Placement {
   event: Decision;
   task: string;
+  service: string;
+  /** The task was created for one node, as a global service's are. */
+  isPreassigned: boolean;
+  /** The labels of its spread preferences. */
+  spread: readonly string[];
   /** The task's constraints and reservations. A preference rules out no node, so it is not one of them. */
   requirements: readonly string[];
   /** The filters that apply to the task, in the scheduler's order. */
@@ -52,20 +57,8 @@ export interface Placement {
   error: string;
 }
 
-/** The view can step back through this many decisions. */
-const MAX_DECISIONS = 60;
-
 export const hasDetails = (event: TraceEvent): event is Decision =>
   event.kind === 'scheduler.unfit' || (event.kind === 'scheduler.decision' && event.data.ranking !== undefined);
-
-/** Returns the service's latest decisions for which the trace has details. */
-export function decisionsOf(events: readonly TraceEvent[], serviceId: string): Decision[] {
-  const ref: ObjectRef = `service:${serviceId}`;
-  return events
-    .filter(hasDetails)
-    .filter(({ objects }) => objects.includes(ref))
-    .slice(-MAX_DECISIONS);
-}
 
 export function placementOf(event: Decision, snapshot: Snapshot | null, service: string): Placement {
   const task = taskWithId(snapshot, objectId(event.objects, 'task'));
@@ -76,10 +69,13 @@ export function placementOf(event: Decision, snapshot: Snapshot | null, service:
   const isRanked = (node: string): boolean => ranking.some(([name]) => name === node);
   return {
     event,
+    service,
+    isPreassigned: event.kind === 'scheduler.unfit' ? isOwnNodeUnfit(event.data) : event.data.preassigned === true,
+    spread: requirements.flatMap((one) => (one.code === 'spread' ? one.descriptor : [])),
     eligible,
     filled,
     total: eligible + filled + rejected,
-    task: task ? taskName(task) : t`${service} (deleted task)`,
+    task: task ? taskName({ ...task, serviceName: service, machine: null }) : t`${service} (deleted task)`,
     requirements: requirements.filter(({ code }) => code !== 'spread').map(requirementText),
     filters: gates.map(filterName),
     rejected: refused.map(([node, filter, text, also, [code]]) => ({
@@ -96,12 +92,16 @@ export function placementOf(event: Decision, snapshot: Snapshot | null, service:
 }
 
 /** A task for which the scheduler found no node may since have found one, or have been removed. */
-export function headingText({ event, task, chosen }: Placement, isPending: boolean): string {
+export function headingText({ isPreassigned, task, chosen }: Placement, isPending: boolean): string {
   if (chosen !== null) return t`Why ${task} went to ${chosen}`;
   if (!isPending) return t`Why ${task} had to wait`;
-  return event.kind === 'scheduler.unfit' && isOwnNodeUnfit(event.data)
-    ? t`Why ${task} is Pending`
-    : t`Why ${task} has no node`;
+  return isPreassigned ? t`Why ${task} is Pending` : t`Why ${task} has no node`;
+}
+
+export function pendingText({ task, requirements, isPreassigned }: Placement): string {
+  const list = requirements.join(', ');
+  if (list) return t`${task} requires: ${list}`;
+  return isPreassigned ? t`${task} needs a task on every eligible node.` : t`${task} needs a node.`;
 }
 
 export const filterText = ({ eligible, total }: Placement): string =>
@@ -113,22 +113,29 @@ export const filledText = (filled: number): string =>
     other: 'Earlier tasks of this batch had filled # other nodes.',
   });
 
-export function rankText({ decidedBy, chosen }: Placement, service: string): string {
-  if (chosen === null) return t`No node to rank`;
+export function rankText({ decidedBy, chosen, service, spread, isPreassigned }: Placement): string {
+  if (isPreassigned) return t`A global task is created for one node, so there is nothing to rank.`;
+  if (chosen === null) return t`No node is left to rank.`;
+  const labels = spread.join(', ');
   switch (decidedBy) {
     case 'only':
-      return t`Only ${chosen} is left`;
+      return t`Only ${chosen} is left.`;
     case 'failures':
-      return t`From 5 recent failures on, fewer rank higher`;
+      return t`Nodes with 5 or more recent failures of ${service} come last.`;
     case 'serviceTasks':
-      return t`Fewest ${service} tasks wins`;
+      return t`The node with the fewest ${service} tasks wins, whatever else it runs.`;
     case 'allTasks':
-      return t`Equal in ${service} tasks; fewest in total wins`;
+      return t`Fewest ${service} tasks first. Among those nodes, fewest in total wins.`;
     case 'tie':
-      return t`Fewest tasks wins; the tie was broken at random`;
+      return t`Fewest ${service} tasks first, then fewest in total. Chance breaks the tie.`;
     case 'preference':
-      return t`The placement preference comes first`;
+      return t`The preference spreads the tasks over ${labels}. Nodes compete only within a group.`;
     case 'batch':
-      return t`Next in turn for this batch of tasks`;
+      return t`The nodes were ranked once for several tasks, and now take turns.`;
   }
+}
+
+export function assignText({ task, chosen }: Placement, isPending: boolean): string {
+  if (chosen !== null) return t`${task} goes to ${chosen}.`;
+  return isPending ? t`${task} stays Pending until a node can take it.` : t`${task} had to wait.`;
 }

@@ -1,205 +1,178 @@
-/** The Scheduler view: for one service, how the scheduler chose a node for a task, beside the history of its tasks. */
-
+/** The Scheduler view: a picture of the story's current decision, or under Details its figures beside the history of the tasks. */
+import './scheduler.css';
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useMemo, useState } from 'react';
 import { hasNoRunningManager } from '../../../diagnosis/facts/working-quorum.ts';
-import type { ServiceView } from '../../../protocol/snapshot.ts';
-import { TabList } from '../../components/tabs.tsx';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { Button } from '../../components/button.tsx';
 import { useAskedPanels } from '../../state/asked-panels.ts';
-import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useDrawings } from '../../state/drawings.ts';
 import { useFiltered } from '../../state/filter.ts';
-import { reservedByNode } from '../../state/reservations.ts';
-import { splitRef, taskWithId } from '../../state/rows.ts';
-import { useAskedService } from '../canvas/asked-service.ts';
 import { isCompactView } from '../canvas/compact-view.ts';
 import { CommandButton } from '../canvas/controls/command-button.tsx';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import { useElementSize } from '../canvas/element-size.ts';
 import { useFailingServices } from '../canvas/failing-services.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
-import { HeartbeatChart } from './heartbeat-chart.tsx';
-import { PlacementPanel } from './placement-panel.tsx';
-import { ReservationTable } from './reservation-table.tsx';
+import { DecisionArrows } from './decision-arrows.tsx';
+import { DecisionTable } from './decision-table.tsx';
+import { History } from './history.tsx';
+import { Picture } from './picture.tsx';
 import { ServicePicker } from './service-picker.tsx';
-import { TaskHistory } from './task-history.tsx';
+import { StageList } from './stage-list.tsx';
+import { useScene } from './use-scene.ts';
+import { useSubject } from './use-subject.ts';
 
-/** In a narrower region, the history stands below the decision. */
-const TWO_COLUMNS = 900;
-/** The label, the filter and the update status share the line of the service buttons. */
-const HEADER_RESERVE = 420;
-/** In a compact view the header and the decision take this share of the width, and the history has the full height. */
-const COMPACT_SHARE = 0.58;
+/** In a narrower region, the two parts of the view stand one below the other. */
+const TWO_COLUMNS = 880;
 
 export default function SchedulerView(): JSX.Element {
   const [root, size] = useElementSize<HTMLDivElement>();
-  const { width } = size;
-  const services = useFiltered((snapshot) => snapshot?.services) ?? [];
-  const machines = useFiltered((snapshot) => snapshot?.machines);
-  const hasServices = useCluster((state) => (state.snapshot?.services.length ?? 0) > 0);
-  const isUnknown = useCluster(({ snapshot }) => snapshot !== null && hasNoRunningManager(snapshot));
-  const allNodes = useCluster((state) => state.snapshot?.machines.length === machines?.length);
-  const nodes = useMemo(() => new Set(machines?.map(({ name }) => name)), [machines]);
-  const [chosen, setChosen] = useChosenService();
-  const service = services.find(({ id }) => id === chosen) ?? services[0];
-  const isWide = width >= TWO_COLUMNS;
-  const isHistoryAlone = useDrawings(({ slot, ranking }) => slot !== undefined && ranking === undefined);
-  const isCompact = isWide && !isHistoryAlone && service !== undefined && isCompactView(size);
-  const headerWidth = isCompact ? width * COMPACT_SHARE : width;
-  const belief = t`This view shows what the managers believe. A task listed as Running may already have stopped.`;
+  const snapshot = useCluster((state) => state.snapshot);
+  const isWide = size.width >= TWO_COLUMNS;
+  const isCompact = isWide && isCompactView(size);
   return (
     <div
       ref={root}
       data-view="scheduler"
       data-compact={isCompact || undefined}
-      className={`h-full bg-stage ${isCompact ? 'grid grid-rows-[auto_minmax(0,1fr)]' : isWide ? 'flex flex-col' : 'overflow-y-auto'}`}
-      style={isCompact ? { gridTemplateColumns: `${COMPACT_SHARE * 100}% minmax(0, 1fr)` } : undefined}
+      data-narrow={!isWide || undefined}
+      className="flex h-full flex-col overflow-y-auto bg-stage"
     >
-      {hasServices && (
-        <div className="flex flex-none flex-wrap items-center gap-x-2 gap-y-1 border-b border-line px-4 py-1 in-data-compact:gap-y-0 in-data-compact:py-px">
-          {service && (
-            <>
-              <span className="text-small text-t2 in-data-compact:hidden">{t`Service`}</span>
-              <ServicePicker
-                services={services}
-                shown={service}
-                onChoose={setChosen}
-                width={headerWidth - HEADER_RESERVE}
-                size={isCompact ? 'small' : 'medium'}
-              />
-              {service.updateStatus && (
-                <p className="text-small text-t2 first-letter:uppercase phone:order-last">
-                  {service.updateStatus.message}
-                </p>
-              )}
-            </>
-          )}
-          <div className="ml-auto">
-            <FilterControl />
-          </div>
-          {isCompact && <p className="w-full text-caption/3.5 text-t2">{belief}</p>}
-        </div>
-      )}
-      {service && !isCompact && !isHistoryAlone && (
-        <p className="flex-none border-b border-line px-4 py-0.5 text-caption text-t2">{belief}</p>
-      )}
-      {service ? (
-        <div key={service.id} className={isCompact ? 'contents' : isWide ? 'flex min-h-0 flex-1' : undefined}>
-          {!isHistoryAlone && (
-            <PlacementPanel
-              service={service}
-              nodes={nodes}
-              isCompact={isCompact}
-              className={isCompact ? 'row-start-2' : isWide ? 'w-[54%] flex-none' : ''}
-            />
-          )}
-          <History service={service} nodes={nodes} isFiltered={!allNodes} isWide={isWide} isCompact={isCompact} />
-        </div>
-      ) : (
-        <div
-          className={`grid ${isWide ? 'min-h-0' : 'min-h-56'} flex-1 place-content-center justify-items-center gap-3 px-5 text-center`}
-        >
-          <p className="text-large font-semibold">
-            {hasServices
-              ? t`No service matches the filter.`
-              : isUnknown
-                ? t`No manager is running.`
-                : t`There are no services yet.`}
-          </p>
-          {isUnknown && <p className="text-t2">{t`Without one, the services are not known.`}</p>}
-          {!hasServices && !isUnknown && (
-            <>
-              <p className="text-t2">{t`Create one to see how the scheduler assigns its tasks to nodes.`}</p>
-              <CommandButton command="docker service create --name web --replicas 4 nginx" />
-            </>
-          )}
-        </div>
-      )}
-      {!isCompact && !isWide && <ScrollCue />}
+      {snapshot &&
+        (snapshot.services.length > 0 ? (
+          <Scheduling snapshot={snapshot} isWide={isWide} isCompact={isCompact} />
+        ) : (
+          <NoServices snapshot={snapshot} />
+        ))}
+      <ScrollCue />
     </div>
   );
 }
 
-/**
- * The view opens on a service that the scheduler cannot place, or else on one that is failing. Selecting a service or one of its
- * tasks, anywhere on the page, also chooses that service here, and so does a lesson's step that names it.
- */
-function useChosenService(): [string | null, (id: string) => void] {
-  const selected = useCluster(({ selection, snapshot }) => {
-    if (!selection) return null;
-    const { kind, id } = splitRef(selection);
-    return kind === 'service' ? id : kind === 'task' ? (taskWithId(snapshot, id)?.serviceId ?? null) : null;
-  });
-  const [failing = null] = useFailingServices();
-  const asked = useAskedService();
-  const [chosen, setChosen] = useState(() => selected ?? asked ?? unplacedService() ?? failing);
-  useEffect(() => {
-    if (asked) setChosen(asked);
-  }, [asked]);
-  useEffect(() => {
-    if (selected) setChosen(selected);
-  }, [selected]);
-  return [chosen, setChosen];
-}
-
-function unplacedService(): string | null {
-  const tasks = useCluster.getState().snapshot?.tasks ?? [];
-  const task = tasks.find(({ state, desiredState, err }) => state === 'pending' && desiredState === 'running' && err);
-  return task?.serviceId ?? null;
-}
-
-interface HistoryProps {
-  service: ServiceView;
-  nodes: ReadonlySet<string>;
-  isFiltered: boolean;
+function Scheduling({
+  snapshot,
+  isWide,
+  isCompact,
+}: {
+  snapshot: Snapshot;
   isWide: boolean;
   isCompact: boolean;
+}): JSX.Element {
+  const services = useFiltered((shown) => shown?.services) ?? [];
+  const machines = useFiltered((shown) => shown?.machines);
+  const nodes = useMemo(() => new Set(machines?.map(({ name }) => name)), [machines]);
+  const following = useSubject(snapshot);
+  const { subject, isPast, choose } = following;
+  const scene = useScene(snapshot, following, nodes);
+  const { placement } = scene;
+  const [failing] = useFailingServices();
+  const [hasDetails, setHasDetails, isHistoryAlone] = useDetails();
+  const withId = (wanted?: string | null) => services.find(({ id }) => id === wanted);
+  const service = hasDetails
+    ? (withId(following.serviceId) ?? withId(scene.serviceId) ?? withId(failing) ?? services[0])
+    : withId(placement && scene.serviceId);
+  const lines = scene.lines.map((line) => (
+    <p key={line} className="px-2 py-1 wrap-anywhere">
+      {line}
+    </p>
+  ));
+  return (
+    <section
+      aria-label={t`Scheduling decision`}
+      className={`flex flex-col ${!isWide ? 'flex-none' : hasDetails ? 'min-h-0 flex-1' : 'flex-1'}`}
+    >
+      <div className="flex flex-none flex-wrap items-center gap-x-2 border-t border-line px-5 py-1 in-data-compact:py-0 phone:px-3">
+        {isHistoryAlone ? null : <h2 className="text-large font-semibold wrap-anywhere">{scene.heading}</h2>}
+        <p className="mr-auto text-small text-t2 first-letter:uppercase">
+          {hasDetails && service?.updateStatus?.message}
+        </p>
+        {!isHistoryAlone && <DecisionArrows following={following} />}
+        <ServicePicker services={services} shown={service} onChoose={(id) => choose(`service:${id}`)} />
+        <Button size="small" aria-pressed={hasDetails} onClick={() => setHasDetails(!hasDetails)}>{t`Details`}</Button>
+        <FilterControl />
+      </div>
+      {hasDetails ? (
+        <div className={isWide ? 'flex min-h-0 flex-1' : undefined}>
+          {!isHistoryAlone && (
+            <div
+              // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the table.
+              tabIndex={0}
+              className={`@container relative px-3 ${isWide ? 'w-1/2 flex-none overflow-y-auto' : 'pb-2'}`}
+            >
+              {placement ? (
+                <DecisionTable
+                  placement={placement}
+                  hueIndex={scene.waiting[0]?.hueIndex ?? 0}
+                  nodes={nodes}
+                  isCompact={isCompact}
+                />
+              ) : (
+                lines
+              )}
+              <p className="px-2 pt-1 text-caption text-t2 in-data-compact:hidden">{t`This view shows what the managers believe. A task listed as Running may already have stopped.`}</p>
+            </div>
+          )}
+          {service ? (
+            <History
+              service={service}
+              nodes={nodes}
+              isFiltered={nodes.size < snapshot.machines.length}
+              isWide={isWide}
+              isCompact={isCompact && !isHistoryAlone}
+            />
+          ) : (
+            <p className="m-auto p-4 font-semibold">{t`No service matches the filter.`}</p>
+          )}
+        </div>
+      ) : (
+        <div className={`flex flex-1 gap-2 px-3 pb-2 in-data-compact:pb-1 ${isWide ? '' : 'flex-col-reverse'}`}>
+          <div className={isWide ? 'w-[21%] min-w-60 flex-none' : undefined}>
+            {placement && subject ? (
+              <StageList
+                placement={placement}
+                stage={subject.stage}
+                isPending={scene.isPending}
+                onChoose={(stage) => choose(`event:${placement.event.id}`, stage)}
+              />
+            ) : (
+              lines
+            )}
+          </div>
+          <Picture {...scene} snapshot={snapshot} stage={subject?.stage ?? null} isPast={isPast} />
+        </div>
+      )}
+    </section>
+  );
 }
 
-function History({ service, nodes, isFiltered, isWide, isCompact }: HistoryProps): JSX.Element {
-  const [panel, { width, height }] = useElementSize<HTMLDivElement>();
-  const [tab, setTab] = useState<'tasks' | 'heartbeats' | 'reservations'>('tasks');
-  const asked = useAskedPanels((state) => state.panels);
-  useEffect(() => {
-    if (asked) setTab(asked.find((panel) => panel === 'heartbeats' || panel === 'reservations') ?? 'tasks');
-  }, [asked]);
-  const hasReservations = useCluster(({ snapshot }) => snapshot !== null && reservedByNode(snapshot.tasks).size > 0);
-  const reservations =
-    hasReservations || tab === 'reservations' ? [{ id: 'reservations', label: t`Reservations` } as const] : [];
-  // A real swarm does not report heartbeats.
-  const heartbeats = useCapability('internals') ? [{ id: 'heartbeats', label: t`Node heartbeats` } as const] : [];
+/** A lesson's step opens the details by asking for one of their tabs. */
+function useDetails(): [isOpen: boolean, setIsOpen: (isOpen: boolean) => void, isHistoryAlone: boolean] {
+  const panels = useAskedPanels((state) => state.panels);
+  const { slot, ranking } = useDrawings();
+  const isAsked = slot !== undefined || Boolean(panels?.some((one) => one === 'heartbeats' || one === 'reservations'));
+  const [isOpen, setIsOpen] = useState(isAsked);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each step has its own list of panels.
+  useEffect(() => setIsOpen(isAsked), [isAsked, panels]);
+  return [isOpen, setIsOpen, isOpen && slot !== undefined && ranking === undefined];
+}
+
+function NoServices({ snapshot }: { snapshot: Snapshot }): JSX.Element {
+  const [heading, text, command] = hasNoRunningManager(snapshot)
+    ? [t`No manager is running.`, t`Without one, the services are not known.`]
+    : snapshot.nodes.length === 0
+      ? [t`There is no swarm yet.`, t`The scheduler runs on a swarm's leader, and chooses a node for each task.`]
+      : [
+          t`There are no services yet.`,
+          t`Create one to see how the scheduler assigns its tasks to nodes.`,
+          'docker service create --name web --replicas 4 nginx',
+        ];
   return (
-    <div
-      className={`flex min-w-0 flex-col border-line in-data-compact:col-start-2 in-data-compact:row-span-full ${isWide ? 'flex-1 border-l' : 'border-t'}`}
-    >
-      <TabList
-        name={t`History`}
-        tabs={[{ id: 'tasks', label: t`Task history` }, ...heartbeats, ...reservations]}
-        active={tab}
-        onChange={setTab}
-        controls="scheduler-history"
-        className="flex flex-none gap-4 px-4"
-        tabClass={(active) =>
-          `h-8 border-b-2 in-data-compact:h-6.5 phone:h-11 ${active ? 'border-accent font-semibold' : 'border-transparent text-t2 hover:text-t1'}`
-        }
-      />
-      <div ref={panel} id="scheduler-history" role="tabpanel" className="flex min-h-0 flex-auto flex-col">
-        {width > 0 &&
-          (tab === 'tasks' ? (
-            <TaskHistory
-              service={service}
-              nodes={isFiltered ? nodes : null}
-              width={width}
-              height={isWide ? height : 0}
-              isCompact={isCompact}
-            />
-          ) : tab === 'reservations' ? (
-            <ReservationTable nodes={nodes} />
-          ) : (
-            <HeartbeatChart nodes={nodes} width={width} />
-          ))}
-      </div>
+    <div className="grid flex-1 place-content-center justify-items-center gap-3 p-5 text-center">
+      <p className="text-large font-semibold">{heading}</p>
+      <p className="text-t2">{text}</p>
+      {command && <CommandButton command={command} />}
     </div>
   );
 }

@@ -1,0 +1,101 @@
+/**
+ * Chooses the decision that the view explains at the playhead. A decision is shown unasked only while it still describes the
+ * cluster. Otherwise the view shows the present.
+ */
+import { chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
+import type { Decision } from '../../../diagnosis/facts/decision-figures.ts';
+import type { TraceEvent } from '../../../protocol/events.ts';
+import { TURN_STAGES } from '../../../protocol/highlight.ts';
+import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
+import { objectId } from '../../narration/event-subjects.ts';
+import { eventsAfter } from '../../state/event-log.ts';
+import { machineNamed, nodeOfMachine, taskName, taskWithId } from '../../state/rows.ts';
+import { dispatcherOf } from '../canvas/dispatcher-of.ts';
+import { nodeProblems } from '../canvas/node-problems.ts';
+import { isWantedDown } from '../canvas/task-states.ts';
+
+export const STAGES = ['pending', ...TURN_STAGES] as const;
+export type Stage = (typeof STAGES)[number];
+
+export interface Subject {
+  decision: Decision;
+  stage: Stage;
+}
+
+/** A large batch traces only its first decisions in detail. */
+export const isDrawable = (event: TraceEvent): event is Decision =>
+  event.kind === 'scheduler.unfit'
+    ? event.data.refused !== undefined
+    : event.kind === 'scheduler.decision' && (event.data.ranking !== undefined || event.data.preassigned === true);
+
+export const isWaiting = (task: TaskView): boolean =>
+  (task.state === 'new' || task.state === 'pending') && !isWantedDown(task);
+
+export const taskOfDecision = (snapshot: Snapshot, { objects }: Decision): TaskView | undefined =>
+  taskWithId(snapshot, objectId(objects, 'task'));
+
+/** Returns the decision for which time is slowed, at the stage that the playhead has reached. */
+export function turnAt({ highlights, now }: Snapshot, decisions: readonly Decision[]): Subject | null {
+  const turn = highlights?.find(({ topic }) => topic === 'decision');
+  const decision = turn && decisions.findLast(({ id }) => id === turn.id);
+  if (!decision) return null;
+  const share = (now - turn.from) / (turn.until - turn.from);
+  return { decision, stage: TURN_STAGES[Math.floor(share * TURN_STAGES.length)] ?? 'assign' };
+}
+
+/** `decisions` are those of `events` that can be drawn. The task that the caption names comes first, then one without a node. */
+export function currentDecision(
+  snapshot: Snapshot,
+  events: readonly TraceEvent[],
+  decisions: readonly Decision[],
+): Decision | null {
+  if (dispatcherOf(snapshot) === null) return null;
+  const since = snapshot.story?.trigger ?? 0;
+  const waiting = snapshot.tasks.filter(isWaiting);
+  const latest = decisions.at(-1);
+  if (!latest || latest.id < since) return null;
+  if (waiting.some(({ createdAt }) => createdAt > latest.at)) return null;
+  const stuck = new Set(waiting.filter(({ err }) => err).map(({ id }) => id));
+  const named = taskInCaption(snapshot);
+  const lastOf = (ids: ReadonlySet<string | null>): Decision | undefined =>
+    ids.size > 0
+      ? decisions.findLast(({ id, objects }) => id > since && ids.has(objectId(objects, 'task')))
+      : undefined;
+  const decision = (named && lastOf(new Set([named.id]))) ?? lastOf(stuck) ?? latest;
+  return isOutdated(decision, snapshot, events) ? null : decision;
+}
+
+function taskInCaption({ story = null, findings = [], tasks }: Snapshot): TaskView | undefined {
+  const choice = chooseCaption(story, findings);
+  const figures = choice.is === 'finding' ? choice.finding.figures : choice.is === 'story' && choice.note?.figures;
+  const name = figures && 'task' in figures && figures.task;
+  return name ? tasks.find((task) => taskName(task) === name && !isWantedDown(task)) : undefined;
+}
+
+/** Returns true if the picture of the decision, taken for the present, would mislead. */
+export function isOutdated(decision: Decision, snapshot: Snapshot, events: readonly TraceEvent[]): boolean {
+  const task = taskOfDecision(snapshot, decision);
+  if (!task || isWantedDown(task)) return true;
+  const isAvailable = (host: string): boolean => {
+    const node = nodeOfMachine(snapshot, host);
+    return node?.state === 'ready' && node.availability === 'active';
+  };
+  if (decision.kind === 'scheduler.unfit') return !isWaiting(task);
+  const { ranking = [], refused = [] } = decision.data;
+  const ranked = ranking.map(([host]) => host);
+  if (!ranked.every(isAvailable)) return true;
+  if (refused.some(([host, filter]) => filter === 'ready' && isAvailable(host) && !ranked.includes(host))) return true;
+  const later = eventsAfter(events, decision.id);
+  // The old tasks of an update stop after the decision, and its story accounts for that.
+  const isTold = decision.id > (snapshot.story?.trigger ?? Number.POSITIVE_INFINITY);
+  if (
+    !isTold &&
+    later.some((event) => event.kind === 'task.desired' && (event.data.to === 'shutdown' || event.data.to === 'remove'))
+  )
+    return true;
+  const hasFailed = ({ machine: host }: { machine: string }): boolean => {
+    const machine = machineNamed(snapshot, host);
+    return !machine || (isAvailable(host) && nodeProblems(snapshot, machine).length > 0);
+  };
+  return later.some(({ kind }) => kind === 'input.fault') && snapshot.nodes.some(hasFailed);
+}

@@ -1,0 +1,87 @@
+/** Combines the playhead's decision with what the user or a lesson has chosen. A choice lasts until the story moves on. */
+import { useEffect, useMemo, useState } from 'react';
+import type { Decision } from '../../../diagnosis/facts/decision-figures.ts';
+import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
+import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { objectId } from '../../narration/event-subjects.ts';
+import { useCapability } from '../../state/capabilities.ts';
+import { historyKey, useCluster } from '../../state/cluster-store.ts';
+import { eventsUpTo } from '../../state/event-log.ts';
+import { splitRef, taskWithId } from '../../state/rows.ts';
+import { useAskedService } from '../canvas/asked-service.ts';
+import { currentDecision, isDrawable, isOutdated, type Stage, type Subject, turnAt } from './subject.ts';
+
+export interface Following {
+  events: readonly TraceEvent[];
+  /** The decisions that the arrows step through. */
+  decisions: readonly Decision[];
+  subject: Subject | null;
+  /** The user has chosen another decision than the playhead's. */
+  isChosen: boolean;
+  isPast: boolean;
+  /** The service that was last chosen. The task history stays on it. */
+  serviceId: string | null;
+  /** Takes a service, a task or a decision's event. Null follows the playhead again. */
+  choose(ref: ObjectRef | null, stage?: Stage): void;
+}
+
+export function useSubject(snapshot: Snapshot): Following {
+  const history = useCluster(historyKey);
+  const version = useCluster((state) => state.eventsVersion);
+  const selection = useCluster((state) => state.selection);
+  const hasInternals = useCapability('internals');
+  const asked = useAskedService();
+  const { eventCount, story } = snapshot;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the log is changed in place.
+  const [events, all] = useMemo(() => {
+    const shown = eventsUpTo(useCluster.getState().events.list, eventCount);
+    return [shown, hasInternals ? shown.filter(isDrawable) : []] as const;
+  }, [history, version, eventCount, hasInternals]);
+  const own = asked ? all.filter(({ objects }) => objects.includes(`service:${asked}`)) : all;
+  const turn = turnAt(snapshot, own);
+  const current = turn?.decision ?? currentDecision(snapshot, events, own);
+
+  const moment = `${history} ${turn?.decision.id} ${turn?.stage}`;
+  const [choice, setChoice] = useState<{ ref: ObjectRef; stage: Stage; moment: string; after: number } | null>(null);
+  if (choice && (choice.moment !== moment || (story?.trigger ?? 0) > choice.after)) setChoice(null);
+  const [serviceId, setServiceId] = useState(asked);
+  const choose = (ref: ObjectRef | null, stage: Stage = 'assign'): void => {
+    setChoice(ref && { ref, stage, moment, after: eventCount });
+    setServiceId(ref && serviceOf(ref, snapshot, all));
+  };
+  useEffect(() => {
+    if (asked) setServiceId(asked);
+  }, [asked]);
+  const [firstSelection] = useState(selection);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only a new selection is a choice.
+  useEffect(() => {
+    // A selection that was left over from another view does not hide the story.
+    const isLeftOver = selection === firstSelection && story && story.phase.is !== 'recap';
+    if (selection && !isLeftOver && serviceOf(selection, snapshot, all)) choose(selection);
+  }, [selection]);
+
+  const chosen =
+    choice && all.findLast(({ id, objects }) => choice.ref === `event:${id}` || objects.includes(choice.ref));
+  const subject: Subject | null = choice
+    ? chosen
+      ? { decision: chosen, stage: choice.stage }
+      : null
+    : (turn ?? (current && { decision: current, stage: 'assign' }));
+  const isChosen = choice !== null && chosen !== current;
+  const isOfStory = story && subject && subject.decision.id > story.trigger;
+  return {
+    events,
+    decisions: isOfStory ? all.filter(({ id }) => id > story.trigger) : all,
+    subject,
+    isChosen,
+    isPast: Boolean(isChosen && chosen && isOutdated(chosen, snapshot, events)),
+    serviceId,
+    choose,
+  };
+}
+
+function serviceOf(ref: ObjectRef, snapshot: Snapshot, decisions: readonly Decision[]): string | null {
+  const { kind, id } = splitRef(ref);
+  if (kind === 'event') return objectId(decisions.find((one) => one.id === Number(id))?.objects ?? [], 'service');
+  return kind === 'service' ? id : kind === 'task' ? (taskWithId(snapshot, id)?.serviceId ?? null) : null;
+}
