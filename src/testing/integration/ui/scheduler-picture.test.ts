@@ -53,6 +53,11 @@ test("explains the caption's task, with the dead node ruled out", async () => {
   ).toEqual(['chosen', 'rejected']);
 });
 
+test('does not take the first task of a large cluster for its present', async () => {
+  const { service, decisions } = await play('100x1000');
+  expect([service, decisions.length > 0]).toEqual([null, true]);
+});
+
 test('can name every task that an earlier decision counted', async () => {
   const { decisions, columns } = await play(
     'voting-app',

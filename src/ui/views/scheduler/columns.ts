@@ -131,6 +131,7 @@ export function decisionColumns(
     }
     const own = rank?.serviceTasks ?? tasksOn(host, true).length;
     const total = rank?.allTasks ?? counted.get(host)?.length ?? 0;
+    const layers = [blocksOn(host, true, own), blocksOn(host, false, total - own)];
     const group = groupText(host);
     const [standing, verdict]: Verdict = isPreassigned
       ? host === chosen
@@ -141,7 +142,7 @@ export function decisionColumns(
         : verdictOn(rank ?? { node: host, failures: 0, serviceTasks: own, allTasks: total }, winner, placement);
     return {
       host,
-      blocks: [...blocksOn(host, true, own), ...blocksOn(host, false, total - own)],
+      blocks: (isPreassigned ? layers.toReversed() : layers).flat(),
       standing,
       figures: figuresText(own, total, service),
       group,

@@ -71,19 +71,21 @@ export function NodeBase({ snapshot, column, isPast, isRoomy }: Props): JSX.Elem
           </PowerButton>
         )}
       </div>
-      {(problem || conditions.length > 0) && (
-        <p className="flex flex-wrap gap-x-1.5 text-caption">
-          {isPast && t`Now:`}
-          {conditions.map((condition) => (
-            <ConditionLabel key={condition} condition={condition} />
-          ))}
-          {problem && <b className="text-danger">{problem}</b>}
-          {isUnnoticed && t`still listed as Ready`}
-        </p>
-      )}
-      {figures && <p className="text-t2">{figures}</p>}
-      {seconds !== null && <p className="sched-verdict text-danger">{t`Down in ${seconds} s`}</p>}
-      {verdict && <p className="sched-verdict">{verdict}</p>}
+      <div className="sched-facts">
+        {(problem || conditions.length > 0) && (
+          <p className="flex flex-wrap gap-x-1.5 text-caption">
+            {isPast && t`Now:`}
+            {conditions.map((condition) => (
+              <ConditionLabel key={condition} condition={condition} />
+            ))}
+            {problem && <b className="text-danger">{problem}</b>}
+            {isUnnoticed && t`still listed as Ready`}
+          </p>
+        )}
+        {figures && <p className="text-t2">{figures}</p>}
+        {seconds !== null && <p className="sched-verdict text-danger">{t`Down in ${seconds} s`}</p>}
+        {verdict && <p className="sched-verdict">{verdict}</p>}
+      </div>{' '}
     </div>
   );
 }

@@ -44,7 +44,7 @@ export function Picture({ snapshot, columns, total, waiting, note, next, stage, 
   const under = kept.find(({ standing }) => standing === 'chosen')?.blocks.length ?? 0;
   const free = height - HEADROOM;
   const unit = Math.min(
-    Math.max(40, height / 8),
+    Math.max(40, height / 9),
     free / Math.max(tallest, under + 1),
     (free - NAMED_HEIGHT) / Math.max(1, under),
   );
@@ -65,7 +65,14 @@ export function Picture({ snapshot, columns, total, waiting, note, next, stage, 
       className="sched-picture"
       data-roomy={(!isRows && pitch >= COLUMN.roomy) || undefined}
       data-rows={isRows || undefined}
-      style={{ '--pitch': `${pitch}px`, '--count': Math.max(1, shown.length) } as CSSProperties}
+      style={
+        {
+          '--name-size':
+            !isRows && unit >= 28 && pitch >= COLUMN.roomy ? '15px' : !isRows && unit < 20 ? '12px' : undefined,
+          '--pitch': `${pitch}px`,
+          '--count': Math.max(1, shown.length),
+        } as CSSProperties
+      }
     >
       <div className="sched-queue">
         <span className="flex justify-between gap-3">

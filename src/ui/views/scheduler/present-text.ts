@@ -5,6 +5,7 @@ import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { machineNamed, serviceWithId } from '../../state/rows.ts';
 import { dispatcherOf } from '../canvas/dispatcher-of.ts';
 import { hostCondition } from '../canvas/node-condition.ts';
+import { nodeProblems } from '../canvas/node-problems.ts';
 import { blockOf } from './columns.ts';
 import type { TasksByHost } from './counted-tasks.ts';
 
@@ -38,7 +39,9 @@ export function presentText(
   const silent = snapshot.nodes.filter(({ machine: host, state, silence }) => {
     const machine = machineNamed(snapshot, host);
     if (state === 'down' || !machine) return false;
-    return (state === 'ready' && silence) || machine.daemon === 'stopped' || hostCondition(snapshot, machine) !== null;
+    // An agent whose manager has failed is overdue too, until it has found another.
+    const isLost = silence && (snapshot.story?.nodes.includes(host) || nodeProblems(snapshot, machine).length > 0);
+    return isLost || machine.daemon === 'stopped' || hostCondition(snapshot, machine) !== null;
   });
   if (silent.length > 0 && waiting.every(({ err }) => err)) {
     const count = silent.length;
@@ -57,7 +60,7 @@ export function presentText(
             one: `Nothing to reschedule until ${nodes} is Down`,
             other: `Nothing to reschedule until ${nodes} are Down`,
           }),
-          lines: [listed, t`Only then does the orchestrator replace ${tasks}, and the scheduler chooses where.`],
+          lines: [listed, t`After that, the orchestrator replaces ${tasks}, and the scheduler chooses where.`],
         }
       : {
           heading: t`Nothing to reschedule`,

@@ -3,7 +3,7 @@
  * cluster. Otherwise the view shows the present.
  */
 import { chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
-import type { Decision } from '../../../diagnosis/facts/decision-figures.ts';
+import { type Decision, nodeCounts } from '../../../diagnosis/facts/decision-figures.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import { TURN_STAGES } from '../../../protocol/highlight.ts';
 import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
@@ -62,7 +62,18 @@ export function currentDecision(
       ? decisions.findLast(({ id, objects }) => id > since && ids.has(objectId(objects, 'task')))
       : undefined;
   const decision = (named && lastOf(new Set([named.id]))) ?? lastOf(stuck) ?? latest;
-  return isOutdated(decision, snapshot, events) ? null : decision;
+  const isMoving = snapshot.story && snapshot.story.phase.is !== 'recap';
+  return isOutdated(decision, snapshot, events) || (!isMoving && isOutgrown(decision, snapshot)) ? null : decision;
+}
+
+/** Returns true if nodes have joined since, or if a large batch went on beyond its traced decisions. */
+function isOutgrown(decision: Decision, { nodes, tasks }: Snapshot): boolean {
+  if (decision.kind === 'scheduler.unfit' || !decision.data.ranking) return false;
+  const { node, ranking, candidates } = decision.data;
+  const serviceId = objectId(decision.objects, 'service');
+  const had = ranking.find(([host]) => host === node)?.[2] ?? 0;
+  const has = tasks.filter((task) => task.machine === node && task.serviceId === serviceId && !isWantedDown(task));
+  return has.length > had + 1 || nodes.length > candidates + nodeCounts(decision).rejected;
 }
 
 function taskInCaption({ story = null, findings = [], tasks }: Snapshot): TaskView | undefined {

@@ -6,7 +6,7 @@ import { objectProps } from '../canvas/objects/object-props.ts';
 import type { Block } from './columns.ts';
 
 /** A block that is lower has no room for a text. */
-export const NAMED_HEIGHT = 16;
+export const NAMED_HEIGHT = 17;
 const MOST_IN_ROW = 8;
 
 /** `unit` is the height of one task, or null if the tasks lie in a row. Where names do not fit, like tasks share a block. */

@@ -80,7 +80,7 @@ export function useScene(snapshot: Snapshot, following: Following, shown: Readon
   const node = row && tasks.find(({ successor }) => successor === row.id)?.machine;
   const queued = listOf(
     following.decisions
-      .filter(({ id, at }) => id > event.id && at === event.at)
+      .filter(({ kind, id, at }) => kind === 'scheduler.decision' && id > event.id && at === event.at)
       .flatMap((one) => taskOfDecision(snapshot, one) ?? [])
       .map((one) => blockOf(one, snapshot).label),
   );
@@ -92,7 +92,7 @@ export function useScene(snapshot: Snapshot, following: Following, shown: Readon
     serviceId,
     isPending,
     waiting: [{ task: row ?? null, label: task, hueIndex: serviceWithId(snapshot, serviceId)?.hueIndex ?? null }],
-    next: queued && !placement.isPreassigned ? t`Next: ${queued}` : '',
+    next: queued && !placement.isPreassigned ? t`Placed next: ${queued}` : '',
     note: error || (node ? t`replaces the one on ${node}` : ''),
   };
 }

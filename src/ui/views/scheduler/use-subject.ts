@@ -74,7 +74,7 @@ export function useSubject(snapshot: Snapshot): Following {
     decisions: isOfStory ? all.filter(({ id }) => id > story.trigger) : all,
     subject,
     isChosen,
-    isPast: Boolean(isChosen && chosen && isOutdated(chosen, snapshot, events)),
+    isPast: Boolean(isChosen && chosen && (chosen.at !== current?.at || isOutdated(chosen, snapshot, events))),
     serviceId,
     choose,
   };
