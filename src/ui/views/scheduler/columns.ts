@@ -68,9 +68,11 @@ export function presentColumns(snapshot: Snapshot, hosts: readonly string[], cou
       ],
       standing: 'none',
       figures:
-        machine.power || tasks.length === 0
-          ? countText(tasks.length)
-          : plural(tasks.length, { one: '# task still listed', other: '# tasks still listed' }),
+        tasks.length === 0 && old.some((task) => task.machine === host)
+          ? ''
+          : machine.power || tasks.length === 0
+            ? countText(tasks.length)
+            : plural(tasks.length, { one: '# task still listed', other: '# tasks still listed' }),
       verdict: '',
       priority: isNotable ? 0 : 1,
     };

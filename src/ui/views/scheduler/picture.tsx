@@ -4,6 +4,7 @@ import { Ban } from 'lucide-react';
 import type { CSSProperties, JSX } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useElementSize } from '../canvas/element-size.ts';
+import { useMeasure } from '../canvas/measure.ts';
 import { type Block, type Column, mostTelling } from './columns.ts';
 import { NodeBase } from './node-base.tsx';
 import { runAt } from './runs.ts';
@@ -13,6 +14,10 @@ import { NAMED_HEIGHT, TaskBlock, TaskStack } from './task-stack.tsx';
 const COLUMN = { least: 108, roomy: 185, most: 300 } as const;
 const ROWS_BELOW = 540;
 const MOST_ROWS = 9;
+/** A higher stack has no room for names anyway. */
+const MOST_MEASURED = 40;
+/** The room for a word such as "new" after a name. */
+const TAG_WIDTH = 50;
 const MOST_WAITING = 4;
 /** The room above the highest stack, for the arrow. */
 const HEADROOM = 12;
@@ -42,13 +47,18 @@ export function Picture({ snapshot, columns, total, waiting, note, next, stage, 
   const pitch = Math.min(COLUMN.most, width / Math.max(1, shown.length));
   const tallest = Math.max(1, ...kept.map(({ blocks }) => blocks.length));
   const under = kept.find(({ standing }) => standing === 'chosen')?.blocks.length ?? 0;
+  const measure = useMeasure();
+  const drawn = [...kept.flatMap(({ blocks }) => blocks.slice(-MOST_MEASURED)), ...waiting.slice(0, 1)];
+  const namesFit = (size: number, spare: number): boolean =>
+    drawn.every(({ label, status }) => measure(label, size, 700) + (status ? TAG_WIDTH : spare) <= pitch * 0.92 - 16);
+  const namedHeight = namesFit(12, 0) ? NAMED_HEIGHT.oneLine : NAMED_HEIGHT.twoLines;
   const free = height - HEADROOM;
   const unit = Math.min(
     Math.max(40, height / 9),
     free / Math.max(tallest, under + 1),
-    (free - NAMED_HEIGHT) / Math.max(1, under),
+    (free - namedHeight) / Math.max(1, under),
   );
-  const slotHeight = Math.max(NAMED_HEIGHT, unit);
+  const slotHeight = Math.max(namedHeight, unit);
   const target = shown.findIndex(({ standing }) => standing === 'chosen');
   const across = (target - (shown.length - 1) / 2) * pitch;
   const down = height - under * unit - slotHeight;
@@ -63,20 +73,20 @@ export function Picture({ snapshot, columns, total, waiting, note, next, stage, 
     <div
       ref={root}
       className="sched-picture"
-      data-roomy={(!isRows && pitch >= COLUMN.roomy) || undefined}
+      data-roomy={(!isRows && namesFit(12, TAG_WIDTH)) || undefined}
       data-rows={isRows || undefined}
       style={
         {
-          '--name-size':
-            !isRows && unit >= 28 && pitch >= COLUMN.roomy ? '15px' : !isRows && unit < 20 ? '12px' : undefined,
+          '--name-size': isRows ? '13px' : unit >= 24 && namesFit(15, TAG_WIDTH) ? '15px' : '12px',
           '--pitch': `${pitch}px`,
           '--count': Math.max(1, shown.length),
         } as CSSProperties
       }
     >
       <div className="sched-queue">
-        <span className="flex justify-between gap-3">
-          <span>{next}</span> {waiting.length > 0 && (hasLanded ? t`New task` : t`Waiting`)}
+        <span className="flex justify-end gap-3">
+          <span className="mr-auto in-data-compact:hidden">{next}</span>{' '}
+          {waiting.length > 0 && (hasLanded ? t`New task` : t`Waiting`)}
         </span>
         <div className="flex flex-wrap justify-center gap-1">
           {waiting.slice(0, MOST_WAITING).map((block) => (
@@ -106,7 +116,7 @@ export function Picture({ snapshot, columns, total, waiting, note, next, stage, 
           >
             <NodeBase snapshot={snapshot} column={column} isPast={isPast} isRoomy={!isRows && pitch >= COLUMN.roomy} />
             <div className="sched-stack">
-              <TaskStack blocks={column.blocks} unit={isRows ? null : unit} />
+              <TaskStack blocks={column.blocks} unit={isRows ? null : unit} namedHeight={namedHeight} />
               {index === target && waiting[0] && (
                 <div className="sched-slot" style={isRows ? undefined : { height: slotHeight }}>
                   <TaskBlock

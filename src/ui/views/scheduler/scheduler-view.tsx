@@ -84,7 +84,9 @@ function Scheduling({
       className={`flex flex-col ${!isWide ? 'flex-none' : hasDetails ? 'min-h-0 flex-1' : 'flex-1'}`}
     >
       <div className="flex flex-none flex-wrap items-center gap-x-2 gap-y-1 border-t border-line px-5 py-1 in-data-compact:py-0.5 phone:px-3">
-        {isHistoryAlone ? null : <h2 className="text-large font-semibold wrap-anywhere">{scene.heading}</h2>}
+        {isHistoryAlone ? null : (
+          <h2 className="text-large font-semibold wrap-anywhere in-data-compact:text-body">{scene.heading}</h2>
+        )}
         <p className="mr-auto text-small text-t2 first-letter:uppercase">
           {hasDetails && service?.updateStatus?.message}
         </p>

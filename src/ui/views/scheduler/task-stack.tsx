@@ -6,12 +6,20 @@ import { objectProps } from '../canvas/objects/object-props.ts';
 import type { Block } from './columns.ts';
 
 /** A block that is lower has no room for a text. */
-export const NAMED_HEIGHT = 17;
+export const NAMED_HEIGHT = { oneLine: 16, twoLines: 30 } as const;
 const MOST_IN_ROW = 8;
 
 /** `unit` is the height of one task, or null if the tasks lie in a row. Where names do not fit, like tasks share a block. */
-export function TaskStack({ blocks, unit }: { blocks: readonly Block[]; unit: number | null }): JSX.Element[] {
-  if (unit === null ? blocks.length <= MOST_IN_ROW : unit >= NAMED_HEIGHT)
+export function TaskStack({
+  blocks,
+  unit,
+  namedHeight,
+}: {
+  blocks: readonly Block[];
+  unit: number | null;
+  namedHeight: number;
+}): JSX.Element[] {
+  if (unit === null ? blocks.length <= MOST_IN_ROW : unit >= namedHeight)
     return blocks.map((block, index) => (
       <TaskBlock key={block.task?.id ?? index} block={block} style={{ height: unit ?? undefined }} />
     ));
@@ -21,7 +29,9 @@ export function TaskStack({ blocks, unit }: { blocks: readonly Block[]; unit: nu
     const group = blocks.filter((block) => keyOf(block) === key);
     const height = unit === null ? undefined : unit * group.length;
     const label =
-      (height ?? NAMED_HEIGHT) < NAMED_HEIGHT ? '' : plural(group.length, { one: '# task', other: '# tasks' });
+      height !== undefined && height < NAMED_HEIGHT.oneLine
+        ? ''
+        : plural(group.length, { one: '# task', other: '# tasks' });
     const block = { ...group[0]!, task: null, label, ...(hues.size > 1 && { hueIndex: null }) };
     return <TaskBlock key={key} block={block} style={{ height }} />;
   });
@@ -38,7 +48,6 @@ export function TaskBlock({
 }): JSX.Element {
   const { task, label, hueIndex, status, isNew } = block;
   const hue = useHueStyle(hueIndex ?? 0);
-  const [, name, slot] = /^(.*?)(\.\d+)?$/.exec(label)!;
   return (
     <div
       {...(task && objectProps(`task:${task.id}`))}
@@ -46,10 +55,7 @@ export function TaskBlock({
       data-look={status ?? (hueIndex === null ? 'other' : 'own')}
       style={{ ...hue, ...style }}
     >
-      <span translate={task ? 'no' : undefined} className="truncate">
-        {name}
-      </span>
-      {slot}
+      <span translate={task ? 'no' : undefined}>{label}</span>
       {task && isNew && !status && <small data-new>{t`new`}</small>}
       {label && status && <small>{status === 'lost' ? t`stopped` : t`old`}</small>}
     </div>
