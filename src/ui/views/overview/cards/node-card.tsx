@@ -7,6 +7,8 @@ import { Button } from '../../../components/button.tsx';
 import { Tooltip } from '../../../components/tooltip.tsx';
 import { toggleDrawing, useDrawings } from '../../../state/drawings.ts';
 import { PowerButton } from '../../canvas/controls/power-button.tsx';
+import { conditionNote } from '../../canvas/node-condition.ts';
+import { NodeSymbol } from '../../canvas/node-symbol.tsx';
 import { type ButtonLabel, LABEL_BELOW, powerWord } from '../layout/card-layout.ts';
 import type { Density } from '../layout/density.ts';
 import type { Card } from '../layout/layout.ts';
@@ -91,7 +93,7 @@ export function NodeCard({ card, density, canKill }: { card: Card; density: Dens
 }
 
 function roleHint({ tone, isManager, power, role }: NodeModel): string {
-  if (!power) return t`This node is powered off, so none of its containers runs.`;
+  if (!power) return conditionNote('off').hint;
   switch (tone) {
     case 'leader':
       return t`Leader: the manager that the managers have elected. It alone schedules tasks and changes the swarm's state.`;
@@ -118,6 +120,7 @@ function RoleLine({ node }: { node: NodeModel }): JSX.Element {
     >
       {node.tone === 'leader' && <Crown aria-hidden="true" className="overview-icon" fill="currentColor" />}
       {node.tone === 'laptop' && <Laptop aria-hidden="true" className="overview-icon" />}
+      {!node.power && <NodeSymbol condition="off" />}
       {node.hasTimer && <ElectionRing node={node.name} />}
       <span>{node.role}</span>
     </div>
@@ -154,6 +157,7 @@ function NoteLine({ node, note }: { node: string; note: Note }): JSX.Element {
         {...(labelKey && { 'data-action': true, onClick: () => toggleDrawing('zone', labelKey) })}
       >
         {Icon && <Icon aria-hidden="true" className="overview-icon" />}
+        {note.condition && <NodeSymbol condition={note.condition} />}
         {note.countdown ? (
           <CountdownText node={node} countdown={note.countdown} />
         ) : Icon ? (

@@ -126,7 +126,7 @@ function planHeader(node: NodeModel, inner: number, density: Density, measure: M
   const fitsBelow = powerButton >= 3 * LABEL_BELOW && word('below', LABEL_BELOW) <= powerButton - 2;
 
   const iconWidth = status + 5;
-  const roleIcon = node.hasTimer || node.tone === 'leader' || node.tone === 'laptop' ? iconWidth : 0;
+  const roleIcon = !node.power || node.hasTimer || node.tone === 'leader' || node.tone === 'laptop' ? iconWidth : 0;
   const nameWidth = measure(title, nodeName, 700);
   // Every card allows for a manager's role, so that neighbours have equal buttons.
   const roleWidth =
@@ -140,7 +140,8 @@ function planHeader(node: NodeModel, inner: number, density: Density, measure: M
   const withWord = word('beside', status) + status + 30;
   const hasWord = withWord <= free;
   const noteLines = node.notes.reduce(
-    (sum, note) => sum + (note.icon ? 1 : lineCount(note.text, inner, status, measure)),
+    (sum, note) =>
+      sum + (note.icon ? 1 : lineCount(note.text, inner - (note.condition ? iconWidth : 0), status, measure)),
     Number(node.mayFillCores),
   );
   const roleLines = isRoleBeside ? 0 : lineCount(node.role, inner - roleIcon, status, measure);

@@ -18,6 +18,7 @@ import {
   reservedName,
   shareText,
 } from '../../../state/reservations.ts';
+import { conditionNote, hostCondition, type NodeCondition } from '../../canvas/node-condition.ts';
 
 /** `down`: the managers have marked it Down, but it is alive. */
 export type NodeTone = 'leader' | 'candidate' | 'member' | 'failed' | 'down' | 'unreachable' | 'outside' | 'laptop';
@@ -32,6 +33,8 @@ export interface Note {
   hint?: string;
   countdown?: Countdown;
   icon?: 'label';
+  /** Its symbol stands before the text. */
+  condition?: NodeCondition;
   /** The key of the label that it names. */
   labelKey?: string;
 }
@@ -70,6 +73,7 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sna
   const role = isSucceeded
     ? { role: t`Old leader`, tone: node?.state === 'down' ? ('down' as const) : ('member' as const) }
     : roleOf(snapshot.stale ? { ...machine, isLeader: false } : machine, node);
+  const condition = hostCondition(snapshot, machine);
   return {
     ...role,
     hasTimer: raft?.role === 'follower' && raft.electionTimeout > 0,
@@ -82,6 +86,7 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sna
         snapshot,
       ),
       ...(role.tone === 'laptop' && !snapshot.quorum ? [laptopNote()] : []),
+      ...(machine.power && condition ? [conditionNote(condition)] : []),
       ...(machine.power ? faultNotes(machine) : []),
       ...labelNotes(node),
     ],
@@ -104,7 +109,7 @@ export const meterOf = (reservation: Reservation): Meter => ({
 });
 
 function roleOf(machine: MachineView, node: NodeView | undefined): Pick<NodeStatus, 'role' | 'tone'> {
-  if (!machine.power) return { role: t`Powered off`, tone: 'failed' };
+  if (!machine.power) return { role: conditionNote('off').text, tone: 'failed' };
   if (machine.daemon === 'stopped') return { role: t`Daemon stopped`, tone: 'failed' };
   if (machine.daemon === 'starting') return { role: t`Daemon starting`, tone: 'outside' };
   if (machine.swarm === 'inactive' && node) return { role: t`Left the swarm`, tone: 'failed' };
@@ -176,12 +181,7 @@ function membershipNotes(machine: MachineView, node: NodeView | undefined, snaps
     const hint = t`It left and joined again as a new node. The old node and its tasks stay listed until docker node rm removes it.`;
     notes.push({ text: t`Rejoined with a new ID`, tone: 'plain', hint });
   }
-  if (node.availability === 'drain')
-    notes.push({
-      text: 'Drain',
-      tone: 'accent',
-      hint: t`It gets no new tasks, and its tasks are shut down, except those of jobs. Replicas are replaced on other nodes, if any is suitable.`,
-    });
+  if (node.availability === 'drain') notes.push(conditionNote('drained'));
   if (node.availability === 'pause')
     notes.push({ text: 'Pause', tone: 'accent', hint: t`It keeps its tasks, but gets no new ones.` });
   if (snapshot.quorum && !node.becomes && !node.manager && machine.role === 'manager' && node.role === 'manager') {
@@ -206,7 +206,7 @@ function rejoinedHosts(nodes: readonly NodeView[]): Set<string> {
 function formerNodeNotes(machine: MachineView, node: NodeView): Note[] {
   const hint = t`The managers are not told when a node leaves. They mark it Down, and list it until docker node rm removes it.`;
   const left: Note[] = machine.swarm === 'inactive' ? [] : [{ text: t`Left this swarm`, tone: 'danger', hint }];
-  if (node.state === 'down') return [...left, { text: t`Marked Down`, tone: 'danger', hint }];
+  if (node.state === 'down') return [...left, { ...conditionNote('down'), hint }];
   if (node.silence) return [...left, downCountdown()];
   return node.state === 'ready' ? [...left, { text: t`Still listed as Ready`, tone: 'plain', hint }] : left;
 }
@@ -217,8 +217,7 @@ function downCountdown(): Note {
 }
 
 function livenessNotes(machine: MachineView, node: NodeView, snapshot: Snapshot): Note[] {
-  if (node.state === 'down')
-    return [{ text: t`Marked Down`, tone: 'danger', hint: t`The leader got no heartbeat from it in time.` }];
+  if (node.state === 'down') return [conditionNote('down')];
   if (machine.isLeader) return [];
   if (isUnreachable(machine, node)) {
     const text = node.manager?.reachability === 'unreachable' ? t`Unreachable` : nodeStateText(node.state);
@@ -240,14 +239,13 @@ function livenessNotes(machine: MachineView, node: NodeView, snapshot: Snapshot)
   return isMissing ? [{ text: t`Unknown: no contact`, tone: 'danger' }] : [];
 }
 
-function faultNotes({ cable, troubles = {}, closedPorts, filteredPorts = [] }: MachineView): Note[] {
+function faultNotes({ troubles = {}, closedPorts, filteredPorts = [] }: MachineView): Note[] {
   const { paused, diskFull, diskSync, clockRate, clockOffset = 0 } = troubles;
   const listed = (all: readonly ClosedPort[]): string =>
     all.map(({ port, protocol }) => `${port}/${protocol}`).join(', ');
   const [ports, filtered] = [listed(closedPorts), listed(filteredPorts.filter(({ hosts }) => hosts.length > 0))];
   const span = spanText(Math.abs(clockOffset) * 1e6);
   const faults = [
-    !cable && t`Disconnected`,
     paused && t`Daemon frozen`,
     diskFull && t`Disk full`,
     diskSync && t`Slow disk: ${diskSync} ms`,
