@@ -7,13 +7,19 @@ import type { MachineView, NodeView, Snapshot } from '../../../protocol/snapshot
 import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
 import { cutPeers, isCutOff } from './cut-off.ts';
+import { conditionNote, nodeConditions } from './node-condition.ts';
 
-/** Each problem is a word or two, and the most telling comes first. Empty for a healthy node. */
+/** Each problem is a word or two, and the most telling comes first. Empty for a healthy node, even if it is drained. */
 export function nodeProblems(snapshot: Snapshot, machine: MachineView): string[] {
+  const conditions = nodeConditions(snapshot, machine).filter((condition) => condition !== 'drained');
+  return [...conditions.map((condition) => conditionNote(condition).text), ...otherProblems(snapshot, machine)];
+}
+
+/** Returns the problems that are no `NodeCondition`. */
+export function otherProblems(snapshot: Snapshot, machine: MachineView): string[] {
   const node = nodeOfMachine(snapshot, machine.name);
-  const down = node?.state === 'down' ? ['Down'] : [];
-  if (!machine.power) return [t`Powered off`, ...down];
-  if (machine.daemon !== 'running') return [machine.daemon === 'starting' ? t`Starting` : t`Daemon stopped`, ...down];
+  if (!machine.power) return [];
+  if (machine.daemon !== 'running') return [machine.daemon === 'starting' ? t`Starting` : t`Daemon stopped`];
   const ports = machine.closedPorts.map(({ port, protocol }) => `${port}/${protocol}`).join(', ');
   // While no manager runs, no node is listed.
   const isOutside = !node && (machine.swarm === 'inactive' || snapshot.nodes.length > 0);
@@ -21,9 +27,7 @@ export function nodeProblems(snapshot: Snapshot, machine: MachineView): string[]
   return [
     node && hasLeft(machine, node.id) && t`Left the swarm`,
     machine.swarm === 'locked' && t`Locked`,
-    isCut && (machine.cable ? t`Cut off` : t`Disconnected`),
     machine.troubles?.paused && t`Daemon frozen`,
-    ...down,
     ports && t`${ports} blocked`,
     !isCut && cutLinksText(snapshot, machine.name),
     isOutside && t`Not in the swarm`,

@@ -76,6 +76,7 @@ export function BackendList({ rows, service, form, more: count = 0 }: Props): JS
           </span>
           <span>
             <Tally {...row} asDots={asDots} />
+            {row.sent !== undefined && row.state === 'dead' && <span aria-hidden="true">·</span>}
             <Note {...row} />
           </span>
           {form === 'column' && <span className="ml-auto font-mono">{row.address}</span>}
@@ -111,7 +112,9 @@ function Tally({ sent, failed = 0, asDots }: Backend & { asDots: boolean }): JSX
       role="img"
       aria-label={plural(sent, { one: `# connection, ${failed} failed`, other: `# connections, ${failed} failed` })}
     >
-      {others > 0 && <i className="backend-dots" style={{ width: 9 * (asDots ? others : 1) }} />}
+      {(others > 0 || sent === 0) && (
+        <i className="backend-dots" style={{ width: 9 * (asDots ? Math.max(1, others) : 1) }} />
+      )}
       {((others > 0 && !asDots) || sent === 0) && others}
       {failed > 0 && (
         <span className="backend-mark" data-failed>

@@ -74,6 +74,8 @@ export function BackendStrip({ id, width, stem, chosen, children }: Props): JSX.
               <code>{address}</code>{' '}
               <span aria-hidden="true" className="backend-legend">
                 {t({ message: 'next', context: 'backend in a round robin' })}
+                <i className="backend-dots mr-0.5 ml-1.5 inline-block w-[9px] align-text-bottom" />
+                {t`requests`}
               </span>
             </span>
           </p>
