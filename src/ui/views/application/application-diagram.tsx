@@ -17,8 +17,9 @@ import { LegendButton } from './legend-button.tsx';
 import { LineLegend } from './line-legend.tsx';
 import { ClientSymbols, type Emphasis, LinkArrows } from './link-arrows.tsx';
 import { NetworkArea } from './network-area.tsx';
+import { NODE_STRIP_HEIGHT, NodeStrip } from './node-strip.tsx';
 import { PlainBox } from './plain-box.tsx';
-import { boxProminence, networkProminence, type Prominence } from './prominence.ts';
+import { boxProminence, isFocused, isSubject, networkProminence, type Prominence, recededLinks } from './prominence.ts';
 import { rectStyle } from './rect-style.ts';
 import { StackToggle, toggleWidth } from './stack-toggle.tsx';
 import { RecededArrows } from './story/receded-arrows.tsx';
@@ -89,6 +90,9 @@ export function ApplicationDiagram({ diagram, emphasis, collapsing, zoom }: Prop
             ))}
             {!followed && <Traffic diagram={diagram} layout={layout} />}
           </div>
+          {!followed && !collapsing && (height - layout.height) * zoom >= 2 * NODE_STRIP_HEIGHT && (
+            <NodeStrip width={size.width} />
+          )}
           {followed && (
             <StoryLayer
               followed={followed}
@@ -120,8 +124,10 @@ function GroupDiagram(props: Omit<Props, 'zoom'> & { group: Group; placed: Place
   const { active, followed } = emphasis;
   const title = titleOf(group, diagram);
   const activeBoxes = active && group.links.has(active.id) ? [active.fromBox, active.toBox] : [];
+  const hasFocus = isFocused(group);
+  const inStory = (id: string): Prominence => (hasFocus && !isSubject(group, id) ? 'receded' : 'plain');
   const ofBox = (id: string): Prominence =>
-    followed ? boxProminence(followed, diagram.calls, group.id, id) : activeBoxes.includes(id) ? 'active' : 'plain';
+    followed ? boxProminence(followed, diagram.calls, group.id, id) : activeBoxes.includes(id) ? 'active' : inStory(id);
   const ofNetwork = (id: string): Prominence =>
     followed ? networkProminence(followed, diagram.networks.get(id)!.name) : 'plain';
   const boxes = placed.boxes.toSorted(fromLeft);
@@ -196,9 +202,12 @@ function GroupDiagram(props: Omit<Props, 'zoom'> & { group: Group; placed: Place
 function Traffic({ diagram, layout }: { diagram: Diagram; layout: Layout }): JSX.Element {
   const layer = useRef<HTMLDivElement>(null);
   const keys = JSON.stringify(
-    diagram.groups.map(({ links }) =>
-      [...links.values()].map(({ ports }) => ports.flatMap(({ connection }) => connection?.key ?? []).sort()),
-    ),
+    diagram.groups.map((group) => {
+      const receded = recededLinks(group);
+      return [...group.links.values()].map((link) =>
+        receded.has(link) ? [] : link.ports.flatMap(({ connection }) => connection?.key ?? []).sort(),
+      );
+    }),
   );
   const lines = useMemo(() => linesByConnection(layout, JSON.parse(keys) as string[][][]), [layout, keys]);
   const compose = useCallback((moment: Moment) => trafficFrame(lines, moment), [lines]);

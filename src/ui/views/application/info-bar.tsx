@@ -101,6 +101,11 @@ function legendOf(diagram: Diagram, hasTraffic: boolean): Explanation {
       headline: t`Boxes are services, shown with their networks.`,
       detail: t`Docker does not report the connections of a real swarm, so there are no arrows between services.`,
     };
+  if (shown.some(({ news }) => news?.some(({ stage }) => stage !== 'started')))
+    return {
+      headline: t`Each service counts its running and desired tasks.`,
+      detail: t`Arrows show who has called whom, on which port. Dots are recent requests.`,
+    };
   const voting = shown.find(takesVotes);
   if (voting && !linksOf(diagram).some(({ from }) => from === voting)) {
     const { name } = voting;

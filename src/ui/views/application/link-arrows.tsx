@@ -15,6 +15,7 @@ import type { PlacedArrow, PlacedGroup, Point, Rect } from './layout/types.ts';
 import { headPath, linePath, middleOf } from './line-geometry.ts';
 import { INFERRED_DASH } from './line-legend.tsx';
 import { byStatus, isProblem, type LinkStatus } from './link-status.ts';
+import { recededLinks } from './prominence.ts';
 import { rectStyle } from './rect-style.ts';
 import type { TestMark } from './test-marks.ts';
 
@@ -46,6 +47,7 @@ const ROUTE_NOTE_WIDTH = 140;
 export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis: Emphasis }): JSX.Element {
   const { group, placed, emphasis } = props;
   const { active, testMarks, trail } = emphasis;
+  const receded = recededLinks(group);
   const arrows = placed.arrows.map((arrow) => {
     const link = group.links.get(arrow.id)!;
     const steps = trail.flatMap(({ connection }, step) => (carries(link, connection) ? step : []));
@@ -65,10 +67,12 @@ export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis:
             const stroke = strokes[status];
             const isFollowed = link === active || steps.length > 0;
             const isMarked = status !== 'off' && [link.from, link.to].every((end) => end && testMarks.has(end.name));
-            const resting = isMarked ? 'var(--danger)' : stroke.colour;
+            const isOfStory = receded.size > 0 && !receded.has(link) && !isProblem(status);
+            const resting = isMarked ? 'var(--danger)' : isOfStory && status === 'idle' ? 'var(--t2)' : stroke.colour;
             const colour = isFollowed && !isProblem(status) ? 'var(--accent)' : resting;
             const standsOut = link === active || isProblem(status);
-            const isFaint = status === 'off' || (trail.length > 0 && steps.length === 0 && !standsOut);
+            const isFaint =
+              status === 'off' || ((trail.length > 0 || receded.has(link)) && steps.length === 0 && !standsOut);
             // The dots take no pointer events, or they would catch the clicks on their arrow.
             const { headline } = explainLink(link);
             const hint = status === 'ok' || isProblem(status) ? t`${headline} Each dot is a request.` : headline;
@@ -79,7 +83,7 @@ export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis:
                   d={linePath(points, hasHead)}
                   fill="none"
                   stroke={colour}
-                  strokeWidth={link === active ? 3.5 : stroke.width}
+                  strokeWidth={link === active ? 3.5 : stroke.width + Number(isOfStory)}
                   strokeDasharray={isInferred(link) ? INFERRED_DASH : stroke.dash}
                 />
                 {/* biome-ignore lint/a11y/noStaticElementInteractions: the arrow's label does the same for the keyboard. */}
@@ -151,7 +155,7 @@ function PortLabel(props: { arrow: PlacedArrow; link: Link; status: LinkStatus; 
         <span
           data-hint={t`Routing mesh: it takes a request from any node to a task`}
           className="absolute -translate-x-1/2 text-small whitespace-nowrap"
-          style={{ left: middle.x, top: middle.y + 4, color: ingressColour }}
+          style={{ left: middle.x, top: middle.y + 6, color: ingressColour }}
         >
           {t`via ingress`}
         </span>
@@ -163,7 +167,7 @@ function PortLabel(props: { arrow: PlacedArrow; link: Link; status: LinkStatus; 
           aria-label={`${ports} ${headline}`}
           aria-pressed={isActive}
           onClick={() => emphasis.onPick(link)}
-          className={`group absolute flex ${arrow.label ? 'z-1' : unplaced} ${status === 'failing' && isLabelAbove ? 'items-start' : 'items-center'}`}
+          className={`group absolute flex ${arrow.label ? 'z-1' : unplaced} ${isLabelAbove ? 'items-start' : 'items-center'}`}
           style={rectStyle(rect)}
         >
           <span

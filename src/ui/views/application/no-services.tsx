@@ -9,6 +9,7 @@ import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { openDialog } from '../../state/dialog.ts';
 import { useFilter } from '../../state/filter.ts';
+import { SurvivingContainers } from './surviving-containers.tsx';
 
 export function NoServices({ isFiltered }: { isFiltered: boolean }): JSX.Element {
   const hasScenarios = useCapability('scenarios');
@@ -16,7 +17,10 @@ export function NoServices({ isFiltered }: { isFiltered: boolean }): JSX.Element
   const isUnlisted = useCluster(({ snapshot }) => snapshot !== null && hasNoRunningManager(snapshot));
   if (isUnlisted)
     return (
-      <p className="m-auto px-6 text-center text-t2">{t`No manager is running, so the services cannot be listed.`}</p>
+      <div className="m-auto grid max-h-full gap-5 overflow-y-auto px-6 text-center">
+        <p className="text-t2">{t`No manager is running, so the services cannot be listed.`}</p>
+        <SurvivingContainers />
+      </div>
     );
   return (
     <div className="grid flex-1 place-content-center justify-items-center gap-2 px-6 text-center">

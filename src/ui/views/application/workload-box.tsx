@@ -5,6 +5,8 @@ import { type JSX, useEffect, useRef } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { conditionNote } from '../canvas/node-condition.ts';
+import { NodeSymbol } from '../canvas/node-symbol.tsx';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import { withoutStack } from '../canvas/short-names.ts';
 import { countFont, countWidthOf, looks, marksWidth, spaceBesideName } from './box-sizes.ts';
@@ -79,6 +81,7 @@ export function WorkloadBox(props: Props): JSX.Element {
           ? 'ring-1 ring-t1'
           : restingRing;
   const facts = [...factsOf(workload, networks ?? []), ...(testMark ? [markText(testMark)] : [])];
+  const Lines = workload.news?.length ? NewsLines : Details;
   const MarkIcon = testMark === 'cause' ? X : ArrowRight;
   const markRow = marks.length > 0 && <NetworkMarks networks={marks} owner={ref} />;
   return (
@@ -120,7 +123,7 @@ export function WorkloadBox(props: Props): JSX.Element {
               className="flex min-h-0 flex-1 items-center"
               style={{ paddingLeft: look.padding, paddingRight: markRow ? 0 : look.padding }}
             >
-              <Details
+              <Lines
                 workload={workload}
                 density={density}
                 width={inner - forMarks - (title.isAlone ? countWidth + 2 : 0)}
@@ -181,6 +184,39 @@ function Details(props: { workload: WorkloadInfo; density: Density; width: numbe
       {(isCrowded && !note ? [] : lines).map((line) => (
         <span key={line} className={(isDown || note) && isShort ? 'text-danger' : ''}>
           {line}
+        </span>
+      ))}
+    </span>
+  );
+}
+
+/** The story's lines come first. The nodes, the data and the image take the lines that are left. */
+function NewsLines(props: { workload: WorkloadInfo; density: Density; width: number }): JSX.Element {
+  const { workload, density, width } = props;
+  const { news = [], nodes, held, image } = workload;
+  const { text: size, nodeLines } = looks[density];
+  const most = nodeLines === 1 ? 1 : nodeLines + 1;
+  const told = news.slice(-most);
+  const names = nodes.join(', ');
+  const others = [
+    nodes.length > 0 ? [t`runs on ${names}`, nodeCount(nodes.length)] : [],
+    nodes.length > 0 ? [held] : [],
+    [image],
+  ]
+    .flatMap((wordings) => wordings.find((text) => text && textWidth(text, { size }) <= width) ?? [])
+    .slice(0, most - told.length);
+  return (
+    <span className="flex min-w-0 flex-1 flex-col justify-center leading-snug">
+      {others.toReversed().map((text) => (
+        <span key={text}>{text}</span>
+      ))}
+      {told.map(({ stage, wordings, condition }) => (
+        <span
+          key={stage}
+          className={`flex items-center gap-1 ${condition && conditionNote(condition).tone === 'danger' ? 'text-danger' : 'text-accent'}`}
+        >
+          {condition && <NodeSymbol condition={condition} />}
+          {firstThatFits(wordings, width - (condition ? size + 5 : 0), { size })}
         </span>
       ))}
     </span>

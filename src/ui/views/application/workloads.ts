@@ -7,6 +7,8 @@ import { heldText } from '../../state/held-data.ts';
 import { machineNamed, taskWithId } from '../../state/rows.ts';
 import { hostsRunning, taskCounts } from '../../state/running-count.ts';
 import { missingTasks, statusIn } from '../../state/service-status.ts';
+import { subjectServices } from '../canvas/story-tasks.ts';
+import { type TaskNews, taskNews } from './task-news.ts';
 
 /** A service or a standalone container. */
 export interface WorkloadInfo {
@@ -21,6 +23,8 @@ export interface WorkloadInfo {
   readonly isShort: boolean;
   /** Replaces the list of nodes: the managers' count where it differs, or that tasks are unconfirmed or completed. May be empty. */
   readonly note: string;
+  /** Set if the current story is about it. */
+  readonly news?: readonly TaskNews[] | undefined;
   /** Null for a standalone container. For a job, `achieved` counts completed tasks. */
   readonly replicas: { readonly achieved: number; readonly desired: number; readonly isJob: boolean } | null;
   /** Names of the nodes that are known to run it. */
@@ -64,6 +68,7 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
   const known = (ids: readonly string[]): string[] => [...new Set(ids)].filter((id) => networks.has(id));
   const held = heldByService(snapshot);
   const costly = new Set(snapshot.taskLoads?.map(({ service, container }) => service ?? container));
+  const subjects = subjectServices(snapshot);
   const services = snapshot.services.map((service): WorkloadInfo => {
     const { id, name, image, hueIndex, desired, completed, ports, networks: attached = [], mounts = [] } = service;
     const counts = taskCounts(snapshot, service);
@@ -81,6 +86,7 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
       running,
       isShort,
       note: hasNote ? (status.longNote ?? status.note) : '',
+      news: subjects.includes(id) ? taskNews(snapshot, id) : undefined,
       replicas: { achieved: completed ?? running, desired, isJob },
       nodes: hostsRunning(snapshot, service),
       networks: known(attached.map((network) => network.id)),
