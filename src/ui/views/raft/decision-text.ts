@@ -10,6 +10,8 @@ export interface DecisionText {
   isWaiting?: true;
   /** A few words for the picture. */
   short: string;
+  /** Replaces `short` while time runs, when nobody can study a comparison of logs. */
+  outcome?: string;
   sentence: string;
 }
 
@@ -67,7 +69,10 @@ export function decisionText(node: string, { decision, from, type, term, termBef
         return no(short, t`${node} refuses ${from}, whose last entry (${theirs}) is older than its own (${own}).`);
       return type === 'pre-vote-request'
         ? yes(short, t`${node} would vote for ${from}, whose last entry (${theirs}) is at least as new as its own.`)
-        : yes(short, t`${node} votes for ${from}, whose last entry (${theirs}) is at least as new as its own.`);
+        : {
+            ...yes(short, t`${node} votes for ${from}, whose last entry (${theirs}) is at least as new as its own.`),
+            outcome: t`votes for ${from}`,
+          };
     }
     case 'counts-votes': {
       const { yes: count, no: refusals, needed } = decision;

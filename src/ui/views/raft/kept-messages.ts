@@ -30,3 +30,5 @@ export function chartedMessages(snapshot: Snapshot | null): ChartedMessages {
   );
   return { messages, cutOff };
 }
+
+export const isOfElection = ({ kind }: MessageView): boolean => kind.includes('vote');

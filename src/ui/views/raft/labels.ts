@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import type { MessageView } from '../../../protocol/snapshot.ts';
+import { conditionNote } from '../canvas/node-condition.ts';
 import type { Manager, ManagerStatus } from './managers.ts';
 
 export const roleLabel = ({ status, raft }: Manager): string =>
@@ -24,7 +25,7 @@ function statusLabel(status: ManagerStatus): string {
     case 'follower':
       return t`Follower`;
     case 'off':
-      return t`Powered off`;
+      return conditionNote('off').text;
     case 'stopped':
       return t`Stopped`;
     case 'left':
@@ -44,6 +45,10 @@ export function timerText(time: Micros, timeout: Micros, digits = 1): string {
   const milliseconds = Math.round(time / 1000);
   return timeout < 1e6 ? t`${milliseconds} ms` : t`${seconds} s`;
 }
+
+/** An election's message without room for a label is a square with a sign, because a dot means a heartbeat. */
+export const BALLOT = 'grid place-content-center rounded-xs border-2 text-caption/none font-bold';
+export const BALLOT_SIGNS = { request: '?', granted: '✓', denied: '−' } as const;
 
 /** Requests are filled, and replies are outlined. */
 export function messageColors({ kind, ok }: MessageView): string {

@@ -17,6 +17,8 @@ import { useElementSize } from '../canvas/element-size.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
 import { ExperimentNotice } from './experiment.tsx';
 import { HeldView } from './held-view.tsx';
+import { isOfElection } from './kept-messages.ts';
+import { BALLOT, BALLOT_SIGNS } from './labels.ts';
 import { LogTable } from './log-table.tsx';
 import { type Manager, managersOf } from './managers.ts';
 import { MessageCard } from './message-card.tsx';
@@ -26,6 +28,7 @@ import { Ring } from './ring.tsx';
 import { detailsWidthBeside, leastRingHeight } from './ring-room.ts';
 import { SequenceChart } from './sequence-chart.tsx';
 import { refusedDemotion } from './status-text.ts';
+import { StoryEntries } from './story-entries.tsx';
 
 /** In a taller region, the chart and the log are both shown. */
 const BOTH_PANELS = 620;
@@ -104,9 +107,10 @@ function Panels(): JSX.Element {
               now={now}
               width={detailsWidth ?? width}
               showsBoth={isWide && height >= BOTH_PANELS}
+              showsStory={isWide && !hasLesson}
               className={isWide ? 'border-l' : `border-t ${stackedDetails}`}
             />
-            {isLegendLast && <Legend />}
+            {isLegendLast && <Legend count={count} />}
             {!isWide && <ScrollCue isAtSide={layout === 'phone'} />}
           </>
         )
@@ -157,20 +161,26 @@ function RingPanel(props: {
         {width > 0 && <Ring managers={managers} now={now} width={width} height={ringHeight ?? height} />}
         {isWide && <ScrollCue />}
       </div>
-      {hasLegend && <Legend />}
+      {hasLegend && <Legend count={managers.length} />}
     </section>
   );
 }
 
 /** A refusal takes the legend's place, so that the ring keeps its size. */
-function Legend(): JSX.Element {
+function Legend({ count }: { count: number }): JSX.Element {
   const refusal = useCluster(({ snapshot }) => snapshot && refusedDemotion(snapshot));
+  const isVoting = useCluster(({ snapshot }) => snapshot?.messages.some(isOfElection) === true);
   if (refusal)
     return (
       <p className="mx-2 flex-none self-center rounded-control bg-danger px-2 text-center text-body/5 font-semibold text-on-inverse">
         {refusal}
       </p>
     );
+  if (count === 1)
+    return (
+      <p className="flex-none px-4 pb-1 text-center text-caption text-t2">{t`A single manager needs no Raft messages, and nobody can take over from it.`}</p>
+    );
+  const shape = isVoting ? `${BALLOT} size-4` : 'size-2.5 rounded-full border-2';
   const item = 'flex items-center gap-1.5';
   return (
     <ul
@@ -182,12 +192,12 @@ function Legend(): JSX.Element {
         {t`Time left until it starts an election`}
       </li>
       <li className={item}>
-        <span className="size-2.5 rounded-full bg-accent" />
-        {t`Heartbeat`}
+        <span className={`border-accent bg-accent text-on-inverse ${shape}`}>{isVoting && BALLOT_SIGNS.request}</span>
+        {isVoting ? 'RequestVote' : t`Heartbeat`}
       </li>
       <li className={item}>
-        <span className="size-2.5 rounded-full border-2 border-accent" />
-        {t`Reply`}
+        <span className={`border-accent text-accent ${shape}`}>{isVoting && BALLOT_SIGNS.granted}</span>
+        {isVoting ? t`Vote granted` : t`Reply`}
       </li>
       <li className={item}>
         <b aria-hidden="true" className="text-danger">
@@ -204,10 +214,11 @@ interface DetailsProps {
   now: Micros;
   width: number;
   showsBoth: boolean;
+  showsStory: boolean;
   className: string;
 }
 
-function Details({ managers, now, width, showsBoth, className }: DetailsProps): JSX.Element {
+function Details({ managers, now, width, showsBoth, showsStory, className }: DetailsProps): JSX.Element {
   const tab = useRaftPanel((state) => state.raftPanel);
   const [collapse, setCollapse] = useState(true);
   const panel = useRef<HTMLDivElement>(null);
@@ -258,6 +269,7 @@ function Details({ managers, now, width, showsBoth, className }: DetailsProps): 
       <div id="raft-details" role={showsBoth ? undefined : 'tabpanel'} className="flex min-h-0 flex-1 flex-col pt-1">
         {showsChart ? chart : log}
       </div>
+      {showsStory && showsChart && <StoryEntries managers={managers} />}
       {showsBoth && (
         <div className="flex max-h-1/2 flex-none flex-col border-t border-line">
           <h2 className={`${heading} flex-none`}>{t`Replicated log`}</h2>

@@ -1,4 +1,4 @@
-/** Puts the marks of Raft's messages on the ring. A message is a dot, which its label replaces wherever that covers nothing. */
+/** Puts the marks of Raft's messages on the ring. A message is a dot or a ballot, which its label replaces wherever that covers nothing. */
 
 import { t } from '@lingui/core/macro';
 import { raftMessageType } from '../../../protocol/raft-messages.ts';
@@ -9,7 +9,8 @@ import { CENTRED, dot } from '../canvas/marks/dot.ts';
 import { marksAt, nextChange } from '../canvas/marks/mark.ts';
 import { type MessageMark, messageMarks } from '../canvas/marks/message-marks.ts';
 import { type MarkFrame, type Moment, placed, type Sprite } from '../canvas/marks/sprite.ts';
-import { messageColors } from './labels.ts';
+import { isOfElection } from './kept-messages.ts';
+import { BALLOT, BALLOT_SIGNS, messageColors } from './labels.ts';
 import { messageTitle } from './message-text.ts';
 import type { RingLayout } from './ring-layout.ts';
 import { pointOnLink } from './ring-layout.ts';
@@ -92,6 +93,11 @@ function spriteOf(mark: MessageMark, line: Lane, moment: Moment, text: string | 
   if (text) {
     const className = `${CENTRED} ${CLICKABLE} z-2 rounded-full border-2 px-2 text-small font-semibold whitespace-nowrap ${messageColors(message)}`;
     return { key, className, data, text, ...place };
+  }
+  if (isOfElection(message)) {
+    const sign = BALLOT_SIGNS[message.kind.endsWith('-reply') ? (message.ok ? 'granted' : 'denied') : 'request'];
+    const className = `${CENTRED} ${CLICKABLE} ${BALLOT} z-1 size-4.5 ${messageColors(message)}`;
+    return { key, className, data, text: sign, ...place };
   }
   const colors = `${message.ok === false ? 'text-danger' : 'text-accent'} ${message.kind.endsWith('-reply') ? 'bg-stage' : 'bg-current'}`;
   const className = `${CLICKABLE} border-2 border-current ${colors} ${isRoutine ? 'size-2.5' : 'z-1 size-4'}`;

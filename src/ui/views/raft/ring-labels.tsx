@@ -54,8 +54,9 @@ export function RingLabels({ managers, layout, centers, now }: Props): JSX.Eleme
     if (hold && takeKeyboardMove()) (layer.current?.lastElementChild as HTMLElement | null)?.focus();
   }, [hold]);
   const decisions = managers.flatMap((manager) => {
-    const decision = decisionsOf(manager, hold, now).at(-1);
-    if (!decision) return [];
+    const latest = decisionsOf(manager, hold, now).at(-1);
+    if (!latest) return [];
+    const decision = hold ? latest : { ...latest, short: latest.outcome ?? latest.short };
     const center = centers.get(manager.name)!;
     const places = placesBeside(layout, center, { w: widthOf(decision.short) - 8, h: 22 });
     return { priority: 1, places, name: manager.name, decision, center };

@@ -1,9 +1,11 @@
 /** One manager on the ring: its name, role and term inside its election timer, and its power button. */
 import { plural, t } from '@lingui/core/macro';
-import { Crown, Lock, Unplug } from 'lucide-react';
+import { Crown, Lock } from 'lucide-react';
 import { type JSX, useEffect, useRef } from 'react';
 import { onTick } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
+import { useConditions } from '../canvas/node-chip.tsx';
+import { ConditionLabel, DEAD_NODE, NodeSymbol } from '../canvas/node-symbol.tsx';
 import { objectProps, useEmphasis } from '../canvas/objects/object-props.ts';
 import { roleHint, roleLabel, timerText } from './labels.ts';
 import { ManagerButtons } from './manager-buttons.tsx';
@@ -34,6 +36,8 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
   const isLarge = radius >= LARGE_RADIUS;
   const hasTimer = timeLeft(manager, 0) !== null;
   const stance = isMember && connected ? stanceOf(manager) : null;
+  const conditions = useConditions(name).filter((condition) => condition !== 'off');
+  const isStranger = !isMember && connected && isRunning(manager);
   const colors =
     status === 'leader'
       ? 'bg-accent text-on-inverse'
@@ -41,7 +45,7 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
         ? 'bg-accent-soft text-accent'
         : isRunning(manager)
           ? 'bg-node text-t1'
-          : 'border-2 border-dashed border-danger bg-danger-soft text-danger';
+          : `${DEAD_NODE} text-danger`;
   return (
     <div className={isDimmed ? 'opacity-35' : undefined}>
       <button
@@ -54,6 +58,7 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
         style={{ left: center.x - radius, top: center.y - radius, width: 2 * radius, height: 2 * radius }}
       >
         {status === 'leader' && <Crown size={isLarge ? 20 : 13} fill="currentColor" aria-hidden="true" />}
+        {status === 'off' && <NodeSymbol condition="off" />}
         <span className={`max-w-[82%] truncate font-bold ${isLarge ? 'text-heading' : 'text-lens/4'}`}>{name}</span>
         <span className={`font-semibold ${isLarge ? 'text-body' : 'text-caption/3.5'}`}>{role}</span>
         {term !== undefined && (
@@ -63,12 +68,12 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
           >{t`Term ${term}`}</span>
         )}
         {hasTimer && <ElectionTimer manager={manager} radius={radius} />}
-        {stance && (
+        {stance && conditions.length === 0 && (
           <span data-hint={stance.hint} data-round="" className={`${BADGE} border-line2! text-t1!`}>
             {stance.text}
           </span>
         )}
-        {manager.hasLockedKeys && isMember && connected && !stance && (
+        {manager.hasLockedKeys && isMember && conditions.length === 0 && !stance && (
           <span
             data-hint={t`After a restart, it needs the unlock key`}
             data-round=""
@@ -78,11 +83,17 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
             {t`Autolock`}
           </span>
         )}
-        {!isMember && connected && isRunning(manager) && <span data-round="" className={BADGE}>{t`Not a member`}</span>}
-        {!connected && (
-          <span data-round="" className={BADGE}>
-            <Unplug size={12} aria-hidden="true" />
-            {t`Disconnected`}
+        {isStranger && <span data-round="" className={BADGE}>{t`Not a member`}</span>}
+        {conditions.length > 0 && !isStranger && (
+          <span data-round="" className={`${BADGE} border-line2!`}>
+            {conditions.slice(0, stance || !hasButtonLabel ? 1 : 2).map((condition) => (
+              <ConditionLabel key={condition} condition={condition} />
+            ))}
+            {stance && (
+              <span data-hint={stance.hint} className="text-t1">
+                {stance.text}
+              </span>
+            )}
           </span>
         )}
       </button>

@@ -45,6 +45,17 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   (buttons[buttons.indexOf(event.target) + step] as HTMLElement | undefined)?.focus();
 }
 
+const LEAST_TAIL = 8;
+
+/** Lengthens the lifelines below the last row until the first row in sight is whole. */
+function scrollToEnd(chart: HTMLElement): void {
+  const tail = chart.lastElementChild as HTMLElement;
+  const hidden = tail.offsetTop + LEAST_TAIL - chart.clientHeight;
+  const first = hidden > 0 ? [...chart.querySelectorAll('li')].find(({ offsetTop }) => offsetTop >= hidden) : undefined;
+  tail.style.minHeight = `${LEAST_TAIL + (first ? first.offsetTop - hidden : 0)}px`;
+  chart.scrollTo({ top: chart.scrollHeight });
+}
+
 /** `names` lists the managers, separated by spaces, so that the chart does not render for every snapshot. */
 export const SequenceChart = memo(function SequenceChart(props: { names: string; collapse: boolean }): JSX.Element {
   const { names, collapse } = props;
@@ -62,8 +73,7 @@ export const SequenceChart = memo(function SequenceChart(props: { names: string;
   const [scroller, { height }] = useElementSize<HTMLElement>();
   const followsEnd = useRef(true);
   useLayoutEffect(() => {
-    if (followsEnd.current && rows.length > 0 && height > 0)
-      scroller.current?.scrollTo({ top: scroller.current.scrollHeight });
+    if (followsEnd.current && rows.length > 0 && height > 0 && scroller.current) scrollToEnd(scroller.current);
   }, [rows, height, scroller]);
 
   return (
@@ -97,7 +107,7 @@ export const SequenceChart = memo(function SequenceChart(props: { names: string;
               <StableRow key={row.key} row={row} managers={managers} isTabStop={row === newestMessage} />
             ))}
           </ol>
-          <div className="relative ml-14 min-h-2 flex-1">
+          <div className="relative ml-14 flex-1">
             <Lifelines managers={managers} lifelines={rows.at(-1)?.lifelines ?? new Map()} />
           </div>
         </section>

@@ -4,6 +4,7 @@ import type { JSX, ReactNode } from 'react';
 import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { messageLabel } from '../canvas/marks/raft-message-label.ts';
+import { conditionNote } from '../canvas/node-condition.ts';
 import { raftMessages } from './kept-messages.ts';
 import { roleHint } from './labels.ts';
 import { openMessages } from './message-card.tsx';
@@ -164,7 +165,7 @@ function noteText(note: Note): string {
     case 'forced':
       return t`Forced a new cluster`;
     case 'killed':
-      return t`Powered off`;
+      return conditionNote('off').text;
     case 'stopped':
       return t`Stopped`;
     case 'started':
