@@ -533,7 +533,7 @@ for (const size of [{ width: 1366, height: 650 }, phoneSize])
     for (const manager of ['node1', 'node2', 'node3'])
       await page.evaluate((to) => window.swarmscope.fault('link-cut', 'node4', to), manager);
     await swarm.advance(60);
-    await expect(network.view.getByRole('button', { name: 'node4 Cut off · Down' })).toBeVisible();
+    await expect(network.view.getByRole('button', { name: 'node4 Cut off Marked Down' })).toBeVisible();
     await expect(network.view.getByRole('button', { name: /^web\.\d old container$/ })).toHaveCount(1);
     await expect(page.getByTestId('overlay-gap')).toHaveCount(1);
   });

@@ -38,7 +38,7 @@ describe('a node that is cut off, and then has other faults', async () => {
   test('is off the mesh in the Network view, with an old container', () => {
     const [node1, , , node4, node5] = page.network();
     expect(node4).toMatchObject({ isOffOverlay: true, tasks: [{ name: 'web.5', isOld: true }] });
-    expect(node4!.problems).toEqual(['Cut off', 'Down', '9000/tcp blocked']);
+    expect(node4).toMatchObject({ conditions: ['cut-off', 'down'], problems: ['9000/tcp blocked'], isDead: false });
     expect(node5).toMatchObject({ isOffOverlay: false, tasks: [{ isOld: false }, { name: 'web.5', isOld: false }] });
     expect([node1!.problems, node5!.problems]).toEqual([[], []]);
   });

@@ -47,7 +47,7 @@ test('a vote is drawn where it is, leaves a trail, and keeps the decision on it'
 
   await look(viewer, (vote.departs + vote.arrives) / 2);
   expect(spriteOf()).toMatchObject({ text: 'Vote granted', at: { x: expect.closeTo(500, -1) } });
-  expect(spriteOf({ now: vote.departs }).text, 'it would cover its sender').toBeUndefined();
+  expect(spriteOf({ now: vote.departs }).text, 'its label would cover its sender').toBe('✓');
   const crowded = ringFrame({ ...ring, bubbles: [{ x: 450, y: 40, w: 100, h: 22 }] }, momentOf(viewer));
   expect(
     crowded.sprites.map(({ text }) => text),
@@ -60,6 +60,16 @@ test('a vote is drawn where it is, leaves a trail, and keeps the decision on it'
   await look(viewer, vote.arrives);
   expect(spriteOf()).toBeUndefined();
   expect(ringFrame(ring, momentOf(viewer)).trails.map(({ key }) => key)).toContain(`message ${vote.id}`);
+});
+
+test('a vote request without room for its label does not look like a heartbeat', async () => {
+  const viewer = await open();
+  await viewer.kill('node1');
+  await advance(viewer, 60);
+  const request = raftMessages(viewer.snapshot).find(({ kind, to }) => /vote(?!-reply)/.test(kind) && to !== 'node1');
+  await look(viewer, (request.departs + request.arrives) / 2);
+  const { sprites } = ringFrame({ ...ring, bubbles: [{ x: 0, y: 0, w: 1100, h: 900 }] }, momentOf(viewer));
+  expect(sprites.find(({ data }) => data.id === String(request.id)).text).toBe('?');
 });
 
 test('a message does not reach a host that runs no manager', async () => {

@@ -20,6 +20,9 @@ export function invitation(
   const open = openPorts(snapshot.network);
   const accepts = (machine: MachineView): boolean =>
     nodeProblems(snapshot, machine).length === 0 && open.get(machine.name)?.some((one) => one.port === port) === true;
+  const isClosed = ![...open.values()].some((ports) => ports.some((one) => one.port === port));
+  if (isClosed)
+    return { lead: t`No node accepts port ${port} until ${name} has a task that can answer.`, explanation: '' };
   const isWhole = snapshot.machines.every((one) => one.role === null || accepts(one));
   const ofMesh = isWhole
     ? t`Every node accepts port ${port} for ${name}.`

@@ -30,19 +30,23 @@ import { useElementSize } from '../canvas/element-size.ts';
 import { publishedPorts } from '../canvas/request/published-ports.ts';
 import { outcomeText, requestTitle } from '../canvas/request/route-text.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
+import { drawnStory } from '../canvas/story-tasks.ts';
 import { ExampleBar } from './example-bar.tsx';
 import { followedModel } from './followed-model.ts';
 import { followedRoute } from './followed-route.ts';
 import { HopTable } from './hop-table.tsx';
 import { invitation } from './invitation.ts';
 import { NetworksTable } from './networks-table.tsx';
+import { isOvertaken } from './overtaken.ts';
 import { PacketPicture } from './packet-picture.tsx';
 import { PacketTitle } from './packet-title.tsx';
 import { ExamplesMenu, RequestPicker, SendControls } from './request-controls.tsx';
 import { RouteDiagram } from './route-diagram.tsx';
-import { routeModel } from './route-model.ts';
+import { type RouteModel, routeModel } from './route-model.ts';
 import { useSender } from './send-request.ts';
 import { type Depth, flowRef, shownFlow, useNetworkView } from './shown-request.ts';
+import { storyService, withStoryTasks } from './story-model.ts';
+import { UnplacedTasks } from './unplaced-tasks.tsx';
 import { useUnreadFailure } from './unread-failure.ts';
 
 const PUBLISH_COMMAND = 'docker service create --name hello --replicas 3 -p 8080:80 nginx';
@@ -90,16 +94,36 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const route = followed ? followedRoute(snapshot, followed) : flow && routeOf(snapshot, flow);
   const { machines, services } = filterSnapshot(snapshot, filter);
   const ports = publishedPorts(snapshot, services);
+  // Unless the user asks for it, an old path would suggest that requests still take it.
+  const isAtRest = !followed && !copied && !isChosen && (!route || picked?.id !== route.flow.id);
+  const isBroken = isAtRest && route !== null && isOvertaken(snapshot, route);
+  const isOver = isBroken || (isAtRest && route !== null && isOutdated(snapshot, route));
+  // A request of the user's own, and a lesson's choice, go before the story.
+  const story = isAtRest && !hasLesson && !askedId && (!traced || isOver) ? drawnStory(snapshot) : null;
+  const told = story ? storyService(snapshot, services) : undefined;
+  const toldPort = told && ports.find((one) => one.service?.id === told.id);
   const port =
-    ports.find((one) => one.port === chosenPort) ?? ports.find((one) => one.service?.id === askedId) ?? ports[0];
+    ports.find((one) => one.port === chosenPort) ??
+    ports.find((one) => one.service?.id === askedId) ??
+    toldPort ??
+    ports[0];
   const service = services.find(({ id }) => id === askedId) ?? services[0];
-  // Unless the user asks for it, an old path would suggest that requests still go to a task that has ended.
-  const isOver =
-    route !== null && hasEvents && !isChosen && picked?.id !== route.flow.id && isOutdated(snapshot, route);
-  const drawn = isOver ? null : route;
-  const subject = isOver
-    ? { service: route.service, port: route.via === 'mesh' ? route.flow.target.port : undefined }
-    : (port ?? { service });
+  const isAside =
+    story &&
+    route &&
+    (route.flow.openedAt < story.startedAt ||
+      (told && route.service?.id !== told.id && route.flow.target.port !== toldPort?.port));
+  const drawn = isOver || isAside ? null : route;
+  const subject = told
+    ? (toldPort ?? { service: told })
+    : route && traced && isOver
+      ? { service: route.service, port: route.via === 'mesh' ? route.flow.target.port : undefined }
+      : (port ?? { service });
+  const model = (): RouteModel => {
+    if (followed && route) return followedModel(snapshot, machines, route, followed);
+    const plain = routeModel(snapshot, machines, drawn, subject);
+    return story ? withStoryTasks(snapshot, { ...plain, service: plain.service ?? told }) : plain;
+  };
 
   const asked = useAskedPanels((state) => state.panels);
   useEffect(() => {
@@ -118,10 +142,16 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
 
   const isFiltered = filter.trim() !== '';
   const title = (): ReactNode => {
-    if (!route) {
-      const { lead, explanation } = invitation(snapshot, port, isFiltered, canSend);
+    if (told && !toldPort && !drawn) {
+      const { name } = told;
+      return t`The tasks of ${name}, and how other services reach them.`;
+    }
+    if (!route || (!drawn && (!traced || told))) {
+      const { lead, explanation } = invitation(snapshot, toldPort ?? port, isFiltered, canSend);
       return `${lead} ${explanation}`;
     }
+    if (isBroken)
+      return `${t`A node or link on the request's path has since failed.`} ${t`The service now has these tasks.`}`;
     if (isOver) return `${t`The task that answered has since ended.`} ${t`The service now has these tasks.`}`;
     if (followed && followed.step.kind !== 'recap')
       return depth !== 'route' && <PacketTitle {...{ followed, snapshot }} />;
@@ -150,6 +180,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
         <p data-testid="shown-request" className="min-w-0 flex-1 basis-80 text-small text-t2">
           {title()}
         </p>
+        {story && !isNarrow && <UnplacedTasks snapshot={snapshot} />}
         <ResumeButton />
         {route?.status === 'failed' && hasEvents && (
           <Button size="small" onClick={() => useCluster.getState().select(flowRef(route.flow))}>{t`Why?`}</Button>
@@ -166,7 +197,9 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
             {showsNetworks ? t`Show this request` : t`Show all networks`}
           </Button>
         )}
-        {route && <RequestPicker snapshot={snapshot} shown={traced} openedAt={followedFrom ?? route.flow.openedAt} />}
+        {route && (drawn || snapshot.network?.flows.length !== 0) && (
+          <RequestPicker snapshot={snapshot} shown={traced} openedAt={followedFrom ?? route.flow.openedAt} />
+        )}
         {isNarrow && <FilterControl />}
       </div>
       <ExampleBar />
@@ -179,11 +212,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
       >
         {depth === 'route' && size.width > 0 && (
           <RouteDiagram
-            model={
-              followed && route
-                ? followedModel(snapshot, machines, route, followed)
-                : routeModel(snapshot, machines, drawn, subject)
-            }
+            model={model()}
             route={drawn}
             {...{ followed, size, canSend }}
             pathRoom={followed || (hasLesson && traced) ? viewSize.height - AROUND_PATH : undefined}
@@ -212,6 +241,7 @@ function useNetworkSnapshot(): Snapshot | null {
     useShallow(({ snapshot }) => {
       const { overlays, endpoints, balancers, flows, sample } = snapshot?.network ?? {};
       const { machines, nodes, services, links, typedRequest, followed } = snapshot ?? {};
+      const story = snapshot && drawnStory(snapshot);
       return [
         machines,
         nodes,
@@ -224,6 +254,8 @@ function useNetworkSnapshot(): Snapshot | null {
         sample,
         typedRequest,
         followed && snapshot,
+        story?.phase.is,
+        story && snapshot?.tasks,
       ];
     }),
   );

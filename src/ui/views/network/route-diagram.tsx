@@ -12,13 +12,24 @@ import { CallMarks, callMarksWidth } from '../canvas/backends/backend-list.tsx';
 import { BackendStrip } from '../canvas/backends/backend-strip.tsx';
 import { latestCalls } from '../canvas/backends/calls.ts';
 import { lengthOf, pointAlong } from '../canvas/geometry.ts';
+import { jagged } from '../canvas/jagged.ts';
+import { conditionNote } from '../canvas/node-condition.ts';
+import { ConditionLabel, DEAD_NODE } from '../canvas/node-symbol.tsx';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import { useNetworkColour } from '../canvas/request/network-colour.ts';
 import RequestLayer from '../canvas/request/request-layer.tsx';
 import { nameLines, useShortNames } from '../canvas/task-names.ts';
 import { tileRef } from './followed-model.ts';
 import { useHighlight } from './highlight.ts';
-import { layoutRoute, lostPathOf, type NodeLayout, overlayParts, pathOf, type RouteLayout } from './route-layout.ts';
+import {
+  layoutRoute,
+  lostPathOf,
+  type NodeLayout,
+  overlayParts,
+  pathOf,
+  type RouteLayout,
+  riftOf,
+} from './route-layout.ts';
 import type { RouteModel } from './route-model.ts';
 import { DnsRecords, PathNotes } from './route-notes.tsx';
 import { useSendRequest } from './send-request.ts';
@@ -33,6 +44,7 @@ const LONG_CAPTION = 18;
 /** The average width of a character of a task's name, in its smaller size. */
 const NAME_CHARACTER_WIDTH = 7.2;
 const NOTE_CHARACTER_WIDTH = 6.4;
+const SYMBOL_WIDTH = 22;
 const HEADING_CHARACTER_WIDTH = 11;
 
 interface Props {
@@ -46,6 +58,8 @@ interface Props {
 }
 
 const place = ({ x, y, w, h }: Box): CSSProperties => ({ position: 'absolute', left: x, top: y, width: w, height: h });
+const notesWidth = (notes: readonly string[]): number =>
+  notes.join('').length * NOTE_CHARACTER_WIDTH + notes.length * SYMBOL_WIDTH;
 const nodeHint = (node: string): string => t`Node ${node}`;
 const line = (points: readonly Point[]): string => `M${points.map(({ x, y }) => `${x} ${y}`).join('L')}`;
 
@@ -67,7 +81,7 @@ export function RouteDiagram({ model, route, followed, size, canSend, pathRoom }
             {...objectProps(`machine:${node.name}`)}
             data-hint={nodeHint(node.name)}
             style={place(box)}
-            className={`rounded-card border ${node.isFailing ? 'border-dashed border-danger bg-danger-soft' : node.isLeader ? 'border-2 border-accent bg-node' : 'border-node-edge bg-node'} ${highlight(`machine:${node.name}`)}`}
+            className={`rounded-card ${node.isDead ? DEAD_NODE : node.isLeader ? 'border-2 border-accent bg-node' : 'border border-node-edge bg-node'} ${highlight(`machine:${node.name}`)}`}
           />
         ))}
         <Lines layout={layout} model={model} route={route} path={path} lostPath={lostPath} width={width} />
@@ -76,7 +90,7 @@ export function RouteDiagram({ model, route, followed, size, canSend, pathRoom }
         )}
         <Backends layout={layout} model={model} route={route} />
         <DnsRecords layout={layout} model={model} />
-        {still && <PathNotes layout={layout} route={still} />}
+        {still && !model.subject && <PathNotes layout={layout} route={still} />}
         {outside === 'internet' && <Internet box={layout.client} />}
         {outside === 'client' && <Client model={model} route={route} layout={layout} />}
         <Captions layout={layout} model={model} />
@@ -189,14 +203,19 @@ function Lines(props: {
     layout.nodes
       .filter(({ node }) => node.isOffOverlay === isOff)
       .flatMap(({ node, access, junction, tasks }) => [
-        ...((model.network?.isMesh ? node.port === 'open' : model.story && model.list?.machine === node.name)
+        ...((
+          model.network?.isMesh
+            ? node.port === 'open'
+            : (model.story || !route) && model.list?.machine === node.name
+        )
           ? [[access.at(-1)!, junction]]
           : []),
         ...tasks.filter(({ task }) => !task.isGone && task.guest?.isAttached !== false).map(({ approach }) => approach),
       ])
       .map(line)
       .join('');
-  const { whole, gaps } = overlayParts(layout);
+  const { whole, gaps, bypasses } = overlayParts(layout);
+  const rift = riftOf(layout);
   const overlay = whole.map(line).join('');
   const isOver = layout.nodes.some(({ tasks }) =>
     tasks.some(({ task }) => task.isGone && task.ref === route?.task?.ref),
@@ -224,6 +243,9 @@ function Lines(props: {
           }
           strokeLinecap="round"
         >
+          {bypasses.length > 0 && (
+            <path d={bypasses.map(line).join('')} stroke="var(--stage)" strokeWidth="28" strokeLinecap="butt" />
+          )}
           <path data-shows={`overlay:${model.network.name}`} d={overlay} strokeWidth="16" opacity="0.16" />
           <path d={overlay} strokeWidth="2" />
           <path d={stems(false)} strokeWidth="1.25" />
@@ -238,6 +260,16 @@ function Lines(props: {
             />
           )}
         </g>
+      )}
+      {rift && (
+        <path
+          data-testid="rift"
+          pointerEvents="stroke"
+          data-hint={t`A network partition: no packet crosses this line.`}
+          d={line(jagged(rift))}
+          stroke="var(--danger)"
+          strokeWidth="2.5"
+        />
       )}
       {lostPath.length > 0 && (
         <path
@@ -340,7 +372,13 @@ function Client({ model, route, layout }: { model: RouteModel; route: Route | nu
   );
 }
 
-function Captions({ layout, model: { network, service, port, story } }: { layout: RouteLayout; model: RouteModel }) {
+function Captions({
+  layout,
+  model: { network, service, port, story, subject },
+}: {
+  layout: RouteLayout;
+  model: RouteModel;
+}) {
   const color = useNetworkColour()(network?.name ?? '');
   const align = layout.isColumn ? 'justify-end' : 'text-right';
   const name = network?.name ?? '';
@@ -370,7 +408,11 @@ function Captions({ layout, model: { network, service, port, story } }: { layout
           <b className={`line-clamp-2 flex-none break-words ${heading}`}>{t`Tasks of ${serviceName}`}</b>
           {layout.tasksLabel.h >= 48 && (
             <span className="text-caption text-t2">
-              {story && story.outside !== 'client' ? t`and the caller` : t`one container each`}
+              {story && story.outside !== 'client'
+                ? t`and the caller`
+                : subject?.hasOthers
+                  ? t`and other affected tasks`
+                  : t`one container each`}
             </span>
           )}
         </p>
@@ -392,7 +434,7 @@ interface NodeProps extends Pick<Props, 'model' | 'route' | 'canSend'> {
 
 function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: NodeProps) {
   const {
-    node: { name: node, problems, port: state, isLeader },
+    node: { name: node, conditions, problems, port: state, isLeader, isCandidate },
     tasks,
     more,
     label,
@@ -408,11 +450,16 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
       ? 'border-line2 bg-stage enabled:hover:bg-raise'
       : 'border-dashed border-line2 bg-stage text-t3 line-through enabled:hover:bg-raise';
   const count = more?.count ?? 0;
-  const allProblems = problems.join(' · ');
-  const fits = (text: string): boolean =>
-    text.length * NOTE_CHARACTER_WIDTH <=
-    label.w - (isColumn ? 0 : (node.length + (isLeader ? 3 : 1)) * HEADING_CHARACTER_WIDTH);
-  const problem = problems.map((_, index) => problems.slice(0, index + 1).join(' · ')).findLast(fits) ?? problems[0];
+  const notes = [...conditions.map((condition) => conditionNote(condition).text), ...problems];
+  const allProblems = notes.join(' · ');
+  // The first note may stand beside the name. The others share the line below it.
+  const hasFirstBeside =
+    !isColumn &&
+    (node.length + (isLeader ? 3 : 1)) * HEADING_CHARACTER_WIDTH + notesWidth(notes.slice(0, 1)) <= label.w;
+  const fitting = Math.max(
+    1,
+    notes.findLastIndex((_, last) => notesWidth(notes.slice(Number(hasFirstBeside), last + 1)) <= label.w) + 1,
+  );
   return (
     <>
       <button
@@ -420,7 +467,7 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
         {...objectProps(`machine:${node}`)}
         data-hint={allProblems || nodeHint(node)}
         style={place(label)}
-        className={`flex ${isColumn ? 'flex-col justify-between text-left' : 'flex-wrap content-center items-baseline gap-x-2'}`}
+        className={`flex ${isColumn ? 'flex-col justify-between text-left' : 'flex-wrap content-center items-center gap-x-2'}`}
       >
         <b className={`truncate ${isLow || label.w < 100 ? 'text-lens' : 'text-heading'}`}>
           {node}{' '}
@@ -435,7 +482,18 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
             />
           )}
         </b>
-        {problem && <span className="truncate text-caption font-semibold text-danger">{problem}</span>}
+        {isCandidate && notes.length < (hasFirstBeside ? 2 : 1) && (
+          <span className="text-caption/4 font-semibold text-accent">{t`Candidate`}</span>
+        )}
+        {notes.slice(0, fitting).map((text, index) => (
+          <span key={text} className="flex max-w-full text-caption/4">
+            {conditions[index] && notesWidth([text]) <= label.w + SYMBOL_WIDTH / 2 ? (
+              <ConditionLabel condition={conditions[index]} />
+            ) : (
+              <span className="truncate font-semibold text-danger">{text}</span>
+            )}
+          </span>
+        ))}
       </button>
       {port !== null && (
         <button
@@ -455,28 +513,36 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
         <p
           style={place(layout.port)}
           data-hint={t`Virtual IP: the service's one address, which leads to one of its tasks`}
-          className="grid place-items-center rounded-control bg-inverse text-center text-caption font-bold text-on-inverse"
+          className="grid place-items-center rounded-control bg-inverse text-center text-caption/3 font-bold text-on-inverse"
         >
-          VIP
+          {model.subject ? t`Virtual IP` : 'VIP'}
         </p>
       )}
       {tasks.map(({ task, box }) => {
         const identity = serviceIdentity((task.guest ?? model.service)?.hueIndex ?? NO_SERVICE, theme);
         const isChosen = task.ref === route?.task?.ref;
         const hasAnswered = isChosen && route?.status === 'answered';
-        const isLost = task.isGone || task.isOld;
+        const isLost = task.isGone;
         const fill = task.isStarting
           ? { background: `color-mix(in srgb, ${identity.fill} 22%, var(--stage))` }
           : { background: identity.fill, color: identity.ink };
         const paint = isLost ? {} : { ...fill, borderColor: identity.edge };
-        const progress = hasAnswered ? t`answered` : task.isStarting ? t`starting` : '';
-        const note = task.isGone ? t`not running` : task.isOld ? t`old container` : task.guest ? t`caller` : progress;
+        const progress = task.news ?? (task.guest ? t`caller` : task.isStarting ? t`starting` : '');
+        const note = task.isGone
+          ? t`not running`
+          : task.isOld
+            ? t`old container`
+            : hasAnswered
+              ? t`answered`
+              : progress;
         const own = model.calls.filter((call) => task.ref === `task:${call.task}`);
         const spare = box.w - 10 - task.name.length * NAME_CHARACTER_WIDTH;
         const calls = latestCalls(own, [3, 2].find((most) => callMarksWidth(latestCalls(own, most)) <= spare) ?? 1);
         const nameWidth = box.w - callMarksWidth(calls);
         const lines = nameLines(task.name, Math.floor((nameWidth - 8) / NAME_CHARACTER_WIDTH), box.h >= 32);
-        const hasNote = box.h >= 26 + 14 * lines.length && box.w >= (task.isOld ? 86 : 76);
+        const isNoteBelow =
+          box.h >= 18 + 14 * lines.length && box.w >= Math.max(76, note.length * NOTE_CHARACTER_WIDTH);
+        const isNoteBeside = !isNoteBelow && notesWidth([note]) <= spare - callMarksWidth(calls) + SYMBOL_WIDTH / 2;
         // A client of a published port never meets the tasks' addresses.
         const hasAddress = port === null && box.h >= 42 + 14 * lines.length && box.w >= 90;
         return (
@@ -487,7 +553,7 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
             aria-current={isChosen || undefined}
             {...objectProps(task.ref)}
             style={{ ...place(box), ...paint }}
-            className={`flex flex-col items-center justify-center rounded-control border px-1 ${isLost ? 'border-dashed border-danger bg-stage text-danger' : ''} ${highlight(task.ref)}`}
+            className={`flex items-center justify-center rounded-control border px-1 ${isNoteBeside ? 'gap-1.5' : 'flex-col'} ${task.isStarting ? 'border-dashed' : ''} ${isLost ? 'border-dashed border-danger bg-stage text-danger' : ''} ${highlight(task.ref)}`}
           >
             <b
               className={`flex items-center gap-0.5 whitespace-pre ${box.h >= 40 && nameWidth >= task.name.length * 9.5 ? 'text-large' : 'text-small/3.5'}`}
@@ -495,9 +561,15 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
               {lines.join('\n')}
               <CallMarks calls={calls} />
             </b>
-            {hasAddress && <code className="text-caption/3.5">{task.address}</code>}
+            {hasAddress && task.address && <code className="text-caption/3.5">{task.address}</code>}
             {note && (
-              <span className={hasNote ? 'flex items-center gap-0.5 text-caption whitespace-nowrap' : 'sr-only'}>
+              <span
+                className={
+                  isNoteBelow || isNoteBeside
+                    ? 'flex items-center gap-0.5 text-caption/3.5 whitespace-nowrap'
+                    : 'sr-only'
+                }
+              >
                 {hasAnswered && !isLost && <Check size={13} strokeWidth={3} aria-hidden="true" />}
                 {note}
               </span>

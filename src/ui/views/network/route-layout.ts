@@ -49,6 +49,7 @@ const TASK_WIDTH = 150;
 const PORT_WIDTH = 68;
 const MARGIN = 16;
 const CHARACTER_WIDTH = 8;
+const NOTE_WIDTH = 100;
 const LOW_BELOW = 240;
 /** The overlay network is not drawn in the space between two nodes that are both off it. */
 const SHORTEST_STRETCH = 15;
@@ -87,12 +88,33 @@ function keep<Item>(items: readonly Item[], limit: number, isRequired: (item: It
 
 const isInStory = ({ story }: RouteModel, key: string): boolean => story?.required.has(key) ?? false;
 
-const keepNodes = (model: RouteModel, route: Route | null, limit: number): DiagramNode[] =>
-  keep(
+const isApart = ({ conditions }: DiagramNode): boolean => conditions.includes('cut-off');
+
+/** The nodes of each side of a partition stand together, so that no path seems to cross it. */
+function keepNodes(model: RouteModel, route: Route | null, limit: number): DiagramNode[] {
+  const kept = keep(
     model.nodes,
     limit,
     ({ name }) => name === route?.entry || name === route?.task?.machine || isInStory(model, name),
   );
+  const sideOf = (node: DiagramNode): number => Number(isApart(node) !== isApart(kept[0]!));
+  return kept.toSorted((a, b) => sideOf(a) - sideOf(b));
+}
+
+/** Returns the line between the two sides of a partition. */
+export function riftOf({ nodes, isColumn }: RouteLayout): [Point, Point] | null {
+  const index = nodes.findIndex(({ node }) => isApart(node) !== isApart(nodes[0]!.node));
+  if (index < 0) return null;
+  const [before, { x, y, w, h }] = [nodes[index - 1]!.box, nodes[index]!.box];
+  const start = isColumn ? { x, y: (before.y + before.h + y) / 2 } : { x: (before.x + before.w + x) / 2, y };
+  return [start, isColumn ? { ...start, x: x + w } : { ...start, y: y + h }];
+}
+
+/** Estimates whether a node's conditions and problems need a line of their own. */
+function needsNoteLine({ name, isLeader, isCandidate, conditions, problems }: DiagramNode, pitch: number): boolean {
+  const notes = conditions.length + problems.length + Number(isCandidate);
+  return notes > 0 && name.length * 11 + (isLeader ? 55 : 35) + notes * NOTE_WIDTH > pitch;
+}
 
 /** One cell is left for the count if not all tasks fit. */
 const keepTasks = (model: RouteModel, { tasks }: DiagramNode, route: Route | null, cells: number): DiagramTask[] =>
@@ -114,7 +136,7 @@ function layoutRow(model: RouteModel, route: Route | null, width: number, room: 
   const space = width - left - MARGIN + gap;
   const shown = keepNodes(model, route, Math.max(2, Math.floor(space / (MIN_NODE_WIDTH + gap))));
   const pitch = Math.min(300, space / Math.max(1, shown.length));
-  const labelHeight = measures.label + (pitch < 190 && shown.some(({ problems }) => problems.length > 0) ? 14 : 0);
+  const labelHeight = measures.label + (shown.some((node) => needsNoteLine(node, pitch)) ? 14 : 0);
   const frameHeight = labelHeight + toTasks + toOverlay + measures.toNodes + belowBus;
   const longestName = Math.max(5, ...shown.flatMap(({ tasks }) => tasks.map(({ name }) => name.length)));
   const mostTasks = Math.max(1, ...shown.map(({ tasks }) => tasks.length));
@@ -152,7 +174,9 @@ function layoutRow(model: RouteModel, route: Route | null, width: number, room: 
     const middle = box.x + box.w / 2;
     const tasks = keepTasks(model, node, route, columns * rows);
     const used = Math.max(1, Math.min(columns, node.tasks.length));
-    const w = Math.min(Math.max(TASK_WIDTH, longestName * CHARACTER_WIDTH + 36), (inner + 12) / columns - 12);
+    // A low tile has its note beside its name.
+    const noteWidth = model.subject && rowPitch < 40 ? NOTE_WIDTH : 36;
+    const w = Math.min(Math.max(TASK_WIDTH, longestName * CHARACTER_WIDTH + noteWidth), (inner + 12) / columns - 12);
     const first = Math.max(box.x + 12, middle - (used * (w + 12) - 12) / 2);
     const cell = (at: number): Box => ({
       x: first + (at % columns) * (w + 12),
@@ -265,28 +289,42 @@ function layoutColumn(model: RouteModel, route: Route | null, width: number, lim
   };
 }
 
-/** Splits the overlay network's line into the stretches that work, and a gap at each node that is off the network. */
-export function overlayParts({ overlay, nodes, isColumn }: RouteLayout): Record<'whole' | 'gaps', [Point, Point][]> {
-  const gaps = nodes
-    .filter(({ node }) => node.isOffOverlay)
-    .map(({ box, junction: { x, y } }): [Point, Point] =>
-      isColumn
-        ? [
-            { x, y: box.y },
-            { x, y: box.y + box.h },
-          ]
-        : [
-            { x: box.x, y },
-            { x: box.x + box.w, y },
-          ],
-    );
+/**
+ * Splits the overlay network's line into the stretches that work, and a gap at each node that is off the network. Between working
+ * nodes it bypasses a dead one, on which their traffic does not depend.
+ */
+export function overlayParts({
+  overlay,
+  nodes,
+  isColumn,
+}: RouteLayout): Record<'whole' | 'gaps' | 'bypasses', [Point, Point][]> {
+  const works = ({ node }: NodeLayout): boolean => !node.isOffOverlay;
+  const bypassed = nodes
+    .slice(nodes.findIndex(works) + 1, nodes.findLastIndex(works) + 1)
+    .filter(({ node }) => node.isDead);
+  const across = ({ box, junction: { x, y } }: NodeLayout): [Point, Point] =>
+    isColumn
+      ? [
+          { x, y: box.y },
+          { x, y: box.y + box.h },
+        ]
+      : [
+          { x: box.x, y },
+          { x: box.x + box.w, y },
+        ];
+  const gaps = nodes.filter((one) => !works(one) && !bypassed.includes(one)).map(across);
   const ends = [overlay[0], ...gaps.flat(), overlay[1]];
   const stretches = [...gaps, null].map((_, index): [Point, Point] => [ends[2 * index]!, ends[2 * index + 1]!]);
-  return { whole: stretches.filter(([from, to]) => to.x - from.x + to.y - from.y > SHORTEST_STRETCH), gaps };
+  return {
+    whole: stretches.filter(([from, to]) => to.x - from.x + to.y - from.y > SHORTEST_STRETCH),
+    gaps,
+    bypasses: bypassed.map(across),
+  };
 }
 
 /** The corners of the path, as far as the request has come. A dropped request ends where it was dropped. */
-export function pathOf({ client, nodes }: RouteLayout, route: Route): Point[] {
+export function pathOf(layout: RouteLayout, route: Route): Point[] {
+  const { client, nodes, isColumn } = layout;
   const entry = nodes.find(({ node }) => node.name === route.entry);
   const segment = route.drop?.segment;
   if (!entry) {
@@ -300,7 +338,10 @@ export function pathOf({ client, nodes }: RouteLayout, route: Route): Point[] {
   if (segment === 'entry' || !target) return segment ? [...entry.access, entry.junction] : entry.access;
   const [turn] = target.approach;
   const hasArrived = route.attempt.some(({ room }) => room === 'task' || room === 'app');
-  return [...entry.access, entry.junction, ...(hasArrived ? target.approach : [turn!])];
+  const isBeyond = nodes.some(({ node }) => node.name === route.task?.machine && isApart(node) !== isApart(entry.node));
+  const rift = isBeyond ? riftOf(layout)?.[0] : undefined;
+  const end = { ...turn!, ...(rift && (isColumn ? { y: rift.y } : { x: rift.x })) };
+  return [...entry.access, entry.junction, ...(hasArrived ? target.approach : [end])];
 }
 
 /** The path of an attempt that was given up. Empty if the picture has no room for its task. */

@@ -9,7 +9,8 @@ import { withoutIds } from '../../../protocol/task-slot.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
 import { type Call, callsOf } from '../canvas/backends/calls.ts';
 import { findList, isUnbalanced, type ListId, subjectOf } from '../canvas/backends/subject.ts';
-import { isOffOverlay, nodeProblems } from '../canvas/node-problems.ts';
+import { type NodeCondition, nodeConditions } from '../canvas/node-condition.ts';
+import { isOffOverlay, otherProblems } from '../canvas/node-problems.ts';
 import { openPorts } from '../canvas/request/published-ports.ts';
 import { type Shorten, shortener } from '../canvas/task-names.ts';
 import { directCalls, formerRoute, reachedAddress } from './direct-calls.ts';
@@ -27,17 +28,22 @@ export interface DiagramTask {
   isOld: boolean;
   /** No load balancer may use it yet, for example because its health check has not passed. */
   isStarting?: boolean;
-  /** Set for a caller that is not of the picture's service. `isAttached` says that it sends on the picture's network. */
+  /** What the story does to it. */
+  news?: string;
+  /** Set for a caller or a story's task that could not answer. `isAttached` says that it sends on the picture's network. */
   guest?: { hueIndex: number; isAttached: boolean };
 }
 
 export interface DiagramNode {
   name: string;
   isLeader: boolean;
+  isCandidate: boolean;
+  conditions: NodeCondition[];
+  /** What else is wrong with it. */
   problems: string[];
   isOffOverlay: boolean;
-  /** It is Down, or off the overlay network. */
-  isFailing: boolean;
+  /** It has no power, or its daemon is stopped. */
+  isDead: boolean;
   /** Null if the picture shows no port on this node. */
   port: 'open' | 'closed' | null;
   tasks: DiagramTask[];
@@ -59,6 +65,8 @@ export interface RouteModel {
   /** The addresses that are registered under the service's name, if it has no virtual IP. */
   records: string[];
   calls: Call[];
+  /** Set while the picture follows a story. `hasOthers`: it also shows tasks of other services. */
+  subject?: { hasOthers: boolean };
   /** Set while a request is followed: the nodes' names and tasks' refs that must be shown, and the end that is outside the cluster. */
   story?: { required: ReadonlySet<string>; outside: 'client' | 'internet' | undefined };
 }
@@ -97,14 +105,15 @@ export function routeModel(
     .map((machine): DiagramNode => {
       const isBlocked = machine.closedPorts.some((one) => one.port === port && one.protocol === 'tcp');
       const isOpen = machine.power && !isBlocked && open.get(machine.name)?.some((one) => one.port === port);
-      const isOff = isOffOverlay(snapshot, machine);
       let tasks: DiagramTask[] | undefined;
       return {
         name: machine.name,
         isLeader: machine.power && machine.isLeader,
-        problems: nodeProblems(snapshot, machine),
-        isOffOverlay: isOff,
-        isFailing: isOff || isDown(snapshot, machine),
+        isCandidate: machine.power && machine.raft?.role === 'candidate',
+        conditions: nodeConditions(snapshot, machine),
+        problems: otherProblems(snapshot, machine),
+        isOffOverlay: isOffOverlay(snapshot, machine),
+        isDead: !machine.power || machine.daemon === 'stopped',
         port: port === null ? null : isOpen ? 'open' : 'closed',
         // The picture has room for a dozen nodes, so the tasks of the others are never named and sorted.
         get tasks() {
@@ -118,7 +127,9 @@ export function routeModel(
   const captions = [client, client && route?.flow.target.host, network?.name, service && shorten(service.name)];
   const longestCaption = Math.max(...captions.map((name) => name?.length ?? 0));
   const overlay = snapshot.network?.overlays.find(
-    (one) => one.name === network?.name && (!route || one.machine === route.entry),
+    (one) =>
+      one.name === network?.name &&
+      (route ? one.machine === route.entry : nodes.some((node) => node.name === one.machine && !node.isOffOverlay)),
   );
   const list =
     service && overlay && route?.via !== 'direct'

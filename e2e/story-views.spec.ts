@@ -1,0 +1,27 @@
+/** The Application, Raft and Network views show the story that the caption tells. */
+import type { Page } from '@playwright/test';
+import { expect, test } from './support/swarm-page.ts';
+
+const show = (page: Page, name: string): Promise<void> => page.getByRole('tab', { name, exact: true }).click();
+
+test('three views show a lost node and its tasks', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open('?start=voting-app&paused');
+  await swarm.advance(20);
+  await page.evaluate(() => window.swarmscope.fault('power-off', 'node3'));
+  await swarm.advance(3);
+
+  await show(page, 'Application');
+  await expect(page.getByRole('button', { name: /^db, / })).toContainText('1 lost on node3');
+  await expect(page.getByRole('button', { name: /^redis, / })).toHaveAttribute('data-prominence', 'receded');
+
+  await show(page, 'Network');
+  await expect(page.getByText('Tasks of result')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'db.1 not running' })).toBeVisible();
+
+  await show(page, 'Raft');
+  await expect(page.getByRole('button', { name: 'node3, Powered off' })).toBeVisible();
+  await expect(page.getByTestId('story-entries')).toHaveCount(0);
+  await page.evaluate(() => window.swarmscope.waitFor('node node3 down'));
+  await expect(page.getByTestId('story-entries')).toContainText('node3 down');
+});

@@ -1,0 +1,53 @@
+/** The Application and Network views follow the story, and draw no path that has become impossible. */
+import { expect, test } from 'vitest';
+import { routeOf } from '../../../diagnosis/requests/route.ts';
+import { taskNews } from '../../../ui/views/application/task-news.ts';
+import { storyTasks } from '../../../ui/views/canvas/story-tasks.ts';
+import { isOvertaken } from '../../../ui/views/network/overtaken.ts';
+import { layoutRoute, overlayParts, riftOf } from '../../../ui/views/network/route-layout.ts';
+import { routeModel } from '../../../ui/views/network/route-model.ts';
+import { NetworkWorld, outside } from '../../fixtures/network-world.ts';
+import { connect } from '../../saved-work/page-calls.ts';
+
+async function after(fault, seconds: number) {
+  const call = connect();
+  await call({ call: 'load', start: 'first-swarm', paused: true });
+  await call({ call: 'fault', fault });
+  await call({ call: 'advance', seconds });
+  const { snapshot } = await call({ call: 'snapshot' });
+  const [service] = snapshot.services;
+  const layout = layoutRoute(routeModel(snapshot, snapshot.machines, null, { service }), null, 1300, 300);
+  return { snapshot, layout, news: taskNews(snapshot, service.id).map(({ wordings }) => wordings[0]) };
+}
+
+const kill = { kind: 'power-off', machine: 'node4' };
+
+test('a dead node loses its task, and the overlay network bypasses it', async () => {
+  const { layout, news } = await after(kill, 3);
+  expect(news).toEqual(['1 lost on node4']);
+  expect(overlayParts(layout)).toMatchObject({ gaps: [], bypasses: [expect.anything()] });
+});
+
+test('the views return to rest after the recap', async () => {
+  expect(storyTasks((await after(kill, 120)).snapshot)).toEqual([]);
+});
+
+test('the sides of a partition stand apart, and both are alive', async () => {
+  const { layout, news } = await after({ kind: 'partition', machine: 'node2', machines: ['node4'] }, 3);
+  expect(news).toEqual([expect.stringMatching(/^\d cut off on node2, node4$/)]);
+  const [{ x }] = riftOf(layout)!;
+  expect(layout.nodes.filter(({ box }) => box.x > x).map(({ node }) => node.name)).toEqual(['node2', 'node4']);
+  expect(layout.nodes.some(({ node }) => node.isDead)).toBe(false);
+});
+
+test('only a failure on its path overtakes a request', () => {
+  const world = new NetworkWorld(3);
+  world.service('web', { publish: ['8080:80'], constraints: ['node.hostname==node3'] });
+  world.ask(outside, 'node1', 8080);
+  const snapshot = world.cluster.snapshot();
+  const overtakes = (changes) => isOvertaken({ ...snapshot, ...changes }, routeOf(snapshot, world.last));
+  const off = (name) => ({ machines: snapshot.machines.map((one) => ({ ...one, power: one.name !== name })) });
+  const cut = (to) => ({ links: [{ from: 'node1', to, cut: true }] });
+  expect([off('node1'), off('node3'), cut('node3')].map(overtakes)).toEqual([true, true, true]);
+  expect([{}, off('node2'), cut('node2')].map(overtakes)).toEqual([false, false, false]);
+});
