@@ -1,6 +1,6 @@
 /** The Application, Raft and Network views show the story that the caption tells. */
-import type { Page } from '@playwright/test';
-import { expect, test } from './support/swarm-page.ts';
+import { expect, type Page } from '@playwright/test';
+import { test } from './support/swarm-page.ts';
 
 const show = (page: Page, name: string): Promise<void> => page.getByRole('tab', { name, exact: true }).click();
 

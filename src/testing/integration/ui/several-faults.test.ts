@@ -62,7 +62,7 @@ test('the Network view names single cuts, frozen daemons and blocked ports', asy
     { problems: ['80/tcp blocked'], port: 'closed' },
     { problems: [], port: 'open' },
     { problems: ['No link to node1'] },
-    { problems: ['Daemon frozen', 'Down'], isOffOverlay: false },
+    { problems: ['Daemon frozen'], conditions: ['down'], isOffOverlay: false },
   ]);
 });
 

@@ -33,7 +33,7 @@ test('the views return to rest after the recap', async () => {
 });
 
 test('the sides of a partition stand apart, and both are alive', async () => {
-  const { layout, news } = await after({ kind: 'partition', machine: 'node2', machines: ['node4'] }, 3);
+  const { layout, news } = await after({ kind: 'partition', machine: 'node2', machines: ['node2', 'node4'] }, 3);
   expect(news).toEqual([expect.stringMatching(/^\d cut off on node2, node4$/)]);
   const [{ x }] = riftOf(layout)!;
   expect(layout.nodes.filter(({ box }) => box.x > x).map(({ node }) => node.name)).toEqual(['node2', 'node4']);

@@ -15,7 +15,7 @@ import type { PlacedArrow, PlacedGroup, Point, Rect } from './layout/types.ts';
 import { headPath, linePath, middleOf } from './line-geometry.ts';
 import { INFERRED_DASH } from './line-legend.tsx';
 import { byStatus, isProblem, type LinkStatus } from './link-status.ts';
-import { recededLinks } from './prominence.ts';
+import { isSevered, recededLinks } from './prominence.ts';
 import { rectStyle } from './rect-style.ts';
 import type { TestMark } from './test-marks.ts';
 
@@ -38,6 +38,8 @@ const strokes: Record<LinkStatus, { colour: string; width: number; dash?: string
   unused: { colour: 'var(--line2)', width: 1.5, dash: '2 4' },
   off: { colour: 'var(--line2)', width: 1.5 },
 };
+
+const SEVERED = { colour: 'var(--danger)', width: 1.5, dash: '3 5' } as const;
 
 /** The width of the strip along a line that takes its clicks. */
 const HIT_WIDTH = 12;
@@ -64,7 +66,8 @@ export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis:
         {arrows
           .toSorted((a, b) => a.steps.length - b.steps.length || byStatus(b, a))
           .map(({ arrow: { id, points }, link, steps, status }) => {
-            const stroke = strokes[status];
+            // Its last call may have succeeded before the partition.
+            const stroke = status === 'ok' && isSevered(link) ? SEVERED : strokes[status];
             const isFollowed = link === active || steps.length > 0;
             const isMarked = status !== 'off' && [link.from, link.to].every((end) => end && testMarks.has(end.name));
             const isOfStory = receded.size > 0 && !receded.has(link) && !isProblem(status);

@@ -28,7 +28,7 @@ interface Props {
 interface Line {
   text: string;
   /** For a narrow box. */
-  short?: string;
+  shorter?: string[];
   isBad?: boolean;
 }
 
@@ -53,9 +53,9 @@ export function PlainBox({ box, group, rect, density, prominence, caller }: Prop
         <MonitorSmartphone size={look.name + 4} aria-hidden="true" className="flex-none text-t2" />
       )}
       {name && <b style={{ fontSize: look.name }}>{fitText(name, width, { size: look.name, style: 'bold' })}</b>}
-      {(name ? lines.slice(Math.max(0, lines.length - look.nodeLines)) : lines).map(({ text, short = text, isBad }) => (
+      {(name ? lines.slice(Math.max(0, lines.length - look.nodeLines)) : lines).map(({ text, shorter = [], isBad }) => (
         <span key={text} className={isBad ? 'text-danger' : 'text-t2'}>
-          {firstThatFits([text, short], width, { size: look.text }, 1)}
+          {firstThatFits([text, ...shorter], width, { size: look.text }, 1)}
         </span>
       ))}
     </>
@@ -85,7 +85,12 @@ export function textsOf(box: Props['box'], { links, stack }: Group): [string, Li
       const failed = rows.reduce((sum, row) => sum + row.failed, 0);
       // A connection counts every answer, so the count includes server errors and cannot be called OK.
       const lines: Line[] = rows.length > 0 ? [{ text: plural(answered, { one: '# reply', other: '# replies' }) }] : [];
-      if (failed > 0) lines.push({ text: t`${failed} unanswered`, short: t`${failed} failed`, isBad: true });
+      if (failed > 0)
+        lines.push({
+          text: t`${failed} unanswered`,
+          shorter: [t`${failed} no reply`, t`${failed} failed`],
+          isBad: true,
+        });
       const latest = rows.toSorted((a, b) => (a.lastSuccessAt ?? 0) - (b.lastSuccessAt ?? 0)).at(-1);
       if (latest && latest.lastStatus >= 500) lines.push({ text: `HTTP ${latest.lastStatus}`, isBad: true });
       return [t`Clients`, lines];

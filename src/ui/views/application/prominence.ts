@@ -3,6 +3,7 @@ import type { Followed } from '../../state/followed.ts';
 import { type DrawnCall, type Group, type Link, worstPort } from './diagram.ts';
 import { isProblem } from './link-status.ts';
 import { isReturning } from './story-calls.ts';
+import type { WorkloadInfo } from './workloads.ts';
 
 export type Prominence = 'active' | 'plain' | 'receded';
 
@@ -23,6 +24,15 @@ export function recededLinks(group: Group): Set<Link> {
   const isAside = (link: Link): boolean =>
     !isSubject(group, link.fromBox) && !isSubject(group, link.toBox) && !isProblem(worstPort(link).status);
   return new Set(isFocused(group) ? [...group.links.values()].filter(isAside) : []);
+}
+
+/** Returns true if a partition lies between all tasks of the caller and all of the service that it calls. */
+export function isSevered({ from, to }: Link): boolean {
+  const cutOff = ({ news }: WorkloadInfo): number =>
+    news?.find(({ stage, condition }) => stage === 'stranded' && condition === 'cut-off')?.count ?? 0;
+  const isBeyond = (one: WorkloadInfo, other: WorkloadInfo): boolean =>
+    one.running > 0 && cutOff(one) === one.running && cutOff(other) === 0;
+  return Boolean(from && to && (isBeyond(from, to) || isBeyond(to, from)));
 }
 
 /** The box that a call is meant for is active only once it is the step's sender or receiver. The recap keeps all that took part. */

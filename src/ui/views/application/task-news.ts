@@ -7,6 +7,7 @@ import { INCOMING, OUTGOING, storyTasks, type TaskStage } from '../canvas/story-
 
 export interface TaskNews {
   stage: TaskStage;
+  count: number;
   /** Longest first. */
   wordings: string[];
   /** That of the first task's node. */
@@ -22,8 +23,22 @@ export function taskNews(snapshot: Snapshot, serviceId: string): TaskNews[] {
     const hosts = [...new Set(tasks.flatMap(({ task }) => task.machine ?? []))].sort();
     const machine = machineNamed(snapshot, hosts[0] ?? null);
     const condition = machine && nodeConditions(snapshot, machine)[0];
-    return { stage, wordings: wordingsOf(stage, tasks.length, hosts.join(', '), condition), condition };
+    return {
+      stage,
+      count: tasks.length,
+      wordings: wordingsOf(stage, tasks.length, hosts.join(', '), condition),
+      condition,
+    };
   });
+}
+
+/** For a box with one line. A task that is cut off stays in it, because the box still counts that task. */
+export function inOneLine(news: readonly TaskNews[]): readonly TaskNews[] {
+  const [first, second] = news;
+  if (!second || first?.stage !== 'stranded') return news.slice(-1);
+  const [old, count] = [first.count, second.count];
+  const wordings = [t`${old} cut off, ${count} new`, t`${old} old, ${count} new`];
+  return [{ ...first, wordings: wordings.slice(first.condition === 'cut-off' ? 0 : 1) }];
 }
 
 function wordingsOf(stage: TaskStage, count: number, nodes: string, condition: NodeCondition | undefined): string[] {

@@ -17,6 +17,7 @@ import type { Density, Rect } from './layout/types.ts';
 import { NetworkMarks, useHighlight } from './network-marks.tsx';
 import type { Prominence } from './prominence.ts';
 import { rectStyle } from './rect-style.ts';
+import { inOneLine } from './task-news.ts';
 import type { TestMark } from './test-marks.ts';
 import { WorkloadLoad } from './workload-load.tsx';
 import type { NetworkInfo, WorkloadInfo } from './workloads.ts';
@@ -196,7 +197,7 @@ function NewsLines(props: { workload: WorkloadInfo; density: Density; width: num
   const { news = [], nodes, held, image } = workload;
   const { text: size, nodeLines } = looks[density];
   const most = nodeLines === 1 ? 1 : nodeLines + 1;
-  const told = news.slice(-most);
+  const told = most === 1 ? inOneLine(news) : news;
   const names = nodes.join(', ');
   const others = [
     nodes.length > 0 ? [t`runs on ${names}`, nodeCount(nodes.length)] : [],
