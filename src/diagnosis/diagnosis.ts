@@ -20,7 +20,7 @@ import { Found } from './findings/rule.ts';
 import { severalSwarms } from './findings/several-swarms/rule.ts';
 import { type RequestCounter, type Told, tell } from './tell.ts';
 
-export interface Verdict extends Told {
+export interface Verdict extends Told, Pick<Snapshot, 'lastAction'> {
   /** Most important first. */
   findings: readonly Finding[];
 }
@@ -76,6 +76,7 @@ export class Diagnosis {
       findings: keepRows(known.findings, findings, ({ id }) => id),
       story: keep(known.story, story),
       pacing,
+      lastAction: history.actions.after(history.quietUpTo),
     };
     this.#snapshot = snapshot;
     return this.#verdict;

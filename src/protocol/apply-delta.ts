@@ -45,6 +45,7 @@ export function applyDelta(before: Snapshot, delta: SnapshotDelta): Snapshot {
     ...(delta.checks && { checks: delta.checks }),
     ...(delta.networks && { networks: delta.networks }),
     ...(delta.story !== undefined && { story: delta.story }),
+    ...(delta.lastAction !== undefined && { lastAction: delta.lastAction }),
     ...(delta.followed !== undefined && { followed: delta.followed }),
     ...(delta.typedRequest !== undefined && { typedRequest: delta.typedRequest }),
     ...(delta.findings && { findings: delta.findings }),

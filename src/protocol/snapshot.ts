@@ -11,6 +11,7 @@ import type { Finding } from './finding.ts';
 import type { ClosedPort, FilteredPort } from './firewall.ts';
 import type { Highlight } from './highlight.ts';
 import type { InferredCall } from './inferred-call.ts';
+import type { LastAction } from './last-action.ts';
 import type { FailedRequest, FlowView, LoadView, NetworkView, RequestView } from './network-view.ts';
 import type { LogEntryView, RaftArrival, RaftFields, RaftHold, UnsafeCommit } from './raft-messages.ts';
 import type { LinkFailure, VoteRefusal } from './reasons.ts';
@@ -144,6 +145,8 @@ export interface MachineView {
   /** The agent's session with a manager (host name), or null. */
   sessionWith: string | null;
   containers: ContainerView[];
+  /** The desired states that have reached its agent, by task id. Tasks that run and should run are left out. Absent: none. */
+  desiredStates?: Readonly<Record<string, TaskStateName>>;
   /** The volumes on this machine's disk. A volume of the same name on another machine is separate. */
   volumes?: readonly VolumeView[];
   /** Secrets and configs that the node holds, because a task here needs them: names. */
@@ -567,6 +570,8 @@ export interface Snapshot {
   checks?: readonly CheckView[];
   /** The story at this time, if there is one. Added by the worker, or by the watcher of a real swarm. */
   story?: StoryView | null;
+  /** Added by the worker. Absent or null: the user has not acted yet, or a real swarm is watched. */
+  lastAction?: LastAction | null;
   /** Set while a request is followed. The snapshot is then that of its current step. Added by the worker. */
   followed?: RequestStory | null;
   /** Set for a while after the user's request has ended. Only a page gets it. */

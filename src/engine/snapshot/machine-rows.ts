@@ -1,14 +1,14 @@
 /** The rows of the machines. A row is rebuilt only if something has happened on its machine. */
 
 import { keep, keepList } from '../../lib/keep-rows.ts';
-import type { MachineView } from '../../protocol/snapshot.ts';
+import type { MachineView, TaskStateName } from '../../protocol/snapshot.ts';
 import { VXLAN_PORT } from '../../protocol/swarm-ports.ts';
 import { wallTime } from '../hardware/clock.ts';
 import { SYNC_TIME } from '../hardware/disk.ts';
 import { blockedPortsOf, dropsReplies } from '../host-firewall.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Machine } from '../machine.ts';
-import type { Config, Secret } from '../store/objects.ts';
+import { type Config, type Secret, TaskState, taskStateName } from '../store/objects.ts';
 import { containerViews, volumeViews } from './container-rows.ts';
 import { builtImageViews } from './image-rows.ts';
 import type { RaftRows } from './raft-rows.ts';
@@ -84,6 +84,7 @@ export class MachineRows {
       ...(storedLog && { storedLog }),
       sessionWith: swarm.agent?.sessionWith ?? null,
       containers,
+      ...desiredStatesOn(machine),
       ...diskViews(machine),
       downSince: hardware.downSince,
     };
@@ -101,6 +102,14 @@ export class MachineRows {
     };
     return Object.keys(troubles).length > 0 ? { troubles } : {};
   }
+}
+
+function desiredStatesOn({ swarm }: Machine): Pick<MachineView, 'desiredStates'> {
+  let desiredStates: Record<string, TaskStateName> | undefined;
+  for (const { task, status } of swarm.state.agent?.tasks.values() ?? [])
+    if (task.desiredState !== TaskState.running || status.state !== TaskState.running)
+      (desiredStates ??= {})[task.id] = taskStateName(task.desiredState);
+  return desiredStates ? { desiredStates } : {};
 }
 
 /** Returns the data that a machine stores for its containers. Fields are absent when empty. */

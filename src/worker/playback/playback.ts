@@ -602,8 +602,8 @@ export class Playback {
   }
 
   #explained(snapshot: Snapshot): Snapshot {
-    const { story, findings } = this.#diagnose(snapshot);
-    return { ...snapshot, story, findings };
+    const { story, findings, lastAction } = this.#diagnose(snapshot);
+    return { ...snapshot, story, findings, lastAction };
   }
 
   #diagnose(snapshot: Snapshot): Verdict {

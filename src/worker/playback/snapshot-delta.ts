@@ -69,6 +69,7 @@ export function diffSnapshots(before: Snapshot, after: Snapshot): SnapshotDelta 
     ...(before.cluster !== after.cluster && { cluster: after.cluster ?? null }),
     ...(before.checks !== after.checks && { checks: after.checks ?? [] }),
     ...(before.networks !== after.networks && { networks: after.networks ?? [] }),
+    ...(before.lastAction !== after.lastAction && { lastAction: after.lastAction ?? null }),
     ...(before.story !== after.story && { story: after.story ?? null }),
     ...(before.followed !== after.followed && { followed: after.followed ?? null }),
     ...(before.typedRequest !== after.typedRequest && { typedRequest: after.typedRequest ?? null }),

@@ -6,6 +6,7 @@
 import type { EventId, TraceEvent } from '../../../protocol/events.ts';
 import type { AllocationFailure } from '../../../protocol/reasons.ts';
 import type { TaskView } from '../../../protocol/snapshot.ts';
+import { ActionHistory } from './action-history.ts';
 import { append, type EventRef, objectId, refOf } from './event-ref.ts';
 import { LinkHistory, SLOW_FROM_MS } from './link-history.ts';
 import { NodeHistory } from './node-history.ts';
@@ -28,6 +29,7 @@ function isRepair({ kind, data }: TraceEvent): boolean {
 
 export class History {
   readonly nodes = new NodeHistory();
+  readonly actions = new ActionHistory();
   readonly links = new LinkHistory();
   readonly raft = new RaftHistory();
   readonly proposals = new Proposals();
@@ -68,6 +70,7 @@ export class History {
     const input = this.#inputs.findLast(({ id }) => id === event.cause);
     this.nodes.note(event, input ?? refOf(event));
     this.links.note(event);
+    this.actions.note(event);
     if (event.kind === 'network.created') this.networks.set(objectId(event, 'network') ?? '', refOf(event));
     if (event.kind === 'network.removed') this.networks.delete(objectId(event, 'network') ?? '');
     if (event.kind === 'volume.created' && !event.data.anonymous) {
