@@ -1,15 +1,23 @@
 /** Suggests the commands that are most useful on a host in the cluster's current state. */
 
+import { isOutOfContact } from '../../../diagnosis/facts/actual-state.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
 import { hasCapability } from '../../state/capabilities.ts';
-import { machineNamed, serviceWithId, splitRef, taskWithId } from '../../state/rows.ts';
+import { machineNamed, nodeWithId, serviceWithId, splitRef, taskWithId } from '../../state/rows.ts';
+import { hasEnded } from '../../views/canvas/task-states.ts';
 
 /** Returns commands for the terminal of `hostName`, the most useful first. None of them removes anything. */
 export function suggestions(snapshot: Snapshot, hostName: string | null, selection: ObjectRef | null): string[] {
   const host = machineNamed(snapshot, hostName);
-  const service = serviceOfInterest(snapshot, selection);
+  const { story } = snapshot;
+  const isTelling = story && story.phase.is !== 'recap';
+  const hasDeadHost = snapshot.machines.some(({ power }) => !power);
+  const service =
+    selectedService(snapshot, selection) ??
+    (isTelling || hasDeadHost ? serviceActedOn(snapshot) : undefined) ??
+    serviceOfInterest(snapshot);
   const inspect = service ? `docker service ps ${service.name}` : 'docker service ls';
   // A session's only shell is on none of the nodes, and an incident hides the state of each host.
   if (!hasCapability('shells') || !host || host.known === 'node')
@@ -23,10 +31,15 @@ export function suggestions(snapshot: Snapshot, hostName: string | null, selecti
       snapshot.quorum ? 'docker-machine ls' : `docker swarm init --advertise-addr ${host.address}`,
       'docker info',
     ];
-  const request = requestTo(service);
+  const request = requestTo(service?.ports.length ? service : snapshot.services.find(({ ports }) => ports.length > 0));
   if (host.role !== 'manager') return ['docker ps', ...request, 'docker info'];
-  if (!snapshot.quorum?.leader) return ['docker node ls', ...request, 'docker ps'];
-  if (snapshot.machines.some(({ power }) => !power)) return ['docker node ls', inspect, ...request];
+  // While a story is told, no command follows the leader or the counts, which change from one moment to the next.
+  if (isTelling ? story.steps.includes('quorum-lost') : !snapshot.quorum?.leader)
+    return ['docker node ls', ...request, 'docker ps'];
+  if (hasDeadHost || (isTelling && service)) {
+    const isOfNodes = hasDeadHost || lostHosts(snapshot).size > 0;
+    return [isOfNodes ? 'docker node ls' : 'docker service ls', inspect, ...request];
+  }
   if (!service) return ['docker node ls', 'docker service create --name web --replicas 4 -p 80:80 nginx:1.26'];
   if (service.updateStatus?.state === 'paused') return [inspect, `docker service rollback ${service.name}`];
   if (service.running < service.desired) return ['docker service ls', `docker service ps --no-trunc ${service.name}`];
@@ -52,12 +65,32 @@ function laptopSuggestions({ machines, quorum }: Snapshot): string[] {
   return quorum ? ['docker-machine ls', connect] : [connect, init, 'docker-machine ls'];
 }
 
-/** The selected service; otherwise one in trouble; otherwise the first that publishes a port. */
-function serviceOfInterest(snapshot: Snapshot, selection: ObjectRef | null): ServiceView | undefined {
+function selectedService(snapshot: Snapshot, selection: ObjectRef | null): ServiceView | undefined {
   const { kind, id } = selection ? splitRef(selection) : { kind: '', id: '' };
-  const { services } = snapshot;
+  return serviceWithId(snapshot, kind === 'task' ? (taskWithId(snapshot, id)?.serviceId ?? null) : id);
+}
+
+/** The service that the user's last action has changed, or else the first that it has cost a task. */
+function serviceActedOn(snapshot: Snapshot): ServiceView | undefined {
+  const { lastAction, tasks } = snapshot;
+  if (!lastAction) return undefined;
+  if (lastAction.serviceId) return serviceWithId(snapshot, lastAction.serviceId);
+  const lost = lostHosts(snapshot);
+  const task = tasks.find(({ machine, state, since }) =>
+    hasEnded(state) ? since >= lastAction.at && (lost.size === 0 || lost.has(machine)) : lost.has(machine),
+  );
+  return serviceWithId(snapshot, task?.serviceId ?? null);
+}
+
+function lostHosts(snapshot: Snapshot): Set<string | null> {
+  const isLost = (machine: MachineView): boolean =>
+    isOutOfContact(machine, snapshot) || nodeWithId(snapshot, machine.nodeId)?.availability === 'drain';
+  return new Set(snapshot.machines.filter(isLost).map(({ name }) => name));
+}
+
+/** A service in trouble; otherwise the first that publishes a port. */
+function serviceOfInterest({ services }: Snapshot): ServiceView | undefined {
   return (
-    serviceWithId(snapshot, kind === 'task' ? (taskWithId(snapshot, id)?.serviceId ?? null) : id) ??
     services.find(
       ({ updateStatus, live, running, desired }) => updateStatus?.state === 'paused' || (live ?? running) < desired,
     ) ??
