@@ -151,3 +151,21 @@ test('on a phone, a step brings the row of its decision into sight @long', async
   await swarm.nextUntilDrawn(decision);
   await expect(decision).toBeInViewport({ ratio: 1 });
 });
+
+const SHOP = 'docker stack deploy -d -c ~/examples/microservices/*.y*ml demo';
+const webOf = (replicas: number): string =>
+  `docker service create -d --name web --replicas ${replicas} -p 8080:80 nginx:1.26`;
+
+for (const [name, start, command, fault, size] of [
+  ['twelve nodes without their leader', '3%2B9', webOf(18), ['power-off', 'node1'], [997, 240]],
+  ['the shop on twelve split nodes', '3%2B9', SHOP, ['partition', 'node2', 'node4', 'node5'], WORK],
+  ['ten split nodes', '5%2B5', webOf(12), ['partition', 'node2', 'node4', 'node7'], [997, 260]],
+] as const)
+  test(`a low picture shows all of ${name} @long`, async ({ swarm }) => {
+    await swarm.open(`./?start=${start}&paused`);
+    await swarm.run('node1', command);
+    await swarm.advance(60);
+    await swarm.page.evaluate(([kind, ...hosts]) => window.swarmscope.fault(kind, ...hosts), fault);
+    await swarm.advance(75);
+    await expectWhole(swarm, size);
+  });

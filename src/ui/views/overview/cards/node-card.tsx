@@ -35,7 +35,7 @@ export function NodeCard({ card, density, canKill }: { card: Card; density: Dens
   const shapes: Record<ButtonLabel, CSSProperties> = {
     beside: { height, fontSize: density.status, paddingInline: 7, gap: 4 },
     below: { height, width: height, flexDirection: 'column', fontSize: LABEL_BELOW, lineHeight: 1, padding: 0, gap: 3 },
-    none: { height, width: height },
+    none: { height, width: density.isNarrow ? '100%' : height },
   };
   return (
     // biome-ignore lint/a11y/useSemanticElements: a card is not a form, so it is no fieldset.
@@ -50,7 +50,7 @@ export function NodeCard({ card, density, canKill }: { card: Card; density: Dens
       style={{ left: box.x, top: box.y, width: box.w, height: box.h }}
     >
       {(node.tone === 'leader' || node.tone === 'candidate') && <div data-layer="managers" className="overview-ring" />}
-      <div className="flex items-center justify-between gap-1">
+      <div className={density.isNarrow ? 'flex flex-col' : 'flex items-center justify-between gap-1'}>
         <button
           type="button"
           aria-label={`${name}, ${node.role}`}
@@ -159,7 +159,7 @@ function NoteLine({ node, note }: { node: string; note: Note }): JSX.Element {
         ) : Icon ? (
           <TailFirst text={note.text} separator="=" />
         ) : (
-          <span className={note.text.includes(' ') ? undefined : 'truncate'}>{note.text}</span>
+          <span className={note.text.includes(' ') ? 'wrap-anywhere' : 'truncate'}>{note.text}</span>
         )}
       </div>
     </Tooltip>

@@ -8,7 +8,7 @@ import type { Measure } from '../../canvas/geometry.ts';
 import { wordsOf, wrapName } from '../../canvas/short-names.ts';
 import { type Holdings, namesRole, VOLUMES_NAMED } from '../model/holdings.ts';
 import type { NodeModel } from '../model/model.ts';
-import type { Tile } from '../model/tiles.ts';
+import type { Tile, TileShape } from '../model/tiles.ts';
 import { CAPACITY_LINES, type CapacityPlan, planCapacity } from './capacity-layout.ts';
 import { type Density, sharesWires } from './density.ts';
 import { planQueue, type QueuePlan } from './queue-layout.ts';
@@ -109,16 +109,39 @@ const DETAIL_FRAME = 24;
 export function planCard(node: NodeModel, width: number, density: Density, measure: Measure): CardPlan | null {
   const inner = width - 2 * density.padding;
   const header = planHeader(node, inner, density, measure);
-  const grid = header && (density.isPacked ? packTiles : planGrid)(node.tiles, inner, density, measure);
+  if (!header) return null;
+  for (const other of node.room?.headers ?? []) {
+    const lines = planHeader({ ...node, ...other }, inner, density, measure)!.statusLines;
+    header.statusLines = Math.max(header.statusLines, lines);
+  }
+  const grid = density.isPacked
+    ? packTiles(node.tiles, inner, density, measure)
+    : planGrid(seatsOf(node), inner, density, measure);
   return grid && { node, ...header, ...grid };
+}
+
+/** A place in the grid, with the tile that has it now, and all tiles that it must be able to hold. */
+interface Seat {
+  tile: TileShape | undefined;
+  shapes: TileShape[];
+}
+
+const seatOf = (tile: TileShape): Seat => ({ tile, shapes: [tile] });
+
+function seatsOf({ tiles, room }: NodeModel): Seat[] {
+  if (!room) return tiles.map(seatOf);
+  return room.seats.map((shapes, index) => {
+    const tile = tiles[room.taken.indexOf(index)];
+    return { tile, shapes: tile ? [tile, ...shapes] : shapes };
+  });
 }
 
 type Header = Omit<CardPlan, 'node' | keyof Grid>;
 
 function planHeader(node: NodeModel, inner: number, density: Density, measure: Measure): Header | null {
-  const { nodeName, status, powerButton, hasLowHeader, squeezesNames } = density;
+  const { nodeName, status, powerButton, hasLowHeader, squeezesNames, isNarrow } = density;
   const title = [node.name, ...(squeezesNames ? [node.shortName] : [])].find(
-    (name) => measure(name, nodeName, 700) + 4 + powerButton <= inner,
+    (name) => measure(name, nodeName, 700) + (isNarrow ? 0 : 4 + powerButton) <= inner,
   );
   if (title === undefined) return null;
   const word = (label: ButtonLabel, size: number): number =>
@@ -126,7 +149,7 @@ function planHeader(node: NodeModel, inner: number, density: Density, measure: M
   const fitsBelow = powerButton >= 3 * LABEL_BELOW && word('below', LABEL_BELOW) <= powerButton - 2;
 
   const iconWidth = status + 5;
-  const roleIcon = node.hasTimer || node.tone === 'leader' || node.tone === 'laptop' ? iconWidth : 0;
+  const roleIcon = !isNarrow && (node.hasTimer || node.tone === 'leader' || node.tone === 'laptop') ? iconWidth : 0;
   const nameWidth = measure(title, nodeName, 700);
   // Every card allows for a manager's role, so that neighbours have equal buttons.
   const roleWidth =
@@ -138,7 +161,7 @@ function planHeader(node: NodeModel, inner: number, density: Density, measure: M
   const isRoleBeside = hasLowHeader === true && nameWidth + roleWidth + 4 + powerButton <= inner;
   const free = inner - nameWidth - (isRoleBeside ? roleWidth : 0);
   const withWord = word('beside', status) + status + 30;
-  const hasWord = withWord <= free;
+  const hasWord = withWord <= (isNarrow ? inner : free);
   const noteLines = node.notes.reduce(
     (sum, note) => sum + (note.icon ? 1 : lineCount(note.text, inner, status, measure)),
     Number(node.mayFillCores),
@@ -185,18 +208,19 @@ function planVolumes({ volumes }: Holdings, inner: number, density: Density, mea
 
 type Grid = Pick<CardPlan, 'columns' | 'rows' | 'spots' | 'wirePitch' | 'queues'>;
 
-function planGrid(tiles: readonly Tile[], inner: number, density: Density, measure: Measure): Grid | null {
+function planGrid(seats: readonly Seat[], inner: number, density: Density, measure: Measure): Grid | null {
   const { task, tileGap, taskName, isList } = density;
-  const widestOf = (widthOf: (tile: Tile) => number): number => Math.max(1, ...tiles.map(widthOf));
+  const tiles = seats.flatMap(({ shapes }) => shapes);
+  const widestOf = (widthOf: (tile: TileShape) => number): number => Math.max(1, ...tiles.map(widthOf));
   const narrowest = widestOf((tile) => tileWidthOf(tile, density, measure, LONGEST_NAME_EM));
   const columnsWith = (gutter: number): number =>
     Math.min(isList ? 1 : Number.POSITIVE_INFINITY, Math.floor((inner + tileGap) / (narrowest + gutter + tileGap)));
   const wires = sharesWires(density) ? 0 : new Set(tiles.flatMap(({ networks }) => networks)).size;
   const share = Math.max(narrowest, Math.min(taskName * 8, (inner + tileGap) / columnsWith(0) - tileGap));
-  const isWide = ({ details = [] }: Tile): boolean =>
+  const isWide = ({ details = [] }: TileShape): boolean =>
     task !== 'cell' &&
     details.some(({ text }) => measure(text, density.taskState, 400) + tileInset(density) + DETAIL_FRAME > share);
-  const hasGutter = tiles.length > (tiles.some(isWide) ? 1 : columnsWith(0)) && wires > 0;
+  const hasGutter = seats.length > (tiles.some(isWide) ? 1 : columnsWith(0)) && wires > 0;
   const gutterWith = (pitch: number): number => (hasGutter ? wires * pitch + 3 : 0);
   const isSqueezed = columnsWith(gutterWith(WIRE_PITCH)) < 1;
   const wirePitch = !hasGutter ? 0 : isSqueezed ? SQUEEZED_WIRE_PITCH : WIRE_PITCH;
@@ -211,8 +235,8 @@ function planGrid(tiles: readonly Tile[], inner: number, density: Density, measu
   const widest = task === 'cell' ? narrowest : fillsColumn ? inner : Math.max(whole, taskName * 8);
   const tileWidth = Math.floor(Math.min(widest, (inner + tileGap) / columns - tileGap - gutter));
   let next = 0;
-  const places = tiles.map((tile) => {
-    const takesRow = isWide(tile);
+  const places = seats.map(({ shapes }) => {
+    const takesRow = shapes.some(isWide);
     const index = takesRow ? Math.ceil(next / columns) * columns : next;
     next = index + (takesRow ? columns : 1);
     return {
@@ -223,13 +247,13 @@ function planGrid(tiles: readonly Tile[], inner: number, density: Density, measu
   });
   // A store whose data shares a line with the kill button takes room that its row leaves free.
   for (const [index, place] of places.entries())
-    if (task !== 'cell' && hasTallButton(density) && tiles[index]!.holds && places[index + 1]?.row !== place.row)
+    if (task !== 'cell' && hasTallButton(density) && seats[index]!.tile?.holds && places[index + 1]?.row !== place.row)
       place.width = Math.min(inner - place.x, place.width + HELD_WIDTH);
-  return { columns, wirePitch, ...fitNames(tiles, places, density, measure) };
+  return { columns, wirePitch, ...fitNames(seats, places, density, measure) };
 }
 
 /** Puts each tile into the first row that has room for it, then widens the tiles of a row to fill it. */
-function packTiles(tiles: readonly Tile[], inner: number, density: Density, measure: Measure): Grid | null {
+function packTiles(tiles: readonly TileShape[], inner: number, density: Density, measure: Measure): Grid | null {
   const { tileGap } = density;
   if (tiles.some((tile) => squeezedWidthOf(tile, density, measure) > inner)) return null;
   const rows: { free: number; count: number }[] = [];
@@ -247,35 +271,43 @@ function packTiles(tiles: readonly Tile[], inner: number, density: Density, meas
     return { row, x: x + column * extra, width: width + extra };
   });
   const columns = Math.max(1, ...rows.map(({ count }) => count));
-  return { columns, wirePitch: 0, ...fitNames(tiles, places, density, measure) };
+  return { columns, wirePitch: 0, ...fitNames(tiles.map(seatOf), places, density, measure) };
 }
 
 /** Wraps each name into its place. A row is as high as its highest tile. */
 function fitNames(
-  tiles: readonly Tile[],
+  seats: readonly Seat[],
   places: readonly Omit<Spot, 'name'>[],
   density: Density,
   measure: Measure,
 ): Pick<Grid, 'rows' | 'spots' | 'queues'> {
   const rows: number[] = [];
   const queues: number[] = [];
-  const spots = places.map((place, index) => {
-    const { height, ...name } = fitName(tiles[index]!, place.width, density, measure);
-    rows[place.row] = Math.max(rows[place.row] ?? 0, height);
-    queues[place.row] = Math.max(queues[place.row] ?? 0, queueHeightOf(tiles[index]!, density));
-    return { ...place, name };
+  const spots = places.flatMap((place, index) => {
+    const { tile, shapes } = seats[index]!;
+    const names = shapes.map((shape) => fitName(shape, place.width, density, measure));
+    rows[place.row] = Math.max(rows[place.row] ?? 0, ...names.map(({ height }) => height));
+    queues[place.row] = Math.max(queues[place.row] ?? 0, ...shapes.map((shape) => queueHeightOf(shape, density)));
+    if (!tile) return [];
+    const { lines, hasButtonRoom } = names[shapes.indexOf(tile)]!;
+    return { ...place, name: { lines, hasButtonRoom } };
   });
   return { rows, queues, spots };
 }
 
-const queueHeightOf = ({ load, probes }: Tile, { queue, task }: Density): number =>
+const queueHeightOf = ({ load, probes }: TileShape, { queue, task }: Density): number =>
   load === 'server' ? queue + (probes && task === 'tile' ? PROBES_OVERHANG : 0) : 0;
 
-const markWidthOf = ({ hueIndex }: Tile): number => (hueMark(hueIndex) ? MARK_WIDTH : 0);
+const markWidthOf = ({ hueIndex }: TileShape): number => (hueMark(hueIndex) ? MARK_WIDTH : 0);
 
 /** Returns the width of everything in a tile but its name. */
-function frameOf(tile: Tile, density: Density, hasButtonRoom = true): number {
-  const end = hasButtonRoom || tile.load === 'server' ? density.killButton : tile.canBeKilled ? 2 : ICON_WIDTH;
+function frameOf(tile: TileShape, density: Density, hasButtonRoom = true): number {
+  const end =
+    hasButtonRoom || tile.load === 'server'
+      ? density.killButton
+      : tile.canBeKilled || density.isNarrow
+        ? 2
+        : ICON_WIDTH;
   // A chip has its version beside its name.
   const version = tile.version && density.task === 'chip' ? tile.version.length * density.taskState * DIGIT_EM + 8 : 0;
   return tileInset(density) + markWidthOf(tile) + version + end + 1;
@@ -283,7 +315,7 @@ function frameOf(tile: Tile, density: Density, hasButtonRoom = true): number {
 
 /** Returns the narrowest width at which a tile shows its button, and its name on one line unless it exceeds `longestEm`. */
 export function tileWidthOf(
-  tile: Tile,
+  tile: TileShape,
   density: Density,
   measure: Measure,
   longestEm = Number.POSITIVE_INFINITY,
@@ -299,7 +331,7 @@ export function tileWidthOf(
 const needsButton = ({ task }: Density): boolean => task !== 'chip';
 
 /** Returns the narrowest width at which a tile shows its name without breaking a word of ordinary length. */
-function squeezedWidthOf(tile: Tile, density: Density, measure: Measure): number {
+function squeezedWidthOf(tile: TileShape, density: Density, measure: Measure): number {
   if (density.task === 'cell') return tileWidthOf(tile, density, measure);
   const word = Math.max(...wordsOf(tile.label).map((one) => measure(one, density.taskName, 700)));
   const longest = LONGEST_WORD_EM[density.isPacked ? 'packed' : 'usual'] * density.taskName;
@@ -307,7 +339,7 @@ function squeezedWidthOf(tile: Tile, density: Density, measure: Measure): number
 }
 
 /** Returns the narrowest width at which a tile without a button shows its name on two lines, broken between words. */
-function twoLineWidthOf(tile: Tile, density: Density, measure: Measure): number {
+function twoLineWidthOf(tile: TileShape, density: Density, measure: Measure): number {
   const words = wordsOf(tile.label);
   const widthOf = (line: string[]): number => measure(line.join(''), density.taskName, 700);
   const name = Math.min(...words.map((_, at) => Math.max(widthOf(words.slice(0, at)), widthOf(words.slice(at)))));
@@ -316,7 +348,7 @@ function twoLineWidthOf(tile: Tile, density: Density, measure: Measure): number 
 
 /** Wraps a tile's name into `width`, and returns the height that the tile then needs. */
 export function fitName(
-  tile: Tile,
+  tile: TileShape,
   width: number,
   density: Density,
   measure: Measure,
@@ -426,6 +458,8 @@ function lineCount(text: string, width: number, size: number, measure: Measure):
     const wraps = line !== '' && measure(longer, size, 600) > width;
     if (wraps) lines++;
     line = wraps ? word : longer;
+    // A word that is wider than the card breaks too.
+    if (text !== word || word.includes('-')) lines += Math.max(0, Math.ceil(measure(word, size, 400) / width) - 1);
   }
   return lines;
 }

@@ -1,7 +1,7 @@
 /** The sizes of the Overview's parts at each density, in pixels. The layout takes the roomiest density that fits. */
 
 export interface Density {
-  name: 'large' | 'normal' | 'small' | 'chips' | 'list' | 'low' | 'tight' | 'packed' | 'cells';
+  name: 'large' | 'normal' | 'small' | 'chips' | 'list' | 'low' | 'tight' | 'packed' | 'narrow' | 'cells';
   /** `tile`: name and state on two lines, and the image on a third if the density is large. `chip`: one line. `cell`: a numbered square without a button. */
   task: 'tile' | 'chip' | 'cell';
   /** Between cards, inside a card, and between tiles. */
@@ -33,6 +33,8 @@ export interface Density {
   squeezesNames?: true;
   /** Tiles are as narrow as their names on two lines, and fill one row after another. They have no kill button and share their wires. */
   isPacked?: true;
+  /** The power button stands below the node's name, and neither the role nor a tile has an icon. */
+  isNarrow?: true;
 }
 
 const large: Density = {
@@ -119,6 +121,22 @@ const tight: Density = {
   taskName: 12,
   queue: 0,
 };
+
+/** Keeps up to twelve nodes in one row, where the height does not suffice for two. */
+export const narrow: Density = {
+  ...tight,
+  name: 'narrow',
+  hasLowHeader: undefined,
+  isNarrow: true,
+  isPacked: true,
+  gap: 3,
+  padding: 3,
+  nodeName: 13,
+  statusLine: 14,
+};
+
+/** Returns the height of a node's name and power button. */
+export const titleHeightOf = ({ powerButton, isNarrow }: Density): number => powerButton * (isNarrow ? 2 : 1);
 
 export const trayDensity: Density = { ...chips, taskName: 12 };
 

@@ -9,7 +9,7 @@ import type { Measure } from '../../canvas/geometry.ts';
 import { excerptOf } from '../model/followed-model.ts';
 import type { OverviewModel } from '../model/model.ts';
 import { type CardPlan, gridHeightOf, type PlacedTile, PROBES_OVERHANG, placeTiles } from './card-layout.ts';
-import { type Density, densities, followingDensities } from './density.ts';
+import { type Density, densities, followingDensities, narrow, titleHeightOf } from './density.ts';
 import { type PlacedPort, placePorts } from './ports.ts';
 import { CLIENT_TRUNK, planRows, RIGHT_MARGIN, type RowPlan } from './row-plan.ts';
 import {
@@ -83,6 +83,8 @@ export interface Layout {
 
 /** Up to this size a cluster scrolls when it does not fit. */
 const SCROLLS = { nodes: 12, tiles: 64 } as const;
+/** Fewer nodes are too wide for one row only on a phone, where scrolling is expected. */
+const NARROW_FROM = 8;
 const MOST_ROWS = 4;
 /** With fewer tiles on each node, packing saves too little to be worth their kill buttons. */
 const PACKS_FROM = 4;
@@ -98,6 +100,21 @@ export const REGISTRY = { arrow: 28, bar: 28 } as const;
 /** Returns null if the cluster is too large for cards. */
 export function layoutOverview(model: OverviewModel, space: Space): Layout | null {
   if (model.following) return layoutFollowing(model, space);
+  const still = layoutRoomiest(model, space);
+  if (!model.nodes.some(({ room }) => room) || lossOf(still, space) === 0) return still;
+  // Reserved room is worth smaller type, but not the tasks' buttons or names, nor a node out of sight.
+  const compact = layoutRoomiest({ ...model, nodes: model.nodes.map((node) => ({ ...node, room: undefined })) }, space);
+  const hidesMore = !space.touch && (still?.height ?? 0) > (compact?.height ?? 0);
+  return hidesMore || lossOf(compact, space) < lossOf(still, space) ? compact : still;
+}
+
+/** Ranks what a layout gives up, in the order in which `layoutRoomiest` does so. */
+function lossOf(layout: Layout | null, { height }: Space): number {
+  const { isPacked, isNarrow, task } = layout?.density ?? {};
+  return [isPacked, isNarrow, layout && layout.height > height, task === 'cell', !layout].lastIndexOf(true) + 1;
+}
+
+function layoutRoomiest(model: OverviewModel, space: Space): Layout | null {
   const { roomy, compact, tightest, packed, cells } = densities(space.touch, space.height);
   const lane = laneFor(space.height);
   const attempt = (choices: readonly Density[], mostRows: number, leastLane: number, mustFit = true): Layout | null => {
@@ -141,6 +158,7 @@ export function layoutOverview(model: OverviewModel, space: Space): Layout | nul
     (lane >= LANE.full ? attempt([tightest, ...packing], 1, LANE.full) : null) ??
     attempt([tightest], MOST_ROWS, LANE.squeezed) ??
     attempt(packing, MOST_ROWS, LANE.squeezed) ??
+    (mayScroll && packed && model.nodes.length >= NARROW_FROM ? attempt([narrow], 1, LANE.squeezed) : null) ??
     (mayScroll && tiles <= SCROLLS.tiles ? scrollingLeast() : null) ??
     attempt([cells], MOST_ROWS, LANE.squeezed)
   );
@@ -200,7 +218,7 @@ function place(model: OverviewModel, space: Space, plan: RowPlan, lane: number, 
     const laneHeight = Math.max(least + spacing.extraLane, hasOpenLeader ? leaderHeight(density) + 18 : 0);
     const top = y + laneHeight;
     const tilesTopOf = ({ statusLines }: CardPlan): number =>
-      top + padding + density.powerButton + statusLines * density.statusLine + density.tileGap;
+      top + padding + titleHeightOf(density) + statusLines * density.statusLine + density.tileGap;
     const linesTop =
       Math.max(...plans.map((card) => tilesTopOf(card) + gridHeightOf(card, density))) + spacing.aboveLines;
     const bottom = linesTop + model.networks.length * pitch + spacing.belowLines;
@@ -278,7 +296,10 @@ function trayAbove(
   if (!leader || (islands.length === 0 && pending.some(({ unplaceable }) => unplaceable)))
     return placeTray(pending, room, space.measure);
   const y = Math.max(leader.row.laneTop, leader.row.sessionLine - TRAY_HEIGHT - 6);
-  return placeTray(pending, { ...room, y }, space.measure, leader.box.x);
+  // In a low lane, an island's title is worth more than the tasks that are about to be sent.
+  const coversTitle = islands.length > 0 && y - leader.row.laneTop < TRAY_HEIGHT;
+  const shown = coversTitle ? pending.filter(({ isAssigned }) => !isAssigned) : pending;
+  return placeTray(shown, { ...room, y }, space.measure, leader.box.x);
 }
 
 function placeLeader({ box, row }: Card, density: Density, left: number, right: number): Box {

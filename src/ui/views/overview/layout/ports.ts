@@ -73,7 +73,7 @@ export function placePorts(
   ];
   const widthOf = (boxes: Unplaced[], gap: number): number => boxes.reduce((sum, { w }) => sum + w + gap, -gap);
 
-  const room = width - Math.max(CORNERS, keptFree);
+  const room = density.isNarrow ? width : width - Math.max(CORNERS, keptFree);
   let count = Math.min(all.length, Math.ceil(width / FRAME));
   let boxes = listed(count, 'host ');
   while (count > 0 && widthOf(boxes, GAP.least) > room) boxes = listed(count--);

@@ -50,7 +50,7 @@ export function planRows(
   const rifts = Math.max(0, ...rows.map(riftsIn));
   const rift = Math.round(Math.max(RIFT.least, Math.min(RIFT.most, width / columns / 4 / Math.max(1, rifts))));
   const available = (width - left - RIGHT_MARGIN - rifts * rift + gap) / columns - gap;
-  const busiest = Math.max(0, ...nodes.map(({ tiles }) => tiles.length));
+  const busiest = Math.max(0, ...nodes.map(({ tiles, room }) => (room?.seats ?? tiles).length));
   const longestName = Math.max(0, ...nodes.map(({ name }) => measure(name, density.nodeName, 700)));
   const usual = density.isPinned ? PINNED_WIDTH : density.nodeName * (16 + Math.max(3, busiest));
   const cardWidth = Math.floor(Math.min(available, Math.max(usual, longestName + 3 * density.powerButton)));

@@ -144,7 +144,7 @@ function tileInputs(
   const { name, containers, power, daemon, swarm, nodeId } = machine;
   const node = nodeOfMachine(snapshot, name);
   inputs.push(containers, power, daemon, swarm, nodeId, node?.state === 'down', isUnreachable(machine, node));
-  inputs.push(retired.length > 0 && isOutOfContact(machine, snapshot));
+  inputs.push(JSON.stringify(machine.desiredStates), retired.length > 0 && isOutOfContact(machine, snapshot));
   return inputs;
 }
 

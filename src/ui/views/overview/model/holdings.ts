@@ -2,7 +2,7 @@
 
 import { plural, t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../../../protocol/events.ts';
-import type { MachineView, Snapshot, VolumeContents, VolumeView } from '../../../../protocol/snapshot.ts';
+import type { MachineView, ServiceView, Snapshot, VolumeContents, VolumeView } from '../../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../../look/identity.ts';
 import { heldText } from '../../../state/held-data.ts';
 import { nodeWithId, serviceWithId } from '../../../state/rows.ts';
@@ -56,16 +56,34 @@ export function holdingsOf(
 }
 
 /** Volumes stand just above the tiles, so the tasks that mount them come first. */
-export function underTheirVolumes(tiles: Tile[], { volumes = [] }: MachineView, snapshot: Snapshot): Tile[] {
+export function underTheirVolumes<Item extends Pick<Tile, 'serviceId'> & Partial<Pick<Tile, 'container'>>>(
+  tiles: Item[],
+  { volumes = [] }: MachineView,
+  snapshot: Snapshot,
+): Item[] {
   const named = volumes.filter(({ anonymous }) => !anonymous);
   if (named.length === 0) return tiles;
-  const volumeOf = ({ container, serviceId }: Tile): number =>
+  const volumeOf = ({ container, serviceId }: Item): number =>
     named.findLastIndex(
       ({ name, containers }) =>
         containers.includes(container ?? '') ||
         serviceWithId(snapshot, serviceId)?.mounts?.some(({ source }) => source === name),
     );
   return tiles.toSorted((a, b) => volumeOf(b) - volumeOf(a));
+}
+
+/** Adds the volumes and secrets that tasks of these services would bring to the node. */
+export function withHoldingsOf(services: readonly ServiceView[], holdings: Holdings): Holdings {
+  const [volumes, files] = [[...holdings.volumes], [...holdings.files]];
+  for (const { mounts = [], secrets, hueIndex } of services) {
+    // A template gives each task's volume another name.
+    for (const { type, source: name } of mounts)
+      if (type === 'volume' && name && !name.includes('{{') && !volumes.some((one) => one.name === name))
+        volumes.push({ name, fill: 'none', isShared: false, states: [t`empty`], isParted: true, hueIndex });
+    if (secrets && !files.some(({ kind }) => kind === 'secret'))
+      files.push({ kind: 'secret', names: secrets, isGone: false });
+  }
+  return { ...holdings, volumes, files };
 }
 
 function heldVolume(volume: VolumeView, host: string, { findings = [], services, machines }: Snapshot): HeldVolume {

@@ -30,6 +30,7 @@ import { type Passage, passageOf } from './passage.ts';
 import { type RaftModel, raftOf } from './raft-model.ts';
 import { type Rank, ranksOf } from './ranking.ts';
 import { imageText, transferOf } from './registry.ts';
+import { type Room, withRoom } from './room.ts';
 import { fatalSilence, type Session, sessionOf } from './sessions.ts';
 import type { Detail, ServiceLook, Tile } from './tiles.ts';
 
@@ -55,6 +56,8 @@ export interface NodeModel extends NodeStatus {
   island: number;
   capacity: Capacity | null;
   tiles: Tile[];
+  /** Absent if the card needs only the room for what it shows now. */
+  room?: Room;
   /** It has enough tasks with a CPU cost to use all its cores. */
   mayFillCores: boolean;
   ports: number[];
@@ -86,7 +89,7 @@ interface Following {
 export interface OverviewModel {
   /** Island by island, zone by zone, and managers first. */
   nodes: NodeModel[];
-  /** Tasks without a node. */
+  /** Tasks without a node, and those whose assignment has not left the leader. */
   pending: Tile[];
   /** Top to bottom; ingress is last, next to the ports. */
   networks: NetworkModel[];
@@ -202,8 +205,10 @@ export function overviewModel(
     .sort((a, b) => a.island - b.island || zoneOf(a) - zoneOf(b) || Number(b.isManager) - Number(a.isManager));
   const showsComponents = asked.leader !== undefined;
   const loop = asked.loop === undefined || showsComponents ? null : loopOf(snapshot, past(), asked.loop);
+  // A filter asks for a compact picture, and a lesson that keeps the replaced tasks lets none give up its seat.
+  const keepsRoom = shown === snapshot && !snapshot.followed && asked.replaced === undefined;
   return {
-    nodes,
+    nodes: keepsRoom ? withRoom(nodes, snapshot, looks) : nodes,
     pending: tiles.get(null) ?? [],
     networks: networksOf(snapshot),
     raft: raftOf(snapshot),

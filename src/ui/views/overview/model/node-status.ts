@@ -31,6 +31,8 @@ export interface Note {
   /** A longer explanation for the tooltip. */
   hint?: string;
   countdown?: Countdown;
+  /** It comes and goes in the course of a story. */
+  isPassing?: true;
   icon?: 'label';
   /** The key of the label that it names. */
   labelKey?: string;
@@ -74,8 +76,8 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sna
     ...role,
     hasTimer: raft?.role === 'follower' && raft.electionTimeout > 0,
     notes: [
-      ...(raft ? raftNotes(raft, machine.name, snapshot.now) : []),
-      ...(isStale && !isSucceeded ? [staleLeaderNote()] : []),
+      ...(raft ? raftNotes(raft, machine.name, snapshot.now).map(passing) : []),
+      ...(isStale && !isSucceeded ? [passing(staleLeaderNote())] : []),
       ...membershipNotes(
         machine,
         node && isCountdownIdle(node, snapshot) ? { ...node, silence: undefined } : node,
@@ -88,6 +90,22 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sna
     // A node that is Down gets no task, however much room it has.
     meters: node?.state === 'down' ? [] : metersOf(machine, snapshot),
   };
+}
+
+const passing = (note: Note): Note => ({ ...note, isPassing: true });
+
+/** Returns the longest statuses through which a node goes when the leader loses it, or during an election. */
+export function passingStatuses(
+  { notes }: NodeStatus,
+  machine: MachineView,
+  { isLost, hasElection }: { isLost: boolean; hasElection: boolean },
+): Partial<NodeStatus>[] {
+  if (!isLost && !hasElection) return [];
+  const lasting = notes.filter(({ isPassing }) => !isPassing);
+  const liveness = { notes: [...lasting, isLost ? downCountdown() : reconnectingNote()] };
+  if (!isAlive(machine) || !machine.raft) return [liveness];
+  const campaign = [...(isLost ? liveness.notes : lasting), votesNote(2, 2)];
+  return [liveness, { role: t`Candidate`, tone: 'candidate', hasTimer: false, notes: campaign }];
 }
 
 function metersOf(machine: MachineView, { tasks }: Snapshot): Meter[] {
@@ -135,19 +153,17 @@ function laptopNote(): Note {
   return { text: t`Run ${command} here to make machines for a swarm.`, tone: 'plain' };
 }
 
+function votesNote(votes: number, needed: number): Note {
+  const text = plural(votes, { one: `# vote, needs ${needed}`, other: `# votes, needs ${needed}` });
+  const hint = t`A candidate needs the votes of a majority of all managers, including its own.`;
+  return { text, tone: 'accent', hint };
+}
+
 function raftNotes(raft: RaftView, host: string, now: Micros): Note[] {
   if (raft.role === 'candidate') {
     // Its own vote is listed only once it is on the disk.
     const votes = new Set([host, ...raft.votesGranted]).size;
-    const needed = Math.floor(raft.members.length / 2) + 1;
-    const hint = t`A candidate needs the votes of a majority of all managers, including its own.`;
-    return [
-      {
-        text: plural(votes, { one: `# vote, needs ${needed}`, other: `# votes, needs ${needed}` }),
-        tone: 'accent',
-        hint,
-      },
-    ];
+    return [votesNote(votes, Math.floor(raft.members.length / 2) + 1)];
   }
   if (raft.role === 'leader') return [];
   if (now - raft.electionTimerStarted < raft.electionTimeoutBase * OVERDUE_SHARE) {
@@ -160,7 +176,7 @@ function raftNotes(raft: RaftView, host: string, now: Micros): Note[] {
 
 /** Reports what the managers have recorded about the node. */
 function membershipNotes(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): Note[] {
-  if (node && hasLeft(machine, node.id)) return formerNodeNotes(machine, node);
+  if (node && hasLeft(machine, node.id)) return formerNodeNotes(machine, node).map(passing);
   if (machine.swarm === 'inactive' && machine.power)
     return [{ text: machine.address, tone: 'plain', hint: t`Its IP address` }];
   if (!node) {
@@ -171,7 +187,7 @@ function membershipNotes(machine: MachineView, node: NodeView | undefined, snaps
       ? [{ text: t`Not in this swarm`, tone: 'plain', hint }]
       : [];
   }
-  const notes = livenessNotes(machine, node, snapshot);
+  const notes = livenessNotes(machine, node, snapshot).map(passing);
   if (cached(rejoinedByNodes, snapshot.nodes, rejoinedHosts).has(machine.name)) {
     const hint = t`It left and joined again as a new node. The old node and its tasks stay listed until docker node rm removes it.`;
     notes.push({ text: t`Rejoined with a new ID`, tone: 'plain', hint });
@@ -216,6 +232,11 @@ function downCountdown(): Note {
   return { text: countdownText('down', 30_000_000), tone: 'danger', countdown: 'down', hint };
 }
 
+function reconnectingNote(): Note {
+  const hint = t`Every node must register with a new leader. Until then, docker node ls lists it as Unknown.`;
+  return { text: t`Unknown: reconnecting`, tone: 'plain', hint };
+}
+
 function livenessNotes(machine: MachineView, node: NodeView, snapshot: Snapshot): Note[] {
   if (node.state === 'down')
     return [{ text: t`Marked Down`, tone: 'danger', hint: t`The leader got no heartbeat from it in time.` }];
@@ -231,10 +252,8 @@ function livenessNotes(machine: MachineView, node: NodeView, snapshot: Snapshot)
     isAlive(machine) &&
     !isOutOfContact(machine, snapshot) &&
     !snapshot.findings?.some(({ code, subject }) => code === 'node-silent' && subject.id === node.id)
-  ) {
-    const hint = t`Every node must register with a new leader. Until then, docker node ls lists it as Unknown.`;
-    return [{ text: t`Unknown: reconnecting`, tone: 'plain', hint }];
-  }
+  )
+    return [reconnectingNote()];
   if (node.silence) return [downCountdown()];
   const isMissing = node.state === 'unknown' && isAlive(machine) && isOutOfContact(machine, snapshot);
   return isMissing ? [{ text: t`Unknown: no contact`, tone: 'danger' }] : [];

@@ -8,7 +8,7 @@ import { machineNamed, nodeWithId, serviceWithId, taskWithId } from '../../../st
 import { loadOf } from '../../../state/task-loads.ts';
 import { GHOST_MICROS, hasEnded, isVisible, isWantedDown, replacementHost } from '../../canvas/task-states.ts';
 import { tileDetails } from './details.ts';
-import { containerTile, type ServiceLook, slotOf, type Tile, taskTile } from './tiles.ts';
+import { containerTile, isUndelivered, type ServiceLook, slotOf, type Tile, taskTile } from './tiles.ts';
 
 /** The rows that pass the filter. */
 export type Shown = Pick<Snapshot, 'machines' | 'tasks'>;
@@ -69,7 +69,10 @@ export function tilesByMachine(
     });
     if (task.successor || (successors.has(task.id) && !isWantedDown(task)))
       tile.generation = task.successor ? 'old' : 'new';
-    add(task.machine, tile, task);
+    if (!machine || !isUndelivered(task, machine)) add(task.machine, tile, task);
+    // The task waits at the leader, until the mark of its assignment takes over.
+    else if (!isWantedDown(task) && !isTravelling(task, snapshot))
+      add(null, { ...tile, isAssigned: true, label: `${tile.label} → ${machine.name}` });
   }
 
   if (shown.tasks !== snapshot.tasks) return tiles;
@@ -86,10 +89,13 @@ export function tilesByMachine(
   return tiles;
 }
 
+const isTravelling = ({ id }: TaskView, { messages }: Snapshot): boolean =>
+  messages.some(({ newTasks, dropped }) => !dropped && newTasks?.includes(id));
+
 /** The versions stay on the tiles until the update's story has gone. */
-function justUpdated({ story }: Snapshot): string | null {
+function justUpdated({ story, lastAction }: Snapshot): string | null {
   const phase = story?.phase;
-  if (phase?.is === 'monitoring') return phase.service;
+  if (phase?.is === 'monitoring') return lastAction?.rollouts.every(({ image }) => !image) ? null : phase.service;
   const update = phase?.is === 'recap' ? phase.outcome : phase;
   return (update?.is === 'update' || update?.is === 'updating') && update.changes.image ? update.service : null;
 }

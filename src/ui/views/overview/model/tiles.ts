@@ -51,6 +51,8 @@ export interface Tile {
   outdated: boolean;
   /** The scheduler has found no node for it. */
   unplaceable: boolean;
+  /** It waits at the leader, although it has a node. */
+  isAssigned?: true;
   container: string | null;
   /** Ids of the overlay networks that its container is attached to. */
   networks: readonly string[];
@@ -65,6 +67,12 @@ export interface Tile {
   /** Set if it has a CPU cost. A worker's items wait elsewhere, so it has no queue. */
   load?: 'server' | 'worker';
 }
+
+/** The parts of a tile that decide its size. */
+export type TileShape = Pick<
+  Tile,
+  'label' | 'initial' | 'hueIndex' | 'version' | 'networks' | 'canBeKilled' | 'probes' | 'holds' | 'details' | 'load'
+>;
 
 type State = Pick<Tile, 'look' | 'states' | 'isPlain'>;
 
@@ -131,11 +139,21 @@ const probesOf = (container: ContainerView | undefined, runs: boolean): Tile['pr
 /** A watched swarm does not show its containers, so a running task's networks follow from its service. */
 function reportedNetworks(task: TaskView, { machine, service, nodeIsDown, ingress }: TaskContext): string[] {
   if (machine?.known !== 'node' || task.state !== 'running' || nodeIsDown || !service) return [];
+  return serviceNetworks(service, ingress);
+}
+
+export function serviceNetworks(service: ServiceView, ingress: string | undefined): string[] {
   const usesMesh = ingress !== undefined && service.ports.some(({ mode }) => mode === 'ingress');
   return [...(service.networks ?? []).map(({ id }) => id), ...(usesMesh ? [ingress] : [])];
 }
 
 export const isUnplaceable = ({ state, err }: TaskView): boolean => state === 'pending' && err !== '';
+
+/** Returns true while a task's assignment has yet to reach its running host. Of a watched host, only the managers' record is known. */
+export function isUndelivered(task: TaskView, machine: MachineView): boolean {
+  if (machine.known === 'node' || task.state !== 'assigned' || stopCause(task, machine)) return false;
+  return !machine.desiredStates?.[task.id] && !machine.containers.some(({ taskId }) => taskId === task.id);
+}
 
 export function slotOf(task: TaskView): string {
   return `${task.serviceId}.${hasSlot(task) ? task.slot : task.nodeId}`;
@@ -175,10 +193,11 @@ function taskState(task: TaskView, container: ContainerView | undefined, context
     };
   if (nodeIsDown || cause) return { look: 'failed', states: [...replaced, nodeIsDown ? t`Lost` : t`Not started`] };
   if (nodeIsUnreachable) return { look: 'unconfirmed', states: [t`Unconfirmed`] };
-  if (isWantedDown(task)) return { look: 'starting', states: [t`Stopping`] };
-  if (task.state === 'ready' && task.desiredState === 'ready')
+  const desiredState = machine.known === 'node' ? task.desiredState : (machine.desiredStates?.[task.id] ?? 'running');
+  if (isWantedDown(container?.stopping ? task : { ...task, desiredState }))
+    return { look: 'starting', states: [t`Stopping`] };
+  if (task.state === 'ready' && desiredState === 'ready')
     return { look: 'starting', states: [t`Waiting to start`, t`Waiting`] };
-  // The node has yet to hear of it.
   if (task.state === 'assigned' && !container) return { look: 'pending', states: [dockerState] };
   const trouble = container && problemOf(container);
   if (trouble) return trouble;
@@ -211,7 +230,7 @@ function imageNames(image: string): string[] {
 const LONGEST_VERSION = 6;
 
 /** A tag without a number, such as `latest`, may be that of both images. */
-function versionOf(image: string, isOutdated: boolean): string {
+export function versionOf(image: string, isOutdated: boolean): string {
   const tag = imageNames(image).at(-1)!;
   return tag.length <= LONGEST_VERSION && /\d/.test(tag) ? tag : isOutdated ? t`old` : t`new`;
 }

@@ -1,0 +1,123 @@
+/** The Overview and the suggested commands change their places when the user acts, and then hold still through the story. */
+import { expect, test } from 'vitest';
+import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { deepEqual } from '../../../lib/deep-equal.ts';
+import { suggestions } from '../../../ui/features/terminal/suggestions.ts';
+import { layoutOverview } from '../../../ui/views/overview/layout/layout.ts';
+import { testEvery } from '../../fixtures/sample.ts';
+import { modelOf } from '../../fixtures/ui/overview.ts';
+import { Viewer } from '../../fixtures/worker/viewer.ts';
+
+/** Watch and Work at 1366x650, and Watch at 1920x950. */
+const SPACES = [
+  { width: 1126, height: 386 },
+  { width: 1138, height: 240 },
+  { width: 1670, height: 620 },
+].map((size) => ({ ...size, touch: false, clients: 'left', measure: (text, font) => text.length * font * 0.56 }));
+const SHOP_UPDATE = '--update-delay 5s --image embair/swarm-demo:customers-v2 demo_customers';
+
+/** Counts the frames in which something has another place than in the frame before. */
+function movesIn(frames: Map<string, string>[]): number {
+  return frames.filter((frame, at) => [...frame].some(([key, place]) => (frames[at - 1]?.get(key) ?? place) !== place))
+    .length;
+}
+
+/** Returns the snapshots from just before the action until the ended tasks have left the picture. */
+async function record(viewer: Viewer, act: () => Promise<unknown>) {
+  const snapshots = [viewer.snapshot];
+  viewer.frameMs = 400;
+  viewer.onFrame = () => snapshots.push(viewer.snapshot);
+  await act();
+  await viewer.until(() => viewer.story !== null && viewer.story.phase.is !== 'recap');
+  while (viewer.story && viewer.story.phase.is !== 'recap') await viewer.frame();
+  const endedAt = viewer.snapshot.now;
+  await viewer.until(() => viewer.snapshot.now > endedAt + 15e6);
+  return snapshots;
+}
+
+function expectStill(snapshots, most = 1) {
+  const models = snapshots.map(modelOf).filter((model, at, all) => !deepEqual(model, all[at - 1]));
+  const counts = SPACES.map((space) => {
+    const frames = models.map((model) => [...layoutOverview(model, space).cards.values()]);
+    const cards = frames.map((all) => new Map(all.map(({ node, box }) => [node.name, JSON.stringify(box)])));
+    const tiles = frames.map(
+      (all) => new Map(all.flatMap((card) => card.tiles.map(({ tile, box }) => [tile.ref, `${box.x} ${box.y}`]))),
+    );
+    return [movesIn(cards), movesIn(tiles)];
+  });
+  const host = snapshots.at(-1).machines.find(({ power }) => power).name;
+  const told = snapshots.slice(1).filter(({ story }) => story && story.phase.is !== 'recap');
+  const offers = new Set(told.map((snapshot) => suggestions(snapshot, host, null).join()));
+  expect(Math.max(...counts.flat()), `moves of cards and tiles: ${counts.join(' ')}`).toBeLessThanOrEqual(most);
+  expect([...offers]).toHaveLength(1);
+}
+
+testEvery(
+  7,
+  ['voting-app', 'blog', 'microservices', 'drupal'].flatMap((name) =>
+    scenarioNamed(name).hosts.map((host) => [name, host.name]),
+  ),
+)('%s holds still after %s is killed', async (name, host) => {
+  const viewer = await Viewer.of(scenarioNamed(name));
+  expectStill(await record(viewer, () => viewer.kill(host)));
+});
+
+testEvery(8, [
+  ['voting-app', '--force vote'],
+  ['voting-app', '--force db'],
+  ['voting-app', '--image redis:7 redis'],
+  ['blog', '--force blogstack_app'],
+  ['microservices', SHOP_UPDATE],
+  ['drupal', '--image drupal:9 drupal'],
+  ['first-swarm', '--image nginx:1.27 web'],
+  ['first-swarm', '--replicas 14 web'],
+])('%s holds still during the update %s', async (name, change) => {
+  const viewer = await Viewer.of(scenarioNamed(name));
+  expectStill(await record(viewer, () => viewer.run(`docker service update -d ${change}`)));
+});
+
+test("the shop holds still during the manual's update", async () => {
+  const viewer = await Viewer.of(scenarioNamed('microservices'));
+  await record(viewer, () => viewer.run('docker service scale -d demo_customers=10'));
+  expectStill(await record(viewer, () => viewer.run(`docker service update -d ${SHOP_UPDATE}`)));
+});
+
+test('the voting app grows once more during a drain, for the worker that crashes without its database', {
+  tags: ['long'],
+}, async () => {
+  const viewer = await Viewer.of(scenarioNamed('voting-app'));
+  expectStill(await record(viewer, () => viewer.run('docker node update --availability drain node3')), 2);
+});
+
+test('the voting app holds still during a partition', { tags: ['long'] }, async () => {
+  const viewer = await Viewer.of(scenarioNamed('voting-app'));
+  expectStill(await record(viewer, () => viewer.fault({ kind: 'partition', machines: ['node3', 'node5'] })));
+});
+
+test('a moment has the same places when it is rewound to', async () => {
+  const viewer = await Viewer.of(scenarioNamed('drupal'));
+  const snapshots = await record(viewer, () => viewer.run('docker service update -d --force drupal'));
+  const played = snapshots.at(-2);
+  await viewer.kill('node2');
+  viewer.setTime({ playing: false });
+  await viewer.call({ call: 'seek', to: played.now });
+  expect(played.lastAction.rollouts).toHaveLength(1);
+  expect(modelOf(viewer.snapshot).nodes).toEqual(modelOf(played).nodes);
+});
+
+test('a card shows neither a task nor an order to stop that is still on its way', async () => {
+  const viewer = await Viewer.of();
+  const snapshots = await record(viewer, () => viewer.run('docker service update -d --force web'));
+  const [coming, going, all] = [new Set(), new Set(), new Set()];
+  for (const snapshot of snapshots) {
+    const tiles = modelOf(snapshot).nodes.flatMap((node) => node.tiles);
+    const stateOf = (id) => tiles.find(({ ref }) => ref === `task:${id}`)?.states[0] ?? 'no tile';
+    for (const { states } of tiles) all.add(states[0]);
+    for (const { newTasks = [], stoppedTasks = [] } of snapshot.messages) {
+      for (const id of newTasks) coming.add(stateOf(id));
+      for (const id of stoppedTasks) going.add(stateOf(id));
+    }
+  }
+  expect([[...coming], [...going]]).toEqual([['no tile'], ['Running']]);
+  expect(all).toContain('Stopping');
+});
