@@ -100,7 +100,7 @@ test('a moment has the same places when it is rewound to', async () => {
   const played = snapshots.at(-2);
   await viewer.kill('node2');
   viewer.setTime({ playing: false });
-  await viewer.call({ call: 'seek', to: played.now });
+  await viewer.call({ call: 'look', target: { at: played.now } });
   expect(played.lastAction.rollouts).toHaveLength(1);
   expect(modelOf(viewer.snapshot).nodes).toEqual(modelOf(played).nodes);
 });
