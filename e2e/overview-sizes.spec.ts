@@ -167,5 +167,7 @@ for (const [name, start, command, fault, size] of [
     await swarm.advance(60);
     await swarm.page.evaluate(([kind, ...hosts]) => window.swarmscope.fault(kind, ...hosts), fault);
     await swarm.advance(75);
-    await expectWhole(swarm, size);
+    await resizeView(swarm, size);
+    await expectCleanLayout(picture(swarm), name);
+    expect((await picture(swarm).boundingBox())!.height).toBeLessThanOrEqual(size[1]);
   });
