@@ -1,44 +1,57 @@
 /**
- * Hue is identity: which service, which network, which Raft term. Six fills carry the same dark ink in both themes (at least 7:1);
- * the light theme adds an edge of the same hue, which is also that hue as text (at least 5.5:1). Hue is never the only sign:
- * a name, a monogram or a number always stands beside it.
+ * Hue is identity: which service, which Raft term. A fill and its ink are the same in both themes (at least 7:1). The edge is the
+ * hue as text on the theme's background (at least 5.5:1). Hue is never the only sign: a name, a monogram or a number stands beside it.
  */
 import type { Theme } from './palette.ts';
 
 export interface Identity {
   fill: string;
-  /** The outline, and the hue as a text colour. In the dark theme it equals the fill. */
+  /** The outline, and the hue as a text colour. */
   edge: string;
   /** Text on the fill. */
   ink: string;
-  /** True once all six hues are taken: the fill repeats with a diagonal stripe. */
+  /** True once all twelve hues are taken: the fill repeats with a diagonal stripe. */
   striped: boolean;
 }
 
-const fills = ['#FBCB6B', '#93E3FC', '#00B778', '#D6A1CC', '#FF7A1F', '#AA8BFE'] as const;
-const lightEdges = ['#7A5300', '#00627F', '#006442', '#8A3F7D', '#A84300', '#5A35C4'] as const;
-/** Text on any of the fills. */
+/** Text on a bright fill. */
 export const inkOnFill = '#101214';
 
-/** Hues by order of creation. */
-const serviceHues = [1, 2, 4, 3, 6, 5] as const;
+type Hue = Pick<Identity, 'fill' | 'ink'> & Record<Theme, string>;
 
-function identity(hue: number, striped: boolean, theme: Theme): Identity {
-  const fill = fills[hue - 1] as string;
-  return { fill, edge: theme === 'dark' ? fill : (lightEdges[hue - 1] as string), ink: inkOnFill, striped };
+const bright = (fill: string, light: string): Hue => ({ fill, ink: inkOnFill, light, dark: fill });
+/** Colour-blind readers cannot tell many more bright fills apart, so the later hues differ in lightness too. */
+const deep = (fill: string, dark: string): Hue => ({ fill, ink: '#FFFFFF', light: fill, dark });
+
+const amber = bright('#FBCB6B', '#7A5300');
+const sky = bright('#93E3FC', '#00627F');
+const green = bright('#00B778', '#006442');
+const pink = bright('#D6A1CC', '#8A3F7D');
+const orange = bright('#FF7A1F', '#A84300');
+const violet = bright('#AA8BFE', '#5A35C4');
+const navy = deep('#24508F', '#7FA9EE');
+const lime = bright('#C4F522', '#4F6600');
+const brown = deep('#7D4A12', '#D9A066');
+const purple = deep('#6A1FC2', '#CFA6FF');
+const pine = deep('#3D5A38', '#9CC793');
+const plum = deep('#7A1560', '#EE8FCB');
+const grey = bright('#C4CAD0', '#4A5158');
+
+/** By order of creation. */
+const serviceHues = [amber, sky, pink, green, violet, orange, navy, lime, brown, purple, pine, plum];
+const termHues = [amber, sky, green, pink, orange, violet];
+
+function identity(hue: Hue, striped: boolean, theme: Theme): Identity {
+  return { fill: hue.fill, edge: hue[theme], ink: hue.ink, striped };
 }
 
 /** The hue index of a container that belongs to no service. */
 export const NO_SERVICE = -1;
-const neutral = { fill: '#C4CAD0', lightEdge: '#4A5158' } as const;
 
 /** Hue of a service by `ServiceView.hueIndex`; grey for `NO_SERVICE`. */
 export function serviceIdentity(hueIndex: number, theme: Theme): Identity {
-  if (hueIndex === NO_SERVICE) {
-    const { fill, lightEdge } = neutral;
-    return { fill, edge: theme === 'dark' ? fill : lightEdge, ink: inkOnFill, striped: false };
-  }
-  return identity(serviceHues[hueIndex % 6] as number, hueIndex >= 6, theme);
+  const hue = hueIndex === NO_SERVICE ? grey : serviceHues[hueIndex % serviceHues.length]!;
+  return identity(hue, hueIndex >= serviceHues.length, theme);
 }
 
 /** CSS images in the current text colour, for a narrow strip: hatching, a line, rungs and a dot. */
@@ -49,12 +62,13 @@ const marks = [
   'radial-gradient(circle at 3.5px 50%, currentColor 2.5px, transparent 3px)',
 ] as const;
 
-/** Returns the pattern that tells a service from the earlier ones of its hue. The first six have none. */
+/** Returns the pattern that tells a service from the earlier ones of its hue. The first twelve have none. */
 export function hueMark(hueIndex: number): string | undefined {
-  return hueIndex < 6 ? undefined : marks[(Math.floor(hueIndex / 6) - 1) % marks.length];
+  const round = Math.floor(hueIndex / serviceHues.length);
+  return round < 1 ? undefined : marks[(round - 1) % marks.length];
 }
 
 /** Hue of a Raft term: neighbours always differ, so stripes are not needed. Term 0 (before any election) has the hue of 6. */
 export function termIdentity(term: number, theme: Theme): Identity {
-  return identity(((((term - 1) % 6) + 6) % 6) + 1, false, theme);
+  return identity(termHues.at((term - 1) % termHues.length)!, false, theme);
 }

@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { serviceIdentity, termIdentity } from './identity.ts';
+import { hueMark, serviceIdentity, termIdentity } from './identity.ts';
 import { networkColour } from './network-colour.ts';
 import { palettes, presentationPalettes } from './palette.ts';
 import css from './tokens.css?raw';
+
+const HUES = [...Array(12).keys()];
 
 /** Relative luminance and contrast as WCAG 2 defines them. */
 function luminance(hex: string): number {
@@ -44,7 +46,7 @@ describe.each(['dark', 'light'] as const)('the %s theme', (theme) => {
     expect(contrast(palette[ink], palette[ground])).toBeGreaterThanOrEqual(least);
   });
 
-  it.each([0, 1, 2, 3, 4, 5])('service %d can be read on its fill and as text', (index) => {
+  it.each(HUES)('service %d can be read on its fill and as text', (index) => {
     const { fill, edge, ink } = serviceIdentity(index, theme);
     expect(contrast(ink, fill)).toBeGreaterThanOrEqual(7);
     expect(contrast(edge, palette.stage)).toBeGreaterThanOrEqual(5.5);
@@ -74,10 +76,11 @@ describe.each(['dark', 'light'] as const)('the %s theme in presentation mode', (
 });
 
 describe('identity', () => {
-  it('gives services the hues 1 2 4 3 6 5, and stripes from the seventh on', () => {
+  it('gives services the hues 1 2 4 3 6 5, and stripes from the thirteenth on', () => {
     const fills = [0, 1, 2, 3, 4, 5].map((index) => serviceIdentity(index, 'dark').fill);
     expect(fills).toEqual(['#FBCB6B', '#93E3FC', '#D6A1CC', '#00B778', '#AA8BFE', '#FF7A1F']);
-    expect(serviceIdentity(6, 'dark')).toMatchObject({ fill: '#FBCB6B', striped: true });
+    expect(HUES.filter((index) => serviceIdentity(index, 'dark').striped || hueMark(index))).toEqual([]);
+    expect(serviceIdentity(12, 'dark')).toMatchObject({ fill: '#FBCB6B', striped: true });
   });
 
   it('gives neighbouring terms different hues, the seventh that of the first', () => {
@@ -111,7 +114,7 @@ function seenBy(eye: readonly number[], hex: string): readonly number[] {
 }
 
 it.each(Object.entries(eyes))('services stay distinguishable with %s', (_, eye) => {
-  const fills = [0, 1, 2, 3, 4, 5].map((index) => seenBy(eye, serviceIdentity(index, 'dark').fill));
+  const fills = HUES.map((index) => seenBy(eye, serviceIdentity(index, 'dark').fill));
   for (const [i, one] of fills.entries())
     for (const other of fills.slice(i + 1))
       expect(Math.hypot(...one.map((value, axis) => value - other[axis]!))).toBeGreaterThan(14);

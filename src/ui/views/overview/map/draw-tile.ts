@@ -1,5 +1,5 @@
 /** Draws a task with the fills and edges that `overview.css` gives its look. */
-import { serviceIdentity } from '../../../look/identity.ts';
+import { inkOnFill, serviceIdentity } from '../../../look/identity.ts';
 import type { Box } from '../../../state/geometry.ts';
 import type { Tile } from '../model/tiles.ts';
 import { drawBox, drawText, type Edge, type Frame, stroke } from './frame.ts';
@@ -22,7 +22,7 @@ export function tileStyle({ look, hueIndex, outdated }: MapTile, { theme, palett
   switch (look) {
     case 'running': {
       const speck = outdated ? `${fill}73` : fill;
-      return { fill, edge: { color: `${edge}8c`, width: 1 }, ink, speck, isMarked };
+      return { fill, edge: { color: `${edge}8c`, width: 1 }, ink: outdated ? inkOnFill : ink, speck, isMarked };
     }
     case 'ailing':
       return { fill, edge: dashed(danger, 2), ink, speck: danger, isMarked };
