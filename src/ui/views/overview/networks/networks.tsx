@@ -3,10 +3,11 @@
 import { t } from '@lingui/core/macro';
 import { Lock } from 'lucide-react';
 import { type JSX, useContext } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import { Tooltip } from '../../../components/tooltip.tsx';
 import { networkColour } from '../../../look/network-colour.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { pathOf } from '../../canvas/geometry.ts';
+import { type Polyline, pathOf } from '../../canvas/geometry.ts';
 import { labelsOf, type StandingLabels } from '../labels/label.ts';
 import type { Card, Layout } from '../layout/layout.ts';
 import type { PlacedPort } from '../layout/ports.ts';
@@ -16,6 +17,7 @@ import { useFollowedNetworks, useHighlight, useIsDialled } from '../parts/highli
 import { namedMark } from '../parts/named-mark.ts';
 import { Term } from '../parts/term.tsx';
 import { ShownList, togglePort, useListPort } from './open-backends.ts';
+import { wireSubject } from './wire-subject.ts';
 import './ports.css';
 
 interface NetworkProps {
@@ -37,6 +39,11 @@ export function NetworkLine({ layout, network }: NetworkProps): JSX.Element {
   );
   const highlight = useHighlight(`network:${id}`);
   const followed = useFollowedNetworks();
+  const subject = useCluster(
+    useShallow(({ snapshot, selection }) =>
+      snapshot && !highlight ? wireSubject(layout.model, snapshot, selection) : null,
+    ),
+  );
   const cards = [...layout.cards.values()];
   const { rows } = layout;
   const start = rows.length > 1 ? trunkOf(layout, id) : layout.left - 6;
@@ -56,14 +63,21 @@ export function NetworkLine({ layout, network }: NetworkProps): JSX.Element {
         : '';
     })
     .join('');
-  const wiresOf = (card: Card) =>
-    card.tiles.flatMap((placed) => [wireOf(layout, card, placed, id)].filter((wire) => wire !== null));
+  const wiresOf = (card: Card, tiles = card.tiles) =>
+    tiles.flatMap((placed) => [wireOf(layout, card, placed, id)].filter((wire) => wire !== null));
   const stubOf = ({ node, ports, row }: Card): string =>
     position === 'ingress' && node.hasMeshPort && node.power
       ? ports.map(({ x, y, mode }) => (mode === 'ingress' ? `M${x} ${y}V${row.lines.get(id)}` : '')).join('')
       : '';
   const connected = cards.filter(({ node }) => node.isConnected);
-  const wires = connected.flatMap(wiresOf);
+  const wiresThat = (recede: boolean): Polyline[] =>
+    connected.flatMap((card) =>
+      wiresOf(
+        card,
+        card.tiles.filter(({ tile }) => recede === (subject?.includes(tile.ref) === false)),
+      ),
+    );
+  const wires = wiresThat(false);
   const broken = cards
     .filter(({ node }) => !node.isConnected)
     .map((card) => wiresOf(card).map(pathOf).join('') + stubOf(card))
@@ -83,11 +97,12 @@ export function NetworkLine({ layout, network }: NetworkProps): JSX.Element {
         opacity={highlight ? 0.35 : 0.14}
       />
       <path data-hint={networkHint(network)} d={lines + trunk} strokeWidth={2} />
+      {subject && <path data-wires="receded" d={wiresThat(true).map(pathOf).join('')} strokeWidth={1.5} />}
       <path
         data-wires
         data-hint={t`A connection to the network ${name}`}
         d={wires.map(pathOf).join('') + connected.map(stubOf).join('')}
-        strokeWidth={highlight ? 2.5 : 1.5}
+        strokeWidth={highlight ? 2.5 : subject ? 2 : 1.5}
       />
       {broken && (
         <path
