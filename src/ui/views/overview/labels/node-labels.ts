@@ -6,7 +6,7 @@ import type { Measure } from '../../canvas/geometry.ts';
 import { around } from '../../canvas/labels/place-labels.ts';
 import type { Card, Layout } from '../layout/layout.ts';
 import type { NodeModel } from '../model/model.ts';
-import type { Rank } from '../model/ranking.ts';
+import { gainTexts, type Rank } from '../model/ranking.ts';
 import type { Session } from '../model/sessions.ts';
 import type { Wish, Wording } from './label.ts';
 
@@ -36,15 +36,21 @@ export function nodeLabels(layout: Layout, measure: Measure, flags: readonly Goa
     if (rank?.isTurn && rank.task && !layout.openLeader) {
       const { task } = rank;
       const text = t`The scheduler picks ${node} for ${task}`;
-      wishes.push({ kind: 'decision', of: node, places: above(card, text, measure(text, size, 700) + 18, size + 9) });
+      const [w, h] = [measure(text, size, 700) + 18, size + 9];
+      // Where the lane is high enough, it keeps clear of the badge.
+      wishes.push({
+        kind: 'decision',
+        of: node,
+        places: [size + 5, 0].flatMap((lift) => [...above(card, text, w, h, lift)]),
+      });
     }
     return wishes;
   });
 }
 
 /** Yields the places in the lane that reach over the card's middle, lowest first. */
-function* above({ box, row }: Card, text: string, w: number, h: number): Generator<Wording> {
-  for (let y = box.y - h; y >= row.laneTop; y -= 4)
+function* above({ box, row }: Card, text: string, w: number, h: number, lift = 0): Generator<Wording> {
+  for (let y = box.y - h - lift; y >= row.laneTop; y -= 4)
     yield* around({ text, x: box.x + (box.w - w) / 2, y, w, h }, w / 2 - 8);
 }
 
@@ -64,17 +70,9 @@ function badgePlaces({ node, box }: Card, { density }: Layout, measure: Measure)
   });
 }
 
-function rankWordings({ verdict, texts, task, given, lacks: service }: Rank): string[] {
+function rankWordings({ verdict, texts, task, given }: Rank): string[] {
   if (verdict === 'eligible') return texts;
   if (verdict === 'rejected') return [...(task ? [`${task}: ${texts[0]}`] : []), ...texts, ''];
-  const gain = task ?? given;
-  // A count of 0 would seem to deny the tiles below it.
-  const reason = service ? t`no other ${service}` : texts[0]!;
-  return [
-    t`${reason}: gets ${gain}`,
-    ...(service ? [] : [`${reason} +${given}`]),
-    t`gets ${gain}`,
-    `+${gain}`,
-    `+${given}`,
-  ];
+  const gains = gainTexts(given, task);
+  return [...texts.map((reason) => `${reason}: ${gains[0]}`), ...gains];
 }

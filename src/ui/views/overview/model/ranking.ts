@@ -26,8 +26,6 @@ export interface Rank {
   task?: string;
   /** This decision has its turn now. */
   isTurn?: boolean;
-  /** The service, if the node has no other task of it that should run. */
-  lacks?: string;
 }
 
 const isComing = (task: TaskView): boolean => task.state !== 'running' && !hasEnded(task.state) && !isWantedDown(task);
@@ -70,8 +68,7 @@ export function ranksOf(
       if (ranks.has(host)) continue;
       const given = placements.filter(({ node }) => node === host).length;
       const rule = decidingRule(placement);
-      const texts = rankTexts(ranked, rule, service);
-      const figure = texts[2];
+      const texts = rankTexts(ranked, placement.ranking!, rule, service);
       // The count includes the picks of earlier turns, which are not on the card yet.
       const pick =
         turn &&
@@ -86,16 +83,17 @@ export function ranksOf(
         );
       if (pick) {
         const gain = taskLabel(pick.task, snapshot);
-        texts.splice(0, texts.length, t`gets ${gain}`, `+${gain}`);
+        texts.splice(0, texts.length, ...gainTexts(1, gain));
       }
-      if (given === 1 && rule === 'tie' && isTieLost(ranked, placement.ranking!) && figure)
-        texts.unshift(t`${figure}, wins the tie`);
+      const winsTie = given === 1 && rule === 'tie' && isTieLost(ranked, placement.ranking!);
+      const figure = texts[0]!;
+      if (given > 0)
+        texts.splice(0, texts.length, ...(winsTie ? [t`wins the tie`] : merits(ranked, placement.ranking!, service)));
       ranks.set(host, {
         verdict: given > 0 ? 'chosen' : 'eligible',
         texts,
-        description: texts[0]!,
+        description: winsTie ? t`${figure}, wins the tie` : figure,
         given,
-        ...(ranked[2] === 0 && rule !== 'allTasks' && rule !== 'tie' && { lacks: service }),
         ...(given > 0 && subject),
         ...(given === 1 && {
           task: taskLabel(
@@ -121,15 +119,48 @@ function decisionsIn(snapshot: Snapshot, events: readonly TraceEvent[]): { event
   });
 }
 
-function rankTexts([, failures, count, total]: RankedNode, rule: DecidingRule, service: string): string[] {
+/** Words the figure by which a node is compared with the best one. */
+export function rankTexts(
+  [, failures, count, total]: RankedNode,
+  ranking: readonly RankedNode[],
+  rule: DecidingRule,
+  service: string,
+): string[] {
   if (failures >= MAX_FAILURES) return [t`${failures} failures`];
-  const own = [
+  const all = plural(total, { one: '# task', other: '# tasks' });
+  const hasOtherServices = ranking.some((node) => node[2] !== node[3]);
+  if ((rule === 'allTasks' || rule === 'tie') && hasOtherServices && count === ranking[0]![2])
+    return [plural(total, { one: 'has # task', other: 'has # tasks' }), all, String(total)];
+  if (count === 0) return [t`no task of ${service}`, t`has none`, '0'];
+  return [
     plural(count, { one: `# task of ${service}`, other: `# tasks of ${service}` }),
-    `${count} × ${service}`,
-    count === total ? plural(count, { one: '# task', other: '# tasks' }) : `${count} × ${service}`,
+    ...(count === total ? [all] : [t`has ${count} already`, t`has ${count}`]),
     String(count),
   ];
-  return rule === 'allTasks' ? [t`${count} × ${service}, ${total} in total`, t`${total} in total`] : own;
+}
+
+/** Words why a node was chosen. A bare count from before the decision would seem to deny the tiles below it. */
+export function merits([host, , count, total]: RankedNode, ranking: readonly RankedNode[], service: string): string[] {
+  const others = ranking.filter(([name]) => name !== host);
+  if (others.length === 0) return [];
+  if (others.some((node) => node[2] === count && node[3] > total))
+    return [
+      others.every((node) => node[3] > total)
+        ? t`fewest tasks`
+        : plural(total, { one: 'had # task', other: 'had # tasks' }),
+    ];
+  if (count === 0) return [t`had no ${service}`, t`had none`];
+  return [plural(count, { one: `had # task of ${service}`, other: `had # tasks of ${service}` }), t`had ${count}`];
+}
+
+/** Words what a node gets, longest first. `gain` names its only new task. */
+export function gainTexts(given: number, gain?: string): string[] {
+  return [
+    ...(gain ? [t`gets ${gain}`] : []),
+    plural(given, { one: 'gets # task', other: 'gets # tasks' }),
+    t`chosen`,
+    `+${given}`,
+  ];
 }
 
 function rejection([, filter, text, , [reason]]: RejectedNode): Rank {
