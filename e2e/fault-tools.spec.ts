@@ -68,8 +68,9 @@ test('the tools also work on the map of a large cluster and in the Raft view @lo
   await drag(page, line);
   const strip = page.getByRole('region', { name: 'Network faults' });
   await expect(strip).toContainText('1 of 5 managers: no quorum');
-  await expect(page.locator('[data-tag-of=node1]')).toHaveText('A');
-  await expect(page.locator('[data-tag-of=node2]'), 'a large majority has no tags').toHaveCount(0);
+  await swarm.painted();
+  const [cutOff, other] = [await swarm.locate('machine:node1'), await swarm.locate('machine:node2')];
+  expect(other.box.x - cutOff.box.x - cutOff.box.w, 'a rift parts the sides').toBeGreaterThan(30);
   await strip.getByRole('button', { name: 'Restore all links' }).click();
   await expect(strip).toBeHidden();
 

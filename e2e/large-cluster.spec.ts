@@ -66,3 +66,29 @@ test('the map frames a zone, and one button kills it @long', async ({ swarm }) =
   await expect(zone).toHaveText('rack=a: 0 of 3 up, 0 tasks');
   expect((await swarm.snapshot()).machines.filter(({ power }) => !power).map(({ name }) => name)).toEqual(hosts);
 });
+
+test('the map kills the task under the pointer, and the node that has the focus @long', async ({ swarm, page }) => {
+  await swarm.open('?start=50x200');
+  const task = (await swarm.snapshot()).tasks.find(({ machine }) => machine === 'node9')!;
+  const { spot } = await swarm.locate(`task:${task.id}`);
+  await page.mouse.move(spot.x, spot.y);
+  const button = (name: string) => swarm.map.getByRole('button', { name, exact: true });
+  const { y } = (await button(`Kill web.${task.slot}`).boundingBox())!;
+  await page.mouse.move(spot.x, y + 12, { steps: 12 });
+  await page.mouse.click(spot.x, y + 12);
+  await expect
+    .poll(async () => {
+      await swarm.advance(1);
+      return (await swarm.snapshot()).tasks.find(({ id }) => id === task.id)?.state;
+    })
+    .toBe('failed');
+
+  await swarm.outlineLine(/^node12,/).focus();
+  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('Tab');
+  await expect(button('Kill node13')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(button('Start node13')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(button('Kill node13')).toBeFocused();
+});

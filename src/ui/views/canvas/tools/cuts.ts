@@ -22,6 +22,9 @@ export interface OddLink {
   words: string;
 }
 
+/** The map has room for this many partitions side by side. The nodes of more are tagged instead. */
+export const MOST_SIDES = 4;
+
 const none: Cuts = { partitions: [], letters: new Map(), odd: [] };
 const cache = new WeakMap<readonly LinkView[], { key: string; cuts: Cuts }>();
 

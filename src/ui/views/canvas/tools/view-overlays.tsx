@@ -8,7 +8,7 @@ import { useTools } from '../../../state/tools.ts';
 import { markHint } from '../objects/mark-hints.ts';
 import { useObjectBoxes } from '../objects/object-boxes.ts';
 import { MAX_ENTRIES } from './cut-strip.tsx';
-import { cutsOf } from './cuts.ts';
+import { cutsOf, MOST_SIDES } from './cuts.ts';
 import { GestureLayer } from './gesture-layer.tsx';
 import { NodeTags } from './node-tags.tsx';
 import { SelectionBar } from './selection-bar.tsx';
@@ -46,9 +46,10 @@ export default function ViewOverlays(): JSX.Element {
 }
 
 function CutTags(): JSX.Element {
-  const { letters, odd } = useCluster(({ snapshot }) => cutsOf(snapshot));
+  const { partitions, letters, odd } = useCluster(({ snapshot }) => cutsOf(snapshot));
   const numbers = odd
     .slice(0, MAX_ENTRIES)
     .flatMap(({ number, from, to }) => [from, to].map((end) => [end, String(number)] as const));
-  return <NodeTags boxes={useObjectBoxes()} tags={letters.size > 0 ? [...letters] : numbers} />;
+  const sides = partitions.length > MOST_SIDES ? [...letters] : [];
+  return <NodeTags boxes={useObjectBoxes()} tags={letters.size > 0 ? sides : numbers} />;
 }

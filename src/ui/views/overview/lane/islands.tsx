@@ -2,13 +2,12 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { Button } from '../../../components/button.tsx';
-import { lengthOf, type Polyline, pathOf, pointAlong } from '../../canvas/geometry.ts';
+import { pathOf } from '../../canvas/geometry.ts';
 import { restoreLinks } from '../../canvas/tools/cut-strip.tsx';
 import { boxStyle, labelsOf, type StandingLabels } from '../labels/label.ts';
 import type { Layout } from '../layout/layout.ts';
 import { riftsOf } from '../layout/routes.ts';
-
-const TOOTH = { length: 16, depth: 4 } as const;
+import { jagged } from '../parts/jagged.ts';
 
 export function Islands({ layout, labels }: { layout: Layout; labels: StandingLabels }): JSX.Element | null {
   const { islands } = layout.model;
@@ -64,13 +63,4 @@ export function Rifts({ layout }: { layout: Layout }): JSX.Element {
       strokeWidth={2.5}
     />
   );
-}
-
-function jagged(line: Polyline): Polyline {
-  const isUpright = line[0]!.x === line[1]!.x;
-  return Array.from({ length: lengthOf(line) / TOOTH.length + 1 }, (_, index) => {
-    const { x, y } = pointAlong(line, index * TOOTH.length);
-    const aside = index % 2 === 0 ? TOOTH.depth : -TOOTH.depth;
-    return isUpright ? { x: x + aside, y } : { x, y: y + aside };
-  });
 }

@@ -15,6 +15,7 @@ import { useTools, wholeView } from '../../../state/tools.ts';
 import { useMeasure } from '../../canvas/measure.ts';
 import { measureIn } from '../../canvas/objects/object-boxes.ts';
 import { type ObjectShape, registerShapes } from '../../canvas/objects/view-shapes.ts';
+import { KillButtons } from './kill-buttons.tsx';
 import { MapPainter } from './map-painter.ts';
 import { Outline } from './outline.tsx';
 import type { Scene } from './scene.ts';
@@ -22,6 +23,7 @@ import { ZoneButtons } from './zone-buttons.tsx';
 
 /** The mini-map loads after the first paint. */
 const MiniMap = lazyWithRetry(() => import('./mini-map.tsx'));
+const MapRequest = lazyWithRetry(() => import('./map-request.tsx'));
 
 export default function ClusterMap(): JSX.Element {
   const place = useRef<HTMLDivElement>(null);
@@ -79,8 +81,15 @@ export default function ClusterMap(): JSX.Element {
       <canvas aria-label={summary} className="absolute inset-0 h-full w-full" ref={lower} role="img" />
       <canvas className="pointer-events-none absolute inset-0 h-full w-full" ref={upper} />
       {scene && scene.zones.length > 0 && <ZoneButtons scene={scene} />}
+      {scene?.shown.followed && (
+        <Suspense fallback={<div aria-busy="true" />}>
+          <MapRequest scene={scene} />
+        </Suspense>
+      )}
       {afterPicture && <Suspense fallback={null}>{scene && <MiniMap scene={scene} />}</Suspense>}
       <Outline onFocusRef={setFocus} scene={scene} />
+      {/* Tab leads from a line of the outline to its button. */}
+      {scene && !scene.shown.followed && <KillButtons scene={scene} />}
     </section>
   );
 }

@@ -14,7 +14,8 @@ export function currentScene(modeller: MapModeller, size: Size, measure: Measure
   const { snapshot } = useCluster.getState();
   if (!snapshot || size.width === 0) return null;
   const whole = withPreview(snapshot, usePreview.getState().preview);
-  const shown = filterSnapshot(whole, useFilter.getState().text);
+  // A followed request can pass any node.
+  const shown = snapshot.followed ? whole : filterSnapshot(whole, useFilter.getState().text);
   const { zone } = useDrawings.getState();
   const zones = zone === undefined ? [] : zonesOf(snapshot, zone);
   return layoutScene({ ...modeller.describe(whole, shown), ...size, shown, zones, measure }, before);

@@ -1,5 +1,6 @@
 /** The cards' icons for a canvas, each about 13 px wide and centred on a point. */
 import type { Point } from '../../../state/geometry.ts';
+import { conditionNote, type NodeCondition, SYMBOL, symbolPaths } from '../../canvas/node-condition.ts';
 import { drawLine, type Frame, stroke } from './frame.ts';
 
 export function drawCross(frame: Frame, { x, y }: Point, color: string): void {
@@ -12,6 +13,19 @@ export function drawCross(frame: Frame, { x, y }: Point, color: string): void {
       ],
       { color, width: 2 },
     );
+}
+
+const SYMBOL_SIZE = 13;
+
+export function drawCondition({ ctx, palette }: Frame, { x, y }: Point, condition: NodeCondition): void {
+  ctx.save();
+  ctx.translate(x - SYMBOL_SIZE / 2, y - SYMBOL_SIZE / 2);
+  ctx.scale(SYMBOL_SIZE / SYMBOL.size, SYMBOL_SIZE / SYMBOL.size);
+  ctx.strokeStyle = palette[conditionNote(condition).tone];
+  ctx.lineWidth = SYMBOL.strokeWidth;
+  ctx.lineCap = ctx.lineJoin = 'round';
+  ctx.stroke(new Path2D(symbolPaths[condition]));
+  ctx.restore();
 }
 
 const CROWN = { x: [-5, -7, -3, 0, 3, 7, 5], y: [3, -5, -2, -7, -2, -5, 3] };

@@ -2,12 +2,15 @@
 import type { Palette } from '../../../look/palette.ts';
 import type { Box } from '../../../state/geometry.ts';
 import { type CardPlan, LINE_HEIGHT, planCard, tileBox } from './card-plan.ts';
-import { drawCrown } from './draw-glyphs.ts';
+import { drawCondition, drawCrown } from './draw-glyphs.ts';
 import { drawTile, tileStyle } from './draw-tile.ts';
 import { drawBox, drawText, type Edge, type Frame } from './frame.ts';
 import type { MapNode } from './map-model.ts';
+import { grown } from './scene.ts';
 
 const SIGN_WIDTH = 17;
+/** A second symbol must leave this much of the header to the name. */
+const NAME_WIDTH = 48;
 
 export function cardStyle({ tone }: MapNode, palette: Palette): { fill: string; edge: Edge } {
   const fill = tone === 'failed' ? palette.dangerSoft : palette.node;
@@ -31,6 +34,11 @@ export function drawNode(frame: Frame, node: MapNode, box: Box): void {
   if (plan.header) drawHeader(frame, node, plan, plan.header);
   drawTiles(frame, node, plan);
   if (node.tone === 'leader' && Math.min(box.w, box.h) >= 14) drawCrown(frame, plan.sign);
+  const [condition] = node.conditions;
+  if (condition && !plan.header && !node.isManager && Math.min(box.w, box.h) >= 14) {
+    drawBox(frame, grown({ ...plan.sign, w: 0, h: 0 }, 7), 7, fill);
+    drawCondition(frame, plan.sign, condition);
+  }
   if (node.meters.some(({ isNearlyFull }) => isNearlyFull)) {
     ctx.fillStyle = palette.inverse;
     ctx.fillRect(box.x + radius, box.y + box.h - 3, box.w - 2 * radius, 3);
@@ -44,7 +52,12 @@ function drawHeader(frame: Frame, node: MapNode, { hasRoleLine, notes }: CardPla
   const lineAt = (index: number): Box => ({ ...header, y: header.y + index * LINE_HEIGHT });
   // Hosts tend to differ at the end of their names.
   const names = [name, ...[16, 10, 6, 3, 1].map((letters) => `…${name.slice(-letters)}`)];
-  const free = header.w - (hasRoleLine ? 0 : sign);
+  let free = header.w - (hasRoleLine ? 0 : sign);
+  const symbols = node.conditions.slice(0, Math.max(1, Math.floor((free - NAME_WIDTH) / SIGN_WIDTH)));
+  for (const condition of symbols.reverse()) {
+    drawCondition(frame, { x: header.x + free - 7, y: header.y + header.h / 2 }, condition);
+    free -= SIGN_WIDTH;
+  }
   const taken =
     drawText(frame, names, { ...header, w: free }, { color: t1, weight: 700, size: header.w >= 110 ? 14 : 12 }) + 4;
   const color = tone === 'failed' ? danger : tone === 'leader' || tone === 'candidate' ? accent : t2;
@@ -67,9 +80,11 @@ function drawTiles(frame: Frame, { tiles }: MapNode, plan: CardPlan): void {
   for (let index = 0; index < tiles.length; ) {
     const { look, hueIndex, outdated, serviceId } = tiles[index]!;
     const style = tileStyle(tiles[index]!, frame);
+    if (frame.scene.shown.followed) style.ink = 'transparent';
     let end = index + 1;
     while (tiles[end]?.look === look && tiles[end]!.hueIndex === hueIndex && tiles[end]!.outdated === outdated) end++;
-    ctx.globalAlpha = service === null || service === serviceId ? 1 : 0.3;
+    // The tiles that a followed request passes are drawn again on the upper canvas.
+    ctx.globalAlpha = !frame.scene.shown.followed && (service === null || service === serviceId) ? 1 : 0.3;
     while (index < end) {
       const count = plan.gap > 0 ? 1 : Math.min(end - index, plan.columns - (index % plan.columns));
       const box = tileBox(plan, index);

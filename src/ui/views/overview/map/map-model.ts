@@ -9,6 +9,7 @@ import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { reservedByNode } from '../../../state/reservations.ts';
 import { nodeOfMachine, nodeWithId, taskWithId } from '../../../state/rows.ts';
+import { hostCondition, type NodeCondition, nodeConditions } from '../../canvas/node-condition.ts';
 import { missedHeartbeats } from '../../canvas/node-problems.ts';
 import { GHOST_MICROS, hasEnded, isWantedDown } from '../../canvas/task-states.ts';
 import { type NodeModel, type OverviewModel, overviewModel, serviceLooks } from '../model/model.ts';
@@ -18,9 +19,10 @@ import type { ServiceLook } from '../model/tiles.ts';
 import { type GroupedTasks, groupTasks } from './grouped-tasks.ts';
 import { isSteady, type MapTile, steadyTile, wholeTile } from './steady-tile.ts';
 
-export type MapNode = NodeStatus & Pick<NodeModel, 'name' | 'isManager' | 'session'> & { tiles: MapTile[] };
+export type MapNode = NodeStatus &
+  Pick<NodeModel, 'name' | 'isManager' | 'session'> & { tiles: MapTile[]; conditions: NodeCondition[] };
 
-export interface MapModel extends Pick<OverviewModel, 'pending' | 'raft' | 'leader'> {
+export interface MapModel extends Pick<OverviewModel, 'pending' | 'raft' | 'leader' | 'islands'> {
   nodes: MapNode[];
 }
 
@@ -47,7 +49,7 @@ export class MapModeller {
   /** `shown` has the rows of `snapshot` that pass the filter. */
   describe(snapshot: Snapshot, shown = snapshot): MapModel {
     this.#grouped = groupTasks(snapshot.tasks, this.#grouped);
-    const { raft, leader } = this.#updateTiles(snapshot, shown);
+    const { raft, leader, islands } = this.#updateTiles(snapshot, shown);
     const members = new Set(snapshot.quorum?.members.map(({ machine }) => machine));
     const common = JSON.stringify([leader, raft?.links, [...members], snapshot.nodes.length, !snapshot.stale]);
     const nodes = shown.machines.map((machine): MapNode => {
@@ -62,13 +64,19 @@ export class MapModeller {
       }
       const status = timedStatus(machine, node, snapshot);
       const isManager = snapshot.quorum ? members.has(name) : machine.role === 'manager';
-      const facts = { ...status, name, isManager, session: sessionOf(machine, status, leader, snapshot) };
+      const facts = {
+        ...status,
+        name,
+        isManager,
+        conditions: nodeConditions(snapshot, machine),
+        session: sessionOf(machine, status, leader, snapshot),
+      };
       const text = JSON.stringify(facts);
       const value = known?.text === text && known.value.tiles === tiles ? known.value : { ...facts, tiles };
       this.#nodes.set(name, { inputs, value, text });
       return value;
     });
-    return { nodes, pending: this.#tiles.get(null)!.value.map(wholeTile), raft, leader };
+    return { nodes, pending: this.#tiles.get(null)!.value.map(wholeTile), raft, leader, islands };
   }
 
   /** Models a part of the snapshot: the changed hosts, those of their tasks that are not steady, and the successors that these name. */
@@ -156,6 +164,7 @@ function statusInputs(common: string, machine: MachineView, node: NodeView | und
   const inputs: unknown[] = [
     common,
     host,
+    hostCondition(snapshot, machine),
     node,
     isOutOfContact(machine, snapshot),
     reserved?.nanoCpus,

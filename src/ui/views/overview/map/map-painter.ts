@@ -36,7 +36,7 @@ const MAX_LIVE_TASKS = 3000;
 const SCENE_MS = 200;
 
 const marksOf = ({ snapshot, time }: ClusterState): MessageMark[] =>
-  snapshot ? messageMarks(snapshot, time.speed, 'sessions') : [];
+  snapshot && !snapshot.followed ? messageMarks(snapshot, time.speed, 'sessions') : [];
 
 export class MapPainter {
   width = 0;

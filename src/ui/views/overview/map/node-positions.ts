@@ -1,11 +1,11 @@
 /**
- * Positions the nodes: the managers in the Raft band, then the session line, then the other nodes. Positions depend only on roles, zones
- * and the size of the map, never on tasks or failures.
+ * Positions the nodes: the managers in the Raft band, then the session line, then the other nodes. Positions depend only on roles, zones,
+ * partitions and the size of the map, never on tasks or failed nodes.
  */
 import type { Box } from '../../../state/geometry.ts';
 import type { Size } from '../../canvas/element-size.ts';
 
-/** The hosts of one zone, or those in none. */
+/** The hosts of one side of a partition or of one zone, or those in none. */
 export interface Group {
   managers: string[];
   others: string[];
@@ -38,7 +38,15 @@ const CARD_SHAPE = 1.7;
 /** Narrow, so that the managers stay in one row, where their arcs and sessions cross no card. */
 const MANAGER_SHAPE = 0.5;
 
-export function positionNodes(groups: readonly Group[], isFramed: boolean, { width, height }: Size): NodePositions {
+/** The room between two sides of a partition. */
+const RIFT = 12;
+
+export function positionNodes(
+  groups: readonly Group[],
+  framed: 'zones' | 'sides' | null,
+  { width, height }: Size,
+): NodePositions {
+  const isFramed = framed !== null;
   const managers = groups.flatMap((group) => group.managers);
   const others = groups.reduce((sum, group) => sum + group.others.length, 0);
   const total = managers.length + others;
@@ -65,7 +73,7 @@ export function positionNodes(groups: readonly Group[], isFramed: boolean, { wid
     }
   };
 
-  const columns = isFramed ? columnsOf(groups, others, rest) : null;
+  const columns = isFramed ? columnsOf(groups, others, rest, framed === 'sides') : null;
   if (!columns) place(managers, top, true);
   // Zones that wrap share one grid, so that the sessions of lower zones pass between the nodes of upper ones.
   const slots = columns ? undefined : Math.max(...groups.map((group) => group.others.length));
@@ -81,15 +89,19 @@ export function positionNodes(groups: readonly Group[], isFramed: boolean, { wid
   return { places, band: { x, y: 0, w, h: y + top.h }, rise, sessionLine: rest.y - corridor * 0.4, frames };
 }
 
-/** Side by side, each zone reaches up into the band and holds its managers too. Returns null if the zones do not fit that way. */
-function columnsOf(groups: readonly Group[], others: number, area: Box): Box[] | null {
+/** Side by side, each zone reaches up into the band and holds its managers too. Returns null if the zones do not fit that way. The sides of a partition shrink instead. */
+function columnsOf(groups: readonly Group[], others: number, area: Box, areSides: boolean): Box[] | null {
   const least = groups.map(({ managers }) => Math.max(NARROWEST.zone, managers.length * NARROWEST.manager));
-  const spare = area.w - least.reduce((sum, w) => sum + w, 0);
-  if (spare < 0) return null;
-  let end = area.x;
+  const gap = areSides ? RIFT : 0;
+  const room = area.w - gap * (groups.length - 1);
+  const needed = least.reduce((sum, w) => sum + w, 0);
+  if (needed > room && !areSides) return null;
+  const scale = Math.min(1, room / needed);
+  const spare = room - needed * scale;
+  let end = area.x - gap;
   return groups.map((group, index) => {
-    const w = least[index]! + (spare * (group.others.length + 1)) / (others + groups.length);
-    end += w;
+    const w = least[index]! * scale + (spare * (group.others.length + 1)) / (others + groups.length);
+    end += gap + w;
     return { ...area, x: end - w, w };
   });
 }

@@ -1,27 +1,40 @@
 import { overlaps } from '../../../state/geometry.ts';
 import { lengthOf, pointAlong } from '../../canvas/geometry.ts';
+import { jagged } from '../parts/jagged.ts';
 import { drawCross } from './draw-glyphs.ts';
 import { drawNode } from './draw-node.ts';
 import { drawBox, drawLine, drawText, type Frame } from './frame.ts';
 import type { Place } from './node-positions.ts';
-import { raftArc, sessionDrop } from './routes.ts';
-import { cardBox, onScreen, type Scene } from './scene.ts';
+import { raftArc, riftLines, sessionDrop } from './routes.ts';
+import { beyondLeader, cardBox, onScreen, type Scene, zoneFoot } from './scene.ts';
 
-const backdropKey = ({ raft, leader, nodes }: Scene): string =>
-  JSON.stringify([raft, leader, nodes.filter(({ session }) => session).length]);
+const backdropKey = ({ raft, leader, nodes, islands, shown }: Scene): string =>
+  JSON.stringify([raft, leader, islands, !shown.followed, nodes.filter(({ session }) => session).length]);
 
 /** With `before`, the scene that is on the canvas, only changed cards are painted. Returns how many were. */
 export function paintMap(frame: Frame, before: Scene | null): number {
   const { ctx, scene, view, palette } = frame;
   const screen = { x: 0, y: 0, w: scene.width, h: scene.height };
   const kept = before?.positions === scene.positions && backdropKey(before) === backdropKey(scene) ? before : null;
-  const bandColor = !scene.raft ? palette.stage : scene.raft.hasQuorum ? palette.accentSoft : palette.dangerSoft;
-  const zones = scene.positions.frames.slice(0, scene.zones.length).map((box) => onScreen(box, view));
+  const { raft, islands, positions, shown } = scene;
+  // Each side of a partition has its own colour, which one band across them would blur.
+  const bandColor =
+    !raft || islands.length > 0 || shown.followed
+      ? palette.stage
+      : raft.hasQuorum
+        ? palette.accentSoft
+        : palette.dangerSoft;
+  const areas = positions.frames.slice(0, scene.zones.length + islands.length).map((box, index) => ({
+    ...onScreen(box, view),
+    fill: islands[index]?.hasQuorum ? palette.accentSoft : palette.raise,
+  }));
   if (!kept) {
     ctx.clearRect(0, 0, screen.w, screen.h);
-    drawRaftBand(frame, bandColor);
-    for (const box of zones) drawBox(frame, box, 10, palette.raise, { color: palette.t2, width: 1 });
-    drawSessions(frame);
+    if (!shown.followed) drawRaftBand(frame, bandColor);
+    for (const area of areas)
+      drawBox(frame, area, 10, area.fill, islands.length > 0 ? undefined : { color: palette.t2, width: 1 });
+    if (islands.length > 0) drawPartition(frame);
+    if (!shown.followed) drawSessions(frame);
   }
   let painted = 0;
   for (const [index, node] of scene.nodes.entries()) {
@@ -29,14 +42,25 @@ export function paintMap(frame: Frame, before: Scene | null): number {
     const box = cardBox(scene, node.name, view);
     if (!overlaps(box, screen)) continue;
     if (kept) {
-      const isFramed = zones.some((zone) => overlaps(zone, box));
-      ctx.fillStyle = isFramed ? palette.raise : node.isManager ? bandColor : palette.stage;
+      ctx.fillStyle = areas.find((area) => overlaps(area, box))?.fill ?? (node.isManager ? bandColor : palette.stage);
       ctx.fillRect(box.x, box.y, box.w, box.h);
     }
     drawNode(frame, node, box);
     painted++;
   }
   return painted;
+}
+
+function drawPartition(frame: Frame): void {
+  const { scene, view, palette } = frame;
+  for (const line of riftLines(scene.positions, view))
+    drawLine(frame, jagged(line), { color: palette.danger, width: 2.5 });
+  for (const [index, { titles, hasQuorum }] of scene.islands.entries())
+    drawText(frame, titles, zoneFoot(scene, index, view).title, {
+      color: hasQuorum ? palette.accent : palette.danger,
+      weight: 600,
+      size: scene.width < 600 ? 12 : 14,
+    });
 }
 
 function drawRaftBand(frame: Frame, fill: string): void {
@@ -66,8 +90,9 @@ function drawSessions(frame: Frame): void {
   const { positions, leader, nodes } = scene;
   const edge = { color: palette.line2, width: 1, isDashed: leader === null };
   const lowest = new Map<string, Place>();
+  const cutOff = beyondLeader(scene);
   for (const { name, session } of nodes) {
-    if (!session && name !== leader) continue;
+    if ((!session && name !== leader) || cutOff.has(name)) continue;
     const place = positions.places.get(name)!;
     const column = `${place.isManager} ${place.drop}`;
     // Between tiny cards a drop would fill the gap, so it ends at the first row.

@@ -1,6 +1,7 @@
 /** Paints the upper canvas with all that moves or reaches beyond a card: loads, timers, missed heartbeats, messages, titles and the tray. */
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../../protocol/events.ts';
+import type { RequestStory } from '../../../../protocol/request-story.ts';
 import { serviceIdentity } from '../../../look/identity.ts';
 import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
 import { machineNamed } from '../../../state/rows.ts';
@@ -13,8 +14,9 @@ import { drawCross, drawHeart, drawTimer } from './draw-glyphs.ts';
 import { drawLoads } from './draw-loads.ts';
 import { drawTile } from './draw-tile.ts';
 import { drawBox, drawLine, drawText, type Frame } from './frame.ts';
+import { partyTile } from './request-lines.ts';
 import { raftArc, sessionDrop, sessionPath } from './routes.ts';
-import { cardBox, grown, zoneFoot } from './scene.ts';
+import { beyondLeader, cardBox, grown, zoneFoot } from './scene.ts';
 
 /** More of these would hide the nodes, whose own edges tell the same. */
 const MOST = { brokenSessions: 6, labels: 4 } as const;
@@ -30,7 +32,9 @@ export function paintOverlay(frame: Frame, flights: readonly MessageMark[], now:
     const { sign } = planCard(node, cardBox(scene, node.name, view));
     drawTimer(frame, sign, 1 - (now - raft.electionTimerStarted) / raft.electionTimeout);
   }
-  drawBrokenSessions(frame);
+  const { followed } = scene.shown;
+  if (followed) drawParties(frame, followed);
+  else drawBrokenSessions(frame);
   for (const [index, { name, value, totals, powered }] of scene.zones.entries()) {
     const { title } = zoneFoot(scene, index, view);
     const wordings = [...totals.flatMap((total) => [`${name}: ${total}`, `${value}: ${total}`]), name, value];
@@ -38,7 +42,7 @@ export function paintOverlay(frame: Frame, flights: readonly MessageMark[], now:
     drawText(frame, wordings, title, { color: powered.length > 0 ? palette.t1 : palette.danger, weight: 600 });
   }
   drawFlights(frame, flights, now, reducedMotion);
-  if (!scene.tray) return;
+  if (!scene.tray || followed) return;
   const { box, title, tiles, more } = scene.tray;
   const [line, style] = [
     { ...box, x: box.x + 8, w: box.w - 10 },
@@ -48,6 +52,13 @@ export function paintOverlay(frame: Frame, flights: readonly MessageMark[], now:
   drawText(frame, [title], line, style);
   for (const one of tiles) drawTile(frame, one.tile, one.box);
   if (more > 0) drawText(frame, [`+${more}`], line, { ...style, align: 1 });
+}
+
+function drawParties(frame: Frame, { steps }: RequestStory): void {
+  for (const place of steps.flatMap(({ sender, receiver }) => [sender, receiver])) {
+    const found = place?.is === 'container' && partyTile(frame.scene, frame.view, place);
+    if (found) drawTile(frame, found.tile, found.box);
+  }
 }
 
 const around = ({ x, y }: Point, w: number, h = w): Box => ({ x: x - w / 2, y: y - h / 2, w, h });
@@ -71,8 +82,10 @@ function drawBrokenSessions(frame: Frame): void {
     )
     .sort((a, b) => Number(!a.session?.missed) - Number(!b.session?.missed))
     .slice(0, MOST.brokenSessions);
+  const cutOff = beyondLeader(scene);
   for (const { name } of broken)
-    drawLine(frame, sessionDrop(positions, view, positions.places.get(name)!), { ...edge, isDashed: true });
+    if (!cutOff.has(name))
+      drawLine(frame, sessionDrop(positions, view, positions.places.get(name)!), { ...edge, isDashed: true });
   const badges: Box[] = [];
   for (const { name, session } of broken) {
     if (!session?.missed) continue;

@@ -2,6 +2,7 @@
 
 import { select } from 'd3-selection';
 import { type D3ZoomEvent, type ZoomBehavior, zoom, zoomIdentity } from 'd3-zoom';
+import type { ObjectRef } from '../../../../protocol/events.ts';
 import { LongPress } from '../../../components/long-press.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { showTerminal } from '../../../state/dock.ts';
@@ -33,7 +34,8 @@ export function bindPointer(element: HTMLElement, painter: MapPainter): () => vo
   let pressedLong = false;
   on('pointermove', (event) => {
     if (event.pointerType === 'touch' || event.buttons !== 0) return;
-    const ref = onCanvas(event) ? refAt(event) : null;
+    const button = (event.target as Element).closest<HTMLElement>('[data-kills]');
+    const ref = onCanvas(event) ? refAt(event, 2) : ((button?.dataset.kills as ObjectRef | undefined) ?? null);
     element.style.cursor = ref === null ? '' : 'pointer';
     world().setHover(ref);
   });

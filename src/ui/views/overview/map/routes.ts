@@ -30,3 +30,18 @@ export function sessionPath(positions: NodePositions, view: View, from: string, 
   const [a, b] = [positions.places.get(from), positions.places.get(to)];
   return a && b ? [...sessionDrop(positions, view, a), ...sessionDrop(positions, view, b).toReversed()] : null;
 }
+
+/** Returns the upright line between each side of a partition and the next. */
+export function riftLines({ frames }: NodePositions, view: View): Polyline[] {
+  return frames.slice(1).map(({ x, y, h }, index) => {
+    const before = frames[index]!;
+    const middle = (before.x + before.w + x) / 2;
+    return projected(
+      [
+        { x: middle, y },
+        { x: middle, y: y + h },
+      ],
+      view,
+    );
+  });
+}

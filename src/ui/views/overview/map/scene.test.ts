@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import type { RequestStep } from '../../../../protocol/request-story.ts';
 import { mapScene } from '../../../../testing/fixtures/ui/map-scene.ts';
 import {
   situations,
@@ -8,11 +9,13 @@ import {
   withNode,
 } from '../../../../testing/fixtures/ui/snapshots.ts';
 import { type Box, overlaps } from '../../../state/geometry.ts';
+import { pointAt } from '../../canvas/request/story-marks.ts';
 import { planCard, tileBox } from './card-plan.ts';
 import { boxOf, objectAt } from './hit-test.ts';
 import { MapModeller } from './map-model.ts';
 import { positionNodes } from './node-positions.ts';
-import { sessionPath } from './routes.ts';
+import { restShare, stepLine } from './request-lines.ts';
+import { riftLines, sessionPath } from './routes.ts';
 import { cardBox } from './scene.ts';
 
 const whole = { k: 1, x: 0, y: 0 };
@@ -45,7 +48,7 @@ it.each([
     others: names(`${zone}w`, workers),
   }));
   for (const size of sizes) {
-    const { places, frames } = positionNodes(groups, zones > 1, size);
+    const { places, frames } = positionNodes(groups, zones > 1 ? 'zones' : null, size);
     const boxes = [...places.values()];
     expect(boxes).toHaveLength(zones * (managers + workers));
     expect(boxes.filter((box) => !within(box, { x: 0, y: 0, w: size.width, h: size.height }))).toEqual([]);
@@ -109,4 +112,22 @@ it('keeps the nodes in which nothing visible has changed', () => {
   expect(modeller.describe({ ...beat, tasks }).nodes.filter((node) => !before.includes(node))).toMatchObject([
     { name: 'node5' },
   ]);
+});
+
+it.each(sizes)('puts the sides of a partition apart, and loses a packet between them, at $width x $height', (size) => {
+  const snapshot = situations.big!();
+  const few = ['node1', 'node20', 'node33'];
+  const many = snapshot.machines.map(({ name }) => name).filter((name) => !few.includes(name));
+  const scene = mapScene(snapshot, {
+    ...size,
+    islands: [few, many].map((hosts) => ({ hosts, titles: [], hasQuorum: hosts === many })),
+  });
+  const rift = riftLines(scene.positions, whole)[0]![0]!.x;
+  expect([...scene.positions.places].flatMap(([name, { x }]) => (x < rift ? name : [])).sort()).toEqual(few);
+  const way: RequestStep['way'] = [
+    { is: 'node', machine: 'node48' },
+    { is: 'node', machine: 'node33' },
+  ];
+  const step = { kind: 'drop', isLost: true, way } as RequestStep;
+  expect(pointAt(stepLine(scene, whole, step), restShare(scene, whole, step)).x).toBeCloseTo(rift);
 });

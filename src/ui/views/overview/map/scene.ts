@@ -3,6 +3,7 @@ import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import type { Box, View } from '../../../state/geometry.ts';
 import type { Size } from '../../canvas/element-size.ts';
 import type { Measure } from '../../canvas/geometry.ts';
+import { MOST_SIDES } from '../../canvas/tools/cuts.ts';
 import type { Zone } from '../../canvas/zones.ts';
 import { placeTray, type Tray } from '../layout/tray.ts';
 import type { MapModel } from './map-model.ts';
@@ -24,25 +25,34 @@ export interface Scene extends SceneInput {
 }
 
 export const TRAY = { w: 380, h: 28 } as const;
+/** A followed request can pass below the lowest cards. */
+const PACKET_ROOM = 10;
 
 export function layoutScene(input: SceneInput, before: Scene | null = null): Scene {
-  const { nodes, width, height, pending, measure } = input;
-  const names = new Set(input.zones.length > 0 ? nodes.map(({ name }) => name) : []);
-  const zones = input.zones.filter(({ hosts }) => hosts.some((host) => names.has(host)));
-  const zoneOf = new Map(zones.flatMap(({ hosts }, index) => hosts.map((host) => [host, index])));
+  const { nodes, width, pending, measure } = input;
+  const height = input.height - (input.shown.followed ? PACKET_ROOM : 0);
+  const names = new Set(input.zones.length + input.islands.length > 0 ? nodes.map(({ name }) => name) : []);
+  const isShown = ({ hosts }: { hosts: readonly string[] }): boolean => hosts.some((host) => names.has(host));
+  // A side without a running host has no title, and counts as no partition.
+  const islands =
+    input.islands.filter(({ titles }) => titles.length > 0).length > MOST_SIDES ? [] : input.islands.filter(isShown);
+  // A zone can lie on both sides of a partition, so its frame gives way.
+  const zones = islands.length > 0 ? [] : input.zones.filter(isShown);
+  const framed = islands.length > 0 ? 'sides' : zones.length > 0 ? 'zones' : null;
+  const groupOf = new Map([...islands, ...zones].flatMap(({ hosts }, index) => hosts.map((host) => [host, index])));
   const groups: Group[] = [];
   for (const { name, isManager } of nodes) {
-    const group = (groups[zoneOf.get(name) ?? zones.length] ??= { managers: [], others: [] });
+    const group = (groups[groupOf.get(name) ?? zones.length] ??= { managers: [], others: [] });
     group[isManager ? 'managers' : 'others'].push(name);
   }
-  const arrangement = JSON.stringify([width, height, zones.length, groups]);
+  const arrangement = JSON.stringify([width, height, framed, zones.length, groups]);
   const positions =
-    before?.arrangement === arrangement ? before.positions : positionNodes(groups, zones.length > 0, input);
+    before?.arrangement === arrangement ? before.positions : positionNodes(groups, framed, { width, height });
   const { band } = positions;
   const w = Math.min(TRAY.w, band.w);
   // A narrow band has room only for its title.
   const room = { x: band.x + band.w - w, y: band.w < 2 * w ? band.h : 0, w, h: TRAY.h };
-  return { ...input, zones, positions, arrangement, tray: placeTray(pending, room, measure) };
+  return { ...input, zones, islands, positions, arrangement, tray: placeTray(pending, room, measure) };
 }
 
 /** Converts a box of the map to whole screen pixels. */
@@ -65,3 +75,7 @@ export function zoneFoot({ positions }: Scene, index: number, view: View): { tit
   if (high < 24 || w < 70) return { title, button: null };
   return { title: { ...title, w: title.w - 24 }, button: { x: x + w - 28, y: title.y + high / 2 - 12, w: 24, h: 24 } };
 }
+
+/** Returns the hosts on the sides of a partition without the leader. No session is drawn for them. */
+export const beyondLeader = ({ islands, leader }: Scene): Set<string> =>
+  new Set(islands.flatMap(({ hosts }) => (hosts.includes(leader ?? '') ? [] : hosts)));

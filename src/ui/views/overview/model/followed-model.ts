@@ -15,9 +15,12 @@ import { containerTile, type ServiceLook, type Tile } from './tiles.ts';
 /** Of a larger cluster, only an excerpt is shown. */
 const LARGEST = { nodes: 12, tasks: 200 } as const;
 
+/** A cluster of this size follows a request on its map. In a larger one, the map has no room for the nodes' names. */
+export const followsOnMap = ({ machines }: Snapshot): boolean => machines.length >= 20 && machines.length <= 100;
+
 const placesOf = ({ sender, receiver, way }: RequestStep): Place[] => [sender, ...way, receiver ?? sender];
 
-export const isTileOf = (tile: Tile, place: Place | null): boolean =>
+export const isTileOf = (tile: Pick<Tile, 'ref' | 'container'>, place: Place | null): boolean =>
   place?.is === 'container' &&
   (tile.ref === place.ref || (tile.container !== null && tile.container === place.container));
 

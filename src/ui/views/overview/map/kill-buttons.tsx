@@ -1,0 +1,99 @@
+/** Kill or Start for the node or task under the pointer, and for the selected one, which is how keys and fingers reach it. */
+import { t } from '@lingui/core/macro';
+import { X } from 'lucide-react';
+import type { CSSProperties, JSX } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { ObjectRef } from '../../../../protocol/events.ts';
+import { killContainer, toggleNodePower, useCanFault } from '../../../actions/quick-actions.ts';
+import { Button } from '../../../components/button.tsx';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { type Box, overlaps } from '../../../state/geometry.ts';
+import { machineNamed, splitRef } from '../../../state/rows.ts';
+import { useTools } from '../../../state/tools.ts';
+import { PowerButton } from '../../canvas/controls/power-button.tsx';
+import { powerWord } from '../layout/card-layout.ts';
+import { boxOf } from './hit-test.ts';
+import type { Scene } from './scene.ts';
+import { wholeTile } from './steady-tile.ts';
+
+const HEIGHT = 24;
+/** The least widths of a card that holds its button beside its name, as an icon or with its word. */
+const HOLDS = { icon: 80, word: 115 } as const;
+
+export function KillButtons({ scene }: { scene: Scene }): JSX.Element[] {
+  const refs = useCluster(useShallow(({ selection, hover, picked }) => (picked.length > 1 ? [] : [selection, hover])));
+  const view = useTools((state) => state.view);
+  const hasTool = useTools((state) => state.tool !== null);
+  if (!useCanFault() || hasTool) return [];
+  return [...new Set(refs)].flatMap((ref) => {
+    const box = ref && boxOf(scene, view, ref);
+    if (!box || !overlaps(box, { x: 0, y: 0, w: scene.width, h: scene.height })) return [];
+    const Kill = ref.startsWith('machine:') ? NodeButton : TaskButton;
+    return <Kill key={ref} scene={scene} target={ref} box={box} />;
+  });
+}
+
+interface Props {
+  scene: Scene;
+  target: ObjectRef;
+  box: Box;
+}
+
+const SHAPE: CSSProperties = { position: 'absolute', height: HEIGHT, minHeight: 0, minWidth: 0, fontSize: 12, gap: 4 };
+
+/** The button touches its object, so the pointer reaches it without passing another. It never appears under the pointer. */
+function attachedTo({ x, y, w, h }: Box, { width, height }: Scene, wanted: 'above' | 'below'): CSSProperties {
+  const side = x < width / 2 ? { left: Math.max(0, x) } : { right: Math.max(0, width - x - w) };
+  const isBelow = y + h + HEIGHT <= height && (wanted === 'below' || y < HEIGHT);
+  return { ...SHAPE, ...side, top: isBelow ? y + h : Math.max(0, y - HEIGHT), paddingInline: 6 };
+}
+
+function NodeButton({ scene, target, box }: Props): JSX.Element | null {
+  const { id: name } = splitRef(target);
+  const power = useCluster(({ snapshot }) => machineNamed(snapshot, name)?.power);
+  if (power === undefined || scene.nodes.find((node) => node.name === name)?.tone === 'laptop') return null;
+  const label = power ? t`Kill ${name}` : t`Start ${name}`;
+  const isInside = box.w >= HOLDS.icon && box.h >= HEIGHT;
+  const word = box.w >= HOLDS.word ? powerWord(power, 'beside') : undefined;
+  const corner = { top: Math.max(0, box.y - 4), right: Math.max(0, scene.width - box.x - box.w) };
+  return (
+    <PowerButton
+      data-kills={target}
+      isOn={power}
+      aria-label={label}
+      tooltip={power ? t`Kill ${name}: cut its power without warning` : t`Start ${name} again`}
+      style={
+        isInside
+          ? { ...SHAPE, ...corner, ...(word ? { paddingInline: 6 } : { width: HEIGHT }) }
+          : attachedTo(box, scene, 'above')
+      }
+      onClick={() => toggleNodePower(name)}
+    >
+      {isInside ? word : label}
+    </PowerButton>
+  );
+}
+
+function TaskButton({ scene, target, box }: Props): JSX.Element | null {
+  const [tile] = scene.nodes.flatMap(({ tiles }) => tiles.find(({ ref }) => ref === target) ?? []);
+  if (!tile) return null;
+  const { name, container, canBeKilled } = wholeTile(tile);
+  if (!canBeKilled || !container) return null;
+  const kill = (button: HTMLElement): void => {
+    // The button goes with the container, so a keyboard user's focus returns to the outline.
+    if (button.matches(':focus-visible'))
+      button.parentElement?.querySelector<HTMLElement>('[role="treeitem"][tabindex="0"]')?.focus();
+    killContainer(container);
+  };
+  return (
+    <Button
+      data-kills={target}
+      data-control="faults"
+      icon={X}
+      style={attachedTo(box, scene, 'below')}
+      onClick={(event) => kill(event.currentTarget)}
+    >
+      {t`Kill ${name}`}
+    </Button>
+  );
+}

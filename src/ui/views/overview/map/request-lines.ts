@@ -1,0 +1,75 @@
+/** The way of a followed request on the map, in screen pixels. Between nodes it keeps to the gaps, so it crosses no other card. */
+import type { Party, Place, RequestStep } from '../../../../protocol/request-story.ts';
+import type { Box, Point, View } from '../../../state/geometry.ts';
+import { lengthOf, type Polyline } from '../../canvas/geometry.ts';
+import { boxAround, usualRest } from '../../canvas/request/story-marks.ts';
+import { isTileOf } from '../model/followed-model.ts';
+import { planCard, tileBox } from './card-plan.ts';
+import { riftLines, sessionDrop } from './routes.ts';
+import { cardBox, onScreen, type Scene } from './scene.ts';
+import type { MapTile } from './steady-tile.ts';
+
+const OUTSIDE = { w: 68, h: 20 } as const;
+/** From a card's lower edge to the line that passes below it. */
+const GUTTER = 3;
+
+export function partyTile(scene: Scene, view: View, party: Party): { tile: MapTile; box: Box } | null {
+  const node = scene.nodes.find(({ name }) => name === party.machine);
+  const index = node?.tiles.findIndex((tile) => isTileOf(tile, party)) ?? -1;
+  if (!node || index < 0) return null;
+  return { tile: node.tiles[index]!, box: tileBox(planCard(node, cardBox(scene, node.name, view)), index) };
+}
+
+/** A card stands for its ports, its load balancer and a container that is gone. Returns null for a deleted host. */
+export function placeBox(scene: Scene, view: View, place: Place): Box | null {
+  const { places, sessionLine } = scene.positions;
+  if (!('machine' in place)) {
+    const corridor = onScreen({ x: 0, y: sessionLine, w: scene.width, h: 0 }, view);
+    const x = corridor.x + (place.is === 'client' ? OUTSIDE.w / 2 + 2 : corridor.w - OUTSIDE.w / 2 - 2);
+    return boxAround({ x, y: corridor.y - 3 }, OUTSIDE.w, OUTSIDE.h);
+  }
+  if (!places.has(place.machine)) return null;
+  return (place.is === 'container' && partyTile(scene, view, place)?.box) || cardBox(scene, place.machine, view);
+}
+
+/** Returns the way from a place to the corridor below the managers. */
+function wayOut(scene: Scene, view: View, place: Place): Point[] {
+  const { positions } = scene;
+  const box = placeBox(scene, view, place)!;
+  const corridor = Math.round(positions.sessionLine * view.k + view.y);
+  if (!('machine' in place)) return [{ x: box.x + (place.is === 'client' ? box.w : 0), y: corridor }];
+  const position = positions.places.get(place.machine)!;
+  const card = onScreen(position, view);
+  const start = { x: box.x + box.w / 2, y: box.y + box.h };
+  const y = card.y + card.h + GUTTER;
+  const { x } = position.isManager ? start : sessionDrop(positions, view, position).at(-1)!;
+  return [start, { x: start.x, y }, { x, y }, { x, y: corridor }];
+}
+
+export function stepLine(scene: Scene, view: View, { way }: Pick<RequestStep, 'way'>): Polyline {
+  const ways = way.filter((place) => placeBox(scene, view, place)).map((place) => wayOut(scene, view, place));
+  const points = ways.flatMap((to, index) => {
+    const from = ways[index - 1];
+    if (!from || isSame(from[0]!, to[0])) return to.slice(0, 1);
+    // Places in one row or one column need not go by the corridor.
+    const reach = from[1]?.y === to[1]?.y ? 2 : from[2]?.x === to[2]?.x ? 3 : 4;
+    return [...from.slice(0, reach), ...to.slice(0, reach).reverse()];
+  });
+  return points.filter((point, index) => !isSame(point, points[index - 1]));
+}
+
+const isSame = (a: Point, b: Point | undefined): boolean => a.x === b?.x && a.y === b.y;
+
+/** Returns the share of its line at which a packet rests. Between the sides of a partition, it is lost at the rift. */
+export function restShare(scene: Scene, view: View, step: RequestStep): number {
+  if (!step.isLost || scene.islands.length === 0 || !step.way.every((place) => 'machine' in place))
+    return usualRest(step);
+  const line = stepLine(scene, view, step);
+  const rifts = riftLines(scene.positions, view).map(([top]) => top!.x);
+  for (const [index, to] of line.slice(1).entries()) {
+    const from = line[index]!;
+    const distances = rifts.filter((x) => (x - from.x) * (x - to.x) < 0).map((x) => Math.abs(x - from.x));
+    if (distances.length > 0) return (lengthOf(line.slice(0, index + 1)) + Math.min(...distances)) / lengthOf(line);
+  }
+  return usualRest(step);
+}
