@@ -62,8 +62,17 @@ test("the shop's page has one label at rest, and a phone keeps its packet in sig
   await expect(page.locator('#terminal')).toBeVisible();
 });
 
-test('the map of a large cluster gives way to the nodes that a request passes @long', async ({ swarm }) => {
-  await send(swarm, '50x200', 'docker service create --name one -p 81:80 nginx && curl localhost:81');
+test('the map draws a followed request up to its task @long', async ({ swarm }) => {
+  await send(swarm, '20x100', 'docker service create --name one -p 81:80 nginx && curl localhost:81');
+  await followPaused(swarm);
+  await stepUntil(swarm, '[data-followed-packet="send"]');
+  await expect(swarm.map.locator('[data-followed-packet]')).toContainText('one.1');
+  await press(swarm, 'Back to now');
+  await expect(packet(swarm)).toBeHidden();
+});
+
+test('the map of a very large cluster gives way to the nodes that a request passes @long', async ({ swarm }) => {
+  await send(swarm, '3%2B100', 'docker service create --name one -p 81:80 nginx && curl localhost:81');
   await followPaused(swarm);
   await expect(swarm.stage).toContainText('Only the parts that this request passes are shown.');
   await expect(swarm.stage.locator('[data-tile] b')).toHaveText(['one.1']);

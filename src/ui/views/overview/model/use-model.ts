@@ -7,7 +7,7 @@ import { filterSnapshot, useFilter } from '../../../state/filter.ts';
 import { usePreview } from '../../../state/preview-state.ts';
 import { throttled } from '../../../state/throttle.ts';
 import { withPreview } from '../../canvas/with-preview.ts';
-import { followedModel } from './followed-model.ts';
+import { followedModel, followsOnMap } from './followed-model.ts';
 import { type OverviewModel, overviewModel, serviceLooks } from './model.ts';
 import type { ServiceLook } from './tiles.ts';
 
@@ -54,6 +54,7 @@ export function useOverviewModel(): ModelState {
 function currentModel(looks: Map<string, ServiceLook>): ModelState {
   const { snapshot, events } = useCluster.getState();
   if (!snapshot) return null;
+  if (snapshot.followed && followsOnMap(snapshot)) return 'too large';
   if (snapshot.followed)
     return followedModel(
       snapshot,
