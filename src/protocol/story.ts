@@ -19,8 +19,7 @@ export type MemberStep =
   | 'leaves-raft';
 
 /** The difference that an accepted request has made to one object in the store. */
-export type StoreChange = { name: string } & /** `isOverlay`: a new network that services can share across nodes. */
-(
+export type StoreChange = { name: string } /** `isOverlay`: a new network that services can share across nodes. */ & (
   | { is: 'created' | 'removed'; isOverlay?: boolean; object: 'service' | 'node' | 'network' | 'secret' | 'config' }
   | { is: 'updated'; object: 'service'; changes: SpecChanges }
   | { is: 'updated'; object: 'node'; changes: NodeChanges }

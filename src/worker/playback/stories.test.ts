@@ -303,14 +303,14 @@ describe('a service', () => {
     expect(viewer.story?.phase).toMatchObject({ blockedBy: null, outcome: { started: 1, problem: null } });
   });
 
-  test('loses its recap when it is removed', async () => {
+  test('is told as removed', async () => {
     const viewer = await Viewer.of();
     await viewer.run('docker service scale -d web=7');
     await viewer.recap();
     await viewer.run('docker service ls');
     expect(viewer.story).not.toBeNull();
     await viewer.run('docker service rm web');
-    expect(viewer.story).toBeNull();
+    expect(viewer.story?.phase).toMatchObject({ outcome: { changes: [{ is: 'removed', name: 'web' }] } });
   });
 });
 
@@ -435,7 +435,7 @@ describe('time', () => {
     expect([...rates]).toEqual([10]);
   });
 
-  test('a new cluster has no story, and neither has forming a swarm', async () => {
+  test('a new cluster has no story, and each step in forming a swarm has one', async () => {
     const viewer = await Viewer.of();
     await viewer.kill('node1');
     await viewer.call({ call: 'load', start: cluster(2, 0, { managers: 0, services: [] }) });
@@ -445,7 +445,7 @@ describe('time', () => {
       'docker-machine ssh node2 docker swarm join --token $(docker swarm join-token -q manager) 192.168.99.101:2377',
     );
     expect(viewer.snapshot.quorum?.members).toHaveLength(2);
-    expect(viewer.phases).toEqual([]);
+    expect(viewer.phases).toEqual(['membership', 'recap', 'membership', 'recap']);
     expect(viewer.time.rate).toBe(1);
   });
 });

@@ -6,8 +6,8 @@
 import type { EventId, TraceEvent } from '../../../protocol/events.ts';
 import type { AllocationFailure } from '../../../protocol/reasons.ts';
 import type { TaskView } from '../../../protocol/snapshot.ts';
-import { ChangeHistory } from './change-history.ts';
 import { ActionHistory } from './action-history.ts';
+import { ChangeHistory } from './change-history.ts';
 import { append, type EventRef, objectId, refOf } from './event-ref.ts';
 import { LinkHistory, SLOW_FROM_MS } from './link-history.ts';
 import { MemberHistory } from './member-history.ts';

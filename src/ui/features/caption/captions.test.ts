@@ -38,7 +38,7 @@ describe('at rest', () => {
       'cluster',
       'A swarm of 5 nodes runs the web service. The leader keeps 6 tasks (containers) running, but what happens when it fails?',
     ],
-    ['raft', /^node1 is the leader in term 2\. .* 2 of the 3 managers.* tolerates one manager failure\.$/],
+    ['raft', /^node1 is the leader in term 2\. .* 2 of 3 managers, so one may fail\.$/],
     ['network', /^Every node accepts port 80\./],
     ['orchestration', /^6 tasks are running, and none is pending\./],
     ['application', /^The application has one service\./],
@@ -58,7 +58,7 @@ describe('at rest', () => {
 
   test('two managers have not had a failure before the one that costs the quorum', () => {
     const pair = createCluster(scenarioNamed('2+1')).snapshot();
-    expect(describeCluster(pair, 'raft', true).rest).toMatch(/ the swarm tolerates no manager failure\.$/);
+    expect(describeCluster(pair, 'raft', true).rest).toMatch(/ 2 of 2 managers, so none may fail\.$/);
   });
 
   test('a swarm whose nodes are all drained has none to filter', () => {

@@ -3,11 +3,11 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { Button } from '../../../components/button.tsx';
 import { pathOf } from '../../canvas/geometry.ts';
+import { jagged } from '../../canvas/jagged.ts';
 import { restoreLinks } from '../../canvas/tools/cut-strip.tsx';
 import { boxStyle, labelsOf, type StandingLabels } from '../labels/label.ts';
 import type { Layout } from '../layout/layout.ts';
 import { riftsOf } from '../layout/routes.ts';
-import { jagged } from '../parts/jagged.ts';
 
 export function Islands({ layout, labels }: { layout: Layout; labels: StandingLabels }): JSX.Element | null {
   const { islands } = layout.model;

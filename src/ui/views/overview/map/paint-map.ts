@@ -1,6 +1,6 @@
 import { overlaps } from '../../../state/geometry.ts';
 import { lengthOf, pointAlong } from '../../canvas/geometry.ts';
-import { jagged } from '../parts/jagged.ts';
+import { jagged } from '../../canvas/jagged.ts';
 import { drawCross } from './draw-glyphs.ts';
 import { drawNode } from './draw-node.ts';
 import { drawBox, drawLine, drawText, type Frame } from './frame.ts';

@@ -1,7 +1,9 @@
 /** In a crowded picture, only the wires of the selection or of the story's tasks are drawn in full. */
+
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import { nodeWithId, splitRef, taskWithId } from '../../../state/rows.ts';
+import { nodeWithId, splitRef } from '../../../state/rows.ts';
+import { storyTasks, subjectServices } from '../../canvas/story-tasks.ts';
 import type { OverviewModel } from '../model/model.ts';
 import type { Tile } from '../model/tiles.ts';
 
@@ -52,16 +54,9 @@ function selectionTest(selection: ObjectRef, snapshot: Snapshot): Test | null {
   }
 }
 
-/** A story is about the services that it names, or else the tasks on its nodes and those that it has created or removed. */
 function storyTest(snapshot: Snapshot): Test | null {
-  const { story } = snapshot;
-  if (!story || story.phase.is === 'recap') return null;
-  const { phase, nodes, startedAt } = story;
-  return ({ ref }, host) => {
-    const task = taskWithId(snapshot, splitRef(ref).id);
-    if (!task) return nodes.includes(host);
-    if ('service' in phase) return task.serviceName === phase.service;
-    if ('services' in phase) return phase.services.some(({ name }) => name === task.serviceName);
-    return nodes.includes(host) || task.createdAt >= startedAt || task.desiredState === 'remove';
-  };
+  if (!snapshot.story || snapshot.story.phase.is === 'recap') return null;
+  const services = subjectServices(snapshot);
+  const ids = new Set(storyTasks(snapshot).map(({ task }) => task.id));
+  return ({ ref, serviceId }) => ids.has(splitRef(ref).id) && services.includes(serviceId ?? '');
 }

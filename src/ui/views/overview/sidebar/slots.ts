@@ -5,6 +5,7 @@ import { isUp } from '../../../../protocol/really-running.ts';
 import type { ServiceView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { machineNamed, nodeWithId } from '../../../state/rows.ts';
 import { taskCounts } from '../../../state/running-count.ts';
+import { subjectServices } from '../../canvas/story-tasks.ts';
 import { hasEnded, isWantedDown } from '../../canvas/task-states.ts';
 
 /** Best first. During an update a slot has two tasks, and shows the better. */
@@ -44,17 +45,9 @@ function stateOf(task: TaskView, snapshot: Snapshot): SlotState {
   return (container ? isUp(container, task) : task.state === 'running') ? 'running' : 'starting';
 }
 
-/** Returns the services with slots that the running story names, or else those of which it has cost or brought a task. */
+/** Returns those of the running story's services that have slots. */
 export function storyServices(snapshot: Snapshot): ServiceView[] {
-  const { story, services, tasks } = snapshot;
-  if (!story || story.phase.is === 'recap' || tasks.length > MOST.tasks) return [];
-  const { phase, nodes, startedAt } = story;
-  const named =
-    'service' in phase ? [phase.service] : 'services' in phase ? phase.services.map(({ name }) => name) : null;
-  const isTouched = (task: TaskView): boolean =>
-    task.createdAt >= startedAt ||
-    task.desiredState === 'remove' ||
-    (nodes.includes(task.machine ?? '') && !isWantedDown(task) && stateOf(task, snapshot) === 'empty');
-  const names = new Set(named ?? tasks.filter(isTouched).map(({ serviceName }) => serviceName));
-  return services.filter((service) => names.has(service.name) && slotsOf(snapshot, service).size > 0);
+  if (snapshot.story?.phase.is === 'recap') return [];
+  const ids = subjectServices(snapshot);
+  return snapshot.services.filter((service) => ids.includes(service.id) && slotsOf(snapshot, service).size > 0);
 }
