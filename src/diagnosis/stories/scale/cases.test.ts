@@ -77,7 +77,7 @@ testSentences([
   {
     name: 'the tasks of a global service are created with their nodes',
     moves: ['node1: (sleep 0.2; docker service create -d --name agent --mode global nginx) &', 'wait 0.14'],
-    says: /The orchestrator creates 5 tasks of agent\. Each task is an order/,
+    says: /The orchestrator creates 5 tasks of agent\. The scheduler picks a node/,
     phase: { is: 'created' },
   },
   {

@@ -12,7 +12,7 @@ export const scalePhases = {
       t`The orchestrator creates ${tasks}.`,
       phase.staysNew
         ? t`A task is New until its networking is set up.`
-        : t`Each task is an order to run one container.`,
+        : t`The scheduler picks a node for each task.`,
     );
   },
   scheduled: () => say(t`The scheduler places each new task on a node.`, startText(false)),
