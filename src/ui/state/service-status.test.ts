@@ -10,7 +10,7 @@ const web = { name: 'web', mode: 'replicated', desired: 6, running: 6, updateSta
 test("gives both counts while the managers' count is out of date", () => {
   expect(statusOf(web, 4)).toEqual({
     count: 4,
-    note: '6 reported',
+    note: '2 lost',
     longNote: 'managers see 6',
     summary: '4 of 6 running, the managers still count 6',
     isFailing: true,

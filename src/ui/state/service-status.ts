@@ -112,10 +112,11 @@ export function serviceStatus(
     return { count: running, note: t`Docker: ${listed}/${desired}`, summary, isFailing: isShort || isStuck };
   }
   if (running !== counted) {
+    const lost = counted - running;
     const summary = t`${running} of ${desired} running, the managers still count ${counted}`;
     return {
       count: running,
-      note: t`${counted} reported`,
+      note: running < counted ? t`${lost} lost` : t`${counted} reported`,
       longNote: t`managers see ${counted}`,
       summary,
       isFailing: true,

@@ -66,7 +66,8 @@ function assignmentLook({ newTasks = [], stoppedTasks = [] }: MessageView, snaps
   if (!first) return null;
   const service = serviceWithId(snapshot, first.serviceId);
   const name = taskLabel(first, snapshot);
-  const task = ids.length > 1 ? `${name} +${ids.length - 1}` : name;
+  const count = ids.length - 1;
+  const task = count > 0 ? t`${name} and ${count} more` : name;
   return isNew
     ? { kind: 'assignment', label: t`new ${task}`, hueIndex: service?.hueIndex }
     : { kind: 'assignment', label: t`stop ${task}` };
