@@ -28,7 +28,7 @@ for (const [start, node, tag] of [
   ['voting-app', 'node1', ' @long'],
   ['blog', 'node2', ' @long'],
   ['microservices', 'node3', ' @long'],
-  ['drupal', 'node2', ' @long'],
+  ['drupal', 'node1', ' @long'],
 ])
   test(`${start} holds still after ${node} is killed${tag}`, async ({ swarm }) => {
     await swarm.open(`./?start=${start}&visitors&paused`);

@@ -94,6 +94,8 @@ test('14 services with long names keep every node in sight, with the failing one
   }
   await resizeView(swarm, [phoneSize.width, 520]);
   await expectCleanLayout(swarm.stage, 'on a phone', { mayScroll: true });
+  // The failing service's latest task has yet to leave the leader.
+  await swarm.advance(1);
   await expect(swarm.stage.getByRole('group', { name: '1 task without a node' })).toContainText('synonyms-database.1');
 });
 
@@ -167,7 +169,5 @@ for (const [name, start, command, fault, size] of [
     await swarm.advance(60);
     await swarm.page.evaluate(([kind, ...hosts]) => window.swarmscope.fault(kind, ...hosts), fault);
     await swarm.advance(75);
-    await resizeView(swarm, size);
-    await expectCleanLayout(picture(swarm), name);
-    expect((await picture(swarm).boundingBox())!.height).toBeLessThanOrEqual(size[1]);
+    await expectWhole(swarm, size);
   });

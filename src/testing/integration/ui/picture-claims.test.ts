@@ -108,14 +108,14 @@ test('the side of a partition that has the quorum is not called cut off, even if
   expect(nodes.map(({ island }) => !islands[island]!.hasQuorum)).toEqual(isCut);
 });
 
-test('the tasks without a node are titled with the states that they have', async () => {
+test('the tasks without a node are titled with their state, if they share one', async () => {
   const create = 'node1: docker service create -d --name';
   const unallocated = `node1: docker network create -d overlay --subnet 10.9.0.0/29 tiny; ${create} a --network tiny --replicas 9 nginx; 9`;
   const titleAfter = async (moves: string) =>
     placeTray(modelOf(await after('3+2', moves)).pending, { x: 0, y: 0, w: 900, h: 40 }, (text) => text.length * 7)!
       .title;
   expect(await titleAfter(unallocated)).toBe('New');
-  expect(await titleAfter(`${unallocated}; ${create} b --constraint node.labels.a==b nginx; 3`)).toBe('New, Pending');
+  expect(await titleAfter(`${unallocated}; ${create} b --constraint node.labels.a==b nginx; 3`)).toBe('New tasks');
 });
 
 test('the data of a shared volume does not stay on one node', async () => {

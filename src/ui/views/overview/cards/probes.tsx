@@ -1,8 +1,9 @@
-/** The results of a container's latest health checks, on its tile. */
+/** The results of a container's latest health checks, on its tile. They appear when one fails, or when a lesson asks for them. */
 import { t } from '@lingui/core/macro';
 import { Activity, Check, X } from 'lucide-react';
 import type { JSX } from 'react';
 import { type ProbeResult, SHOWN_PROBES } from '../../../../protocol/snapshot.ts';
+import { useDrawings } from '../../../state/drawings.ts';
 
 export function probesText(probes: readonly ProbeResult[]): string {
   const words = { passed: t`succeeded`, failed: t`failed`, ignored: t`failed in the start period` };
@@ -11,7 +12,9 @@ export function probesText(probes: readonly ProbeResult[]): string {
 }
 
 /** Without room, the marks shrink to a bar along the tile's right edge. */
-export function Probes({ probes, hasRoom }: { probes: readonly ProbeResult[]; hasRoom: boolean }): JSX.Element {
+export function Probes({ probes, hasRoom }: { probes: readonly ProbeResult[]; hasRoom: boolean }): JSX.Element | null {
+  const isAsked = useDrawings(({ probe }) => probe !== undefined);
+  if (!isAsked && probes.every((result) => result === 'passed')) return null;
   return (
     <span
       role="img"

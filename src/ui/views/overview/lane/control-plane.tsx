@@ -5,6 +5,7 @@ import { Ban, Heart, HeartOff } from 'lucide-react';
 import type { JSX } from 'react';
 import { pathOf } from '../../canvas/geometry.ts';
 import { useHueStyle } from '../../canvas/hue-style.ts';
+import { NodeSymbol } from '../../canvas/node-symbol.tsx';
 import { boxStyle, labelsOf, type PlacedLabel, type StandingLabels } from '../labels/label.ts';
 import { heartsBeside, shownRank } from '../labels/node-labels.ts';
 import type { Card, Layout } from '../layout/layout.ts';
@@ -122,7 +123,10 @@ function MissedHeartbeats({ place, count, limit }: Placed & Required<Session>['m
   );
 }
 
-function RankBadge({ place, rank: { verdict, description, hueIndex = 0 } }: Placed & { rank: Rank }): JSX.Element {
+function RankBadge({
+  place,
+  rank: { verdict, condition, description, hueIndex = 0 },
+}: Placed & { rank: Rank }): JSX.Element {
   const node = place.of;
   const label = {
     chosen: t`The scheduler chose ${node}: ${description}`,
@@ -139,7 +143,7 @@ function RankBadge({ place, rank: { verdict, description, hueIndex = 0 } }: Plac
       className="overview-badge"
       style={style}
     >
-      {verdict === 'rejected' && <Ban strokeWidth={3} />}
+      {verdict === 'rejected' && (condition ? <NodeSymbol condition={condition} /> : <Ban strokeWidth={3} />)}
       {place.text}
     </LabelledMark>
   );

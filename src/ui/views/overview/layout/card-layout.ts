@@ -400,7 +400,7 @@ export function placeTiles(plan: CardPlan, x: number, y: number, density: Densit
         ? measure(tile.label, density.taskName, 700) + PROBES_WIDTH + density.killButton <= room
         : density.task === 'tile');
     const forProbes = isChip && hasProbeRoom ? PROBES_WIDTH + (tile.canBeKilled ? 0 : density.killButton) : 0;
-    // The marks of the health checks already say that it is healthy.
+    // A failing health check has its own marks, so the meter may take the place of "Healthy".
     const hasMeterLine =
       tile.load &&
       density.task === 'tile' &&
@@ -448,7 +448,7 @@ function withHeldData({ holds, look, version }: Tile, wordings: string[]): strin
   if (!holds || look !== 'running') return wordings;
   const held = heldText(holds);
   const both = wordings.map((state) => `${state}, ${held}`);
-  return version ? [...both, ...wordings] : [...both, held, ...wordings, String(holds.count)];
+  return version ? [...both, ...wordings] : [...both, held, ...wordings];
 }
 
 /** Counts the lines of a text that wraps between words. */

@@ -191,7 +191,8 @@ function place(model: OverviewModel, space: Space, plan: RowPlan, lane: number, 
   const { density, left, cardWidth, hasNameColumn } = plan;
   const { gap, padding } = density;
   const { measure, width } = space;
-  const hasPorts = model.following !== undefined || model.nodes.some(({ ports }) => ports.length > 0);
+  const hasPorts =
+    model.following !== undefined || model.keepsPortRoom || model.nodes.some(({ ports }) => ports.length > 0);
   const right = Math.max(left, ...plan.rows.flat().map(({ x }) => x + cardWidth));
   const laneGrowth = Math.min(laneFor(space.height) - lane, plan.rows.length > 1 ? LANE.arcs : LANE.most);
   const spacing = (model.following ? followingSpacing : spacingOf)(
@@ -285,7 +286,7 @@ function place(model: OverviewModel, space: Space, plan: RowPlan, lane: number, 
   return { model, density, width, height, pitch, left, right, rows, cards, tray, openLeader, hasNameColumn, clients };
 }
 
-/** The leader creates the tasks. Those that must wait step aside, so as not to cover the Raft group for long. */
+/** The leader creates the tasks, so they stand above it or beside the Raft arcs. Those that must wait go to the corner. */
 function trayAbove(
   leader: Card | undefined,
   { pending, islands }: OverviewModel,
@@ -299,7 +300,10 @@ function trayAbove(
   // In a low lane, an island's title is worth more than the tasks that are about to be sent.
   const coversTitle = islands.length > 0 && y - leader.row.laneTop < TRAY_HEIGHT;
   const shown = coversTitle ? pending.filter(({ isAssigned }) => !isAssigned) : pending;
-  return placeTray(shown, { ...room, y }, space.measure, leader.box.x);
+  const { band } = leader.row;
+  // The last Raft arc ends before the middle of the last manager.
+  const startX = band ? band.x + band.w - leader.box.w / 2 : leader.box.x;
+  return placeTray(shown, { ...room, y }, space.measure, startX);
 }
 
 function placeLeader({ box, row }: Card, density: Density, left: number, right: number): Box {

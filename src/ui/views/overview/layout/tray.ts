@@ -30,8 +30,9 @@ export function placeTray(
   const moreAfter = (count: number): number => (count < pending.length ? MORE_WIDTH : 0);
   const explained = t`Pending: no suitable node`;
   const hasRoom = widthOf(explained) + tileWidthOf(pending[0]!, density, measure) + moreAfter(1) <= room.w;
-  const states = [...new Set(pending.map((tile) => tile.states.at(-1)))].sort().join(', ');
-  const title = hasRoom && pending.every(({ unplaceable }) => unplaceable) ? explained : states;
+  const states = [...new Set(pending.map((tile) => tile.states.at(-1)))];
+  const state = states.length === 1 ? states[0]! : t`New tasks`;
+  const title = hasRoom && pending.every(({ unplaceable }) => unplaceable) ? explained : state;
   const tiles: PlacedTile[] = [];
   let used = widthOf(title);
   for (const tile of pending) {

@@ -12,10 +12,10 @@ import { nodeOfMachine, nodeWithId, taskWithId } from '../../../state/rows.ts';
 import { hostCondition, type NodeCondition, nodeConditions } from '../../canvas/node-condition.ts';
 import { missedHeartbeats } from '../../canvas/node-problems.ts';
 import { GHOST_MICROS, hasEnded, isWantedDown } from '../../canvas/task-states.ts';
+import { knownLooks } from '../model/known-looks.ts';
 import { type NodeModel, type OverviewModel, overviewModel, serviceLooks } from '../model/model.ts';
 import { countdownText, type NodeStatus, type Note, nodeStatus } from '../model/node-status.ts';
 import { sessionOf } from '../model/sessions.ts';
-import type { ServiceLook } from '../model/tiles.ts';
 import { type GroupedTasks, groupTasks } from './grouped-tasks.ts';
 import { isSteady, type MapTile, steadyTile, wholeTile } from './steady-tile.ts';
 
@@ -44,7 +44,7 @@ export class MapModeller {
   /** By host name. Tasks without a node are under null. */
   readonly #tiles = new Map<string | null, Derived<MapTile[]>>();
   readonly #nodes = new Map<string, Derived<MapNode> & { text: string }>();
-  readonly #looks = new Map<string, ServiceLook>();
+  readonly #looks = new Map(knownLooks);
 
   /** `shown` has the rows of `snapshot` that pass the filter. */
   describe(snapshot: Snapshot, shown = snapshot): MapModel {

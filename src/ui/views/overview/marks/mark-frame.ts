@@ -1,5 +1,6 @@
 /** Puts the marks of messages and requests on the Overview's routes, and keeps their labels apart. */
 
+import { t } from '@lingui/core/macro';
 import { serviceIdentity } from '../../../look/identity.ts';
 import type { Theme } from '../../../look/palette.ts';
 import type { Box } from '../../../state/geometry.ts';
@@ -157,6 +158,8 @@ function messageText(
   leftwards: boolean,
 ): string {
   const [sender, receiver] = [cards.get(from)!, cards.get(to)!];
+  const [node, manager] = [sender.title, sender.node.session?.lostRelay];
+  if (manager && message.kind === 'dispatcher.session') return t`${node} reconnects: it was linked via ${manager}`;
   const isToAll = kind === 'vote' && message.kind.endsWith('-request');
   if (sender.row !== receiver.row) return `${sender.title}: ${label}${isToAll ? '' : ` → ${receiver.title}`}`;
   if (isOnSession(kind) && to === leader) return `${sender.title}: ${label}`;

@@ -6,6 +6,7 @@
 import { t } from '@lingui/core/macro';
 import type { AskedDrawings, Drawing } from '../../../../course/format/page-parts.ts';
 import { isOutOfContact } from '../../../../diagnosis/facts/actual-state.ts';
+import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.ts';
 import type { Micros, TraceEvent } from '../../../../protocol/events.ts';
 import { isOfSession } from '../../../../protocol/highlight.ts';
 import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
@@ -32,7 +33,7 @@ import { type RaftModel, raftOf } from './raft-model.ts';
 import { type Rank, ranksOf } from './ranking.ts';
 import { imageText, transferOf } from './registry.ts';
 import { type Room, withRoom } from './room.ts';
-import { fatalSilence, type Session, sessionOf } from './sessions.ts';
+import { fatalSilence, lostRelay, type Session, sessionOf } from './sessions.ts';
 import type { Detail, ServiceLook, Tile } from './tiles.ts';
 
 export interface NodeModel extends NodeStatus {
@@ -110,6 +111,8 @@ export interface OverviewModel {
   isSending: boolean;
   /** A mechanism is prominent, so routine traffic fades. */
   isCalmed: boolean;
+  /** No manager lists the ports, so the last one may go in the middle of a story. */
+  keepsPortRoom: boolean;
   /** Set while a request is followed. */
   following?: Following;
 }
@@ -172,6 +175,7 @@ export function overviewModel(
       const status = nodeStatus(machine, nodeOfMachine(snapshot, name), snapshot);
       const session = sessionOf(machine, status, leader, snapshot);
       if (session && asked['node-heartbeat'] !== undefined) session.missed ??= fatalSilence(name, snapshot, past());
+      if (session && isSending) session.lostRelay = lostRelay(name, snapshot, recent);
       return {
         ...status,
         notes: [...status.notes, ...linkNotes(name, odd, snapshot.links)],
@@ -218,6 +222,7 @@ export function overviewModel(
     islands,
     named: namedMarks(snapshot, events, asked),
     isSending,
+    keepsPortRoom: hasNoRunningManager(snapshot),
     isCalmed:
       nodes.some(({ rank, holdings }) => rank || holdings.certificate) ||
       CALMING.some((name) => asked[name] !== undefined),

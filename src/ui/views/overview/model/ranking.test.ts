@@ -15,7 +15,7 @@ it('names the figure by which each node lost', () => {
 it.each([
   ['fewest tasks', [node('b', 0, 4)]],
   ['had 3 tasks', [node('b', 0, 4), node('c', 1, 1)]],
-  ['had no db', [node('c', 1, 1)]],
+  ['had no db task', [node('c', 1, 1)]],
   [undefined, []],
 ])('gives "%s" as the reason for a choice', (text, others) => {
   const chosen = node('a', 0, 3);

@@ -10,6 +10,7 @@ import { MAX_FAILURES } from '../../../../protocol/scheduler-limits.ts';
 import type { Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { splitRef, taskWithId } from '../../../state/rows.ts';
 import { taskLabel } from '../../canvas/marks/message-looks.ts';
+import type { NodeCondition } from '../../canvas/node-condition.ts';
 import { hasEnded, isWantedDown } from '../../canvas/task-states.ts';
 import type { ServiceLook } from './tiles.ts';
 
@@ -17,6 +18,8 @@ export interface Rank {
   verdict: 'chosen' | 'eligible' | 'rejected';
   /** Wordings of the reason, longest first. */
   texts: string[];
+  /** The condition for which the node was rejected. */
+  condition?: NodeCondition;
   /** The reason in full. */
   description: string;
   /** The number of tasks that the node was given. */
@@ -149,7 +152,7 @@ export function merits([host, , count, total]: RankedNode, ranking: readonly Ran
         ? t`fewest tasks`
         : plural(total, { one: 'had # task', other: 'had # tasks' }),
     ];
-  if (count === 0) return [t`had no ${service}`, t`had none`];
+  if (count === 0) return [t`had no ${service} task`, t`had none`];
   return [plural(count, { one: `had # task of ${service}`, other: `had # tasks of ${service}` }), t`had ${count}`];
 }
 
@@ -171,5 +174,6 @@ function rejection([, filter, text, , [reason]]: RejectedNode): Rank {
     const constraint = reason.key.replace(/^node\.(labels\.)?/, '') + reason.operator + reason.value;
     texts.unshift(t`fails ${constraint}`, constraint);
   }
-  return { verdict: 'rejected', texts, description: reason ? rejectionText(reason) : text, given: 0 };
+  const condition = state === 'down' ? 'down' : state === 'drain' ? 'drained' : undefined;
+  return { verdict: 'rejected', texts, condition, description: reason ? rejectionText(reason) : text, given: 0 };
 }

@@ -12,6 +12,18 @@ export interface Session {
   state: 'open' | 'seeking' | 'broken';
   /** Present while the leader counts towards marking the node Down, and afterwards if the heartbeats are asked for. */
   missed?: { count: number; limit: number };
+  /** The manager whose failure makes the node register again. */
+  lostRelay?: string;
+}
+
+/** After an election every node registers again, whichever manager it used. It is not Ready then. */
+export function lostRelay(host: string, snapshot: Snapshot, events: readonly TraceEvent[]): string | undefined {
+  if (nodeOfMachine(snapshot, host)?.state !== 'ready') return undefined;
+  const event = events.findLast(
+    (one) => one.kind === 'agent.session.closed' && one.machine === host && !one.data.isAttempt,
+  );
+  const relay = event?.kind === 'agent.session.closed' && machineNamed(snapshot, event.data.manager);
+  return relay && isOutOfContact(relay, snapshot) ? relay.name : undefined;
 }
 
 /** Returns the missed heartbeats for which a node is now Down. */

@@ -8,8 +8,8 @@ import { usePreview } from '../../../state/preview-state.ts';
 import { throttled } from '../../../state/throttle.ts';
 import { withPreview } from '../../canvas/with-preview.ts';
 import { followedModel, followsOnMap } from './followed-model.ts';
+import { knownLooks } from './known-looks.ts';
 import { type OverviewModel, overviewModel, serviceLooks } from './model.ts';
-import type { ServiceLook } from './tiles.ts';
 
 /** No window has room for cards beyond this size, so no model is built. */
 const LARGEST = { nodes: 48, tasks: 900 } as const;
@@ -20,12 +20,11 @@ const BUSY = { tasks: 120, intervalMs: 250 } as const;
 export type ModelState = OverviewModel | 'too large' | null;
 
 export function useOverviewModel(): ModelState {
-  const [looks] = useState(() => new Map<string, ServiceLook>());
-  const [model, setModel] = useState(() => currentModel(looks));
+  const [model, setModel] = useState(currentModel);
   useEffect(() => {
     let shown = '';
     const update = (): void => {
-      const next = currentModel(looks);
+      const next = currentModel();
       const text = JSON.stringify(next);
       if (text !== shown) setModel(next);
       shown = text;
@@ -47,11 +46,11 @@ export function useOverviewModel(): ModelState {
     return () => {
       for (const stop of stops) stop();
     };
-  }, [looks]);
+  }, []);
   return model;
 }
 
-function currentModel(looks: Map<string, ServiceLook>): ModelState {
+function currentModel(): ModelState {
   const { snapshot, events } = useCluster.getState();
   if (!snapshot) return null;
   if (snapshot.followed && followsOnMap(snapshot)) return 'too large';
@@ -59,12 +58,12 @@ function currentModel(looks: Map<string, ServiceLook>): ModelState {
     return followedModel(
       snapshot,
       snapshot.followed,
-      new Map([...looks, ...serviceLooks(snapshot)]),
+      new Map([...knownLooks, ...serviceLooks(snapshot)]),
       useDrawings.getState(),
     );
   const whole = withPreview(snapshot, usePreview.getState().preview);
   const shown = filterSnapshot(whole, useFilter.getState().text);
   if (shown.machines.length > LARGEST.nodes || shown.tasks.length > LARGEST.tasks) return 'too large';
-  for (const [name, look] of serviceLooks(whole)) looks.set(name, look);
+  const looks = new Map([...knownLooks, ...serviceLooks(whole)]);
   return overviewModel(whole, shown, looks, events.list, useDrawings.getState());
 }

@@ -22,7 +22,7 @@ import { TotalsButton } from './visitor-totals.tsx';
 
 const forms = {
   box: 'flex-none pt-0.5 pb-1',
-  low: 'flex-none [&_h2]:text-small [&>div>p]:-mt-1 **:data-brief:-mt-1',
+  low: 'flex-none [&_h2]:text-small [&>div>p]:leading-[14px] **:data-brief:-mt-1',
   bar: 'flex min-w-0 grow gap-1',
 } as const;
 

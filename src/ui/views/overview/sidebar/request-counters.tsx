@@ -35,7 +35,6 @@ export function RequestCounters(): JSX.Element {
   // Typed requests are not counted here, so zeros would contradict them.
   if (answered + failed + waiting === 0 && !isSending)
     return <p className="text-small text-t2">{t`No steady traffic`}</p>;
-  const hasBoth = waiting > 0 && failed > 0;
   return (
     <p
       className="text-small text-t2 tabular-nums *:whitespace-nowrap"
@@ -43,12 +42,12 @@ export function RequestCounters(): JSX.Element {
     >
       <span>
         {hasClientErrors ? t`${answered} replies` : t`${answered} OK`}
-        {/* There is room for three counts. */}
-        {slow > 0 && !hasBoth && <SlowCount count={slow} />},
+        {slow > 0 && <SlowCount count={slow} />},
       </span>{' '}
-      {waiting > 0 && <span className="font-bold text-t1">{t`${waiting} waiting`}</span>}
-      {hasBoth && ', '}
-      {(failed > 0 || waiting === 0) && (
+      {/* The line has no room for both, and the time bar counts the waiting requests too. */}
+      {waiting > 0 && failed === 0 ? (
+        <span className="font-bold text-t1">{t`${waiting} waiting`}</span>
+      ) : (
         <span className={failed > 0 ? 'font-bold text-danger' : ''}>{t`${failed} failed`}</span>
       )}
     </p>

@@ -11,6 +11,7 @@ import { Menu, type MenuSection } from '../../../components/menu.tsx';
 import { useIsPhone } from '../../../state/breakpoints.ts';
 import { useCapability } from '../../../state/capabilities.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
+import { useDrawings } from '../../../state/drawings.ts';
 import { useFiltered } from '../../../state/filter.ts';
 import { useHiddenParts } from '../../../state/hidden-parts.ts';
 import { FilterControl } from '../../canvas/controls/filter-control.tsx';
@@ -24,7 +25,6 @@ import {
   NUMBERED_HEIGHT,
   ROW_HEIGHT,
 } from './sidebar-heights.ts';
-import { STORY_SLOTS_HEIGHT, StorySlots } from './story-slots.tsx';
 import { VipMenu } from './vip-menu.tsx';
 
 const noServices: readonly ServiceView[] = [];
@@ -59,14 +59,13 @@ export const ServicesPanel = memo(function ServicesPanel({
     around +
     (hidesAdd ? ADD_MENU_HEIGHT : 0) -
     GROUP_HEADING * new Set(services.map(({ stack }) => stack)).size;
-  // A step's text points at services, so the images give way before the list scrolls.
-  const isTight = isInStep && form === 'row' && height > 0 && count * ROW_HEIGHT > room;
+  // The images give way before the list scrolls.
+  const isTight = form === 'row' && height > 0 && count * ROW_HEIGHT > room;
+  const isTaught = useDrawings(({ slot }) => slot !== undefined) || isInStep;
   const isNumbered =
     !useIsPhone() &&
     form !== 'detailed' &&
-    (count === 1 || count <= Math.min(MOST_NUMBERED, room / NUMBERED_HEIGHT[form]));
-  const hasStorySlots = !isNumbered && count > 1 && height > 0 && form !== 'detailed';
-  const spare = Math.floor((room - count * (form === 'card' ? NUMBERED_HEIGHT.card : ROW_HEIGHT)) / STORY_SLOTS_HEIGHT);
+    (count === 1 || (isTaught && count <= Math.min(MOST_NUMBERED, room / NUMBERED_HEIGHT[form])));
   return (
     <section
       data-layer="tasks"
@@ -83,12 +82,11 @@ export const ServicesPanel = memo(function ServicesPanel({
       ) : (
         <ServiceList services={services} form={isTight ? 'line' : form} slots={isNumbered ? 'below' : 'edge'} />
       )}
-      {hasStorySlots && <StorySlots most={Math.max(isInStep ? 0 : 1, spare)} />}
       {hasAddMenu && !hidesAdd && (
         <AddMenu
           size={isCompact ? 'small' : 'medium'}
           placement="right top"
-          className={isLow || hasStorySlots ? 'mt-auto' : ''}
+          className={isLow || form === 'row' ? 'mt-auto' : ''}
         />
       )}
     </section>

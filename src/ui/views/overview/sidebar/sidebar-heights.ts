@@ -4,7 +4,6 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { useHiddenParts } from '../../../state/hidden-parts.ts';
 import { useIsVisited, useVisitorSwitch } from '../../canvas/visitors/use-visitors.ts';
 import { MAX_CARDS } from './service-groups.ts';
-import { STORY_SLOTS_HEIGHT } from './story-slots.tsx';
 
 /** The height of a service with numbered slots, and of all else in the sidebar. */
 export const NUMBERED_HEIGHT = { card: 102, row: 56 } as const;
@@ -42,7 +41,7 @@ export function useClientsRoom(height: number, isLow: boolean): ClientsRoom {
   );
   const hasPorts = useCluster(({ snapshot }) => snapshot?.services.some(({ ports }) => ports.length > 0) ?? false);
   const isRow = isLow || count > MAX_CARDS;
-  const needed = count * (isRow ? ROW_HEIGHT : CARD_HEIGHT) + (count > 1 && hidden.length > 0 ? 0 : STORY_SLOTS_HEIGHT);
+  const needed = count * (isRow ? ROW_HEIGHT : CARD_HEIGHT);
   const numbered = count <= MOST_NUMBERED ? count * NUMBERED_HEIGHT[isRow ? 'row' : 'card'] : 0;
   const around = AROUND_LIST[isLow ? 'low' : 'usual'] - (hidden.includes('add') ? ADD_MENU_HEIGHT : 0);
   const room = height - around - headings * GROUP_HEADING - CLIENTS_EXTRA[wanted];

@@ -5,6 +5,7 @@ import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
+import { useDrawings } from '../../../state/drawings.ts';
 import { useHueStyle } from '../../canvas/hue-style.ts';
 import { type SlotState, slotsOf } from './slots.ts';
 
@@ -32,8 +33,11 @@ export function SlotStrip({ service, place, isInCard }: Props): JSX.Element | nu
   const inRow = { edge: '', below: 'pr-1.5', beside: 'w-1/2! pr-1.5' }[place];
   const slots = useCluster(useShallow(({ snapshot }) => snapshot && slotsOf(snapshot, service)));
   const hue = useHueStyle(service.hueIndex);
+  const isAsked = useDrawings(({ slot }) => slot !== undefined);
   if (!slots?.size) return null;
   const total = slots.size;
+  // A single slot only repeats the count. It keeps its room, so that scaling moves no button.
+  const visibility = total === 1 && !isAsked ? 'invisible' : '';
   const filled = [...slots.values()].filter((state) => state === 'running').length;
   return (
     <div
@@ -42,7 +46,7 @@ export function SlotStrip({ service, place, isInCard }: Props): JSX.Element | nu
       tabIndex={isLarge ? 0 : undefined}
       data-hint={t`Slots: one for each replica that the service should have. ${filled} of ${total} have a running task.`}
       data-large={isLarge || undefined}
-      className={`overview-slots ${isInCard ? inCard : inRow}`}
+      className={`overview-slots ${isInCard ? inCard : inRow} ${visibility}`}
       style={hue}
     >
       {[...slots].map(([slot, state]) => (

@@ -5,7 +5,6 @@ import { isUp } from '../../../../protocol/really-running.ts';
 import type { ServiceView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { machineNamed, nodeWithId } from '../../../state/rows.ts';
 import { taskCounts } from '../../../state/running-count.ts';
-import { subjectServices } from '../../canvas/story-tasks.ts';
 import { hasEnded, isWantedDown } from '../../canvas/task-states.ts';
 
 /** Best first. During an update a slot has two tasks, and shows the better. */
@@ -43,11 +42,4 @@ function stateOf(task: TaskView, snapshot: Snapshot): SlotState {
     return 'empty';
   const container = liveContainer(task, machine);
   return (container ? isUp(container, task) : task.state === 'running') ? 'running' : 'starting';
-}
-
-/** Returns those of the running story's services that have slots. */
-export function storyServices(snapshot: Snapshot): ServiceView[] {
-  if (snapshot.story?.phase.is === 'recap') return [];
-  const ids = subjectServices(snapshot);
-  return snapshot.services.filter((service) => ids.includes(service.id) && slotsOf(snapshot, service).size > 0);
 }
