@@ -148,7 +148,8 @@ export type SettingChanges = { [Key in keyof ClusterSettings]?: Change<ClusterSe
 export interface SwarmPayloads {
   'swarm.init': { address: string };
   'swarm.join': { remotes: readonly string[] };
-  'swarm.leave': Empty;
+  /** `isRefused`: it has given up its join, because the managers did not admit it to their Raft group. */
+  'swarm.leave': { isRefused?: true };
   'swarm.force-new-cluster': { raftId: string };
   'swarm.locked': Empty;
   'swarm.unlock': Empty;

@@ -285,6 +285,8 @@ export interface FindingFigures {
     /** No host is a manager any more. */
     hasNoManager?: true;
     hasRejoined: boolean;
+    /** The entry is that of a refused join. */
+    isRefused?: true;
     /** Its demotion is stored, and it is still in the Raft group. */
     isBeingDemoted?: true;
     /** The id of another entry with the same host name: the host's current one, if it has one. */

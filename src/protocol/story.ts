@@ -159,8 +159,16 @@ export type StoryPhase =
   /**
    * `isDelayed`: the new tasks wait for the restart delay. `awaitsStop`: after a drain or in an update, they wait only for the old ones to stop.
    * `rejoined`: a host that gets a task, and whose old entry had one of those that are replaced.
+   * `isPartial`, also of `scheduled`: no node suits another of the story's tasks.
    */
-  | { is: 'rescheduling'; placements: Placement[]; isDelayed: boolean; awaitsStop?: true; rejoined?: string }
+  | {
+      is: 'rescheduling';
+      placements: Placement[];
+      isDelayed: boolean;
+      awaitsStop?: true;
+      rejoined?: string;
+      isPartial?: true;
+    }
   | { is: 'membership'; change: MemberChange; step: MemberStep; node: string }
   | { is: 'draining'; node: string; tasks: string[]; delayed?: string[] }
   | { is: 'quorum-lost'; nodes: string[]; quorum: QuorumFigures }
@@ -190,7 +198,7 @@ export type StoryPhase =
   | { is: 'storing' | 'stored'; services: ServiceChange[] }
   /** `staysNew`: the allocator has not got to one of the tasks, or has nothing to give it. */
   | { is: 'created'; tasks: string[]; staysNew?: true }
-  | { is: 'scheduled'; placements: Placement[] }
+  | { is: 'scheduled'; placements: Placement[]; isPartial?: true }
   /** `tasks` have yet to stop, of `total` that are removed. */
   | { is: 'stopping'; tasks: string[]; total: number }
   | { is: 'update-started'; service: string; image: string; changes: SpecChanges }

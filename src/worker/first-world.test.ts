@@ -13,6 +13,7 @@ test("the first snapshot in the built page equals the engine's for the default s
     ...JSON.parse(JSON.stringify(world.snapshot())),
     ...world.recentTraffic(0),
     story: null,
+    lastAction: null,
     findings: [],
   });
   expect(unpackEvents(carried.events)).toEqual(JSON.parse(JSON.stringify([...world.events()])));

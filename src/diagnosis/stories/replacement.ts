@@ -8,7 +8,7 @@ import type { Situation } from '../facts/situation/situation.ts';
 import { isJob } from '../facts/situation/slot-failures.ts';
 import type { Found } from '../findings/rule.ts';
 import { healthWait } from './health-wait.ts';
-import { isDelayed, placementsOf, type SlotProgress, slotProgress, sorted } from './slot-progress.ts';
+import { isDelayed, placedOf, type SlotProgress, slotProgress, sorted } from './slot-progress.ts';
 import { type Moving, scheduling } from './telling.ts';
 
 export interface Replacement extends SlotProgress {
@@ -92,7 +92,7 @@ export function rescheduling(tasks: Replacement, step: StoryStep, key: number, s
   return {
     step,
     cause: first.lastEvent,
-    phase: { is: 'rescheduling', placements: placementsOf(starting), ...wait, ...(rejoined && { rejoined }) },
+    phase: { is: 'rescheduling', ...placedOf(tasks), ...wait, ...(rejoined && { rejoined }) },
     pacing: scheduling(`rescheduling ${key}`, 3200, 5.4, true),
   };
 }

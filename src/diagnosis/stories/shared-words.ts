@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { StoryOutcome, StoryPhase } from '../../protocol/story.ts';
 import { isNumbered } from '../../protocol/task-slot.ts';
-import { type CaptionText, listOf } from '../words/wording.ts';
+import { type CaptionText, listOf, say } from '../words/wording.ts';
 
 export type Phase<Name extends StoryPhase['is']> = StoryPhase & { is: Name };
 export type Outcome<Name extends StoryOutcome['is']> = Extract<StoryOutcome, { is: Name }>;
@@ -29,3 +29,6 @@ export function startText(isDelayed: boolean): string {
   if (!isDelayed) return t`The node pulls the image if needed and starts the container.`;
   return t`New tasks wait for the restart delay.`;
 }
+
+export const partlyPlacedText = (): CaptionText =>
+  say(t`The scheduler finds a node for only some of the new tasks.`, t`A task that no node suits stays Pending.`);

@@ -171,3 +171,8 @@ export function problemOf(entry: Entry | undefined): TaskProblem | null {
       return null;
   }
 }
+
+export const placedOf = ({ starting, obstacle }: SlotProgress): { placements: Placement[]; isPartial?: true } => ({
+  placements: placementsOf(starting),
+  ...(obstacle?.code === 'unschedulable' && { isPartial: true }),
+});

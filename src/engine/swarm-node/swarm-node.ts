@@ -360,7 +360,7 @@ export class SwarmNode {
   /** The node already has a certificate and a session, so its entry stays in the managers' list, as after any leave. */
   private refusedByRaft(message: string): void {
     if (this.manager) return;
-    this.kernel.begin('swarm.leave', this.machine, [`machine:${this.machine}`], {});
+    this.kernel.begin('swarm.leave', this.machine, [`machine:${this.machine}`], { isRefused: true });
     this.failJoin(message);
     this.host.removeTaskContainers();
   }

@@ -64,6 +64,8 @@ function changeOf({ kind, data }: TraceEvent): StoreChange | null {
       return { is: 'updated', object: 'node', name, changes };
     }
     case 'cluster.updated':
+      // Forcing a new cluster stores the settings again, unchanged.
+      if (data.rotated.length === 0 && Object.keys(data).length === 1) return null;
       return { is: 'updated', object: 'swarm', name: '', changes: data };
     default:
       return null;

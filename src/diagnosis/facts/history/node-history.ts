@@ -8,6 +8,7 @@ export type Condition = 'power' | 'daemon' | 'paused' | 'cable';
 
 export interface Departure extends EventRef {
   how: 'left' | 'state-lost';
+  isRefused?: true;
   /** The host has entered a swarm since, so no power cut can have undone it. */
   isFinal?: true;
   /** The fault that had stopped its daemon before its state was lost. */
@@ -135,7 +136,7 @@ export class NodeHistory {
       case 'swarm.leave':
         machine().halted = refOf(event);
         machine().deleted = null;
-        return depart(machine(), { ...origin, how: 'left' });
+        return depart(machine(), { ...origin, ...event.data, how: 'left' });
       case 'disk.lost':
         return lose(machine(), event.data.what, origin);
       case 'disk.swarm-deleted': {

@@ -149,3 +149,7 @@ export function cutLeader(
     ? leader
     : null;
 }
+
+/** Returns true for the entry that a refused join has left behind. */
+export const wasRefused = ({ name, since }: AbsentNode, { nodes }: History): boolean =>
+  nodes.machines.get(name)?.departures.some(({ id, isRefused }) => isRefused && id === since?.id) ?? false;

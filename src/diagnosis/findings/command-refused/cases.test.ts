@@ -259,7 +259,7 @@ testSentences([
   ...['service rm web wbe', 'service scale -d web=3 wbe=2'].map((command) => ({
     name: `docker ${command} fails in part`,
     moves: [docker(command), 'wait 1'],
-    says: /(no service named wbe|wbe was not found).* At least one of its changes was accepted\./,
+    says: /made only some of its changes\..*(no service named wbe|wbe was not found)/,
   })),
   ...[
     ['sudo iptables -A INPUT -p tcp --dport 2377 -j REJECT', 'node1'],

@@ -20,9 +20,8 @@ export const words: Words<'command-refused'> = ({ subject: { name: node }, figur
   const { command } = figures;
   const isOtherSwarm = figures.isElsewhere && MISSING_FROM_SWARM.has(figures.reason);
   return {
-    symptom: failedText(command, node),
+    symptom: figures.isPartial ? t`\`${command}\` made only some of its changes.` : failedText(command, node),
     ...(figures.misfit ? misfitWords(command, figures.misfit) : explainRefusal(figures, node)),
-    details: figures.isPartial && t`At least one of its changes was accepted.`,
     ...(isOtherSwarm && {
       cause: t`${node} is in a separate swarm, which the page does not show.`,
       remedy: t`To reach the swarm on the page, run the command on one of its managers.`,

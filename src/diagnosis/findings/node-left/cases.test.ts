@@ -2,6 +2,18 @@ import { docker, join, testSentences } from '../../../testing/fixtures/ui/senten
 
 testSentences([
   {
+    name: 'a refused join is not told as a departure',
+    start: 'blank',
+    moves: [
+      docker('swarm init'),
+      'node2: iptables -A INPUT -p tcp --dport 2377 -j DROP',
+      docker('swarm join --token $(ssh node1 docker swarm join-token -q manager) node1', 2),
+      'wait 60',
+    ],
+    says: /node2 could not join as a manager, but the swarm lists it/,
+    never: /has left the swarm|node that leaves|has joined/,
+  },
+  {
     name: 'a node leaves and founds its own swarm',
     moves: [docker('swarm leave', 5), docker('swarm init', 5), 'wait 1'],
     says: /node5 has left the swarm/,

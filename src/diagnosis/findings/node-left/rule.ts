@@ -1,10 +1,10 @@
 /** A host has left the swarm or lost its identity, and its node is still listed. A manager's node still counts for the quorum. */
-import { hasDeparted, hasNewEntry } from '../../facts/situation/absent-nodes.ts';
+import { hasDeparted, hasNewEntry, wasRefused } from '../../facts/situation/absent-nodes.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
 
 export const nodeLeft: Rule<'node-left'> = {
   needs: 'simulator',
-  find: ({ absent, nodeWithId, snapshot }) =>
+  find: ({ absent, nodeWithId, snapshot, history }) =>
     absent.flatMap((lost) => {
       const { id, name, role, node, machine, outage, since } = lost;
       if (!hasDeparted(outage)) return [];
@@ -22,6 +22,7 @@ export const nodeLeft: Rule<'node-left'> = {
           outage,
           isDown,
           hasRejoined,
+          ...(wasRefused(lost, history) && { isRefused: true }),
           ...(role === 'manager' && (node?.becomes ?? node?.role) === 'worker' && { isBeingDemoted: true }),
           ...(!snapshot.machines.some(
             (one) => (one !== machine || hasRejoined) && (one.role === 'manager' || one.swarm === 'locked'),

@@ -9,7 +9,9 @@ export const words: Words<'node-left'> = ({ subject: { id, name: node }, figures
   const { role, outage, isDown, hasRejoined, twin, isOff, hasNoManager, isBeingDemoted } = figures;
   const symptom = hasRejoined
     ? t`An old entry of ${node} remains, and the host has joined as a new node.`
-    : outageText(node, outage);
+    : figures.isRefused
+      ? t`${node} could not join as a manager, but the swarm lists it.`
+      : outageText(node, outage);
   if (hasNoManager) return { symptom, cause: '' };
   // Two entries of one name can only be told apart by id.
   const entry = twin ? shortId(id) : node;

@@ -2,6 +2,13 @@ import { docker, ROLLED_BACK_TYPO, testSentences } from '../../../testing/fixtur
 
 testSentences([
   {
+    name: 'one of two replacements finds no node',
+    start: 'blog',
+    moves: [docker('node update --availability drain node2'), 'wait 4'],
+    says: /finds a node for only some of the new tasks/,
+    never: /places each/,
+  },
+  {
     name: 'a drain skips the restart delay',
     moves: [docker('node update --availability drain node4'), 'wait 1'],
     says: /wait for the old ones to stop/,

@@ -8,7 +8,7 @@ import type { StoryStep } from '../../../protocol/story.ts';
 import { type EventRef, isAfter, latest, SECOND, toSeconds } from '../../facts/history/event-ref.ts';
 import type { Leadership } from '../../facts/history/raft-history.ts';
 import type { TaskRecord } from '../../facts/history/task-record.ts';
-import { type AbsentNode, hasDeparted, hasNewEntry } from '../../facts/situation/absent-nodes.ts';
+import { type AbsentNode, hasDeparted, hasNewEntry, wasRefused } from '../../facts/situation/absent-nodes.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';
 import { watchedLoss } from '../../facts/situation/watched-loss.ts';
@@ -56,6 +56,7 @@ interface Loss {
 
 export const lossStories: Teller = (situation, found) => {
   const lost = situation.absent.flatMap((node): LostNode | [] => {
+    if (wasRefused(node, situation.history)) return [];
     // Such a node is marked Down and returns every few seconds.
     if (!node.outage && silencingClock(node.name, situation, found)) return [];
     const down = node.node?.state === 'down' ? (situation.history.nodes.nodes.get(node.id)?.down ?? null) : null;

@@ -2,7 +2,7 @@ import { plural, t } from '@lingui/core/macro';
 import { mayStillRunText, stillRunningText } from '../../words/findings/node-words.ts';
 import { outageText } from '../../words/findings/outage-text.ts';
 import { type CaptionText, listOf, say } from '../../words/wording.ts';
-import { type Outcome, type Phase, type PhaseWords, startText, taskList } from '../shared-words.ts';
+import { type Outcome, type Phase, type PhaseWords, partlyPlacedText, startText, taskList } from '../shared-words.ts';
 
 export const lossPhases = {
   failed: (phase) => say(failureText(phase), reactionText(phase)),
@@ -24,11 +24,13 @@ export const lossPhases = {
         : t`To get back to the desired count, the leader replaces ${tasks}.`,
     );
   },
-  rescheduling: ({ awaitsStop, isDelayed }) =>
-    say(
-      t`The scheduler places each replacement task on a node.`,
-      awaitsStop ? t`New tasks wait for the old ones to stop.` : startText(isDelayed),
-    ),
+  rescheduling: ({ awaitsStop, isDelayed, isPartial }) =>
+    isPartial
+      ? partlyPlacedText()
+      : say(
+          t`The scheduler places each replacement task on a node.`,
+          awaitsStop ? t`New tasks wait for the old ones to stop.` : startText(isDelayed),
+        ),
 } satisfies Partial<PhaseWords>;
 
 const oldEntryOf = (node: string): string => t`the old entry of ${node}`;

@@ -12,14 +12,7 @@ import { isWanted } from '../../facts/situation/task-index.ts';
 import type { Entry, Found } from '../../findings/rule.ts';
 import { healthWait } from '../health-wait.ts';
 import { hasTrouble, isStalled, recentServices } from '../recent-changes.ts';
-import {
-  NOTHING_REPLACED,
-  placementsOf,
-  problemOf,
-  type SlotProgress,
-  slotProgress,
-  sorted,
-} from '../slot-progress.ts';
+import { NOTHING_REPLACED, placedOf, problemOf, type SlotProgress, slotProgress, sorted } from '../slot-progress.ts';
 import { type Ended, inBursts, isTold, type Moving, scheduling, type Teller, type Telling } from '../telling.ts';
 
 /** How long the orchestrator is given to react to a change that may leave it nothing to do. */
@@ -161,7 +154,7 @@ function starting(rollout: Rollout, situation: Situation, found: Found): Moving 
   return {
     step: 'scheduled',
     cause: placed.lastEvent,
-    phase: { is: 'scheduled', placements: placementsOf(starting) },
+    phase: { is: 'scheduled', ...placedOf(rollout) },
     pacing: scheduling(`scheduled ${trigger.id}`, 2800, 0.45, true),
   };
 }

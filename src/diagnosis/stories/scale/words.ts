@@ -1,7 +1,7 @@
 import { plural, t } from '@lingui/core/macro';
 import type { ServiceChange } from '../../../protocol/story.ts';
 import { type CaptionText, listOf, say } from '../../words/wording.ts';
-import { type Outcome, type PhaseWords, startText, taskList } from '../shared-words.ts';
+import { type Outcome, type PhaseWords, partlyPlacedText, startText, taskList } from '../shared-words.ts';
 
 export const scalePhases = {
   storing: ({ services }) => say(t`The leader stores the desired state.`, desiredText(services)),
@@ -10,12 +10,11 @@ export const scalePhases = {
     const tasks = taskList(phase.tasks);
     return say(
       t`The orchestrator creates ${tasks}.`,
-      phase.staysNew
-        ? t`A task is New until its networking is set up.`
-        : t`The scheduler picks a node for each task.`,
+      phase.staysNew ? t`A task is New until its networking is set up.` : t`The scheduler picks a node for each task.`,
     );
   },
-  scheduled: () => say(t`The scheduler places each new task on a node.`, startText(false)),
+  scheduled: ({ isPartial }) =>
+    isPartial ? partlyPlacedText() : say(t`The scheduler places each new task on a node.`, startText(false)),
   checking: (phase) => {
     const tasks = taskList(phase.tasks);
     return phase.hasPassed

@@ -154,7 +154,7 @@ test.each<[string, string[], RegExp]>([
 });
 
 test.each<[string, string[], string]>([
-  ['the service has no task', SCALED_TO_0, 'The routing mesh publishes port 80 for web.'],
+  ['the service has no task', SCALED_TO_0, 'No node accepts port 80 until web has a task that can answer.'],
   ['all managers have left', [1, 2, 3].map((node) => docker('swarm leave -f', node)), 'No manager is running.'],
   [
     'only a UDP port is published',

@@ -50,7 +50,10 @@ test.each([
   {
     name: 'a leader that leaves',
     moves: [docker('swarm leave --force'), 'wait 70'],
-    told: [/^node1 has left the swarm\. It was the leader/, /^node1 has left the swarm\. node\d is the new leader/],
+    told: [
+      /^node1 has left the swarm\. It was the leader/,
+      /^node1 has left the swarm\. .* still counts for the quorum/,
+    ],
   },
   {
     name: 'a quorum lost by leaving, and a forced new cluster',
@@ -293,7 +296,7 @@ test.each([
   },
   {
     name: 'a node that is Down, named once',
-    moves: ['!power-off node4', 'wait 40', docker('node update --label-add a=b node5'), 'wait 1'],
+    moves: ['!power-off node4', 'wait 40', docker('volume create data'), 'wait 1'],
     told: [/^node4 is marked Down\. The swarm has recovered/],
   },
   {

@@ -94,7 +94,8 @@ it('an update and two killed stores each tell their own harm', async () => {
 
 it('the idle caption tells of trouble that no finding knows', async () => {
   const user = await Reader.of('voting-app');
-  expect(await user.read(15, 'service rm worker')).toMatch(/runs 4 services\. \d+ votes are not yet counted\.$/);
+  expect(await user.read(15, 'service rm worker')).toMatch(/removed the service worker.* votes are not yet counted\.$/);
+  expect(await user.read(2, 'volume create data')).toMatch(/runs 4 services\. \d+ votes are not yet counted\.$/);
 });
 
 it.each(['switched off', 'stopped'])('visitors who were %s vouch for nothing', async (how) => {

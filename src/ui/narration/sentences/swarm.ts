@@ -8,7 +8,8 @@ import type { SentenceTable } from '../event-subjects.ts';
 export const swarmSentences: SentenceTable<SwarmPayloads> = {
   'swarm.init': (_, { host }) => say(t`${host} initialised a swarm.`),
   'swarm.join': (_, { host }) => say(t`${host} is joining the swarm.`),
-  'swarm.leave': (_, { host }) => say(t`${host} left the swarm.`),
+  'swarm.leave': ({ isRefused }, { host }) =>
+    say(isRefused ? t`${host} could not join as a manager.` : t`${host} left the swarm.`),
   'swarm.force-new-cluster': (_, { host }) =>
     say(t`${host} forced a new cluster and is its only manager.`, t`Services, tasks and nodes are kept.`),
   'swarm.locked': (_, { host }) =>

@@ -22,7 +22,9 @@ export function StoryEntries({ managers }: { managers: readonly Manager[] }): JS
   const before = committedBefore(startedAt);
   // The chart of a single manager leaves more room.
   const most = managers.length === 1 ? MOST.entriesOfOne : MOST.entries;
-  const entries = raft?.entries.filter(({ index }) => index > before).slice(-most) ?? [];
+  const written = raft?.entries.filter(({ index }) => index > before) ?? [];
+  // The first entry is the change from which the others follow.
+  const entries = written.filter((_, at) => at === 0 || at > written.length - most);
   if (workers.length + entries.length === 0) return null;
   return (
     <div className="grid flex-none gap-1 border-t border-line px-3 py-1.5 text-small">

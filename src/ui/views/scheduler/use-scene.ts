@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { useMemo } from 'react';
 import { listOf } from '../../../diagnosis/words/wording.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
+import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { objectId } from '../../narration/event-subjects.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useDrawings } from '../../state/drawings.ts';
@@ -77,7 +77,7 @@ export function useScene(snapshot: Snapshot, following: Following, shown: Readon
   const row = taskOfDecision(snapshot, event);
   const serviceId = objectId(event.objects, 'service');
   const isPending = row !== undefined && isWaiting(row);
-  const node = row && tasks.find(({ successor }) => successor === row.id)?.machine;
+  const old = row && tasks.find(({ successor }) => successor === row.id);
   const queued = listOf(
     following.decisions
       .filter(({ kind, id, at }) => kind === 'scheduler.decision' && id > event.id && at === event.at)
@@ -93,6 +93,13 @@ export function useScene(snapshot: Snapshot, following: Following, shown: Readon
     isPending,
     waiting: [{ task: row ?? null, label: task, hueIndex: serviceWithId(snapshot, serviceId)?.hueIndex ?? null }],
     next: queued && !placement.isPreassigned ? t`Placed next: ${queued}` : '',
-    note: error || (node ? t`replaces the one on ${node}` : ''),
+    note: error || (old ? replacedText(old, [...counted.values()].flat()) : ''),
   };
+}
+
+function replacedText({ id, machine: node }: TaskView, counted: readonly TaskView[]): string {
+  if (!node) return '';
+  return counted.some((task) => task.id === id)
+    ? t`replaces the one on ${node}`
+    : t`replaces the one on ${node}, which no longer counts`;
 }

@@ -92,6 +92,13 @@ export function ranksOf(
       const figure = texts[0]!;
       if (given > 0)
         texts.splice(0, texts.length, ...(winsTie ? [t`wins the tie`] : merits(ranked, placement.ranking!, service)));
+      // The card still shows a task that is to be stopped, but the scheduler has not counted it.
+      if (
+        given > 0 &&
+        !winsTie &&
+        snapshot.tasks.some((one) => one.machine === host && one.state === 'running' && isWantedDown(one))
+      )
+        texts.splice(0, texts.length, plural(ranked[3], { one: 'keeps # task', other: 'keeps # tasks' }));
       ranks.set(host, {
         verdict: given > 0 ? 'chosen' : 'eligible',
         texts,
