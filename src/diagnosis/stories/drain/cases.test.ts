@@ -4,7 +4,7 @@ testSentences([
   {
     name: 'one of two replacements finds no node',
     start: 'blog',
-    moves: [docker('node update --availability drain node2'), 'wait 4'],
+    moves: [docker('node update --availability drain node2'), 'wait 2'],
     says: /finds a node for only some of the new tasks/,
     never: /places each/,
   },

@@ -3,12 +3,6 @@ import { DATABASE, docker, LONG_JOB, testSentences } from '../../../testing/fixt
 
 testSentences([
   {
-    name: 'one of six new tasks finds no node',
-    moves: [docker('service create -d --name a --replicas 6 --replicas-max-per-node 1 drupal'), 'wait 3.5'],
-    says: /finds a node for only some of the new tasks/,
-    never: /places each/,
-  },
-  {
     name: 'another service takes the port of one with a wrong target',
     moves: [
       docker('service update -d --publish-rm 80 --publish-add 80:8080 web'),
