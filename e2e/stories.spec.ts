@@ -96,3 +96,12 @@ test('at every size the caption keeps its height, its whole text and the kill bu
   await check('with a long error');
   expect(heights.get(1366)).toBe(56);
 });
+
+test("a phone shows all of the caption's buttons @long", async ({ swarm, page }) => {
+  await page.setViewportSize(phoneSize);
+  await swarm.open('./?start=blog');
+  await button(page, 'Kill node2').click();
+  await swarm.advance(50);
+  for (const name of ['Follow a failed request', 'Replay', 'Kill the leader'])
+    await expect(button(page, name)).toBeInViewport({ ratio: 1 });
+});

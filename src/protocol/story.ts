@@ -280,6 +280,8 @@ export type StoryOutcome =
       quorum: QuorumFigures;
       newLeader?: string;
       staysEmpty?: true;
+      /** One of the nodes has left or is out of contact. */
+      isAbsent?: true;
     }
   /** The last host has left. */
   | { is: 'dissolved'; node: string }

@@ -10,7 +10,7 @@ export interface Accepted extends EventRef {
 }
 
 /** The requests of one command follow each other faster than this, and the next command waits longer. */
-const ONE_COMMAND: Micros = 45_000;
+export const ONE_COMMAND: Micros = 45_000;
 
 export class ChangeHistory {
   latest: readonly Accepted[] = [];

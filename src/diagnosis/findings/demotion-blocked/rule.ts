@@ -1,4 +1,4 @@
-/** A demotion waits, because it would cost the quorum. The pending demotion of the last manager is not covered. */
+/** A demotion waits, because it would cost the quorum or the last manager. For the latter, `unreachable` is empty. */
 import { SECOND } from '../../facts/history/event-ref.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
 
@@ -11,10 +11,10 @@ export const demotionBlocked: Rule<'demotion-blocked'> = {
     const managers = hasLeader ? nodes.filter(({ manager }) => manager) : [];
     return managers.flatMap(({ id, machine, becomes }) => {
       const since = history.nodes.nodes.get(id)?.roleAsked;
-      if (becomes !== 'worker' || !since || now - since.at < DONE_WITHIN) return [];
+      if (becomes !== 'worker' || !since) return [];
       const rest = managers.filter((other) => other.id !== id);
       const unreachable = rest.filter(({ manager }) => manager?.reachability === 'unreachable');
-      if (unreachable.length === 0 || unreachable.length < rest.length / 2) return [];
+      if (rest.length > 0 && (now - since.at < DONE_WITHIN || unreachable.length < rest.length / 2)) return [];
       return {
         severity: 'note',
         subject: nodeSubject(id, machine),

@@ -23,6 +23,23 @@ test('a manager joins step by step, and the copy of the log is highlighted', asy
 
 testSentences([
   {
+    name: 'the last manager stays one',
+    start: '2+1',
+    moves: [docker('node demote node2 node1'), 'wait 8'],
+    says: /^The demotion of node1 has not taken effect\. It is the last manager/,
+  },
+  {
+    name: 'the last manager is promoted again',
+    start: '2+1',
+    moves: [docker('node demote node2 node1'), 'wait 8', docker('node promote node1'), 'wait 8'],
+    says: /^(?![^]*demotion)./,
+  },
+  {
+    name: 'a manager that has left is demoted',
+    moves: [docker('swarm leave -f', 3), 'wait 40', docker('node demote node3'), 'wait 8'],
+    says: /^node3 no longer counts as a manager/,
+  },
+  {
     name: 'a demotion gives the new quorum',
     moves: [docker('node demote node3'), 'wait 5'],
     says: /node3 is a worker now.*2 of 2 managers, so none may fail/,
@@ -46,7 +63,7 @@ testSentences([
   {
     name: 'a dead manager is demoted',
     moves: ['!power-off node3', 'wait 40', docker('node demote node3'), 'wait 3'],
-    says: /node3 is a worker now/,
+    says: /node3 no longer counts as a manager/,
     never: /needs a worker's certificate/,
   },
   {

@@ -135,6 +135,7 @@ function recap(group: readonly Transition[], action: Transition, situation: Situ
       role,
       quorum,
       ...(hasHandedOver && { newLeader: reach.leader }),
+      ...(group.some((one) => found.absenceOf(one.nodeId)) && { isAbsent: true }),
       ...(found.get(nodeId, 'node-idle') && { staysEmpty: true }),
     },
   };

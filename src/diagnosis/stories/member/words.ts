@@ -65,6 +65,11 @@ export function memberRecap({
       plural(count, { one: `${nodes} has joined as a worker.`, other: `${nodes} have joined as workers.` }),
       staysEmpty ? t`Swarm does not rebalance, so only new tasks go there.` : t`A worker runs tasks, but has no vote.`,
     );
+  if (change === 'demote' && outcome.isAbsent)
+    return say(
+      plural(count, { one: `${nodes} no longer counts as a manager.`, other: `${nodes} no longer count as managers.` }),
+      toleranceText(quorum),
+    );
   const leads = {
     join: plural(count, { one: `${nodes} has joined as a manager.`, other: `${nodes} have joined as managers.` }),
     promote: plural(count, { one: `${nodes} is a manager now.`, other: `${nodes} are managers now.` }),

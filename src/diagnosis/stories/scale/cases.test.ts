@@ -3,6 +3,12 @@ import { DATABASE, docker, LONG_JOB, testSentences } from '../../../testing/fixt
 
 testSentences([
   {
+    name: 'one command scales two services',
+    start: 'voting-app',
+    moves: [docker('service scale -d vote=4 worker=0'), 'wait 30'],
+    says: /^vote and worker were scaled\. 2 new tasks started/,
+  },
+  {
     name: 'another service takes the port of one with a wrong target',
     moves: [
       docker('service update -d --publish-rm 80 --publish-add 80:8080 web'),

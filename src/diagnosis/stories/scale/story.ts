@@ -3,6 +3,7 @@
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import type { ServiceChange, StoryStep } from '../../../protocol/story.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
+import { ONE_COMMAND } from '../../facts/history/change-history.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
 import type { ServiceRecord } from '../../facts/history/service-history.ts';
 import type { TaskRecord } from '../../facts/history/task-record.ts';
@@ -45,7 +46,11 @@ export const scaleStories: Teller = (situation, found) => {
     ({ change }) => change,
     SECOND,
   );
-  const scaled = scalings.filter(({ change }) => change.from !== null).map((one): [Scaling] => [one]);
+  const scaled = inBursts(
+    scalings.filter(({ change }) => change.from !== null),
+    ({ change }) => change,
+    ONE_COMMAND,
+  );
   return [...created, ...scaled].flatMap((group) => tell(group, situation, found) ?? []);
 };
 

@@ -52,7 +52,9 @@ export function scaleRecap({ services: changes, started, file }: Outcome<'servic
         one: `${services} was scaled from ${from} to # replica.`,
         other: `${services} was scaled from ${from} to # replicas.`,
       })
-    : plural(changes.length, { one: `${services} was deployed.`, other: `${services} were deployed.` });
+    : changes.length > 1 && from !== null
+      ? t`${services} were scaled.`
+      : plural(changes.length, { one: `${services} was deployed.`, other: `${services} were deployed.` });
   if (file !== undefined)
     return say(lead, t`The count in the stack file replaces any other, even one that was set by hand.`);
   if (started > 0) return say(lead, plural(started, { one: 'One new task started.', other: '# new tasks started.' }));

@@ -36,6 +36,14 @@ describe('the steps', () => {
     expect(viewer.wallMs - began).toBeLessThan(30_000);
   });
 
+  test('of a name that two services share do not speak of one virtual IP', async () => {
+    const viewer = await example('voting-app');
+    await viewer.run('docker service create --name twin --network name=frontend,alias=redis nginx');
+    const { containerId, machine } = viewer.snapshot.tasks.find(({ serviceName }) => serviceName === 'vote');
+    await follow(viewer, `docker run --rm --network container:${containerId} alpine nslookup redis`, machine);
+    expect((await captionsOf(viewer))[0]).toMatch(/Several services share that name/);
+  });
+
   test('under load say how long the request waited, and go on to its later calls', async () => {
     const viewer = await example('voting-app');
     await viewer.run('docker service update --replicas 1 --label-add swarmscope.cpu=2s vote');

@@ -49,7 +49,7 @@ function StoryCaption({ count }: { count: ReactNode }) {
           <FittedText text={text} className="flex-1" />
           {count}
         </div>
-        <div className="flex items-center justify-end gap-1 @max-[640px]:min-h-9 phone:min-h-11!">
+        <div className="flex items-center justify-end gap-1 @max-[640px]:min-h-9 @max-[640px]:flex-wrap compact:flex-nowrap phone:min-h-11!">
           {fix && parts && <parts.FixButton fix={fix} />}
           {offer && !(fix && offer === 'failed') && parts && <parts.FollowButton offer={offer} />}
           {story && parts && !(offer === 'typed' && story.phase.is === 'recap') && <parts.StoryButtons story={story} />}

@@ -91,6 +91,8 @@ function enterText(followed: Followed, snapshot: Snapshot): CaptionText {
 export function lookupText(caller: string, hop: Hop, snapshot: Snapshot): CaptionText {
   const { name, addresses, isVip } = lookupOf(hop, snapshot);
   const lead = t`${caller} looks up the name ${name}.`;
+  if (isVip && hop.answer!.length > 1)
+    return say(lead, t`Several services share that name, so Docker's DNS answers with ${addresses}.`);
   if (isVip) return say(lead, t`Docker's DNS answers with ${addresses}, the service's virtual IP (VIP).`);
   return hop.network === undefined
     ? say(lead, t`It is no name of Docker's, so the host's DNS server answers: ${addresses}.`)
