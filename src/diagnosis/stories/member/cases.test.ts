@@ -32,7 +32,7 @@ testSentences([
     name: 'the last manager is promoted again',
     start: '2+1',
     moves: [docker('node demote node2 node1'), 'wait 8', docker('node promote node1'), 'wait 8'],
-    says: /^(?![^]*demotion)./,
+    says: /^(?!.*demotion)./s,
   },
   {
     name: 'a manager that has left is demoted',
