@@ -50,3 +50,5 @@ export function isVisible(task: TaskView, now: Micros): boolean {
 export function replacementHost(snapshot: Snapshot, task: TaskView): string | null {
   return taskWithId(snapshot, task.successor)?.machine ?? null;
 }
+
+export const isUnplaceable = ({ state, err }: TaskView): boolean => state === 'pending' && err !== '';

@@ -1,12 +1,12 @@
 /** How reservations fill a node, task by task, and the waiting task that does not fit. */
+
 import type { MachineView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../../look/identity.ts';
 import { HOLDING, type Reservation, reservationsOf } from '../../../state/reservations.ts';
 import { nodeWithId, serviceWithId } from '../../../state/rows.ts';
 import { taskLabel } from '../../canvas/marks/message-looks.ts';
-import { isWantedDown } from '../../canvas/task-states.ts';
+import { isUnplaceable, isWantedDown } from '../../canvas/task-states.ts';
 import { type Meter, meterOf } from './node-status.ts';
-import { isUnplaceable } from './tiles.ts';
 
 export interface Block {
   task: string;

@@ -2,13 +2,14 @@
  * Estimates which tasks the user's last action brings to which nodes. It starts from the tasks at the time of the action, so it gives
  * the same answer throughout the story. It only reserves room: nothing of it is drawn, and a wrong estimate costs one more move.
  */
+
 import { isOutOfContact } from '../../../../diagnosis/facts/actual-state.ts';
 import type { LastAction } from '../../../../protocol/last-action.ts';
 import { reachabilityOf } from '../../../../protocol/reachability.ts';
 import type { ServiceView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { nodeWithId } from '../../../state/rows.ts';
-import { isWantedDown } from '../../canvas/task-states.ts';
-import { isUnplaceable, slotOf } from './tiles.ts';
+import { isUnplaceable, isWantedDown } from '../../canvas/task-states.ts';
+import { slotOf } from './tiles.ts';
 
 export interface Forecast {
   /** The most tasks that the node is expected to show at once. */

@@ -11,7 +11,7 @@ import { hasSlot } from '../../../../protocol/task-slot.ts';
 import { NO_SERVICE } from '../../../look/identity.ts';
 import { openHostPorts, portText } from '../../../state/host-ports.ts';
 import { taskName } from '../../../state/rows.ts';
-import { hasEnded, isWantedDown, type PreviewedTask } from '../../canvas/task-states.ts';
+import { hasEnded, isUnplaceable, isWantedDown, type PreviewedTask } from '../../canvas/task-states.ts';
 
 /**
  * `ailing` runs but is unhealthy, paused or given up by the managers. `unconfirmed` is on an unreachable or Down node of a watched swarm.
@@ -146,8 +146,6 @@ export function serviceNetworks(service: ServiceView, ingress: string | undefine
   const usesMesh = ingress !== undefined && service.ports.some(({ mode }) => mode === 'ingress');
   return [...(service.networks ?? []).map(({ id }) => id), ...(usesMesh ? [ingress] : [])];
 }
-
-export const isUnplaceable = ({ state, err }: TaskView): boolean => state === 'pending' && err !== '';
 
 /** Returns true while a task's assignment has yet to reach its running host. Of a watched host, only the managers' record is known. */
 export function isUndelivered(task: TaskView, machine: MachineView): boolean {
