@@ -1,7 +1,12 @@
 /** The Application and Network views follow the story, and draw no path that has become impossible. */
+
 import { expect, test } from 'vitest';
 import { routeOf } from '../../../diagnosis/requests/route.ts';
+import { ambientOrder } from '../../../protocol/network-call.ts';
 import { taskNews } from '../../../ui/views/application/task-news.ts';
+import { workloadsOf } from '../../../ui/views/application/workloads.ts';
+import { blaming } from '../../../ui/views/canvas/failing-services.ts';
+import { publishedPorts } from '../../../ui/views/canvas/request/published-ports.ts';
 import { storyTasks } from '../../../ui/views/canvas/story-tasks.ts';
 import { isOvertaken } from '../../../ui/views/network/overtaken.ts';
 import { layoutRoute, overlayParts, riftOf } from '../../../ui/views/network/route-layout.ts';
@@ -9,15 +14,16 @@ import { routeModel } from '../../../ui/views/network/route-model.ts';
 import { NetworkWorld, outside } from '../../fixtures/network-world.ts';
 import { connect } from '../../saved-work/page-calls.ts';
 
-async function after(fault, seconds: number) {
+async function after(fault, seconds: number, start = 'first-swarm') {
   const call = connect();
-  await call({ call: 'load', start: 'first-swarm', paused: true });
+  await call({ call: 'load', start, paused: true });
+  await call({ call: 'load-start', order: ambientOrder(2) });
   await call({ call: 'fault', fault });
   await call({ call: 'advance', seconds });
   const { snapshot } = await call({ call: 'snapshot' });
   const [service] = snapshot.services;
   const layout = layoutRoute(routeModel(snapshot, snapshot.machines, null, { service }), null, 1300, 300);
-  return { snapshot, layout, news: taskNews(snapshot, service.id).map(({ wordings }) => wordings[0]) };
+  return { snapshot, layout, news: taskNews(snapshot, service?.id).map(({ wordings }) => wordings[0]) };
 }
 
 const kill = { kind: 'power-off', machine: 'node4' };
@@ -50,4 +56,26 @@ test('only a failure on its path overtakes a request', () => {
   const cut = (to) => ({ links: [{ from: 'node1', to, cut: true }] });
   expect([off('node1'), off('node3'), cut('node3')].map(overtakes)).toEqual([true, true, true]);
   expect([{}, off('node2'), cut('node2')].map(overtakes)).toEqual([false, false, false]);
+});
+
+test('the routing mesh outlives the last manager', async () => {
+  const { snapshot } = await after({ kind: 'power-off', machine: 'node1' }, 5, 'blog');
+  const { network, nodes } = routeModel(snapshot, snapshot.machines, null, publishedPorts(snapshot, [])[0]!);
+  expect(network?.isMesh).toBe(true);
+  expect(nodes.map(({ port }) => port)).toEqual(['closed', 'open', 'open']);
+  expect(nodes.flatMap(({ tasks }) => tasks)).toHaveLength(1);
+});
+
+test('a task that is cut off and given up is not counted, and its replacement says that no node suits it', async () => {
+  const { snapshot } = await after({ kind: 'partition', machine: 'node2', machines: ['node2'] }, 19, 'blog');
+  const db = workloadsOf(snapshot, new Map()).find(({ name }) => name.endsWith('db'))!;
+  expect(db).toMatchObject({ running: 1, isShort: true, replicas: { achieved: 0 } });
+  expect(db.news!.at(-1)!.wordings[0]).toBe('1 new, no suitable node');
+});
+
+test('requests that a partition loses do not make a healthy service fail', async () => {
+  const { snapshot } = await after({ kind: 'partition', machine: 'node3', machines: ['node3'] }, 19, 'microservices');
+  const names = (findings) => findings.map(({ subject }) => subject.name);
+  expect(names(snapshot.findings)).toContain('demo_viz');
+  expect(names(blaming(snapshot.findings))).not.toContain('demo_viz');
 });

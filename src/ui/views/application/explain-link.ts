@@ -7,6 +7,7 @@ import type { Finding } from '../../../protocol/finding.ts';
 import { isBehind } from '../../../protocol/finding.ts';
 import type { FlowGoal } from '../../../protocol/network-view.ts';
 import { describeSource } from '../../../stacks/report/inferred-calls.ts';
+import { withoutStack } from '../canvas/short-names.ts';
 import { inferredCallsOf, type Link, worstPort } from './diagram.ts';
 import { isProblem } from './link-status.ts';
 import { shareNetwork } from './workloads.ts';
@@ -171,4 +172,18 @@ function explainFailure(
     default:
       return reason === 'timed out' ? t`The request timed out.` : t`There is no route to ${host}.`;
   }
+}
+
+/** Explains the failing arrows from the clients to services that run, where the failed requests entered at one faulty node. */
+export function entryText(problems: readonly Link[], isFaulty: (node: string) => boolean): string {
+  const entries = problems.flatMap((link) => {
+    const { failures, lastFailure } = worstPort(link).connection ?? {};
+    const node = failures?.find(({ at }) => at === lastFailure?.at)?.via;
+    return !link.from && link.to?.running && node && isFaulty(node) ? { node, name: withoutStack(link.to) } : [];
+  });
+  if (!entries[0]) return '';
+  const { node } = entries[0];
+  const [name, other] = entries.filter((one) => one.node === node).map((one) => one.name) as [string, ...string[]];
+  if (other) return t`${name} and ${other} run, but requests sent to ${node} failed.`;
+  return t`${name} runs, but requests sent to ${node} failed.`;
 }

@@ -6,12 +6,14 @@ import { Button } from '../../components/button.tsx';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
+import { machineNamed } from '../../state/rows.ts';
 import { ClientRateButton } from '../canvas/controls/client-controls.tsx';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
+import { isCutOff } from '../canvas/cut-off.ts';
 import { AskedBackends } from './asked-backends.tsx';
 import { type Diagram, isInferred, type Link, linksOf, worstPort } from './diagram.ts';
 import { entrancesOf } from './entrances.ts';
-import { bottleneckText, type Explanation, explainLink } from './explain-link.ts';
+import { bottleneckText, type Explanation, entryText, explainLink } from './explain-link.ts';
 import { FailingMenu } from './failing-menu.tsx';
 import { FailureTestButton } from './failure-test-button.tsx';
 import { FollowButtons } from './follow-buttons.tsx';
@@ -80,10 +82,17 @@ function problemsOf(diagram: Diagram): Link[] {
 
 function Situation(props: { diagram: Diagram; picked: Link | undefined; hasTraffic: boolean }): JSX.Element {
   const { diagram, picked, hasTraffic } = props;
-  const link = picked ?? problemsOf(diagram)[0];
+  const problems = problemsOf(diagram).filter((one) => !picked || one === picked);
+  const link = picked ?? problems[0];
   const bottleneck = useCluster(({ snapshot }) => (link ? bottleneckText(link, snapshot?.findings ?? []) : ''));
   const { headline, detail: own } = link ? explainLink(link) : legendOf(diagram, hasTraffic);
-  const detail = bottleneck ? `${own} ${bottleneck}` : own;
+  const entry = useCluster(({ snapshot }) =>
+    entryText(
+      problems,
+      (node) => snapshot !== null && (machineNamed(snapshot, node)?.power === false || isCutOff(snapshot, node)),
+    ),
+  );
+  const detail = `${own} ${bottleneck || entry}`.trim();
   return (
     <>
       <p className={`font-bold ${link && isProblem(worstPort(link).status) ? 'text-danger' : ''}`}>{headline}</p>

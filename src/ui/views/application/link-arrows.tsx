@@ -66,11 +66,12 @@ export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis:
         {arrows
           .toSorted((a, b) => a.steps.length - b.steps.length || byStatus(b, a))
           .map(({ arrow: { id, points }, link, steps, status }) => {
-            // Its last call may have succeeded before the partition.
-            const stroke = status === 'ok' && isSevered(link) ? SEVERED : strokes[status];
+            // Its last call may have succeeded before the fault.
+            const isCut = (status === 'ok' || status === 'idle') && isSevered(link);
+            const stroke = isCut ? SEVERED : strokes[status];
             const isFollowed = link === active || steps.length > 0;
             const isMarked = status !== 'off' && [link.from, link.to].every((end) => end && testMarks.has(end.name));
-            const isOfStory = receded.size > 0 && !receded.has(link) && !isProblem(status);
+            const isOfStory = receded.size > 0 && !receded.has(link) && !isProblem(status) && !isCut;
             const resting = isMarked ? 'var(--danger)' : isOfStory && status === 'idle' ? 'var(--t2)' : stroke.colour;
             const colour = isFollowed && !isProblem(status) ? 'var(--accent)' : resting;
             const standsOut = link === active || isProblem(status);

@@ -26,8 +26,11 @@ export function recededLinks(group: Group): Set<Link> {
   return new Set(isFocused(group) ? [...group.links.values()].filter(isAside) : []);
 }
 
-/** Returns true if a partition lies between all tasks of the caller and all of the service that it calls. */
+/** Returns true if one end has no task left, or a partition lies between all tasks of the two ends. */
 export function isSevered({ from, to }: Link): boolean {
+  const isGone = (end: WorkloadInfo | null): boolean =>
+    end?.running === 0 && (end.news ?? []).some(({ stage }) => stage === 'lost' || stage === 'stopped');
+  if (isGone(from) || isGone(to)) return true;
   const cutOff = ({ news }: WorkloadInfo): number =>
     news?.find(({ stage, condition }) => stage === 'stranded' && condition === 'cut-off')?.count ?? 0;
   const isBeyond = (one: WorkloadInfo, other: WorkloadInfo): boolean =>

@@ -1,4 +1,5 @@
 /** Says in a service's box what the story does to its tasks: one line for those that go, and one for those that come. */
+
 import { plural, t } from '@lingui/core/macro';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { machineNamed } from '../../state/rows.ts';
@@ -32,10 +33,10 @@ export function taskNews(snapshot: Snapshot, serviceId: string): TaskNews[] {
   });
 }
 
-/** For a box with one line. A task that is cut off stays in it, because the box still counts that task. */
+/** For a box with one line. A task that is cut off stays in it, because it still runs. */
 export function inOneLine(news: readonly TaskNews[]): readonly TaskNews[] {
   const [first, second] = news;
-  if (!second || first?.stage !== 'stranded') return news.slice(-1);
+  if (!second || second.stage === 'unplaceable' || first?.stage !== 'stranded') return news.slice(-1);
   const [old, count] = [first.count, second.count];
   const wordings = [t`${old} cut off, ${count} new`, t`${old} old, ${count} new`];
   return [{ ...first, wordings: wordings.slice(first.condition === 'cut-off' ? 0 : 1) }];
@@ -53,6 +54,8 @@ function wordingsOf(stage: TaskStage, count: number, nodes: string, condition: N
       return [t`${count} to stop on ${nodes}`, t`${count} to stop`];
     case 'stopped':
       return [t`${count} stopped on ${nodes}`, t`${count} stopped`];
+    case 'unplaceable':
+      return [t`${count} new, no suitable node`, t`No suitable node`, t`No node fits`];
     case 'unplaced':
       return [t`${count} new, no node yet`, plural(count, { one: '# new task', other: '# new tasks' })];
     case 'assigned':

@@ -20,8 +20,8 @@ type Lines = ReadonlyMap<string, Polyline>;
 
 const LOOKS = {
   answered: { className: 'size-2.5 text-t1 data-arrow:z-10', travelMs: 1100, end: 1 },
-  failed: { className: 'z-1 size-2.5 text-danger data-arrow:z-11', travelMs: 700, end: LOST_AT },
-  overloaded: { className: 'z-1 size-2.5 text-danger data-arrow:z-11', travelMs: 1100, end: 1 },
+  failed: { className: 'size-2.5 text-danger data-arrow:z-11', travelMs: 700, end: LOST_AT },
+  overloaded: { className: 'size-2.5 text-danger data-arrow:z-11', travelMs: 1100, end: 1 },
 } as const;
 
 interface Dot extends Mark {

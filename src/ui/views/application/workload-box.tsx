@@ -214,7 +214,7 @@ function NewsLines(props: { workload: WorkloadInfo; density: Density; width: num
       {told.map(({ stage, wordings, condition }) => (
         <span
           key={stage}
-          className={`flex items-center gap-1 ${condition && conditionNote(condition).tone === 'danger' ? 'text-danger' : 'text-accent'}`}
+          className={`flex items-center gap-1 ${stage === 'unplaceable' || (condition && conditionNote(condition).tone === 'danger') ? 'text-danger' : 'text-accent'}`}
         >
           {condition && <NodeSymbol condition={condition} />}
           {firstThatFits(wordings, width - (condition ? size + 5 : 0), { size })}

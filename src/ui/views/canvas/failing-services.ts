@@ -11,7 +11,7 @@ function failingServices({ snapshot, withheld }: ClusterState): string[] {
   if (!snapshot) return [];
   // An incident hides its findings.
   const findings = withheld ? [] : (snapshot.findings ?? []);
-  const withProblem = new Set(findings.filter(blamesSubject).map(({ subject }) => subject.id));
+  const withProblem = new Set(blaming(findings).map(({ subject }) => subject.id));
   return snapshot.services
     .filter((service) => withProblem.has(service.id) || statusIn(snapshot, service).isFailing)
     .map(({ id }) => id);
@@ -21,4 +21,14 @@ function failingServices({ snapshot, withheld }: ClusterState): string[] {
 export function blamesSubject({ severity, code, figures, subject }: Finding): boolean {
   if (severity !== 'problem') return false;
   return code !== 'requests-failing' || figures.from === null || figures.from === subject.name;
+}
+
+/** Requests that a node or the network loses are not held against their service. */
+export function blaming(findings: readonly Finding[]): Finding[] {
+  const isLostOnTheWay = ({ code, cause }: Finding): boolean =>
+    code === 'requests-failing' &&
+    cause !== null &&
+    'finding' in cause &&
+    findings.some(({ id, subject }) => id === cause.finding && subject.kind !== 'service');
+  return findings.filter((one) => blamesSubject(one) && !isLostOnTheWay(one));
 }

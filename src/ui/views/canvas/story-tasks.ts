@@ -5,13 +5,13 @@ import type { Micros } from '../../../protocol/events.ts';
 import { isUp } from '../../../protocol/really-running.ts';
 import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import type { StoryView } from '../../../protocol/story.ts';
-import { machineNamed, taskWithId } from '../../state/rows.ts';
+import { machineNamed, nodeWithId, taskWithId } from '../../state/rows.ts';
 import { hostCondition, nodeConditions } from './node-condition.ts';
-import { hasEnded, isWantedDown } from './task-states.ts';
+import { hasEnded, isUnplaceable, isWantedDown } from './task-states.ts';
 
 /** `stranded`: it runs on a node that is out of service. `dismissed`: it runs, and the leader wants it stopped. */
 export const OUTGOING = ['lost', 'stranded', 'dismissed', 'stopped'] as const;
-export const INCOMING = ['unplaced', 'assigned', 'starting', 'started'] as const;
+export const INCOMING = ['unplaceable', 'unplaced', 'assigned', 'starting', 'started'] as const;
 export type TaskStage = (typeof OUTGOING)[number] | (typeof INCOMING)[number];
 
 export interface StoryTask {
@@ -67,7 +67,7 @@ function isInStory(task: TaskView, { startedAt, nodes }: StoryView, snapshot: Sn
 
 function stageOf(task: TaskView, snapshot: Snapshot): TaskStage {
   const machine = machineNamed(snapshot, task.machine);
-  if (!machine) return 'unplaced';
+  if (!machine) return isUnplaceable(task) ? 'unplaceable' : 'unplaced';
   const container = liveContainer(task, machine);
   if (!container) {
     if (!machine.power) return 'lost';
@@ -78,3 +78,7 @@ function stageOf(task: TaskView, snapshot: Snapshot): TaskStage {
   if (condition) return 'stranded';
   return isUp(container, task) ? 'started' : 'starting';
 }
+
+/** Returns true if the task still runs, although the leader no longer counts on it. */
+export const isGivenUp = (snapshot: Snapshot, { task, stage }: StoryTask): boolean =>
+  stage === 'stranded' && (isWantedDown(task) || nodeWithId(snapshot, task.nodeId)?.state === 'down');

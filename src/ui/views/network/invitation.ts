@@ -23,6 +23,11 @@ export function invitation(
   const isClosed = ![...open.values()].some((ports) => ports.some((one) => one.port === port));
   if (isClosed)
     return { lead: t`No node accepts port ${port} until ${name} has a task that can answer.`, explanation: '' };
+  if (mode === 'ingress' && hasNoRunningManager(snapshot))
+    return {
+      lead: t`No manager is running.`,
+      explanation: t`The routing mesh needs none: it still publishes port ${port} for ${name}.`,
+    };
   const isWhole = snapshot.machines.every((one) => one.role === null || accepts(one));
   const ofMesh = isWhole
     ? t`Every node accepts port ${port} for ${name}.`

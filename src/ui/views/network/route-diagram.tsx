@@ -398,7 +398,7 @@ function Captions({
           <span className="text-caption text-t2">{network.isMesh ? t`${name} network` : t`overlay network`}</span>
         </p>
       )}
-      {layout.portLabel && port !== null && service && (
+      {layout.portLabel && port !== null && (service || network?.isMesh) && (
         <p style={place(layout.portLabel)} className="text-caption text-t2">
           {t`published port`}
         </p>

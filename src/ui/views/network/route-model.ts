@@ -11,7 +11,7 @@ import { type Call, callsOf } from '../canvas/backends/calls.ts';
 import { findList, isUnbalanced, type ListId, subjectOf } from '../canvas/backends/subject.ts';
 import { type NodeCondition, nodeConditions } from '../canvas/node-condition.ts';
 import { isOffOverlay, otherProblems } from '../canvas/node-problems.ts';
-import { openPorts } from '../canvas/request/published-ports.ts';
+import { openPorts, unlistedPorts } from '../canvas/request/published-ports.ts';
 import { type Shorten, shortener } from '../canvas/task-names.ts';
 import { directCalls, formerRoute, reachedAddress } from './direct-calls.ts';
 
@@ -191,7 +191,9 @@ function networkOf(
 ): RouteModel['network'] {
   const overlays = snapshot.network?.overlays ?? [];
   const isMesh =
-    route?.via === 'mesh' || service?.ports.some((one) => one.published === port && one.mode === 'ingress');
+    route?.via === 'mesh' ||
+    unlistedPorts(snapshot).some((one) => one.port === port) ||
+    service?.ports.some((one) => one.published === port && one.mode === 'ingress');
   if (isMesh) return { name: overlays.find(({ ingress }) => ingress)?.name ?? 'ingress', isMesh: true };
   const own = overlays.find((one) => port === null && service?.networks?.some(({ id }) => id === one.network));
   const name = route ? (route.attempt.find(({ network }) => network !== undefined)?.network ?? fallback) : own?.name;

@@ -1,10 +1,11 @@
 /** Turns the picture to the story: it chooses the service, and adds the tasks that go and come. */
+
 import { t } from '@lingui/core/macro';
 import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { nameOf, withoutIds } from '../../../protocol/task-slot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
 import { machineNamed, serviceWithId } from '../../state/rows.ts';
-import { type StoryTask, storyTasks, subjectServices, type TaskStage } from '../canvas/story-tasks.ts';
+import { isGivenUp, type StoryTask, storyTasks, subjectServices, type TaskStage } from '../canvas/story-tasks.ts';
 import { shortener } from '../canvas/task-names.ts';
 import type { DiagramNode, DiagramTask, RouteModel } from './route-model.ts';
 
@@ -31,7 +32,7 @@ export function withStoryTasks(snapshot: Snapshot, model: RouteModel): RouteMode
     name: shorten(nameOf(task)),
     fullName: nameOf(task),
     isGone: stage === 'lost' || stage === 'stopped',
-    isOld: false,
+    isOld: isGivenUp(snapshot, { task, stage }),
     isStarting: stage === 'assigned' || stage === 'starting',
     guest: { hueIndex: serviceWithId(snapshot, task.serviceId)?.hueIndex ?? NO_SERVICE, isAttached: false },
   });
@@ -59,7 +60,13 @@ function withSurvivors(snapshot: Snapshot, model: RouteModel): RouteModel {
       const guest = { hueIndex: NO_SERVICE, isAttached: false };
       return { ref: `task:${taskId}`, name: fullName, fullName, isGone: false, isOld: false, guest, news };
     });
-    return { ...node, tasks: [...node.tasks, ...others] };
+    return {
+      ...node,
+      tasks: [
+        ...node.tasks.map((tile) => (tile.isStarting ? tile : { ...tile, news: stageText('stranded') })),
+        ...others,
+      ],
+    };
   });
   return { ...model, nodes };
 }
@@ -70,6 +77,7 @@ function stageText(stage: TaskStage): string {
     stopped: t`not running`,
     stranded: t`still running`,
     dismissed: t`to be stopped`,
+    unplaceable: t`new`,
     unplaced: t`new`,
     assigned: t`new, assigned`,
     starting: t`starting`,

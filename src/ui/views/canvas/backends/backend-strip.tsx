@@ -84,7 +84,7 @@ export function BackendStrip({ id, width, stem, chosen, children }: Props): JSX.
         {total > 0 ? (
           <BackendList rows={listed} service={id.service} form="strip" more={total - listed.length} />
         ) : (
-          <p className="px-3 font-bold text-danger">{t`No task to choose`}</p>
+          <p className="px-3 font-bold text-danger">{t`Knows no ready task`}</p>
         )}
       </div>
       {rows.length > total && (

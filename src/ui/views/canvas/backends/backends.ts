@@ -1,4 +1,5 @@
 /** Reads one node's list of backends for a service, with the tasks that stand outside it. */
+
 import { t } from '@lingui/core/macro';
 import type { EventOf, Micros, TraceEvent } from '../../../../protocol/events.ts';
 import type { BalancerView, Hop } from '../../../../protocol/network-view.ts';
@@ -7,6 +8,7 @@ import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { withoutIds } from '../../../../protocol/task-slot.ts';
 import { eventWithId, firstEventAt } from '../../../state/event-log.ts';
 import { machineNamed, taskWithId } from '../../../state/rows.ts';
+import { cutPeers } from '../cut-off.ts';
 import { type Call, callsOf, latestCalls } from './calls.ts';
 import { gapsOf } from './gossip-gap.ts';
 import type { ListId } from './subject.ts';
@@ -50,7 +52,7 @@ export function backendsOf(snapshot: Snapshot, events: readonly TraceEvent[], id
   for (const event of newsOf(snapshot, events, id)) {
     const named = identify(snapshot, event.data.name);
     const row = rows.get(named.task) ?? { ...named, state: 'removed', note: t`removed` };
-    rows.set(row.task, { ...row, gossip: gossipOf(event, events) });
+    rows.set(row.task, { ...row, gossip: gossipOf(event, events, row.state === 'serving') });
   }
   for (const row of unlisted(snapshot, id, rows)) rows.set(row.task, row);
   for (const call of callsOf(snapshot)) {
@@ -92,7 +94,11 @@ function unlisted(snapshot: Snapshot, id: ListId, known: ReadonlyMap<string, Bac
     if (!host?.power || !interfaces.some(({ network }) => network === id.network)) return [];
     const health = host.containers.find(({ taskId }) => taskId === task)?.health;
     const unready = health === 'unhealthy' ? t`unhealthy` : health ? t`not healthy yet` : t`starting`;
-    return { ...identify(snapshot, name), state: 'waiting', note: binding === 'enabled' ? t`no gossip` : unready };
+    const node = id.machine;
+    const unknown = cutPeers(snapshot.links, node).has(machine)
+      ? t`out of reach on ${machine}`
+      : t`runs, ${node} not told yet`;
+    return { ...identify(snapshot, name), state: 'waiting', note: binding === 'enabled' ? unknown : unready };
   });
 }
 
@@ -109,12 +115,18 @@ function newsOf(
 }
 
 /** A row is announced by its task's node, even if others relay it. The rows of a node that has failed or left go without a word from it. */
-function gossipOf({ data, cause }: EventOf<'gossip.endpoint'>, events: readonly TraceEvent[]): Backend['gossip'] {
+function gossipOf(
+  { data, cause }: EventOf<'gossip.endpoint'>,
+  events: readonly TraceEvent[],
+  isServing: boolean,
+): Backend['gossip'] {
   if (data.own) return undefined;
   const node = data.owner;
   const reason = eventWithId(events, cause);
   if (node && data.what === 'gone' && reason?.kind === 'gossip.member.failed')
     return { text: t`gossip: ${node} failed` };
   const isAnnounced = data.what !== 'gone' || reason?.machine === node;
-  return node && isAnnounced ? { text: t`gossip from ${node}`, from: node } : { text: t`gossip` };
+  if (!node || !isAnnounced) return { text: data.what === 'gone' ? t`removed` : t`gossip` };
+  if (data.what === 'gone') return { text: t`old, removed by ${node}`, from: node };
+  return { text: isServing ? t`gossip from ${node}` : t`stopping on ${node}`, from: node };
 }

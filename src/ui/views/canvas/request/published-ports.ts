@@ -1,17 +1,19 @@
 /** Lists the published ports of the cluster, and the nodes on which each is open. */
+import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.ts';
 import type { NetworkView } from '../../../../protocol/network-view.ts';
 import type { ServiceView, Snapshot } from '../../../../protocol/snapshot.ts';
 
 export interface PublishedPort {
   port: number;
   mode: 'ingress' | 'host';
-  /** Undefined for a container started with `docker run -p`. */
+  /** Undefined for a container started with `docker run -p`, and while no manager lists the services. */
   service: ServiceView | undefined;
   name: string;
 }
 
 /** The TCP ports that a request can be sent to. */
-export function publishedPorts({ network }: Snapshot, services: readonly ServiceView[]): PublishedPort[] {
+export function publishedPorts(snapshot: Snapshot, services: readonly ServiceView[]): PublishedPort[] {
+  const { network } = snapshot;
   const ofServices = services.flatMap((service) =>
     service.ports
       .filter(({ protocol, published }) => protocol === 'tcp' && published > 0)
@@ -24,8 +26,18 @@ export function publishedPorts({ network }: Snapshot, services: readonly Service
         .filter(({ protocol }) => protocol === 'tcp')
         .map(({ published, mode }) => ({ port: published, mode, service: undefined, name })),
     );
-  const all = [...ofServices, ...ofContainers];
+  const all = [...ofServices, ...unlistedPorts(snapshot), ...ofContainers];
   return all.filter(({ port }, index) => all.findIndex((other) => other.port === port) === index);
+}
+
+/** The nodes' load balancers keep their ports without a manager. */
+export function unlistedPorts(snapshot: Snapshot): PublishedPort[] {
+  if (snapshot.services.length > 0 || !hasNoRunningManager(snapshot)) return [];
+  return (snapshot.network?.balancers ?? []).flatMap(({ name, ports }) =>
+    ports
+      .filter(({ protocol }) => protocol === 'tcp')
+      .map(({ published }): PublishedPort => ({ port: published, mode: 'ingress', service: undefined, name })),
+  );
 }
 
 export interface OpenPort {
