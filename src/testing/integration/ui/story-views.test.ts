@@ -2,7 +2,6 @@
 
 import { expect, test } from 'vitest';
 import { routeOf } from '../../../diagnosis/requests/route.ts';
-import { ambientOrder } from '../../../protocol/network-call.ts';
 import { taskNews } from '../../../ui/views/application/task-news.ts';
 import { workloadsOf } from '../../../ui/views/application/workloads.ts';
 import { blaming } from '../../../ui/views/canvas/failing-services.ts';
@@ -17,7 +16,6 @@ import { connect } from '../../saved-work/page-calls.ts';
 async function after(fault, seconds: number, start = 'first-swarm') {
   const call = connect();
   await call({ call: 'load', start, paused: true });
-  await call({ call: 'load-start', order: ambientOrder(2) });
   await call({ call: 'fault', fault });
   await call({ call: 'advance', seconds });
   const { snapshot } = await call({ call: 'snapshot' });
@@ -73,9 +71,17 @@ test('a task that is cut off and given up is not counted, and its replacement sa
   expect(db.news!.at(-1)!.wordings[0]).toBe('1 new, no suitable node');
 });
 
-test('requests that a partition loses do not make a healthy service fail', async () => {
-  const { snapshot } = await after({ kind: 'partition', machine: 'node3', machines: ['node3'] }, 19, 'microservices');
-  const names = (findings) => findings.map(({ subject }) => subject.name);
-  expect(names(snapshot.findings)).toContain('demo_viz');
-  expect(names(blaming(snapshot.findings))).not.toContain('demo_viz');
+test.each([
+  ['node', false],
+  ['service', true],
+])('requests that fail because of a %s mark their service as failing: %s', (kind, isBlamed) => {
+  const cause = { id: 'cause', severity: 'note', subject: { kind }, cause: null };
+  const failing = {
+    code: 'requests-failing',
+    severity: 'problem',
+    subject: { kind: 'service' },
+    figures: { from: null },
+    cause: { finding: 'cause' },
+  };
+  expect(blaming([cause, failing] as never)).toEqual(isBlamed ? [failing] : []);
 });

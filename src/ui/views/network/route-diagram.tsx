@@ -485,8 +485,8 @@ function NodeContents({ node: layout, model, route, canSend, isColumn, isLow }: 
         {isCandidate && notes.length < (hasFirstBeside ? 2 : 1) && (
           <span className="text-caption/4 font-semibold text-accent">{t`Candidate`}</span>
         )}
-        {notes.slice(0, fitting).map((text, index) => (
-          <span key={text} className="flex max-w-full text-caption/4">
+        {notes.map((text, index) => (
+          <span key={text} className={index < fitting ? 'flex max-w-full text-caption/4' : 'sr-only'}>
             {conditions[index] && notesWidth([text]) <= label.w + SYMBOL_WIDTH / 2 ? (
               <ConditionLabel condition={conditions[index]} />
             ) : (
