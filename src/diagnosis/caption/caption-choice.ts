@@ -94,7 +94,11 @@ function loadInstead(story: StoryView | null, findings: readonly Finding[]): Fin
       ({ id, code, figures }) => code === 'unhealthy' && figures.isOverloaded && story.findings.includes(id),
     );
   if (phase.is !== 'recap' || phase.blockedBy || phase.outcome.is === 'quorum') return undefined;
-  const isScaling = phase.outcome.is === 'service' && phase.outcome.services[0]?.from !== null;
+  const { outcome } = phase;
+  const isScaling =
+    outcome.is === 'service'
+      ? outcome.services[0]?.from !== null
+      : outcome.is === 'membership' && outcome.change === 'join';
   return findings.find((one) => isBehind(one) && (isScaling || story.findings.includes(one.id)));
 }
 

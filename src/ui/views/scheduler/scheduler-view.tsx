@@ -162,7 +162,7 @@ function useDetails(): [isOpen: boolean, setIsOpen: (isOpen: boolean) => void, i
 
 function NoServices({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const [heading, text, command] = hasNoRunningManager(snapshot)
-    ? [t`No manager is running.`, t`Without one, the services are not known.`]
+    ? [t`No manager is running.`, t`The scheduler runs on the leader, so no task is placed or replaced.`]
     : snapshot.nodes.length === 0
       ? [t`There is no swarm yet.`, t`The scheduler runs on a swarm's leader, and chooses a node for each task.`]
       : [
