@@ -130,7 +130,7 @@ test('a task without a suitable node is explained, and the filter narrows servic
   await swarm.stage.getByRole('button', { name: 'Details' }).click();
   await expect(decision.locator('tbody tr')).toHaveText([/^node2Constraints: The task requires node.labels.gpu==yes/]);
   await decision.getByRole('button', { name: 'gpu 0/1' }).click();
-  await expect(page.getByRole('menuitemradio')).toHaveText(['gpu 0/1']);
+  await expect(page.getByRole('menuitemradio')).toHaveText(['gpu']);
 });
 
 for (const start of ['first-swarm', 'voting-app', '10x40']) {

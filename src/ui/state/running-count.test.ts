@@ -16,7 +16,8 @@ it('follows changes of power, tasks and nodes in any order', () => {
   const cutOff = withNode(stopping, 'node3', { state: 'down' });
   const removed = { ...steady, tasks: steady.tasks.slice(1) };
   const sequence = [steady, off, stopping, cutOff, stopping, removed, off, steady];
-  expect(sequence.map(count)).toEqual([6, 4, 4, 6, 4, 5, 4, 6]);
+  expect(sequence.map(count)).toEqual([6, 4, 4, 4, 4, 5, 4, 6]);
+  expect(sequence.map((one) => taskCounts(one, one.services[0]).old)).toEqual([0, 0, 0, 2, 0, 0, 0, 0]);
 });
 
 it("follows the managers' records in any order", () => {

@@ -21,6 +21,7 @@ interface HostCount {
   /** Its node is Down or removed, or no decision of the managers reaches it. */
   isOutOfReach: boolean;
   counts: Counts;
+  old: Counts;
   confirmed: Counts;
 }
 
@@ -28,14 +29,25 @@ interface HostCount {
 interface Tally extends Pick<Snapshot, 'machines' | 'nodes' | 'tasks' | 'links'> {
   hosts: Map<string, HostCount>;
   total: Counts;
+  old: Counts;
   confirmed: Counts;
 }
 
-let latest: Tally = { machines: [], nodes: [], tasks: [], hosts: new Map(), total: new Map(), confirmed: new Map() };
+let latest: Tally = {
+  machines: [],
+  nodes: [],
+  tasks: [],
+  hosts: new Map(),
+  total: new Map(),
+  old: new Map(),
+  confirmed: new Map(),
+};
 
 export interface TaskCounts {
-  /** The containers that run. On a watched swarm, the running tasks on nodes that are not Down. */
+  /** The containers that run, without `old`. On a watched swarm, the running tasks on nodes that are not Down. */
   running: number;
+  /** Containers that the managers have given up on, and cannot stop. */
+  old: number;
   /** Watched swarms only: those of `running` whose node is unreachable. */
   unconfirmed: number;
   /** Slots whose task has exited with code 0 and is not restarted, as in a one-shot service. Always 0 for a job. */
@@ -45,9 +57,14 @@ export interface TaskCounts {
 export function taskCounts(snapshot: Snapshot, service: ServiceView): TaskCounts {
   const { id, left = 0, completed } = service;
   const finished = left > 0 && completed === undefined ? Math.min(left, taskTally(snapshot.tasks, id).finished) : 0;
-  if (!hidesContainers(snapshot)) return { running: tallyOf(snapshot).total.get(id) ?? 0, unconfirmed: 0, finished };
+  if (!hidesContainers(snapshot)) {
+    const tally = tallyOf(snapshot);
+    const old = tally.old.get(id) ?? 0;
+    return { running: (tally.total.get(id) ?? 0) - old, old, unconfirmed: 0, finished };
+  }
   return {
     running: service.live ?? service.running,
+    old: 0,
     unconfirmed: reportOf(snapshot).unconfirmed.get(id) ?? 0,
     finished,
   };
@@ -110,7 +127,7 @@ function updateTally(before: Tally, snapshot: Snapshot): Tally {
   // The task of a removed node names no host, but may still have a container on any.
   const isAnywhere = changed.some(({ machine, nodeId }) => machine === null && nodeId !== null);
   const hosts = new Map<string, HostCount>();
-  const [total, confirmed] = [new Map(before.total), new Map(before.confirmed)];
+  const [total, old, confirmed] = [new Map(before.total), new Map(before.old), new Map(before.confirmed)];
   for (const machine of machines) {
     const { name, power, containers, nodeId } = machine;
     if (!power) continue;
@@ -122,17 +139,19 @@ function updateTally(before: Tally, snapshot: Snapshot): Tally {
       continue;
     }
     const counts = countContainers(snapshot, containers, isOutOfReach);
-    const host = { containers, isOutOfReach, counts, confirmed: countConfirmed(snapshot, containers) };
+    const host = { containers, isOutOfReach, ...counts, confirmed: countConfirmed(snapshot, containers) };
     hosts.set(name, host);
-    add(total, counts, 1);
+    add(total, host.counts, 1);
+    add(old, host.old, 1);
     add(confirmed, host.confirmed, 1);
   }
   for (const [name, known] of before.hosts) {
     if (hosts.get(name) === known) continue;
     add(total, known.counts, -1);
+    add(old, known.old, -1);
     add(confirmed, known.confirmed, -1);
   }
-  return { machines, nodes, tasks, links, hosts, total, confirmed };
+  return { machines, nodes, tasks, links, hosts, total, old, confirmed };
 }
 
 function add(total: Counts, counts: Counts, sign: 1 | -1): void {
@@ -140,8 +159,12 @@ function add(total: Counts, counts: Counts, sign: 1 | -1): void {
 }
 
 /** Counts a node's running containers by service. A task that the managers are stopping no longer counts, unless its node cannot know. */
-function countContainers(snapshot: Snapshot, containers: MachineView['containers'], isOutOfReach: boolean): Counts {
-  const counts: Counts = new Map();
+function countContainers(
+  snapshot: Snapshot,
+  containers: MachineView['containers'],
+  isOutOfReach: boolean,
+): Pick<HostCount, 'counts' | 'old'> {
+  const [counts, old]: [Counts, Counts] = [new Map(), new Map()];
   const endpoints = snapshot.network?.endpoints ?? [];
   for (const container of containers) {
     const { id, taskId, stopping } = container;
@@ -150,9 +173,11 @@ function countContainers(snapshot: Snapshot, containers: MachineView['containers
     if ((!task || isStopping(task)) && (!isOutOfReach || stopping)) continue;
     // A container can outlive the record of its task.
     const service = task ? task.serviceId : rowWith(endpoints, networkKeys.endpoints, id)?.service;
-    if (service) countOne(counts, service);
+    if (!service) continue;
+    countOne(counts, service);
+    if (!task || isStopping(task) || nodeWithId(snapshot, task.nodeId)?.state === 'down') countOne(old, service);
   }
-  return counts;
+  return { counts, old };
 }
 
 function countConfirmed(snapshot: Snapshot, containers: MachineView['containers']): Counts {

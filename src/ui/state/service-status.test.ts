@@ -17,7 +17,7 @@ test("gives both counts while the managers' count is out of date", () => {
   });
 });
 
-test('calls an old container on a node that is Down unconfirmed', () => {
+test('calls a container that has not been reported yet unconfirmed', () => {
   expect(statusOf(web, 7).note).toBe('1 unconfirmed');
 });
 

@@ -1,5 +1,5 @@
 /** Describes how far a service is from its desired state. */
-import { t } from '@lingui/core/macro';
+import { plural, t } from '@lingui/core/macro';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import { confirmedTasks, type TaskCounts, taskCounts } from './running-count.ts';
 import { taskTally } from './task-tally.ts';
@@ -55,7 +55,7 @@ function withEmptySlots(
 
 /** Returns undefined while the managers' count is right, and for a watched swarm. */
 function recordedIn(snapshot: Snapshot, service: ServiceView, { running }: TaskCounts): Recorded | undefined {
-  // An old container on a node that is Down can make up for a dead task in the count.
+  // A container that has not been reported yet can make up for a dead task in the count.
   const isShort = snapshot.findings?.some(
     (one) => one.code === 'tasks-missing' && one.subject.id === service.id && one.figures.running < running,
   );
@@ -87,7 +87,7 @@ export function serviceStatus(
   trouble?: TaskTrouble,
   recorded?: Recorded,
 ): ServiceStatus {
-  const { running, finished } = counts;
+  const { running, old, finished } = counts;
   const { desired, completed, running: counted, unfit = 0, left = 0, failed = 0 } = service;
   const isPaused = service.live !== undefined && service.updateStatus?.state.endsWith('paused') === true;
   const isStuck = unfit > 0 || left > finished || isPaused;
@@ -99,7 +99,12 @@ export function serviceStatus(
         : t`${completed} of ${desired} completed`;
     return { count: completed, note: jobNote(service, counts, trouble), summary, isFailing: isStuck };
   }
-  // A container can run on a node that the managers have given up on.
+  if (old > 0) {
+    const containers = plural(old, { one: '# old container', other: '# old containers' });
+    const summary = t`${running} of ${desired} running, and ${containers}`;
+    return { count: running, note: t`and ${old} old`, summary, isFailing: isShort || isStuck };
+  }
+  // A container can run before the managers hear of it.
   const { listed = counted, confirmed = counted } = recorded ?? {};
   const unconfirmed =
     counts.unconfirmed || (service.live === undefined && running >= counted ? running - confirmed : 0);

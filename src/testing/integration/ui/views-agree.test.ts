@@ -125,14 +125,15 @@ describe.each<[string, Step]>([
 ])('when a worker %s', (_, step) => {
   test.each([
     [6, 6, 'running', '6 of 6 running'],
-    [70, 7, 'ailing', '7 of 6 running, 1 of them unconfirmed'],
+    [70, 7, 'ailing', '6 of 6 running, and 1 old container'],
   ])('every view shows that its task still runs after %i s', async (seconds, running, look, summary) => {
     const snapshot = await play([step], seconds);
     expect(cardOf(snapshot, 'node4').tiles).toMatchObject([{ look }]);
     expect(onMap(snapshot, 'node4').tiles).toMatchObject([{ look }]);
     expect(networkTasks(snapshot, 'node4')).toHaveLength(1);
     expect(workloadOf(snapshot, 'web')).toMatchObject({ running, nodes: expect.arrayContaining(['node4']) });
-    expect(sidebarCount(snapshot)).toBe(running);
+    expect(sidebarCount(snapshot)).toBe(6);
+    expect(workloadOf(snapshot, 'web').replicas.achieved).toBe(6);
     expect(serviceSummary(snapshot, 'web').status).toBe(summary);
   });
 });

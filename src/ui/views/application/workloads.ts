@@ -5,9 +5,9 @@ import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
 import { heldText } from '../../state/held-data.ts';
 import { machineNamed, taskWithId } from '../../state/rows.ts';
-import { confirmedTasks, hostsRunning, taskCounts } from '../../state/running-count.ts';
+import { hostsRunning, taskCounts } from '../../state/running-count.ts';
 import { missingTasks, statusIn } from '../../state/service-status.ts';
-import { isGivenUp, storyTasks, subjectServices } from '../canvas/story-tasks.ts';
+import { subjectServices } from '../canvas/story-tasks.ts';
 import { type TaskNews, taskNews } from './task-news.ts';
 
 /** A service or a standalone container. */
@@ -69,28 +69,25 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
   const held = heldByService(snapshot);
   const costly = new Set(snapshot.taskLoads?.map(({ service, container }) => service ?? container));
   const subjects = subjectServices(snapshot);
-  const givenUp = storyTasks(snapshot).filter((one) => isGivenUp(snapshot, one));
   const services = snapshot.services.map((service): WorkloadInfo => {
     const { id, name, image, hueIndex, desired, completed, ports, networks: attached = [], mounts = [] } = service;
     const counts = taskCounts(snapshot, service);
-    const { running, unconfirmed, finished } = counts;
+    const { running, old, unconfirmed, finished } = counts;
     const status = statusIn(snapshot, service);
     const isJob = completed !== undefined;
-    // The leader's count explains why it replaces a task that still runs.
-    const counted = givenUp.some(({ task }) => task.serviceId === id) ? confirmedTasks(snapshot, service) : running;
-    const isShort = !isJob && (missingTasks(service, { ...counts, running: counted }) > 0 || unconfirmed > 0);
-    const hasNote = !isJob && (running < service.running || unconfirmed > 0 || (finished > 0 && running === 0));
+    const isShort = !isJob && (missingTasks(service, counts) > 0 || unconfirmed > 0);
+    const hasNote = !isJob && (running < service.running || old + unconfirmed > 0 || (finished > 0 && running === 0));
     return {
       ref: `service:${id}`,
       name,
       stack: service.stack ?? null,
       image,
       hueIndex,
-      running,
+      running: running + old,
       isShort,
       note: hasNote ? (status.longNote ?? status.note) : '',
-      news: subjects.includes(id) || counted < running ? taskNews(snapshot, id) : undefined,
-      replicas: { achieved: completed ?? counted, desired, isJob },
+      news: subjects.includes(id) || (old > 0 && isShort) ? taskNews(snapshot, id) : undefined,
+      replicas: { achieved: completed ?? running, desired, isJob },
       nodes: hostsRunning(snapshot, service),
       networks: known(attached.map((network) => network.id)),
       dnsNames: [name, ...attached.flatMap(({ aliases }) => aliases)].map((one) => one.toLowerCase()),

@@ -1,6 +1,6 @@
 /** Ties the Raft view to the story: the workers that it is about, which the ring lacks, and what it has written to the log. */
 import { t } from '@lingui/core/macro';
-import type { JSX } from 'react';
+import { Fragment, type JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Micros } from '../../../protocol/events.ts';
 import { eventsShown, useCluster } from '../../state/cluster-store.ts';
@@ -39,14 +39,16 @@ export function StoryEntries({ managers }: { managers: readonly Manager[] }): JS
       {raft && entries.length > 0 && (
         <p data-testid="story-entries" className="flex flex-wrap items-center gap-1">
           <b className="mr-1">{t`New in the log:`}</b>
-          {entries.map((entry) => (
-            <span
-              key={entry.index}
-              className={`rounded-control border border-accent px-1.5 ${entry.index <= raft.commitIndex ? 'bg-accent-soft' : 'border-dashed'}`}
-            >
-              <span className="text-t2">#{entry.index}:</span> <b>{entryName(entry)}</b>
-              {entry.index > raft.commitIndex && ` · ${t`Not committed`}`}
-            </span>
+          {entries.map((entry, at) => (
+            <Fragment key={entry.index}>
+              {at === 1 && written.length > most && <span>…</span>}
+              <span
+                className={`rounded-control border border-accent px-1.5 ${entry.index <= raft.commitIndex ? 'bg-accent-soft' : 'border-dashed'}`}
+              >
+                <span className="text-t2">#{entry.index}:</span> <b>{entryName(entry)}</b>
+                {entry.index > raft.commitIndex && ` · ${t`Not committed`}`}
+              </span>
+            </Fragment>
           ))}
         </p>
       )}

@@ -1,12 +1,13 @@
 /** Chooses the service that the Scheduler view shows. */
+
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { Menu } from '../../components/menu.tsx';
 import { serviceIdentity } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { statusIn } from '../../state/service-status.ts';
 import { useShortNames } from '../canvas/task-names.ts';
-import { countText } from './service-count.ts';
 
 interface Props {
   services: readonly ServiceView[];
@@ -16,7 +17,7 @@ interface Props {
 
 export function ServicePicker({ services, shown, onChoose }: Props): JSX.Element {
   const items = services.map((service) => ({
-    label: `${service.name} ${countText(service)}`,
+    label: service.name,
     checked: service === shown,
     onAction: () => onChoose(service.id),
   }));
@@ -32,11 +33,13 @@ export function ServicePicker({ services, shown, onChoose }: Props): JSX.Element
 function ServiceLabel({ service }: { service: ServiceView }): JSX.Element {
   const shorten = useShortNames();
   const theme = useCluster((state) => state.theme);
+  const count = useCluster(({ snapshot }) => (snapshot ? statusIn(snapshot, service).count : 0));
   const { fill, edge } = serviceIdentity(service.hueIndex, theme);
   return (
     <>
       <span className="size-3 flex-none rounded-[3px] border" style={{ background: fill, borderColor: edge }} />
-      <b className="phone:whitespace-normal phone:wrap-anywhere">{shorten(service.name)}</b> {countText(service)}
+      <b className="phone:whitespace-normal phone:wrap-anywhere">{shorten(service.name)}</b>{' '}
+      {`${count}/${service.desired}`}
     </>
   );
 }

@@ -76,8 +76,6 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sna
     ? { role: t`Old leader`, tone: node?.state === 'down' ? ('down' as const) : ('member' as const) }
     : roleOf(snapshot.stale ? { ...machine, isLeader: false } : machine, node);
   const condition = hostCondition(snapshot, machine);
-  // The islands show a partition too, so one line is enough for a node that it has brought Down.
-  const isNoted = machine.power && !(condition === 'cut-off' && node?.state === 'down');
   return {
     ...role,
     hasTimer: raft?.role === 'follower' && raft.electionTimeout > 0,
@@ -90,7 +88,7 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sna
         snapshot,
       ),
       ...(role.tone === 'laptop' && !snapshot.quorum ? [laptopNote()] : []),
-      ...(isNoted && condition ? [conditionNote(condition)] : []),
+      ...(machine.power && condition ? [conditionNote(condition)] : []),
       ...(machine.power ? faultNotes(machine) : []),
       ...labelNotes(node),
     ],
