@@ -7,7 +7,7 @@ import walkthroughs from '../../testdata/cases/walkthroughs.json';
 import { playStep } from './terminal-case.ts';
 
 const CHANGES =
-  /docker (swarm (init|join|leave)|\w+ (create|update|scale|rm|deploy|promote|demote)|kill)( |$)|docker-machine (kill|start)/;
+  /docker (swarm (init|join|leave)|\w+ (create|update|scale|rm|deploy|promote|demote)|kill)( |$)|docker-machine (kill|start)|^\$\(.*join-token/;
 
 testEvery(5, walkthroughs)('no change of the swarm in $id leaves the idle caption', async ({ start, steps }) => {
   const swarm = await createSwarm({ start });
