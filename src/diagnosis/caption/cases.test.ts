@@ -62,7 +62,7 @@ testSentences([
   },
   {
     name: 'a dead node is told with its recovery',
-    moves: [...NODE_REPLACED, docker('network create -d overlay n'), 'wait 1'],
+    moves: [...NODE_REPLACED, docker('volume create data'), 'wait 1'],
     says: /^node5 is marked Down\. The swarm has recovered/,
   },
   {
@@ -70,7 +70,7 @@ testSentences([
     moves: [
       docker('service create -q --name pin --constraint node.hostname==node5 nginx'),
       ...NODE_REPLACED,
-      docker('network create -d overlay n'),
+      docker('volume create data'),
       'wait 1',
     ],
     says: /^.*pin\.1/,
@@ -134,7 +134,7 @@ testSentences([
       joinSwarm('worker', 'node1'),
       'wait 20',
     ],
-    says: /A swarm of 2 nodes/,
+    says: /node2 has joined as a worker/,
     never: /rejoin/,
   },
   {

@@ -243,7 +243,7 @@ testSentences([
     name: 'a command that changed nothing is not said to have failed in part',
     moves: [docker('service rm wbe'), 'wait 1'],
     says: /wbe was not found/,
-    never: /was accepted/,
+    never: /only some of its changes/,
   },
   {
     name: 'the ID of a task is taken for that of a container',

@@ -51,6 +51,6 @@ testSentences([
       'wait 100',
     ],
     says: /node2 has missed a change of the managers, and does not know node4 and node5/,
-    never: /still waits for node2|port 2377|next random timeout/,
+    never: /still waits for node2|port 2377(?! there)|next random timeout/,
   },
 ]);

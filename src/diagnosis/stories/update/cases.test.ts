@@ -228,7 +228,7 @@ testSentences([
       'wait 11',
     ],
     phase: { outcome: { done: 6 } },
-    says: /was updated in \d+ s\. Its tasks run nginx:1\.27/,
+    says: /was updated in \d+ s\. Changes: image 1\.26 to 1\.27/,
   },
   {
     name: 'a global service whose tasks have all failed is updated',
