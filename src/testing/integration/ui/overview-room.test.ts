@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { overlaps } from '../../../ui/state/geometry.ts';
+import { subjectServices } from '../../../ui/views/canvas/story-tasks.ts';
 import { labelsOf } from '../../../ui/views/overview/labels/label.ts';
 import { standingLabels } from '../../../ui/views/overview/labels/standing-labels.ts';
 import { layoutOverview } from '../../../ui/views/overview/layout/layout.ts';
 import { riftsOf } from '../../../ui/views/overview/layout/routes.ts';
 import { markFrame } from '../../../ui/views/overview/marks/mark-frame.ts';
 import { overviewModel, serviceLooks } from '../../../ui/views/overview/model/model.ts';
-import { storyServices } from '../../../ui/views/overview/sidebar/slots.ts';
 import { testEvery } from '../../fixtures/sample.ts';
 import { after } from '../../fixtures/ui/after-moves.ts';
 import { layoutOf, modelOf } from '../../fixtures/ui/overview.ts';
@@ -103,5 +103,9 @@ test("a story's services are those that lose a task", async () => {
   const viewer = await Viewer.of(scenarioNamed('voting-app'));
   await viewer.kill('node3');
   await viewer.phase('heartbeats');
-  expect(storyServices(viewer.snapshot).map(({ name }) => name)).toEqual(['db', 'result']);
+  const ids = subjectServices(viewer.snapshot);
+  expect(viewer.snapshot.services.filter(({ id }) => ids.includes(id)).map(({ name }) => name)).toEqual([
+    'db',
+    'result',
+  ]);
 });
