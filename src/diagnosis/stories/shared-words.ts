@@ -31,4 +31,4 @@ export function startText(isDelayed: boolean): string {
 }
 
 export const partlyPlacedText = (): CaptionText =>
-  say(t`The scheduler finds a node for only some of the new tasks.`, t`A task that no node suits stays Pending.`);
+  say(t`The scheduler finds a node for only some of the new tasks.`, t`A task that it cannot place stays Pending.`);
