@@ -1,4 +1,4 @@
-/** What the Scheduler view draws after real commands and faults. */
+/** Tests the picture of the Scheduler view after real commands and faults. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { decisionColumns, mostTelling } from '../../../ui/views/scheduler/columns.ts';

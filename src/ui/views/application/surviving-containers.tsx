@@ -1,4 +1,4 @@
-/** What still runs on each node while no manager can list the services. */
+/** Lists the containers that still run on each node while no manager can list the services. */
 
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';

@@ -28,7 +28,7 @@ export interface DiagramTask {
   isOld: boolean;
   /** No load balancer may use it yet, for example because its health check has not passed. */
   isStarting?: boolean;
-  /** What the story does to it. */
+  /** Its stage in the current story. */
   news?: string;
   /** Set for a caller or a story's task that could not answer. `isAttached` says that it sends on the picture's network. */
   guest?: { hueIndex: number; isAttached: boolean };
@@ -39,7 +39,7 @@ export interface DiagramNode {
   isLeader: boolean;
   isCandidate: boolean;
   conditions: NodeCondition[];
-  /** What else is wrong with it. */
+  /** Its other problems. */
   problems: string[];
   isOffOverlay: boolean;
   /** It has no power, or its daemon is stopped. */
