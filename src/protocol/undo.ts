@@ -1,5 +1,5 @@
 /** The page's summary of the actions that Undo and Redo apply to. */
-import type { EventId } from './events.ts';
+import type { EventId, Micros } from './events.ts';
 import type { Fault } from './faults.ts';
 
 /** A command, click or fault, as its author would name it. */
@@ -16,6 +16,11 @@ export interface Undoable {
   action: UserAction;
   /** The last event before it. */
   after: EventId;
+}
+
+/** An action in the history of a branch. */
+export interface PastAction extends Undoable {
+  at: Micros;
 }
 
 /** The first and the last of some serial numbers. */

@@ -25,7 +25,7 @@ import type { PartVerdict } from './sheet-trial.ts';
 import type { Snapshot, SnapshotDelta } from './snapshot.ts';
 import type { Start } from './start.ts';
 import type { LiveReads, TerminalWaits } from './terminal-time.ts';
-import type { UndoState, UserAction } from './undo.ts';
+import type { PastAction, UndoState, UserAction } from './undo.ts';
 import type { Verdict } from './verdict.ts';
 
 /** The switches of auto speed. It slows down for elections and scheduling decisions, and skips idle waits. */
@@ -410,6 +410,8 @@ export type WorkerMessage =
     }
   /** All outages of the branch that is shown, also those after the moment that is shown. A new `world` has none. */
   | { type: 'outages'; outages: readonly OutageSpan[] }
+  /** The actions of the whole branch that is shown, oldest first. */
+  | { type: 'past-actions'; actions: readonly PastAction[] }
   /** The beats of the whole branch that is shown. They follow the first `keep` of those that the page has. */
   | { type: 'beats'; keep: number; beats: readonly Beat[] }
   /** The groups follow the first `keep` of those that the page has. */

@@ -12,7 +12,7 @@ import { NO_OUTAGES, type OutageSpan } from '../../protocol/outage-span.ts';
 import type { Snapshot, SnapshotDelta } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { TerminalWaits } from '../../protocol/terminal-time.ts';
-import { NOTHING_TO_UNDO, type UndoState } from '../../protocol/undo.ts';
+import { NOTHING_TO_UNDO, type PastAction, type UndoState } from '../../protocol/undo.ts';
 import type { BranchView, TimeState } from '../../protocol/worker-messages.ts';
 import type { Theme } from '../look/palette.ts';
 import { appendEvents, createEventLog, type EventLog, eventsUpTo, prependEvents, replaceEvents } from './event-log.ts';
@@ -76,6 +76,8 @@ interface ClusterData {
   outages: readonly OutageSpan[];
   /** Those of the whole branch, to be read through `beatsShown`. */
   beats: readonly Beat[];
+  /** Those of the whole branch, to be read through `useActions`. */
+  pastActions: readonly PastAction[];
   /** The breakpoints, and the one that has paused time. */
   stops: readonly string[];
   stopped: { condition: string; event: TraceEvent } | null;
@@ -108,6 +110,7 @@ const newSession = {
   terminalWaits: {},
   outages: NO_OUTAGES,
   beats: NO_BEATS,
+  pastActions: [],
   stopped: null,
   crash: null,
   selection: null,

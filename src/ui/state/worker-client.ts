@@ -241,6 +241,9 @@ function receive(message: WorkerMessage): void {
     case 'terminal-waits':
       useCluster.setState({ terminalWaits: message.waits });
       return;
+    case 'past-actions':
+      useCluster.setState({ pastActions: message.actions });
+      break;
     case 'beats':
       useCluster.setState(({ beats }) => ({ beats: [...beats.slice(0, message.keep), ...message.beats] }));
       return;

@@ -11,6 +11,7 @@ import { NO_REQUESTS } from '../../protocol/request-history.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { NOTHING_TO_UNDO, type UndoState } from '../../protocol/undo.ts';
 import type { SnapshotPace, TimeState, WorkerMessage } from '../../protocol/worker-messages.ts';
+import { pastActions } from '../../sandbox/history/past-actions.ts';
 import type { Branch } from '../../sandbox/history/time-travel.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import type { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
@@ -41,6 +42,7 @@ export class PageView {
   #publishedAt = { executed: 0, wall: 0 };
   #outages = NO_OUTAGES;
   #beats = NO_BEATS;
+  #done: Branch['actions']['done'] | null = null;
   #requests = NO_REQUESTS.groups;
   #undo = { state: NOTHING_TO_UNDO, isSent: true };
   /** Not sent yet. */
@@ -60,6 +62,7 @@ export class PageView {
     this.#published = snapshot;
     this.#outages = NO_OUTAGES;
     this.#beats = NO_BEATS;
+    this.#done = null;
     this.#requests = NO_REQUESTS.groups;
     this.#publishedAt = { executed, wall };
     this.#events = [];
@@ -83,8 +86,12 @@ export class PageView {
     return unsent ? Math.min(lastCommon, unsent.id - 1) : lastCommon;
   }
 
-  /** Sends the changes to the branch's beats, outages and requests. */
-  showHistory({ beatLog: { beats }, outages: { spans: outages }, world }: Branch): void {
+  /** Sends the changes to the branch's actions, beats, outages and requests. */
+  showHistory(branch: Branch): void {
+    const { world, actions } = branch;
+    const [beats, outages] = [branch.beatLog.beats, branch.outages.spans];
+    if (actions.done !== this.#done) this.post({ type: 'past-actions', actions: pastActions(branch) });
+    this.#done = actions.done;
     if (beats !== this.#beats) {
       const keep = sharedStart(beats, this.#beats);
       if (keep < Math.max(beats.length, this.#beats.length))

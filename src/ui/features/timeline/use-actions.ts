@@ -1,0 +1,75 @@
+/** The history of the branch that is shown, as the time bar and the History panel list it. */
+import { t } from '@lingui/core/macro';
+import { useMemo } from 'react';
+import type { Beat } from '../../../protocol/beat.ts';
+import type { EventId, Micros } from '../../../protocol/events.ts';
+import type { PastAction } from '../../../protocol/undo.ts';
+import type { LookTarget } from '../../../protocol/worker-messages.ts';
+import { actionName } from '../../actions/action-name.ts';
+import { beatsShown, useCluster } from '../../state/cluster-store.ts';
+import { useGuide } from '../../state/guide.ts';
+import { stepLabels } from './chapter-text.ts';
+
+export interface ActionChapter {
+  label: string;
+  from: Micros;
+  /** The time between two events, or null. `durationText` words it. */
+  duration: Micros | null;
+}
+
+/** Each entry lasts until the next one, so every event belongs to exactly one. */
+export interface ActionEntry {
+  key: string;
+  /** The first entry is the `setup`. An `unprompted` one happened without an action. */
+  kind: 'setup' | 'action' | 'unprompted';
+  /** As Undo names it, in its tooltip and on its button. */
+  name: string;
+  briefName: string;
+  from: Micros;
+  /** Null for the last entry. */
+  until: Micros | null;
+  /** Its events have higher ids, up to and including the next entry's `after`. */
+  after: EventId;
+  /** Shows the cluster just before it. */
+  before: LookTarget;
+  chapters: ActionChapter[];
+}
+
+function entryOf(kind: ActionEntry['kind'], from: Micros, after: EventId, name: string, briefName = name): ActionEntry {
+  return { key: '', kind, name, briefName, from, until: null, after, before: { at: from, upTo: after }, chapters: [] };
+}
+
+export function entriesOf(actions: readonly PastAction[], beats: readonly Beat[]): ActionEntry[] {
+  const entries: ActionEntry[] = [
+    { ...entryOf('setup', 0, 0, t`Setup`), before: { at: 0 } },
+    ...actions.map(({ action, at, after }) =>
+      entryOf('action', at, after, actionName(action), actionName(action, true)),
+    ),
+  ];
+  let newest = 0;
+  for (const [index, { at, story }] of beats.entries()) {
+    const previous = beats[index - 1]?.story;
+    if (!story || (story.trigger === previous?.trigger && story.step === previous.step)) continue;
+    const [label] = stepLabels(story.step, story.nodes);
+    let own = entries.findLastIndex(({ from }) => from <= at);
+    if (story.trigger > Math.max(newest, entries[own]!.after) && at - entries[own]!.from > 10_000_000)
+      entries.splice(++own, 0, entryOf('unprompted', at, story.trigger - 1, label));
+    newest = Math.max(newest, story.trigger);
+    entries[own]!.chapters.push({ label, from: at, duration: null });
+  }
+  return entries.map((one, index) => ({
+    ...one,
+    key: `${index} ${one.from}`,
+    until: entries[index + 1]?.from ?? null,
+  }));
+}
+
+/** Oldest first. While an incident hides its cause, there are no chapters, and only the actions that Undo would name. */
+export function useActions(): readonly ActionEntry[] {
+  const actions = useCluster(({ pastActions }) => pastActions);
+  const beats = useCluster(beatsShown);
+  const isWithheld = useCluster(({ withheld }) => withheld !== null);
+  const floor = useGuide(({ undoFloor }) => (isWithheld ? undoFloor || Number.POSITIVE_INFINITY : 0));
+  const shown = useMemo(() => actions.filter(({ after }) => after >= floor), [actions, floor]);
+  return useMemo(() => entriesOf(shown, beats), [shown, beats]);
+}
