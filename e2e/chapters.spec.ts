@@ -46,3 +46,30 @@ test('an election can be dragged and stepped through in both directions', async 
   expect(await votesAfter(() => page.keyboard.press('PageUp'))).toEqual(request);
   expect(await votesAfter(() => page.keyboard.press('PageDown'))).toEqual(reply);
 });
+
+test('older actions are named or folded, and a released handle stays under the pointer @long', async ({ swarm }) => {
+  const { page, timeBar } = swarm;
+  await swarm.open('./?paused');
+  for (let replicas = 7; replicas < 22; replicas++) {
+    await swarm.run('node1', `docker service scale -d web=${replicas}`);
+    await swarm.advance(8);
+  }
+  const { x, y, width, height } = await timeBar.getByRole('slider', { name: 'Playhead' }).boundingBox();
+  for (const share of [0.05, 0.2, 0.35, 0.5, 0.8]) {
+    const { now } = await swarm.snapshot();
+    await page.mouse.move(x + 0.9 * width, y + height / 2);
+    await page.mouse.down();
+    await page.mouse.move(x + share * width, y + height / 2);
+    await page.mouse.up();
+    await expect.poll(async () => (await swarm.snapshot()).now).not.toBe(now);
+    await swarm.painted();
+    await expect
+      .poll(async () => (await page.locator('.track-playhead').boundingBox()).x)
+      .toBeCloseTo(x + share * width, -1);
+  }
+  await timeBar.getByRole('button', { name: 'scale web=20' }).click();
+  await expect.poll(async () => (await swarm.snapshot()).services[0].desired).toBe(19);
+  await expect(timeBar.locator('[aria-current]')).toHaveText('scale web=20');
+  await timeBar.getByRole('button', { name: /^\d+ earlier$/ }).click();
+  await expect(swarm.inspector).toBeVisible();
+});

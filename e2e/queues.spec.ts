@@ -39,7 +39,7 @@ test('the inspector and the Application view have the figures, and a story leave
   await overload(swarm);
   await swarm.run('node1', 'docker service scale -d web=7');
   await swarm.advance(10);
-  await expect(page.locator('[data-chapter="closed"]')).toHaveCount(1);
+  await expect(page.locator('[data-chapter]').last()).toHaveText('scale web=7');
   await page.getByRole('button', { name: 'web.3, Running' }).click();
   await expect(page.getByText('200 ms per request (assumed)')).toBeVisible();
   expect(await seriousFindings(swarm)).toEqual([]);

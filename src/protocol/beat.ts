@@ -27,6 +27,8 @@ export interface Beat {
   readonly highlight: { readonly topic: Topic; readonly stretch: number; readonly span: Micros } | null;
   /** The moment that shows it best. Null if it brings nothing new. */
   readonly stop: Micros | null;
+  /** The duration of the step that this beat ends, if two events mark it. */
+  readonly lasted?: Micros;
 }
 
 export const NO_BEATS: readonly Beat[] = [];

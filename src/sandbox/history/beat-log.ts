@@ -2,6 +2,7 @@
  * Notes a branch's beats while its time passes. The moments at which it looks follow from the simulation alone, so
  * playing, advancing and opening a link give the same beats.
  */
+import { stepSpan } from '../../diagnosis/stories/step-span.ts';
 import type { Told } from '../../diagnosis/tell.ts';
 import type { Observer } from '../../engine/cluster.ts';
 import { deepEqual } from '../../lib/deep-equal.ts';
@@ -70,19 +71,30 @@ export class BeatLog implements Observer {
     const told = diagnose(world, snapshot);
     const highlights = snapshot.highlights?.filter(({ topic }) => !isOfLog(topic)) ?? [];
     const story = storyOf(told);
-    this.#put(now, story, highlights);
+    this.#put(now, story, highlights, told);
     const ends = highlights.map(({ until }) => until);
     if (story) ends.push(told.pacing?.until ?? NEVER, now + (world.isLarge ? PERIOD.large : PERIOD.usual));
     return Math.min(...ends.filter((end) => end > now).map(Math.ceil));
   }
 
-  #put(now: Micros, story: BeatStory | null, highlights: readonly Highlight[]): void {
+  #put(now: Micros, story: BeatStory | null, highlights: readonly Highlight[], told: Told): void {
     const last = this.#beats.at(-1);
     const settled = last?.at === now ? this.#beats.slice(0, -1) : this.#beats;
-    const beat = beatAfter(settled.at(-1), now, story, highlights);
+    const next = beatAfter(settled.at(-1), now, story, highlights);
+    const lasted = next && story?.step !== settled.at(-1)?.story?.step && this.#lastStepDuration(settled, told);
+    const beat = lasted ? { ...next, lasted } : next;
     if (!beat) this.#beats = settled;
     else if (!deepEqual(beat, last))
       this.#beats = [...(settled.length < MAX_BEATS ? settled : settled.slice(MAX_BEATS / 2)), beat];
+  }
+
+  /** A step that another story has cut off, or that is told again after its end, has none. */
+  #lastStepDuration(beats: readonly Beat[], { story }: Told): Micros | null {
+    const last = beats.at(-1)?.story;
+    if (!last || last.trigger !== story?.trigger || last.step === 'takeover') return null;
+    const span = stepSpan(story, last.step, (id) => this.#world.event(id));
+    const first = beats[beats.findLastIndex((beat) => beat.story?.step !== last.step) + 1]!;
+    return span && span[1].at >= first.at ? span[1].at - span[0].at : null;
   }
 }
 

@@ -243,7 +243,7 @@ function receive(message: WorkerMessage): void {
       return;
     case 'past-actions':
       useCluster.setState({ pastActions: message.actions });
-      break;
+      return;
     case 'beats':
       useCluster.setState(({ beats }) => ({ beats: [...beats.slice(0, message.keep), ...message.beats] }));
       return;

@@ -6,6 +6,7 @@ import type { Cluster } from '../../../engine/cluster.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { checkCauses } from './causality.ts';
 import { CompletenessChecker } from './completeness.ts';
+import { checkDurations } from './durations.ts';
 import { FullTrace } from './full-trace.ts';
 import { Narrator } from './narrator.ts';
 import { type Observation, SECOND } from './observation.ts';
@@ -47,6 +48,7 @@ export class NarrationChecker {
       checkCauses,
       checkFindings,
       checkStory,
+      checkDurations,
       (observation) => completeness.check(observation),
       checkTermination,
       (observation) => stability.check(observation),
@@ -63,7 +65,8 @@ export class NarrationChecker {
     this.changes = 0;
     this.nextLookAt = cluster.now + Math.max(SHORTEST_INTERVAL, (cluster.now - trace.lastChangeAt) / 4);
     const narration = this.narrator.narrate();
-    const observation = { ...narration, truth: new TrueState(cluster, trace), trace };
+    const durations = this.narrator.durations(narration);
+    const observation = { ...narration, durations, truth: new TrueState(cluster, trace), trace };
     for (const check of this.checks) check(observation);
     if (++this.looks % LOOKS_PER_REBUILD === 0) checkPace(narration, new Narrator(cluster, trace.events).narrate());
   }

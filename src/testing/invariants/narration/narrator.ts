@@ -1,9 +1,10 @@
 /** Drives the diagnosis as the page does. No other checker may import it, so that none can share a mistake with it. */
 import { chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
 import { Diagnosis } from '../../../diagnosis/diagnosis.ts';
+import { stepSpan } from '../../../diagnosis/stories/step-span.ts';
 import type { Cluster } from '../../../engine/cluster.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
-import type { Narration } from './observation.ts';
+import type { Narration, Observation } from './observation.ts';
 
 export class Narrator {
   private readonly cluster: Cluster;
@@ -22,6 +23,14 @@ export class Narrator {
 
   note(event: TraceEvent): void {
     this.diagnosis.note(event);
+  }
+
+  durations({ story }: Narration): NonNullable<Observation['durations']> {
+    if (!story) return [];
+    return story.steps.flatMap((step) => {
+      const span = stepSpan(story, step, (id) => this.cluster.event(id));
+      return span ? [[step, span[1].at - span[0].at] as const] : [];
+    });
   }
 
   narrate(): Narration {

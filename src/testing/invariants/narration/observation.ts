@@ -1,6 +1,6 @@
 /** The narration at one time, together with the true state at that time. */
 import type { Finding } from '../../../protocol/finding.ts';
-import type { StoryView } from '../../../protocol/story.ts';
+import type { StoryStep, StoryView } from '../../../protocol/story.ts';
 import { Violation } from '../violation.ts';
 import type { FullTrace } from './full-trace.ts';
 import type { TrueState } from './true-state.ts';
@@ -15,6 +15,8 @@ export interface Narration {
 }
 
 export interface Observation extends Narration {
+  /** The durations that the story's steps can state, in microseconds. */
+  durations?: readonly (readonly [StoryStep, number])[];
   truth: TrueState;
   trace: FullTrace;
 }

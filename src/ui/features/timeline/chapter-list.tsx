@@ -1,21 +1,28 @@
-/** The chapters on the track, each with its true duration. */
+/** The chapters on the track: actions by name, and steps with their true durations. */
 
 import { t } from '@lingui/core/macro';
 import { type JSX, memo } from 'react';
-import { useCluster } from '../../state/cluster-store.ts';
+import { lookAt } from '../../actions/time-control.ts';
+import { type ClusterState, useCluster } from '../../state/cluster-store.ts';
+import { useDock } from '../../state/dock.ts';
+import { useSidePanel } from '../../state/side-panel.ts';
 import { type Size, useElementSize } from '../../views/canvas/element-size.ts';
 import type { Measure } from '../../views/canvas/geometry.ts';
 import { useMeasure } from '../../views/canvas/measure.ts';
 import { durationText, stepLabels } from './chapter-text.ts';
-import { type Chapter, chapterAt, durationOf } from './chapters.ts';
-import { stuckStepOf } from './use-chapters.ts';
+import { type Chapter, chapterAt } from './chapters.ts';
+import { isJustBefore, stuckStepOf } from './use-chapters.ts';
 import './track.css';
 
 /** A smaller share of the track is less than the space between two chapters. */
 const MIN_WIDTH = 0.003;
 
+/** Returns the name of the action that the playhead is just before. Several actions can share a time. */
+export const nextAction = (chapters: readonly Chapter[], state: ClusterState): Chapter | undefined =>
+  chapters.find(({ kind, entries }) => kind === 'action' && isJustBefore(entries[0]!, state));
+
 export default memo(function ChapterList({ chapters }: { chapters: readonly Chapter[] }): JSX.Element {
-  const current = useCluster(({ snapshot }) => chapterAt(chapters, snapshot?.now ?? 0));
+  const current = useCluster((state) => nextAction(chapters, state) ?? chapterAt(chapters, state.snapshot?.now ?? 0));
   const stuck = useCluster(stuckStepOf);
   const isCounting = useCluster(({ snapshot }) => snapshot?.story?.phase.is === 'heartbeats');
   const [list, size] = useElementSize<HTMLOListElement>();
@@ -23,45 +30,58 @@ export default memo(function ChapterList({ chapters }: { chapters: readonly Chap
   return (
     <ol ref={list} aria-label={t`Steps`} className="track-chapters">
       {chapters.map((chapter, index) => {
-        const { kind, story, from, width } = chapter;
-        const key = `${from} ${story?.step}`;
-        const isCurrent = chapter === current;
-        if (!story && stuck && isCurrent) {
+        const { kind, story, entries, width, duration } = chapter;
+        const key = `${kind} ${entries[0]?.key ?? index}`;
+        const item = { chapter, row, isCurrent: chapter === current };
+        if (!story && kind !== 'gap') return <ActionItem key={key} {...item} />;
+        if (!story && stuck && item.isCurrent) {
           const [step] = stepLabels(stuck, []);
-          return (
-            <ChapterItem
-              key={key}
-              chapter={chapter}
-              look="stuck"
-              row={row}
-              labels={[t`Stuck at: ${step}`, t`Stuck`]}
-              isCurrent
-            />
-          );
+          return <ChapterItem key={key} {...item} look="stuck" labels={[t`Stuck at: ${step}`, t`Stuck`]} />;
         }
         if (!story || width < MIN_WIDTH) return null;
         // After an election, one chapter has both the wait and its end, which it must not claim early.
-        const labels = stepLabels(
-          isCurrent && isCounting && story.step === 'down' ? 'heartbeats' : story.step,
-          story.nodes,
-        );
-        const span = durationOf(chapters, index);
-        const duration = span === null ? '' : durationText(span);
-        return (
-          <ChapterItem
-            key={key}
-            chapter={chapter}
-            look={kind}
-            row={row}
-            labels={labels}
-            duration={duration}
-            isCurrent={isCurrent}
-          />
-        );
+        const step = item.isCurrent && isCounting && story.step === 'down' ? 'heartbeats' : story.step;
+        const [labels, text] = [stepLabels(step, story.nodes), duration ? durationText(duration) : ''];
+        return <ChapterItem key={key} {...item} look={kind} labels={labels} duration={text} />;
       })}
     </ol>
   );
 });
+
+function showHistory(): void {
+  useCluster.getState().select(null);
+  useSidePanel.setState({ eventsOpen: true });
+  useDock.setState({ sheet: 'inspector' });
+}
+
+const placeOf = ({ left, width }: ItemProps['chapter']) => ({ left: `${100 * left}%`, width: `${100 * width}%` });
+
+function ActionItem({ chapter, row, isCurrent }: Pick<ItemProps, 'row' | 'isCurrent'> & { chapter: Chapter }) {
+  const { kind, entries } = chapter;
+  const { name, briefName, before } = entries[0]!;
+  const count = entries.filter((entry) => entry.kind !== 'setup').length;
+  const folded = kind === 'earlier' ? t`${count} earlier` : t`${count} later`;
+  const fits = (text: string): boolean => row.measure(text, 12, 400) + 10 <= chapter.width * row.width;
+  // A long command says what it does at its start, and to which object at its end.
+  const words = briefName.replace(/^node update --availability[ =]/, '').split(' ');
+  const cuts = [2, 1].map((kept) => `${words.slice(0, kept).join(' ')} … ${words.at(-1)}`);
+  const label = [briefName, words.join(' '), ...cuts].find(fits) ?? briefName;
+  return (
+    <li data-chapter={kind} aria-current={isCurrent || undefined} style={placeOf(chapter)}>
+      <p>
+        {kind === 'action' ? (
+          <button type="button" title={t`Go to just before: ${name}`} onClick={() => void lookAt(before)}>
+            {label}
+          </button>
+        ) : (
+          <button type="button" title={t`Show all actions in History`} onClick={showHistory}>
+            {fits(folded) ? folded : `+${count}`}
+          </button>
+        )}
+      </p>
+    </li>
+  );
+}
 
 interface ItemProps {
   chapter: Pick<Chapter, 'left' | 'width'>;
@@ -84,13 +104,8 @@ function textsOf({ chapter, row, labels, duration = '', isCurrent }: ItemProps):
 }
 
 export function ChapterItem(props: ItemProps): JSX.Element {
-  const {
-    chapter: { left, width },
-    look,
-    labels: [label],
-    duration,
-    isCurrent,
-  } = props;
+  const { chapter, look, labels, duration, isCurrent } = props;
+  const [label] = labels;
   const [shown, shownDuration] = textsOf(props);
   return (
     <li
@@ -99,7 +114,7 @@ export function ChapterItem(props: ItemProps): JSX.Element {
       data-control={look === 'coming' || look === 'stuck' ? 'caption' : undefined}
       aria-current={isCurrent ? 'step' : undefined}
       title={duration ? `${label}, ${duration}` : label}
-      style={{ left: `${100 * left}%`, width: `${100 * width}%` }}
+      style={placeOf(chapter)}
     >
       <p>
         <span className={shown === label ? undefined : 'sr-only'}>{label}</span>{' '}

@@ -1,16 +1,20 @@
 /**
- * Divides the track among a branch's beats. A chapter's width follows from what happens in it and not from its duration,
+ * Divides the track among a branch's actions. A chapter's width follows from what happens in it and not from its duration,
  * so it does not change while time passes.
  */
 import type { Beat, BeatStory, ChapterStep } from '../../../protocol/beat.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
+import type { ActionEntry } from './use-actions.ts';
 
 export interface Chapter {
   /**
-   * A `step` of the open story, or one that is `coming`; a whole story that is `closed`; or the `gap` between stories. A gap
-   * is not always a time of rest.
+   * A `step` of the open story, or one that is `coming`; an `action` up to those steps; the `earlier` or `later` actions,
+   * which have no room; or the `gap` after a step. A gap is not always a time of rest.
    */
-  kind: 'step' | 'coming' | 'closed' | 'gap';
+  kind: 'step' | 'coming' | 'action' | 'earlier' | 'later' | 'gap';
+  /** The actions that it stands for. */
+  entries: readonly ActionEntry[];
+  duration?: Micros | undefined;
   story: BeatStory | null;
   /** Empty if the chapter has not begun. `from` is then infinite. */
   beats: Beat[];
@@ -23,14 +27,20 @@ export interface Chapter {
 }
 
 export interface ChapterFocus {
+  /** The index of the entry at the playhead. */
+  current: number;
   /** The trigger of the story whose steps are shown. */
   open: EventId | null;
   /** The open story cannot go on, which the gap after it has to say. */
   isStuck: boolean;
+  /** The playhead has passed the open story. */
+  isOver: boolean;
   /** See `lastGapGrowth`. */
   growth: number;
   /** Long gaps are wider, for the plot of the waiting time. */
   favoursGaps?: boolean;
+  /** In pixels. */
+  width: number;
 }
 
 /** A step that is not listed weighs 1. */
@@ -44,21 +54,24 @@ const STEP_WEIGHTS: Partial<Record<ChapterStep, number>> = {
   created: 1.5,
   slots: 3,
 };
-const CLOSED_WEIGHT = 0.3;
 const GAP_WEIGHTS = { least: 0.35, perDoubling: 0.2, perHighlight: 0.15, most: 1.5 } as const;
-/** The open story keeps this share of the track, however long the session is. */
-const MIN_OPEN_SHARE = 0.7;
-/** So does one election: the open story's, or else the latest. */
-const MIN_ELECTION_SHARE = 0.15;
+/** In pixels. A step's widths are for a weight of 1. */
+const WIDTHS = { step: 62, leastStep: 46, longestName: 150, fold: 72, padding: 16 } as const;
 const SHORT_GAP: Micros = 30_000_000;
 const FAVOURED_GAP = { from: 10_000_000, factor: 4 } as const;
 const NEVER = Number.POSITIVE_INFINITY;
 
 const START: Beat = { at: 0, story: null, highlight: null, stop: null };
 
-/** Returns the story at this time, or else the last one before it, or else the first. */
-export const storyAt = (beats: readonly Beat[], now: Micros): EventId | null =>
-  (beats.findLast(({ at, story }) => story && at <= now) ?? beats.find(({ story }) => story))?.story?.trigger ?? null;
+/** Returns the entry's story at this time, or else its last one before it, or else its first. */
+export function storyAt(beats: readonly Beat[], { from, until }: ActionEntry, now: Micros): EventId | null {
+  const own = beats.filter(
+    ({ at, story }, index) => story && at < (until ?? NEVER) && (beats[index + 1]?.at ?? NEVER) > from,
+  );
+  return (
+    (own.findLast(({ at }) => at <= now && now >= from) ?? own.find(({ at }) => at >= from))?.story?.trigger ?? null
+  );
+}
 
 const doublings = (span: Micros): number => Math.floor(Math.log2(Math.max(1, span / SHORT_GAP)));
 
@@ -71,76 +84,89 @@ export function lastGapGrowth(beats: readonly Beat[], end: Micros): number {
 export const chapterAt = (chapters: readonly Chapter[], at: Micros): Chapter =>
   chapters.findLast(({ from }) => from <= at) ?? chapters[0]!;
 
-/** Returns a step's true duration, or null if it is unknown: a step goes on unseen while another story is told. */
-export function durationOf(chapters: readonly Chapter[], index: number): Micros | null {
-  const { kind, story, from, until } = chapters[index]!;
-  if (kind !== 'step' || until === null) return null;
-  const isOfOther = (other?: Chapter): boolean => Boolean(other?.story && other.story.trigger !== story?.trigger);
-  const isFirst = chapters.findIndex((other) => other.story?.trigger === story?.trigger) === index;
-  return isOfOther(chapters[index + 1]) || (!isFirst && isOfOther(chapters[index - 1])) ? null : until - from;
-}
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
-/** Without beats, the whole track is one gap. */
-export function chaptersOf(beats: readonly Beat[], focus: ChapterFocus): Chapter[] {
-  const votes = beats.filter(({ story }) => story?.step === 'election').map(({ story }) => story!.trigger);
-  const voting = votes.find((trigger) => trigger === focus.open) ?? votes.at(-1);
-  const isOpen = ({ story }: Pick<Chapter, 'story'>): boolean => story?.trigger === focus.open;
-  const isElection = ({ story }: Pick<Chapter, 'story'>): boolean =>
-    story?.step === 'election' && story.trigger === voting;
-  const chapters = grouped(beats, (beat) => isOpen(beat) || isElection(beat));
-  const moving = beats.at(-1)?.story;
-  if (moving?.trigger === focus.open)
-    chapters.push(...moving.coming.map((step) => emptyChapter('coming', { ...moving, step }, NEVER)));
-  if (moving) chapters.push(emptyChapter('gap', null, NEVER));
+/** Names get the width of their text, and the steps share the rest. Without actions and stories, the track is one gap. */
+export function chaptersOf(
+  entries: readonly ActionEntry[],
+  beats: readonly Beat[],
+  focus: ChapterFocus,
+  textWidth: (text: string) => number,
+): Chapter[] {
+  const { current, width } = focus;
+  const pixelsOf = ({ kind, entries: [entry] }: Chapter): number => {
+    if (kind === 'action') return Math.min(WIDTHS.longestName, textWidth(entry!.briefName) + WIDTHS.padding);
+    return kind === 'earlier' || kind === 'later' ? Math.min(WIDTHS.fold, width / 4) : 0;
+  };
+  const roomBeside = (list: readonly Chapter[]): number => width - sum(list.map(pixelsOf));
+  const named = entries.map((entry) => spanning('action', [entry]));
+  let open = focus.favoursGaps ? [named[current]!] : opened(entries[current]!, beats, focus.open);
+  const shown = (first: number, last: number): Chapter[] => [
+    ...(first > 1 ? [spanning('earlier', entries.slice(0, first))] : []),
+    ...named.slice(first > 1 ? first : 0, current),
+    ...open,
+    ...named.slice(current + 1, last + 1),
+    ...(last + 1 < entries.length ? [spanning('later', entries.slice(last + 1))] : []),
+  ];
+  const weigh = (chapter: Chapter): number => {
+    if (open.length > 1 && chapter.entries.length > 0) return chapter.kind === 'gap' ? GAP_WEIGHTS.least / 2 : 0;
+    return focus.isStuck && chapter === open.at(-1) ? GAP_WEIGHTS.most : weightOf(chapter, focus);
+  };
+  // A narrow track has room for either the steps or the names.
+  const isCramped = open.length > 1 && roomBeside(shown(current, current)) < WIDTHS.leastStep * sum(open.map(weigh));
+  if (isCramped && focus.isOver && entries.length > 2) open = [named[current]!];
+  else if (isCramped || entries.length === 1) for (const one of [named[0]!, open[0]!]) one.kind = 'gap';
 
-  const afterOpen = chapters[chapters.findLastIndex(isOpen) + 1];
-  const stuck = focus.isStuck && afterOpen?.kind === 'gap' ? afterOpen : null;
-  for (const chapter of chapters) chapter.width = chapter === stuck ? GAP_WEIGHTS.most : weightOf(chapter, focus);
-  reserve(chapters, MIN_OPEN_SHARE, (chapter) => isOpen(chapter) || chapter === stuck);
-  const election = chapters.findLast(isElection);
-  reserve(chapters, MIN_ELECTION_SHARE, (chapter) => chapter === election);
-  let left = 0;
-  for (const chapter of chapters) {
-    chapter.left = left;
-    left += chapter.width;
+  const reserved = focus.favoursGaps ? width / 2 : open.length > 1 ? WIDTHS.step * sum(open.map(weigh)) : 0;
+  let [first, last] = [current, current];
+  for (let count = -1; count < last - first; ) {
+    count = last - first;
+    if (first > 0 && roomBeside(shown(first - 1, last)) >= reserved) first--;
+    if (last + 1 < entries.length && roomBeside(shown(first, last + 1)) >= reserved) last++;
   }
-  return chapters;
+  const chapters = shown(first, last);
+  const perWeight = Math.max(1, roomBeside(chapters)) / sum(chapters.map(weigh));
+  const widths = chapters.map((chapter) => pixelsOf(chapter) + perWeight * weigh(chapter));
+  const shares = widths.map((one) => one / sum(widths));
+  return chapters.map((chapter, index) => ({ ...chapter, left: sum(shares.slice(0, index)), width: shares[index]! }));
 }
 
 function emptyChapter(kind: Chapter['kind'], story: BeatStory | null, from: Micros): Chapter {
-  return { kind, story, beats: [], from, until: null, left: 0, width: 0 };
+  return { kind, story, entries: [], beats: [], from, until: null, left: 0, width: 0 };
 }
 
-function grouped(beats: readonly Beat[], showsStep: (beat: Beat) => boolean): Chapter[] {
-  const chapters: Chapter[] = [];
-  for (const beat of beats[0]?.at === 0 ? beats : [START, ...beats]) {
-    const { at, story } = beat;
-    const kind = !story ? 'gap' : showsStep(beat) ? 'step' : 'closed';
-    const last = chapters.at(-1);
-    const isSameStory = last?.kind === kind && last.story?.trigger === story?.trigger;
-    if (!isSameStory || (kind === 'step' && last.story?.step !== story?.step)) {
-      if (last) last.until = at;
-      chapters.push(emptyChapter(kind, story, at));
+/** Its time is to scale. */
+function spanning(kind: Chapter['kind'], entries: readonly ActionEntry[]): Chapter {
+  const [{ from }, { until }] = [entries[0]!, entries.at(-1)!];
+  return { ...emptyChapter(kind, null, from), entries, until, beats: [{ ...START, at: from }] };
+}
+
+/** Returns the entry's name, followed by the steps of one story. */
+function opened(entry: ActionEntry, beats: readonly Beat[], open: EventId | null): Chapter[] {
+  const chapters = [spanning('action', [entry])];
+  for (const [index, beat] of beats.entries()) {
+    const next = beats[index + 1];
+    if ((next?.at ?? NEVER) <= entry.from || beat.at >= (entry.until ?? NEVER)) continue;
+    const [at, story] = [Math.max(beat.at, entry.from), beat.story?.trigger === open ? beat.story : null];
+    if (chapters.at(-1)!.story?.step !== story?.step) {
+      chapters.at(-1)!.until = at;
+      chapters.push({ ...emptyChapter(story ? 'step' : 'gap', story, at), until: entry.until });
     }
-    chapters.at(-1)!.beats.push(beat);
+    chapters.at(-1)!.beats.push({ ...beat, at });
+    if (story) chapters.at(-1)!.duration = next?.lasted;
   }
-  return chapters;
+  const moving = beats.at(-1)?.story;
+  if (entry.until !== null || moving?.trigger !== open) return chapters;
+  const coming = moving.coming.map((step) => emptyChapter('coming', { ...moving, step }, NEVER));
+  return [...chapters, ...coming, emptyChapter('gap', null, NEVER)];
 }
 
-function weightOf({ kind, story, beats, from, until }: Chapter, { growth, favoursGaps }: ChapterFocus): number {
-  if (story) return kind === 'closed' ? CLOSED_WEIGHT : (STEP_WEIGHTS[story.step] ?? 1);
+function weightOf({ story, beats, from, until }: Chapter, { growth, favoursGaps }: ChapterFocus): number {
+  if (story) return STEP_WEIGHTS[story.step] ?? 1;
   const { least, perDoubling, perHighlight, most } = GAP_WEIGHTS;
   const length = until === null ? growth : doublings(until - from);
   const factor = favoursGaps && (until ?? NEVER) - from >= FAVOURED_GAP.from ? FAVOURED_GAP.factor : 1;
   return (
     factor * Math.min(most, least + perDoubling * length + perHighlight * beats.filter((beat) => beat.highlight).length)
   );
-}
-
-/** Scales the widths to a sum of 1, of which the chosen chapters have at least `least`. */
-function reserve(chapters: readonly Chapter[], least: number, isChosen: (chapter: Chapter) => boolean): void {
-  const sum = (list: readonly Chapter[]): number => list.reduce((total, { width }) => total + width, 0);
-  const [all, chosen] = [sum(chapters), sum(chapters.filter(isChosen))];
-  const share = chosen > 0 ? Math.max(least, chosen / all) : 0;
-  for (const chapter of chapters) chapter.width *= isChosen(chapter) ? share / chosen : (1 - share) / (all - chosen);
 }

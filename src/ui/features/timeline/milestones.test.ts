@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { milestonesOf, placeMilestones } from './milestones.ts';
 
 const event = (id, kind, machine, data) => ({ id, at: id * 1e6, kind, cause: 0, machine, objects: [], data });
-const milestone = (at) => ({ id: at, at, label: 'node1 powered off', isFailure: true });
+const milestone = (at) => ({ id: at, at, label: 'kill node1', isFailure: true });
 const sides = (times, width) =>
   placeMilestones(times.map(milestone), ({ at }) => (at / 100) * width, width).map(({ at, side }) => [at, side]);
 
@@ -11,7 +11,7 @@ it('names the turning points of a failover and nothing else', () => {
     event(1, 'swarm.init', 'node1', {}),
     event(2, 'manager.leader.started', 'node1', {}),
     event(3, 'task.state', 'node1', { state: 'running' }),
-    event(4, 'input.fault', 'node1', { kind: 'power-off' }),
+    event(4, 'input.fault', 'node1', { kind: 'power-off', machine: 'node1' }),
     event(5, 'manager.leader.started', 'node2', {}),
     event(6, 'node.state', 'node2', { hostname: 'node3', state: 'ready' }),
     event(7, 'node.state', 'node2', { hostname: 'node1', state: 'down' }),
@@ -83,6 +83,6 @@ it('claims no rolling update for a change that may replace no task, and no repai
   expect(milestonesOf(events).map(({ label }) => label)).toEqual([
     'web changed',
     'web changed',
-    'Links of node2 restored',
+    'restore the links of node2',
   ]);
 });

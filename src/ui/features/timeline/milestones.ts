@@ -1,13 +1,12 @@
-/** Picks the few events that label the scrubber, and places them so that they do not overlap. */
+/** Picks the few events that label a track without chapters, and places them so that they do not overlap. */
 
 import { plural, t } from '@lingui/core/macro';
 import { mainChanges } from '../../../diagnosis/words/main-changes.ts';
 import type { EventId, EventOf, Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { actionName } from '../../actions/action-name.ts';
 import { isUncommitted } from '../../narration/uncommitted.ts';
-import type { Chapter } from './chapters.ts';
-import type { TrackMap } from './track-map.ts';
 
 export interface Milestone {
   id: EventId;
@@ -26,36 +25,7 @@ type Description = Pick<Milestone, 'label' | 'isFailure'> | null;
 const step = (label: string): Description => ({ label, isFailure: false });
 const failure = (label: string): Description => ({ label, isFailure: true });
 
-function describeFault(fault: Fault, node: string): Description {
-  switch (fault.kind) {
-    case 'power-off':
-      return failure(t`${node} powered off`);
-    case 'power-on':
-      return step(t`${node} started`);
-    case 'machine-create':
-      return step(t`${node} added`);
-    case 'cable-cut':
-      return failure(t`${node} disconnected`);
-    case 'cable-mend':
-      return step(t`${node} reconnected`);
-    case 'daemon-stop':
-      return failure(t`Docker stopped on ${node}`);
-    case 'daemon-start':
-      return step(t`Docker started on ${node}`);
-    case 'partition':
-      return failure(t`Network partitioned`);
-    case 'links-mend':
-      return step(
-        fault.machines.length === 1
-          ? t`Links of ${node} restored`
-          : plural(fault.machines.length, { one: 'Links of # node restored', other: 'Links of # nodes restored' }),
-      );
-    case 'container-crash':
-      return failure(t`Container crashed`);
-    default:
-      return null;
-  }
-}
+const FAILURES: readonly Fault['kind'][] = ['power-off', 'cable-cut', 'daemon-stop', 'partition', 'container-crash'];
 
 function describe(event: TraceEvent): Description {
   const node = ('hostname' in event.data ? event.data.hostname : null) ?? event.machine ?? '';
@@ -67,7 +37,7 @@ function describe(event: TraceEvent): Description {
     case 'node.state':
       return event.data.state === 'down' ? failure(t`${node} marked Down`) : null;
     case 'input.fault':
-      return describeFault(event.data, node);
+      return { label: actionName({ kind: 'fault', fault: event.data }), isFailure: FAILURES.includes(event.data.kind) };
     case 'service.update-status': {
       const { service, state } = event.data;
       if (state === 'rollback_started') return step(t`${service} rollback started`);
@@ -126,23 +96,6 @@ const DOT_WIDTH = 12;
 /** A generous average for 13 px text. */
 const CHARACTER_WIDTH = 7;
 const MOST_LABELS = 5;
-
-/** A story's first beat can follow its command by the time of a commit. */
-const STORY_LEAD: Micros = 100_000;
-
-/** Places the milestones between the stories, on a track of `width` pixels. The chapters stand for the others. */
-export function placeInGaps(
-  milestones: readonly Milestone[],
-  chapters: readonly Chapter[],
-  map: TrackMap,
-  width: number,
-): PlacedMilestone[] {
-  return chapters.flatMap((gap) => {
-    if (gap.kind !== 'gap' || gap.width * width < DOT_WIDTH) return [];
-    const own = milestones.filter(({ at }) => at >= gap.from && (gap.until === null || at < gap.until - STORY_LEAD));
-    return placeMilestones(own, ({ at }) => (map.shareOf(at) - gap.left) * width, gap.width * width);
-  });
-}
 
 /** Places milestones within `width` pixels. Where room is short, the newest win. */
 export function placeMilestones(

@@ -6,7 +6,7 @@ import ChapterList from './chapter-list.tsx';
 import { useChapters } from './use-chapters.ts';
 
 export function StorySteps(): JSX.Element {
-  const chapters = useChapters();
+  const chapters = useChapters(1, { hasNames: false });
   const hasStory = useShownStory() !== null;
   const hasScene = useGuide(({ stage }) => stage !== null);
   return (

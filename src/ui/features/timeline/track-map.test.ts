@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { durationText } from './chapter-text.ts';
-import { chaptersOf, durationOf, lastGapGrowth, storyAt } from './chapters.ts';
+import { chaptersOf, lastGapGrowth, storyAt } from './chapters.ts';
 import { requestBars, waitingBars } from './request-bars.ts';
 import { TrackMap } from './track-map.ts';
+import { entriesOf } from './use-actions.ts';
 
 const SECOND = 1e6;
 const HOUR = 3600 * SECOND;
@@ -41,9 +41,14 @@ const scaling = (at) =>
     ['created', 250, 'decision'],
   ]);
 
-function track(beats, end, now = end) {
+function track(beats, end, now = end, width = 800) {
   const known = beats.filter(({ at }) => at <= end);
-  const chapters = chaptersOf(known, { open: storyAt(known, now), isStuck: false, growth: lastGapGrowth(known, end) });
+  const action = { kind: 'command', command: 'docker service scale web=7' };
+  const actions = known.filter(({ at, story }) => at === story?.trigger).map(({ at }) => ({ action, at, after: at }));
+  const entries = entriesOf(actions, known);
+  const current = entries.findLastIndex(({ from }) => from <= now);
+  const focus = { current, width, open: storyAt(known, entries[current], now), growth: lastGapGrowth(known, end) };
+  const chapters = chaptersOf(entries, known, focus, () => 70);
   const election = chapters.find((chapter) => chapter.story?.step === 'election');
   return { chapters, election, map: new TrackMap(chapters, end) };
 }
@@ -69,24 +74,26 @@ test.each([0, 9 * SECOND])('the map is monotone and has an inverse, with a story
   }
 });
 
-test('an election states its true duration, and its votes have most of its width', () => {
+test('the votes have most of the width of an election', () => {
   const { map, election } = track(failover(SECOND), HOUR);
-  expect(durationText(election.until - election.from)).toBe('5 ms');
   expect(map.shareOf(election.until) - map.shareOf(election.beats[1].at)).toBeGreaterThan(0.7 * election.width);
 });
 
 test('a story opens when the playhead enters it', () => {
   const beats = [...failover(SECOND), ...scaling(HOUR)];
-  expect(names(track(beats, 2 * HOUR))).toBe('gap closed election closed gap stored created gap');
+  expect(names(track(beats, 2 * HOUR))).toBe('action action action stored created gap');
   expect(names(track(beats, 2 * HOUR, HOUR - 1))).toBe(
-    'gap leader-fails timers election takeover down rescheduled gap closed gap',
+    'action action leader-fails timers election takeover down rescheduled gap action',
   );
 });
 
-test('the latest election stays wide among any number of stories', () => {
-  const earlier = Array.from({ length: 100 }, (_, index) => scaling(index * 30 * SECOND)).flat();
-  const beats = [...earlier, ...failover(HOUR), ...scaling(2 * HOUR)];
-  for (const end of [1.5 * HOUR, 3 * HOUR]) expect(track(beats, end).election.width).toBeGreaterThan(0.149);
+test.each([360, 500, 800])('each of 60 actions is legible or folded in %i px', (width) => {
+  const beats = Array.from({ length: 60 }, (_, index) => scaling((index + 1) * 30 * SECOND)).flat();
+  for (const now of [0, 900 * SECOND, HOUR]) {
+    const { chapters } = track(beats, HOUR, now, width);
+    expect(chapters.flatMap(({ entries }) => entries)).toHaveLength(61);
+    expect(chapters.filter((one) => one.kind === 'action' && one.width * width < 85)).toEqual([]);
+  }
 });
 
 test('while a story plays, its chapters hold still and the playhead only advances', () => {
@@ -112,19 +119,4 @@ test('requests stand where they were sent, and none covers another', () => {
   expect(bars.filter(({ x, main }) => Math.abs(x - 800 * map.shareOf(main.first.sentAt)) > 14)).toEqual([]);
   const [waiting, ...others] = waitingBars([610 * SECOND, 610 * SECOND + 1], map, 800);
   expect([waiting.x, others]).toEqual([Math.round(800 * map.shareOf(610 * SECOND)), []]);
-});
-
-test('a step states no duration if another story has cut into it, and neither does a closed story', () => {
-  const first = failover(SECOND);
-  const cutAt = first[2].at + 100;
-  const beats = [...first.slice(0, 3), ...scaling(cutAt).slice(0, -1), ...first.slice(4)];
-  const chapters = chaptersOf(beats, { open: SECOND, isStuck: false, growth: 0 });
-  const stated = chapters.flatMap(({ story }, index) => (story ? [[story.step, durationOf(chapters, index)]] : []));
-  expect(stated.slice(1, 6)).toEqual([
-    ['timers', 13 * SECOND],
-    ['election', null],
-    ['stored', null],
-    ['election', null],
-    ['takeover', 6 * SECOND],
-  ]);
 });

@@ -1,22 +1,31 @@
 /** The scrubber's track: the whole session from its start to the newest moment, with chapters, milestones and a draggable playhead. */
 
 import { t } from '@lingui/core/macro';
-import { type JSX, type KeyboardEvent, type PointerEvent, Suspense, useLayoutEffect, useRef, useState } from 'react';
+import {
+  type JSX,
+  type KeyboardEvent,
+  type PointerEvent,
+  Suspense,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
 import type { Micros } from '../../../protocol/events.ts';
 import type { OutageSpan } from '../../../protocol/outage-span.ts';
 import type { LookTarget } from '../../../protocol/worker-messages.ts';
 import { lookAt, scrubTo } from '../../actions/time-control.ts';
 import { lazyAfter, lazyWithRetry } from '../../components/lazy.tsx';
 import { timeText } from '../../narration/time-text.ts';
-import { type ClusterState, outagesShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
+import { type ClusterState, isPast, outagesShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
 import { useFollowed } from '../../state/followed.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { useRequestHistory } from '../../state/request-history.ts';
 import { onTick, TICK_MS, tickAfter } from '../../state/ui-tick.ts';
 import { useElementSize } from '../../views/canvas/element-size.ts';
-import ChapterList from './chapter-list.tsx';
+import ChapterList, { nextAction } from './chapter-list.tsx';
 import type { Chapter } from './chapters.ts';
-import { type Milestone, milestonesOf, placeInGaps } from './milestones.ts';
+import { type Milestone, milestonesOf, placeMilestones } from './milestones.ts';
 import type { RequestStripHandle } from './request-strip.tsx';
 import { CLICK_SLACK, endOf, reportedEndOf, shownOf } from './track-axis.ts';
 import { TrackMap } from './track-map.ts';
@@ -65,38 +74,55 @@ export function Track(props: Props): JSX.Element {
   );
 }
 
+/** Where the pointer has put the handle. The time alone does not say, because an action's name can span none. */
+type Pin = { current: { share: number; at: Micros } | null };
+
 function SessionTrack({ height, hasLargeStrip, isLinear = false, className }: Props) {
-  const [isDragging, setDragging] = useState(false);
+  const [isHeld, setHeld] = useState(false);
+  const pin: Pin = useRef(null);
   const hasPlot = useRequestHistory(hasWaits);
-  const chapters = useChapters({ isHeld: isDragging, isLinear, hasPlot });
   const strip = useRef<RequestStripHandle>(null);
   const hasRequests = useRequestHistory(({ groups }) => groups.length > 0);
   const isWithheld = useCluster(({ withheld }) => withheld !== null);
   const [slider, { width }] = useElementSize<HTMLDivElement>();
+  const chapters = useChapters(width, { isHeld, isLinear, hasPlot });
   const milestones = useThrottled(subscribeToEvents, readMilestones, 500);
   const outages = useCluster(outagesShown);
   const mapOf = (state: ClusterState): TrackMap => new TrackMap(chapters, reportedEndOf(state));
-  // Labels are placed again when their sides change, which only those of the last gap can. `followTime` moves them.
-  useCluster((state) =>
-    String(placeInGaps(milestones, chapters.slice(-1), mapOf(state), width).map(({ id, side }) => [id, side])),
-  );
+  const place = (map: TrackMap) =>
+    chapters.length > 1 ? [] : placeMilestones(milestones, ({ at }) => map.shareOf(at) * width, width);
+  // Labels are placed again when their sides change. `followTime` moves them.
+  useCluster((state) => String(place(mapOf(state)).map(({ id, side }) => [id, side])));
   const map = mapOf(useCluster.getState());
-  const placed = placeInGaps(milestones, chapters, map, width);
-  useLayoutEffect(() => (slider.current ? followTime(slider.current, chapters, width) : undefined));
+  useLayoutEffect(() => (slider.current ? followTime(slider.current, chapters, width, pin) : undefined));
 
   const drag = useRef<{ from: number; target: EventTarget; hasMoved: boolean } | null>(null);
+  // The chapters stay as they are after a drag, until something else moves the playhead.
+  useEffect(() => {
+    if (!isHeld) return;
+    return useCluster.subscribe((state, before) => {
+      const hasLeft = before.snapshot?.now === pin.current?.at && state.snapshot?.now !== pin.current?.at;
+      const goesOn = isPast(before) && (state.time.playing || !isPast(state));
+      if (drag.current || !(hasLeft || goesOn || state.pastActions !== before.pastActions)) return;
+      pin.current = null;
+      setHeld(false);
+    });
+  }, [isHeld]);
   const scrub = ({ clientX, currentTarget }: PointerEvent) => {
     const { left, width } = currentTarget.getBoundingClientRect();
     const share = (clientX - left) / width;
     const end = endOf(useCluster.getState());
     const at = new TrackMap(chapters, end).timeAt(share);
-    void scrubTo(share > 0.995 || at >= end ? Number.MAX_SAFE_INTEGER : at);
+    pin.current = share > 0.995 || at >= end ? null : { share: Math.max(0, share), at };
+    void scrubTo(pin.current?.at ?? Number.MAX_SAFE_INTEGER);
   };
   const onPointerUp = (event: PointerEvent) => {
     if (!drag.current || drag.current.hasMoved) return;
     if (drag.current.target instanceof HTMLCanvasElement && strip.current?.pick(event.clientX)) return;
     const id = (drag.current.target as HTMLElement).closest<HTMLElement>('[data-event]')?.dataset.event;
-    if (id) void lookAt({ event: Number(id) });
+    // The track has captured the pointer, so that a drag can begin on a name.
+    if (drag.current.target instanceof HTMLButtonElement) drag.current.target.click();
+    else if (id) void lookAt({ event: Number(id) });
     else scrub(event);
   };
   return (
@@ -107,7 +133,8 @@ function SessionTrack({ height, hasLargeStrip, isLinear = false, className }: Pr
           if (event.button !== 0) return;
           event.currentTarget.setPointerCapture(event.pointerId);
           drag.current = { from: event.clientX, target: event.target, hasMoved: false };
-          setDragging(true);
+          pin.current = null;
+          setHeld(true);
         }}
         onPointerMove={(event) => {
           if (!drag.current) return;
@@ -117,7 +144,7 @@ function SessionTrack({ height, hasLargeStrip, isLinear = false, className }: Pr
         onPointerUp={onPointerUp}
         onLostPointerCapture={() => {
           drag.current = null;
-          setDragging(false);
+          setHeld(pin.current !== null);
         }}
       >
         <div
@@ -132,7 +159,7 @@ function SessionTrack({ height, hasLargeStrip, isLinear = false, className }: Pr
         >
           <div className="track-row">
             <div className="absolute inset-x-0 top-1/2 h-[3px] -translate-y-1/2 rounded-full bg-line2" />
-            {placed.map(({ id, at, label, isFailure, side }) => (
+            {place(map).map(({ id, at, label, isFailure, side }) => (
               <span
                 key={id}
                 data-event={id}
@@ -167,7 +194,7 @@ function SessionTrack({ height, hasLargeStrip, isLinear = false, className }: Pr
 }
 
 /** Moves the playhead and the marks outside React, on every tick and every seek. Returns a function that stops it. */
-function followTime(slider: HTMLElement, chapters: readonly Chapter[], width: number): () => void {
+function followTime(slider: HTMLElement, chapters: readonly Chapter[], width: number, pin: Pin): () => void {
   const track = slider.closest('[data-track]')!;
   const written = new WeakMap<Element, string>();
   const isNew = (element: Element, key: string): boolean =>
@@ -179,10 +206,12 @@ function followTime(slider: HTMLElement, chapters: readonly Chapter[], width: nu
     const ahead = state.time.rate * TICK_MS.most * 1000;
     const [map, later] = [new TrackMap(chapters, end), new TrackMap(chapters, Math.max(end, shown + ahead))];
     const xOf = (at: Micros): number => Math.round(map.shareOf(at) * width);
+    const share = pin.current?.at === shown ? pin.current.share : nextAction(chapters, state)?.left;
+    const handle = share === undefined ? xOf(shown) : Math.round(share * width);
     // A custom property on the track would restyle everything inside it.
     for (const mark of track.querySelectorAll<HTMLElement>('[data-at], .track-playhead')) {
       const { at, until } = mark.dataset;
-      const [left, right] = [xOf(Number(at ?? shown)), until ? width - xOf(Number(until)) : 0];
+      const [left, right] = [at ? xOf(Number(at)) : handle, until ? width - xOf(Number(until)) : 0];
       if (!isNew(mark, `${left} ${right}`)) continue;
       if (until) Object.assign(mark.style, { left: `${left}px`, right: `${right}px` });
       else mark.style.transform = `translateX(${left}px)`;

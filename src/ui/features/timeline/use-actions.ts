@@ -1,7 +1,7 @@
 /** The history of the branch that is shown, as the time bar and the History panel list it. */
 import { t } from '@lingui/core/macro';
 import { useMemo } from 'react';
-import type { Beat } from '../../../protocol/beat.ts';
+import type { Beat, ChapterStep } from '../../../protocol/beat.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import type { PastAction } from '../../../protocol/undo.ts';
 import type { LookTarget } from '../../../protocol/worker-messages.ts';
@@ -35,33 +35,38 @@ export interface ActionEntry {
   chapters: ActionChapter[];
 }
 
+/** A story that begins with such a step, this long after the last action, has begun by itself. */
+const UNPROMPTED: readonly ChapterStep[] = ['task-fails', 'leader-fails', 'leader-steps-down', 'election', 'down'];
+const PROMPTED_WITHIN: Micros = 10_000_000;
+
 function entryOf(kind: ActionEntry['kind'], from: Micros, after: EventId, name: string, briefName = name): ActionEntry {
-  return { key: '', kind, name, briefName, from, until: null, after, before: { at: from, upTo: after }, chapters: [] };
+  const before = { at: Math.max(0, from - 1) };
+  return { key: '', kind, name, briefName, from, until: null, after, before, chapters: [] };
 }
 
 export function entriesOf(actions: readonly PastAction[], beats: readonly Beat[]): ActionEntry[] {
-  const entries: ActionEntry[] = [
-    { ...entryOf('setup', 0, 0, t`Setup`), before: { at: 0 } },
-    ...actions.map(({ action, at, after }) =>
-      entryOf('action', at, after, actionName(action), actionName(action, true)),
-    ),
-  ];
-  let newest = 0;
-  for (const [index, { at, story }] of beats.entries()) {
+  const entries = [entryOf('setup', 0, 0, t`Setup`)];
+  for (const { action, at, after } of actions) {
+    const entry = entryOf('action', at, after, actionName(action), actionName(action, true));
+    // While time is paused, several actions share a time.
+    entries.push(at === entries.at(-1)!.from ? { ...entry, before: { at, upTo: after } } : entry);
+  }
+  let [own, newest] = [0, 0];
+  let chapter: ActionChapter | undefined;
+  for (const [index, { at, story, lasted }] of beats.entries()) {
+    if (chapter && lasted) chapter.duration = lasted;
     const previous = beats[index - 1]?.story;
     if (!story || (story.trigger === previous?.trigger && story.step === previous.step)) continue;
     const [label] = stepLabels(story.step, story.nodes);
-    let own = entries.findLastIndex(({ from }) => from <= at);
-    if (story.trigger > Math.max(newest, entries[own]!.after) && at - entries[own]!.from > 10_000_000)
+    while (entries[own + 1] && entries[own + 1]!.from <= at) own++;
+    const { from, after, name } = entries[own]!;
+    const isNew = story.trigger > Math.max(newest, after) && label !== name;
+    if (isNew && at - from > PROMPTED_WITHIN && UNPROMPTED.includes(story.step))
       entries.splice(++own, 0, entryOf('unprompted', at, story.trigger - 1, label));
     newest = Math.max(newest, story.trigger);
-    entries[own]!.chapters.push({ label, from: at, duration: null });
+    entries[own]!.chapters.push((chapter = { label, from: at, duration: null }));
   }
-  return entries.map((one, index) => ({
-    ...one,
-    key: `${index} ${one.from}`,
-    until: entries[index + 1]?.from ?? null,
-  }));
+  return entries.map((one, row) => ({ ...one, key: `${row} ${one.from}`, until: entries[row + 1]?.from ?? null }));
 }
 
 /** Oldest first. While an incident hides its cause, there are no chapters, and only the actions that Undo would name. */

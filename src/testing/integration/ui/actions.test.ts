@@ -1,0 +1,70 @@
+/** The list of actions that the time bar and History share, with the durations of their steps. */
+import { expect, test } from 'vitest';
+import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { durationText } from '../../../ui/features/timeline/chapter-text.ts';
+import { entriesOf } from '../../../ui/features/timeline/use-actions.ts';
+import { Viewer } from '../../fixtures/worker/viewer.ts';
+import { trueDurations } from '../../invariants/narration/durations.ts';
+import { FullTrace } from '../../invariants/narration/full-trace.ts';
+
+async function play(moves, scenario = 'first-swarm') {
+  const viewer = await Viewer.of(scenarioNamed(scenario), { paused: true });
+  for (const move of moves) {
+    await (move.startsWith('node') ? viewer.kill(move) : viewer.run(move));
+    await viewer.call({ call: 'advance', seconds: 90 });
+  }
+  return viewer;
+}
+
+const entries = ({ actions, beats }) => entriesOf(actions, beats);
+const timed = (viewer) =>
+  entries(viewer).flatMap(({ chapters }) =>
+    chapters.flatMap(({ label, duration }) => (duration === null ? [] : `${label} ${durationText(duration)}`)),
+  );
+
+test('an outage that never ends has no duration', async () => {
+  const viewer = await play(['node1'], 'drupal');
+  expect(entries(viewer)[1].chapters.map(({ label }) => label)).toContain('No leader');
+  expect(timed(viewer)).toEqual([]);
+});
+
+test.each([
+  ['node1', /^Timers run out \d+ s,Election \d ms,node1 marked Down 3\d s,Tasks rescheduled 5 s$/],
+  ['node4', /^Heartbeats missed 1\d s,Tasks rescheduled 5 s$/],
+  ['docker service scale -d web=9', /^Tasks started \d+ ms$/],
+  ['docker service update -d --force web', /^Replacing tasks \d+ s$/],
+  ['docker kill $(docker ps -q | head -1)', /^Restart delay 5 s$/],
+])('the event log confirms each duration after %s', async (move, expected) => {
+  const viewer = await play([move]);
+  expect(timed(viewer).join()).toMatch(expected);
+  const trace = new FullTrace();
+  for (const event of viewer.events) trace.note(event);
+  for (const [index, { lasted }] of viewer.beats.entries()) {
+    const story = viewer.beats[index - 1]?.story;
+    if (lasted) expect(trueDurations(story.step, story, trace)).toContain(lasted);
+  }
+});
+
+test('a link has the same actions, and Undo removes the last', async () => {
+  const moves = [
+    'docker service scale web=9',
+    'node4',
+    'docker node update --availability drain node5',
+    'docker service rm web',
+    'node3',
+  ];
+  const viewer = await play(moves);
+  const names = () => entries(viewer).map(({ name }) => name);
+  const expected = ['Setup', ...moves.map((move) => move.replace(/^node/, 'kill node'))];
+  expect(names()).toEqual(expected);
+  const { link } = await viewer.call({ call: 'share', lens: 'cluster' });
+  await viewer.call({ call: 'open', moment: { link } });
+  expect(names()).toEqual(expected);
+  await viewer.call({ call: 'undo' });
+  expect(names()).toEqual(expected.slice(0, -1));
+});
+
+test('a task that ends by itself has an entry of its own', async () => {
+  const viewer = await play(['docker service create -d --name nap alpine sleep 70']);
+  expect(entries(viewer).map(({ kind }) => kind)).toEqual(['setup', 'action', 'unprompted']);
+});
