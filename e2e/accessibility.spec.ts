@@ -25,9 +25,8 @@ for (const colorScheme of ['light', 'dark'] as const) {
     test('finds nothing serious in the panels, menus and dialogs @long', async ({ swarm }) => {
       const { page } = swarm;
       await swarm.open();
-      await swarm.openTimeline();
-      await swarm.openEvents();
-      expect(await seriousFindings(swarm), 'timeline and events').toEqual([]);
+      await swarm.openHistory();
+      expect(await seriousFindings(swarm), 'history').toEqual([]);
 
       const task = (await swarm.desiredTasks())[0]!;
       await swarm.clickOn(`task:${task.id}`);

@@ -134,7 +134,7 @@ test('differences are marked in every view, on both sides @long', async ({ swarm
   await expect.poll(() => marks(frame)).toBeGreaterThan(0);
 });
 
-test('the branch tree compares another branch with the current one @long', async ({ swarm }) => {
+test('the History compares another branch with the current one @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
   await swarm.advance(10);
@@ -142,8 +142,7 @@ test('the branch tree compares another branch with the current one @long', async
   await swarm.advance(30);
   await page.evaluate(() => window.swarmscope.time.look(9));
   await swarm.run('node1', 'docker service scale -d web=3');
-  await swarm.openTimeline();
-  await page.getByRole('button', { name: 'Branch 2 of 2' }).click();
+  await swarm.openHistory();
   await page.getByRole('button', { name: 'Compare with branch 1' }).click();
   await expect(panel(swarm)).toContainText('Branch 2 vs. branch 1');
   await swarm.advance(30);

@@ -49,7 +49,7 @@ test('a promoted node gets a manager certificate and joins the Raft group @long'
   expect(Object.keys(await swarm.tasksShown())).toEqual(['node1', 'node2', 'node3', 'node5', 'node4']);
   await swarm.selectButton('node5, Manager').click();
   await openTab(swarm, 'Events');
-  await swarm.inspector.getByRole('checkbox', { name: 'Show routine steps' }).check();
+  await swarm.inspector.getByRole('checkbox', { name: 'Show routine events' }).check();
   for (const sentence of ['node5 was issued a manager certificate.', 'node5 was promoted to manager.'])
     await expect(swarm.inspector.getByText(sentence)).toBeVisible();
 });

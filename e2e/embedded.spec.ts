@@ -30,8 +30,8 @@ test('a frame shows the shared moment in its view, with its bookmarks, and leads
 
   await page.goto(`${await whole.getAttribute('href')}`);
   await expect(page.getByRole('tab', { name: 'Raft' })).toHaveAttribute('aria-selected', 'true');
-  await swarm.openTimeline();
-  await expect(page.getByRole('button', { name: 'Bookmarks: 1' })).toBeVisible();
+  await swarm.openHistory();
+  await expect(page.getByRole('textbox', { name: /^Name of the bookmark/ })).toBeVisible();
 });
 
 test('the embed code of a playing cluster plays @long', async ({ swarm }) => {

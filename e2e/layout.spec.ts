@@ -26,7 +26,7 @@ for (const { width, height } of laptopSizes) {
     await page.setViewportSize({ width, height });
     await swarm.open();
     await swarm.terminal('node1').waitForPrompt();
-    for (const name of [...mainButtons, 'Learn', 'Teach', 'Share this moment', 'More', 'Timeline', 'Events'])
+    for (const name of [...mainButtons, 'Learn', 'Teach', 'Share this moment', 'More', 'History'])
       await expect(button(swarm, name), name).toBeInViewport({ ratio: 1 });
     await expect(swarm.inspector).toHaveCount(0);
     await expectCleanShell(swarm, 'first screen');
@@ -42,9 +42,8 @@ for (const { width, height } of laptopSizes) {
       const box = (await swarm.stage.boundingBox())!;
       expect((box.width * box.height) / (width * height), view).toBeGreaterThanOrEqual(0.55);
     }
-    await swarm.openEvents();
-    await swarm.openTimeline();
-    await expectCleanShell(swarm, 'timeline and events open');
+    await swarm.openHistory();
+    await expectCleanShell(swarm, 'history open');
     await expect(swarm.stage).toBeInViewport({ ratio: 1 });
     expect(await pictureHeight(swarm)).toBeGreaterThanOrEqual(240);
   });
@@ -62,15 +61,13 @@ test.describe('on a school laptop', () => {
     await expect(swarm.inspector, 'a context menu does not move the picture').toHaveCount(0);
     await page.keyboard.press('Escape');
 
-    await swarm.openTimeline();
-    await swarm.openEvents();
+    await swarm.openHistory();
     await swarm.clickOn('machine:node2');
     await expect(swarm.selected).toHaveText(/^node2/);
     await page.keyboard.press('Escape');
-    await expect(swarm.selected).toHaveText('Events');
+    await expect(swarm.selected).toHaveText('History');
     await page.keyboard.press('Escape');
     await expect(swarm.inspector).toHaveCount(0);
-    await page.keyboard.press('Escape');
     await expect.poll(() => swarm.stage.boundingBox()).toEqual(whole);
   });
 
@@ -79,7 +76,7 @@ test.describe('on a school laptop', () => {
     const kill = (await button(swarm, 'Kill the leader').boundingBox())!;
     for (const [name, open] of [
       ['Close the inspector', () => swarm.clickOn('machine:node2')],
-      ['Close the event log', () => swarm.openEvents()],
+      ['Close the history', () => swarm.openHistory()],
     ] as const) {
       await open();
       const close = (await button(swarm, name).boundingBox())!;

@@ -110,7 +110,7 @@ for (const managers of [6, 7]) {
     const { page } = swarm;
     await page.setViewportSize({ width: 1366, height: 650 });
     await swarm.open(`./?lens=raft&start=${managers}+0`);
-    await swarm.openEvents();
+    await swarm.openHistory();
     const ring = page.getByRole('region', { name: 'Managers' });
     for (const layout of ['Watch', 'Work'] as const) {
       await swarm.chooseLayout(layout);

@@ -68,7 +68,7 @@ test('once loaded, the page needs no network @long', async ({ swarm, context }) 
     await swarm.view(view).click();
     await expect(swarm.stage.locator('[aria-busy="true"]')).toHaveCount(0);
   }
-  await swarm.openTimeline();
+  await swarm.openHistory();
   const terminal = await swarm.openTerminal('node2');
   await terminal.enter('docker service ls');
   await swarm.advance(1);
@@ -120,7 +120,7 @@ test('parts that cannot be loaded share one notice, which returns with the next 
   const notices = page.getByRole('alert').filter({ hasText: 'could not be loaded' });
   await expect(notices).toHaveCount(1);
   await swarm.view('Raft').click();
-  await swarm.timeBar.getByRole('button', { name: 'Events', exact: true }).click();
+  await swarm.timeBar.getByRole('button', { name: 'History', exact: true }).click();
   await expect(swarm.stage.locator('[data-load-failure]')).toBeAttached();
   await expect(notices).toHaveCount(1);
   await notices.getByRole('button', { name: 'Dismiss' }).click();

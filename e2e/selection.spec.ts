@@ -9,20 +9,17 @@ async function taskOn(swarm: SwarmPage, node: string) {
   return { ...task, name: `${task.serviceName}.${task.slot}` };
 }
 
-test('the selection shows in the picture, the timeline and the inspector @long', async ({ swarm }) => {
+test('the selection shows in the picture and the inspector @long', async ({ swarm }) => {
   const { page, inspector, selected } = swarm;
   await swarm.open();
-  await swarm.openEvents();
-  await swarm.openTimeline();
+  await swarm.openHistory();
   const task = await taskOn(swarm, 'node4');
   const marked = swarm.stage.locator('[data-density] [data-highlight]');
   await swarm.painted();
-  const timeline = await swarm.timelinePixels();
 
   await swarm.clickOn('machine:node2');
   await expect(selected).toHaveText('node2');
   await expect(swarm.selectButton('node2, ')).toHaveAttribute('aria-pressed', 'true');
-  await expect.poll(() => swarm.timelinePixels(), "other nodes' events are dimmed").not.toBe(timeline);
 
   await swarm.clickOn(`task:${task.id}`);
   await expect(selected).toHaveText(task.name);
@@ -74,7 +71,7 @@ test('the event log can be searched, and an event leads to its causes @long', as
   await swarm.open();
   await page.evaluate(() => window.swarmscope.fault('cable-cut', 'node5'));
   await swarm.advance(30);
-  await swarm.openEvents();
+  await swarm.openHistory();
   await inspector.getByRole('searchbox', { name: 'Search events' }).fill('node5 down');
   await inspector.getByRole('button', { name: /marked node5 as Down/ }).click();
   await expect(selected).toHaveText(/marked node5 as Down/);

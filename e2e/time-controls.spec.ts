@@ -41,9 +41,15 @@ test('step goes to the next event and no further @long', async ({ swarm }) => {
   await swarm.open();
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
   const before = await swarm.snapshot();
-  await swarm.openTimeline();
-  const step = page.getByRole('button', { name: 'Step to the next event' });
-  await step.click();
+  const step = async () => {
+    await page.keyboard.press('Control+k');
+    await page.getByRole('dialog', { name: 'Search' }).getByRole('combobox').fill('Step to the next event');
+    await page
+      .getByRole('option', { name: /Step to the next event/ })
+      .first()
+      .click();
+  };
+  await step();
   await expect.poll(async () => (await swarm.snapshot()).eventCount).toBeGreaterThan(before.eventCount);
   await swarm.painted();
   const first = await swarm.snapshot();
@@ -56,17 +62,17 @@ test('step goes to the next event and no further @long', async ({ swarm }) => {
   // Stepping pauses a running simulation first.
   await page.getByRole('button', { name: 'Play' }).click();
   await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();
-  await step.click();
+  await step();
   await expect(page.getByRole('button', { name: 'Play' })).toBeVisible();
 });
 
-async function toggleAutoSpeed(swarm: SwarmPage, name: string): Promise<void> {
+async function toggleAutoSpeed(swarm: SwarmPage): Promise<void> {
   await swarm.speedButton.click();
-  await swarm.page.getByRole('menuitemcheckbox', { name }).click();
+  await swarm.page.getByRole('menuitemcheckbox', { name: 'Auto speed' }).click();
   if (await swarm.page.getByRole('menu').isVisible()) await swarm.page.keyboard.press('Escape');
 }
 
-test('speed goes from 1/1000 to 1000, by menu and by keyboard @long', async ({ swarm }) => {
+test('speed is set by menu and by keyboard, and the menu shows an unlisted one @long', async ({ swarm }) => {
   const { page, speedButton } = swarm;
   await swarm.open();
   await expect(speedButton).toHaveText('×1');
@@ -75,13 +81,17 @@ test('speed goes from 1/1000 to 1000, by menu and by keyboard @long', async ({ s
   await page.keyboard.press('Alt+[');
   await page.keyboard.press('Alt+[');
   await expect(speedButton).toHaveText('×0.5');
-  for (const speed of [1000, 0.001]) {
+  for (const speed of [100, 0.1]) {
     await swarm.chooseSpeed(speed);
     await expect(speedButton).toHaveText(`×${speed}`);
   }
 
   await page.evaluate(() => window.swarmscope.time.speed(500));
   await expect(speedButton).toHaveText('×500');
+  await speedButton.click();
+  await expect(page.getByRole('menuitemradio')).toHaveCount(7);
+  await expect(page.getByRole('menuitemradio', { checked: true })).toHaveText('×500');
+  await page.keyboard.press('Escape');
   const from = (await swarm.snapshot()).now;
   await page.evaluate(() => window.swarmscope.time.play());
   await expect
@@ -96,9 +106,9 @@ test('an election is slow at any speed, unless that is turned off @long', async 
   await page.evaluate(() => window.swarmscope.time.speed(100));
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
   await expect(speedButton).toHaveText('Slow motion: no leader');
-  await toggleAutoSpeed(swarm, 'Slow down for elections');
+  await toggleAutoSpeed(swarm);
   await expect(speedButton).toHaveText('×100');
-  await toggleAutoSpeed(swarm, 'Slow down for elections');
+  await toggleAutoSpeed(swarm);
   await expect(speedButton).toHaveText('Slow motion: no leader');
 
   const { now: at, machines } = await swarm.snapshot();
@@ -113,13 +123,14 @@ test('an election is slow at any speed, unless that is turned off @long', async 
   await page.evaluate(() => window.swarmscope.time.pause());
 });
 
-test('scheduling is slowed and waits are skipped; either can be turned off, and stays off @long', async ({ swarm }) => {
+test('scheduling is slowed and waits are skipped; that can be turned off, and stays off @long', async ({ swarm }) => {
   const { page, speedButton, caption } = swarm;
   await swarm.open();
   await swarm.run('node1', 'docker service scale -d web=7');
   await expect(speedButton).toHaveText('Slow motion: scheduling');
-  await toggleAutoSpeed(swarm, 'Slow down for scheduling');
+  await toggleAutoSpeed(swarm);
   await expect(speedButton).toHaveText('×1');
+  await toggleAutoSpeed(swarm);
   await swarm.advance(5);
 
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node5'));
@@ -127,11 +138,23 @@ test('scheduling is slowed and waits are skipped; either can be turned off, and 
   // Time is paused, so neither the button nor the caption claims to skip.
   await expect(speedButton).toHaveText('Will skip a wait');
   await expect(caption).toContainText(/^The leader waits before it gives up on node5\./);
-  await toggleAutoSpeed(swarm, 'Skip waits');
+  await toggleAutoSpeed(swarm);
   await expect(speedButton).toHaveText('×1');
 
   await swarm.open('./?start=first-swarm');
   await swarm.run('node1', 'docker service scale -d web=7');
   await expect(caption).toContainText('web should have 7 replicas.');
   await expect(speedButton).toHaveText('×1');
+});
+
+test('a stored choice that turns off one part of Auto speed still applies @long', async ({ swarm, page }) => {
+  await page.addInitScript(() => localStorage.setItem('swarmscope.pace-off', 'scheduling'));
+  await swarm.open();
+  await swarm.run('node1', 'docker service scale -d web=7');
+  await expect(swarm.caption).toContainText('web should have 7 replicas.');
+  await expect(swarm.speedButton).toHaveText('×1');
+  await swarm.advance(5);
+  await page.evaluate(() => window.swarmscope.fault('power-off', 'node5'));
+  await swarm.advance(7);
+  await expect(swarm.speedButton).toHaveText('Will skip a wait');
 });

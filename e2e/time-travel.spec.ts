@@ -2,7 +2,6 @@
 import { expect } from '@playwright/test';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 
-const timeline = (swarm: SwarmPage) => swarm.page.getByRole('img', { name: /^Timeline/ });
 const button = (swarm: SwarmPage, name: string | RegExp) => swarm.page.getByRole('button', { name });
 const faultRow = (swarm: SwarmPage) => swarm.inspector.getByRole('button', { name: /You powered off node1/ });
 const branches = (swarm: SwarmPage) => swarm.page.evaluate(() => window.swarmscope.branches());
@@ -11,7 +10,6 @@ const power = async (swarm: SwarmPage) => (await swarm.snapshot()).machines.map(
 /** Advances 12 s, powers the leader off and advances another 30 s. Returns the time of the power cut. */
 async function loseLeader(swarm: SwarmPage): Promise<number> {
   await swarm.open();
-  await swarm.openTimeline();
   await swarm.advance(12);
   const { now } = await swarm.snapshot();
   await swarm.page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
@@ -25,11 +23,11 @@ test('scrubbing shows each past moment, and one key returns to the present @long
   const off = await loseLeader(swarm);
   const newest = (await swarm.snapshot()).now;
   await expect(button(swarm, 'Back to now')).toBeHidden();
-  const box = (await timeline(swarm).boundingBox())!;
-  const y = box.y + 8;
+  const box = (await page.getByRole('slider', { name: 'Playhead' }).boundingBox())!;
+  const y = box.y + box.height / 2;
   await page.mouse.move(box.x + box.width - 50, y);
   await page.mouse.down();
-  for (const share of [0.8, 0.6, 0.4, 0.25]) await page.mouse.move(box.x + box.width * share, y);
+  for (const share of [0.8, 0.6, 0.4, 0.1]) await page.mouse.move(box.x + box.width * share, y);
   await page.mouse.up();
   await expect(button(swarm, 'Back to now')).toBeVisible();
   await expect.poll(async () => (await swarm.snapshot()).now).toBeLessThan(newest - 15e6);
@@ -52,7 +50,7 @@ test('scrubbing shows each past moment, and one key returns to the present @long
 
 test('an event leads to its moment, and a task to when it was created @long', async ({ swarm }) => {
   const off = await loseLeader(swarm);
-  await swarm.openEvents();
+  await swarm.openHistory();
   await swarm.inspector.getByRole('searchbox').fill('You powered off');
   await faultRow(swarm).first().click();
   await button(swarm, 'Just before it').click();
@@ -100,35 +98,17 @@ test('acting in the past begins a branch, and the other one is kept @journey', a
   expect(await power(swarm)).toEqual([true, true, true, true, true]);
   expect((await swarm.snapshot()).services[0]).toMatchObject({ desired: 3, running: 3 });
   // Events of the other branch do not appear in this one.
-  await swarm.openEvents();
+  await swarm.openHistory();
   await swarm.inspector.getByRole('searchbox').fill('You powered off');
   await swarm.painted();
   await expect(faultRow(swarm)).toHaveCount(0);
 
-  await button(swarm, 'Branch 2 of 2').click();
-  await page.getByRole('button', { name: '1 original' }).click();
+  await button(swarm, 'Show branch 1').click();
   await expect.poll(() => power(swarm)).toEqual([false, true, true, true, true]);
   expect((await swarm.snapshot()).now).toBe(newest);
   await expect(faultRow(swarm).first()).toBeVisible();
   const known = await branches(swarm);
   expect(known[1]!.from!.branch).toBe(1);
   expect(known[1]!.from!.at).toBeCloseTo(off / 1e6 - 3, 6);
-  await expect(button(swarm, 'Branch 1 of 2')).toBeVisible();
-});
-
-test('the timeline can be zoomed, panned and reset @long', async ({ swarm }) => {
-  const { page } = swarm;
-  // The visible range otherwise eases towards the story's speed.
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await loseLeader(swarm);
-  const box = (await timeline(swarm).boundingBox())!;
-  const before = await swarm.timelinePixels();
-  await page.mouse.move(box.x + box.width * 0.7, box.y + 60);
-  await page.mouse.wheel(0, 400);
-  await swarm.painted();
-  await expect.poll(() => swarm.timelinePixels()).not.toBe(before);
-  await page.mouse.dblclick(box.x + 8, box.y + 60);
-  await page.mouse.move(10, 10);
-  await swarm.painted();
-  await expect.poll(() => swarm.timelinePixels()).toBe(before);
+  await expect(button(swarm, 'Show branch 2')).toBeVisible();
 });

@@ -111,7 +111,7 @@ test('a request failed @long', async ({ swarm }) => {
     await swarm.run('node2', 'curl -s -m 2 localhost');
     if ((await swarm.snapshot()).network.flows.some(({ state }) => state === 'failed')) break;
   }
-  await swarm.openEvents();
+  await swarm.openHistory();
   await inspector
     .getByRole('button', { name: /The request failed/ })
     .first()
@@ -129,7 +129,7 @@ test("a manager's log is behind, a vote was refused, and there is no leader @lon
   await ask(swarm, /^Why is the Raft log of node3 behind\?$/);
   await expect(inspector).toContainText(/The commit index of node3 is \d+, and the leader's is \d+/);
   await fault(swarm, 'cable-mend', 'node3');
-  await swarm.openEvents();
+  await swarm.openHistory();
   await inspector.getByRole('searchbox').fill('refused to vote for node3');
   // TCP reconnects at its next retransmission, which can take as long as the outage did.
   await swarm.advance(60);
@@ -176,12 +176,12 @@ test('a node is Down, and client traffic does not push that out of the event log
   await fault(swarm, 'power-off', 'node4');
   await swarm.advance(120);
   expect((await swarm.snapshot()).network.loads[0].sent).toBeGreaterThan(100);
-  await swarm.openEvents();
-  const rows = inspector.getByRole('listitem');
-  await expect(rows.first()).toContainText(/web\.\d is Running/);
-  expect((await rows.allTextContents()).findIndex((text) => text.includes('You powered off node4'))).toBeLessThan(16);
+  await swarm.openHistory();
+  await inspector.getByRole('button', { name: /^Node fails/ }).click();
   await expect(inspector).toContainText('You powered off node4');
-  await inspector.getByRole('checkbox', { name: 'Show routine steps' }).check();
+  await inspector.getByRole('button', { name: /^Tasks rescheduled/ }).click();
+  await expect(inspector).toContainText(/web\.\d is Running/);
+  await inspector.getByRole('checkbox', { name: 'Show routine events' }).check();
   await expect(inspector).toContainText(/\d nodes learned the IP of web\.\d on ingress/);
   await swarm.clickOn('machine:node4');
   await ask(swarm, /^Why is node4 Down\?/);

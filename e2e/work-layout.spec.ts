@@ -8,9 +8,7 @@ const button = ({ page }: SwarmPage, name: string) => page.getByRole('button', {
 const rows = (swarm: SwarmPage, host = 'node1') => swarm.terminal(host).box.locator('.xterm-rows > div').count();
 const layout = ({ page }: SwarmPage) => page.getByRole('main');
 const places = (swarm: SwarmPage) =>
-  Promise.all(
-    ['Kill the leader', 'Kill node5', 'Timeline', 'Browser'].map((name) => button(swarm, name).boundingBox()),
-  );
+  Promise.all(['Kill the leader', 'Kill node5', 'History', 'Browser'].map((name) => button(swarm, name).boundingBox()));
 
 const pictureHeight = async ({ stage }: SwarmPage) => (await stage.boundingBox())!.height;
 
@@ -106,8 +104,8 @@ test('a second click follows its control, and never presses another one @long', 
       await swarm.painted();
     }
   };
-  await clickTwice('Timeline');
-  await expect(button(swarm, 'Timeline')).toHaveAttribute('aria-expanded', 'false');
+  await clickTwice('History');
+  await expect(button(swarm, 'History')).toHaveAttribute('aria-expanded', 'false');
   await swarm.chooseLayout('Work');
   await clickTwice('More room for the picture');
   await expect(button(swarm, 'More room for the terminal')).toBeFocused();
@@ -209,11 +207,11 @@ test('when the focused control disappears, a harmless neighbour gets the focus @
   await expect(focused).not.toHaveAccessibleName(/^Kill/);
 });
 
-test('the Browser and the timeline leave the picture its height @long', async ({ swarm }) => {
+test('the Browser and the History leave the picture its height @long', async ({ swarm }) => {
   await swarm.page.setViewportSize({ width: 1920, height: 950 });
   await swarm.open();
   await swarm.openBrowser();
-  await swarm.openTimeline();
+  await swarm.openHistory();
   await expect(swarm.stage).toBeInViewport({ ratio: 1 });
   expect((await swarm.stage.boundingBox())!.height).toBeGreaterThanOrEqual(330);
 });

@@ -122,10 +122,6 @@ export class CanvasPage {
     return createHash('sha1').update(image).digest('hex');
   }
 
-  timelinePixels(): Promise<string> {
-    return fingerprint(this.page.getByRole('img', { name: /^Timeline of events/ }));
-  }
-
   /** A line of the map's outline for screen readers, by the start of its text. */
   outlineLine(beginning: string | RegExp): Locator {
     const name = typeof beginning === 'string' ? new RegExp(`^${escapeRegExp(beginning)}`) : beginning;

@@ -232,25 +232,16 @@ export class SwarmPage extends CanvasPage {
     if ((await this.browserButton.getAttribute('aria-pressed')) !== 'true') await this.browserButton.click();
   }
 
-  /** The region with the scrubber and the timeline. */
+  /** The region with the scrubber. */
   get timeBar(): Locator {
     return this.page.getByRole('region', { name: 'Time', exact: true });
   }
 
-  /** Shows the event log in `inspector`. This clears the selection. */
-  async openEvents(): Promise<void> {
-    await this.#expand(this.timeBar.getByRole('button', { name: 'Events', exact: true }));
-    await expect(this.inspector.getByRole('heading', { name: 'Events' })).toBeVisible();
-  }
-
-  /** Opens the lanes, with the buttons for stepping, bookmarks and branches. */
-  async openTimeline(): Promise<void> {
-    await this.#expand(this.timeBar.getByRole('button', { name: 'Timeline', exact: true }));
-    await expect(this.timeBar.getByRole('img', { name: /^Timeline of events/ })).toBeVisible();
-  }
-
-  async #expand(button: Locator): Promise<void> {
+  /** Shows the History in `inspector`. This clears the selection. */
+  async openHistory(): Promise<void> {
+    const button = this.timeBar.getByRole('button', { name: 'History', exact: true });
     if ((await button.getAttribute('aria-expanded')) !== 'true') await button.click();
+    await expect(this.inspector.getByRole('heading', { name: 'History' })).toBeVisible();
   }
 
   /** Chooses an item of the top bar's More menu. */

@@ -39,5 +39,5 @@ export const isKind =
   (event: TraceEvent): event is TraceEvent & EventOf<Kind> =>
     (kinds as string[]).includes(event.kind);
 
-/** Broad lanes of the timeline and of the event list's filter. */
+/** Broad categories of events. */
 export type EventLane = 'you' | 'raft' | 'nodes' | 'scheduling' | 'tasks' | 'network' | 'runtime';

@@ -12,7 +12,12 @@ export type LessonView = 'cluster' | 'application' | 'raft' | 'network' | 'orche
 
 /** The tabs of the Raft, Network and Scheduler views. */
 const VIEW_TABS = ['log', 'messages', 'packet', 'hops', 'networks', 'heartbeats', 'reservations'] as const;
-export const PANELS = ['terminal', 'browser', 'events', 'timeline', ...VIEW_TABS] as const;
+export const PANELS = ['terminal', 'browser', 'history', 'events', 'timeline', ...VIEW_TABS] as const;
+
+/** `events` and `timeline` are the names that released lessons have for the History. */
+export const asksForHistory = (panels: readonly string[]): boolean =>
+  ['history', 'events', 'timeline'].some((name) => panels.includes(name));
+
 export type LessonPanel = (typeof PANELS)[number];
 
 export interface Lesson {

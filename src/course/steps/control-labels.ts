@@ -50,8 +50,7 @@ export const CONTROL_LABELS: Readonly<Partial<Record<PagePart, Readonly<Record<s
     'Dismiss the recap': 'Zusammenfassung schließen',
   },
   history: {
-    Timeline: 'Zeitleiste',
-    Events: 'Ereignisse',
+    History: 'Verlauf',
     'Previous moment': 'Voriger Moment',
     'Next moment': 'Nächster Moment',
     Outages: 'Ausfälle',

@@ -30,6 +30,8 @@ describe('a step shows', () => {
 
   test.each([
     ['Open the **Tools** menu.', 'tools'],
+    ['Open **History** and wait.', 'history'],
+    ['Öffne den Verlauf und warte.', 'history'],
     ['Öffne die Zeitleiste und warte.', 'history'],
     ['Use the power button.', 'faults'],
     ['See the picture. Then turn node1 off.', 'faults'],

@@ -5,7 +5,7 @@
  */
 import { isRaftMove } from '../../protocol/faults.ts';
 import { type Check, leavesOf } from '../format/check.ts';
-import { buttonsOf, type Lesson, movesOf, type Step, solutionOf } from '../format/lesson.ts';
+import { asksForHistory, buttonsOf, type Lesson, movesOf, type Step, solutionOf } from '../format/lesson.ts';
 import { type Move, moveOf } from '../format/move.ts';
 import { DRAWING_LAYERS, DRAWINGS, LAYERS, PAGE_PARTS, type PagePart } from '../format/page-parts.ts';
 import { hasKnownLanguage, namedParts } from './named-parts.ts';
@@ -83,7 +83,7 @@ function usesCluster(step: Step): boolean {
 function settingParts({ panels = [], url, time, draw = {}, follow = false }: Step): PagePart[] {
   return [
     ...DRAWINGS.flatMap((name) => (name in draw ? DRAWING_LAYERS[name] : [])),
-    ...when(panels.includes('events') || panels.includes('timeline'), 'history'),
+    ...when(asksForHistory(panels), 'history'),
     ...when(panels.includes('terminal'), 'tasks', 'managers'),
     ...when(panels.includes('browser') || url !== undefined || follow, 'tasks', 'network'),
     ...when(time === 'steps', 'story'),

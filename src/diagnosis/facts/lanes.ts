@@ -1,38 +1,5 @@
-/** Assigns each kind of event to a lane of the timeline and to a category of the event log. */
+/** Assigns each kind of event to a category. */
 import type { EventKind, EventLane } from '../../protocol/events.ts';
-
-/** A lane of the timeline. Heartbeats are not events, so their lane is drawn from snapshots. */
-export type TimelineLane = (typeof timelineLanes)[number];
-
-/** The timeline's lanes, from top to bottom. */
-export const timelineLanes = [
-  'commands',
-  'faults',
-  'raft',
-  'nodes',
-  'scheduling',
-  'tasks',
-  'network',
-  'traffic',
-  'heartbeats',
-] as const;
-
-const laneOfProtocol: Readonly<Record<EventLane, TimelineLane>> = {
-  you: 'commands',
-  raft: 'raft',
-  nodes: 'nodes',
-  scheduling: 'scheduling',
-  tasks: 'tasks',
-  runtime: 'tasks',
-  network: 'network',
-};
-
-/** Returns the timeline lane for a kind of event. */
-export function timelineLaneOf(kind: EventKind): TimelineLane {
-  if (kind === 'input.fault' || kind === 'input.firewall') return 'faults';
-  if (/^(packet|load)\./.test(kind) || kind === 'input.connection') return 'traffic';
-  return laneOfProtocol[laneOf(kind)];
-}
 
 /** The first word of a kind. */
 type Area = EventKind extends `${infer First}.${string}` ? First : never;
@@ -75,7 +42,7 @@ const laneOfArea: Readonly<Record<Area, EventLane>> = {
 
 const cache = new Map<EventKind, EventLane>();
 
-/** Returns the event log's category for a kind of event. */
+/** Returns the category for a kind of event. */
 export function laneOf(kind: EventKind): EventLane {
   let lane = cache.get(kind);
   if (!lane) {

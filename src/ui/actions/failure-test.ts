@@ -36,7 +36,7 @@ export function openFailureTest(): void {
   const { select, setView } = useCluster.getState();
   select(null);
   setView('application');
-  useSidePanel.setState({ eventsOpen: false });
+  useSidePanel.setState({ historyOpen: false });
   useDock.setState({ sheet: 'inspector', sheetUp: true });
   useFailureTest.setState({ isOpen: true });
   document.getElementById(TEST_PANEL_ID)?.focus();

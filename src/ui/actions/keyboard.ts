@@ -9,7 +9,7 @@ import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { openDialog } from '../state/dialog.ts';
-import { showTerminal, useDock } from '../state/dock.ts';
+import { showTerminal } from '../state/dock.ts';
 import { closeDrawing, useDrawings } from '../state/drawings.ts';
 import { firstPaint } from '../state/first-paint.ts';
 import { isFollowing } from '../state/followed.ts';
@@ -67,7 +67,7 @@ export const keyBindings: readonly KeyBinding[] = [
   },
   {
     keys: ['Escape'],
-    does: t`Close the inspector, the event log or the timeline`,
+    does: t`Close the inspector or the history`,
     press: () => {
       if (clearPreview()) return true;
       if (useProjectedTerminal.getState().isTyping) return stopTyping();
@@ -80,12 +80,10 @@ export const keyBindings: readonly KeyBinding[] = [
         return true;
       }
       const { selection, select } = useCluster.getState();
-      const { eventsOpen } = useSidePanel.getState();
-      const { timelineOpen } = useDock.getState();
+      const { historyOpen } = useSidePanel.getState();
       if (selection !== null) select(null);
-      else if (eventsOpen) useSidePanel.setState({ eventsOpen: false });
-      else useDock.setState({ timelineOpen: false });
-      return selection !== null || eventsOpen || timelineOpen;
+      else useSidePanel.setState({ historyOpen: false });
+      return selection !== null || historyOpen;
     },
   },
   {

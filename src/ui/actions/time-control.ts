@@ -1,7 +1,7 @@
 /** Controls virtual time for the scrubber's buttons and the keyboard. */
 
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
-import type { LookTarget, Pace, PaceChange } from '../../protocol/worker-messages.ts';
+import type { LookTarget, Pace } from '../../protocol/worker-messages.ts';
 import { useCluster, wantedTime } from '../state/cluster-store.ts';
 import { readSetting, writeSetting } from '../state/settings.ts';
 import { afterSetup } from '../state/setup-hold.ts';
@@ -30,11 +30,10 @@ export function setSpeed(speed: number): void {
 
 const paceSetting = 'swarmscope.pace-off';
 
-/** Turns one kind of automatic speed change on or off, and remembers the choice. */
-export function setPace(change: PaceChange, on: boolean): void {
-  const pace = { ...wantedTime(useCluster.getState()).pace, [change]: on };
-  const off = (Object.keys(pace) as PaceChange[]).filter((one) => !pace[one]);
-  writeSetting(paceSetting, off.join(' '));
+/** Turns all automatic speed changes on or off, and remembers the choice. */
+export function setAutoSpeed(on: boolean): void {
+  const pace: Pace = { elections: on, scheduling: on, waiting: on };
+  writeSetting(paceSetting, on ? '' : Object.keys(pace).join(' '));
   requestPlayback({ pace });
 }
 

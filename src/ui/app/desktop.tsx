@@ -87,13 +87,13 @@ function GuideColumn() {
 function InspectorColumn() {
   const isInspecting = useCluster((state) => state.isInspecting);
   const selection = useCluster((state) => state.selection);
-  const eventsOpen = useSidePanel((state) => state.eventsOpen);
+  const historyOpen = useSidePanel((state) => state.historyOpen);
   const isTesting = useFailureTest((state) => state.isOpen);
   const hasLesson = useHasLesson();
   // Between a lesson and the inspector, the picture keeps at least 640 px on a laptop.
   const defaultWidth = innerWidth >= 1800 ? 440 : hasLesson && innerWidth < 1400 ? 300 : 360;
   const width = useSidePanel((state) => state.inspectorWidth) ?? defaultWidth;
-  if (!isInspecting && !eventsOpen && !isTesting) return null;
+  if (!isInspecting && !historyOpen && !isTesting) return null;
   return (
     <aside
       aria-label={t`Inspector`}

@@ -1,5 +1,5 @@
 /** Divides the page's height between the picture and the area below it. When room runs out, that area gives way. */
-import { type DockState, type Layout, SHORT_WINDOW, timelineHeight, WATCH_ROWS } from '../state/dock.ts';
+import { type DockState, type Layout, SHORT_WINDOW, WATCH_ROWS } from '../state/dock.ts';
 
 export const TABS_HEIGHT = 32;
 const ROW = 17;
@@ -25,7 +25,6 @@ export interface DockSituation {
   chosen: number | null;
   /** The rows that the output or a lesson's step needs. They come between the heights of Watch and Work. */
   neededRows?: number | null;
-  timelineOpen: boolean;
   hasWrappedBars?: boolean;
   /** A request is followed, so only the prompt stays in sight. */
   isYielding?: boolean;
@@ -38,7 +37,7 @@ export const hasCompactCaption = (layout: Layout, pageHeight: number): boolean =
 
 /** Returns the height of the tabs and their content, in pixels. */
 export function dockHeight(situation: DockSituation): number {
-  const { layout, pageHeight, chosen, neededRows, timelineOpen, textSize } = situation;
+  const { layout, pageHeight, chosen, neededRows, textSize } = situation;
   if (situation.isYielding) return rows(2, textSize);
   const usual = {
     work: Math.max(rows(14, textSize), pageHeight * 0.42),
@@ -47,7 +46,7 @@ export function dockHeight(situation: DockSituation): number {
   const wanted = neededRows ? Math.min(usual.work, Math.max(usual.watch, rows(neededRows, textSize))) : usual[layout];
   const share = Math.min(340, pageHeight * (layout === 'work' ? 0.36 : 0.55));
   // The divider may take more from the picture than a layout does.
-  const picture = chosen === null || timelineOpen ? Math.max(LEAST_PICTURE + 10, share) : LEAST_PICTURE;
+  const picture = chosen === null ? Math.max(LEAST_PICTURE + 10, share) : LEAST_PICTURE;
   return Math.round(Math.max(rows(2), Math.min(chosen ?? wanted, roomBelowCaption(situation) - picture)));
 }
 
@@ -59,15 +58,14 @@ export function phoneDockHeight({ tab, layout, height, step, rows: needed }: Doc
 
 /** Returns the range of the divider, and the height from which its position counts as Work. */
 export function dividerRange(pageHeight: number): { min: number; max: number; work: number } {
-  const heightOf = (layout: Layout, chosen: number | null): number =>
-    dockHeight({ layout, pageHeight, chosen, timelineOpen: false });
+  const heightOf = (layout: Layout, chosen: number | null): number => dockHeight({ layout, pageHeight, chosen });
   const work = (heightOf('watch', null) + heightOf('work', null)) / 2;
   return { min: rows(2), max: heightOf('work', pageHeight), work };
 }
 
-function roomBelowCaption({ layout, pageHeight, timelineOpen, hasWrappedBars }: DockSituation): number {
+function roomBelowCaption({ layout, pageHeight, hasWrappedBars }: DockSituation): number {
   const size = hasCompactCaption(layout, pageHeight) ? 'compact' : 'full';
   const topBar = pageHeight < TINY_WINDOW ? TOP_BAR.low : TOP_BAR.full;
   const bars = topBar + TIME_BAR[size] + CAPTION[size] + (hasWrappedBars ? WRAPPED_BARS : 0);
-  return pageHeight - bars - (timelineOpen ? timelineHeight(pageHeight) : 0);
+  return pageHeight - bars;
 }

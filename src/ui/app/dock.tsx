@@ -9,7 +9,7 @@ import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
 import { TimeBar } from '../features/timeline/scrubber.tsx';
 import { useHasLesson } from '../state/activity/activity.ts';
 import { NARROW } from '../state/breakpoints.ts';
-import { chooseLayout, type Layout, SHORT_WINDOW, shownLayout, showTab, useDock } from '../state/dock.ts';
+import { chooseLayout, type Layout, shownLayout, showTab, useDock } from '../state/dock.ts';
 import { useMedia } from '../state/hooks.ts';
 import { useTerminalTextSize } from '../state/terminal-text-size.ts';
 import { dividerRange, dockHeight, hasCompactCaption, TABS_HEIGHT } from './dock-height.ts';
@@ -18,17 +18,14 @@ export function Dock({ pageHeight }: { pageHeight: number }): JSX.Element {
   const hasLesson = useHasLesson();
   const hasWrappedBars = useMedia(NARROW) && hasLesson;
   const layout = useDock(shownLayout);
-  const timelineOpen = useDock((state) => state.timelineOpen);
   const chosen = useDock((state) => (state.layout === layout ? state.height : null));
   const neededRows = useDock((state) => (state.tab === 'terminal' ? state.rows : null));
   const isYielding = useDock((state) => state.isYielding);
-  const folded =
-    useDock((state) => state.terminalFolded || (isYielding && state.tab !== 'terminal')) ||
-    (timelineOpen && pageHeight < SHORT_WINDOW);
+  const folded = useDock((state) => state.terminalFolded || (isYielding && state.tab !== 'terminal'));
   const textSize = useTerminalTextSize((state) => state.docked);
   const height = folded
     ? TABS_HEIGHT
-    : dockHeight({ layout, pageHeight, chosen, neededRows, timelineOpen, hasWrappedBars, textSize, isYielding });
+    : dockHeight({ layout, pageHeight, chosen, neededRows, hasWrappedBars, textSize, isYielding });
   const { min, max, work } = dividerRange(pageHeight);
   return (
     <div className="flex-none">

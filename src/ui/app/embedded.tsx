@@ -8,21 +8,21 @@ import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { lazyWithRetry } from '../components/lazy.tsx';
 import { ProjectedTerminal } from '../features/terminal/projected-terminal.tsx';
 import { TerminalPanel } from '../features/terminal/terminal-panel.tsx';
-import { Scrubber } from '../features/timeline/scrubber.tsx';
+import { HistoryButton, Scrubber } from '../features/timeline/scrubber.tsx';
 import { StorySteps } from '../features/timeline/story-steps.tsx';
-import { StepButtons } from '../features/timeline/transport.tsx';
 import { useIsPhone } from '../state/breakpoints.ts';
 import { useCapability } from '../state/capabilities.ts';
 import { useAfterFirstPaint } from '../state/first-paint.ts';
 import { useGuide } from '../state/guide.ts';
 import { isLessonFigure } from '../state/is-lesson-figure.ts';
+import { useSidePanel } from '../state/side-panel.ts';
 import { startEmbedControl } from './embed-control.ts';
 import { FullScreenButton } from './full-screen-button.tsx';
+import { SidePanel } from './lazy-parts.ts';
 import { ViewTabs } from './top-bar/view-tabs.tsx';
 import { ViewArea } from './view-area.tsx';
 import { Wall } from './wall.tsx';
 
-const Inspector = lazyWithRetry(() => import('../features/inspector/inspector.tsx'));
 const FigureControl = lazyWithRetry(() => import('../features/reading/figure-control.ts'));
 
 export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
@@ -31,6 +31,8 @@ export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
   const has = (part: EmbeddedPart) => parts.includes(part);
   const hasVirtualTime = useCapability('virtualTime');
   const hasScene = useGuide(({ stage }) => stage === 'scene');
+  const offersHistory = has('time') && !has('inspector') && !isNarrow && !isLessonFigure;
+  const showsHistory = useSidePanel((state) => state.historyOpen) && offersHistory;
   useEffect(startEmbedControl, []);
   if (!hasVirtualTime && parts.length === 0)
     return (
@@ -48,15 +50,15 @@ export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
         <main className="flex min-w-0 flex-1">
           <ViewArea />
         </main>
-        {has('inspector') && (
+        {(has('inspector') || showsHistory) && (
           <aside
             aria-label={t`Inspector`}
-            className="flex w-[min(340px,42vw)] flex-none flex-col border-l border-line bg-chrome"
+            className="relative flex w-[min(340px,42vw)] flex-none flex-col border-l border-line bg-chrome"
           >
             <Suspense fallback={null}>
               {hasPainted && (
                 <ErrorBoundary>
-                  <Inspector />
+                  <SidePanel canCompare={false} isPermanent={has('inspector')} />
                 </ErrorBoundary>
               )}
             </Suspense>
@@ -79,7 +81,7 @@ export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
         {has('time') && (
           <section aria-label={t`Time`} className="min-w-0 flex-1">
             <ErrorBoundary>
-              <Scrubber phone={isNarrow}>{!isNarrow && !isLessonFigure && <StepButtons />}</Scrubber>
+              <Scrubber phone={isNarrow}>{offersHistory && <HistoryButton />}</Scrubber>
             </ErrorBoundary>
           </section>
         )}

@@ -4,7 +4,6 @@ import { retrying } from '../../lib/retry.ts';
 import { lazyWithRetry } from '../components/lazy.tsx';
 import { loadOverlays } from '../components/lazy-overlays.ts';
 import { loadBrowserAndEditor, loadTerminal } from '../features/terminal/terminal-panel.tsx';
-import { loadTimeline } from '../features/timeline/scrubber.tsx';
 import { closeDialog, type DialogId } from '../state/dialog.ts';
 import { isScormPackage } from '../state/is-scorm-package.ts';
 import { servedSession } from '../state/server-connection.ts';
@@ -82,14 +81,13 @@ export const watchWorker = (): Promise<void> =>
 export async function loadRemainingParts({ drops }: { drops: boolean }): Promise<void> {
   await Promise.all([
     watchWorker(),
-    retrying(() => import('../state/heartbeats.ts')).then(({ startHeartbeatLog }) => startHeartbeatLog()),
     retrying(() => import('../features/sharing/asciicast/record-cast.ts')).then(({ startCasts }) => startCasts()),
     drops && retrying(() => import('./new-cluster/page-drops.ts')).then(({ listenToDrops }) => listenToDrops()),
   ]);
   await prefetchTime;
   // Menus and the inspector are one click away from the first screen.
   await Promise.all([loadTerminal, loadOverlays, loadSidePanel, loadMenu].map((load) => retrying<unknown>(load)));
-  const rest = [loadBrowserAndEditor, loadTimeline, ...loaders];
+  const rest = [loadBrowserAndEditor, ...loaders];
   await Promise.all(rest.map((load) => retrying<unknown>(load)));
   // A service worker would outlive the package on the platform's site.
   if (servedSession() === null && !isScormPackage())

@@ -91,12 +91,12 @@ type SheetContent = Exclude<DockState['sheet'], 'terminal'>;
 /** Returns the panel below the picture. A lesson that is collapsed leaves only its bar. */
 function useSheet(isCovered: boolean): SheetContent | undefined {
   const wanted = useDock((state) => state.sheet);
-  const eventsOpen = useSidePanel((state) => state.eventsOpen);
+  const historyOpen = useSidePanel((state) => state.historyOpen);
   const isTesting = useFailureTest((state) => state.isOpen);
   const isUp = useDock((state) => state.sheetUp);
   const isEditing = useGuide((state) => state.editingLesson);
   const available = {
-    inspector: useCluster((state) => state.isInspecting) || eventsOpen || isTesting,
+    inspector: useCluster((state) => state.isInspecting) || historyOpen || isTesting,
     lesson: (useHasLesson() && isUp) || isEditing,
     compare: useComparison((state) => state.active !== null),
   };

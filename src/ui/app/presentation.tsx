@@ -8,9 +8,8 @@ import { playNextCaption, setStepByStep, stepStoryBack } from '../actions/step-b
 import { Button } from '../components/button.tsx';
 import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { ProjectedTerminal } from '../features/terminal/projected-terminal.tsx';
-import { Scrubber } from '../features/timeline/scrubber.tsx';
+import { HistoryButton, Scrubber } from '../features/timeline/scrubber.tsx';
 import { Track } from '../features/timeline/track.tsx';
-import { StepButtons } from '../features/timeline/transport.tsx';
 import { useHasSheet, useIsPresenting } from '../state/activity/activity.ts';
 import { useCapability } from '../state/capabilities.ts';
 import { useDrawings } from '../state/drawings.ts';
@@ -19,9 +18,10 @@ import { useHiddenParts } from '../state/hidden-parts.ts';
 import { useWindowHeight, useZoom } from '../state/hooks.ts';
 import { useProjectedTerminal } from '../state/projected-terminal.ts';
 import { changeSettings } from '../state/settings.ts';
+import { useSidePanel } from '../state/side-panel.ts';
 import { useStories } from '../state/stories.ts';
 import { requestTerminalFocus } from '../state/terminal-sessions.ts';
-import { SheetPanel } from './lazy-parts.ts';
+import { SheetPanel, SidePanel } from './lazy-parts.ts';
 import { ViewTabs } from './top-bar/view-tabs.tsx';
 import { ViewArea } from './view-area.tsx';
 
@@ -45,6 +45,7 @@ export function Presentation() {
   const isPresenting = useIsPresenting();
   const hidesViews = useHiddenParts(({ hidden }) => hidden.includes('views')) || stage === 'slide';
   const hidesTime = useHiddenParts(({ hidden }) => hidden.includes('history')) || stage === 'slide';
+  const showsHistory = useSidePanel((state) => state.historyOpen) && !hidesTime;
   const drawsRequests = useDrawings(({ requests }) => requests !== undefined) && stage === 'scene';
   const leastHeight = LEAST_HEIGHT[hidesTime && !drawsRequests ? 'withoutTime' : 'withTime'];
   const pictureZoom = Math.max(LEAST_ZOOM, Math.min(scale, room / leastHeight));
@@ -105,12 +106,25 @@ export function Presentation() {
             </ErrorBoundary>
           )}
         </div>
+        {showsHistory && (
+          <aside
+            aria-label={t`Inspector`}
+            style={{ zoom }}
+            className="relative flex w-75 flex-none flex-col border-l border-line bg-chrome"
+          >
+            <Suspense>
+              <ErrorBoundary>
+                <SidePanel canCompare={false} />
+              </ErrorBoundary>
+            </Suspense>
+          </aside>
+        )}
       </div>
       {!hidesTime && (
         <section aria-label={t`Time`} style={{ zoom }} className="flex-none border-t border-line bg-chrome">
           <ErrorBoundary>
             <Scrubber>
-              <StepButtons />
+              <HistoryButton />
             </Scrubber>
           </ErrorBoundary>
         </section>

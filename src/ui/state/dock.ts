@@ -1,5 +1,5 @@
 /**
- * The area below the picture: its layout, its tabs, the timeline, and a phone's sheet. The layout follows the
+ * The area below the picture: its layout, its tabs, and a phone's sheet. The layout follows the
  * user's last action: the terminal grows for a command's output, and gives the room back when an action starts a story.
  * A divider that was dragged stays where it is.
  */
@@ -40,8 +40,6 @@ export interface DockState {
   tab: DockTab;
   /** On a wide window, the terminal stays in sight beside the editor or the Browser. */
   sideBySide: boolean;
-  /** The timeline's lanes are open below the scrubber. */
-  timelineOpen: boolean;
   /** The panel that a phone shows below the picture. */
   sheet: 'inspector' | 'terminal' | 'lesson' | 'compare';
   sheetUp: boolean;
@@ -71,7 +69,6 @@ export const useDock = create<DockState>()(() => ({
   terminalHost: null,
   tab: 'terminal',
   sideBySide: false,
-  timelineOpen: false,
   sheet: 'inspector',
   sheetUp: false,
 }));
@@ -164,18 +161,11 @@ function reveal(selector: string, block: ScrollLogicalPosition): void {
     requestAnimationFrame(() => document.querySelector(selector)?.scrollIntoView({ block }));
 }
 
-export const timelineHeight = (windowHeight: number): number => Math.min(200, Math.max(160, windowHeight * 0.22));
-
-/** Below this height, the timeline and the tabs take turns. */
+/** Below this height, Work has a compact caption and time bar. */
 export const SHORT_WINDOW = 820;
 
 export function showTab(tab: DockTab): void {
-  useDock.setState({
-    tab,
-    terminalFolded: false,
-    isYielding: false,
-    ...(innerHeight < SHORT_WINDOW && { timelineOpen: false }),
-  });
+  useDock.setState({ tab, terminalFolded: false, isYielding: false });
 }
 
 function savedChoice(): LayoutChoice {

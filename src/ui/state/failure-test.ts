@@ -22,7 +22,7 @@ export interface AppliedFix {
 }
 
 interface FailureTestState {
-  /** The inspector and the event log lie over the panel. */
+  /** The inspector and the History lie over the panel. */
   isOpen: boolean;
   /** Resolves when the imported stack has been deployed. Before that, a test would miss services. */
   deployment: Promise<CommandEnd> | null;

@@ -1,5 +1,5 @@
 /**
- * Signals the first paint of a cluster. Everything that it does not need (pointer input, terminals, inspector, lanes)
+ * Signals the first paint of a cluster. Everything that it does not need (pointer input, terminals, inspector, History)
  * loads afterwards.
  */
 

@@ -1,23 +1,33 @@
-/** The panel beside the picture, which holds the inspector or the event log. */
+/** The panel beside the picture, which holds the inspector or the History. */
 import { create } from 'zustand';
-import type { EventLane } from '../../protocol/events.ts';
+import { useCluster } from './cluster-store.ts';
+import { useDock } from './dock.ts';
 
 export type InspectorTab = 'why' | 'facts' | 'events' | 'json';
 
 interface SidePanelState {
-  eventsOpen: boolean;
+  historyOpen: boolean;
   /** The width chosen with the splitter, in pixels; null for the default. */
   inspectorWidth: number | null;
   inspectorTab: InspectorTab;
-  /** Filter of the event list. */
+  /** The History's search. */
   eventText: string;
-  eventLane: EventLane | 'all';
+  showsRoutine: boolean;
+  /** The action and the step that the user has opened. They outlast a visit to the inspector. */
+  unfolded: { history: string; action: string | null; step: number | null } | null;
 }
 
 export const useSidePanel = create<SidePanelState>()(() => ({
-  eventsOpen: false,
+  historyOpen: false,
   inspectorWidth: null,
   inspectorTab: 'facts',
   eventText: '',
-  eventLane: 'all',
+  showsRoutine: false,
+  unfolded: null,
 }));
+
+export function showHistory(eventText = ''): void {
+  useCluster.getState().select(null);
+  useSidePanel.setState({ historyOpen: true, eventText });
+  useDock.setState({ sheet: 'inspector' });
+}

@@ -294,7 +294,7 @@ function receive(message: WorkerMessage): void {
   }
 }
 
-/** How many earlier events are fetched: enough to fill the timeline when it opens. */
+/** How many earlier events are fetched when a cluster opens. */
 const historyLimit = 4000;
 
 /** Adds earlier events to the page's log, as far back as it has room. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { electionOf } from '../../../diagnosis/why/elections.ts';
 import { walkCauses, withDecision, withoutSmallSteps } from '../../../diagnosis/why/why-chain.ts';
 import { testEvent } from '../../../testing/fixtures/protocol/test-event.ts';
-import { filterEvents } from './filter-events.ts';
+import { filterEvents } from '../../views/canvas/events/filter-events.ts';
 import { jsonRequest } from './subject.ts';
 import { nodeStatus, taskStatus } from './summary.ts';
 
@@ -36,7 +36,7 @@ describe('the chain of causes', () => {
 
 describe('the event log', () => {
   const rows = (list, filter = {}, textOf = ({ id }) => `sentence ${id}`) =>
-    filterEvents(list, { text: '', lane: 'all', ...filter }, textOf).map(({ event: { id }, times }) =>
+    filterEvents(list, { text: '', lane: 'all', ...filter }, textOf, 200).map(({ event: { id }, times }) =>
       times > 1 ? `${id}×${times}` : id,
     );
   const list = [
@@ -47,6 +47,12 @@ describe('the event log', () => {
 
   it('puts the newest first', () => expect(rows(list)).toEqual([3, 2, 1]));
   it('filters by category', () => expect(rows(list, { lane: 'raft' })).toEqual([2]));
+  it('finds a category by its name', () => expect(rows(list, { text: 'your actions' })).toEqual([1]));
+  it('lists a range oldest first, and each event in one of the ranges that adjoin', () => {
+    const timed = list.map((one) => ({ ...one, at: one.id * 10 }));
+    const ranges = [{ after: 0, upTo: 1 }, { after: 1, until: 30 }, { after: 1, from: 30 }, { after: 0 }];
+    expect(ranges.map((range) => rows(timed, { range }))).toEqual([[1], [2], [3], [1, 2, 3]]);
+  });
   it('filters by object', () => expect(rows(list, { objects: ['task:t1'] })).toEqual([3]));
   it('requires every search word in the sentence, the kind or the host', () => {
     expect(rows(list, { text: 'Vote NODE2' })).toEqual([2]);

@@ -16,9 +16,9 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { useFailureTest } from '../../state/failure-test.ts';
 import { findingsNow } from '../../state/findings.ts';
 import { type InspectorTab, useSidePanel } from '../../state/side-panel.ts';
+import { EventList } from '../../views/canvas/events/event-list.tsx';
 import { useNetworkColour } from '../../views/canvas/request/network-colour.ts';
 import { Details } from './details.tsx';
-import { EventList, LiveEvents } from './event-list.tsx';
 import { FindingList } from './finding-list.tsx';
 import { JsonView } from './json-view.tsx';
 import { RequestInspector } from './request-inspector.tsx';
@@ -31,7 +31,7 @@ import { QuestionList, Why } from './why.tsx';
 export default function Inspector() {
   const selection = useCluster((state) => state.selection);
   if (selection?.startsWith('flow:')) return <RequestInspector />;
-  return selection ? <ObjectInspector selection={selection} /> : <LiveEvents />;
+  return selection && <ObjectInspector selection={selection} />;
 }
 
 function ObjectInspector({ selection }: { selection: ObjectRef }) {
@@ -63,9 +63,9 @@ function ObjectInspector({ selection }: { selection: ObjectRef }) {
 /** The close button is on the left: on the right, a second click would hit "Kill the leader", which moves there. */
 function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspected }) {
   const { type, title, status, remark, isFailing } = summaryOf(snapshot, inspected, useCluster.getState().events.list);
-  const isOverLog = useSidePanel((state) => state.eventsOpen);
+  const isOverHistory = useSidePanel((state) => state.historyOpen);
   const isOverTest = useFailureTest((state) => state.isOpen);
-  const back = isOverLog ? t`Back to the event log` : isOverTest ? t`Back to the failure test` : null;
+  const back = isOverHistory ? t`Back to the history` : isOverTest ? t`Back to the failure test` : null;
   return (
     <div className="flex items-start gap-2 px-4 pt-3 phone:pt-0">
       <div className="min-w-0 flex-1">

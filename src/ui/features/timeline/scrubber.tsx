@@ -1,51 +1,35 @@
-/** The time bar: play, clock, speed, the track, and the buttons that open the timeline and the event log. */
+/** The time bar: play, clock, speed, the track, and the button that opens the History. */
 
 import { t } from '@lingui/core/macro';
-import { ChartNoAxesGantt, ChevronsRight, List, OctagonPause, X } from 'lucide-react';
-import { type ReactNode, Suspense } from 'react';
+import { ChevronsRight, OctagonPause, X } from 'lucide-react';
+import type { ReactNode } from 'react';
 import { lookAt, stopAt } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
-import { lazyWithRetry } from '../../components/lazy.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { useHasLesson } from '../../state/activity/activity.ts';
-import { NARROW } from '../../state/breakpoints.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { type ClusterState, isPast, useCluster } from '../../state/cluster-store.ts';
-import { SHORT_WINDOW, shownLayout, timelineHeight, useDock } from '../../state/dock.ts';
+import { SHORT_WINDOW, shownLayout, useDock } from '../../state/dock.ts';
 import { useDrawings } from '../../state/drawings.ts';
 import { isFollowing } from '../../state/followed.ts';
 import { useGuide } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
-import { useMedia, useWindowHeight } from '../../state/hooks.ts';
-import { useSidePanel } from '../../state/side-panel.ts';
+import { useWindowHeight } from '../../state/hooks.ts';
+import { showHistory, useSidePanel } from '../../state/side-panel.ts';
 import { SpeedMenu } from './speed-menu.tsx';
 import { Track } from './track.tsx';
 import { Clock, PlayButton, Transport } from './transport.tsx';
 import { WayBack } from './way-back.tsx';
 
-export const loadTimeline = () => import('./timeline-panel.tsx');
-const TimelinePanel = lazyWithRetry(loadTimeline);
-
-const PHONE_TIMELINE = 210;
-
-/** The scrubber with the timeline's lanes below it, when they are open. */
 export function TimeBar({ phone = false, isLow = false }: Pick<ScrubberProps, 'phone' | 'isLow'>) {
-  const timelineOpen = useDock((state) => state.timelineOpen);
   // A lesson's step sizes the terminal itself, and so leaves room for the strip that it asks for.
   const isWorking = useDock((state) => shownLayout(state) === 'work' && (!state.step || state.rows === null));
   const windowHeight = useWindowHeight();
   return (
     <section aria-label={t`Time`} data-tour="time" className="flex-none border-t border-line bg-chrome">
       <Scrubber phone={phone} isLow={isLow} mayGrow={!phone && !(isWorking && windowHeight < SHORT_WINDOW)}>
-        <PanelButtons />
+        <HistoryButton />
       </Scrubber>
-      {timelineOpen && (
-        <div className="border-t border-line" style={{ height: phone ? PHONE_TIMELINE : timelineHeight(windowHeight) }}>
-          <Suspense fallback={null}>
-            <TimelinePanel />
-          </Suspense>
-        </div>
-      )}
     </section>
   );
 }
@@ -144,36 +128,19 @@ function LiveNote({ showsPast }: { showsPast: boolean }) {
   return <span className="w-22 flex-none text-center text-small text-t2">{text}</span>;
 }
 
-function PanelButtons() {
-  const iconsOnly = useMedia(NARROW);
-  const timelineOpen = useDock((state) => state.timelineOpen);
-  const eventsOpen = useSidePanel((state) => state.eventsOpen);
+export function HistoryButton(): ReactNode {
   const isInspecting = useCluster((state) => state.isInspecting);
-  const showsEvents = eventsOpen && !isInspecting;
-  const toggleEvents = () => {
-    if (!showsEvents) useCluster.getState().select(null);
-    useSidePanel.setState({ eventsOpen: !showsEvents });
-    if (!showsEvents) useDock.setState({ sheet: 'inspector' });
-  };
-  const [timeline, events] = [t`Timeline`, t`Events`];
+  const isShown = useSidePanel((state) => state.historyOpen) && !isInspecting;
   return (
-    <>
-      <Button
-        variant="quiet"
-        data-control="history"
-        aria-expanded={timelineOpen}
-        onClick={() => useDock.setState({ timelineOpen: !timelineOpen })}
-        {...(iconsOnly ? { icon: ChartNoAxesGantt, 'aria-label': timeline } : { children: timeline })}
-      />
-      <Button
-        variant="quiet"
-        id="events-button"
-        data-control="history"
-        aria-expanded={showsEvents}
-        onClick={toggleEvents}
-        {...(iconsOnly ? { icon: List, 'aria-label': events } : { children: events })}
-      />
-    </>
+    <Button
+      variant="quiet"
+      id="history-button"
+      data-control="history"
+      aria-expanded={isShown}
+      onClick={() => (isShown ? useSidePanel.setState({ historyOpen: false }) : showHistory())}
+    >
+      {t`History`}
+    </Button>
   );
 }
 

@@ -1,11 +1,11 @@
 /** The basic controls of virtual time: play, step, and the clock. */
 
 import { t } from '@lingui/core/macro';
-import { ChevronLeft, ChevronRight, Pause, Play, SkipBack, StepBack, StepForward } from 'lucide-react';
+import { ChevronLeft, ChevronRight, Pause, Play } from 'lucide-react';
 import { type JSX, useEffect, useLayoutEffect, useRef } from 'react';
 import { onSpareClick } from '../../actions/clicker.ts';
 import { stepBeat } from '../../actions/step-by-step.ts';
-import { lookAt, stepToNextEvent, togglePlaying } from '../../actions/time-control.ts';
+import { togglePlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { decimalsFor, timeText } from '../../narration/time-text.ts';
 import { useCapability } from '../../state/capabilities.ts';
@@ -63,51 +63,18 @@ export function PlayButton() {
   );
 }
 
-/** A real swarm cannot be stepped forward, but its past can be reviewed. */
-export function StepButtons() {
-  const hasVirtualTime = useCapability('virtualTime');
-  return (
-    <span className="flex flex-none">
-      {hasVirtualTime && (
-        <Button
-          variant="quiet"
-          icon={SkipBack}
-          aria-label={t`Back to before the last command or fault`}
-          shortcut="<"
-          onClick={() => void lookAt('command')}
-        />
-      )}
-      <Button
-        variant="quiet"
-        icon={StepBack}
-        aria-label={t`Back to before the last event`}
-        shortcut=","
-        onClick={() => void lookAt('back')}
-      />
-      {hasVirtualTime && (
-        <Button
-          variant="quiet"
-          icon={StepForward}
-          aria-label={t`Step to the next event`}
-          shortcut="."
-          onClick={() => void stepToNextEvent()}
-        />
-      )}
-    </span>
-  );
-}
+/** The least width of the clock, in characters. */
+const LEAST_DIGITS = 7;
 
 interface ClockProps {
   className?: string;
-  /** The least width, in characters. */
-  leastDigits?: number;
   mostDecimals?: number;
   /** Until the engine runs, a word stands in for the time. A wider window says so in its terminal. */
   saysLoading?: boolean;
 }
 
 /** The virtual clock. It is updated on every beat, outside React, and shows fractions only while paused or in slow motion. */
-export function Clock({ className = '', leastDigits = 7, mostDecimals = 3, saysLoading = false }: ClockProps) {
+export function Clock({ className = '', mostDecimals = 3, saysLoading = false }: ClockProps) {
   const hasVirtualTime = useCapability('virtualTime');
   const isLoading = useCluster(({ isRecorded }) => isRecorded && saysLoading);
   const ref = useRef<HTMLTimeElement>(null);
@@ -121,12 +88,12 @@ export function Clock({ className = '', leastDigits = 7, mostDecimals = 3, saysL
       const text = isLoading ? t`Loading` : timeText(now, decimals);
       if (text === shown || !ref.current) return;
       ref.current.textContent = text;
-      if (text.length !== shown.length) ref.current.style.width = `${Math.max(leastDigits, text.length)}ch`;
+      if (text.length !== shown.length) ref.current.style.width = `${Math.max(LEAST_DIGITS, text.length)}ch`;
       shown = text;
     };
     tick();
     return onTick(tick);
-  }, [leastDigits, mostDecimals, isLoading]);
+  }, [mostDecimals, isLoading]);
   return (
     <time
       translate="no"

@@ -1,5 +1,6 @@
 /** Chooses the layout and the panels that a lesson's step asks for. */
 
+import { asksForHistory } from '../../../course/format/lesson.ts';
 import { useAskedPanels } from '../../state/asked-panels.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { setStepLayout, useDock } from '../../state/dock.ts';
@@ -17,7 +18,7 @@ export function openStepPanels({ panels, host, rows, holdsRows }: StepSettings):
     holdsRows: holdsRows && !isPhoneNow(),
   });
   useAskedPanels.setState({ panels: [...panels] });
-  useSidePanel.setState({ eventsOpen: panels.includes('events') });
+  useSidePanel.setState({ historyOpen: asksForHistory(panels) });
   const raftPanel = panels.find((panel) => panel === 'log' || panel === 'messages');
   if (raftPanel) useRaftPanel.setState({ raftPanel });
   useDock.setState({
@@ -25,6 +26,5 @@ export function openStepPanels({ panels, host, rows, holdsRows }: StepSettings):
     // On a phone the Browser would cover the text, so the step offers a button for it.
     tab: hasBrowser && !isPhoneNow() ? 'browser' : 'terminal',
     sideBySide: hasTerminal && hasBrowser,
-    timelineOpen: panels.includes('timeline'),
   });
 }

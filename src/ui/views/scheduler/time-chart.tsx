@@ -2,8 +2,8 @@
 import type { JSX, ReactNode } from 'react';
 import { timeText } from '../../narration/time-text.ts';
 import { around, placeLabels, within } from '../canvas/labels/place-labels.ts';
-import { axisStep } from '../canvas/time-axis.ts';
 import type { Mark } from './slot-lanes.ts';
+import { axisStep } from './time-axis.ts';
 import type { TimeWindow } from './time-window.ts';
 
 interface Props {

@@ -1,4 +1,4 @@
-/** The scale of a time axis, shared by the timeline and the Scheduler view. */
+/** The scale of a time axis. */
 
 const axisDigits = [1, 2, 5];
 
@@ -14,9 +14,4 @@ export function axisStep(span: number, width: number): { step: number; decimals:
   const digit = axisDigits.find((wanted) => wanted * power >= least) ?? 10;
   const step = digit * power;
   return { step, decimals: Math.max(0, Math.min(6, Math.ceil(6 - Math.log10(step) - 1e-9))) };
-}
-
-/** The span for a rate: 30 s at ×1, less when slow, more when fast, but not in proportion. */
-export function spanFor(rate: number): number {
-  return 30e6 * rate ** 0.7;
 }

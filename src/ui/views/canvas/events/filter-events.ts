@@ -1,22 +1,29 @@
 /** Filters the event log and folds its repetitions into rows. */
 
-import { isKeyEvent } from '../../../diagnosis/facts/key-events.ts';
-import { laneOf } from '../../../diagnosis/facts/lanes.ts';
-import type { EventLane, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
+import { isKeyEvent } from '../../../../diagnosis/facts/key-events.ts';
+import { laneOf } from '../../../../diagnosis/facts/lanes.ts';
+import type { EventId, EventLane, Micros, ObjectRef, TraceEvent } from '../../../../protocol/events.ts';
+import { laneNames } from '../../../narration/lane-names.ts';
 
-/** The most rows that a list shows. */
-export const MAX_ROWS = 200;
+/** The events with ids above `after` and up to `upTo`, at or after the time `from` and before `until`. */
+export interface EventRange {
+  after: EventId;
+  upTo?: EventId | undefined;
+  from?: Micros;
+  until?: Micros | undefined;
+}
 
 export interface EventFilter {
-  /** Each word must occur in the sentence, the kind or the host name, in any case. */
+  /** Each word must occur in the sentence, the kind, the category or the host name, in any case. */
   text: string;
   lane: EventLane | 'all';
   objects?: readonly ObjectRef[];
-  /** Also lists routine steps, such as log commits, gossip and the connections that containers open. A search always does. */
+  range?: EventRange;
+  /** Also lists routine events, such as log commits, gossip and the connections that containers open. A search always does. */
   showsRoutine?: boolean;
 }
 
-/** The newest of `times` events that say the same. */
+/** The first listed of `times` events that say the same. */
 export interface EventRow {
   event: TraceEvent;
   times: number;
@@ -25,26 +32,27 @@ export interface EventRow {
 /** A repetition folds into a row that is at most this many rows above it. */
 const FOLD_DISTANCE = 24;
 
-/** Returns the newest matching events, newest first. */
+/** Returns the first `most` rows: of a range from its oldest event on, and otherwise from the newest back. */
 export function filterEvents(
   list: readonly TraceEvent[],
   filter: EventFilter,
   textOf: (event: TraceEvent) => string,
-  most = MAX_ROWS,
+  most: number,
 ): EventRow[] {
-  const { lane, objects } = filter;
+  const { lane, objects, range } = filter;
   const words = filter.text.toLowerCase().split(/\s+/).filter(Boolean);
   const showsRoutine = filter.showsRoutine || words.length > 0;
   const rows: EventRow[] = [];
   const rowIndex = new Map<string, number>();
-  for (let index = list.length - 1; index >= 0 && rows.length < most; index--) {
-    const event = list[index] as TraceEvent;
+  for (let index = 0; index < list.length && rows.length < most; index++) {
+    const event = list[range ? index : list.length - 1 - index] as TraceEvent;
+    if (range && !isWithin(event, range)) continue;
     if (lane !== 'all' && laneOf(event.kind) !== lane) continue;
     if (objects && !event.objects.some((ref) => objects.includes(ref))) continue;
-    if (!showsRoutine && isRoutine(event, lane)) continue;
+    if (!showsRoutine && isRoutine(event)) continue;
     const sentence = textOf(event);
     if (words.length > 0) {
-      const text = `${sentence} ${event.kind} ${event.machine ?? ''}`.toLowerCase();
+      const text = `${sentence} ${event.kind} ${laneNames[laneOf(event.kind)]} ${event.machine ?? ''}`.toLowerCase();
       if (!words.every((word) => text.includes(word))) continue;
     }
     const key = foldKey(event, sentence);
@@ -57,9 +65,13 @@ export function filterEvents(
   return rows;
 }
 
-/** Traffic never pauses, so outside the Network category only failed requests count as news. */
-function isRoutine(event: TraceEvent, lane: EventFilter['lane']): boolean {
-  if (lane === 'network') return event.kind === 'packet.hop' && !isKeyEvent(event);
+const isWithin = (
+  { id, at }: TraceEvent,
+  { after, upTo = Infinity, from = 0, until = Infinity }: EventRange,
+): boolean => after < id && id <= upTo && from <= at && at < until;
+
+/** Traffic never pauses, so only failed requests count as news. */
+function isRoutine(event: TraceEvent): boolean {
   return !isKeyEvent(event) || (event.kind.startsWith('packet.') && event.kind !== 'packet.failed');
 }
 

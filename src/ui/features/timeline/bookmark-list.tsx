@@ -1,0 +1,62 @@
+/** The bookmarks of all branches: add one, go to it, rename it or delete it. */
+import { t } from '@lingui/core/macro';
+import { Bookmark } from 'lucide-react';
+import { type JSX, useState } from 'react';
+import {
+  addBookmark,
+  bookmarksOf,
+  goToBookmark,
+  removeBookmark,
+  renameBookmark,
+  useBookmarks,
+} from '../../actions/bookmarks.ts';
+import { Button, CloseButton } from '../../components/button.tsx';
+import { timeText } from '../../narration/time-text.ts';
+import { useCluster } from '../../state/cluster-store.ts';
+
+export function BookmarkList(): JSX.Element {
+  const sessionNumber = useCluster((state) => state.sessionNumber);
+  const current = useCluster((state) => state.branch);
+  const list = useBookmarks((state) => bookmarksOf(state, sessionNumber));
+  const [added, setAdded] = useState(0);
+  return (
+    <>
+      <div className="flex min-h-7 items-center justify-between">
+        <h3 className="font-semibold">{t`Bookmarks`}</h3>
+        <Button
+          size="small"
+          icon={Bookmark}
+          shortcut="m"
+          onClick={() => setAdded(addBookmark())}
+        >{t`Add a bookmark`}</Button>
+      </div>
+      <ul aria-label={t`Bookmarks`}>
+        {list.map((bookmark) => {
+          const { id, name, branch } = bookmark;
+          const time = timeText(bookmark.at, 1);
+          return (
+            <li key={id} className="flex items-center gap-1.5 py-0.5">
+              <input
+                aria-label={t`Name of the bookmark at ${time}`}
+                value={name}
+                // biome-ignore lint/a11y/noAutofocus: a new bookmark is named next.
+                autoFocus={id === added}
+                onFocus={(event) => event.target.select()}
+                onChange={(event) => renameBookmark(id, event.target.value)}
+                className="h-6 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 phone:h-11"
+              />
+              <Button size="small" onClick={() => void goToBookmark(bookmark)}>
+                {branch === current ? t`Go to ${time}` : t`Go to ${time}, branch ${branch}`}
+              </Button>
+              <CloseButton
+                size="small"
+                aria-label={t`Delete the bookmark ${name}`}
+                onClick={() => removeBookmark(id)}
+              />
+            </li>
+          );
+        })}
+      </ul>
+    </>
+  );
+}

@@ -1,0 +1,128 @@
+/** The History's actions. One at a time opens to its steps, and one step to its events. */
+import { t } from '@lingui/core/macro';
+import { ChevronRight } from 'lucide-react';
+import { Fragment, type JSX, type ReactNode } from 'react';
+import type { EventId } from '../../../protocol/events.ts';
+import { lookAt } from '../../actions/time-control.ts';
+import { Button } from '../../components/button.tsx';
+import { timeText } from '../../narration/time-text.ts';
+import { historyKey, isPast, useCluster } from '../../state/cluster-store.ts';
+import { useSidePanel } from '../../state/side-panel.ts';
+import { EventRows } from '../../views/canvas/events/event-list.tsx';
+import { durationText } from './chapter-text.ts';
+import { type ActionEntry, useActions } from './use-actions.ts';
+
+const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
+
+export function HistoryActions(): JSX.Element {
+  const entries = useActions();
+  const history = useCluster(historyKey);
+  const chosen = useSidePanel(({ unfolded }) => (unfolded?.history === history ? unfolded : null));
+  const { action, step } = chosen ?? { action: entries.at(-1)!.key, step: null };
+  const unfold = (action: string | null, step: number | null): void =>
+    useSidePanel.setState({ unfolded: { history, action, step } });
+  const current = useCluster((state) =>
+    entries.findLastIndex(({ after }, index) => index === 0 || !isPast(state) || after < state.snapshot!.eventCount),
+  );
+  return (
+    <ol className="text-small">
+      {entries.map((entry, index) => {
+        const { key, name } = entry;
+        const isOpen = key === action;
+        return (
+          <Fragment key={key}>
+            <li ref={isOpen ? reveal : null} className="scroll-mb-7 border-t border-line">
+              <div className={`flex items-center gap-1 pr-4 ${index > current ? 'text-t3' : ''}`}>
+                <Fold isOpen={isOpen} onClick={() => unfold(isOpen ? null : key, null)}>
+                  <time className="text-caption text-t3">{timeText(entry.from, 0)}</time>
+                  <span className={`py-1 font-semibold ${isOpen ? '' : 'max-h-[calc(2lh+4px)] overflow-hidden'}`}>
+                    {name}
+                  </span>
+                </Fold>
+                {entry.kind !== 'setup' && (
+                  <Button
+                    size="small"
+                    aria-label={t`Go to before: ${name}`}
+                    onClick={() => void lookAt(entry.before)}
+                  >{t`Go to before`}</Button>
+                )}
+              </div>
+              {isOpen && (
+                <Steps
+                  entry={entry}
+                  upTo={entries[index + 1]?.after}
+                  isCurrent={index === current}
+                  open={step}
+                  onOpen={(one) => unfold(key, one)}
+                />
+              )}
+            </li>
+            {index === current && <ShownTime />}
+          </Fragment>
+        );
+      })}
+    </ol>
+  );
+}
+
+interface StepsProps {
+  entry: ActionEntry;
+  upTo: EventId | undefined;
+  isCurrent: boolean;
+  open: number | null;
+  onOpen: (step: number | null) => void;
+}
+
+/** The first and the last step also take the action's events before and after them, so that none is left out. */
+function Steps({ entry: { after, chapters }, upTo, isCurrent, open, onOpen }: StepsProps): JSX.Element {
+  const current = useCluster((state) =>
+    isCurrent && isPast(state) ? chapters.findLastIndex(({ from }) => from <= state.snapshot!.now) : -1,
+  );
+  if (chapters.length === 0) return <EventRows range={{ after, upTo }} />;
+  return (
+    <ol className="pb-1 pl-4">
+      {chapters.map(({ label, from, duration }, index) => (
+        <li key={`${from} ${label}`} aria-current={index === current && 'step'}>
+          <Fold isOpen={index === open} onClick={() => onOpen(index === open ? null : index)}>
+            <span className={index === current ? 'font-semibold text-accent' : ''}>{label}</span>
+            {duration !== null && <span className="text-caption text-t3">{durationText(duration)}</span>}
+          </Fold>
+          {index === open && (
+            <EventRows range={{ after, upTo, from: index === 0 ? 0 : from, until: chapters[index + 1]?.from }} />
+          )}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
+function Fold({
+  isOpen,
+  onClick,
+  children,
+}: {
+  isOpen: boolean;
+  onClick: () => void;
+  children: ReactNode;
+}): JSX.Element {
+  return (
+    <button
+      type="button"
+      aria-expanded={isOpen}
+      onClick={onClick}
+      className="flex w-full min-w-0 items-center gap-1.5 py-1 pl-3 text-left -outline-offset-2 hover:bg-raise phone:min-h-11 [&>span]:wrap-anywhere"
+    >
+      <ChevronRight size={14} aria-hidden="true" className={`flex-none text-t2 ${isOpen ? 'rotate-90' : ''}`} />
+      {children}
+    </button>
+  );
+}
+
+function ShownTime(): JSX.Element {
+  const time = useCluster((state) => (isPast(state) ? timeText(state.snapshot!.now, 0) : null));
+  return (
+    <li aria-current="time" className="bg-accent-soft px-4 py-0.5 font-semibold">
+      {time === null ? t`You are here: now` : t`You are here: ${time}`}
+    </li>
+  );
+}
