@@ -13,7 +13,7 @@ import { carryOut, commandHost } from '../../actions/effects.ts';
 import { openFailureTest } from '../../actions/failure-test.ts';
 import { linkEffects, partitionEffects, restoreEffects } from '../../actions/link-effects.ts';
 import { performAction } from '../../actions/perform.ts';
-import { lookAt, setSpeed, stopAt, togglePlaying } from '../../actions/time-control.ts';
+import { lookAt, setSpeed, stepToNextEvent, stopAt, togglePlaying } from '../../actions/time-control.ts';
 import { canStartOver, reverse, reversible, startOver } from '../../actions/undo.ts';
 import { comparisons } from '../../features/comparison/presets.ts';
 import { suggestions } from '../../features/terminal/suggestions.ts';
@@ -31,7 +31,7 @@ import { showTerminal, useDock } from '../../state/dock.ts';
 import { clientsFromMenu } from '../../state/requested-scenario.ts';
 import { splitRef, taskName } from '../../state/rows.ts';
 import { changeSettings, useSettings } from '../../state/settings.ts';
-import { useSidePanel } from '../../state/side-panel.ts';
+import { showHistory } from '../../state/side-panel.ts';
 import { requestTerminalFocus, sendInput, typeCommand } from '../../state/terminal-sessions.ts';
 import { changeTerminalTextSize } from '../../state/terminal-text-size.ts';
 import { chooseTheme } from '../../state/theme.ts';
@@ -105,11 +105,7 @@ export function eventSearch(query: string): Entry {
   return {
     group: t`Show`,
     text: t`Search the events for "${query}"`,
-    run: () => {
-      useCluster.getState().select(null);
-      useSidePanel.setState({ eventsOpen: true, eventText: query });
-      useDock.setState({ sheet: 'inspector' });
-    },
+    run: () => showHistory(query),
   };
 }
 
@@ -124,11 +120,11 @@ function showing(): Entry[] {
     time(t`Pause or play`, togglePlaying),
     time(t`Back to before the last command or fault`, () => void lookAt('command')),
     time(t`Back to before the last event`, () => void lookAt('back')),
+    ...(hasCapability('virtualTime') ? [time(t`Step to the next event`, () => void stepToNextEvent())] : []),
     time(t`Back to now`, () => void lookAt('now')),
     ...[0.001, 0.1, 1, 10, 100, 1000].map((speed) => time(t`Speed ×${speed}`, () => setSpeed(speed))),
-    show(t`Events`, eventSearch('').run),
+    { ...show(t`History`, () => showHistory()), keywords: t`timeline events branches bookmarks` },
     ...(canTestFailures() ? [show(t`Failure test`, openFailureTest)] : []),
-    show(t`Timeline`, () => useDock.setState({ timelineOpen: true })),
     show(t`Dark theme`, () => chooseTheme('dark')),
     show(t`Light theme`, () => chooseTheme('light')),
     { ...show(t`Larger terminal text`, () => changeTerminalTextSize(1)), keywords: KEYWORDS.textSize },
