@@ -54,6 +54,11 @@ const RULES: Partial<Record<StoryStep, Rule>> = {
     story.steps.includes('election') && [events.find(isKind('raft.leader')), lastDown(story, events)],
   rescheduled: lastStart,
   started: lastStart,
+  scheduled: (story, events) => {
+    const [created] = lastStart(story, events) || [];
+    const states = events.filter(isKind('task.state')).filter(isAbout('task', created));
+    return [created, states.find(({ data }) => data.state === 'assigned')];
+  },
   'restart-delay': (_, events) => {
     const failed = events.filter(isKind('task.state')).find(isAbout('task', events[0]));
     const created = events

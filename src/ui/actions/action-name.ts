@@ -3,10 +3,11 @@ import { t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
 import { faultLabel } from '../../course/format/fault-text.ts';
 import type { Fault } from '../../protocol/faults.ts';
-import type { Reversible } from './undo.ts';
+import type { UserAction } from '../../protocol/undo.ts';
+import type { Replacement } from '../state/activity/record.ts';
 
 /** `isBrief` leaves out the words that most commands share, so that a narrow button shows those that differ. */
-export function actionName(action: Reversible, isBrief = false): string {
+export function actionName(action: UserAction | Replacement, isBrief = false): string {
   if ('cluster' in action) return action.isRestart ? t`start over` : t`change the cluster`;
   switch (action.kind) {
     case 'command': {
@@ -15,7 +16,12 @@ export function actionName(action: Reversible, isBrief = false): string {
         .trim()
         .split('\n')[0]!
         .replace(/^(echo|printf) .*\| *(?=(sudo +)?docker )/, '');
-      return isBrief ? line.replace(/^(sudo +)?docker +(service +)?/, '').replace(/ -d(?= )/, '') : line;
+      if (!isBrief) return line;
+      return line
+        .replace(/^(sudo +)?docker +(service +)?/, '')
+        .replace(/ -d(?= )/, '')
+        .replace(/^node update --availability[ =](?=drain)/, '')
+        .replace(/^(create|run) .*?--name[ =](\S+).*/, '$1 $2');
     }
     case 'fault':
       return faultName(action.fault);

@@ -1,6 +1,5 @@
 /** Undo and Redo. They apply to the cluster's actions, and in free play also to the replacement of the whole cluster. */
 import { t } from '@lingui/core/macro';
-import { retrying } from '../../lib/retry.ts';
 import type { Undoable, UserAction } from '../../protocol/undo.ts';
 import { hasVisitors } from '../../protocol/visitors.ts';
 import { type ActivityState, recordOf, useActivity } from '../state/activity/activity.ts';
@@ -12,6 +11,7 @@ import { storeUntil } from '../state/first-paint.ts';
 import { useGuide } from '../state/guide.ts';
 import { printNote } from '../state/terminal-sessions.ts';
 import { call, hasOwnWorker, loadScenario } from '../state/worker-client.ts';
+import { actionName } from './action-name.ts';
 import { refuse, shownTerminal } from './effects.ts';
 
 export type UndoDirection = 'undo' | 'redo';
@@ -61,7 +61,7 @@ async function reverseNow(direction: UndoDirection): Promise<void> {
   if (!action) return;
   const isReplaced = (): boolean => useCluster.getState().sessionNumber !== sessionNumber;
   await storeUntil(() => isReplaced() || useCluster.getState().actions.jumps > actions.jumps);
-  const name = (await retrying(() => import('./action-name.ts'))).actionName(action);
+  const name = actionName(action);
   if (!isReplaced()) printNote(shownTerminal(), direction === 'undo' ? t`Undone: ${name}` : t`Redone: ${name}`);
 }
 

@@ -31,7 +31,7 @@ test('an outage that never ends has no duration', async () => {
 test.each([
   ['node1', /^Timers run out \d+ s,Election \d ms,node1 marked Down 3\d s,Tasks rescheduled 5 s$/],
   ['node4', /^Heartbeats missed 1\d s,Tasks rescheduled 5 s$/],
-  ['docker service scale -d web=9', /^Tasks started \d+ ms$/],
+  ['docker service scale -d web=9', /^Tasks scheduled \d+ ms$/],
   ['docker service update -d --force web', /^Replacing tasks \d+ s$/],
   ['docker kill $(docker ps -q | head -1)', /^Restart delay 5 s$/],
 ])('the event log confirms each duration after %s', async (move, expected) => {

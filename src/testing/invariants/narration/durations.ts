@@ -27,10 +27,12 @@ export function trueDurations(step: StoryStep, { trigger, nodes }: Story, trace:
     case 'down':
       return between(won, down);
     case 'rescheduled':
+    case 'scheduled':
     case 'started':
       return all('task.created').flatMap((one) => {
-        const running = trace.ofTask(idIn(one, 'task')!, 'task.state', ({ data }) => data.state === 'running');
-        return between(one, running);
+        const state = step === 'scheduled' ? 'assigned' : 'running';
+        const reached = trace.ofTask(idIn(one, 'task')!, 'task.state', ({ data }) => data.state === state);
+        return between(one, reached);
       });
     case 'restart-delay':
       return all('task.created', ({ data }) => data.desired === 'ready').flatMap((one) => {

@@ -4,8 +4,7 @@ import { t } from '@lingui/core/macro';
 import { type JSX, memo } from 'react';
 import { lookAt } from '../../actions/time-control.ts';
 import { type ClusterState, useCluster } from '../../state/cluster-store.ts';
-import { useDock } from '../../state/dock.ts';
-import { useSidePanel } from '../../state/side-panel.ts';
+import { showHistory } from '../../state/side-panel.ts';
 import { type Size, useElementSize } from '../../views/canvas/element-size.ts';
 import type { Measure } from '../../views/canvas/geometry.ts';
 import { useMeasure } from '../../views/canvas/measure.ts';
@@ -48,12 +47,6 @@ export default memo(function ChapterList({ chapters }: { chapters: readonly Chap
   );
 });
 
-function showHistory(): void {
-  useCluster.getState().select(null);
-  useSidePanel.setState({ eventsOpen: true });
-  useDock.setState({ sheet: 'inspector' });
-}
-
 const placeOf = ({ left, width }: ItemProps['chapter']) => ({ left: `${100 * left}%`, width: `${100 * width}%` });
 
 function ActionItem({ chapter, row, isCurrent }: Pick<ItemProps, 'row' | 'isCurrent'> & { chapter: Chapter }) {
@@ -63,9 +56,9 @@ function ActionItem({ chapter, row, isCurrent }: Pick<ItemProps, 'row' | 'isCurr
   const folded = kind === 'earlier' ? t`${count} earlier` : t`${count} later`;
   const fits = (text: string): boolean => row.measure(text, 12, 400) + 10 <= chapter.width * row.width;
   // A long command says what it does at its start, and to which object at its end.
-  const words = briefName.replace(/^node update --availability[ =]/, '').split(' ');
+  const words = briefName.split(' ');
   const cuts = [2, 1].map((kept) => `${words.slice(0, kept).join(' ')} … ${words.at(-1)}`);
-  const label = [briefName, words.join(' '), ...cuts].find(fits) ?? briefName;
+  const label = [briefName, ...cuts].find(fits) ?? briefName;
   return (
     <li data-chapter={kind} aria-current={isCurrent || undefined} style={placeOf(chapter)}>
       <p>
@@ -74,7 +67,7 @@ function ActionItem({ chapter, row, isCurrent }: Pick<ItemProps, 'row' | 'isCurr
             {label}
           </button>
         ) : (
-          <button type="button" title={t`Show all actions in History`} onClick={showHistory}>
+          <button type="button" title={t`Show all actions in History`} onClick={() => showHistory()}>
             {fits(folded) ? folded : `+${count}`}
           </button>
         )}

@@ -24,7 +24,7 @@ export function stepLabels(step: ChapterStep, nodes: readonly string[]): [whole:
     takeover: [t`New leader`, t`Leader`],
     heartbeats: [t`Heartbeats missed`, t`Silence`],
     down: [node ? t`${node} marked Down` : t`Marked Down`, t`Down`],
-    rescheduled: [t`Tasks rescheduled`, t`New tasks`],
+    rescheduled: [t`Tasks rescheduled`, t`New tasks`, t`Tasks`],
     'quorum-lost': [t`Quorum lost`, t`Failure`],
     'no-leader': [t`No leader`],
     'changes-refused': [t`Changes refused`, t`Refused`],

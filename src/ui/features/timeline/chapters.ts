@@ -45,7 +45,7 @@ export interface ChapterFocus {
 
 /** A step that is not listed weighs 1. */
 const STEP_WEIGHTS: Partial<Record<ChapterStep, number>> = {
-  'leader-fails': 0.85,
+  'leader-fails': 0.95,
   timers: 1.12,
   election: 1.2,
   takeover: 0.9,
@@ -117,7 +117,8 @@ export function chaptersOf(
   if (isCramped && focus.isOver && entries.length > 2) open = [named[current]!];
   else if (isCramped || entries.length === 1) for (const one of [named[0]!, open[0]!]) one.kind = 'gap';
 
-  const reserved = focus.favoursGaps ? width / 2 : open.length > 1 ? WIDTHS.step * sum(open.map(weigh)) : 0;
+  const perStep = Math.max(WIDTHS.step, width / 13);
+  const reserved = focus.favoursGaps ? width / 2 : open.length > 1 ? perStep * sum(open.map(weigh)) : 0;
   let [first, last] = [current, current];
   for (let count = -1; count < last - first; ) {
     count = last - first;
