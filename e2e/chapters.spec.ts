@@ -67,7 +67,7 @@ test('older actions are named or folded, and a released handle stays under the p
       .poll(async () => (await page.locator('.track-playhead').boundingBox()).x)
       .toBeCloseTo(x + share * width, -1);
   }
-  await timeBar.getByRole('button', { name: 'scale web=20' }).click();
+  await timeBar.getByRole('link', { name: 'scale web=20' }).click();
   await expect.poll(async () => (await swarm.snapshot()).services[0].desired).toBe(19);
   await expect(timeBar.locator('[aria-current]')).toHaveText('scale web=20');
   await timeBar.getByRole('button', { name: /^\d+ earlier$/ }).click();

@@ -40,7 +40,7 @@ test('the scrubber goes to a milestone by click, and through time by keyboard, i
   await swarm.advance(20);
   const newest = await now();
   const playhead = page.getByRole('slider', { name: 'Playhead' });
-  await swarm.timeBar.getByRole('button', { name: 'rm web' }).click();
+  await swarm.timeBar.getByRole('link', { name: 'rm web' }).click();
   await expect.poll(now).toBeCloseTo(removedAt, -6);
   const shown = await now();
   await playhead.press('ArrowRight');

@@ -63,7 +63,8 @@ function ActionItem({ chapter, row, isCurrent }: Pick<ItemProps, 'row' | 'isCurr
     <li data-chapter={kind} aria-current={isCurrent || undefined} style={placeOf(chapter)}>
       <p>
         {kind === 'action' ? (
-          <button type="button" title={t`Go to just before: ${name}`} onClick={() => void lookAt(before)}>
+          // biome-ignore lint/a11y/useSemanticElements: A time has no address, and a button "kill node1" would promise to kill.
+          <button type="button" role="link" title={t`Go to just before: ${name}`} onClick={() => void lookAt(before)}>
             {label}
           </button>
         ) : (
