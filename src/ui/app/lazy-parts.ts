@@ -81,6 +81,7 @@ export const watchWorker = (): Promise<void> =>
 export async function loadRemainingParts({ drops }: { drops: boolean }): Promise<void> {
   await Promise.all([
     watchWorker(),
+    retrying(() => import('../state/heartbeats.ts')).then(({ startHeartbeatLog }) => startHeartbeatLog()),
     retrying(() => import('../features/sharing/asciicast/record-cast.ts')).then(({ startCasts }) => startCasts()),
     drops && retrying(() => import('./new-cluster/page-drops.ts')).then(({ listenToDrops }) => listenToDrops()),
   ]);

@@ -29,5 +29,5 @@ export const useSidePanel = create<SidePanelState>()(() => ({
 export function showHistory(eventText = ''): void {
   useCluster.getState().select(null);
   useSidePanel.setState({ historyOpen: true, eventText });
-  useDock.setState({ sheet: 'inspector' });
+  useDock.setState({ sheet: 'inspector', sheetUp: true });
 }

@@ -14,11 +14,16 @@ import { type ActionEntry, useActions } from './use-actions.ts';
 
 const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
 
+/** Scrolls only the list: `reveal` would also move a page that embeds this one, without the user's doing. */
+function follow(element: HTMLElement | null): void {
+  element?.closest('section')?.scrollTo({ top: element.offsetTop });
+}
+
 export function HistoryActions(): JSX.Element {
   const entries = useActions();
   const history = useCluster(historyKey);
   const chosen = useSidePanel(({ unfolded }) => (unfolded?.history === history ? unfolded : null));
-  const { action, step } = chosen ?? { action: entries.at(-1)!.key, step: null };
+  const { action, step } = chosen ?? { action: entries.slice(1).at(-1)?.key, step: null };
   const unfold = (action: string | null, step: number | null): void =>
     useSidePanel.setState({ unfolded: { history, action, step } });
   const current = useCluster((state) =>
@@ -31,7 +36,7 @@ export function HistoryActions(): JSX.Element {
         const isOpen = key === action;
         return (
           <Fragment key={key}>
-            <li ref={isOpen ? reveal : null} className="scroll-mb-7 border-t border-line">
+            <li ref={isOpen ? (chosen ? reveal : follow) : null} className="scroll-mb-7 border-t border-line">
               <div className={`flex items-center gap-1 pr-4 ${index > current ? 'text-t3' : ''}`}>
                 <Fold isOpen={isOpen} onClick={() => unfold(isOpen ? null : key, null)}>
                   <time className="text-caption text-t3">{timeText(entry.from, 0)}</time>

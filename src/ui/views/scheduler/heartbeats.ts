@@ -30,8 +30,8 @@ export function heartbeatRows(snapshot: Snapshot, beats: readonly Heartbeat[], f
   const isShown = ({ silence, state }: NodeView): boolean =>
     nodes.length <= MOST || (isAnySilent ? silence !== undefined : state === 'down');
   const byMachine = new Map<string, { at: Micros; isLost: boolean }[]>();
-  for (const { at, from: machine, isRaft, lost } of beats) {
-    if (isRaft || at < from || at > now) continue;
+  for (const { at, from: machine, lost } of beats) {
+    if (at < from || at > now) continue;
     const own = byMachine.get(machine);
     if (own) own.push({ at, isLost: lost !== null });
     else byMachine.set(machine, [{ at, isLost: lost !== null }]);

@@ -1,0 +1,31 @@
+import { describe, expect, it } from 'vitest';
+import type { MessageView } from '../../protocol/snapshot.ts';
+import { HeartbeatLog } from './heartbeats.ts';
+
+describe('the heartbeat log', () => {
+  const message = (id: number, departs: number, kind: string, dropped?: string) => ({
+    id,
+    from: 'node1',
+    to: 'node2',
+    departs,
+    arrives: departs + 300,
+    kind,
+    ...(dropped && { dropped: { at: departs + 10, reason: dropped } }),
+  });
+  const picture = (now: number, messages: MessageView[]) => ({ now, messages });
+
+  it('records each heartbeat once, with its outcome', () => {
+    const heartbeatLog = new HeartbeatLog();
+    heartbeatLog.take(picture(10, [message(1, 5, 'dispatcher.heartbeat'), message(2, 6, 'raft.heartbeat')]));
+    heartbeatLog.take(
+      picture(20, [
+        message(1, 5, 'dispatcher.heartbeat', 'node2 has no power'),
+        message(3, 15, 'dispatcher.heartbeat'),
+      ]),
+    );
+    expect(heartbeatLog.heartbeats.map(({ at, lost }) => [at, lost])).toEqual([
+      [5, 'node2 has no power'],
+      [15, null],
+    ]);
+  });
+});
