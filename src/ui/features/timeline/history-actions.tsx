@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { ChevronRight } from 'lucide-react';
 import { Fragment, type JSX, type ReactNode } from 'react';
-import type { EventId } from '../../../protocol/events.ts';
+import type { EventId, Micros } from '../../../protocol/events.ts';
 import { lookAt } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { timeText } from '../../narration/time-text.ts';
@@ -10,7 +10,7 @@ import { historyKey, isPast, useCluster } from '../../state/cluster-store.ts';
 import { useSidePanel } from '../../state/side-panel.ts';
 import { EventRows } from '../../views/canvas/events/event-list.tsx';
 import { durationText } from './chapter-text.ts';
-import { type ActionEntry, useActions } from './use-actions.ts';
+import { type ActionChapter, type ActionEntry, useActions } from './use-actions.ts';
 
 const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
 
@@ -78,6 +78,10 @@ interface StepsProps {
   onOpen: (step: number | null) => void;
 }
 
+/** The deciding vote arrives at the very time that the takeover begins, and belongs to the election. */
+const startOf = (chapter?: ActionChapter): Micros =>
+  chapter ? chapter.from + (chapter.step === 'takeover' ? 1 : 0) : Infinity;
+
 /** The first and the last step also take the action's events before and after them, so that none is left out. */
 function Steps({ entry: { after, chapters }, upTo, isCurrent, open, onOpen }: StepsProps): JSX.Element {
   const current = useCluster((state) =>
@@ -93,7 +97,14 @@ function Steps({ entry: { after, chapters }, upTo, isCurrent, open, onOpen }: St
             {duration !== null && <span className="text-caption text-t3">{durationText(duration)}</span>}
           </Fold>
           {index === open && (
-            <EventRows range={{ after, upTo, from: index === 0 ? 0 : from, until: chapters[index + 1]?.from }} />
+            <EventRows
+              range={{
+                after,
+                upTo,
+                from: index === 0 ? 0 : startOf(chapters[index]),
+                until: startOf(chapters[index + 1]),
+              }}
+            />
           )}
         </li>
       ))}

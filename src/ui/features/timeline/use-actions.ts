@@ -11,6 +11,7 @@ import { useGuide } from '../../state/guide.ts';
 import { stepLabels } from './chapter-text.ts';
 
 export interface ActionChapter {
+  step: ChapterStep;
   label: string;
   from: Micros;
   /** The time between two events, or null. `durationText` words it. */
@@ -64,7 +65,7 @@ export function entriesOf(actions: readonly PastAction[], beats: readonly Beat[]
     if (isNew && at - from > PROMPTED_WITHIN && UNPROMPTED.includes(story.step))
       entries.splice(++own, 0, entryOf('unprompted', at, story.trigger - 1, label));
     newest = Math.max(newest, story.trigger);
-    entries[own]!.chapters.push((chapter = { label, from: at, duration: null }));
+    entries[own]!.chapters.push((chapter = { step: story.step, label, from: at, duration: null }));
   }
   return entries.map((one, row) => ({ ...one, key: `${row} ${one.from}`, until: entries[row + 1]?.from ?? null }));
 }
