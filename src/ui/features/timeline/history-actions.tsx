@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { ChevronRight } from 'lucide-react';
 import { Fragment, type JSX, type ReactNode } from 'react';
-import type { EventId } from '../../../protocol/events.ts';
+import type { EventId, Micros } from '../../../protocol/events.ts';
 import { lookAt } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { timeText } from '../../narration/time-text.ts';
@@ -10,15 +10,20 @@ import { historyKey, isPast, useCluster } from '../../state/cluster-store.ts';
 import { useSidePanel } from '../../state/side-panel.ts';
 import { EventRows } from '../../views/canvas/events/event-list.tsx';
 import { durationText } from './chapter-text.ts';
-import { type ActionEntry, useActions } from './use-actions.ts';
+import { type ActionChapter, type ActionEntry, useActions } from './use-actions.ts';
 
 const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
+
+/** Scrolls only the list: `reveal` would also move a page that embeds this one, without the user's doing. */
+function follow(element: HTMLElement | null): void {
+  element?.closest('section')?.scrollTo({ top: element.offsetTop });
+}
 
 export function HistoryActions(): JSX.Element {
   const entries = useActions();
   const history = useCluster(historyKey);
   const chosen = useSidePanel(({ unfolded }) => (unfolded?.history === history ? unfolded : null));
-  const { action, step } = chosen ?? { action: entries.at(-1)!.key, step: null };
+  const { action, step } = chosen ?? { action: entries.slice(1).at(-1)?.key, step: null };
   const unfold = (action: string | null, step: number | null): void =>
     useSidePanel.setState({ unfolded: { history, action, step } });
   const current = useCluster((state) =>
@@ -31,7 +36,7 @@ export function HistoryActions(): JSX.Element {
         const isOpen = key === action;
         return (
           <Fragment key={key}>
-            <li ref={isOpen ? reveal : null} className="scroll-mb-7 border-t border-line">
+            <li ref={isOpen ? (chosen ? reveal : follow) : null} className="scroll-mb-7 border-t border-line">
               <div className={`flex items-center gap-1 pr-4 ${index > current ? 'text-t3' : ''}`}>
                 <Fold isOpen={isOpen} onClick={() => unfold(isOpen ? null : key, null)}>
                   <time className="text-caption text-t3">{timeText(entry.from, 0)}</time>
@@ -73,6 +78,10 @@ interface StepsProps {
   onOpen: (step: number | null) => void;
 }
 
+/** The deciding vote arrives at the very time that the takeover begins, and belongs to the election. */
+const startOf = (chapter?: ActionChapter): Micros =>
+  chapter ? chapter.from + (chapter.step === 'takeover' ? 1 : 0) : Infinity;
+
 /** The first and the last step also take the action's events before and after them, so that none is left out. */
 function Steps({ entry: { after, chapters }, upTo, isCurrent, open, onOpen }: StepsProps): JSX.Element {
   const current = useCluster((state) =>
@@ -88,7 +97,14 @@ function Steps({ entry: { after, chapters }, upTo, isCurrent, open, onOpen }: St
             {duration !== null && <span className="text-caption text-t3">{durationText(duration)}</span>}
           </Fold>
           {index === open && (
-            <EventRows range={{ after, upTo, from: index === 0 ? 0 : from, until: chapters[index + 1]?.from }} />
+            <EventRows
+              range={{
+                after,
+                upTo,
+                from: index === 0 ? 0 : startOf(chapters[index]),
+                until: startOf(chapters[index + 1]),
+              }}
+            />
           )}
         </li>
       ))}
