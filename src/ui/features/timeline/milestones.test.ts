@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { milestonesOf, placeMilestones } from './milestones.ts';
 
 const event = (id, kind, machine, data) => ({ id, at: id * 1e6, kind, cause: 0, machine, objects: [], data });
-const milestone = (at) => ({ id: at, at, label: 'kill node1', isFailure: true });
+const milestone = (at) => ({ id: at, at, label: 'node1 powered off', isFailure: true });
 const sides = (times, width) =>
   placeMilestones(times.map(milestone), ({ at }) => (at / 100) * width, width).map(({ at, side }) => [at, side]);
 
@@ -18,7 +18,7 @@ it('names the turning points of a failover and nothing else', () => {
   ];
   expect(milestonesOf(events).map(({ label }) => label)).toEqual([
     'Swarm created',
-    'node1 powered off',
+    'kill node1',
     'node2 elected',
     'node1 marked Down',
   ]);
