@@ -1,5 +1,5 @@
 /**
- * Records the heartbeats, which produce no events. It samples snapshots, so it has nothing from before it started.
+ * Records the agents' heartbeats, which produce no events. It samples snapshots, so it has nothing from before it started.
  */
 import type { Micros } from '../../protocol/events.ts';
 import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
@@ -9,8 +9,6 @@ import { historyKey, useCluster } from './cluster-store.ts';
 export interface Heartbeat {
   at: Micros;
   from: string;
-  /** True from the Raft leader to a follower; false from an agent to its manager. */
-  isRaft: boolean;
   /** Why it was dropped; null if it arrives. */
   lost: string | null;
 }
@@ -35,7 +33,7 @@ export class HeartbeatLog {
     for (const message of messages) {
       const known = this.#open.get(message.id);
       if (known && message.dropped) known.lost = message.dropped.reason;
-      if (message.id <= this.#lastMessage || !isHeartbeat(message)) continue;
+      if (message.id <= this.#lastMessage || message.kind !== 'dispatcher.heartbeat') continue;
       last = Math.max(last, message.id);
       this.#note(message);
     }
@@ -43,18 +41,14 @@ export class HeartbeatLog {
     if (this.heartbeats.length > MOST_BEATS) this.heartbeats.splice(0, DROP);
   }
 
-  #note({ id, departs, from, kind, dropped }: MessageView): void {
+  #note({ id, departs, from, dropped }: MessageView): void {
     if (departs < (this.heartbeats.at(-1)?.at ?? 0)) return;
-    const beat = { at: departs, from, isRaft: kind.startsWith('raft.'), lost: dropped?.reason ?? null };
+    const beat = { at: departs, from, lost: dropped?.reason ?? null };
     this.heartbeats.push(beat);
     this.#open.set(id, beat);
     const [oldest] = this.#open.keys();
     if (this.#open.size > 400 && oldest !== undefined) this.#open.delete(oldest);
   }
-}
-
-function isHeartbeat({ kind }: MessageView): boolean {
-  return kind === 'raft.heartbeat' || kind === 'dispatcher.heartbeat';
 }
 
 /** The page's recorder. */

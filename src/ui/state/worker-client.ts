@@ -241,6 +241,9 @@ function receive(message: WorkerMessage): void {
     case 'terminal-waits':
       useCluster.setState({ terminalWaits: message.waits });
       return;
+    case 'past-actions':
+      useCluster.setState({ pastActions: message.actions });
+      return;
     case 'beats':
       useCluster.setState(({ beats }) => ({ beats: [...beats.slice(0, message.keep), ...message.beats] }));
       return;
@@ -294,7 +297,7 @@ function receive(message: WorkerMessage): void {
   }
 }
 
-/** How many earlier events are fetched: enough to fill the timeline when it opens. */
+/** How many earlier events are fetched when a cluster opens. */
 const historyLimit = 4000;
 
 /** Adds earlier events to the page's log, as far back as it has room. */

@@ -11,14 +11,14 @@ it('names the turning points of a failover and nothing else', () => {
     event(1, 'swarm.init', 'node1', {}),
     event(2, 'manager.leader.started', 'node1', {}),
     event(3, 'task.state', 'node1', { state: 'running' }),
-    event(4, 'input.fault', 'node1', { kind: 'power-off' }),
+    event(4, 'input.fault', 'node1', { kind: 'power-off', machine: 'node1' }),
     event(5, 'manager.leader.started', 'node2', {}),
     event(6, 'node.state', 'node2', { hostname: 'node3', state: 'ready' }),
     event(7, 'node.state', 'node2', { hostname: 'node1', state: 'down' }),
   ];
   expect(milestonesOf(events).map(({ label }) => label)).toEqual([
     'Swarm created',
-    'node1 powered off',
+    'kill node1',
     'node2 elected',
     'node1 marked Down',
   ]);
@@ -83,6 +83,6 @@ it('claims no rolling update for a change that may replace no task, and no repai
   expect(milestonesOf(events).map(({ label }) => label)).toEqual([
     'web changed',
     'web changed',
-    'Links of node2 restored',
+    'restore the links of node2',
   ]);
 });
