@@ -62,6 +62,12 @@ test("the page shows the daemon's data, says what is unavailable, and confirms c
   ).toBe(201);
   await expect(running).toHaveCount(3);
 
+  await test.step('the History lists the events', async () => {
+    await shown.openHistory();
+    await expect(shown.inspector).toContainText(/web\.\d is Running/);
+    await shown.inspector.getByRole('button', { name: 'Close the history' }).click();
+  });
+
   await test.step('nodes cannot be killed here', async () => {
     await shown.clickOn('machine:node4');
     await expect(shown.selected).toHaveText(/^node4/);
