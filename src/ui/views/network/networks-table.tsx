@@ -257,6 +257,7 @@ function Balancer({ snapshot, balancer, label }: { snapshot: Snapshot; balancer:
   const tasks = destinations.filter(({ weight }) => weight > 0).length;
   return (
     <Popover
+      data-fact
       size="small"
       icon={Split}
       variant={gap ? 'danger' : 'default'}

@@ -23,7 +23,12 @@ export function ServicePicker({ services, shown, onChoose }: Props): JSX.Element
   }));
   return (
     <span data-ref={shown && `service:${shown.id}`} className="flex max-w-full">
-      <Menu size="small" className="max-w-full" sections={[{ title: t`Services`, selection: 'single', items }]}>
+      <Menu
+        data-fact={shown ? true : undefined}
+        size="small"
+        className="max-w-full"
+        sections={[{ title: t`Services`, selection: 'single', items }]}
+      >
         {shown ? <ServiceLabel service={shown} /> : t`Service`}
       </Menu>
     </span>

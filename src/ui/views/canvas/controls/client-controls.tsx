@@ -50,6 +50,7 @@ export function ClientRateButton(): JSX.Element | null {
   if (!useCanFault()) return null;
   return (
     <Popover
+      data-fact
       data-control="clients"
       variant="quiet"
       size="small"

@@ -15,6 +15,7 @@ export function FilterControl(): JSX.Element {
   return (
     <div data-control="filter" className={`flex min-w-0 items-center rounded-control ${text ? 'bg-accent-soft' : ''}`}>
       <Popover
+        data-fact={text ? true : undefined}
         variant="quiet"
         size="small"
         icon={ListFilter}

@@ -158,16 +158,18 @@ function Version({
   const action = isStuck ? t`Roll back ${name}, or roll out another version` : t`Roll out a new version of ${name}`;
   const fits = room - BUTTON_CHARACTERS;
   const back = t`Roll back`;
+  const saysBack = isStuck && back.length <= fits;
   return (
     <Button
       size="small"
       icon={isStuck ? Undo2 : ArrowUpCircle}
       aria-label={`${action} (${shortImage(image)})`}
       tooltip={action}
+      data-fact={saysBack ? undefined : true}
       className="px-1! text-caption!"
       onClick={() => openForm({ kind: 'rollout', service: id })}
     >
-      {isStuck && back.length <= fits ? back : imageLabel(image, fits)}
+      {saysBack ? back : imageLabel(image, fits)}
     </Button>
   );
 }
