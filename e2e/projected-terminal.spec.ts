@@ -52,8 +52,10 @@ test('Space presses a button that Tab has reached, but not one that was clicked 
 test('the text size is remembered, for the desk and the projector separately @long', async ({ swarm, page }) => {
   const rows = page.locator('.xterm-rows');
   await swarm.open();
-  await swarm.more('Larger terminal text');
+  await swarm.more('Terminal text size');
+  await page.getByRole('slider', { name: 'Terminal text size' }).press('ArrowRight');
   await expect(rows).toHaveCSS('font-size', '15px');
+  await page.keyboard.press('Escape');
   await swarm.more('Presentation mode');
   await expect(rows).toHaveCSS('font-size', '18px');
   await page.getByRole('button', { name: 'Type a command' }).click();

@@ -65,7 +65,6 @@ export const CONTROL_LABELS: Readonly<Partial<Record<PagePart, Readonly<Record<s
     'Zoom in': 'Vergrößern',
     'Zoom out': 'Verkleinern',
     'Show all': 'Alles zeigen',
-    'Frame the nodes by a label': 'Knoten nach einem Label gruppieren',
     'Look inside the leader': 'In den Leader schauen',
     'Show certificates': 'Zertifikate zeigen',
     'Partition the network': 'Netzwerk partitionieren',

@@ -3,12 +3,12 @@ import { create } from 'zustand';
 import { useProjectedTerminal } from './projected-terminal.ts';
 import { readSetting, writeSetting } from './settings.ts';
 
-const FACTORS = [0.85, 1, 1.25, 1.5, 2];
+export const TEXT_FACTORS = [0.85, 1, 1.25, 1.5, 2];
 const SETTINGS = { docked: 'swarmscope.terminal-text', projected: 'swarmscope.projected-terminal-text' } as const;
 type Placement = keyof typeof SETTINGS;
 
 const saved = (placement: Placement): number =>
-  FACTORS.find((factor) => String(factor) === readSetting(SETTINGS[placement])) ?? 1;
+  TEXT_FACTORS.find((factor) => String(factor) === readSetting(SETTINGS[placement])) ?? 1;
 
 export const useTerminalTextSize = create<Record<Placement, number>>()(() => ({
   docked: saved('docked'),
@@ -19,12 +19,15 @@ const placement = (): Placement => (useProjectedTerminal.getState().isShown ? 'p
 
 /** Returns undefined at the largest or the smallest size. */
 export const nextTerminalTextSize = (by: 1 | -1): number | undefined =>
-  FACTORS[FACTORS.indexOf(useTerminalTextSize.getState()[placement()]) + by];
+  TEXT_FACTORS[TEXT_FACTORS.indexOf(useTerminalTextSize.getState()[placement()]) + by];
 
 /** Makes the text of the terminal on screen one size larger or smaller. */
 export function changeTerminalTextSize(by: 1 | -1): void {
   const factor = nextTerminalTextSize(by);
-  if (factor === undefined) return;
-  writeSetting(SETTINGS[placement()], String(factor));
-  useTerminalTextSize.setState({ [placement()]: factor });
+  if (factor !== undefined) setTerminalTextSize(placement(), factor);
+}
+
+export function setTerminalTextSize(where: Placement, factor: number): void {
+  writeSetting(SETTINGS[where], String(factor));
+  useTerminalTextSize.setState({ [where]: factor });
 }

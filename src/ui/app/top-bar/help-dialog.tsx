@@ -4,15 +4,13 @@ import { t } from '@lingui/core/macro';
 import { version } from '../../../../package.json';
 import { keyBindings } from '../../actions/keyboard.ts';
 import { ManualLink } from '../../actions/manual-link.tsx';
-import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { Checkbox } from '../../components/fields.tsx';
 import { shortcutName } from '../../components/shortcut.ts';
 import { useCapability } from '../../state/capabilities.ts';
-import { closeDialog, openDialog } from '../../state/dialog.ts';
+import { closeDialog } from '../../state/dialog.ts';
 import { MANUAL_PAGES } from '../../state/manual.ts';
 import { changeSettings, useSettings } from '../../state/settings.ts';
-import { beginTour } from '../../state/tour-state.ts';
 import { hasOwnWorker } from '../../state/worker-client.ts';
 
 const keyNames: Readonly<Record<string, string>> = {
@@ -41,11 +39,12 @@ export default function HelpDialog() {
           {hasOwnWorker() && (
             <li>{t`Undo takes back your last command, click or fault. Outside the terminal, so does Ctrl+Z, and Ctrl+Shift+Z redoes it.`}</li>
           )}
-          <li>{t`Drag the scrubber to go back in time. Timeline has stepping, bookmarks and branches; Events lists everything that happened.`}</li>
+          <li>{t`Drag the time bar to go back in time. History lists your actions with their events, bookmarks and branches.`}</li>
+          {hasScenarios && (
+            <li>{t`Open takes a file, a folder, a link or pasted text, and lists your saved clusters.`}</li>
+          )}
         </ul>
         <p className="flex flex-wrap items-center gap-x-3 gap-y-2 pt-1">
-          {hasScenarios && <Button onClick={beginTour}>{t`Take the tour`}</Button>}
-          <Button onClick={() => openDialog('palette')}>{t`Search`}</Button>
           <ManualLink page={MANUAL_PAGES.index}>{t`Manual`}</ManualLink>
           <ManualLink page={MANUAL_PAGES.differences}>{t`Differences from Docker`}</ManualLink>
           {!import.meta.env.SWARMSCOPE_SINGLE && import.meta.env.PROD && (

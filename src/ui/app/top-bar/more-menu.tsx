@@ -2,13 +2,11 @@
 
 import { t } from '@lingui/core/macro';
 import {
-  AArrowDown,
-  AArrowUp,
+  ALargeSmall,
   CircleQuestionMark,
   Columns2,
   Ellipsis,
   FlaskConical,
-  FolderClock,
   GraduationCap,
   Info,
   Languages,
@@ -17,49 +15,81 @@ import {
   Redo2,
   RotateCcw,
   Search,
-  Signpost,
   Sun,
 } from 'lucide-react';
+import { type JSX, useRef, useState } from 'react';
 import { retrying } from '../../../lib/retry.ts';
 import { canTestFailures } from '../../actions/can-test.ts';
 import { chooseLanguage, languageName, otherLanguages } from '../../actions/language.ts';
 import { canStartOver, reverse, reversible, startOver } from '../../actions/undo.ts';
 import { Menu, type MenuItem, type MenuSection } from '../../components/menu.tsx';
-import { isAutosaved } from '../../state/activity/first-record.ts';
+import { AnchoredPopover } from '../../components/popover.tsx';
+import { Slider } from '../../components/slider.tsx';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { openDialog } from '../../state/dialog.ts';
 import { changeSettings } from '../../state/settings.ts';
-import { changeTerminalTextSize, nextTerminalTextSize } from '../../state/terminal-text-size.ts';
+import { setTerminalTextSize, TEXT_FACTORS, useTerminalTextSize } from '../../state/terminal-text-size.ts';
 import { chooseTheme } from '../../state/theme.ts';
-import { beginTour } from '../../state/tour-state.ts';
 
 export function MoreMenu({ iconOnly, hasTeach }: { iconOnly: boolean; hasTeach: boolean }) {
+  const button = useRef<HTMLButtonElement>(null);
+  const [showsSize, setShowsSize] = useState(false);
   return (
-    <Menu
-      variant="quiet"
-      data-tour="more"
-      placement="bottom end"
-      sections={() => sections(hasTeach)}
-      {...(iconOnly ? { icon: Ellipsis, 'aria-label': t`More` } : { children: t`More` })}
-    />
+    <>
+      <Menu
+        ref={button}
+        variant="quiet"
+        placement="bottom end"
+        sections={() => sections(hasTeach, () => setShowsSize(true))}
+        {...(iconOnly ? { icon: Ellipsis, 'aria-label': t`More` } : { children: t`More` })}
+      />
+      {showsSize && button.current && (
+        <AnchoredPopover
+          anchor={button.current}
+          title={t`Terminal text size`}
+          placement="bottom end"
+          onClose={() => setShowsSize(false)}
+        >
+          <TextSize />
+        </AnchoredPopover>
+      )}
+    </>
   );
 }
 
-/** A narrow bar has no room for Teach, so the menu offers it. */
-function sections(hasTeach: boolean): MenuSection[] {
+function TextSize(): JSX.Element {
+  const factor = useTerminalTextSize((state) => state.docked);
+  const label = t`Terminal text size`;
+  return (
+    <div className="flex items-center gap-2">
+      {label}
+      <Slider
+        label={label}
+        stops={TEXT_FACTORS}
+        value={factor}
+        text={(stop) => `${stop * 100}%`}
+        onChoose={(stop) => setTerminalTextSize('docked', stop)}
+        textClassName="w-10 text-right"
+      />
+    </div>
+  );
+}
+
+/** A narrow bar has no room for Teach or Search, so the menu offers them. */
+function sections(hasTeach: boolean, openTextSize: () => void): MenuSection[] {
   const { theme, snapshot, select } = useCluster.getState();
   const ifSimulated = (item: MenuItem): MenuItem[] => (hasCapability('scenarios') ? [item] : []);
   const isNarrow = isPhoneNow();
+  const hasSearch = !document.querySelector(`header [aria-label="${t`Search`}"]`)?.clientWidth;
   return [
     {
       items: [
         ...(isNarrow && reversible('redo')
           ? [{ label: t`Redo`, icon: Redo2, onAction: () => void reverse('redo') }]
           : []),
-        { label: t`Search`, icon: Search, shortcut: 'Ctrl+K', onAction: () => openDialog('palette') },
-        ...(isAutosaved() ? [{ label: t`My work`, icon: FolderClock, onAction: () => openDialog('my-work') }] : []),
+        ...(hasSearch ? [{ label: t`Search`, icon: Search, onAction: () => openDialog('palette') }] : []),
         ...(hasTeach ? ifSimulated({ label: t`Teach`, icon: GraduationCap, onAction: () => openDialog('teach') }) : []),
         {
           label: t`Quorum and swarm settings`,
@@ -87,12 +117,7 @@ function sections(hasTeach: boolean): MenuSection[] {
         theme === 'dark'
           ? { label: t`Light theme`, icon: Sun, onAction: () => chooseTheme('light') }
           : { label: t`Dark theme`, icon: Moon, onAction: () => chooseTheme('dark') },
-        ...([1, -1] as const).map((by) => ({
-          label: by > 0 ? t`Larger terminal text` : t`Smaller terminal text`,
-          icon: by > 0 ? AArrowUp : AArrowDown,
-          disabled: nextTerminalTextSize(by) === undefined,
-          onAction: () => changeTerminalTextSize(by),
-        })),
+        { label: t`Terminal text size…`, icon: ALargeSmall, onAction: openTextSize },
         ...otherLanguages().map((language) => ({
           label: languageName(language),
           icon: Languages,
@@ -102,7 +127,6 @@ function sections(hasTeach: boolean): MenuSection[] {
     },
     {
       items: [
-        ...ifSimulated({ label: t`Take the tour`, icon: Signpost, onAction: beginTour }),
         {
           label: t`Help and shortcuts`,
           icon: CircleQuestionMark,

@@ -1,18 +1,7 @@
 /** The menu of the expert tools: network faults, multiple selection, the map's zoom and the invariants. */
 
 import { t } from '@lingui/core/macro';
-import {
-  Cable,
-  Lasso,
-  Maximize,
-  Scissors,
-  ShieldAlert,
-  ShieldCheck,
-  Undo2,
-  Wrench,
-  ZoomIn,
-  ZoomOut,
-} from 'lucide-react';
+import { Cable, Lasso, Maximize, Scissors, ShieldAlert, ShieldCheck, Wrench, ZoomIn, ZoomOut } from 'lucide-react';
 import { type JSX, useEffect, useRef, useState } from 'react';
 import type { Drawing } from '../../../../course/format/page-parts.ts';
 import type { CheckView } from '../../../../protocol/snapshot.ts';
@@ -25,7 +14,6 @@ import { toggleDrawing, useDrawings } from '../../../state/drawings.ts';
 import { splitRef } from '../../../state/rows.ts';
 import { toggleTool, useTools } from '../../../state/tools.ts';
 import { labelKeys } from '../zones.ts';
-import { restoreLinks } from './cut-strip.tsx';
 
 const InvariantList = lazyWithRetry(() => import('./invariant-list.tsx'));
 
@@ -84,13 +72,13 @@ function toolSections(): MenuSection[] {
     shortcut: 'L',
     onAction: () => toggleTool('lasso'),
   };
-  const zoom: MenuItem[] = move
-    ? [
-        { label: t`Zoom in`, icon: ZoomIn, shortcut: '+', onAction: () => move.zoomBy(2) },
-        { label: t`Zoom out`, icon: ZoomOut, shortcut: '-', disabled: view.k <= 1, onAction: () => move.zoomBy(0.5) },
-        { label: t`Show all`, icon: Maximize, shortcut: '0', disabled: view.k <= 1, onAction: move.showAll },
-      ]
-    : [];
+  const zoom: MenuItem[] = [];
+  if (move) zoom.push({ label: t`Zoom in`, icon: ZoomIn, shortcut: '+', onAction: () => move.zoomBy(2) });
+  if (move && view.k > 1)
+    zoom.push(
+      { label: t`Zoom out`, icon: ZoomOut, shortcut: '-', onAction: () => move.zoomBy(0.5) },
+      { label: t`Show all`, icon: Maximize, shortcut: '0', onAction: move.showAll },
+    );
   return [{ items: hasCapability('faults') ? networkItems() : [] }, { items: [select, ...zoom] }];
 }
 
@@ -104,13 +92,12 @@ function drawingSection(): MenuSection {
     onAction: () => toggleDrawing(name, subject),
   });
   const zones = labelKeys(snapshot).map((key) => item(t`Frame the nodes by ${key}`, 'zone', key));
-  const noZones = { label: t`Frame the nodes by a label`, description: t`No node has a label yet`, disabled: true };
   // The map has no room for these.
   const hasCards = !useTools.getState().move;
   return {
     selection: 'multiple',
     items: [
-      ...(zones.length > 0 ? zones : [noZones]),
+      ...zones,
       ...(hasCards && snapshot.quorum ? [item(t`Look inside the leader`, 'leader')] : []),
       ...(hasCards && snapshot.cluster ? [item(t`Show certificates`, 'certificate')] : []),
     ],
@@ -120,24 +107,21 @@ function drawingSection(): MenuSection {
 function networkItems(): MenuItem[] {
   const { snapshot, selection } = useCluster.getState();
   const from = selection?.startsWith('machine:') ? splitRef(selection).id : snapshot?.machines[0]?.name;
-  const disabled = (snapshot?.machines.length ?? 0) < 2;
+  if ((snapshot?.machines.length ?? 0) < 2) return [];
   return [
     {
       label: t`Partition the network`,
       description: t`Draw a line between nodes`,
       icon: Scissors,
       shortcut: 'X',
-      disabled,
       onAction: () => toggleTool('scissors'),
     },
     {
       label: t`Link quality…`,
       description: t`Delay, jitter and packet loss`,
       icon: Cable,
-      disabled,
       onAction: () => from && useTools.setState({ link: { from, to: null } }),
     },
-    { label: t`Restore all links`, icon: Undo2, disabled: !snapshot?.links?.length, onAction: restoreLinks },
   ];
 }
 
