@@ -2,6 +2,7 @@
  * The page embedded in another, as on a slide: it shows only the panels that its URL asks for, and the shared cluster.
  */
 import { expect } from '@playwright/test';
+import { chooseFormat } from './support/other-format.ts';
 import { test } from './support/swarm-page.ts';
 
 test('a frame shows the shared moment in its view, with its bookmarks, and leads to the whole page', async ({
@@ -13,7 +14,7 @@ test('a frame shows the shared moment in its view, with its bookmarks, and leads
   await page.keyboard.press('Alt+m');
   await page.getByRole('tab', { name: 'Raft' }).click();
   await page.getByRole('button', { name: 'Share this moment' }).click();
-  await page.getByText('Embed in a slide or web page').click();
+  await chooseFormat(page, 'Embed in a slide or web page');
   const code = await page.getByRole('textbox', { name: 'Embed code' }).inputValue();
   const at = (await swarm.snapshot()).now;
 
@@ -38,7 +39,7 @@ test('the embed code of a playing cluster plays @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.openRunning();
   await page.getByRole('button', { name: 'Share this moment' }).click();
-  await page.getByText('Embed in a slide or web page').click();
+  await chooseFormat(page, 'Embed in a slide or web page');
   const code = await page.getByRole('textbox', { name: 'Embed code' }).inputValue();
   await page.goto('about:blank');
   await swarm.openRunning(/src="([^"]+)"/.exec(code)![1]!.replaceAll('&amp;', '&'));

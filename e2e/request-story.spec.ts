@@ -65,7 +65,7 @@ test('a request from paused time exports as a video, and its story stays where i
   await expect(chapter(swarm)).toBeVisible();
   await swarm.timeBar.getByRole('slider', { name: 'Playhead' }).press('Home');
   await press(swarm, 'Share this moment');
-  await press(swarm, 'Export a video');
+  await press(swarm, 'Save a video');
   const download = page.waitForEvent('download');
   await press(swarm, 'This request');
   const { frames } = await readVideo(await readFile(await (await download).path()));

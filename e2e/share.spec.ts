@@ -1,16 +1,21 @@
 /** The exports of the share dialog: images, video, terminal recordings, events, a script and a handout. */
 import { readFile } from 'node:fs/promises';
-import { expect, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { chooseFormat } from './support/other-format.ts';
 import { test } from './support/swarm-page.ts';
 import { readVideo } from './support/video-file.ts';
 
-async function saved(page: Page, button: string | RegExp): Promise<{ name: string; text: string; bytes: Buffer }> {
+const BUTTONS = ['Save a picture', 'Last 30 seconds'];
+
+async function saved(page: Page, name: string): Promise<{ name: string; text: string; bytes: Buffer }> {
   const waiting = page.waitForEvent('download');
-  await page.getByRole('dialog').getByRole('button', { name: button }).click();
+  await (BUTTONS.includes(name) ? page.getByRole('button', { name }).click() : chooseFormat(page, name));
   const download = await waiting;
   const bytes = await readFile(await download.path());
   return { name: download.suggestedFilename(), text: bytes.toString(), bytes };
 }
+
+const captionLead = (page: Page): Locator => page.locator('[data-caption] [role="status"] b').first();
 
 test('a moment exports as images, events, a script, an asciicast and a handout', async ({ swarm }) => {
   const { page } = swarm;
@@ -32,7 +37,7 @@ test('a moment exports as images, events, a script, an asciicast and a handout',
       svg.text,
     ),
   ).toBe(true);
-  const png = await saved(page, 'PNG image');
+  const png = await saved(page, 'Save a picture');
   expect(png.bytes.subarray(1, 4).toString()).toBe('PNG');
   expect(png.bytes.length).toBeGreaterThan(10_000);
 
@@ -57,7 +62,7 @@ test('a moment exports as images, events, a script, an asciicast and a handout',
   const player = page.getByRole('dialog', { name: 'Terminal of node1' });
   const isShown = () =>
     expect(player.getByRole('listitem').filter({ hasText: 'docker service scale -d web=3' })).not.toHaveCount(0);
-  await dialog.getByRole('button', { name: 'Replay the terminal' }).click();
+  await chooseFormat(page, 'Replay the terminal');
   await player.getByRole('slider', { name: 'Position' }).press('End');
   await isShown();
   await player.getByRole('button', { name: 'Close' }).click();
@@ -68,12 +73,12 @@ test('a moment exports as images, events, a script, an asciicast and a handout',
   await player.getByRole('slider', { name: 'Position' }).press('End');
   await isShown();
   await player.getByRole('button', { name: 'Close' }).click();
-  await page.getByRole('button', { name: 'Share this moment' }).click();
 
-  await dialog.getByRole('button', { name: 'Bookmark this moment' }).click();
-  await dialog.getByRole('textbox', { name: 'Caption of bookmark 1' }).fill('Three <b>tasks</b> & a leader');
-  const handout = await saved(page, 'Save a handout of 1 bookmark');
-  expect(handout.text).toContain('Three &lt;b&gt;tasks&lt;/b&gt; &amp; a leader');
+  await swarm.blur();
+  await page.keyboard.press('Alt+m');
+  await page.getByRole('button', { name: 'Share this moment' }).click();
+  const handout = await saved(page, 'Handout');
+  expect(handout.text).toContain(await captionLead(page).innerText());
   expect(handout.text).toContain('src="data:image/png;base64,');
 
   await dialog.getByText('QR code').click();
@@ -88,12 +93,12 @@ test('every view exports as PNG and SVG @long', async ({ swarm }) => {
     await swarm.view(view).click();
     await page.getByRole('button', { name: 'Share this moment' }).click();
     expect((await saved(page, 'SVG image')).text, view).toContain(view === 'Raft' ? 'node1' : 'web');
-    expect((await saved(page, 'PNG image')).bytes.length, view).toBeGreaterThan(20_000);
+    expect((await saved(page, 'Save a picture')).bytes.length, view).toBeGreaterThan(20_000);
     await page.keyboard.press('Escape');
   }
 });
 
-test('an SVG image looks the same in a window of another size @long', async ({ swarm, context }) => {
+test('a picture has its caption, no controls, and one layout in any window @long', async ({ swarm, context }) => {
   await swarm.open();
   await swarm.page.getByRole('button', { name: 'Share this moment' }).click();
   const { text } = await saved(swarm.page, 'SVG image');
@@ -104,6 +109,11 @@ test('an SVG image looks the same in a window of another size @long', async ({ s
   const buttonSizes = (page: Page): Promise<number[][]> =>
     page.locator('#stage button').evaluateAll((all) => all.map((one) => [one.clientWidth, one.clientHeight]));
   await expect.poll(() => buttonSizes(viewer)).toEqual(await buttonSizes(swarm.page));
+  await expect(captionLead(viewer)).toBeVisible();
+  await expect(viewer.locator('[data-fact]', { hasText: 'nginx:' })).toBeVisible();
+  const controls = (page: Page): Locator => page.locator('input, button[data-control]').filter({ visible: true });
+  await expect(controls(swarm.page)).not.toHaveCount(0);
+  await expect(controls(viewer)).toHaveCount(0);
 });
 
 test('an image has the positions of the marks while time runs @long', async ({ swarm, page }) => {
@@ -124,6 +134,7 @@ test('the canvas of a large cluster exports as vector graphics @long', async ({ 
   await swarm.open('./?start=150x150');
   await page.getByRole('button', { name: 'Share this moment' }).click();
   const { text } = await saved(page, 'SVG image');
+  expect(text).toContain(await captionLead(page).innerText());
   expect(text.includes('foreignObject')).toBe(false);
   expect(text.match(/<(path|text|rect)/g)!.length).toBeGreaterThan(40);
 });
@@ -135,13 +146,13 @@ test('an export waits for a view that is still loading @long', async ({ swarm })
   await swarm.view('Network').click();
   await page.getByRole('button', { name: 'Share this moment' }).click();
   const waiting = page.waitForEvent('download');
-  await page.getByRole('dialog').getByRole('button', { name: 'SVG image' }).click();
+  await chooseFormat(page, 'SVG image');
   release();
   expect(await readFile(await (await waiting).path(), 'utf8')).toContain('Routing mesh');
 });
 
 async function openVideoExport(page: Page): Promise<void> {
-  for (const name of ['Share this moment', 'Export a video']) await page.getByRole('button', { name }).click();
+  for (const name of ['Share this moment', 'Save a video']) await page.getByRole('button', { name }).click();
 }
 
 test('a video has a frame for every 40 ms of the past, and is an MP4 also without H.264 @long', async ({ swarm }) => {
@@ -162,6 +173,22 @@ test('a video has a frame for every 40 ms of the past, and is an MP4 also withou
   expect(await swarm.snapshot()).toMatchObject({ now, eventCount });
 });
 
+test('a video shows the clock, and says when it skips and when it is slowed @long', async ({ swarm, page }) => {
+  test.slow();
+  await swarm.open();
+  await page.getByRole('button', { name: 'Kill the leader' }).click();
+  await swarm.advance(40);
+  const drawn = await page.evaluateHandle(() => {
+    const texts: string[] = [];
+    CanvasRenderingContext2D.prototype.fillText = (text) => void texts.push(text);
+    return texts;
+  });
+  await openVideoExport(page);
+  await page.getByRole('button', { name: 'Latest story' }).click();
+  for (const line of [/0:\d\d\.\d{3} Skipping a wait ×[1-9]/, /0:\d\d\.\d{3} Slow motion ×0\./])
+    await expect.poll(async () => (await drawn.jsonValue()).join(' '), { timeout: 80_000 }).toMatch(line);
+});
+
 test("a story's video shows its progress, and Cancel returns to the live end @long", async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();
@@ -169,14 +196,14 @@ test("a story's video shows its progress, and Cancel returns to the live end @lo
   await swarm.advance(40);
   const { now, eventCount } = await swarm.snapshot();
   await openVideoExport(page);
-  const dialog = page.getByRole('dialog', { name: 'Export a video' });
+  const dialog = page.getByRole('dialog', { name: 'Save a video' });
   await dialog.getByRole('button', { name: 'Latest story' }).click();
   await expect(dialog.getByRole('progressbar')).not.toHaveAttribute('value', '0');
   await dialog.getByRole('button', { name: 'Cancel' }).click();
   await expect(dialog).toContainText('The export was cancelled.');
   expect(await swarm.snapshot()).toMatchObject({ now, eventCount });
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('button', { name: 'Export a video' })).toBeFocused();
+  await expect(page.getByRole('button', { name: 'Save a video' })).toBeFocused();
 });
 
 test('the dialog opens together with its link, so that no button moves under the pointer @long', async ({ swarm }) => {

@@ -120,6 +120,7 @@ test('the private values of a folder leave the page only on request @long', asyn
   await page.getByRole('button', { name: 'Share this moment' }).click();
   await expect(page.getByRole('dialog')).toContainText(/Variables, replaced.*DB_PASSWORD/);
   await expect(page.getByRole('dialog')).toContainText(/In the link.*stack\.yml.*Not in the link.*settings\.ini/);
+  await page.getByText('Other formats').click();
   for (const name of ['Download as a file', 'Events as JSON', 'Script for real Docker hosts', 'Terminal as asciicast'])
     expect(await download(name), name).not.toMatch(/PRIVATE(?! KEY)|UNUSED/);
   const link = page.getByRole('textbox', { name: 'Link to this moment' });

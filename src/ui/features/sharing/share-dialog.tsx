@@ -1,24 +1,19 @@
-/** Shares the moment shown as a link or a file, and opens a file that someone else shared. */
+/** Shares the moment shown as a link, a file or an export. */
 
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
-import { Download } from 'lucide-react';
-import { useEffect, useId, useState } from 'react';
-import { longestLink, openSession, type Shared, shareMoment } from '../../actions/share-link.ts';
+import { useEffect, useState } from 'react';
+import { longestLink, type Shared, shareMoment } from '../../actions/share-link.ts';
 import { Alert } from '../../components/alert.tsx';
-import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
-import { downloadText } from '../../components/download.ts';
 import { LinkLine } from '../../components/link-line.tsx';
 import { QrFigure } from '../../components/qr-figure.tsx';
 import { timeText } from '../../narration/time-text.ts';
-import { FileInput } from '../../player/controls/file-controls.tsx';
 import { useActivity } from '../../state/activity/activity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { useOpening } from '../../state/opening.ts';
 import { urlWithLesson } from '../../state/requested-session.ts';
-import { readCast } from './asciicast/read-cast.ts';
 import { Exports } from './exports/exports.tsx';
 import { useRemainingClusterText } from './remaining-cluster.ts';
 import { RescuedFiles } from './rescued-files.tsx';
@@ -76,7 +71,7 @@ function MomentDialog() {
       <Alert message={failure} className="mb-4 border-l-2 border-danger pl-3 font-semibold" />
       {failure && (
         <p className="text-t2">
-          {whichCluster} {t`Close this dialog to use it, or open the session from a file.`}
+          {whichCluster} {t`Close this dialog to use it, or to choose a file with Open.`}
         </p>
       )}
       {failure && <RescuedFiles />}
@@ -85,14 +80,13 @@ function MomentDialog() {
       )}
       {!failure && typeof shared === 'string' && <p role="alert">{t`This cluster cannot be shared: ${shared}.`}</p>}
       {!failure && shared !== null && typeof shared !== 'string' && <Moment shared={shared} />}
-      {!failure && <Exports hasPlaceholders={hasPlaceholders} />}
-      <OpenFile onOpened={close} />
+      {!failure && <Exports shared={typeof shared === 'string' ? null : shared} hasPlaceholders={hasPlaceholders} />}
     </Dialog>
   );
 }
 
 function Moment({ shared }: { shared: Shared }) {
-  const { address, file, at } = shared;
+  const { address, at } = shared;
   const isLong = address.length > longestLink;
   const time = timeText(at, 1);
   const thousands = Math.round(address.length / 1000);
@@ -112,16 +106,8 @@ function Moment({ shared }: { shared: Shared }) {
       ) : (
         <LinkLine address={address} label={t`Link to this moment`}>
           <FoldedQrCode address={address} />
-          <Frame address={address} />
         </LinkLine>
       )}
-      <Button
-        variant={isLong ? 'primary' : 'default'}
-        icon={Download}
-        onClick={() => downloadText(`swarmscope-${Math.round(at / 1e6)}s.json`, file, 'application/json')}
-      >
-        {t`Download as a file`}
-      </Button>
     </>
   );
 }
@@ -134,55 +120,5 @@ function FoldedQrCode({ address }: { address: string }) {
       <summary className="cursor-pointer py-0.5 text-t2">{t`QR code`}</summary>
       {shown && <QrFigure address={address} />}
     </details>
-  );
-}
-
-/** Offers the HTML that embeds this moment in a slide or an article. It plays if time is playing now. */
-function Frame({ address }: { address: string }) {
-  const isPlaying = useCluster((state) => state.time.playing);
-  const source = address.replace('#', isPlaying ? '?embed=time&play#' : '?embed=time#').replaceAll('&', '&amp;');
-  const code = `<iframe src="${source}" title="A Docker Swarm" width="960" height="600" style="border:0" allow="fullscreen"></iframe>`;
-  return (
-    <details className="mt-2">
-      <summary className="cursor-pointer py-0.5 text-t2">{t`Embed in a slide or web page`}</summary>
-      <textarea
-        readOnly
-        aria-label={t`Embed code`}
-        value={code}
-        rows={3}
-        onFocus={(event) => event.target.select()}
-        className="mt-2 w-full rounded-control border border-line2 bg-stage p-2 font-mono text-small break-all text-t1"
-      />
-      <p className="text-small text-t2">
-        <Trans>
-          <code translate="no">embed=</code> accepts any of <code translate="no">lenses</code> (the view tabs),{' '}
-          <code translate="no">time</code>, <code translate="no">terminal</code> and{' '}
-          <code translate="no">inspector</code>, separated by commas, or <code translate="no">stage</code> for the
-          picture alone.
-        </Trans>
-      </p>
-    </details>
-  );
-}
-
-function OpenFile({ onOpened }: { onOpened: () => void }) {
-  const id = useId();
-  const open = async (file: Blob): Promise<void> => {
-    useOpening.setState({ sessionFailure: '' });
-    const text = await file.text();
-    const cast = readCast(text);
-    if (cast) (await import('./asciicast/cast-player.tsx')).playCast(cast);
-    else if (await openSession({ file: text })) onOpened();
-  };
-  return (
-    <div className="mt-5 border-t border-line pt-4">
-      <label htmlFor={id} className="mb-1 block text-t2">{t`Open a session or an asciicast file`}</label>
-      <FileInput
-        id={id}
-        accept="application/json,.json,.cast"
-        onFile={open}
-        className="block w-full text-small text-t2 file:mr-3 file:h-9 file:rounded-control file:border file:border-solid file:border-line2 file:bg-transparent file:px-3 file:text-t1 phone:file:h-11"
-      />
-    </div>
   );
 }

@@ -3,8 +3,8 @@ import { t } from '@lingui/core/macro';
 import { zipSync } from 'fflate';
 import type { Scene } from '../../../../course/talks/scene.ts';
 import type { ExportJob } from '../../../components/export-job.tsx';
-import { Camera, frameSize } from '../../../views/canvas/export/camera.ts';
 import { exportClip } from '../../../views/canvas/export/export-clip.ts';
+import { stillPng } from '../../../views/canvas/export/still.ts';
 import { usePresenter } from '../presenter-state.ts';
 import { walkScene } from './walk-scene.ts';
 
@@ -13,12 +13,9 @@ const PICTURE_PIXELS = 1920;
 export async function scenePictures(job: ExportJob): Promise<File> {
   const { title, steps } = currentScene();
   const files: [string, Uint8Array][] = [];
-  const camera = new Camera(frameSize(PICTURE_PIXELS), 'hidden');
   await walkScene(job, {
     async rest({ step, phase }) {
-      const picture = await camera.capture();
-      const png = await new Promise<Blob | null>((resolve) => picture.toBlob(resolve));
-      if (!png) throw new Error(t`The browser cannot create an image of this size.`);
+      const png = await stillPng(PICTURE_PIXELS);
       const number = String(files.length + 1).padStart(2, '0');
       const kind = steps[step]!.predict ? { before: t`Question`, after: t`Answer` }[phase] : '';
       const name = fileName(`${number} ${kind} ${steps[step]!.title}`);
@@ -31,7 +28,7 @@ export async function scenePictures(job: ExportJob): Promise<File> {
 
 export function sceneClip(job: ExportJob): Promise<File> {
   const name = fileName(`swarmscope ${currentScene().title}`);
-  return exportClip({ name, controls: 'hidden' }, job, (writer) => walkScene(job, writer));
+  return exportClip(name, job, (writer) => walkScene(job, writer));
 }
 
 function currentScene(): Scene {

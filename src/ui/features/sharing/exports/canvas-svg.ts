@@ -1,12 +1,15 @@
 /** Paints the canvas of a large cluster again as vector graphics, so that its SVG export is not a bitmap. */
 
-import { fontUi } from '../../../look/palette.ts';
+import { escapeHtml } from '../../../../lib/escape-html.ts';
+import { fontUi, type Palette } from '../../../look/palette.ts';
 import { MapPainter } from '../../../views/overview/map/map-painter.ts';
 import { SvgContext } from './svg-context.ts';
 
-export async function canvasSvg({ width, height }: DOMRect, background: string, title: string): Promise<string> {
-  const [lower, upper] = [new SvgContext(width, height), new SvgContext(width, height)];
-  const ruler = new SvgContext(width, height);
+const LINE_HEIGHT = 22;
+const MARGIN = 12;
+
+export function canvasSvg({ width, height }: DOMRect, palette: Palette, title: string, caption: string): string {
+  const [head, lower, upper, ruler] = [new SvgContext(), new SvgContext(), new SvgContext(), new SvgContext()];
   const measure = (text: string, size: number, weight: number): number => {
     ruler.font = `${weight} ${size}px ${fontUi}`;
     return ruler.measureText(text).width;
@@ -14,11 +17,24 @@ export async function canvasSvg({ width, height }: DOMRect, background: string, 
   const painter = new MapPainter(canvasFor(lower), canvasFor(upper), measure, () => {});
   painter.resize(width, height, 1);
   painter.dispose();
-  const overlay = upper
-    .text('none', title)
-    .replace(/^<svg[^>]*>\n<title>.*<\/title>/, '')
-    .replace(/<\/svg>$/, '');
-  return lower.text(background, title).replace(/<\/svg>$/, () => `${overlay}</svg>`);
+  Object.assign(head, { font: `450 17px ${fontUi}`, fillStyle: palette.t1 });
+  const lines = wrap(caption, (line) => head.measureText(line).width <= width - 2 * MARGIN);
+  for (const [index, line] of lines.entries()) head.fillText(line, MARGIN, (index + 1) * LINE_HEIGHT);
+  const top = lines.length * LINE_HEIGHT + MARGIN;
+  const size = `width="${width}" height="${top + height}"`;
+  return `<svg xmlns="http://www.w3.org/2000/svg" ${size} viewBox="0 0 ${width} ${top + height}">
+<title>${escapeHtml(title)}</title>
+<rect ${size} fill="${palette.stage}"/>
+${head.markup()}
+<svg y="${top}" width="${width}" height="${height}">${lower.markup()}${upper.markup()}</svg>
+</svg>`;
+}
+
+function wrap(text: string, fits: (line: string) => boolean): string[] {
+  const lines: string[] = [];
+  for (const word of text.split(' '))
+    lines.push(lines.length > 0 && fits(`${lines.at(-1)} ${word}`) ? `${lines.pop()} ${word}` : word);
+  return lines;
 }
 
 /** Returns a canvas whose 2D context writes SVG. */

@@ -8,8 +8,11 @@ import { lookAt, setPlaying, showBranch } from '../../../actions/time-control.ts
 import { qrCode, qrSvg } from '../../../components/qr-code.ts';
 import { timeText } from '../../../narration/time-text.ts';
 import { isPast, useCluster } from '../../../state/cluster-store.ts';
+import { captionText, stage } from '../../../views/canvas/export/frame.ts';
+import { stillCanvas } from '../../../views/canvas/export/still.ts';
 import { painted } from '../../../views/canvas/painted.ts';
-import { viewAsDataUrl } from './view-export.ts';
+
+const PICTURE_PIXELS = 1920;
 
 export interface Figure {
   at: number;
@@ -27,10 +30,13 @@ export async function handout(): Promise<string> {
     await goToBookmark(bookmark);
     before.setView(bookmark.view ?? before.view);
     await painted();
-    // A bookmark without a name of its own gets the page's caption.
-    const pageCaption = document.querySelector('main [role="status"]')?.textContent?.trim() ?? '';
-    const caption = bookmark.name === defaultName(bookmark.at) ? pageCaption : bookmark.name;
-    figures.push({ at: bookmark.at, caption, picture: (await viewAsDataUrl(1.5)).toDataURL('image/png') });
+    // A bookmark without a name of its own gets the page's caption. It is printed as text, so the picture has none.
+    const caption = bookmark.name === defaultName(bookmark.at) ? captionText() : bookmark.name;
+    figures.push({
+      at: bookmark.at,
+      caption,
+      picture: (await stillCanvas(stage(), PICTURE_PIXELS)).toDataURL('image/png'),
+    });
   }
   if (useCluster.getState().branch !== before.branch) await showBranch(before.branch);
   await lookAt(isPast(before) ? { at: before.snapshot?.now ?? 0 } : 'now');

@@ -10,28 +10,14 @@ export class SvgContext {
   lineWidth = 1;
   globalAlpha = 1;
   font = '10px sans-serif';
-  readonly #width: number;
-  readonly #height: number;
   readonly #ruler = document.createElement('canvas').getContext('2d')!;
   #dash: readonly number[] = [];
   #marks: string[] = [];
   #path = '';
 
-  constructor(width: number, height: number) {
-    this.#width = width;
-    this.#height = height;
-  }
-
-  /** Returns the SVG document, with a background of this colour. */
-  text(background: string, title: string): string {
-    const size = `width="${this.#width}" height="${this.#height}"`;
-    return [
-      `<svg xmlns="http://www.w3.org/2000/svg" ${size} viewBox="0 0 ${this.#width} ${this.#height}">`,
-      `<title>${escapeHtml(title)}</title>`,
-      `<rect ${size} fill="${background}"/>`,
-      ...this.#marks,
-      '</svg>',
-    ].join('\n');
+  /** Returns the elements that have been drawn. */
+  markup(): string {
+    return this.#marks.join('\n');
   }
 
   /** An SVG has no pixel density to scale for. */

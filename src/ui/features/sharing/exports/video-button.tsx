@@ -21,7 +21,7 @@ export function VideoButton({ name }: { name: string }): JSX.Element {
   };
   return (
     <>
-      <Button ref={button} icon={Video} onClick={() => useIsOpen.setState(true)}>{t`Export a video`}</Button>
+      <Button ref={button} icon={Video} onClick={() => useIsOpen.setState(true)}>{t`Save a video`}</Button>
       <Suspense fallback={null}>{isOpen && <VideoDialog name={name} onClose={leave} />}</Suspense>
     </>
   );

@@ -15,7 +15,7 @@ export default function VideoDialog({ name, onClose }: { name: string; onClose: 
   const hasStory = useCluster((state) => beatsShown(state).some(({ at, story }) => story && at <= state.snapshot!.now));
   const follows = useCluster(isFollowing);
   return (
-    <Dialog title={t`Export a video`} width="w-[460px]" onClose={cancel ?? onClose}>
+    <Dialog title={t`Save a video`} width="w-[460px]" onClose={cancel ?? onClose}>
       <p className="mb-3 text-t2">
         {t`The video replays what has already happened, in the current view. Afterwards you are back at this moment.`}
       </p>

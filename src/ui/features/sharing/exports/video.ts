@@ -42,7 +42,7 @@ export async function exportRequestVideo(name: string, job: ExportJob): Promise<
   const length = lengthMs(snapshot.followed);
   await seekStory(0);
   try {
-    return await exportClip({ name, controls: 'shown' }, job, async ({ play, rest }) => {
+    return await exportClip(name, job, async ({ play, rest }) => {
       await play(length, (ms) => job.onProgress({ share: ms / length }));
       await rest();
     });
@@ -58,7 +58,7 @@ async function videoOf({ from: wanted, until }: Span, name: string, job: ExportJ
   while (!isPast(get()) && !job.signal.aborted) await nextFrame();
   await painted();
   const beats = beatsShown(get());
-  return exportClip({ name, controls: 'shown' }, job, async ({ play, rest }) => {
+  return exportClip(name, job, async ({ play, rest }) => {
     await play(until, (at) => job.onProgress({ share: shareDone(beats, { from, until }, at) }));
     await lookAt({ at: until });
     await rest();

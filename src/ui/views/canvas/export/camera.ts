@@ -1,32 +1,24 @@
 /**
- * Draws the view with its caption, or a scene's band, on a canvas. From one frame to the next, mostly just marks and timers
+ * Draws the frames of a clip, with the clock below them. From one frame to the next, mostly just marks and timers
  * move. So the rest is rendered only when its markup has changed, and each look of a mark only once.
  */
-import { t } from '@lingui/core/macro';
-import { markupOf, openRenderer, pageSheets, type Renderer, type Size } from './markup-image.ts';
+import { CLOCK_SHARE, drawClockLine } from './clock-line.ts';
+import { frameMarkup, openFrameRenderer, viewArea } from './frame.ts';
+import { markupOf, pageSheets, type Renderer, type Size } from './markup-image.ts';
 import { drawTimerArc, TIMER_ARCS } from './timer-arc.ts';
-
-export type Controls = 'shown' | 'hidden';
 
 const SPRITES = '[data-marks] > div';
 /** Room around a sprite's box for its outline and shadow. */
 const SPRITE_MARGIN = 16;
 const CENTRED = { left: '50%', top: '50%', translate: '-50% -50%', transform: 'none' };
 
-/** Controls keep their room, so that the picture is laid out as on the page. The classes are those of `Button`. */
-const NO_CONTROLS = `[data-view-area] :is([data-control]:not([data-caption]), [role="tablist"], button.inline-flex.rounded-control) { visibility: hidden }`;
-
-function viewArea(): HTMLElement {
-  const area = document.querySelector<HTMLElement>('[data-view-area]');
-  if (!area?.offsetHeight) throw new Error(t`The page shows no cluster.`);
-  return area;
-}
-
-/** Scales the view to `pixels` on its longer side. H.264 needs even sides. */
+/** Scales the view and the clock to `pixels` on their longer side. H.264 needs even sides. */
 export function frameSize(pixels: number): Size {
   const { offsetWidth, offsetHeight } = viewArea();
-  const scaled = (side: number): number => 2 * Math.round((side * pixels) / Math.max(offsetWidth, offsetHeight) / 2);
-  return { width: scaled(offsetWidth), height: scaled(offsetHeight) };
+  const clock = CLOCK_SHARE * pixels;
+  const scale = Math.min(pixels / offsetWidth, (pixels - clock) / offsetHeight);
+  const even = (side: number): number => 2 * Math.round(side / 2);
+  return { width: even(offsetWidth * scale), height: even(offsetHeight * scale + clock) };
 }
 
 const contextOf = (size: Size): CanvasRenderingContext2D =>
@@ -35,23 +27,22 @@ const contextOf = (size: Size): CanvasRenderingContext2D =>
 export class Camera {
   readonly #frame: CanvasRenderingContext2D;
   readonly #backdrop: CanvasRenderingContext2D;
-  readonly #css: string;
   readonly #sprites = new Map<string, HTMLCanvasElement>();
   #backdropMarkup = '';
   #renderer: (Renderer & { key: string }) | null = null;
 
-  constructor(size: Size, controls: Controls) {
+  constructor(size: Size) {
     this.#frame = contextOf(size);
     this.#backdrop = contextOf(size);
-    this.#css = controls === 'hidden' ? NO_CONTROLS : '';
   }
 
   /** Each capture draws on the same canvas. A view that has changed its size is fitted into it. */
-  async capture(): Promise<HTMLCanvasElement> {
+  async capture(isPlaying: boolean): Promise<HTMLCanvasElement> {
     const ctx = this.#frame;
     const area = viewArea();
     const { x, y, width, height } = area.getBoundingClientRect();
-    const scale = Math.min(ctx.canvas.width / width, ctx.canvas.height / height);
+    const clockTop = Math.round(ctx.canvas.height - CLOCK_SHARE * Math.max(ctx.canvas.width, ctx.canvas.height));
+    const scale = Math.min(ctx.canvas.width / width, clockTop / height);
     const inFrame = (element: Element): DOMRect => {
       const box = element.getBoundingClientRect();
       return new DOMRect((box.x - x) * scale, (box.y - y) * scale, box.width * scale, box.height * scale);
@@ -76,16 +67,16 @@ export class Camera {
       ctx.drawImage(bitmap, Math.round(left), Math.round(top));
     }
     ctx.restore();
+    drawClockLine(ctx, clockTop, isPlaying);
     return ctx.canvas;
   }
 
   async #drawBackdrop(area: HTMLElement, scale: number): Promise<void> {
-    const { width, height, backgroundColor } = getComputedStyle(area);
-    const markup = markupOf(area, { left: '0', top: '0', width, height }, `${SPRITES}, ${TIMER_ARCS}`);
+    const markup = frameMarkup(area, { omitted: `${SPRITES}, ${TIMER_ARCS}` });
     if (markup === this.#backdropMarkup) return;
     const image = await this.#render(markup);
     const ctx = this.#backdrop;
-    ctx.fillStyle = backgroundColor;
+    ctx.fillStyle = getComputedStyle(area).backgroundColor;
     ctx.fillRect(0, 0, ctx.canvas.width, ctx.canvas.height);
     ctx.drawImage(image, 0, 0, image.width * scale, image.height * scale);
     this.#backdropMarkup = markup;
@@ -107,7 +98,7 @@ export class Camera {
   async #render(markup: string): Promise<HTMLImageElement> {
     // A view that loads during the export brings its own style sheet, and the styles hold for one size of the window.
     const key = `${pageSheets().length} ${innerWidth} ${innerHeight}`;
-    if (this.#renderer?.key !== key) this.#renderer = { key, ...(await openRenderer(this.#css)) };
+    if (this.#renderer?.key !== key) this.#renderer = { key, ...(await openFrameRenderer()) };
     return this.#renderer.image(markup, { width: innerWidth, height: innerHeight });
   }
 }

@@ -9,7 +9,7 @@ import { historyKey, useCluster } from '../../../state/cluster-store.ts';
 import { nextFrame } from '../../../state/first-paint.ts';
 import { call } from '../../../state/worker-client.ts';
 import { painted, rendered } from '../painted.ts';
-import { Camera, type Controls, frameSize } from './camera.ts';
+import { Camera, frameSize } from './camera.ts';
 import { FRAME_MS, openClip } from './clip-encoder.ts';
 
 export interface ClipWriter {
@@ -24,16 +24,16 @@ const MAX_PLAY_MS = 120_000;
 
 /** `write` says what the clip shows. The file gets `name` with the extension of its format. */
 export async function exportClip(
-  { name, controls }: { name: string; controls: Controls },
+  name: string,
   { signal, onProgress }: ExportJob,
   write: (writer: ClipWriter) => Promise<void>,
 ): Promise<File> {
   const clip = await openClip(frameSize);
-  const camera = new Camera(clip.size, controls);
+  const camera = new Camera(clip.size);
   let frames = 0;
-  const add = async (count: number): Promise<void> => {
+  const add = async (count: number, { isPlaying }: { isPlaying: boolean }): Promise<void> => {
     signal.throwIfAborted();
-    await clip.add(await camera.capture(), count);
+    await clip.add(await camera.capture(isPlaying), count);
     frames += count;
     onProgress({ seconds: Math.floor((frames * FRAME_MS) / 1000) });
   };
@@ -43,7 +43,7 @@ export async function exportClip(
         useCluster.setState({ isStepped: true });
         try {
           for await (const at of stepPlayhead(until, signal)) {
-            await add(1);
+            await add(1, { isPlaying: true });
             onFrame?.(at);
           }
         } finally {
@@ -52,7 +52,7 @@ export async function exportClip(
       },
       async rest() {
         await painted();
-        await add(REST_MS / FRAME_MS);
+        await add(REST_MS / FRAME_MS, { isPlaying: false });
       },
     });
   } catch (error) {

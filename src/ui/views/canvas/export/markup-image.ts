@@ -46,7 +46,7 @@ export interface Renderer {
   image(markup: string, size: Size): Promise<HTMLImageElement>;
 }
 
-export async function openRenderer(extraCss = ''): Promise<Renderer> {
+export async function openRenderer(extraCss: string): Promise<Renderer> {
   const css = (await Promise.all(pageSheets().map(sourceOf))).join('\n').replace(/@font-face\s*{[^}]*}/g, '');
   const style = `<style><![CDATA[${asInThisWindow(css)}${await embeddedFontCss()}${NO_SCROLLBARS}${extraCss}]]></style>`;
   const encodedStyle = encodeURIComponent(style);

@@ -1,0 +1,16 @@
+/** Exports the current view as SVG. */
+import { palettes } from '../../../look/palette.ts';
+import { useCluster } from '../../../state/cluster-store.ts';
+import { captionText } from '../../../views/canvas/export/frame.ts';
+import { stillSvg } from '../../../views/canvas/export/still.ts';
+import { painted } from '../../../views/canvas/painted.ts';
+
+export async function viewAsSvg(): Promise<string> {
+  await painted();
+  const { theme, snapshot, start } = useCluster.getState();
+  const title = `${start?.title ?? 'Swarmscope'}, ${((snapshot?.now ?? 0) / 1e6).toFixed(1)} s`;
+  const canvas = document.querySelector('#stage section[data-stage] canvas');
+  if (!canvas) return stillSvg(title);
+  const { canvasSvg } = await import('./canvas-svg.ts');
+  return canvasSvg(canvas.getBoundingClientRect(), palettes[theme], title, captionText());
+}

@@ -1,0 +1,45 @@
+/** Makes a picture of the current view, whether it is drawn as elements, on canvases or both. */
+import { t } from '@lingui/core/macro';
+import { frameMarkup, openFrameRenderer, stage, viewArea } from './frame.ts';
+import type { Size } from './markup-image.ts';
+
+/** WebKit can draw an SVG before the bitmaps in it are ready, and has no event for that. */
+const BITMAP_WAIT_MS = 250;
+const UNSCROLLED = '#stage { transform: none !important }';
+
+/** In a low window the stage scrolls. A picture has all of it. */
+function markupAndSize(part: HTMLElement): [string, Size] {
+  const extraHeight = part === stage() ? 0 : stage().offsetHeight - stage().parentElement!.offsetHeight;
+  const { width, height } = part.getBoundingClientRect();
+  const size = { width: Math.floor(width), height: Math.floor(height * (1 + extraHeight / part.offsetHeight)) };
+  return [frameMarkup(part, { extraHeight }), size];
+}
+
+/** The canvas has `pixels` on its longer side, or else at least two for each pixel of the page. */
+export async function stillCanvas(part: HTMLElement, pixels?: number): Promise<HTMLCanvasElement> {
+  const renderer = await openFrameRenderer(UNSCROLLED);
+  const [markup, size] = markupAndSize(part);
+  const image = await renderer.image(markup, size);
+  const scale = pixels ? pixels / Math.max(size.width, size.height) : Math.max(2, devicePixelRatio);
+  const [width, height] = [Math.round(size.width * scale), Math.round(size.height * scale)];
+  const canvas = Object.assign(document.createElement('canvas'), { width, height });
+  const draw = (): void => canvas.getContext('2d')!.drawImage(image, 0, 0, width, height);
+  draw();
+  if (markup.includes('data:image/')) {
+    // biome-ignore lint/style/noRestrictedGlobals: this waits for the browser, not for anything in the cluster.
+    await new Promise((resolve) => setTimeout(resolve, BITMAP_WAIT_MS));
+    draw();
+  }
+  return canvas;
+}
+
+export async function stillPng(pixels?: number): Promise<Blob> {
+  const canvas = await stillCanvas(viewArea(), pixels);
+  const png = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve));
+  if (!png) throw new Error(t`The browser cannot create an image of this size.`);
+  return png;
+}
+
+export async function stillSvg(title: string): Promise<string> {
+  return (await openFrameRenderer(UNSCROLLED)).svg(...markupAndSize(viewArea()), title);
+}
