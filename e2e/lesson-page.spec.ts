@@ -125,11 +125,11 @@ test('on a phone, the intro covers nothing that it asks for @long', async ({ swa
     await page.setViewportSize(phoneSize);
     await answer.click();
     await expect(move).toBeVisible();
-    await expect.soft(lesson.region).not.toContainText('managers see');
+    await expect.soft(lesson.region).not.toContainText('managers still count');
     await move.click();
-    await expect(lesson.region).toContainText('managers see 6');
+    await expect(lesson.region).toContainText('managers still count');
     await lesson.advanceUntilDone();
-    await expect.soft(lesson.region).not.toContainText(/managers see|Unknown/);
+    await expect.soft(lesson.region).not.toContainText(/managers still count|Unknown/);
   });
   for (const controls of [[], [move], [answer]]) await next(...controls);
 

@@ -46,7 +46,7 @@ test('a dead node shows in the replica count and in failed requests until the sw
   await button(page, 'Kill node1').click();
   await swarm.terminal('node2').expectText('docker-machine kill node1');
   const web = services(page).getByRole('listitem');
-  await expect(web).toHaveAccessibleName('web: 4 of 6 running, the managers still count 6');
+  await expect(web).toHaveAccessibleName('web: 4 of 6 running');
   await swarm.advance(90);
   await expect(web).toHaveAccessibleName('web: 6 of 6 running');
   const [failed] = /[1-9]\d* failed/.exec(await clients(page).innerText())!;

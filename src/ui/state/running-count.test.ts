@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { steadySwarm, withMachine, withNode, withTaskContainers } from '../../testing/fixtures/ui/snapshots.ts';
-import { confirmedTasks, taskCounts } from './running-count.ts';
+import { taskCounts } from './running-count.ts';
 import { taskTally } from './task-tally.ts';
 
 const steady = withTaskContainers(steadySwarm({ managers: 1, workers: 2, services: [{ name: 'web', replicas: 6 }] }));
@@ -29,13 +29,13 @@ it("follows the managers' records in any order", () => {
   });
   const figures = (snapshot) => {
     const { listed, finished, withoutContainer } = taskTally(snapshot.tasks, web.id);
-    return [confirmedTasks(snapshot, web), listed, finished, withoutContainer.get(node3) ?? 0];
+    return [listed, finished, withoutContainer.get(node3) ?? 0];
   };
   const started = onNode3({ containerId: 'abc' });
-  expect(figures(started)).toEqual([6, 6, 0, 0]);
-  expect(figures(withNode(started, 'node3', { state: 'down' }))).toEqual([4, 6, 0, 0]);
-  expect(figures(onNode3({ state: 'assigned', containerId: null }))).toEqual([4, 4, 0, 2]);
-  expect(figures(withMachine(started, 'node2', { power: false }))).toEqual([4, 6, 0, 0]);
-  expect(figures(onNode3({ state: 'complete', desiredState: 'shutdown', containerId: 'abc' }))).toEqual([4, 4, 2, 0]);
-  expect(figures(started)).toEqual([6, 6, 0, 0]);
+  expect(figures(started)).toEqual([6, 0, 0]);
+  expect(figures(withNode(started, 'node3', { state: 'down' }))).toEqual([6, 0, 0]);
+  expect(figures(onNode3({ state: 'assigned', containerId: null }))).toEqual([4, 0, 2]);
+  expect(figures(withMachine(started, 'node2', { power: false }))).toEqual([6, 0, 0]);
+  expect(figures(onNode3({ state: 'complete', desiredState: 'shutdown', containerId: 'abc' }))).toEqual([4, 2, 0]);
+  expect(figures(started)).toEqual([6, 0, 0]);
 });

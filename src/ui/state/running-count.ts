@@ -2,7 +2,7 @@
 
 import { isOutOfContact, isUnreachable } from '../../diagnosis/facts/actual-state.ts';
 import { changedRows } from '../../lib/row-changes.ts';
-import { isReliedOn, isUp } from '../../protocol/really-running.ts';
+import { isUp } from '../../protocol/really-running.ts';
 import { rowWith } from '../../protocol/row-positions.ts';
 import {
   type MachineView,
@@ -22,7 +22,6 @@ interface HostCount {
   isOutOfReach: boolean;
   counts: Counts;
   old: Counts;
-  confirmed: Counts;
 }
 
 /** The counts by service for one snapshot, and each powered host's share of them. */
@@ -30,18 +29,9 @@ interface Tally extends Pick<Snapshot, 'machines' | 'nodes' | 'tasks' | 'links'>
   hosts: Map<string, HostCount>;
   total: Counts;
   old: Counts;
-  confirmed: Counts;
 }
 
-let latest: Tally = {
-  machines: [],
-  nodes: [],
-  tasks: [],
-  hosts: new Map(),
-  total: new Map(),
-  old: new Map(),
-  confirmed: new Map(),
-};
+let latest: Tally = { machines: [], nodes: [], tasks: [], hosts: new Map(), total: new Map(), old: new Map() };
 
 export interface TaskCounts {
   /** The containers that run, without `old`. On a watched swarm, the running tasks on nodes that are not Down. */
@@ -70,10 +60,6 @@ export function taskCounts(snapshot: Snapshot, service: ServiceView): TaskCounts
   };
 }
 
-/** Counts a service's containers that run, and that the managers rely on. */
-export const confirmedTasks = (snapshot: Snapshot, { id }: ServiceView): number =>
-  tallyOf(snapshot).confirmed.get(id) ?? 0;
-
 /** Returns the names of the hosts that are known to run a task of the service, in the order of the snapshot. */
 export function hostsRunning(snapshot: Snapshot, { id }: ServiceView): string[] {
   return snapshot.machines.filter(({ name }) => runningOn(snapshot, name)?.has(id)).map(({ name }) => name);
@@ -85,7 +71,8 @@ export const runningOn = (snapshot: Snapshot, host: string): Counts | undefined 
 
 /** True for a watched swarm, and also for the masked snapshot of an incident, so no capability can answer this. */
 const hidesContainers = ({ machines }: Snapshot): boolean => machines[0]?.known === 'node';
-const isStopping = ({ desiredState }: TaskView): boolean => desiredState === 'shutdown' || desiredState === 'remove';
+export const isStopping = ({ desiredState }: TaskView): boolean =>
+  desiredState === 'shutdown' || desiredState === 'remove';
 const countOne = (counts: Counts, service: string): Counts => counts.set(service, (counts.get(service) ?? 0) + 1);
 
 /** The running tasks that a watched swarm reports: by host where the node answers, and in total where it is unreachable. */
@@ -127,7 +114,7 @@ function updateTally(before: Tally, snapshot: Snapshot): Tally {
   // The task of a removed node names no host, but may still have a container on any.
   const isAnywhere = changed.some(({ machine, nodeId }) => machine === null && nodeId !== null);
   const hosts = new Map<string, HostCount>();
-  const [total, old, confirmed] = [new Map(before.total), new Map(before.old), new Map(before.confirmed)];
+  const [total, old] = [new Map(before.total), new Map(before.old)];
   for (const machine of machines) {
     const { name, power, containers, nodeId } = machine;
     if (!power) continue;
@@ -139,19 +126,17 @@ function updateTally(before: Tally, snapshot: Snapshot): Tally {
       continue;
     }
     const counts = countContainers(snapshot, containers, isOutOfReach);
-    const host = { containers, isOutOfReach, ...counts, confirmed: countConfirmed(snapshot, containers) };
+    const host = { containers, isOutOfReach, ...counts };
     hosts.set(name, host);
     add(total, host.counts, 1);
     add(old, host.old, 1);
-    add(confirmed, host.confirmed, 1);
   }
   for (const [name, known] of before.hosts) {
     if (hosts.get(name) === known) continue;
     add(total, known.counts, -1);
     add(old, known.old, -1);
-    add(confirmed, known.confirmed, -1);
   }
-  return { machines, nodes, tasks, links, hosts, total, old, confirmed };
+  return { machines, nodes, tasks, links, hosts, total, old };
 }
 
 function add(total: Counts, counts: Counts, sign: 1 | -1): void {
@@ -178,14 +163,4 @@ function countContainers(
     if (!task || isStopping(task) || nodeWithId(snapshot, task.nodeId)?.state === 'down') countOne(old, service);
   }
   return { counts, old };
-}
-
-function countConfirmed(snapshot: Snapshot, containers: MachineView['containers']): Counts {
-  const counts: Counts = new Map();
-  for (const container of containers) {
-    const task = taskWithId(snapshot, container.taskId);
-    if (!task?.serviceId || !isReliedOn(task) || !isUp(container, task)) continue;
-    if (nodeWithId(snapshot, task.nodeId)?.state !== 'down') countOne(counts, task.serviceId);
-  }
-  return counts;
 }

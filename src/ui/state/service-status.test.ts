@@ -7,18 +7,8 @@ const statusOf = (service: ServiceView, running: number, more = {}) =>
 
 const web = { name: 'web', mode: 'replicated', desired: 6, running: 6, updateStatus: null } as ServiceView;
 
-test("gives both counts while the managers' count is out of date", () => {
-  expect(statusOf(web, 4)).toEqual({
-    count: 4,
-    note: '2 lost',
-    longNote: 'managers see 6',
-    summary: '4 of 6 running, the managers still count 6',
-    isFailing: true,
-  });
-});
-
-test('calls a container that has not been reported yet unconfirmed', () => {
-  expect(statusOf(web, 7).note).toBe('1 unconfirmed');
+test('calls tasks missing that the managers still count', () => {
+  expect(statusOf(web, 4)).toMatchObject({ figure: '4/6', note: '2 missing', isFailing: true });
 });
 
 test.each<[Partial<ServiceView>, string]>([
@@ -33,9 +23,9 @@ test.each<[Partial<ServiceView>, string]>([
   expect(statusOf(service, service.running).note).toBe(note);
 });
 
-test("gives Docker's count beside that of a watched swarm's live nodes, and fails only if tasks are missing", () => {
-  expect(statusOf({ ...web, live: 4 }, 4)).toMatchObject({ count: 4, note: 'Docker: 6/6', isFailing: true });
-  expect(statusOf({ ...web, running: 8, live: 6 }, 6)).toMatchObject({ note: 'Docker: 8/6', isFailing: false });
+test("counts the tasks of a watched swarm's live nodes, and fails only if tasks are missing", () => {
+  expect(statusOf({ ...web, live: 4 }, 4)).toMatchObject({ count: 4, note: '2 missing', isFailing: true });
+  expect(statusOf({ ...web, running: 8, live: 6 }, 6)).toMatchObject({ note: '', isFailing: false });
 });
 
 test('a paused update of a watched service is a failure', () => {
@@ -52,7 +42,7 @@ test('a watched service that is short of tasks is failing only after a failure',
 
 test('tasks on unreachable nodes are unconfirmed', () => {
   const status = statusOf({ ...web, live: 6 }, 6, { unconfirmed: 2 });
-  expect(status).toMatchObject({ count: 6, note: '2 unconfirmed', isFailing: true });
+  expect(status).toMatchObject({ count: 6, note: 'out of contact', isFailing: true });
 });
 
 test.each<[Partial<ServiceView>, number, string, boolean]>([

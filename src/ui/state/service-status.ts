@@ -1,17 +1,19 @@
-/** Describes how far a service is from its desired state. */
-import { plural, t } from '@lingui/core/macro';
+/** Describes how far a service is from its desired state. Every view shows the tasks that really run, never Docker's count. */
+
+import { t } from '@lingui/core/macro';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
-import { confirmedTasks, type TaskCounts, taskCounts } from './running-count.ts';
+import { nodeWithId } from './rows.ts';
+import { isStopping, type TaskCounts, taskCounts } from './running-count.ts';
 import { taskTally } from './task-tally.ts';
 
 export interface ServiceStatus {
   /** Tasks that really run; for a job, tasks that have completed. */
   count: number;
-  /** A few words beside the count; empty if there is nothing to add. */
+  /** The count against the desired number, such as `4/6`. */
+  figure: string;
+  /** A few words on what keeps the service from its desired state; empty if there is nothing to add. */
   note: string;
-  /** A clearer note for where there is more space. */
-  longNote?: string;
-  /** The same as a sentence, without the service's name. */
+  /** The figure in words. */
   summary: string;
   /** Tasks have died, are unconfirmed or cannot be placed, or a watched service's update is paused. */
   isFailing: boolean;
@@ -20,18 +22,10 @@ export interface ServiceStatus {
 /** Why a service's missing tasks are not simply starting. `stalled`: they wait for a leader, an address or an absent node. */
 type TaskTrouble = 'crash-loop' | 'task-rejected' | 'stalled';
 
-/** The managers' record of a service, where it differs from what runs. */
-interface Recorded {
-  /** The tasks that `docker service ls` counts, which include those on nodes that are Down. */
-  listed: number;
-  /** The tasks that run, and that the managers rely on. */
-  confirmed: number;
-}
-
 export function statusIn(snapshot: Snapshot, row: ServiceView): ServiceStatus {
   const [service, counts] = withEmptySlots(snapshot, row, taskCounts(snapshot, row));
   const trouble = missingTasks(service, counts) > 0 ? troubleOf(snapshot, service) : undefined;
-  return serviceStatus(service, counts, trouble, recordedIn(snapshot, service, counts));
+  return serviceStatus(service, counts, trouble);
 }
 
 /** The task rows do not tell a slot that was lost with its node, or a task that exited with code 0 because it was stopped as unhealthy. */
@@ -53,16 +47,22 @@ function withEmptySlots(
   ];
 }
 
-/** Returns undefined while the managers' count is right, and for a watched swarm. */
-function recordedIn(snapshot: Snapshot, service: ServiceView, { running }: TaskCounts): Recorded | undefined {
-  // A container that has not been reported yet can make up for a dead task in the count.
-  const isShort = snapshot.findings?.some(
-    (one) => one.code === 'tasks-missing' && one.subject.id === service.id && one.figures.running < running,
-  );
-  if (service.live !== undefined || (running === service.running && !isShort)) return undefined;
-  const { listed } = taskTally(snapshot.tasks, service.id);
-  return listed > 0 ? { listed, confirmed: confirmedTasks(snapshot, service) } : undefined;
+/** Says why `docker service ls` has another figure than the picture. Empty while they agree. */
+export function dockerRemark(snapshot: Snapshot, service: ServiceView): string {
+  const { id, name, completed } = service;
+  const [figure, shown] = [dockerFigure(snapshot, service), statusIn(snapshot, service).figure];
+  if (completed !== undefined || figure === shown) return '';
+  const listed = snapshot.tasks.filter(({ serviceId, state }) => serviceId === id && state === 'running');
+  if (listed.some(({ nodeId }) => nodeWithId(snapshot, nodeId)?.state === 'down'))
+    return t`Docker says ${figure} for ${name}, because it still counts tasks on nodes that are Down.`;
+  return listed.some(isStopping)
+    ? t`Docker says ${figure} for ${name}, because it still counts tasks that are to be stopped.`
+    : t`Docker says ${figure} for ${name}, because it knows only what the nodes last reported.`;
 }
+
+/** The REPLICAS column of `docker service ls`. */
+export const dockerFigure = ({ tasks }: Snapshot, { id, live, running, desired }: ServiceView): string =>
+  `${live === undefined ? taskTally(tasks, id).listed : running}/${desired}`;
 
 function troubleOf({ findings = [], tasks }: Snapshot, { id }: ServiceView): TaskTrouble | undefined {
   const waitsOn = (node: string): boolean => Boolean(taskTally(tasks, id).withoutContainer.get(node));
@@ -81,60 +81,24 @@ function troubleOf({ findings = [], tasks }: Snapshot, { id }: ServiceView): Tas
 export const missingTasks = ({ desired, mode }: ServiceView, { running, finished }: TaskCounts): number =>
   Math.max(0, desired - running - (mode === 'global' ? 0 : finished));
 
-export function serviceStatus(
-  service: ServiceView,
-  counts: TaskCounts,
-  trouble?: TaskTrouble,
-  recorded?: Recorded,
-): ServiceStatus {
-  const { running, old, finished } = counts;
-  const { desired, completed, running: counted, unfit = 0, left = 0, failed = 0 } = service;
+export function serviceStatus(service: ServiceView, counts: TaskCounts, trouble?: TaskTrouble): ServiceStatus {
+  const { running, old, unconfirmed, finished } = counts;
+  const { desired, completed, unfit = 0, left = 0, failed = 0 } = service;
   const isPaused = service.live !== undefined && service.updateStatus?.state.endsWith('paused') === true;
   const isStuck = unfit > 0 || left > finished || isPaused;
-  const isShort = missingTasks(service, counts) > 0;
+  const count = completed ?? running;
+  const figure = `${count}/${desired}`;
   if (completed !== undefined) {
-    const summary =
-      running > 0
-        ? t`${completed} of ${desired} completed, ${running} running`
-        : t`${completed} of ${desired} completed`;
-    return { count: completed, note: jobNote(service, counts, trouble), summary, isFailing: isStuck };
+    const summary = t`${completed} of ${desired} completed`;
+    return { count, figure, note: jobNote(service, counts, trouble), summary, isFailing: isStuck };
   }
-  if (old > 0) {
-    const containers = plural(old, { one: '# old container', other: '# old containers' });
-    const summary = t`${running} of ${desired} running, and ${containers}`;
-    return { count: running, note: t`and ${old} old`, summary, isFailing: isShort || isStuck };
-  }
-  // A container can run before the managers hear of it.
-  const { listed = counted, confirmed = counted } = recorded ?? {};
-  const unconfirmed =
-    counts.unconfirmed || (service.live === undefined && running >= counted ? running - confirmed : 0);
-  if (unconfirmed > 0) {
-    const summary = t`${running} of ${desired} running, ${unconfirmed} of them unconfirmed`;
-    return { count: running, note: t`${unconfirmed} unconfirmed`, summary, isFailing: counts.unconfirmed > 0 };
-  }
-  if (running !== counted && (service.live !== undefined || listed !== counted)) {
-    const summary = t`${running} of ${desired} running, Docker counts ${listed}`;
-    return { count: running, note: t`Docker: ${listed}/${desired}`, summary, isFailing: isShort || isStuck };
-  }
-  if (running !== counted) {
-    const lost = counted - running;
-    const summary = t`${running} of ${desired} running, the managers still count ${counted}`;
-    return {
-      count: running,
-      note: running < counted ? t`${lost} lost` : t`${counted} reported`,
-      longNote: t`managers see ${counted}`,
-      summary,
-      isFailing: true,
-    };
-  }
-  const summary =
-    finished > 0 ? t`${running} of ${desired} running, ${finished} completed` : t`${running} of ${desired} running`;
-  return {
-    count: running,
-    note: progressNote(service, counts, missingTasks(service, counts), trouble),
-    summary,
-    isFailing: isStuck || (failed > 0 && isShort),
-  };
+  const missing = missingTasks(service, counts);
+  // Nothing is starting in the place of a task that the managers still count.
+  const hasLost = running < service.running || old > 0;
+  const note =
+    unconfirmed > 0 ? t`out of contact` : progressNote(service, counts, missing, hasLost ? 'stalled' : trouble);
+  const isFailing = isStuck || unconfirmed > 0 || (missing > 0 && (hasLost || failed > 0));
+  return { count, figure, note, summary: t`${running} of ${desired} running`, isFailing };
 }
 
 function jobNote(service: ServiceView, counts: TaskCounts, trouble: TaskTrouble | undefined): string {

@@ -35,9 +35,9 @@ const containerOn = (snapshot: Snapshot, host: string) => machineNamed(snapshot,
 const REMOVE = '!cable-cut node4; node1: docker node rm -f node4; 20';
 
 test.each([
-  [REMOVE, '6 of 6 running, and 1 old container'],
-  [`${REMOVE}; node1: docker service scale -d web=0; 30`, '0 of 0 running, and 1 old container'],
-  ['!cable-cut node4; node1: docker service scale -d web=0; 6', '0 of 0 running, and 1 old container'],
+  [REMOVE, '6 of 6 running'],
+  [`${REMOVE}; node1: docker service scale -d web=0; 30`, '0 of 0 running'],
+  ['!cable-cut node4; node1: docker service scale -d web=0; 6', '0 of 0 running'],
   [`${REMOVE}; node1: docker service rm web; node1: docker service create -d --name web nginx; 20`, '1 of 1 running'],
 ])('after %s, the inspector and the Services column count %s', async (moves, count) => {
   const snapshot = await after('first-swarm', moves);

@@ -4,7 +4,7 @@ import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { moveOf } from '../../../course/format/move.ts';
 import { streamAt } from '../../../engine/kernel/random.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { statusIn } from '../../../ui/state/service-status.ts';
+import { dockerRemark, statusIn } from '../../../ui/state/service-status.ts';
 import { diagramOf, linksOf } from '../../../ui/views/application/diagram.ts';
 import { explainLink } from '../../../ui/views/application/explain-link.ts';
 import { cutsOf } from '../../../ui/views/canvas/tools/cuts.ts';
@@ -71,12 +71,12 @@ test.each(SEEDS)('seed %i', async (seed) => {
   }
   const [web] = snapshot.services;
   if (!web) return;
-  const { note, summary } = statusIn(snapshot, web);
+  const { note, count } = statusIn(snapshot, web);
   expect(note, story).not.toMatch(/ starting$/);
-  const quoted = /(?:still count|Docker counts) (\d+)/.exec(summary)?.[1];
+  const quoted = /Docker says (\d+)/.exec(dockerRemark(snapshot, web))?.[1] ?? String(count);
   const leader = snapshot.machines.find(({ name, power }) => power && name === snapshot.quorum?.leader)?.name;
   const listed = leader && /replicated +(\d+)\//.exec(await run(leader, 'docker service ls'))?.[1];
-  if (quoted && listed) expect(quoted, story).toBe(listed);
+  if (listed) expect(quoted, story).toBe(listed);
   const [link] = linksOf(diagramOf(snapshot, ''));
   if (link && explainLink(link).headline.includes('cannot reach'))
     for (const { name, power, cable } of snapshot.machines)

@@ -110,7 +110,7 @@ describe.each<[string, string, Step[], string]>([
     expect(sidebarCount(snapshot)).toBe(running.length);
     expect(serviceSummary(snapshot, 'web').status).toMatch(new RegExp(`^${running.length} of 6 running`));
     expect(running).toEqual(expect.arrayContaining(networkTasks(snapshot, host).map(({ ref }) => ref)));
-    if (seconds === 6) expect(workloadOf(snapshot, 'web').note).toBe('managers see 6');
+    if (seconds === 6) expect(workloadOf(snapshot, 'web').note).toBe(`${6 - running.length} missing`);
     for (const task of believed) {
       const { status, isFailing } = summaryOf(snapshot, { kind: 'task', task });
       expect([status, isFailing]).toEqual([expect.stringContaining(cause), true]);
@@ -125,7 +125,7 @@ describe.each<[string, Step]>([
 ])('when a worker %s', (_, step) => {
   test.each([
     [6, 6, 'running', '6 of 6 running'],
-    [70, 7, 'ailing', '6 of 6 running, and 1 old container'],
+    [70, 7, 'ailing', '6 of 6 running'],
   ])('every view shows that its task still runs after %i s', async (seconds, running, look, summary) => {
     const snapshot = await play([step], seconds);
     expect(cardOf(snapshot, 'node4').tiles).toMatchObject([{ look }]);
@@ -133,17 +133,17 @@ describe.each<[string, Step]>([
     expect(networkTasks(snapshot, 'node4')).toHaveLength(1);
     expect(workloadOf(snapshot, 'web')).toMatchObject({ running, nodes: expect.arrayContaining(['node4']) });
     expect(sidebarCount(snapshot)).toBe(6);
-    expect(workloadOf(snapshot, 'web').replicas.achieved).toBe(6);
+    expect(workloadOf(snapshot, 'web').replicas.count).toBe(6);
     expect(serviceSummary(snapshot, 'web').status).toBe(summary);
   });
 });
 
-test('the inspector and the Services column quote the count of docker service ls', async () => {
+test('the inspector quotes the count of docker service ls', async () => {
   const snapshot = await play(
     [{ kind: 'power-off', machine: 'node4' }, 30, { kind: 'power-off', machine: 'node5' }],
     2,
   );
-  expect(serviceSummary(snapshot, 'web').status).toMatch(/^[45] of 6 running, Docker counts 7$/);
+  expect(serviceSummary(snapshot, 'web').remark).toMatch(/^Docker says 7\/6 for web/);
 });
 
 test('the inspector says why docker service ls counts more, for as long as the node is Down', async () => {
@@ -151,10 +151,10 @@ test('the inspector says why docker service ls counts more, for as long as the n
   const web = async (steps: Step[], seconds: number) => serviceSummary(await play(steps, seconds), 'web');
   expect(await web([off], 30)).toMatchObject({
     status: '6 of 6 running',
-    remark: '`docker service ls` shows 7 running, because it still counts tasks on nodes that are Down.',
+    remark: 'Docker says 7/6 for web, because it still counts tasks on nodes that are Down.',
     isFailing: false,
   });
-  expect((await web([off], 2)).remark).toBeUndefined();
+  expect((await web([off], 2)).remark).toMatch(/6\/6 .* last reported/);
   expect((await web([off, 30, { kind: 'power-on', machine: 'node4' }], 30)).remark).toBeUndefined();
 });
 
@@ -184,7 +184,8 @@ test('every view shows a container that runs before the managers know it', async
   expect(onMap(snapshot, 'node4').tiles).toMatchObject([{ look: 'running' }]);
   expect(sidebarCount(snapshot)).toBe(6);
   expect(serviceSummary(snapshot, 'web')).toMatchObject({
-    status: '6 of 6 running, 1 of them unconfirmed',
+    status: '6 of 6 running',
+    remark: expect.stringContaining('Docker says 5/6'),
     isFailing: false,
   });
 });
@@ -240,7 +241,7 @@ describe('a watched swarm', () => {
     });
     expect(workloadOf(snapshot, 'web')).toMatchObject({
       isShort: true,
-      note: '1 unconfirmed',
+      note: 'out of contact',
       nodes: ['node2', 'node3'],
     });
     expect(workloadOf(snapshot, 'db').isShort).toBe(false);

@@ -9,7 +9,7 @@ import type { LoadFailure, LoadView } from '../../../protocol/network-view.ts';
 import type { MachineView, RaftView, ServiceView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
-import { taskCounts } from '../../state/running-count.ts';
+import { statusIn } from '../../state/service-status.ts';
 import { networkDifferences } from './network-differences.ts';
 import { paired } from './paired.ts';
 
@@ -169,10 +169,7 @@ function ofServices(left: Snapshot, right: Snapshot): Difference[] {
 
 const serviceRef = (service: ServiceView | undefined): ObjectRef | null => (service ? `service:${service.id}` : null);
 
-function runningText(service: ServiceView, side: Snapshot): string {
-  const [running, desired] = [taskCounts(side, service).running, service.desired];
-  return t`${running} of ${desired} running`;
-}
+const runningText = (service: ServiceView, side: Snapshot): string => statusIn(side, service).summary;
 
 /** The managers go on listing a task as running until they learn of its end. */
 const isOnlyListed = (task: TaskView, side: Snapshot): boolean =>

@@ -18,7 +18,7 @@ import { sentenceOf } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { machineNamed, nodeWithId, splitRef, taskName } from '../../state/rows.ts';
 import { taskCounts } from '../../state/running-count.ts';
-import { missingTasks, statusIn } from '../../state/service-status.ts';
+import { dockerRemark, missingTasks, statusIn } from '../../state/service-status.ts';
 
 interface Status {
   status: string;
@@ -213,14 +213,10 @@ export function taskStatus(task: TaskView, host: MachineView | undefined, assign
 }
 
 function serviceStatus(snapshot: Snapshot, service: ServiceView): Status {
-  const { count, summary, isFailing } = statusIn(snapshot, service);
+  const { summary, note, isFailing } = statusIn(snapshot, service);
   const isShort = service.completed === undefined && missingTasks(service, taskCounts(snapshot, service)) > 0;
-  const listed = snapshot.tasks.filter(({ serviceId, state }) => serviceId === service.id && state === 'running');
-  const hasLost = listed.some(({ nodeId }) => nodeWithId(snapshot, nodeId)?.state === 'down');
-  const isOvercounted = hasLost && listed.length > count && service.completed === undefined;
-  const total = listed.length;
-  const remark = t`\`docker service ls\` shows ${total} running, because it still counts tasks on nodes that are Down.`;
-  return { status: summary, isFailing: isFailing || isShort, ...(isOvercounted && { remark }) };
+  const remark = dockerRemark(snapshot, service) || undefined;
+  return { status: note ? `${summary} (${note})` : summary, isFailing: isFailing || isShort, remark };
 }
 
 const staleStatus = ({ cause }: StaleView): Status =>

@@ -15,7 +15,7 @@ export function StackToggle(props: { group: Group; collapsing: Collapsing; child
   const Chevron = isCollapsed ? ChevronRight : ChevronDown;
   const members = membersOf(group);
   const complete = members.filter(
-    ({ isShort, running, replicas }) => !isShort && (running > 0 || (replicas?.achieved ?? 0) > 0),
+    ({ isShort, running, replicas }) => !isShort && (running > 0 || (replicas?.count ?? 0) > 0),
   ).length;
   return (
     <button

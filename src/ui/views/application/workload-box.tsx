@@ -57,7 +57,7 @@ export function WorkloadBox(props: Props): JSX.Element {
   const hasDetails = look.nodeLines > 0;
   const forMarks = marksWidth(marks.length);
   const inner = rect.width - 2 * look.padding - 2;
-  const count = replicas ? `${replicas.achieved}/${replicas.desired}` : '';
+  const count = replicas?.figure ?? '';
   const hasInlineVolume = mounts.length > 0 && (volumeHeight === 0 || networks !== null);
   const countWidth = countWidthOf(count, isShort, density);
   const nameWidth = rect.width - spaceBesideName(countWidth, hasInlineVolume, density) - (hasDetails ? 0 : forMarks);
@@ -257,15 +257,13 @@ function factsOf(
   { replicas, note, image, nodes, mounts, held }: WorkloadInfo,
   networks: readonly NetworkInfo[],
 ): string[] {
-  const { achieved = 0, desired = 0, isJob } = replicas ?? {};
-  const tasks = isJob ? t`${achieved} of ${desired} tasks completed` : t`${achieved} of ${desired} tasks running`;
   const names = nodes.join(', ');
   const where = nodes.length > 8 ? nodeCount(nodes.length) : t`on ${names}`;
   const stored = mounts.map(({ type, source }) =>
     type === 'bind' ? t`Bind mount ${source}` : source ? t`Volume ${source}` : t`Anonymous volume`,
   );
   return [
-    replicas ? tasks : t`Standalone container`,
+    replicas?.summary ?? t`Standalone container`,
     ...(note ? [note] : []),
     ...(nodes.length > 0 ? [where] : []),
     ...(image ? [t`Image ${image}`] : []),

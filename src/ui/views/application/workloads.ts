@@ -6,7 +6,7 @@ import { NO_SERVICE } from '../../look/identity.ts';
 import { heldText } from '../../state/held-data.ts';
 import { machineNamed, taskWithId } from '../../state/rows.ts';
 import { hostsRunning, taskCounts } from '../../state/running-count.ts';
-import { missingTasks, statusIn } from '../../state/service-status.ts';
+import { missingTasks, type ServiceStatus, statusIn } from '../../state/service-status.ts';
 import { subjectServices } from '../canvas/story-tasks.ts';
 import { type TaskNews, taskNews } from './task-news.ts';
 
@@ -21,12 +21,12 @@ export interface WorkloadInfo {
   readonly running: number;
   /** Tasks that should run are missing or unconfirmed. */
   readonly isShort: boolean;
-  /** Replaces the list of nodes: the managers' count where it differs, or that tasks are unconfirmed or completed. May be empty. */
+  /** Replaces the list of nodes: tasks are missing, out of contact or completed. May be empty. */
   readonly note: string;
   /** Set if the current story is about it. */
   readonly news?: readonly TaskNews[] | undefined;
-  /** Null for a standalone container. For a job, `achieved` counts completed tasks. */
-  readonly replicas: { readonly achieved: number; readonly desired: number; readonly isJob: boolean } | null;
+  /** Null for a standalone container. */
+  readonly replicas: (ServiceStatus & { readonly desired: number }) | null;
   /** Names of the nodes that are known to run it. */
   readonly nodes: readonly string[];
   /** Ids, without the ingress network. */
@@ -76,7 +76,8 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
     const status = statusIn(snapshot, service);
     const isJob = completed !== undefined;
     const isShort = !isJob && (missingTasks(service, counts) > 0 || unconfirmed > 0);
-    const hasNote = !isJob && (running < service.running || old + unconfirmed > 0 || (finished > 0 && running === 0));
+    const hasNote =
+      !isJob && ((isShort && (running < service.running || old + unconfirmed > 0)) || (finished > 0 && running === 0));
     return {
       ref: `service:${id}`,
       name,
@@ -85,9 +86,9 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
       hueIndex,
       running: running + old,
       isShort,
-      note: hasNote ? (status.longNote ?? status.note) : '',
+      note: hasNote ? status.note : '',
       news: subjects.includes(id) || (old > 0 && isShort) ? taskNews(snapshot, id) : undefined,
-      replicas: { achieved: completed ?? running, desired, isJob },
+      replicas: { ...status, desired },
       nodes: hostsRunning(snapshot, service),
       networks: known(attached.map((network) => network.id)),
       dnsNames: [name, ...attached.flatMap(({ aliases }) => aliases)].map((one) => one.toLowerCase()),

@@ -33,13 +33,12 @@ export function ServicePicker({ services, shown, onChoose }: Props): JSX.Element
 function ServiceLabel({ service }: { service: ServiceView }): JSX.Element {
   const shorten = useShortNames();
   const theme = useCluster((state) => state.theme);
-  const count = useCluster(({ snapshot }) => (snapshot ? statusIn(snapshot, service).count : 0));
+  const figure = useCluster(({ snapshot }) => snapshot && statusIn(snapshot, service).figure);
   const { fill, edge } = serviceIdentity(service.hueIndex, theme);
   return (
     <>
       <span className="size-3 flex-none rounded-[3px] border" style={{ background: fill, borderColor: edge }} />
-      <b className="phone:whitespace-normal phone:wrap-anywhere">{shorten(service.name)}</b>{' '}
-      {`${count}/${service.desired}`}
+      <b className="phone:whitespace-normal phone:wrap-anywhere">{shorten(service.name)}</b> {figure}
     </>
   );
 }

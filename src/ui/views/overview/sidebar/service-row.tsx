@@ -35,7 +35,7 @@ interface Props {
 const CARD_CHARACTERS = 21;
 /** The icon and frame of the button for a new version take the room of this many. */
 const BUTTON_CHARACTERS = 5;
-/** From here on, counts need smaller type and the shorter note to fit between the buttons. */
+/** From here on, counts need smaller type to fit between the buttons. */
 const LONG_COUNT = 1000;
 
 /** Shortens an image by its registry and then its tag. If it still does not fit, it is left to the tooltip. */
@@ -51,7 +51,6 @@ export const ServiceRow = memo(function ServiceRow({ service, label, form, isFai
   const isSelected = useCluster(({ selection, picked }) => selection === ref || picked.includes(ref));
   const isScalable = useCanChange() && (mode === 'replicated' || mode === 'replicated-job');
   const status = useServiceStatus(service);
-  const { count, longNote } = status;
   const summary = `${name}: ${status.summary}`;
   const failures = useFailuresNote(service);
   // An incident hides why tasks are missing.
@@ -59,8 +58,7 @@ export const ServiceRow = memo(function ServiceRow({ service, label, form, isFai
   const { select, setHover, openMenu } = useCluster.getState();
   const size = isCompact ? 'small' : 'medium';
   const variant = isCompact ? 'quiet' : 'default';
-  const isLong = desired >= LONG_COUNT;
-  const cardCountSize = isLong ? 'text-small' : 'text-large';
+  const cardCountSize = desired >= LONG_COUNT ? 'text-small' : 'text-large';
   const noteColour = isFailing || note === failures ? 'text-danger' : 'text-t2';
   return (
     <li
@@ -119,13 +117,9 @@ export const ServiceRow = memo(function ServiceRow({ service, label, form, isFai
           <span
             className={`font-bold whitespace-nowrap ${isFailing ? 'text-danger' : ''} ${isCompact ? 'text-small' : `${cardCountSize} leading-[18px]`}`}
           >
-            {isCompact ? `${count}/${desired}` : `${count} / ${desired}`}
+            {status.figure}
           </span>{' '}
-          {!isCompact && note && (
-            <span className={`truncate text-caption leading-[14px] ${noteColour}`}>
-              {isLong ? note : (longNote ?? note)}
-            </span>
-          )}
+          {!isCompact && note && <span className={`truncate text-caption leading-[14px] ${noteColour}`}>{note}</span>}
         </span>
         {isScalable && (
           <Button

@@ -6,7 +6,7 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { useDrawings } from '../../../state/drawings.ts';
 import { type ServiceStatus, statusIn } from '../../../state/service-status.ts';
 
-const none: ServiceStatus = { count: 0, note: '', summary: '', isFailing: false };
+const none: ServiceStatus = { count: 0, figure: '', note: '', summary: '', isFailing: false };
 
 export const useServiceStatus = (service: ServiceView): ServiceStatus =>
   useCluster(useShallow(({ snapshot }) => (snapshot ? statusIn(snapshot, service) : none)));

@@ -1,0 +1,39 @@
+/** Explains a REPLICAS figure that the last command has printed, if the picture has another. The output stays Docker's own. */
+import { type JSX, useEffect, useState } from 'react';
+import { useCluster } from '../../state/cluster-store.ts';
+import { useRemedies } from '../../state/findings.ts';
+import { dockerFigure, dockerRemark } from '../../state/service-status.ts';
+import { onCommandRun, onTerminalOutput } from '../../state/worker-client.ts';
+
+const LISTS_SERVICES = /\bdocker\s+(service\s+(ls|list)|stack\s+services)\b/;
+const ROW = /(\S+) +(?:replicated|global) +(\d+\/\d+)/g;
+
+export function ReplicasNotice({ host }: { host: string }): JSX.Element | null {
+  const [printed, setPrinted] = useState<Record<string, string> | null>(null);
+  useEffect(() => {
+    let isListing = false;
+    const stopCommands = onCommandRun((on, line) => {
+      isListing = on === host && LISTS_SERVICES.test(line);
+      setPrinted(null);
+    });
+    const stopOutput = onTerminalOutput((on, output) => {
+      const rows = isListing && on === host ? [...output.matchAll(ROW)].map((row) => row.slice(1)) : [];
+      if (rows.length > 0) setPrinted((before) => ({ ...before, ...Object.fromEntries(rows) }));
+    });
+    // The notice would cover a long command.
+    const dismiss = (): void => setPrinted(null);
+    addEventListener('keydown', dismiss, true);
+    return () => {
+      stopCommands();
+      stopOutput();
+      removeEventListener('keydown', dismiss, true);
+    };
+  }, [host]);
+  const isGraded = useRemedies((state) => state.isGraded);
+  const remark = useCluster(({ snapshot, withheld, terminalWaits }) => {
+    if (!printed || !snapshot || withheld || isGraded || terminalWaits[host]) return undefined;
+    const current = snapshot.services.filter((service) => printed[service.name] === dockerFigure(snapshot, service));
+    return current.map((service) => dockerRemark(snapshot, service)).find(Boolean);
+  });
+  return remark ? <p className="rounded-control border border-line2 bg-chrome px-3 text-small">{remark}</p> : null;
+}
