@@ -230,6 +230,9 @@ export interface LoadView {
 
 /** The background clients' requests across all changes of their rate. The lists are bounded, and end with the newest. */
 export interface AmbientRequests {
+  readonly answered: number;
+  /** Those of `answered` with a status from 400 to 499. */
+  readonly clientErrors: number;
   readonly failed: number;
   /** When the requests that failed last were sent. */
   readonly failedSentAt: readonly Micros[];

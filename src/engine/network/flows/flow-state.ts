@@ -231,7 +231,7 @@ export interface FabricState {
   loads: Map<number, Load>;
   nextLoad: number;
   visitors: VisitorState;
-  ambientFailures: Omit<AmbientRequests, 'waiting'>;
+  ambientTotals: Omit<AmbientRequests, 'waiting'>;
   outsidePort: number;
   connections: Map<string, ConnectionRecord>;
   /** Oldest first. */
@@ -256,7 +256,7 @@ export function initialFabric(): FabricState {
     loads: new Map(),
     nextLoad: 1,
     visitors: { plan: [], memory: null },
-    ambientFailures: { failed: 0, failedSentAt: [] },
+    ambientTotals: { answered: 0, clientErrors: 0, failed: 0, failedSentAt: [] },
     outsidePort: 40_000,
     connections: new Map(),
     traces: [],

@@ -152,10 +152,7 @@ export class LoadGenerators {
     const outcome = !isSuccess ? 'failed' : result.took >= SLOW_ANSWER ? 'slow' : 'answered';
     const longest = this.state.history.notesWaits && first;
     addRequests(this.state.history, { load: id, outcome, service, image, shortage, count: 1, first, longest });
-    if (!isSuccess && this.isAmbient(id)) {
-      const { failed, failedSentAt } = this.state.ambientFailures;
-      this.state.ambientFailures = { failed: failed + 1, failedSentAt: [...failedSentAt, sentAt].slice(-MAX_LISTED) };
-    }
+    if (this.isAmbient(id)) this.countAmbient(result, isSuccess, sentAt);
     const load = this.state.loads.get(id);
     if (!load) return;
     this.rollSecond(load);
@@ -180,6 +177,16 @@ export class LoadGenerators {
     const why = failure.dropped ? `${failure.reason} (${failure.dropped.reason})` : failure.reason;
     load.byFailure[why] = (load.byFailure[why] ?? 0) + 1;
     this.countFailure(load, failure);
+  }
+
+  private countAmbient(result: FlowResult, isSuccess: boolean, sentAt: Micros): void {
+    const { answered, clientErrors, failed, failedSentAt } = this.state.ambientTotals;
+    this.state.ambientTotals = {
+      answered: answered + Number(isSuccess),
+      clientErrors: clientErrors + Number(isSuccess && result.ok && result.response.status >= 400),
+      failed: failed + Number(!isSuccess),
+      failedSentAt: isSuccess ? failedSentAt : [...failedSentAt, sentAt].slice(-MAX_LISTED),
+    };
   }
 
   /** Counts a failure by its location. */
@@ -230,7 +237,7 @@ export class LoadGenerators {
     const waiting = overdue.slice(-MAX_LISTED).map(({ askedAt, target }) => ({ sentAt: askedAt, host: target.host }));
     return {
       ...(sentAt.length > 0 && { waiting: sentAt.length, waitingSentAt }),
-      ...(request.ambient && { overall: { ...this.state.ambientFailures, waiting } }),
+      ...(request.ambient && { overall: { ...this.state.ambientTotals, waiting } }),
     };
   }
 
