@@ -17,18 +17,19 @@ async function overload(swarm: SwarmPage): Promise<void> {
 test('requests queue before full tasks, until the cost is gone', async ({ swarm, page }) => {
   await swarm.open();
   await swarm.advance(3);
-  const strip = page.getByRole('slider', { name: /^Requests over time/ });
-  await expect(strip).not.toHaveAccessibleName(/Waiting time|waited/);
+  const clients = page.getByRole('region', { name: 'Clients' });
+  await expect(swarm.timeBar).not.toContainText('waiting time');
   await overload(swarm);
   await expect(page.locator('[data-queue]')).toHaveText(Array(6).fill(/^\d\d waiting$/));
   await expect(page.locator('[data-busy="full"]')).toHaveCount(6);
   await expect(page.getByText('All CPUs busy')).toHaveCount(1);
-  await expect(strip).toHaveAccessibleName(/Recent requests waited up to [34]/);
+  await expect(swarm.timeBar).toContainText('Curve: waiting time');
+  await expect(clients).toContainText(/since the startHalf wait [2-4] s or more/);
 
   await setCost(swarm, '0');
   await swarm.advance(5);
   await expect(page.locator('[data-queue], [data-busy]')).toHaveCount(0);
-  await expect(strip).toHaveAccessibleName(/Recent requests waited up to \d ms/);
+  await expect(clients).not.toContainText('wait');
 });
 
 test('the inspector and the Application view have the figures, and a story leaves room for the plot @long', async ({

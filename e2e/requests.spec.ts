@@ -1,5 +1,7 @@
 /** The strip of requests above the scrubber agrees with the engine's state. */
+
 import { expect } from '@playwright/test';
+import { LessonColumn } from './support/lesson-column.ts';
 import { test } from './support/swarm-page.ts';
 
 test.use({ viewport: { width: 1366, height: 650 }, colorScheme: 'light' });
@@ -30,14 +32,10 @@ test('failures stand where they were sent, and a click opens the request', async
   await kill(swarm);
   await swarm.advance(5);
   await expect(swarm.page.getByRole('region', { name: 'Clients' }).getByRole('paragraph')).toContainText(/\d waiting$/);
-  await expect(strip(swarm)).toHaveAccessibleName(/ 0 failed, \d waiting$/);
-  expect(await failures(swarm)).not.toEqual([]);
   await swarm.advance(55);
   const { network } = await swarm.snapshot();
-  const [{ answered, slow, failed, failedBetween }] = network.loads;
-  await expect(strip(swarm)).toHaveAccessibleName(
-    `Requests over time: ${answered} answered (${slow} slow), ${failed} failed`,
-  );
+  const [{ failed, failedBetween }] = network.loads;
+  await expect(strip(swarm)).toHaveAccessibleName(`Requests: ${failed} failed since the start`);
   expect(await swarm.timeBar.boundingBox()).toEqual(bar);
   const { x: left, width } = await playhead.boundingBox();
   expect(await strip(swarm).boundingBox()).toMatchObject({ x: left, width });
@@ -51,7 +49,7 @@ test('failures stand where they were sent, and a click opens the request', async
   await expect(swarm.page.locator('[data-selection^="flow:"]')).toContainText('The request failed.');
   expect((await swarm.snapshot()).now).toBe(timedOutAt);
   await expect(swarm.stage.locator('[data-flight="request"]')).toHaveText(['✕ timed out']);
-  await expect(strip(swarm)).toHaveAccessibleName(/, 1 failed/);
+  await expect(strip(swarm)).toHaveAccessibleName(/: 1 failed/);
   await strip(swarm).press('ArrowLeft');
   await expect.poll(async () => (await swarm.snapshot()).now).toBeLessThan(timedOutAt - 2e6);
 });
@@ -80,7 +78,7 @@ test('failures outlast an hour and a reload, and a branch from before them has n
   await strip(swarm).press('PageDown');
   await expect(strip(swarm)).toHaveAttribute('aria-valuetext', /failed/);
   await swarm.page.keyboard.press('Home');
-  await expect(strip(swarm)).toHaveAccessibleName(/: 1 answered \(0 slow\), 0 failed/);
+  await expect(strip(swarm)).toHaveAccessibleName(/: 0 failed/);
   await run(swarm, 'docker service scale -d web=4');
   await swarm.advance(120);
   await expect.poll(() => failures(swarm)).toEqual([]);
@@ -107,4 +105,40 @@ test('an incident has no strip @long', async ({ swarm }) => {
   await swarm.page.evaluate(() => window.swarmscope.traffic(5, 'node1:80'));
   await swarm.advance(10);
   await expect(strip(swarm)).toHaveCount(0);
+});
+
+test('Clients and the bar keep one count when the rate changes, and Docker’s figure is explained @long', async ({
+  swarm,
+  page,
+}) => {
+  await swarm.open('./?paused');
+  await kill(swarm);
+  await swarm.advance(60);
+  const [{ failed }] = (await swarm.snapshot()).network.loads;
+  expect(failed).toBeGreaterThan(0);
+  await page.getByRole('slider', { name: 'Request rate' }).press('ArrowRight');
+  await expect.poll(async () => (await swarm.snapshot()).network.loads[0].perSecond).toBe(3);
+  for (const place of [page.getByRole('region', { name: 'Clients' }), swarm.timeBar])
+    await expect(place).toContainText(` ${failed} failed since the start`);
+
+  await swarm.terminal('node1').run('docker service ls');
+  const notice = page.getByText('Docker says 7/6 for web, because it still counts tasks on nodes that are Down.');
+  await expect(notice).toBeVisible();
+  await page.keyboard.type('d');
+  await expect(notice).toBeHidden();
+});
+
+test('a step with goals counts its own requests, in every place @long', async ({ swarm, page }) => {
+  const lesson = new LessonColumn(swarm);
+  const places = [page.getByRole('region', { name: 'Clients' }), swarm.timeBar];
+  await lesson.open('rolling-update');
+  await lesson.next.click();
+  await lesson.answer([2]);
+  await run(swarm, 'docker service update -d --image nginx:1.27 web');
+  await lesson.advanceUntilDone();
+  for (const place of places) await expect(place).toContainText(/ [1-9]\d* failed in this step/);
+  await lesson.next.click();
+  await expect(lesson.goals).toContainText('0 failed requests so far in this step');
+  for (const place of places) await expect(place).toContainText(' 0 failed in this step');
+  await expect.poll(() => failures(swarm)).toEqual([]);
 });

@@ -10,28 +10,33 @@ const clientsOf = ({ network }: Snapshot): LoadView | undefined => network?.load
 
 export class StepRequests {
   failed = 0;
+  /** No goal depends on these two, so they count when they arrive. */
+  answered = 0;
+  clientErrors = 0;
   /** These may yet fail. */
   waiting = 0;
-  readonly #began: Micros;
+  readonly began: Micros;
   #clients: LoadView | undefined;
 
   constructor(start: Snapshot) {
-    this.#began = start.now;
+    this.began = start.now;
     this.#clients = clientsOf(start);
   }
 
   observe(snapshot: Snapshot): void {
     const [before, clients] = [this.#clients, clientsOf(snapshot)];
     this.#clients = clients;
+    for (const field of ['answered', 'clientErrors'] as const)
+      this[field] += (clients?.overall?.[field] ?? 0) - (before?.overall?.[field] ?? 0);
     if (!clients?.overall || clients.timeout <= LEGACY_TIMEOUT) {
       // This counter starts again when the rate changes.
       this.failed += Math.max(0, (clients?.failed ?? 0) - (before?.failed ?? 0));
       return;
     }
     const { failed, failedSentAt, waiting } = clients.overall;
-    this.waiting = waiting.filter(({ sentAt }) => sentAt >= this.#began).length;
+    this.waiting = waiting.filter(({ sentAt }) => sentAt >= this.began).length;
     // A failure that has left the list is taken to be as old as the oldest in it.
     for (let age = failed - (before?.overall?.failed ?? 0); age > 0; age--)
-      if ((failedSentAt.at(-age) ?? failedSentAt[0]!) >= this.#began) this.failed++;
+      if ((failedSentAt.at(-age) ?? failedSentAt[0]!) >= this.began) this.failed++;
   }
 }

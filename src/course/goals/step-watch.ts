@@ -70,6 +70,8 @@ export class StepWatch {
   readonly #memories = new Map<Check, Memory>();
   /** The step began after this event. */
   readonly since: EventId;
+  /** The goals and the picture both read this count. */
+  readonly requests: StepRequests;
   readonly #trials: TrialSchedule;
   readonly #movesBefore: number;
   #foul: Foul | null = null;
@@ -82,6 +84,8 @@ export class StepWatch {
     this.since = snapshot.eventCount;
     this.#snapshot = snapshot;
     this.#trials = new TrialSchedule(snapshot.now);
+    this.requests = new StepRequests(earlier?.start ?? snapshot);
+    this.requests.observe(snapshot);
     for (const check of this.#checks()) this.#remember(check, earlier?.start ?? snapshot);
     this.#movesBefore = (earlier?.start ?? snapshot).raftHold?.moves ?? 0;
     for (const event of earlier?.events ?? []) this.#count(event);
@@ -109,6 +113,7 @@ export class StepWatch {
   /** Takes a new snapshot and the events since the previous one. */
   observe(snapshot: Snapshot, events: readonly TraceEvent[]): StepState {
     this.#snapshot = snapshot;
+    this.requests.observe(snapshot);
     for (const event of events) if (event.id > this.since) this.#note(event);
     for (const [check, memory] of this.#memories) this.#keep(check, memory);
     this.#state = this.#look();
@@ -196,11 +201,7 @@ export class StepWatch {
     else if ('printed' in check)
       this.#memories.set(check, { kind: 'printed', watch: new PrintedWatch(check, commandsOf(this.#step)) });
     else if ('failedRequests' in check)
-      this.#memories.set(check, {
-        kind: 'failures',
-        requests: new StepRequests(start),
-        missedChange: false,
-      });
+      this.#memories.set(check, { kind: 'failures', requests: this.requests, missedChange: false });
     else if ('available' in check) {
       const running = start.tasks.filter((task) => task.serviceName === check.available && isUp(task.state));
       this.#memories.set(check, { kind: 'available', running: new Set(running.map(({ id }) => id)), broken: false });
@@ -239,7 +240,6 @@ export class StepWatch {
       const isRemoved = Boolean(quorum?.leader) && !services.some(({ name }) => name === check.available);
       memory.broken ||= isRemoved && memory.running.size > 0 && check.atLeast > 0;
     } else if (memory.kind === 'ever' && 'ever' in check) memory.was ||= this.#holds(check.ever);
-    else if (memory.kind === 'failures') memory.requests.observe(this.#snapshot);
   }
 
   #holds(check: Check): boolean {
@@ -329,7 +329,10 @@ function failuresVerdict(
   { requests: { failed: count, waiting }, missedChange }: Extract<Memory, { kind: 'failures' }>,
   snapshot: Snapshot,
 ): Verdict {
-  const saw = plural(count, { one: '# request has failed.', other: '# requests have failed.' });
+  const saw = plural(count, {
+    one: '# request has failed in this step.',
+    other: '# requests have failed in this step.',
+  });
   if (!fits(check.failedRequests, count)) return { holds: false, saw };
   if (failureLimit(check) === undefined) return { holds: true, saw };
   if (!areClientsRunning(snapshot)) return { holds: false, saw: t`The clients are not sending requests.` };

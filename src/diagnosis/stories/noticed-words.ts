@@ -27,10 +27,11 @@ export function noticedText(noticed: Noticed): string {
       return noticed.isTotal ? t`${visit} fails.` : t`${visit} sometimes fails.`;
     }
     case 'failed': {
-      const [count, time] = [noticed.count, duration(noticed.seconds)];
-      if (!noticed.visit) return t`${count} visits failed within ${time}, but now they work.`;
+      // A count for the story alone would differ from the page's count of requests.
+      const time = duration(noticed.seconds);
+      if (!noticed.visit) return t`Some visits failed for ${time}, but now they work.`;
       const visit = subjectOf(noticed.visit);
-      return plural(count, { one: `${visit} failed once.`, other: `${visit} failed # times within ${time}.` });
+      return noticed.count === 1 ? t`${visit} failed briefly.` : t`${visit} had failures for ${time}.`;
     }
     default:
       return shortfallText(noticed);

@@ -9,8 +9,8 @@ const trouble = (kind, from, to, count = 1) => ({
 
 test.each([
   ['Visitors saw no errors.', trouble('failed', 1, 2)],
-  ['Visiting web failed once.', trouble('failed', 9.99, 9.99)],
-  ['Visiting web failed 6 times within 8\u00a0s.', trouble('failed', 11, 19, 6)],
+  ['Visiting web failed briefly.', trouble('failed', 9.99, 9.99)],
+  ['Visiting web had failures for 8\u00a0s.', trouble('failed', 11, 19, 6)],
   ['Visits work again.', trouble('failed', 1, 19, 30)],
   ['The visitors’ missing data is back.', trouble('lost', 1, 9)],
 ])('a story from 10 s to 20 s ends with “%s”', (text, one) => {

@@ -81,7 +81,7 @@ it('visits go on without a quorum', async () => {
   const user = await Reader.of('voting-app');
   for (const node of ['node2', 'node3']) await user.read(40, `node update --availability drain ${node}`);
   for (const host of ['node2', 'node3']) user.powerOff(host);
-  expect(await user.read(40)).toMatch(/accepts no changes\. \d+ visits failed within \d+\ss, but now they work\.$/);
+  expect(await user.read(40)).toMatch(/accepts no changes\. Some visits failed for \d+\ss, but now they work\.$/);
 });
 
 it('an update and two killed stores each tell their own harm', async () => {

@@ -59,7 +59,7 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
                           one: '# failed request so far in this step',
                           other: '# failed requests so far in this step',
                         })
-                      : t`True so far`}
+                      : t`True so far in this step`}
                   </span>
                 )}
                 {isFailed && (

@@ -11,9 +11,6 @@ export interface PlacedWait {
   wait: Micros;
 }
 
-export const peakOf = (points: readonly PlacedWait[]): PlacedWait =>
-  points.reduce((peak, point) => (point.wait > peak.wait ? point : peak));
-
 /** `floor` is the y of no wait. */
 export function drawWaits(
   ctx: CanvasRenderingContext2D,
@@ -21,7 +18,7 @@ export function drawWaits(
   floor: number,
   palette: Palette,
 ): void {
-  const scale = Math.max(LEAST_SCALE, peakOf(points).wait);
+  const scale = Math.max(LEAST_SCALE, ...points.map(({ wait }) => wait));
   const yOf = ({ wait }: PlacedWait): number => floor - (wait / scale) * (floor - 1);
   ctx.save();
   ctx.lineWidth = 1.5;

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../protocol/events.ts';
 import type { RequestGroup, RequestHistory, RequestOutcome } from '../../../protocol/request-history.ts';
-import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
+import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { timeText } from '../../narration/time-text.ts';
 import type { TrackMap } from './track-map.ts';
 
@@ -18,12 +18,13 @@ const SEVERITY: Readonly<Record<RequestOutcome, number>> = { answered: 0, slow: 
 export interface RequestBar {
   x: number;
   width: number;
+  /** The bar's intervals, which its answers fill. */
+  left: number;
+  right: number;
   groups: RequestGroup[];
   /** The group that a click leads to: the worst, and among equals one of the updated service. */
   main: RequestGroup;
 }
-
-export type BarPlace = Pick<RequestBar, 'x' | 'width'>;
 
 export function requestBars(history: RequestHistory, map: TrackMap, width: number, updated?: string): RequestBar[] {
   const rank = ({ outcome, service }: RequestGroup): number => 2 * SEVERITY[outcome] + Number(service === updated);
@@ -45,7 +46,7 @@ export function requestBars(history: RequestHistory, map: TrackMap, width: numbe
     const barWidth = Math.min(WIDEST_BAR, right - left - 1);
     // A bar stands as close to its request as its interval allows, and the newest is never out of sight.
     const centred = Math.max(left, map.shareOf(main.first.sentAt) * width - barWidth / 2);
-    return { x: Math.min(centred, right - 1 - barWidth, width - 3), width: barWidth, groups, main };
+    return { x: Math.min(centred, right - 1 - barWidth, width - 3), width: barWidth, left, right, groups, main };
   });
 }
 
@@ -64,21 +65,6 @@ function cellAt(
   return { left: map.shareOf(Math.max(from, segment.from)) * width, right: map.shareOf(until) * width, until };
 }
 
-/** Places the requests that are overdue. The history has a request only once it has ended. */
-export function waitingBars(sentAt: readonly Micros[], map: TrackMap, width: number): BarPlace[] {
-  const bars: BarPlace[] = [];
-  for (const at of sentAt.toSorted((a, b) => a - b)) {
-    const x = Math.min(Math.round(map.shareOf(at) * width), width - LEAST_PITCH);
-    if (x >= (bars.at(-1)?.x ?? -LEAST_PITCH) + LEAST_PITCH) bars.push({ x, width: LEAST_PITCH - 1 });
-  }
-  return bars;
-}
-
-export const waitingCount = ({ network }: Snapshot): number =>
-  network?.loads.reduce((sum, { waiting = 0 }) => sum + waiting, 0) ?? 0;
-
-export const waitingText = (waiting: number): string => t`${waiting} waiting`;
-
 /** Returns the bar that a pointer means. One failure among many answers is a narrow target, so it attracts the pointer. */
 export function barAt(bars: readonly RequestBar[], x: number): RequestBar | undefined {
   const distance = (bar: RequestBar): number => Math.abs(bar.x + bar.width / 2 - x);
@@ -88,7 +74,7 @@ export function barAt(bars: readonly RequestBar[], x: number): RequestBar | unde
 
 export const isTroubled = ({ main }: RequestBar): boolean => main.outcome !== 'answered';
 
-export const countOf = (groups: readonly RequestGroup[], matches: (group: RequestGroup) => boolean): number =>
+export const countOf = (groups: readonly RequestGroup[], matches = (_: RequestGroup): boolean => true): number =>
   groups.reduce((sum, group) => sum + (matches(group) ? group.count : 0), 0);
 
 /** Returns the service whose versions are told apart: the one that last responded with an outdated image, or short of tasks. */
@@ -100,11 +86,11 @@ export function updatedService({ groups }: RequestHistory, services: readonly Se
   return last && byId.get(last.service);
 }
 
-export function outcomeText(outcome: RequestOutcome, count: number): string {
+function outcomeText(outcome: RequestOutcome, count: number): string {
   return outcome === 'failed' ? t`${count} failed` : outcome === 'slow' ? t`${count} slow` : t`${count} answered`;
 }
 
-export const shortageText = ({ serving, desired }: NonNullable<RequestGroup['shortage']>): string =>
+const shortageText = ({ serving, desired }: NonNullable<RequestGroup['shortage']>): string =>
   t`${serving} of ${desired} tasks`;
 
 /** For example `0:12 – 3 answered (nginx:1.26), 1 failed`. */

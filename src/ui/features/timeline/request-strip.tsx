@@ -7,24 +7,15 @@ import { animateFromNow } from '../../components/animate-from-now.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { useDrawings } from '../../state/drawings.ts';
 import { useWindowHeight } from '../../state/hooks.ts';
+import { useRequestCount, useRequestPeriod, useStepCount } from '../../state/request-count.ts';
 import { useRequestHistory } from '../../state/request-history.ts';
 import { onTick, TICK_MS } from '../../state/ui-tick.ts';
 import type { Chapter } from './chapters.ts';
 import { drawRequests, STRIP_SIZES, type Strip } from './draw-requests.ts';
-import {
-  barAt,
-  barText,
-  isTroubled,
-  type RequestBar,
-  requestBars,
-  updatedService,
-  waitingBars,
-  waitingCount,
-  waitingText,
-} from './request-bars.ts';
+import { barAt, barText, isTroubled, type RequestBar, requestBars, updatedService } from './request-bars.ts';
 import { endOf, shownOf } from './track-axis.ts';
 import { TrackMap } from './track-map.ts';
-import { waitAt, waitCurve, waitText } from './waiting-time.ts';
+import { hasWaits, waitCurve } from './waiting-time.ts';
 
 /** While time plays, the strip is drawn this rarely. In between, a linear one is squeezed, down to this scale, to stay on the axis. */
 const REDRAW = { afterMs: 400, withoutNewsMs: 700, belowScale: 0.9 } as const;
@@ -46,6 +37,10 @@ export default function RequestStrip({ ref, width, chapters, sizeName }: Props):
   const bars = useRef<readonly RequestBar[]>([]);
   const subject = useDrawings(({ requests }) => requests);
   const theme = useCluster((state) => state.theme);
+  const since = useStepCount(({ step }) => step?.began ?? 0);
+  const [failed, period] = [useRequestCount('failed'), useRequestPeriod()];
+  const label = t`Requests: ${failed} failed ${period}`;
+  const hasPlot = useRequestHistory(hasWaits);
   const windowHeight = useWindowHeight();
   const size = STRIP_SIZES[sizeName];
 
@@ -60,7 +55,7 @@ export default function RequestStrip({ ref, width, chapters, sizeName }: Props):
       const [state, history] = [useCluster.getState(), useRequestHistory.getState()];
       const { snapshot } = state;
       if (!snapshot) return;
-      const { services, network } = snapshot;
+      const { services, network, now } = snapshot;
       const rate = isLinear && state.time.playing && !isPast(state) && !state.isRecorded ? state.time.rate : 0;
       // This changes when the bars have moved by about a pixel.
       const length = Math.round(Math.log(endOf(state)) * 400);
@@ -75,23 +70,8 @@ export default function RequestStrip({ ref, width, chapters, sizeName }: Props):
       const updated = services.find(({ name }) => name === subject) ?? updatedService(history, services);
       const map = new TrackMap(chapters, end);
       bars.current = requestBars(history, map, width, updated?.id);
-      // In the past, the history already has these requests with their outcomes.
-      const overdue = network?.loads.flatMap(({ waitingSentAt = [] }) => waitingSentAt) ?? [];
-      const unended = overdue.filter(
-        (at) => !isPast(state) || !history.groups.some(({ first }) => first.sentAt === at),
-      );
       const waits = waitCurve(history, end).map(({ at, wait }) => ({ x: Math.round(map.shareOf(at) * width), wait }));
-      const strip = {
-        bars: bars.current,
-        waiting: waits.length > 0 ? [] : waitingBars(unended, map, width),
-        waits,
-        wait: waits.length > 0 ? waitAt(history, snapshot.now) : 0,
-        width,
-        size,
-        snapshot,
-        updated,
-        theme,
-      };
+      const strip = { bars: bars.current, waits, width, size, since, now, updated, theme };
       drawRequests(ctx, strip);
       describe(element, strip);
       squeezing?.cancel();
@@ -103,7 +83,7 @@ export default function RequestStrip({ ref, width, chapters, sizeName }: Props):
       stop();
       squeezing?.cancel();
     };
-  }, [chapters, width, size, subject, theme, windowHeight]);
+  }, [chapters, width, size, subject, since, theme, windowHeight]);
 
   const barUnder = (clientX: number): RequestBar | undefined => {
     const box = canvas.current!.getBoundingClientRect();
@@ -117,22 +97,36 @@ export default function RequestStrip({ ref, width, chapters, sizeName }: Props):
     },
   }));
   return (
-    <canvas
-      ref={canvas}
-      role="slider"
-      tabIndex={0}
-      aria-valuenow={0}
-      data-drawing="requests"
-      data-own-page-keys=""
+    <div
       {...(subject === undefined && { 'data-control': 'history', 'data-layer': 'network' })}
-      style={{ height: size.failed }}
-      className="absolute bottom-[calc(100%-var(--row-top)+1px)] left-0 w-full origin-left will-change-transform outline-offset-1 contain-strict"
-      onKeyDown={(event) => onKey(event, bars.current)}
-      onPointerMove={({ currentTarget, clientX }) => {
-        const bar = barUnder(clientX);
-        currentTarget.title = bar ? barText(bar) : '';
-      }}
-    />
+      style={{ height: size.height }}
+      className="absolute bottom-[calc(100%-var(--row-top)+1px)] left-0 w-full"
+    >
+      <canvas
+        ref={canvas}
+        role="slider"
+        tabIndex={0}
+        aria-label={label}
+        aria-valuenow={0}
+        data-drawing="requests"
+        data-own-page-keys=""
+        className="size-full origin-left will-change-transform outline-offset-1 contain-strict"
+        onKeyDown={(event) => onKey(event, bars.current)}
+        onPointerMove={({ currentTarget, clientX }) => {
+          const bar = barUnder(clientX);
+          currentTarget.title = bar ? barText(bar) : '';
+        }}
+      />
+      {sizeName !== 'thin' && (
+        <p
+          className={`pointer-events-none absolute top-0 max-w-full overflow-x-clip bg-chrome/80 pr-1 text-ellipsis whitespace-nowrap text-t2 ${sizeName === 'large' ? 'text-body' : 'text-caption'} leading-none`}
+        >
+          <span className={failed > 0 ? 'text-danger' : ''}>{label}</span>
+          {hasPlot && ` · ${t`Curve: waiting time`}`}
+          {subject && ` · ${t`Colour: answered by ${subject}`}`}
+        </p>
+      )}
+    </div>
   );
 }
 
@@ -147,29 +141,20 @@ function squeeze(canvas: HTMLCanvasElement, doublingMs: number): Animation {
 }
 
 function sizedContext(canvas: HTMLCanvasElement, width: number, size: Strip['size']): CanvasRenderingContext2D {
-  const ratio = devicePixelRatio * Math.max(1, canvas.getBoundingClientRect().height / size.failed);
+  const ratio = devicePixelRatio * Math.max(1, canvas.getBoundingClientRect().height / size.height);
   canvas.width = Math.round(width * ratio);
-  canvas.height = Math.round(size.failed * ratio);
+  canvas.height = Math.round(size.height * ratio);
   const ctx = canvas.getContext('2d')!;
-  ctx.scale(canvas.width / width, canvas.height / size.failed);
-  ctx.font = `${size.font}px ${getComputedStyle(canvas).fontFamily}`;
+  ctx.scale(canvas.width / width, canvas.height / size.height);
   return ctx;
 }
 
-/** Gives screen readers the totals and the bar at the playhead. */
-function describe(canvas: HTMLCanvasElement, { bars, snapshot, wait }: Strip): void {
-  const { now, network } = snapshot;
+/** Gives screen readers the bar at the playhead. */
+function describe(canvas: HTMLCanvasElement, { bars, now }: Strip): void {
   // A focused slider is read out at every change.
   if (document.activeElement === canvas && useCluster.getState().time.playing) return;
-  const total = (field: 'answered' | 'slow' | 'failed'): number =>
-    network?.loads.reduce((sum, load) => sum + (load[field] ?? 0), 0) ?? 0;
-  const [answered, slow, failed] = [total('answered'), total('slow'), total('failed')];
   const position = positionAt(bars, now);
   const index = bars.findLastIndex(({ groups }) => groups.some(({ first }) => first.sentAt <= position));
-  const totals = t`Requests over time: ${answered} answered (${slow} slow), ${failed} failed`;
-  const waiting = waitingCount(snapshot);
-  canvas.ariaLabel = waiting > 0 ? `${totals}, ${waitingText(waiting)}` : totals;
-  if (wait > 0) canvas.ariaLabel += `. ${waitText(wait)}`;
   canvas.ariaValueMax = String(bars.length);
   canvas.ariaValueNow = String(index + 1);
   canvas.ariaValueText = bars[index] ? barText(bars[index]) : null;

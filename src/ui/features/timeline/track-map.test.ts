@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { durationText } from './chapter-text.ts';
 import { chaptersOf, durationOf, lastGapGrowth, storyAt } from './chapters.ts';
-import { requestBars, waitingBars } from './request-bars.ts';
+import { requestBars } from './request-bars.ts';
 import { TrackMap } from './track-map.ts';
 
 const SECOND = 1e6;
@@ -110,8 +110,6 @@ test('requests stand where they were sent, and none covers another', () => {
   expect(bars.flatMap((bar) => bar.groups)).toEqual(groups);
   expect(bars.slice(1, -1).filter(({ x }, index) => x < bars[index].x + bars[index].width)).toEqual([]);
   expect(bars.filter(({ x, main }) => Math.abs(x - 800 * map.shareOf(main.first.sentAt)) > 14)).toEqual([]);
-  const [waiting, ...others] = waitingBars([610 * SECOND, 610 * SECOND + 1], map, 800);
-  expect([waiting.x, others]).toEqual([Math.round(800 * map.shareOf(610 * SECOND)), []]);
 });
 
 test('a step states no duration if another story has cut into it, and neither does a closed story', () => {

@@ -2,8 +2,6 @@
  * The clients' waiting time: the longest among the requests that have just ended. It goes by their end, because of those
  * that have just been sent only the quick ones are known, and every overload would seem to be over.
  */
-import { t } from '@lingui/core/macro';
-import { duration } from '../../../diagnosis/words/wording.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { type RequestHistory, waitOf } from '../../../protocol/request-history.ts';
 
@@ -36,14 +34,4 @@ export function waitCurve(history: RequestHistory, end: Micros): WaitPoint[] {
   const moments: Micros[] = [];
   for (let at = Math.min(...ends); at < last; at += windowOf(history) / 2) moments.push(at);
   return [...moments, last].map((at) => ({ at, wait: waitAt(history, at) }));
-}
-
-export function waitFigure(wait: Micros): string {
-  const milliseconds = Math.ceil(wait / 1000);
-  return milliseconds < 100 ? t`${milliseconds} ms` : duration(Math.round(wait / 1e5) / 10);
-}
-
-export function waitText(current: Micros): string {
-  const wait = waitFigure(current);
-  return current > 0 ? t`Recent requests waited up to ${wait}` : t`Waiting time`;
 }

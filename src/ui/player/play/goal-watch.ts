@@ -10,6 +10,7 @@ import { eventsAfter, eventsUpTo } from '../../state/event-log.ts';
 import { useRemedies } from '../../state/findings.ts';
 import { isFollowing } from '../../state/followed.ts';
 import { setGoalFlags } from '../../state/goal-flags.ts';
+import { useStepCount } from '../../state/request-count.ts';
 import { onCommandRun, onTerminalOutput } from '../../state/worker-client.ts';
 import { confirmGoals, forgetVerdict, openChallenge } from '../homework/graded-challenge.ts';
 import { awaitsAnswer, notStarted, stepOf, updateVisit, useLesson, visitOf, workOf } from '../store/lesson-store.ts';
@@ -47,7 +48,14 @@ export function watchGoals(): void {
   watching = newWatch({ step, start: { ...history.start, snapshot: start }, shown: withMoment(snapshot) });
   parked = null;
   useLesson.setState({ watched: watching.watch.state });
+  publishRequests(watching);
   if (start !== snapshot) observe();
+}
+
+/** A step without goals usually looks back at the requests before it. */
+function publishRequests({ step, watch, start, shown }: Watching): void {
+  const hasClients = shown.snapshot.network?.loads.some(({ ambient }) => ambient);
+  useStepCount.setState({ step: step.goals && hasClients && precedes(start, shown) ? { ...watch.requests } : null });
 }
 
 /** Returns true if the furthest step's goals were met, and no Undo has taken that back. The points of homework stay. */
@@ -68,6 +76,7 @@ function followUndo(): void {
 
 export function stopWatchingGoals(): void {
   [watching, parked] = [null, null];
+  useStepCount.setState({ step: null });
   forgetVerdict();
 }
 
@@ -107,6 +116,7 @@ function observe(): void {
   const fresh = eventsAfter(events.list, lastEvent).filter(({ id }) => id <= snapshot.eventCount);
   watching.lastEvent = fresh.at(-1)?.id ?? lastEvent;
   const seen = watch.observe(snapshot, fresh);
+  publishRequests(watching);
   const watched: StepState =
     step.puzzle && !precedes(start, shown) ? { ...notStarted.watched, foul: 'before-start' } : seen;
   if (isNewest) {

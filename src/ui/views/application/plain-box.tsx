@@ -1,6 +1,6 @@
 /** The boxes that are no member of their group: clients, references to other groups, unknown names and empty networks. */
 
-import { plural, t } from '@lingui/core/macro';
+import { t } from '@lingui/core/macro';
 import { MonitorSmartphone } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Place } from '../../../protocol/request-story.ts';
@@ -9,7 +9,7 @@ import { objectProps } from '../canvas/objects/object-props.ts';
 import { useIsVisited } from '../canvas/visitors/use-visitors.ts';
 import { looks, PLAIN_PADDING } from './box-sizes.ts';
 import type { Box, Group } from './diagram.ts';
-import { firstThatFits, fitText } from './fit-text.ts';
+import { fitText } from './fit-text.ts';
 import type { Density, Rect } from './layout/types.ts';
 import type { Prominence } from './prominence.ts';
 import { rectStyle } from './rect-style.ts';
@@ -27,8 +27,6 @@ interface Props {
 
 interface Line {
   text: string;
-  /** For a narrow box. */
-  shorter?: string[];
   isBad?: boolean;
 }
 
@@ -53,9 +51,9 @@ export function PlainBox({ box, group, rect, density, prominence, caller }: Prop
         <MonitorSmartphone size={look.name + 4} aria-hidden="true" className="flex-none text-t2" />
       )}
       {name && <b style={{ fontSize: look.name }}>{fitText(name, width, { size: look.name, style: 'bold' })}</b>}
-      {(name ? lines.slice(Math.max(0, lines.length - look.nodeLines)) : lines).map(({ text, shorter = [], isBad }) => (
+      {(name ? lines.slice(Math.max(0, lines.length - look.nodeLines)) : lines).map(({ text, isBad }) => (
         <span key={text} className={isBad ? 'text-danger' : 'text-t2'}>
-          {firstThatFits([text, ...shorter], width, { size: look.text }, 1)}
+          {fitText(text, width, { size: look.text })}
         </span>
       ))}
     </>
@@ -69,7 +67,7 @@ export function PlainBox({ box, group, rect, density, prominence, caller }: Prop
   );
 }
 
-/** The clients' counts are about other requests. A shell is named by its node, as on the packet. */
+/** The clients' status is about another request. A shell is named by its node, as on the packet. */
 const callerLines = (caller: Place): Line[] => (caller.is === 'node' ? [{ text: caller.machine }] : []);
 
 /** Returns the name and the lines below it. If there is room for one line only, it is the last. */
@@ -81,19 +79,11 @@ export function textsOf(box: Props['box'], { links, stack }: Group): [string, Li
       const rows = [...links.values()].flatMap(({ from, ports }) =>
         from === null ? ports.flatMap(({ connection }) => connection ?? []) : [],
       );
-      const answered = rows.reduce((sum, row) => sum + row.succeeded, 0);
-      const failed = rows.reduce((sum, row) => sum + row.failed, 0);
-      // A connection counts every answer, so the count includes server errors and cannot be called OK.
-      const lines: Line[] = rows.length > 0 ? [{ text: plural(answered, { one: '# reply', other: '# replies' }) }] : [];
-      if (failed > 0)
-        lines.push({
-          text: t`${failed} unanswered`,
-          shorter: [t`${failed} no reply`, t`${failed} failed`],
-          isBad: true,
-        });
       const latest = rows.toSorted((a, b) => (a.lastSuccessAt ?? 0) - (b.lastSuccessAt ?? 0)).at(-1);
-      if (latest && latest.lastStatus >= 500) lines.push({ text: `HTTP ${latest.lastStatus}`, isBad: true });
-      return [t`Clients`, lines];
+      return [
+        t`Clients`,
+        latest && latest.lastStatus >= 500 ? [{ text: `HTTP ${latest.lastStatus}`, isBad: true }] : [],
+      ];
     }
     case 'reference': {
       const { name, stack: home } = box.workload;

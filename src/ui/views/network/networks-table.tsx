@@ -141,7 +141,7 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
           </p>
         )}
       </div>
-      <Status snapshot={snapshot} loads={loads.filter(({ running }) => running)} />
+      <Status snapshot={snapshot} />
     </section>
   );
 }
@@ -292,18 +292,15 @@ function balancerText(service: string, tasks: number): string {
   return plural(tasks, { one: `${service} VIP: # task`, other: `${service} VIP: # tasks` });
 }
 
-function Status({ snapshot, loads }: { snapshot: Snapshot; loads: readonly LoadView[] }) {
+function Status({ snapshot }: { snapshot: Snapshot }) {
   const gaps = gapSentences(snapshot);
   const gossip = gaps.length > 0 ? gaps : membershipSentences(snapshot.network?.gossip ?? []);
-  const sum = (pick: (load: LoadView) => number) => loads.reduce((total, load) => total + pick(load), 0);
-  const [rate, answered, failed] = [sum((one) => one.perSecond), sum((one) => one.answered), sum((one) => one.failed)];
   return (
     <div className="flex flex-none flex-wrap justify-between gap-x-6 border-t border-line px-4 py-0.5 text-caption text-t2">
       <p className={gaps.length > 0 ? 'text-danger' : ''}>
         <b>{t`Gossip:`}</b> {gossip.slice(0, MAX_GOSSIP_SENTENCES).join(' ')}
         {gossip.length > MAX_GOSSIP_SENTENCES && ' …'}
       </p>
-      {loads.length > 0 && <p>{t`Traffic: ${rate} req/s, ${answered} answered, ${failed} failed`}</p>}
     </div>
   );
 }

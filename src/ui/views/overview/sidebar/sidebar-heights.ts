@@ -16,6 +16,8 @@ const CARD_HEIGHT = 73;
 
 /** What each size of the Clients box adds to its single line. */
 const CLIENTS_EXTRA = { line: 0, offer: 26, answer: 64 } as const;
+/** Without visitors, a second line states the period of the counts. */
+const PERIOD_HEIGHT = 14;
 export type ClientsSize = keyof typeof CLIENTS_EXTRA;
 
 /** The slider, Rush hour, and the two lines that a rush hour adds above them. */
@@ -44,9 +46,10 @@ export function useClientsRoom(height: number, isLow: boolean): ClientsRoom {
   const needed = count * (isRow ? ROW_HEIGHT : CARD_HEIGHT);
   const numbered = count <= MOST_NUMBERED ? count * NUMBERED_HEIGHT[isRow ? 'row' : 'card'] : 0;
   const around = AROUND_LIST[isLow ? 'low' : 'usual'] - (hidden.includes('add') ? ADD_MENU_HEIGHT : 0);
-  const room = height - around - headings * GROUP_HEADING - CLIENTS_EXTRA[wanted];
+  const period = canFault && wanted !== 'answer' ? PERIOD_HEIGHT : 0;
+  const room = height - around - period - headings * GROUP_HEADING - CLIENTS_EXTRA[wanted];
   const size = needed <= room ? wanted : 'line';
   const hasControls =
     canFault && hasPorts && !hidden.includes('clients') && Math.max(needed, numbered) + CONTROLS_HEIGHT <= room;
-  return { size, hasControls, extra: CLIENTS_EXTRA[size] + (hasControls ? CONTROLS_HEIGHT : 0) };
+  return { size, hasControls, extra: period + CLIENTS_EXTRA[size] + (hasControls ? CONTROLS_HEIGHT : 0) };
 }

@@ -42,7 +42,7 @@ function Totals({ close }: { close: () => void }): JSX.Element {
   return (
     <div className="grid w-72 grid-cols-1 gap-2 text-small tabular-nums">
       <div className="flex justify-between gap-3">
-        <b>{t`Requests at this rate`}</b> <RequestCounters />
+        <b>{t`Requests`}</b> <RequestCounters />
       </div>
       {useApplications().map((application) => {
         const { id, stack, isPlain, visits } = application;

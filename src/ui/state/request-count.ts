@@ -1,0 +1,25 @@
+/** The page's one count of requests: in a lesson's step with goals the count that they judge, and otherwise all since the start. */
+import { t } from '@lingui/core/macro';
+import { create } from 'zustand';
+import type { Snapshot } from '../../protocol/snapshot.ts';
+import { useCluster } from './cluster-store.ts';
+
+type Field = 'answered' | 'clientErrors' | 'failed' | 'waiting';
+type StepCount = Record<Field | 'began', number>;
+
+export const useStepCount = create<{ step: StepCount | null }>()(() => ({ step: null }));
+
+/** A change of the rate replaces the clients' load, so only its `overall` reaches back to the start. */
+export const requestTotal = (snapshot: Snapshot | null, field: Field): number =>
+  snapshot?.network?.loads.reduce(
+    (sum, one) => sum + (field === 'waiting' ? (one.waiting ?? 0) : ((one.overall ?? one)[field] ?? 0)),
+    0,
+  ) ?? 0;
+
+export function useRequestCount(field: Field): number {
+  const total = useCluster(({ snapshot }) => requestTotal(snapshot, field));
+  return useStepCount(({ step }) => step?.[field]) ?? total;
+}
+
+export const useRequestPeriod = (): string =>
+  useStepCount(({ step }) => step !== null) ? t`in this step` : t`since the start`;
