@@ -24,7 +24,7 @@ test('requests queue before full tasks, until the cost is gone', async ({ swarm,
   await expect(page.locator('[data-busy="full"]')).toHaveCount(6);
   await expect(page.getByText('All CPUs busy')).toHaveCount(1);
   await expect(swarm.timeBar).toContainText('Curve: waiting time');
-  await expect(clients).toContainText(/since the startHalf wait [2-4] s or more/);
+  await expect(clients).toContainText(/Half wait [2-4] s or more/);
 
   await setCost(swarm, '0');
   await swarm.advance(5);

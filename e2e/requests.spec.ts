@@ -121,7 +121,7 @@ test('Clients and the bar keep one count when the rate changes, and Docker’s f
   for (const place of [page.getByRole('region', { name: 'Clients' }), swarm.timeBar])
     await expect(place).toContainText(` ${failed} failed since the start`);
 
-  await swarm.terminal('node1').run('docker service ls');
+  await swarm.terminal('node1').enter('docker service ls');
   const notice = page.getByText('Docker says 7/6 for web, because it still counts tasks on nodes that are Down.');
   await expect(notice).toBeVisible();
   await page.keyboard.type('d');

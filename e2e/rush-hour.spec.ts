@@ -18,7 +18,8 @@ test('Rush hour overloads web, and one Undo takes back the cost and the rate', a
   await expect(clients(page)).toContainText('Assumed: 200 ms per request');
   await swarm.terminal('node1').expectText('docker service update -d --label-add swarmscope.cpu=200ms web');
   await swarm.advance(20);
-  await expect(clients(page)).toContainText(/\d OK, 0 failed since the startHalf wait 3 s or more/);
+  await expect(clients(page)).toContainText(/\d OK, 0 failed since the start · \d+ waitingHalf wait 3 s or more/);
+  await expect(clients(page)).toContainText(` ${(await queues(swarm)).reduce((sum, one) => sum + one)} waiting`);
   expect(await slider(page).boundingBox()).toEqual(place);
 
   await button(page, 'Undo: rush hour for web').click();

@@ -220,7 +220,7 @@ describe('hints', () => {
 
 describe('network checks', () => {
   it('tell an encrypted overlay from a plain one', () => {
-    const network = { overlays: [{ name: 'back', encrypted: false }] } as unknown as Snapshot['network'];
+    const network = { loads: [], overlays: [{ name: 'back', encrypted: false }] } as unknown as Snapshot['network'];
     const holds = (check: Check) => watchOf(check).observe(picture(1, { network }), []).done;
     expect(holds({ overlay: 'back', machines: 1 })).toBe(true);
     expect(holds({ overlay: 'back', machines: 1, encrypted: false })).toBe(true);

@@ -89,7 +89,10 @@ export function serviceStatus(service: ServiceView, counts: TaskCounts, trouble?
   const count = completed ?? running;
   const figure = `${count}/${desired}`;
   if (completed !== undefined) {
-    const summary = t`${completed} of ${desired} completed`;
+    const summary =
+      running > 0
+        ? t`${completed} of ${desired} completed, ${running} running`
+        : t`${completed} of ${desired} completed`;
     return { count, figure, note: jobNote(service, counts, trouble), summary, isFailing: isStuck };
   }
   const missing = missingTasks(service, counts);
@@ -98,7 +101,9 @@ export function serviceStatus(service: ServiceView, counts: TaskCounts, trouble?
   const note =
     unconfirmed > 0 ? t`out of contact` : progressNote(service, counts, missing, hasLost ? 'stalled' : trouble);
   const isFailing = isStuck || unconfirmed > 0 || (missing > 0 && (hasLost || failed > 0));
-  return { count, figure, note, summary: t`${running} of ${desired} running`, isFailing };
+  const summary =
+    finished > 0 ? t`${running} of ${desired} running, ${finished} completed` : t`${running} of ${desired} running`;
+  return { count, figure, note, summary, isFailing };
 }
 
 function jobNote(service: ServiceView, counts: TaskCounts, trouble: TaskTrouble | undefined): string {

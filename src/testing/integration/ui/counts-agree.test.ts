@@ -35,13 +35,14 @@ test.each([
   expect(failuresInBand(player)).toBeGreaterThan(0);
 });
 
-const judgesRequests = (part: unknown): boolean => JSON.stringify(part ?? []).includes('"failedRequests"');
+const judgesRequests = (part: unknown): boolean => JSON.stringify(part).includes('"failedRequests"');
 const lessons = courseLessons().filter(({ id, steps }) => judgesRequests(steps) && !id.startsWith('test-'));
 
 test.each(lessons)('each step of $id counts its own failures', { tags: ['long'], timeout: 120_000 }, async (lesson) => {
   const player = await LessonPlayer.begin(lesson);
   for (const step of lesson.steps) {
-    player.watch(step);
+    // The step's own goals would run slow trials.
+    player.watch({ ...step, hints: [], goals: [{ say: '', check: { failedRequests: 0 } }] });
     for (const move of [...(step.run ?? []).map(moveOf), ...solutionOf(step), moveOf('wait 20')]) {
       await player.play(move);
       expectTotalsOfBand(player);
@@ -50,7 +51,7 @@ test.each(lessons)('each step of $id counts its own failures', { tags: ['long'],
       const { interval } = player.world.requestHistory;
       expect(requests.failed, step.title).toBeGreaterThanOrEqual(failuresInBand(player, requests.began + interval));
       expect(requests.failed, step.title).toBeLessThanOrEqual(failuresInBand(player, requests.began - interval));
-      if (judgesRequests(step.goals)) expect(state.failedRequests, step.title).toBe(requests.failed);
+      expect(state.failedRequests, step.title).toBe(requests.failed);
     }
   }
 });

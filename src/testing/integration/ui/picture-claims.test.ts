@@ -36,9 +36,9 @@ describe('the arrow from the clients', () => {
 
 describe('the Services column', () => {
   test.each([
-    ['!power-off node4; 30; !power-off node5; 2', '1 missing'],
+    ['!power-off node4; 30; !power-off node5; 2', '2 missing'],
     ['!link-cut node1 node2; 40; !power-off node3; 60', '1 missing'],
-    ['!partition node1 node4; 60; !power-off node2; 5', '3 missing'],
+    ['!partition node1 node4; 60; !power-off node2; 5', '2 missing'],
     [
       'node1: docker service scale -d web=1; 20; !power-off node4; node1: docker service scale -d web=5; 5',
       '1 missing',

@@ -67,7 +67,7 @@ test('the routing mesh outlives the last manager', async () => {
 test('a task that is cut off and given up is not counted, and its replacement says that no node suits it', async () => {
   const { snapshot } = await after({ kind: 'partition', machine: 'node2', machines: ['node2'] }, 19, 'blog');
   const db = workloadsOf(snapshot, new Map()).find(({ name }) => name.endsWith('db'))!;
-  expect(db).toMatchObject({ running: 1, isShort: true, replicas: { achieved: 0 } });
+  expect(db).toMatchObject({ running: 1, isShort: true, replicas: { count: 0 } });
   expect(db.news!.at(-1)!.wordings[0]).toBe('1 new, no suitable node');
 });
 

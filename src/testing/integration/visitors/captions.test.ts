@@ -87,7 +87,7 @@ it('visits go on without a quorum', async () => {
 it('an update and two killed stores each tell their own harm', async () => {
   const user = await Reader.of('microservices');
   const update = 'service update -d --image embair/swarm-demo:customers-v2 demo_customers';
-  expect(await user.read(25, update)).toMatch(/was updated.* failed .*within \d s\.$/);
+  expect(await user.read(25, update)).toMatch(/was updated.* had failures for \d s\.$/);
   expect(await user.kill('demo_invoices_db')).toMatch(/\. \d+ invoices were lost\.$/);
   expect(await user.kill('demo_invoices_db')).toMatch(/So far, \d+ invoices have been lost\.$/);
 });

@@ -213,10 +213,10 @@ export function taskStatus(task: TaskView, host: MachineView | undefined, assign
 }
 
 function serviceStatus(snapshot: Snapshot, service: ServiceView): Status {
-  const { summary, note, isFailing } = statusIn(snapshot, service);
+  const { summary, isFailing } = statusIn(snapshot, service);
   const isShort = service.completed === undefined && missingTasks(service, taskCounts(snapshot, service)) > 0;
   const remark = dockerRemark(snapshot, service) || undefined;
-  return { status: note ? `${summary} (${note})` : summary, isFailing: isFailing || isShort, remark };
+  return { status: summary, isFailing: isFailing || isShort, remark };
 }
 
 const staleStatus = ({ cause }: StaleView): Status =>

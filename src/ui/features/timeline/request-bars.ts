@@ -12,6 +12,7 @@ const LEAST_PITCH = 5;
 const WIDEST_BAR = 14;
 /** A click this many pixels beside a bar still means it. */
 const REACH = 12;
+const STEADY_WITHIN: Micros = 1_000_000;
 
 const SEVERITY: Readonly<Record<RequestOutcome, number>> = { answered: 0, slow: 1, failed: 2 };
 
@@ -35,6 +36,8 @@ export function requestBars(history: RequestHistory, map: TrackMap, width: numbe
     if (sentAt >= until) {
       const cell = cellAt(sentAt, history.interval, map, width);
       const left = Math.max(cell.left, cells.at(-1)?.right ?? 0);
+      // A short step gets much of the axis but no request, and a gap there would look like an outage.
+      if (cells.length > 0 && sentAt - until <= STEADY_WITHIN) cells.at(-1)!.right = left;
       until = cell.until;
       // A beat can be narrower than a bar. Its requests then join the bar before.
       if (cell.right >= left) cells.push({ left, right: Math.max(cell.right, left + LEAST_PITCH), groups: [] });
@@ -69,7 +72,7 @@ function cellAt(
 export function barAt(bars: readonly RequestBar[], x: number): RequestBar | undefined {
   const distance = (bar: RequestBar): number => Math.abs(bar.x + bar.width / 2 - x);
   const near = bars.filter((bar) => distance(bar) <= REACH).sort((a, b) => distance(a) - distance(b));
-  return near.find(isTroubled) ?? near[0];
+  return near.find(isTroubled) ?? near[0] ?? bars.find(({ left, right }) => left <= x && x < right);
 }
 
 export const isTroubled = ({ main }: RequestBar): boolean => main.outcome !== 'answered';

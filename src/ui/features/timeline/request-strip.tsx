@@ -123,7 +123,7 @@ export default function RequestStrip({ ref, width, chapters, sizeName }: Props):
         >
           <span className={failed > 0 ? 'text-danger' : ''}>{label}</span>
           {hasPlot && ` · ${t`Curve: waiting time`}`}
-          {subject && ` · ${t`Colour: answered by ${subject}`}`}
+          {subject && ` · ${t`Full colour: current version of ${subject}`}`}
         </p>
       )}
     </div>

@@ -23,7 +23,7 @@ import { TotalsButton } from './visitor-totals.tsx';
 const forms = {
   box: 'flex-none pt-0.5 pb-1',
   low: 'flex-none [&_h2]:text-small [&>div>p]:leading-[14px] **:data-brief:-mt-1',
-  bar: 'flex min-w-0 grow gap-1',
+  bar: 'flex min-w-0 grow gap-1 [&_p.grid]:flex [&_p.grid]:flex-wrap [&_p.grid]:items-baseline [&_p.grid]:gap-x-1',
 } as const;
 
 /** From this width on, the bar has the answer beside its words. */

@@ -5,13 +5,17 @@ import type { JSX } from 'react';
 import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useRequestCount, useRequestPeriod } from '../../../state/request-count.ts';
+import { LONG_QUEUE, totalOf } from '../../../state/task-loads.ts';
 import { useClientTimeout } from '../../canvas/controls/client-controls.tsx';
 
 export function RequestCounters(): JSX.Element {
   const [answered, failed, period] = [useRequestCount('answered'), useRequestCount('failed'), useRequestPeriod()];
-  const waiting = useRequestCount('waiting');
-  // `waiting` counts only the unusually late requests, so it would contradict the queues in the picture.
-  const hasQueues = useCluster(({ snapshot }) => snapshot?.taskLoads?.some((load) => load.waiting > 0));
+  const overdue = useRequestCount('waiting');
+  // While the picture has figures at its queues, this is their sum.
+  const queued = useCluster(({ snapshot }) =>
+    snapshot?.taskLoads?.some((load) => load.waiting >= LONG_QUEUE) ? totalOf(snapshot.taskLoads, 'waiting') : 0,
+  );
+  const waiting = queued || overdue;
   const timeout = useClientTimeout();
   const hasClientErrors = useRequestCount('clientErrors') > 0;
   const hasPorts = useCluster(({ snapshot }) => snapshot?.services.some(({ ports }) => ports.length > 0) ?? false);
@@ -39,7 +43,7 @@ export function RequestCounters(): JSX.Element {
       </span>{' '}
       <span className="text-caption leading-[14px]">
         {period}
-        {waiting > 0 && !hasQueues && <b className="text-t1"> · {t`${waiting} waiting`}</b>}
+        {waiting > 0 && <b className="text-t1"> · {t`${waiting} waiting`}</b>}
       </span>
     </p>
   );
