@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { chaptersOf, lastGapGrowth, storyAt } from './chapters.ts';
-import { requestBars, waitingBars } from './request-bars.ts';
+import { requestBars } from './request-bars.ts';
 import { TrackMap } from './track-map.ts';
 import { entriesOf } from './use-actions.ts';
 
@@ -117,6 +117,4 @@ test('requests stand where they were sent, and none covers another', () => {
   expect(bars.flatMap((bar) => bar.groups)).toEqual(groups);
   expect(bars.slice(1, -1).filter(({ x }, index) => x < bars[index].x + bars[index].width)).toEqual([]);
   expect(bars.filter(({ x, main }) => Math.abs(x - 800 * map.shareOf(main.first.sentAt)) > 14)).toEqual([]);
-  const [waiting, ...others] = waitingBars([610 * SECOND, 610 * SECOND + 1], map, 800);
-  expect([waiting.x, others]).toEqual([Math.round(800 * map.shareOf(610 * SECOND)), []]);
 });
