@@ -7,6 +7,7 @@ export type DialogId =
   | 'form'
   | 'help'
   | 'starts'
+  | 'open'
   | 'my-work'
   | 'import'
   | 'palette'
