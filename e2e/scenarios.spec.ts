@@ -20,6 +20,7 @@ test('the dialog creates the scenarios that it names, and a custom size', async 
     /^1 manager, 2 workers/,
     /^3 managers, 2 workers/,
     /^5 managers, 5 workers/,
+    /^Another size/,
   ]);
   await expect(dialog.getByRole('button', { name: /^A first swarm/ })).toHaveAttribute('aria-current', 'true');
   await dialog.getByRole('button', { name: /^5 managers, 5 workers/ }).click();
@@ -31,6 +32,7 @@ test('the dialog creates the scenarios that it names, and a custom size', async 
   await swarm.terminal('node1').waitForPrompt();
 
   await swarm.scenarioButton.click();
+  await dialog.getByRole('button', { name: /^Another size/ }).click();
   await dialog.getByRole('spinbutton', { name: 'Nodes', exact: true }).fill('1001');
   await dialog.getByRole('button', { name: 'Create cluster', exact: true }).click();
   await expect(dialog.getByRole('alert')).toHaveText('A simulated cluster can have 1 to 1,000 nodes.');
@@ -102,6 +104,7 @@ test('cancelling a large cluster keeps the previous one @long', async ({ swarm }
   });
   await swarm.scenarioButton.click();
   const dialog = page.getByRole('dialog', { name: 'New cluster' });
+  await dialog.getByRole('button', { name: /^Another size/ }).click();
   await dialog.getByRole('button', { name: '1,000 nodes, 10,000 tasks' }).click();
   await expect(page.locator('body')).toHaveAttribute('data-cancelled', 'true');
   await expect(page.getByRole('progressbar', { name: 'Creating the swarm' })).toBeHidden();

@@ -107,6 +107,7 @@ test('a command typed while the chosen scenario forms runs in the new cluster @l
   const { page } = swarm;
   await swarm.open();
   await swarm.scenarioButton.click();
+  await page.getByRole('button', { name: /^Another size/ }).click();
   await page.getByRole('region', { name: 'Large clusters' }).getByRole('button').first().click();
   await page.keyboard.type('docker node ls -q | wc -l\n');
   await expect(page.getByRole('dialog')).toHaveCount(0);

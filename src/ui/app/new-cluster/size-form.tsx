@@ -17,6 +17,8 @@ import { NumberField } from '../../components/fields.tsx';
 const MAX_MANAGERS = 9;
 const largeScenarios = [mixedScenario(50, 1000), mixedScenario(200, 5000), mixedScenario(maxNodes, 10_000)];
 
+const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
+
 export function SizeForm({ onCreate }: { onCreate: (start: Start) => void }): JSX.Element {
   const [nodes, setNodes] = useState(12);
   const [chosenManagers, setManagers] = useState<number | null>(null);
@@ -34,7 +36,7 @@ export function SizeForm({ onCreate }: { onCreate: (start: Start) => void }): JS
     if (!exceeded && event.currentTarget.reportValidity()) onCreate(scenarioOfSize(nodes, tasks, managers));
   };
   return (
-    <div className="mt-4 flex flex-wrap gap-x-10 gap-y-4">
+    <div ref={reveal} className="mt-4 flex flex-wrap gap-x-10 gap-y-4">
       <form noValidate onSubmit={submit} onChange={() => setProblem(null)} aria-labelledby={titleId}>
         <h3 id={titleId} className="mb-1 font-[650]">{t`Custom size`}</h3>
         <div className="flex flex-wrap items-end gap-x-3 gap-y-2">
