@@ -71,9 +71,12 @@ test('the single-file build works from disk', async ({ swarm }) => {
   await swarm.advance(5);
   expect((await swarm.snapshot()).tasks.filter(({ state }) => state === 'running').length).toBe(1);
   await page.getByRole('tab', { name: /Raft/ }).click();
+  await page.getByRole('button', { name: 'Search', exact: true }).click();
+  await page.getByRole('combobox').fill('mtls');
+  await expect(page.getByRole('listbox')).toContainText('both sides prove their identity');
+  await page.keyboard.press('Escape');
   await page.getByRole('button', { name: 'Learn' }).click();
-  await page.getByRole('searchbox').fill('mtls');
-  await expect(page.getByRole('list', { name: 'Search results' })).toContainText('both sides prove their identity');
+  await expect(page.getByRole('dialog').locator('img').first()).toHaveJSProperty('naturalWidth', 360);
   await page
     .getByRole('dialog')
     .getByRole('button', { name: /Create a swarm/ })

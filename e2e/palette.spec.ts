@@ -70,13 +70,29 @@ test('an answer opens its step in another tab, and an action is found despite a 
   await expect(page.getByRole('option', { name: /Drain.*node4/ })).toBeVisible();
 });
 
+test('begins with a short list, knows former names, and starts lessons @long', async ({ swarm, page }) => {
+  await swarm.open();
+  for (const [query, name, lesson] of [
+    ['Take the tour', /10-minute intro/, 'ten-minutes'],
+    ['rolling updates', /Start the lesson/, 'rolling-update'],
+  ] as const) {
+    await page.getByRole('button', { name: 'Search', exact: true }).click();
+    await expect(page.getByRole('option')).toHaveText([/Glossary/, /Learn/, /Open/, /Teach/, /History/, /Help/]);
+    await page.getByRole('combobox').fill('import your stack');
+    await expect(page.getByRole('option').first()).toContainText('Open a file');
+    await page.getByRole('combobox').fill(query);
+    await page.getByRole('option', { name }).first().click();
+    await expect(page.locator(`[data-lesson=${lesson}]`)).toContainText('Step 1 of');
+  }
+});
+
 for (const lesson of ['test-consensus', 'incident-7-medium'])
   test(`${lesson} allows only docker's help @long`, async ({ swarm, page }) => {
     await swarm.open(`./?lesson=${lesson}`);
     await page.getByRole('button', { name: 'Search', exact: true }).click();
     await page.getByRole('combobox').fill('what is a quorum');
     await expect(page.getByText('the manual are not searched')).toBeVisible();
-    await expect(page.getByRole('option', { name: /^(Glossary|Lesson|Manual)/ })).toHaveCount(0);
+    await expect(page.getByRole('option', { name: /^(Glossary|Learn|Lesson|Manual)/ })).toHaveCount(0);
     await page.getByRole('combobox').fill('glossary');
     await page.getByRole('option', { name: /Glossary/ }).click();
     const glossary = page.getByRole('dialog', { name: 'Glossary' });

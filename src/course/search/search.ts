@@ -1,4 +1,4 @@
-/** The one search of the top bar, Learn, the lessons' pages and the manual. */
+/** The one search of the top bar, the lessons' pages and the manual. */
 import MiniSearch from 'minisearch';
 import { type Piece, piecesOf } from './excerpt.ts';
 import type { Passage } from './passage.ts';
@@ -15,6 +15,7 @@ export interface Hit {
 }
 
 const MAX_CANDIDATES = 150;
+const MAX_LESSONS = 3;
 const FIELDS = { text: 1, title: 0.35, source: 0.3, keywords: 0.25 };
 /** A passage needs this share of the question's concepts, or two of them. */
 const MIN_COVERAGE = 0.34;
@@ -61,13 +62,30 @@ export class Search {
     for (const one of ranked) one.score *= bonusOf(this.indexed[one.id]!, one.passage.kind, concepts);
     const most = Math.max(...concepts.map(({ weight }) => weight));
     const marked = concepts.flatMap(({ weight, wordings }) => (weight === most ? wordings : []));
-    return [...new Set([...this.compared(query), ...varied(ranked)])].map((passage) => {
+    return [...new Set([...(scope.term > 0 ? this.compared(query) : []), ...varied(ranked)])].map((passage) => {
       const text = ` ${stemsOf(passage.text).join(' ')} `;
       const stems = marked.flatMap(({ stems }) => (text.includes(` ${stems.join(' ')} `) ? stems : []));
       // An example is part of a lesson.
       const example = passage.example && scope.step > 0 ? `\n\`${passage.example}\`` : '';
       return { passage, pieces: piecesOf(passage.text + example, new Set(stems)) };
     });
+  }
+
+  /** Returns the lessons whose title or description has the whole query, titles first, or else the lesson of the best hit. */
+  lessonsOn(query: string, hits: readonly Hit[]): Passage[] {
+    const matches = conceptsOf(query, this.spelling).map((concept) => this.matches(concept));
+    const isLesson = ({ kind, lesson }: Passage): boolean => kind === 'lesson' && lesson !== undefined;
+    const stems = stemsOf(this.corrected(query));
+    const titleShare = ({ title }: Passage): number => {
+      if (title.toLowerCase() === query.toLowerCase()) return 1;
+      const own = stemsOf(title);
+      return own.filter((stem) => stems.includes(stem)).length / (own.length + 1);
+    };
+    const named = this.passages.filter((one, id) => isLesson(one) && matches.every((found) => found.has(id)));
+    if (matches.length > 0 && named.length > 0)
+      return named.sort((a, b) => titleShare(b) - titleShare(a)).slice(0, MAX_LESSONS);
+    const best = hits.find(({ passage }) => passage.lesson)?.passage.lesson;
+    return this.passages.filter((one) => isLesson(one) && one.lesson === best);
   }
 
   /** Returns the query without its typos. */

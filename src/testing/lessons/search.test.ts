@@ -14,7 +14,35 @@ const search = new Search(passages);
 const shown = (query, scope = SCOPES.course) =>
   search.find(query, scope).map(({ pieces }) => pieces.map(({ text }) => text).join(''));
 
+const lessonsOn = (query) => search.lessonsOn(query, search.find(query, SCOPES.course)).map(({ lesson }) => lesson);
+
 describe('the search', () => {
+  it('offers every lesson first for its title', () => {
+    expect(courseLessons().map(({ title }) => lessonsOn(title)[0])).toEqual(courseLessons().map(({ id }) => id));
+  });
+
+  it.each([
+    ['rolling updates', 'rolling-update'],
+    ['lesson on rolling updates', 'rolling-update'],
+    ['secrets', 'secrets-and-configs'],
+    ['nextIndex', 'log-repair'],
+  ])('offers a lesson on %s', (query, id) => {
+    expect(lessonsOn(query)).toContain(id);
+  });
+
+  it.each(['xyzzy', 'what is the'])('offers no lesson for %j', (query) => {
+    expect(lessonsOn(query)).toEqual([]);
+  });
+
+  it('defines every term in the first three results for its name', () => {
+    const terms = passages.filter(({ kind }) => kind === 'term');
+    const missed = terms.filter(
+      (term) => !search.find(term.title, SCOPES.course).some(({ passage }, at) => passage === term && at < 3),
+    );
+    expect(terms.length).toBeGreaterThan(50);
+    expect(missed.map(({ title }) => title)).toEqual([]);
+  });
+
   it.each([
     ['quorum', 'The majority of managers'],
     ['qourum', 'The majority of managers'],
@@ -60,6 +88,9 @@ describe('the search', () => {
   it("offers only docker's own help in graded work", () => {
     const kinds = search.find('drain a node', SCOPES.graded).map(({ passage }) => passage.kind);
     expect(new Set(kinds)).toEqual(new Set(['command']));
+    expect(
+      search.find('the difference between images and volumes', SCOPES.graded).map(({ passage }) => passage.kind),
+    ).not.toContain('term');
     expect(shown('--availability').join()).toContain('docker node update --availability');
     expect(shown('--availability', SCOPES.graded).join()).not.toContain('docker node update --availability');
   });

@@ -2,6 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
+import { FIRST_LESSON } from '../../../course/first-lesson.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type { MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { actionName } from '../../actions/action-name.ts';
@@ -21,8 +22,8 @@ import { namesOf } from '../../narration/event-subjects.ts';
 import { weightOf } from '../../narration/event-weight.ts';
 import { sentenceText } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
-import { isAutosaved } from '../../state/activity/first-record.ts';
-import { leaveActivity } from '../../state/activity/switching.ts';
+import { useActivity } from '../../state/activity/activity.ts';
+import { leaveActivity, requestActivity } from '../../state/activity/switching.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { compare, compareBranch, useComparison } from '../../state/comparison.ts';
@@ -36,7 +37,6 @@ import { requestTerminalFocus, sendInput, typeCommand } from '../../state/termin
 import { changeTerminalTextSize } from '../../state/terminal-text-size.ts';
 import { chooseTheme } from '../../state/theme.ts';
 import { toggleTool, useTools } from '../../state/tools.ts';
-import { beginTour } from '../../state/tour-state.ts';
 import { viewIds, viewName } from '../../state/views.ts';
 import { loadScenario } from '../../state/worker-client.ts';
 import { ACTION_KEYWORDS, KEYWORDS } from './keywords.ts';
@@ -62,7 +62,7 @@ type Ref = `${string}:${string}`;
 /** Returns the entries to search for a query. */
 export function entriesOf(snapshot: Snapshot, events: readonly TraceEvent[]): (query: string) => Entry[] {
   const host = commandHost(snapshot, useDock.getState().terminalHost) ?? snapshot.machines[0]?.name ?? null;
-  const first = [...showing(), ...adding()];
+  const first = [...doors(), ...showing(), ...adding()];
   const aboutObjects = objectEntries(snapshot);
   const last = [
     ...linkActions(snapshot),
@@ -104,7 +104,7 @@ export function entriesOfQuery(query: string): Entry[] {
 export function eventSearch(query: string): Entry {
   return {
     group: t`Show`,
-    text: t`Search the events for "${query}"`,
+    text: t`Search the history for "${query}"`,
     run: () => {
       useCluster.getState().select(null);
       useSidePanel.setState({ eventsOpen: true, eventText: query });
@@ -113,42 +113,55 @@ export function eventSearch(query: string): Entry {
   };
 }
 
+const show = (text: string, run: () => void, keywords?: string): Entry => ({ group: t`Show`, text, run, keywords });
+
+/** The short list that is offered before the user types. */
+export function doors(): Entry[] {
+  const simulated = [
+    show(t`Learn: all lessons`, () => openDialog('lessons'), KEYWORDS.learn),
+    show(t`Open a file, a link, pasted text or your saved work`, () => openDialog('open'), KEYWORDS.open),
+    show(t`Teach: present, assign, grade, make a lesson`, () => openDialog('teach')),
+  ];
+  return [
+    show(t`Glossary`, () => openDialog('glossary')),
+    ...(hasCapability('scenarios') ? simulated : []),
+    show(t`History`, eventSearch('').run, KEYWORDS.history),
+    show(t`Help and shortcuts`, () => openDialog('help')),
+  ];
+}
+
+export function starting(lesson: string, text: string): Entry {
+  const run = (): void => {
+    const { activity } = useActivity.getState();
+    if (activity.kind !== 'lesson' || activity.lesson !== lesson) void requestActivity({ kind: 'lesson', lesson });
+  };
+  return { group: t`Learn`, text, changes: true, run };
+}
+
 function showing(): Entry[] {
-  const show = (text: string, run: () => void): Entry => ({ group: t`Show`, text, run });
   const time = (text: string, run: () => void): Entry => ({ group: t`Time`, text, run });
   return [
     ...viewIds.map(
       (id): Entry => ({ group: t`View`, text: viewName(id), run: () => useCluster.getState().setView(id) }),
     ),
+    ...(hasCapability('scenarios')
+      ? [{ ...starting(FIRST_LESSON, t`Take the 10-minute intro`), keywords: KEYWORDS.intro }]
+      : []),
     ...undoEntries(),
     time(t`Pause or play`, togglePlaying),
     time(t`Back to before the last command or fault`, () => void lookAt('command')),
     time(t`Back to before the last event`, () => void lookAt('back')),
     time(t`Back to now`, () => void lookAt('now')),
     ...[0.001, 0.1, 1, 10, 100, 1000].map((speed) => time(t`Speed ×${speed}`, () => setSpeed(speed))),
-    show(t`Events`, eventSearch('').run),
     ...(canTestFailures() ? [show(t`Failure test`, openFailureTest)] : []),
-    show(t`Timeline`, () => useDock.setState({ timelineOpen: true })),
     show(t`Dark theme`, () => chooseTheme('dark')),
     show(t`Light theme`, () => chooseTheme('light')),
-    { ...show(t`Larger terminal text`, () => changeTerminalTextSize(1)), keywords: KEYWORDS.textSize },
-    { ...show(t`Smaller terminal text`, () => changeTerminalTextSize(-1)), keywords: KEYWORDS.textSize },
+    show(t`Larger terminal text`, () => changeTerminalTextSize(1), KEYWORDS.textSize),
+    show(t`Smaller terminal text`, () => changeTerminalTextSize(-1), KEYWORDS.textSize),
     show(t`Presentation mode`, () => changeSettings({ presentationMode: !useSettings.getState().presentationMode })),
-    show(t`Learn: all lessons`, () => openDialog('lessons')),
-    ...(isAutosaved() ? [{ ...show(t`My work`, () => openDialog('my-work')), keywords: 'autosave saved' }] : []),
-    ...(hasCapability('scenarios')
-      ? [
-          show(t`Teach: present, assign, grade, make a lesson`, () => openDialog('teach')),
-          { ...show(t`Open a lab sheet`, () => openDialog('sheet')), keywords: 'Markdown tutorial Play with Docker' },
-          show(t`Import your stack`, () => openDialog('import')),
-          show(t`Assumptions and inferred calls`, () => openDialog('assumptions')),
-        ]
-      : []),
-    show(t`Glossary`, () => openDialog('glossary')),
+    ...(hasCapability('scenarios') ? [show(t`Assumptions and inferred calls`, () => openDialog('assumptions'))] : []),
     show(t`Share this moment`, () => openDialog('share')),
     show(t`Present: speaker notes, clicker keys, prepared scenes`, () => void present()),
-    show(t`Take the tour`, beginTour),
-    show(t`Help and shortcuts`, () => openDialog('help')),
   ];
 }
 

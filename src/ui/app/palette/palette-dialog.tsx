@@ -64,7 +64,7 @@ export default function PaletteDialog() {
         aria-controls={list}
         aria-activedescendant={found.length > 0 ? `${list}-${active}` : undefined}
         aria-label={t`Ask a question, or search for an object, action or command`}
-        placeholder={t`What is a quorum? Or: kill node3, --constraint, 0:17`}
+        placeholder={t`A term, a lesson or a question. Or: kill node3, --constraint, 0:17`}
         value={query}
         onChange={(event) => {
           setQuery(event.target.value);

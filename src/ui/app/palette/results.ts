@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { Hit } from '../../../course/search/search.ts';
 import { addressOf } from '../../player/search/hit-text.tsx';
 import type { Answers } from '../../player/search/use-search.ts';
-import { entriesOfQuery, eventSearch, typing } from './entries.ts';
+import { doors, entriesOfQuery, eventSearch, starting, typing } from './entries.ts';
 import { type Entry, harmlessFirst, rank } from './rank.ts';
 
 /** No more entries stand before the passages, unless the user asks for them. */
@@ -19,9 +19,10 @@ export interface Offer {
 export function resultsFor(
   query: string,
   offer: Offer,
-  { search, hits }: Answers,
+  { search, hits, lessons }: Answers,
   showAll: (() => void) | null,
 ): Entry[] {
+  if (query.trim() === '') return doors();
   const exact = entriesOfQuery(query);
   // `2377` could be a time, and `docker swarm ports` a command.
   const isNumber = /^\d{3,}$/.test(query.trim());
@@ -31,9 +32,11 @@ export function resultsFor(
   const asTyped = matching(query);
   const entries = asTyped.length > 0 || !search ? asTyped : matching(search.corrected(query));
   const passages = [...hits.map(reading), ...(isQuestion ? exact : [])];
+  // Starting a lesson replaces the cluster, so the best passage stays ahead.
+  passages.splice(1, 0, ...lessons.map(({ lesson, title }) => starting(lesson!, t`Start the lesson: ${title}`)));
   const namesObject = query.split(/[\s.]+/).some((word) => offer.names.has(word.toLowerCase()));
   if (hits.length === 0 || namesObject || (exact.length > 0 && !isQuestion))
-    return [...harmlessFirst(entries, eventSearch(query.trim())), ...passages];
+    return harmlessFirst([...entries, ...passages], eventSearch(query.trim()));
 
   // The best passage is harmless too. Taking that place, it moves no entry when it arrives.
   const first = entries[0]?.changes ? passages.splice(0, 1) : [];

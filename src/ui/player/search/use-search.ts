@@ -2,9 +2,10 @@
 import { t } from '@lingui/core/macro';
 import { useEffect, useMemo, useState } from 'react';
 import { searchLoader } from '../../../course/search/load-search.ts';
-import { PASSAGES_FILE } from '../../../course/search/passage.ts';
+import { PASSAGES_FILE, type Passage } from '../../../course/search/passage.ts';
 import { SCOPES } from '../../../course/search/scopes.ts';
 import type { Hit, Search } from '../../../course/search/search.ts';
+import { hasCapability } from '../../state/capabilities.ts';
 import { useRemedies } from '../../state/findings.ts';
 import { hasManual } from '../../state/manual.ts';
 
@@ -18,6 +19,8 @@ export interface Answers {
   /** Null until it has loaded. */
   search: Search | null;
   hits: readonly Hit[];
+  /** The lessons on this subject, if one can be started now. */
+  lessons: readonly Passage[];
   /** Says why results may be missing, and is empty otherwise. */
   notice: string;
 }
@@ -32,13 +35,15 @@ export function useSearch(query: string): Answers {
     if (wanted !== '') loadSearch().then(setSearch, () => setHasFailed(true));
   }, [wanted]);
   return useMemo(() => {
-    if (wanted === '') return { search, hits: [], notice: '' };
+    if (wanted === '') return { search, hits: [], lessons: [], notice: '' };
     const failure = t`The search could not be loaded. Check the connection, and type again.`;
-    if (!search) return { search, hits: [], notice: hasFailed ? failure : t`Loading…` };
+    if (!search) return { search, hits: [], lessons: [], notice: hasFailed ? failure : t`Loading…` };
     const scope = isGraded ? SCOPES.graded : { ...SCOPES.course, ...(!hasManual() && { manual: 0 }) };
     const notice = isGraded
       ? t`The glossary, the lessons and the manual are not searched during a test, an incident or homework.`
       : '';
-    return { search, hits: search.find(wanted, scope), notice };
+    const hits = search.find(wanted, scope);
+    const lessons = isGraded || !hasCapability('scenarios') ? [] : search.lessonsOn(wanted, hits);
+    return { search, hits, lessons, notice };
   }, [search, wanted, hasFailed, isGraded]);
 }
